@@ -2,6 +2,7 @@
 
 import re
 from dataclasses import dataclass
+from functools import cache
 from pathlib import Path
 
 from django.utils.html import escape
@@ -49,6 +50,7 @@ def mark_terms(tokens: list[Token], glossary: Glossary) -> tuple[Word, ...]:
     return tuple(sorted(marked, key=lambda word: word.term.lower()))
 
 
+@cache
 def _pattern(term: str) -> re.Pattern[str]:
     """Match the term also at the start of a sentence and in the plural."""
     first = f"[{term[0]}{term[0].upper()}]"

@@ -14,13 +14,17 @@ from k8sarch.sandbox import api as sandboxes
 
 
 def warming_up() -> Iterator[None]:
-    """Each step takes some milliseconds. They can run at any time, or not at all."""
+    """Each step takes some milliseconds. They can run at any time, or not at all.
+
+    One of several servers prepares no clusters. It needs only a few of them, and it often starts while the
+    classes of another are being opened.
+    """
     found = catalogue.current()
     for lesson in found.lessons:
         for part in ("opening", "explanation", "lesson_end"):
             render_part(lesson, part)
             yield
-    for spec in found.clusters.values():
+    for spec in () if settings.HAS_HOMES else found.clusters.values():
         yield from sandboxes.warming_up(dict(spec))
 
 

@@ -34,8 +34,7 @@ class Mapping(dict[str, Any]):
 def read(text: str) -> Any:
     """Read the single document in `text`. An empty text gives an empty mapping. Raises YamlError."""
     try:
-        _check_events(text)
-        node = yaml.compose(text, Loader=yaml.BaseLoader)
+        node = yaml.compose(text, Loader=_Loader)
     except yaml.MarkedYAMLError as error:
         mark = error.problem_mark or error.context_mark
         raise YamlError(
@@ -46,16 +45,22 @@ def read(text: str) -> Any:
     return Mapping() if node is None else _value(node)
 
 
-def _check_events(text: str) -> None:
+class _Loader(yaml.BaseLoader):
+    """Checks each event before it becomes a node."""
+
     depth = 0
-    for event in yaml.parse(text, Loader=yaml.BaseLoader):
+
+    def get_event(self) -> Any:
+        event = super().get_event()
         assert event.start_mark is not None, "the loader marks every event"
         line = event.start_mark.line + 1
         if isinstance(event, yaml.AliasEvent) or getattr(event, "anchor", None):
             raise YamlError("anchors and aliases are not allowed; write it out", line)
-        depth += isinstance(event, yaml.CollectionStartEvent) - isinstance(event, yaml.CollectionEndEvent)
-        if depth > YAML_DEPTH_MAX:
+        self.depth += isinstance(event, yaml.CollectionStartEvent)
+        self.depth -= isinstance(event, yaml.CollectionEndEvent)
+        if self.depth > YAML_DEPTH_MAX:
             raise YamlError(f"this is nested more than {YAML_DEPTH_MAX} levels deep", line)
+        return event
 
 
 def _value(node: yaml.Node) -> Any:

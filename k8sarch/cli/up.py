@@ -82,6 +82,7 @@ def run(arguments: list[str]) -> int:
         remove_surplus_visitors,
     )
     from k8sarch.asgi import BODY_REFUSAL, application, door
+    from k8sarch.cluster import release
     from k8sarch.sandbox.engine.host import host
     from k8sarch.site.limits import CONNECTIONS_QUEUED_MAX, OPEN_FILES, WEB_BODY_BYTES_MAX
     from k8sarch.site.open_files import allow_open_files
@@ -118,6 +119,7 @@ def run(arguments: list[str]) -> int:
             LoopingCall(server.http_factory.reactor.callInThread, preview.preview.look).start(
                 preview.LOOKS_EVERY
             )
+        server.http_factory.reactor.callInThread(release)  # or the first learners would wait for it
         warms.start(WARMS_EVERY, now=False)
         for remove in (remove_idle_visitors, remove_surplus_visitors, remove_surplus_failures):
             LoopingCall(server.http_factory.reactor.callInThread, remove).start(

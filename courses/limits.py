@@ -71,6 +71,12 @@ CERTIFICATES_SHOWN = 240
 WALL_PERIOD_SECONDS = 0.5
 """Shortest time between two updates of a wall."""
 
+WALLS_CORE_SHARE = 0.05
+"""The share of a core that the walls of a process may use together. With more classes, updates are slower."""
+
+WALL_PERIOD_SECONDS_MAX = 3.0
+"""Longest time between two updates of a wall, if there is news."""
+
 WALL_LOOK_SECONDS = 1.0
 """How often a wall reads the clusters when there was no notice."""
 

@@ -22,7 +22,7 @@ import k8sarch.sandbox.routing  # noqa: E402
 from k8sarch.gateway.sandbox_clients import serve_client  # noqa: E402
 from k8sarch.homes.door import Door  # noqa: E402
 from k8sarch.homes.process import process  # noqa: E402
-from k8sarch.sandbox.web.heartbeat import with_heartbeat  # noqa: E402
+from k8sarch.sandbox.web.heartbeat import with_early_heartbeat, with_heartbeat  # noqa: E402
 from k8sarch.sandbox.web.open_sockets import track_sockets  # noqa: E402
 from k8sarch.site.front import Pages, StaticFiles  # noqa: E402
 from k8sarch.site.limits import WEB_BODY_BYTES_MAX  # noqa: E402
@@ -109,4 +109,6 @@ async def serve_here(scope, receive, send) -> None:
 
 # Only a server has an address. Tests and other commands that use PostgreSQL need no door.
 door = Door(serve_here, static_files.has) if settings.HAS_HOMES and settings.PROCESS_ADDRESS else None
-application = with_monitoring(door or serve_here, is_ready=lambda: not process.is_leaving)
+application = with_monitoring(
+    with_early_heartbeat(door or serve_here), is_ready=lambda: not process.is_leaving
+)

@@ -9,6 +9,7 @@ import logging
 import time
 from contextlib import suppress
 from typing import Any, cast
+from weakref import WeakSet
 
 from asgiref.sync import sync_to_async
 from django.contrib.auth.models import AnonymousUser, User
@@ -18,18 +19,22 @@ from courses import rights
 from courses.classroom import presence
 from courses.classroom.faults import class_faults
 from courses.classroom.render_thread import in_render_thread, start_rendering, stop_rendering
-from courses.limits import WALL_LOOK_SECONDS, WALL_PERIOD_SECONDS
+from courses.limits import WALL_LOOK_SECONDS, WALL_PERIOD_SECONDS, WALL_PERIOD_SECONDS_MAX, WALLS_CORE_SHARE
 from courses.models import Classroom
 from courses.notices import group_of, listen, number_now, stop_listening
+from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.base_consumer import PromptConsumer
 from k8sarch.sandbox.web.consumers import GONE
 
 log = logging.getLogger(__name__)
 INTERNAL_ERROR = 1011  # Daphne closes a socket with this code when its application fails
+updating: WeakSet["LiveClassConsumer"] = WeakSet()
 
 
 class LiveClassConsumer(PromptConsumer):
     """Sends the changed parts of a page to an instructor of the class."""
+
+    cost = last_cost = 0.0  # CPU seconds of a usual update, and of the last one
 
     async def connect(self) -> None:
         await self.accept()
@@ -45,8 +50,10 @@ class LiveClassConsumer(PromptConsumer):
         await sync_to_async(class_faults.resume_after_restart)(classroom=classroom)
         await listen(group_of(self.class_id), self.channel_name)
         self.updates = start_rendering(self, self.send_updates())
+        updating.add(self)
 
     async def disconnect(self, code: int) -> None:
+        updating.discard(self)
         await stop_listening(group_of(self.class_id), self.channel_name)
         await stop_rendering(self.updates)
 
@@ -65,9 +72,10 @@ class LiveClassConsumer(PromptConsumer):
     async def send_updates(self) -> None:
         """Send changed parts until the viewer leaves or no longer teaches this class."""
         while await self.ready():
+            await sandboxes.after_takeover()
             try:
                 await sync_to_async(class_faults.update_curves)(class_id=self.class_id)
-                html = await in_render_thread(self.changed_html)()
+                html = await in_render_thread(self.update)()
             except DatabaseError:
                 log.exception("could not read class %d; its pages will try again", self.class_id)
                 presence.mark_present(self.class_id)  # otherwise a long outage would release the clocks
@@ -77,11 +85,20 @@ class LiveClassConsumer(PromptConsumer):
                 return
             if html:
                 await self.send(text_data=html)
-            await asyncio.sleep(seconds_until_update(time.monotonic()))
+            await asyncio.sleep(seconds_until_update(time.monotonic(), wall_period()))
             with suppress(TimeoutError):
                 await asyncio.wait_for(self.announced.wait(), WALL_LOOK_SECONDS - WALL_PERIOD_SECONDS)
             self.announced.clear()
             self.since = number_now()
+
+    def update(self) -> str | None:
+        """Return `changed_html`, and note what it costs. One slow update does not count: the first one loads
+        the templates."""
+        begun = time.thread_time()
+        html = self.changed_html()
+        took = time.thread_time() - begun
+        self.cost, self.last_cost = min(took, self.last_cost), took
+        return html
 
     async def ready(self) -> bool:
         """Wait until the viewer can receive an update. False ends the socket."""
@@ -110,12 +127,18 @@ class LiveClassConsumer(PromptConsumer):
         raise NotImplementedError
 
 
-def seconds_until_update(now: float) -> float:
+def wall_period() -> float:
+    """Seconds between two updates, so that the views of this process keep to their share of a core."""
+    needed = sum(view.cost for view in updating) / WALLS_CORE_SHARE
+    return min(WALL_PERIOD_SECONDS_MAX, WALL_PERIOD_SECONDS * (1 + needed // WALL_PERIOD_SECONDS))
+
+
+def seconds_until_update(now: float, period: float = WALL_PERIOD_SECONDS) -> float:
     """Seconds until the next update. All views of this process update at the same time, so that those of one
     class share what is read. It is at least half a period away.
     """
-    rest = WALL_PERIOD_SECONDS - now % WALL_PERIOD_SECONDS
-    return rest if rest >= WALL_PERIOD_SECONDS / 2 else rest + WALL_PERIOD_SECONDS
+    rest = period - now % period
+    return rest if rest >= period / 2 else rest + period
 
 
 class PresenceConsumer(LiveClassConsumer):

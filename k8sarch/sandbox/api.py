@@ -532,6 +532,11 @@ def remove_all_unloaded(of_owners: Iterable[str]) -> None:
     owners.remove_all(of_owners)
 
 
+async def after_takeover() -> None:
+    """Wait while people wait for clusters that another process ran until it ended; some seconds at most."""
+    await host.after_takeover()
+
+
 def count_in_memory() -> int:
     """Count the sandboxes in the memory of this process."""
     return len(host.worker.sandboxes)

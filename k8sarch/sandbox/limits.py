@@ -5,8 +5,7 @@ When a learner reaches a limit, the message says what the limit is and what to d
 
 from dataclasses import dataclass
 
-from k8sarch.site import variables
-from k8sarch.site.limits import FRAMES_A_SECOND, MESSAGE_BYTES_READ_MAX, WEB_BODY_BYTES_MAX
+from k8sarch.site.limits import CLUSTERS_MAX, FRAMES_A_SECOND, MESSAGE_BYTES_READ_MAX, WEB_BODY_BYTES_MAX
 
 FRAME_PERIOD = 0.05  # real seconds: twenty frames a second look smooth, so no frame is ever sent sooner
 STILL_PERIOD = 0.5  # real seconds between frames in which only the clock has moved
@@ -14,6 +13,12 @@ TIMERS_PERIOD = 0.4  # real seconds between two updates of a sandbox's timers
 TIMERS_SHOWN = 24  # rows of timers; those tied to a command come first, the rest is only counted
 SLICE = 0.005  # real seconds that one sandbox may compute without a break while others wait
 TICK_BUDGET = 0.035  # real seconds of computing in one frame period, for all sandboxes together
+# The same while a class is being opened after a takeover. It is enough for a hundred quiet clusters, unless
+# the machine is overloaded; then their clocks slow down.
+TICK_BUDGET_IN_TAKEOVER = 0.008
+TAKEOVER_LASTS = 1.0  # real seconds after the last such sandbox, in which the next page may be connecting
+TAKEOVER_WAIT_MAX = 10.0  # real seconds for which less urgent work waits for the end of a takeover
+OPENING_TURN = 0.25  # real seconds for which a sandbox is opened in a takeover before the next one has a turn
 LONG_SLICE = 0.05  # CPU seconds of a slice after which its sandbox rests: a single event can take that long
 RESTS = 4  # times the length of that slice: so one sandbox never takes more than a fifth of a core
 # A sandbox is busy for BUSY_KEPT real seconds after a long slice. All busy sandboxes also rest together, for
@@ -24,10 +29,15 @@ BUSY_KEPT = 60.0
 # CPU seconds of one step of a cluster. Usual steps take 5 ms, the longest good one 1 s
 STEP_SECONDS_MAX = 5.0
 REPORT_AFTER = 10.0  # real seconds in one step after which the process counts as stuck, should it then die
-CROWD = 25  # clusters that run in every tick; if there are more, the quiet ones take turns
-QUIET_TURN_MAX = 4  # ticks between two turns of a quiet cluster in a crowd: a fifth of a second
+# Clusters that run in every tick; if there are more, the quiet ones take turns. A turn costs as much as a
+# third of a second of a quiet cluster, because the processor's caches have none of its data.
+CROWD = 10
+QUIET_TURN_MAX = 10  # ticks between two turns of a quiet cluster in a crowd: half a second
+FAST_FRAME_MAX = 4  # ticks between two frames of a cluster that runs fast in a crowd
 QUIET_AFTER = 1.0  # real seconds after its last command until a cluster counts as quiet
-TIMERS_QUIET_PERIOD = 1.0  # like TIMERS_PERIOD, for a quiet cluster in a crowd
+# Until then, it waits for its next turn in a crowd for this share of the time since the command.
+WAITS_AFTER_COMMAND = 1 / 3
+QUIET_LOOKS = 4  # turns between two looks at the timers and the task of a quiet cluster in a crowd
 SOON_PERIOD = 1.0  # real seconds that minor changes may wait for others on the map
 ROUTINE_PERIOD = 2.0  # the same for rates and lease renewals; between them the page runs the clock by itself
 # Real seconds after a frame in which served visitors wait. The shop has two a second, so they come in pairs.
@@ -39,6 +49,7 @@ SEEN_WAIT_MAX = 30.0  # real seconds that a message may stay unacknowledged unti
 # Acknowledgements wait behind a request. If it takes longer than this (real seconds), that time starts again.
 SLOW_ANSWER = 1.0
 BEAT_PERIOD = 3.0  # real seconds of silence on a socket before a heartbeat; a page gives up after eight
+ACCEPT_WAIT_MAX = 30.0  # real seconds in which a socket gets heartbeats while it waits to be served
 SEEN_A_SECOND = 20  # acknowledgements; a page sends one every few seconds
 SEEN_BURST = 60
 KEPT_ROWS_MAX = 2_000  # changes of rows kept for a page that lost its connection
@@ -106,7 +117,7 @@ START_OVER_PERIOD = 1.0  # real seconds between two restarts of one sandbox: eac
 LOOKS_CALM = 200  # collections of new objects before a full one while nobody watches a sandbox
 LOOKS_MAX = 30_000  # the same while somebody does: an hour of a class of a hundred
 
-TEMPLATES_KEPT = 16  # warmed-up clusters kept for cloning, one for each spec; a class uses one
+TEMPLATES_KEPT = 24  # warmed-up clusters kept for cloning, one for each spec; the course has about twenty
 # Recorded changes in all of them together: about 100 MB. Most have a few hundred, but the cluster of an
 # uploaded tape can have thousands.
 TEMPLATES_CHANGES = 30_000
@@ -127,9 +138,7 @@ SOCKETS_OF_VISITORS = 2_000
 SOCKETS_A_NETWORK = 1_000
 SANDBOXES_A_PERSON = 3  # besides those for the home page and the lessons
 HELPS_A_PERSON = 6  # copies that a helper keeps: one for each learner helped in a quarter of an hour
-# Clusters in one process. Each takes a megabyte or more, and a slice of one core. `manage.py bench class`
-# measures it.
-SANDBOXES_ALIVE_MAX = variables.number("K8SARCH_CLUSTERS", 300)
+SANDBOXES_ALIVE_MAX = CLUSTERS_MAX
 # Visitors without an account who are in no class use at most half of the places, and one network at most a
 # quarter. So a visitor who opens page after page cannot lock out a class or other visitors.
 VISITORS_ALIVE_MAX = max(1, SANDBOXES_ALIVE_MAX // 2)
@@ -144,10 +153,17 @@ UNUSED_MAX = 40  # sandboxes without a viewer that stay in memory; a busy one ta
 UNUSED_KEPT = 60.0
 BEGIN_AGAIN = 1.0  # real seconds until the clock task restarts after an error
 CLOCK_PERIOD = 1.0  # real seconds between two saves of the clocks
+# Clocks that are saved each time. More of them are saved less often, but at least every CLOCKS_WAIT_MAX
+# times. After a crash, a page tells how far it had come.
+CLOCKS_SAVED = 30
+CLOCKS_WAIT_MAX = 5
 CHECKPOINT_PERIOD = 30.0  # real seconds between two checkpoints of a sandbox, at least
-# Work (branches.work_of) between them, which is done again after a crash: 0.2 s of computing. Writing a
-# checkpoint takes 0.09 s, and a quiet cluster computes only half of that in 30 s.
-CHECKPOINT_WORK = 2 * SNAPSHOT_SPACING
+# Work (branches.work_of) between them, which is done again after a crash: a minute of a quiet cluster. A
+# checkpoint is also a snapshot, so with this spacing a crowd needs no others.
+CHECKPOINT_WORK = SNAPSHOT_SPACING * 3 // 4
+CHECKPOINTS_A_SECOND = 4  # each takes 30 ms of computing
+# The newest changes, which a checkpoint has even if they are routine: five minutes of a quiet cluster.
+CHECKPOINT_ROUTINE_KEPT = 1_000
 # all checkpoint files together: about 4,000 sandboxes; the oldest are deleted first
 CHECKPOINTS_BYTES_MAX = 2 * 1024 * 1024 * 1024
 # after a restart: microseconds to run at most, up to the last change that a page has shown

@@ -31,7 +31,7 @@ class SandboxRecord(models.Model):
     branch = models.CharField(max_length=1, default="A")  # the letter of the branch that is shown
     undone = models.TextField(blank=True, default="")
     created = models.DateTimeField(auto_now_add=True)
-    used = models.DateTimeField(auto_now=True, db_index=True)
+    used = models.DateTimeField(auto_now=True)  # no index: it would make each save of a position costly
 
     class Meta:
         constraints = [
@@ -114,8 +114,7 @@ class ScheduledFaultRecord(models.Model):
 
 
 class CheckpointRecord(models.Model):
-    """A checkpoint, if the database is PostgreSQL. The table is UNLOGGED there: it costs no write-ahead log,
-    and is empty after a crash. Tapes do not need it. `size`: the bytes of `content`."""
+    """A checkpoint, if the database is PostgreSQL. Tapes do not need it. `size`: the bytes of `content`."""
 
     sandbox = models.OneToOneField(
         SandboxRecord, on_delete=models.CASCADE, primary_key=True, related_name="+"

@@ -123,9 +123,12 @@ class Watchdog:
         self.marks[: MARK.size] = NO_MARK
 
     def moved(self, branch: str, commands: int, at: int) -> None:
-        """Note that the step has reached another command. Does nothing outside of a step."""
-        if self.place is not None and self.marks is not None:
-            self.place = Place(self.place.sandbox_id, branch, commands, at)
+        """Note how far the step has come. Does nothing outside of a step."""
+        place = self.place
+        if place is None or self.marks is None:
+            return
+        if commands != place.commands or branch != place.branch or abs(at - place.at) > SAME_PLACE // 10:
+            self.place = Place(place.sandbox_id, branch, commands, at)
             self.mark()
 
     def mark(self) -> None:

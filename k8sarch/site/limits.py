@@ -2,6 +2,8 @@
 
 from dataclasses import dataclass
 
+from k8sarch.site import variables
+
 # The code that closes a WebSocket whose page should connect again. It means 1013, but the server's WebSocket
 # library accepts only 1000 and 3000 to 4999.
 TRY_AGAIN = 4013
@@ -27,6 +29,9 @@ CHUNKS_UNCHECKED = 200  # at the beginning of a body
 # answer.
 REFUSED_BYTES_MAX = 64 * 1024 * 1024
 REFUSED_SECONDS_MAX = 10
+# Clusters in one process. Each takes a megabyte or more, and a slice of one core. `manage.py bench class`
+# measures it.
+CLUSTERS_MAX = variables.number("K8SARCH_CLUSTERS", 300)
 SOCKETS_CONNECTING = 4  # at the same time; the database has one thread for them
 IDLE_CONNECTIONS_MAX = 2_000  # without a complete request; a class of 120 has about 700 open
 BODIES_AT_ONCE_MAX = 100  # request bodies that are still arriving: about 100 MiB at most

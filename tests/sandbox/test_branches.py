@@ -49,11 +49,12 @@ class Story:
     def copy(self) -> "Story":
         """Another sandbox with the same history, which is not played again."""
         branch = self.sandbox.branch
-        cluster, projection = WorldSnapshot((self.sandbox.cluster, self.sandbox.projection)).restore()
+        world = WorldSnapshot((self.sandbox.cluster, self.sandbox.projection))
+        cluster, projection = world.restore()
         cluster.world.journal.recall(self.sandbox.cluster.world.journal.recent())
         copy = Story.__new__(Story)
         copy.worker = new_worker()
-        copy.sandbox = copy.worker.open(ID, branch.tape, cluster.now, (cluster, projection))
+        copy.sandbox = copy.worker.open(ID, branch.tape, cluster.now, (cluster, projection, world))
         copy.sandbox.branch.snapshots = branch.snapshots.up_to(cluster)
         copy.sandbox.viewers = 1
         return copy

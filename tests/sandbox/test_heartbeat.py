@@ -1,9 +1,13 @@
 """The heartbeat of quiet sockets, and the sockets that a page gave up."""
 
+import asyncio
+
 import pytest
+from channels.testing import WebsocketCommunicator
 
 from k8sarch.sandbox.limits import SOCKETS_A_PERSON
 from k8sarch.sandbox.web import heartbeat
+from k8sarch.site.limits import TRY_AGAIN
 from tests.patience import PATIENCE
 from tests.sandbox.test_host import Viewer, cookie_of, sandbox_of
 
@@ -22,6 +26,26 @@ async def test_a_paused_cluster_is_quiet_and_its_socket_has_a_heartbeat(monkeypa
             await viewer.hear("beat")
     async with Viewer(address, await cookie_of("a")) as viewer:  # one that asks for none
         assert await viewer.socket.receive_nothing(0.3)
+
+
+@pytest.mark.parametrize("answer", ["websocket.accept", "websocket.close"])
+async def test_a_socket_has_a_heartbeat_while_it_waits_for_an_answer(monkeypatch, answer):
+    monkeypatch.setattr(heartbeat, "BEAT_PERIOD", 0.05)
+    has_turn = asyncio.Event()
+
+    async def slow(scope, receive, send) -> None:
+        await has_turn.wait()
+        await send({"type": answer})
+        await send({"type": "websocket.close", "code": 1000})
+
+    socket = WebsocketCommunicator(heartbeat.with_early_heartbeat(slow), "/?beat=1")
+    assert (await socket.connect(timeout=PATIENCE))[0]
+    assert await socket.receive_from(PATIENCE) == heartbeat.BEAT
+    has_turn.set()
+    while "text" in (message := await socket.receive_output(PATIENCE)):
+        pass
+
+    assert message == {"type": "websocket.close", "code": TRY_AGAIN if "close" in answer else 1000}
 
 
 async def test_sockets_that_a_page_gave_up_do_not_count_against_it():

@@ -12,17 +12,17 @@ from asgiref.sync import sync_to_async
 from channels.testing import WebsocketCommunicator
 
 from k8sarch.asgi import application
-from k8sarch.cluster import ClusterSpec, WorldSnapshot, command_from
+from k8sarch.cluster import ClusterSpec, Tape, WorldSnapshot, command_from, spec_from
 from k8sarch.sandbox.engine import host as host_module
 from k8sarch.sandbox.engine import saving, worker
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.saving import place_of
+from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import COMMANDS_BURST
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.requests import Go, RequestError
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.timeline import snapshot_file
-from k8sarch.sandbox.timeline.branches import work_of
 from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, StoredSnapshot
 from k8sarch.sandbox.web.consumers import GONE
 from tests.patience import PATIENCE
@@ -420,7 +420,7 @@ async def test_time_goes_on_after_a_mistake_and_while_the_disk_is_full(monkeypat
         await viewer.hear("projection")
         once = iter([error])
 
-        def refused(_places) -> None:
+        def refused(_places, **_options) -> None:
             for error in once:
                 raise error
 
@@ -478,15 +478,14 @@ async def test_old_snapshots_move_to_the_disk_beside_the_frames(monkeypatch, tmp
 async def test_a_checkpoint_is_written_when_it_saves_more_computing_than_it_takes(monkeypatch):
     record = await sandbox_of("a")
     sandbox = await host.open(record.id)
-    work = work_of(sandbox.cluster) + 1_000
     monkeypatch.setattr(saving, "CHECKPOINT_PERIOD", 0)
-    monkeypatch.setattr(saving, "CHECKPOINT_WORK", work)
+    monkeypatch.setattr(saving, "CHECKPOINT_WORK", 1_000)
 
     async def is_written_after(seconds: int) -> bool:
         await sync_to_async(checkpoints.remove)([record.id])
         host.worker.run_folding(sandbox, sandbox.cluster.now + seconds * 1_000_000)
         sandbox.rests_until = 0.0  # on a slow machine, the last slice was a long one
-        await host.saver.save_checkpoint()
+        await host.saver.save_checkpoints()
         return bool(await sync_to_async(checkpoints.shelf().read)(record.id))
 
     assert not await is_written_after(seconds=1)
@@ -499,25 +498,51 @@ async def test_a_checkpoint_is_written_when_it_saves_more_computing_than_it_take
     assert await is_written_after(seconds=1)  # the last one is later than this
 
 
-async def test_with_homes_a_checkpoint_is_written_again_after_the_database_has_failed(settings):
-    settings.HAS_HOMES = True
-    sandbox = await host.open((await sandbox_of("a")).id)
-    host.saver.checkpoints = {sandbox.id: host.saver.checkpoints[sandbox.id]}
-    host.worker.run_folding(sandbox, sandbox.cluster.now + 200_000_000)
+async def test_a_checkpoint_can_be_opened_at_once_and_is_a_snapshot_too():
+    record = await sandbox_of("a")
+    sandbox = await host.open(record.id)
+    await host.act(record.id, command_from("fault power_off machine=worker-2"))
+    sandbox.cluster.run(sandbox.cluster.now + 60_000_000)  # no frame has folded these changes
+    used = (await SandboxRecord.objects.aget(id=record.id)).used
 
-    async def is_written() -> bool:
-        await sync_to_async(checkpoints.remove)([sandbox.id])
-        host.worker.run_folding(sandbox, sandbox.cluster.now + 1_000)
-        sandbox.rests_until = 0.0
-        await host.saver.save_checkpoint()
-        return bool(await sync_to_async(checkpoints.shelf().read)(sandbox.id))
+    await host.saver.write_checkpoint(sandbox)
+    host.worker.close(record.id)
+    again = await host.open(record.id)
 
-    assert await is_written() and not await is_written()
-    host.saver.is_disk_refusing = True
-    await host.saver.begin(host.unload_idle)
-    await host.saver.finish()
+    assert isinstance(sandbox.branch.snapshots.kept[-1].world, StoredSnapshot)
+    assert again.branch.snapshots.kept[-1].at == again.cluster.now == sandbox.cluster.now
+    assert again.projection.tables["nodes"]["worker-2"]["ready"] == "Unknown"
+    assert not saving.is_outdated(host.saver.checkpoints[record.id], again)
+    assert (await SandboxRecord.objects.aget(id=record.id)).used == used  # a console follows that column
 
-    assert await is_written()
+
+async def test_the_positions_of_a_crowd_are_saved_less_often(monkeypatch):
+    monkeypatch.setattr(saving, "CLOCKS_SAVED", 1)
+    crowd = Worker()
+    for record in [await sandbox_of(owner) for owner in "abc"]:
+        crowd.open(record.id, Tape(spec_from(record.spec)), 0).viewers = 1
+    saver, saved = saving.Saver(crowd, lambda: True), []
+
+    for _ in range(3):
+        await saver.save(host.unload_idle)
+        saved.append(await SandboxRecord.objects.filter(position__gt=0).acount())
+
+    assert saved == [0, 0, 3]
+
+
+async def test_other_work_waits_while_the_clusters_of_a_dead_server_are_opened():
+    records = [await sandbox_of(owner) for owner in "ab"]
+    await host.start_watchdog()
+    async with host.one_slice:  # so neither can be finished
+        opening = asyncio.gather(*(host.open(record.id, since=1) for record in records))
+        while len(host.opening) < 2:
+            await asyncio.sleep(0)
+        waiting = asyncio.create_task(host.after_takeover())
+        await asyncio.sleep(0)
+
+        assert host.saver.is_needed_elsewhere() and not waiting.done()
+    await asyncio.gather(opening, waiting)
+    assert not host.is_taking_over
 
 
 async def test_a_clock_that_stopped_at_a_turning_point_stands_there_when_the_sandbox_is_opened_again():

@@ -63,7 +63,7 @@ def sent_after(cause: str) -> tuple[dict[str, Any], list[Any], list[Any]]:
     sent = [without_numbers(frames.projection_of(sandbox))]
     for second in range(31, 150):
         worker.run_folding(sandbox, seconds(second))
-        sent.append(without_numbers(frames.frame_of(sandbox, float(second), is_calm=False)))
+        sent.append(without_numbers(frames.frame_of(sandbox, float(second))))
     answers = [worker.because(sandbox, of) for of in ASKED]
     answers += [
         answer_to(sandbox, Read(what, "components/cp-1/etcd")) for what in ("timers", "watch", "raft")
@@ -107,11 +107,11 @@ def test_the_chain_of_causes_ends_where_nobody_knows_more():
 def test_a_page_sees_everything_when_the_task_is_done():
     worker, sandbox = opened(CABLE)
     worker.watch_task(sandbox, Asked((Part("power_cut", {"machine": "worker-3"}),)))
-    frames.frame_of(sandbox, 1.0, is_calm=False)
+    frames.frame_of(sandbox, 1.0)
     assert frames.projection_of(sandbox)["tables"]["machines"]["worker-2"]["cable"]
 
     worker.give(sandbox, command_from("fault power_off machine=worker-3"))
-    frames.frame_of(sandbox, 9.0, is_calm=False)
+    frames.frame_of(sandbox, 9.0)
 
     assert sandbox.timeline.has_jumped  # so the next frame is a whole projection
     tables = frames.projection_after_jump(sandbox)["tables"]

@@ -137,7 +137,7 @@ def test_an_idle_page_with_the_shop_receives_at_most_100_bytes_a_second():
     for tick in range(1, 1_201):
         now = tick / 20
         sandbox.cluster.run(begun + tick * 50_000)
-        if (made := frame_of(sandbox, now, is_calm=False)) is not None:
+        if (made := frame_of(sandbox, now)) is not None:
             streams.add(made, now, {MAP})
         received += sum(size_of(sent) for _, sent in streams.due(now))
 
@@ -259,7 +259,7 @@ def test_an_idle_sandbox_costs_next_to_nothing_and_one_that_loses_a_machine_tell
 
     assert a_second[MAP] < 800 and a_second[HIDDEN] < a_second[MAP] < a_second[CLOSER] / 3
     worker.give(sandbox, command_from("fault power_off machine=worker-2"))
-    streams.add(frame_of(sandbox, 1e9, is_calm=False), 30.0)
+    streams.add(frame_of(sandbox, 1e9), 30.0)
     told = dict(streams.due(30.0))
     assert ["machines", "worker-2"] in [row[:2] for row in told[MAP]["rows"]]
 

@@ -137,7 +137,7 @@ def test_a_frame_holds_only_what_changed():
     worker.tick(0.05)
     before = pickle.loads(pickle.dumps(projection_of(sandbox)["tables"]))
     act(worker, sandbox, "fault power_off machine=worker-2")
-    frame = frame_of(sandbox, 1e9, is_calm=False)
+    frame = frame_of(sandbox, 1e9)
     for table, key, fields in frame["rows"]:
         if fields is None:
             del before[table][key]
@@ -249,6 +249,20 @@ def test_a_sandbox_opened_from_its_tape_comes_out_the_same():
 
     assert again.cluster.digest == sandbox.cluster.digest
     assert again.projection.tables == sandbox.projection.tables
+
+
+def test_a_checkpoint_drops_old_routine_changes_unless_they_are_causes():
+    worker, sandbox = opened()
+    act(worker, sandbox, "fault power_off machine=worker-2")
+    worker.run_folding(sandbox, sandbox.cluster.now + seconds(600))
+    recent = sandbox.cluster.world.journal.recent()
+
+    kept = checkpoints.worth_keeping(recent)
+
+    numbers = {change.number for change in kept}
+    assert len(kept) < 0.8 * len(recent) and kept[-100:] == list(recent[-100:])
+    assert all(change.fact.routine for change in recent if change.number not in numbers)
+    assert all(numbers.issuperset(change.because) for change in kept)
 
 
 def test_a_checkpoint_runs_on_as_the_straight_run(settings, tmp_path):
@@ -448,17 +462,33 @@ def test_reasons_of_one_sandbox_have_a_budget_that_fills_again():
 
 def test_in_a_crowd_quiet_clusters_take_turns_without_losing_time_and_who_is_acted_on_has_every_turn():
     worker = Worker()
-    crowd = [worker.open(UUID(int=number), Tape(SPEC), 0) for number in range(1, 61)]
+    crowd = [worker.open(UUID(int=number), Tape(SPEC), 0) for number in range(1, 31)]
     for sandbox in crowd:
         sandbox.viewers = 1
     act(worker, crowd[0], "fault isolate machine=worker-4")
 
-    turns = [worker.whose_turn(0.05, crowd[0].acted_at + 1) for _ in range(6)]
+    turns = [worker.whose_turn(0.05, crowd[0].acted_at + 0.1) for _ in range(6)]
 
     assert worker.shares == 3
     assert all(crowd[0] in turn for turn in turns)
     assert all(sum(each in turn for turn in turns) == 2 for each in crowd[1:])
     assert {round(each.waited, 2) for each in crowd} == {0.3}  # granted when it is run
+
+
+def test_in_a_crowd_a_cluster_has_fewer_and_fewer_turns_after_its_command():
+    worker = Worker()
+    crowd = [worker.open(UUID(int=number), Tape(SPEC), 0) for number in range(100)]
+    for sandbox in crowd:
+        sandbox.viewers = 1
+    act(worker, crowd[0], "fault isolate machine=worker-4")
+
+    ticks = []
+    for tick in range(1, 41):
+        if crowd[0] in worker.whose_turn(0.05, crowd[0].acted_at + tick * 0.0499):
+            crowd[0].waited = 0.0
+            ticks.append(tick)
+
+    assert ticks == [1, 2, 3, 5, 8, 10, 15, 20, 30, 40]
 
 
 def test_a_page_that_claims_to_have_seen_the_future_cannot_make_the_server_compute_it(monkeypatch):

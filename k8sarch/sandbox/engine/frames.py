@@ -8,7 +8,7 @@ from typing import Any
 from k8sarch.cluster import FAULTS
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.shown_messages import messages_shown
-from k8sarch.sandbox.limits import STILL_PERIOD, TIMERS_PERIOD, TIMERS_QUIET_PERIOD
+from k8sarch.sandbox.limits import STILL_PERIOD, TIMERS_PERIOD
 from k8sarch.sandbox.projection.commands import READING
 from k8sarch.sandbox.projection.projection import Patch
 from k8sarch.sandbox.projection.turning_points import Row, timed, told
@@ -57,19 +57,20 @@ def projection_after_jump(sandbox: Sandbox) -> Message:
     return {**projection_of(sandbox), "jumped": True}
 
 
-def frame_of(sandbox: Sandbox, now: float, is_calm: bool) -> Message | None:
-    """Return what changed since the last frame, or None. `now` is the real clock. A sandbox that `is_calm` is
-    checked less often. `judged` is a new verdict; the page gets it as `verdict` once it is saved."""
+def frame_of(sandbox: Sandbox, now: float, patience: float = 0.0) -> Message | None:
+    """Return what changed since the last frame, or None. `now` is the real clock. `patience`: real seconds
+    between two looks at its timers and its task, if that is more than usual. `judged` is a new verdict; the
+    page gets it as `verdict` once it is saved."""
     sandbox.absorb()
     cluster, output, task = sandbox.cluster, sandbox.output, sandbox.task
     rows = sandbox.projection.take_patch(sandbox.hides) + turning_points_patch(sandbox)
-    period = TIMERS_QUIET_PERIOD if is_calm else TIMERS_PERIOD
+    period = max(TIMERS_PERIOD, patience)
     rows += output.timers.patch(cluster, sandbox.projection, now, period, sandbox.hides)
     messages, chatter = messages_shown(sandbox)
     judged = verdict = None
     if task is not None:
         verdict = task.take_settled()
-        if now - task.looked >= STILL_PERIOD * (2 if is_calm else 1):
+        if now - task.looked >= max(STILL_PERIOD, patience):
             task.looked = now
             judged = verdict_of(sandbox)
     state = state_of(sandbox)

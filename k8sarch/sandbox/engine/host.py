@@ -8,7 +8,7 @@ import asyncio
 import contextvars
 import logging
 import time
-from collections import Counter
+from collections import Counter, deque
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Generator, Iterator
 from contextlib import ExitStack, asynccontextmanager, contextmanager, nullcontext, suppress
 from typing import Any, TypeVar
@@ -24,7 +24,7 @@ from django.utils.translation import gettext_noop
 from k8sarch.cluster import ApiCall, ByInstructor, Change, Command, CommandError, HangUp, Tape, release
 from k8sarch.database.transactions import CommitInDoubt
 from k8sarch.homes.process import process
-from k8sarch.sandbox.engine import travel_requests
+from k8sarch.sandbox.engine import collector, travel_requests
 from k8sarch.sandbox.engine.collector import Collector
 from k8sarch.sandbox.engine.component_views import ComponentViews
 from k8sarch.sandbox.engine.connection import Connection
@@ -44,11 +44,16 @@ from k8sarch.sandbox.limits import (
     DISMANTLED_AFTER,
     FRAME_PERIOD,
     IDLE_MAX,
+    OPENING_TURN,
     PLACE_KEPT,
     SANDBOXES_ALIVE_MAX,
     SLICE,
     START_OVER_PERIOD,
+    TAKEOVER_LASTS,
+    TAKEOVER_WAIT_MAX,
     TAPE_LINES_MAX,
+    TICK_BUDGET,
+    TICK_BUDGET_IN_TAKEOVER,
     UNUSED_KEPT,
     UNUSED_MAX,
 )
@@ -86,11 +91,13 @@ class Host:
         self.connections = Connections(self.leave)
         self.verdicts = Verdicts(self.worker)
         self.views = ComponentViews()
-        self.saver = Saver(self.worker)
+        self.saver = Saver(self.worker, lambda: self.is_taking_over)
         self.collector = Collector()
         self.queue = Queue()  # sandboxes that wait for a place on a full server
         self.left: dict[UUID, float] = {}  # sandbox -> when its last connection closed (real clock)
         self.opening: set[UUID] = set()  # sandboxes that are being opened, which takes a while
+        self.awaited = 0  # how many of them were in use until their server ended
+        self.awaited_at: deque[float] = deque([float("-inf")] * 3, 3)  # when the last ones began (real clock)
         self.unloading: set[UUID] = set()  # sandboxes that are closed, but not saved yet
         self.aside: set[asyncio.Task] = set()  # see run_aside()
         self.on_tick: list[Callable[[], None]] = []  # called after each tick of the clock
@@ -192,20 +199,25 @@ class Host:
         if sandbox is None:
             await self.start_watchdog()
             await self.make_room()
+            is_awaited = self.is_awaited(sandbox_id, since)
             self.opening.add(sandbox_id)
+            if is_awaited:
+                self.awaited += 1
+                self.awaited_at.append(time.monotonic())
             try:
                 if not await process.lock_sandbox(sandbox_id):
                     raise RequestError(
                         _("Another server still has this cluster open. Try again in a moment.")
                     )
                 while sandbox is None:
-                    sandbox = await self.load(sandbox_id, since)
+                    sandbox = await self.load(sandbox_id, since, is_awaited)
                 with ExitStack() as undo:
                     undo.callback(self.worker.close, sandbox_id)  # it must not stay half open
                     fault = await sync_to_async(fault_rows.fault_of)(sandbox_id)
                     undo.pop_all()
             finally:
                 self.opening.discard(sandbox_id)
+                self.awaited -= is_awaited
             sandbox.schedule(fault)
             self.saver.opened(sandbox)
             self.connections.streams[sandbox_id] = Streams()
@@ -213,10 +225,10 @@ class Host:
             self.left[sandbox_id] = time.monotonic() - PLACE_KEPT
         return sandbox
 
-    async def load(self, sandbox_id: UUID, since: int | None) -> Sandbox | None:
+    async def load(self, sandbox_id: UUID, since: int | None, is_awaited: bool) -> Sandbox | None:
         """Load a sandbox from the database. Returns None if one of its commands took too long; that command
         is now undone. Raises RequestError."""
-        kept = await sync_to_async(store.load)(sandbox_id)
+        kept = await sync_to_async(load_for_long)(sandbox_id)
         if kept is None:
             raise RequestError(_(GONE_SAYS))
         steps = self.worker.opening(
@@ -234,7 +246,7 @@ class Host:
         )
         try:
             with meter.span("open"):
-                sandbox = await self.in_slices(steps, is_urgent=self.is_awaited(sandbox_id, since))
+                sandbox = await self.in_slices(steps, is_urgent=is_awaited)
         except TooMuchWork as error:
             if not await sync_to_async(store.undo_command)(error.place):
                 raise RequestError(_(STOPPED)) from error
@@ -246,19 +258,35 @@ class Host:
         """Whether a member was working with this sandbox until their server ended."""
         return since is not None and all(visited != sandbox_id for visited, _ in self.visitors.values())
 
+    @property
+    def is_taking_over(self) -> bool:
+        """Whether several members wait for their clusters. Then other work should wait, if it can."""
+        return self.awaited > 1 or time.monotonic() - self.awaited_at[0] < TAKEOVER_LASTS
+
+    async def after_takeover(self) -> None:
+        """Wait until members no longer wait for their clusters, but not for long."""
+        ends = time.monotonic() + TAKEOVER_WAIT_MAX
+        while self.is_taking_over and time.monotonic() < ends:
+            await asyncio.sleep(TAKEOVER_LASTS / 2)
+
     async def in_slices(self, steps: Generator[None, None, Result], *, is_urgent: bool = False) -> Result:
         """Run `steps` in slices, and return the result. If several sandboxes are opened at once, they take
-        turns, so other work waits for one slice at most."""
+        turns, so other work waits for one slice at most. An urgent turn has many slices: otherwise a whole
+        class would wait until its last cluster is open."""
         while True:
             async with self.one_slice:
-                ends = time.perf_counter() + SLICE
-                try:
-                    next(steps)
-                    while time.perf_counter() < ends:
+                turn_ends = time.perf_counter() + (OPENING_TURN if is_urgent else 0)
+                while True:
+                    ends = time.perf_counter() + SLICE
+                    try:
                         next(steps)
-                except StopIteration as end:
-                    return end.value
-                await asyncio.sleep(SLICE / 5 if is_urgent else SLICE)  # time for other work
+                        while time.perf_counter() < ends:
+                            next(steps)
+                    except StopIteration as end:
+                        return end.value
+                    await asyncio.sleep(0 if is_urgent else SLICE)  # time for other work
+                    if time.perf_counter() >= turn_ends:
+                        break
 
     async def start_watchdog(self) -> None:
         """Start the watchdog before the first sandbox is opened. If the last process died while it carried
@@ -532,7 +560,7 @@ class Host:
     async def pace(self, sandbox_id: UUID, speed: float | None, is_paused: bool | None) -> None:
         """Change the speed, pause or play, and save it."""
         sandbox = await self.open(sandbox_id)
-        now, playback = sandbox.cluster.now, sandbox.playback
+        now, playback, sandbox.acted_at = sandbox.cluster.now, sandbox.playback, time.perf_counter()
         if speed is not None:
             playback.set_speed(now, speed)
         if is_paused:
@@ -540,7 +568,7 @@ class Host:
         elif is_paused is not None:
             playback.play(now)
             sandbox.undone = ""
-        with suppress(DatabaseError):  # the clocks are saved every second, too
+        with suppress(DatabaseError):  # the clocks are saved every few seconds, too
             await self.saver.save_pace(sandbox)
 
     async def travel(self, sandbox_id: UUID, request: Travel) -> None:
@@ -556,6 +584,7 @@ class Host:
                 raise RequestError(_(sandbox.stopped))
             was_paused, branch = sandbox.playback.is_paused, sandbox.branch
             travel_requests.carry_out(self.worker, sandbox, request)
+            sandbox.acted_at = time.perf_counter()
             if isinstance(request, DropBranch):
                 await sync_to_async(store.drop_branch)(sandbox_id, request.letter)
             if sandbox.branch is not branch:
@@ -698,7 +727,8 @@ class Host:
             now = time.monotonic()
             meter.note("late", now - due)
             LATENESS.observe(now - due)
-            for sent in self.worker.ticking(now - last, self.views.spent):
+            budget = TICK_BUDGET_IN_TAKEOVER if self.is_taking_over else TICK_BUDGET - self.views.spent
+            for sent in self.worker.ticking(now - last, budget):
                 if sent is not None:
                     await self.show(*sent, now)
                 else:
@@ -750,6 +780,14 @@ class Host:
             "desired": price.get("desired", 0),
             "at": sandbox.cluster.now,
         }
+
+
+def load_for_long(sandbox_id: UUID) -> store.SavedSandbox | None:
+    """Load a sandbox. The garbage collector would check all objects of its checkpoint, and free none."""
+    with collector.disabled():
+        kept = store.load(sandbox_id)
+        collector.freeze()
+    return kept
 
 
 def check_client(sandbox: Sandbox) -> None:

@@ -66,7 +66,7 @@ class Sandbox:
     is_mute: bool = False  # it stopped, and its viewers know
     reasons: Budget = field(default_factory=reasons_budget)  # for questions and component views
     waited: float = 0.0  # real seconds since its last turn
-    acted_at: float = float("-inf")  # real clock of the last command
+    acted_at: float = float("-inf")  # real clock of the last command, or change of its clock
     opened_at: float = field(default_factory=time.monotonic)
     rests_until: float = 0.0  # real clock; after a long slice other sandboxes come first
 
@@ -107,13 +107,16 @@ class Sandbox:
             return False
         return self.viewers > 0 or self.fault is not None or self.playback.runs_unwatched
 
-    def is_quiet(self, now: float) -> bool:
-        """Whether at the real instant `now` nobody uses it or waits for it."""
+    @property
+    def is_calm(self) -> bool:
+        """Whether it runs at most in real time, and nobody waits for a journey or for output."""
         is_changing = self.timeline.journey or self.timeline.comparison or self.timeline.has_jumped
         has_output = self.output.messages or self.output.notices
-        return (
-            now - self.acted_at > QUIET_AFTER and self.playback.is_calm and not is_changing and not has_output
-        )
+        return self.playback.is_calm and not is_changing and not has_output
+
+    def is_quiet(self, now: float) -> bool:
+        """Whether it is calm and has had no command shortly before the real instant `now`."""
+        return now - self.acted_at > QUIET_AFTER and self.is_calm
 
     def schedule(self, fault: ScheduledFault | None) -> None:
         """Carry out `fault` at its instant; see scheduled_faults.py. None changes nothing."""

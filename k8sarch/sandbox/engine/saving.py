@@ -1,10 +1,11 @@
-"""Saves the positions of the sandboxes once a second, and checkpoints that make a restart fast."""
+"""Saves the positions of the sandboxes every few seconds, and checkpoints that make a restart fast."""
 
 import asyncio
 import logging
 import time
 from collections.abc import Awaitable, Callable
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from typing import NamedTuple
 from uuid import UUID
 
@@ -14,11 +15,18 @@ from django.db import DatabaseError
 
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.worker import Worker
-from k8sarch.sandbox.limits import CHECKPOINT_PERIOD, CHECKPOINT_WORK, SNAPSHOTS_PACKED
+from k8sarch.sandbox.limits import (
+    CHECKPOINT_PERIOD,
+    CHECKPOINT_WORK,
+    CHECKPOINTS_A_SECOND,
+    CLOCKS_SAVED,
+    CLOCKS_WAIT_MAX,
+    SNAPSHOTS_PACKED,
+)
 from k8sarch.sandbox.meter import meter
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.timeline.branches import work_of
-from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile
+from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, World
 
 log = logging.getLogger(__name__)
 WRITERS = ThreadPoolExecutor(2, "checkpoints")  # each may keep a connection to the database
@@ -52,10 +60,12 @@ def is_outdated(last: Checkpointed, sandbox: Sandbox) -> bool:
 
 
 class Saver:
-    """Saves the sandboxes of `worker` in the background."""
+    """Saves the sandboxes of `worker` in the background. While `is_needed_elsewhere()`, people wait for the
+    processor, so it saves only the positions."""
 
-    def __init__(self, worker: Worker) -> None:
-        self.worker = worker
+    def __init__(self, worker: Worker, is_needed_elsewhere: Callable[[], bool]) -> None:
+        self.worker, self.is_needed_elsewhere = worker, is_needed_elsewhere
+        self.saves = 0  # since the positions were last saved
         self.snapshot_file = SnapshotFile(settings.DATA_DIR)
         self.checkpoints: dict[UUID, Checkpointed] = {}  # the last one of each sandbox
         self.task: asyncio.Task | None = None
@@ -69,9 +79,10 @@ class Saver:
         self.task, self.one_write = None, asyncio.Lock()
 
     def opened(self, sandbox: Sandbox) -> None:
-        """It may have no checkpoint. If another process may have to open it, one is due at once."""
-        here = checkpointed(sandbox)
-        self.checkpoints[sandbox.id] = here._replace(work=0, clock=0.0 if settings.HAS_HOMES else here.clock)
+        """Its only snapshots are those of its template and its checkpoint. It was opened from the later."""
+        start = sandbox.branch.snapshots.best(sandbox.cluster.now)
+        at, work = (start.at, start.work) if start is not None else (0, 0)
+        self.checkpoints[sandbox.id] = checkpointed(sandbox)._replace(clock=0.0, at=at, work=work)
 
     def closed(self, sandbox_id: UUID) -> None:
         self.checkpoints.pop(sandbox_id, None)
@@ -89,9 +100,6 @@ class Saver:
             return
         try:
             await task
-            if self.is_disk_refusing:  # a crash of PostgreSQL empties the table of checkpoints
-                for sandbox_id in self.checkpoints.keys() & self.worker.sandboxes.keys():
-                    self.opened(self.worker.sandboxes[sandbox_id])
             self.is_disk_refusing = False
         except (DatabaseError, OSError) as error:
             if not self.is_disk_refusing:  # only once, because the log may be on the same disk
@@ -99,14 +107,21 @@ class Saver:
             self.is_disk_refusing = True
 
     async def save(self, unload_idle: Callable[[], Awaitable[None]]) -> None:
-        await self.save_clocks()
-        await self.save_checkpoint()
+        moving = self.moving()
+        self.saves += 1
+        if self.saves * CLOCKS_SAVED >= len(moving) or self.saves >= CLOCKS_WAIT_MAX or self.is_disk_refusing:
+            await self.save_places(moving)
+            self.saves = 0
+        await self.save_checkpoints()
         await unload_idle()
         await self.pack_snapshots()
 
+    def moving(self) -> list[Sandbox]:
+        return [each for each in self.worker.sandboxes.values() if each.is_moving]
+
     async def save_clocks(self) -> None:
         """Save the position of every sandbox that somebody watches."""
-        await self.save_places([each for each in self.worker.sandboxes.values() if each.is_moving])
+        await self.save_places(self.moving())
 
     @staticmethod
     async def save_pace(sandbox: Sandbox) -> None:
@@ -114,38 +129,51 @@ class Saver:
         playback = sandbox.playback
         await sync_to_async(store.remember_pace)(sandbox.id, playback.speed, playback.is_paused)
 
-    async def save_places(self, sandboxes: list[Sandbox]) -> None:
+    async def save_places(self, sandboxes: list[Sandbox], *, are_used: bool = True) -> None:
         if sandboxes:
             async with self.one_write:
                 places = {sandbox.id: place_of(sandbox) for sandbox in sandboxes}
-                await sync_to_async(store.remember_places)(places)
+                await sync_to_async(store.remember_places)(places, are_used=are_used)
 
-    async def save_checkpoint(self) -> None:
-        """Write a checkpoint for the sandbox that has waited longest, if one is due."""
-        now = time.monotonic()
+    async def save_checkpoints(self) -> None:
+        """Write checkpoints for the sandboxes that have waited longest, if any are due."""
+        now, sandboxes = time.monotonic(), self.worker.sandboxes
         waiting = [
             (last.clock, sandbox_id)
             for sandbox_id, last in self.checkpoints.items()
             if now - last.clock >= CHECKPOINT_PERIOD
-            and sandbox_id in self.worker.sandboxes
-            and is_outdated(last, self.worker.sandboxes[sandbox_id])
-            and not self.worker.rests(self.worker.sandboxes[sandbox_id])
+            and sandbox_id in sandboxes
+            and is_outdated(last, sandboxes[sandbox_id])
         ]
-        if waiting:
-            sandbox = self.worker.sandboxes[min(waiting)[1]]
-            self.checkpoints[sandbox.id] = checkpointed(sandbox)
-            await self.write_checkpoint(sandbox)
+        for _clock, sandbox_id in sorted(waiting)[:CHECKPOINTS_A_SECOND]:
+            sandbox = sandboxes.get(sandbox_id)
+            if sandbox is not None and not self.worker.rests(sandbox) and not self.is_needed_elsewhere():
+                self.checkpoints[sandbox_id] = checkpointed(sandbox)
+                await self.write_checkpoint(sandbox)
 
     async def write_checkpoint(self, sandbox: Sandbox) -> None:
+        """Save a checkpoint and the position. The checkpoint is also a snapshot of the branch, because
+        packing it is most of the work for both."""
         with meter.span("checkpoint"), self.worker.measured(sandbox):
+            sandbox.absorb()
             taken = checkpoints.take(sandbox.cluster, sandbox.projection, sandbox.tape)
-        await sync_to_async(checkpoints.write, thread_sensitive=False, executor=WRITERS)(sandbox.id, taken)
+        snapshot = sandbox.branch.snapshots.add(sandbox.cluster, taken.world)
+        # A checkpoint beyond the saved position could not be opened.
+        await self.save_places([sandbox], are_used=False)
+        write = sync_to_async(self.write_both, thread_sensitive=False, executor=WRITERS)
+        snapshot.world = await write(sandbox.id, taken)
+
+    def write_both(self, sandbox_id: UUID, taken: checkpoints.Checkpoint) -> World:
+        """Write a checkpoint, and return its snapshot on the disk."""
+        packed = taken.world.packed()
+        checkpoints.write(sandbox_id, replace(taken, world=packed))
+        return self.snapshot_file.store(packed)
 
     async def pack_snapshots(self) -> None:
         """Move some old snapshots to the disk. They would take most of the memory of a class."""
         for _snapshot in range(SNAPSHOTS_PACKED):
             snapshot = self.worker.snapshot_to_pack()
-            if snapshot is None:
+            if snapshot is None or self.is_needed_elsewhere():
                 return
             move = sync_to_async(self.snapshot_file.store, thread_sensitive=False)
             snapshot.world = await move(snapshot.world)

@@ -3,7 +3,7 @@
 import gc
 import logging
 import time
-from collections.abc import Callable, Generator, Iterator
+from collections.abc import Callable, Generator, Iterable, Iterator
 from contextlib import contextmanager
 from functools import partial
 from itertools import takewhile
@@ -27,10 +27,13 @@ from k8sarch.sandbox.limits import (
     CATCH_UP_MAX,
     CATCH_UP_SPENT,
     CROWD,
+    FAST_FRAME_MAX,
+    FRAME_PERIOD,
     GC_THRESHOLDS,
     LONG_SLICE,
     OLDER_PERIOD,
     QUIET_AFTER,
+    QUIET_LOOKS,
     QUIET_TURN_MAX,
     RESTS,
     SLICE,
@@ -39,6 +42,7 @@ from k8sarch.sandbox.limits import (
     TEMPLATES_CHANGES,
     TEMPLATES_KEPT,
     TICK_BUDGET,
+    WAITS_AFTER_COMMAND,
 )
 from k8sarch.sandbox.meter import meter
 from k8sarch.sandbox.projection import why
@@ -48,6 +52,7 @@ from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.timeline.branches import FIRST, Branch, Snapshot
 from k8sarch.sandbox.timeline.look_ahead import LookAhead
 from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play, play_through, playing_through
+from k8sarch.sandbox.timeline.snapshot_file import World
 from k8sarch.sandbox.timeline.timeline import Timeline
 from k8sarch.sandbox.watchdog import TooMuchWork, watchdog
 
@@ -86,7 +91,7 @@ class Worker:
         sandbox_id: UUID,
         tape: Tape,
         position: int,
-        checkpoint: tuple[Cluster, Projection] | None = None,
+        checkpoint: tuple[Cluster, Projection, World] | None = None,
         speed: float = 1,
         is_paused: bool = False,
         since: int | None = None,
@@ -109,7 +114,11 @@ class Worker:
         template = yield from self.warming_up(sandbox_id, spec)
         for each in branches.values():
             each.snapshots = template.snapshots_for(each)
-        cluster, projection = checkpoint or self.beginning(branch, position, template)
+        if checkpoint is None:
+            cluster, projection = self.beginning(branch, position, template)
+        else:
+            cluster, projection, world = checkpoint
+            branch.snapshots.add(cluster, world)
         timeline = Timeline(branch, cluster, projection, branches, is_past)
         has_just_arrived = not is_past and position == spec.arrival
         is_paused = is_paused or (spec.waits_for_learner and has_just_arrived and not is_held)
@@ -331,22 +340,22 @@ class Worker:
 
     # Time
 
-    def tick(self, real_seconds: float, spent: float = 0.0) -> dict[UUID, dict[str, Any]]:
+    def tick(self, real_seconds: float, budget: float = TICK_BUDGET) -> dict[UUID, dict[str, Any]]:
         """Let real time pass for all sandboxes without pauses; returns the new frames."""
-        return dict(sent for sent in self.ticking(real_seconds, spent) if sent is not None)
+        return dict(sent for sent in self.ticking(real_seconds, budget) if sent is not None)
 
     def ticking(
-        self, real_seconds: float, spent: float = 0.0
+        self, real_seconds: float, budget: float = TICK_BUDGET
     ) -> Iterator[tuple[UUID, dict[str, Any]] | None]:
         """Let real time pass for all sandboxes, in pieces of some milliseconds. Yields the new frames, and
-        None where other work may run; sandboxes may be changed or closed there. `spent`: real seconds of the
-        tick's budget that are already used."""
+        None where other work may run; sandboxes may be changed or closed there. `budget`: real seconds in
+        which their clocks may run."""
         now = time.perf_counter()
         turns = self.whose_turn(real_seconds, now)
         for sandbox in turns:
             waited, sandbox.waited = sandbox.waited, 0.0
             sandbox.playback.grant(sandbox.cluster.now, waited, sandbox.is_moving, sandbox.is_past)
-        yield from self.share_out(TICK_BUDGET - spent)
+        yield from self.share_out(turns, budget)
         piece = 0.0
         for place, sandbox in enumerate(turns):
             if not self.has(sandbox) or (self.shares > 1 and not self.is_framed(place, sandbox, now)):
@@ -375,7 +384,9 @@ class Worker:
         turns = []
         for place, sandbox in enumerate(self.sandboxes.values()):
             sandbox.waited += real_seconds
-            if (place + self.ticks) % self.shares == 0 or not sandbox.is_quiet(now):
+            age = now - sandbox.acted_at
+            is_in_use = age <= QUIET_AFTER and sandbox.waited >= WAITS_AFTER_COMMAND * age
+            if (place + self.ticks) % self.shares == 0 or is_in_use or not sandbox.is_calm:
                 turns.append(sandbox)
         return turns
 
@@ -384,26 +395,26 @@ class Worker:
         fast towards a scheduled fault gets few frames, because it would never arrive otherwise."""
         is_changing = bool(sandbox.output.notices) or sandbox.timeline.has_jumped
         is_own = now - sandbox.acted_at <= QUIET_AFTER or is_changing
-        return is_own or sandbox.is_quiet(now) or (place + self.ticks) % self.shares == 0
+        return is_own or sandbox.is_calm or (place + self.ticks) % min(self.shares, FAST_FRAME_MAX) == 0
 
     def framed(self, sandbox: Sandbox, now: float) -> dict[str, Any] | None:
         """Return its frame. If even that fails, the sandbox stops, and its viewers get one last frame."""
         if sandbox.is_mute:
             return None
-        is_calm = self.shares > 1 and sandbox.is_quiet(now)
+        patience = QUIET_LOOKS * self.shares * FRAME_PERIOD if sandbox.is_quiet(now) else 0.0
         try:
-            return self.compute(sandbox, frames.frame_of, sandbox, now, is_calm)
+            return self.compute(sandbox, frames.frame_of, sandbox, now, patience)
         except TooMuchWork as error:
             sandbox.is_mute, sandbox.stopped, sandbox.overworked = True, STOPPED, error.place
         except (Broken, CommandError):
             sandbox.is_mute, sandbox.stopped = True, STOPPED
         return frames.last_frame_of(sandbox)
 
-    def share_out(self, budget: float) -> Iterator[None]:
+    def share_out(self, sandboxes: Iterable[Sandbox], budget: float) -> Iterator[None]:
         """Run sandboxes in turn, slice by slice, until all are done or `budget` real seconds are used up,
         with pauses in between. The next tick starts with the next sandbox."""
         piece = 0.0
-        waiting = [sandbox for sandbox in self.sandboxes.values() if self.lags(sandbox)]
+        waiting = [sandbox for sandbox in sandboxes if self.lags(sandbox)]
         if waiting:
             first = self.turn % len(waiting)
             waiting = waiting[first:] + waiting[:first]
@@ -527,8 +538,8 @@ class Worker:
             self.arrived(sandbox)
 
     def look_ahead(self, sandbox: Sandbox, ends: float) -> None:
-        """Look for the next turning point until the real instant `ends`. The first call only copies the
-        cluster, which takes a whole slice."""
+        """Look for the next turning point until the real instant `ends`. The first call only takes a
+        snapshot, which takes a whole slice."""
         playback, approach = sandbox.playback, sandbox.playback.approach
         assert approach is not None, "no turning point is approached"
         if sandbox.look_ahead is None:

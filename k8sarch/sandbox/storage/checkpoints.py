@@ -7,38 +7,48 @@ beginning.
 
 import hmac
 import pickle
-import zlib
+from collections.abc import Sequence
 from dataclasses import dataclass
 from hashlib import sha256
 from types import ModuleType
+from typing import NamedTuple
 from uuid import UUID
 
+import brotli
 from django.conf import settings
 
-from k8sarch.cluster import Change, Cluster, Tape, WorldSnapshot, release
-from k8sarch.sandbox.limits import CHECKPOINTS_BYTES_MAX
+from k8sarch.cluster import Change, Cluster, PackedSnapshot, Tape, WorldSnapshot, release
+from k8sarch.sandbox.limits import CHECKPOINT_ROUTINE_KEPT, CHECKPOINTS_BYTES_MAX
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.storage import checkpoint_files, checkpoint_rows
 
 SIGNATURE = 32
+LAYOUT = b"2"  # of the pickled tuple
 
 
-def signed(content: bytes) -> bytes:
-    """Put a signature of `content` and the release in front of `content`."""
-    return hmac.digest(settings.SECRET_KEY.encode(), release().encode() + content, sha256) + content
+class Restored(NamedTuple):
+    """The cluster of a checkpoint, its projection, and both as a snapshot."""
+
+    cluster: Cluster
+    projection: Projection
+    world: PackedSnapshot
 
 
-def verified(content: bytes) -> tuple[Cluster, Projection, bytes] | None:
-    """Return the cluster, its projection and the name of its tape; None if the bytes are damaged, or signed
-    by another server or release."""
+def signature_of(body: bytes) -> bytes:
+    """Sign `body` and the release."""
+    return hmac.digest(settings.SECRET_KEY.encode(), release().encode() + LAYOUT + body, sha256)
+
+
+def verified(content: bytes) -> tuple[Restored, bytes] | None:
+    """Return what a checkpoint holds, and the name of its tape; None if the bytes are damaged, or signed by
+    another server or release."""
     signature, body = content[:SIGNATURE], content[SIGNATURE:]
-    if not hmac.compare_digest(
-        signature, hmac.digest(settings.SECRET_KEY.encode(), release().encode() + body, sha256)
-    ):
+    if not hmac.compare_digest(signature, signature_of(body)):
         return None
     try:
-        snapshot, recent, name = pickle.loads(zlib.decompress(body))  # noqa: S301 - signed by this server
-        cluster, projection = snapshot.restore()
+        world, changes, name = pickle.loads(body)  # noqa: S301 - signed by this server
+        cluster, projection = world.restore()
+        recent = pickle.loads(brotli.decompress(changes))  # noqa: S301
     except (ImportError, AttributeError):  # the release covers the cluster only; another class has moved
         return None
     assert isinstance(cluster, Cluster) and isinstance(projection, Projection), (
@@ -53,28 +63,41 @@ def verified(content: bytes) -> tuple[Cluster, Projection, bytes] | None:
     if any(old.keys() != new.keys() for old, new in parts):
         return None  # written by another release
     cluster.world.journal.recall(recent)
-    return cluster, projection, name
+    return Restored(cluster, projection, world), name
 
 
 @dataclass(frozen=True, slots=True)
 class Checkpoint:
     """A checkpoint in memory. Writing it takes longer and can be done in another thread."""
 
-    snapshot: WorldSnapshot
+    world: WorldSnapshot | PackedSnapshot
     recent: tuple[Change, ...]
     name: bytes
 
     def packed(self) -> bytes:
         """Return the cluster, its projection, the recent changes and the name of the tape, signed. The
         changes answer questions after a restart."""
-        content = pickle.dumps((self.snapshot, self.recent, self.name), protocol=pickle.HIGHEST_PROTOCOL)
-        return signed(zlib.compress(content, 1))
+        changes = brotli.compress(pickle.dumps(worth_keeping(self.recent)), quality=1)
+        body = pickle.dumps((self.world.packed(), changes, self.name))
+        return signature_of(body) + body
+
+
+def worth_keeping(changes: Sequence[Change]) -> list[Change]:
+    """Return the newest changes, all that are not routine, and their causes. The others would take a third of
+    the time to write and to open a checkpoint. A question about them replays the tape."""
+    kept: list[Change] = []
+    causes: set[int] = set()
+    for age, change in enumerate(reversed(changes)):
+        if age < CHECKPOINT_ROUTINE_KEPT or change.number in causes or not change.fact.routine:
+            kept.append(change)
+            causes.update(change.because)
+    return kept[::-1]
 
 
 def take(cluster: Cluster, projection: Projection, tape: Tape) -> Checkpoint:
-    """Take a checkpoint of a cluster that plays `tape`."""
-    snapshot = WorldSnapshot((cluster, projection))
-    return Checkpoint(snapshot, cluster.world.journal.recent(), name_of(tape, cluster.given))
+    """Take a checkpoint of a cluster that plays `tape`. The projection must have all its changes."""
+    world = WorldSnapshot((cluster, projection))
+    return Checkpoint(world, cluster.world.journal.recent(), name_of(tape, cluster.given))
 
 
 def name_of(tape: Tape, given: int) -> bytes:
@@ -94,16 +117,17 @@ def write(sandbox_id: UUID, checkpoint: Checkpoint) -> None:
     shelf().remove_surplus(CHECKPOINTS_BYTES_MAX)
 
 
-def load(sandbox_id: UUID, tape: Tape, position: int) -> tuple[Cluster, Projection] | None:
-    """Return the cluster and projection of the sandbox's checkpoint. Returns None if there is none, if
-    another release wrote it, or if it is not on the way to `position` of `tape`."""
+def load(sandbox_id: UUID, tape: Tape, position: int) -> Restored | None:
+    """Restore the sandbox's checkpoint. Returns None if there is none, if another release wrote it, or if it
+    is not on the way to `position` of `tape`."""
     found = verified(shelf().read(sandbox_id))
     if found is None:
         return None
-    cluster, projection, name = found
+    restored, name = found
+    cluster = restored.cluster
     is_on_the_way = cluster.now <= position and name == name_of(tape, cluster.given)
     is_complete = not any(at < cluster.now for at, _ in tape.lines[cluster.given : cluster.given + 1])
-    return (cluster, projection) if is_on_the_way and is_complete else None
+    return restored if is_on_the_way and is_complete else None
 
 
 def remove(sandbox_ids: list[UUID]) -> None:

@@ -12,7 +12,7 @@ from django.utils import timezone
 from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import Cluster, ClusterSpec, Tape, release, spec_from
+from k8sarch.cluster import ClusterSpec, Tape, release, spec_from
 from k8sarch.homes.process import reload_elsewhere
 from k8sarch.sandbox.limits import (
     BRANCHES_PER_ATTEMPT,
@@ -25,7 +25,6 @@ from k8sarch.sandbox.limits import (
     VISITOR_COMMANDS_MAX,
 )
 from k8sarch.sandbox.models import BranchRecord, SandboxRecord, TapeLine
-from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.storage import checkpoints
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.watchdog import Place as StepPlace
@@ -74,7 +73,7 @@ class SavedSandbox:
     held: bool
     halted: bool
     undone: str
-    checkpoint: tuple[Cluster, Projection] | None
+    checkpoint: checkpoints.Restored | None
 
     @property
     def tape(self) -> Tape:
@@ -225,7 +224,8 @@ def commands_max(record: SandboxRecord) -> int:
 def has_all_commands(record: SandboxRecord) -> bool:
     """Whether the owner's clusters have as many commands as they may have."""
     lines = TapeLine.objects.filter(branch__sandbox__owner=record.owner).order_by()
-    return lines[commands_max(record) - 1 :].exists()
+    has_many = lines[min(VISITOR_COMMANDS_MAX, MEMBER_COMMANDS_MAX) - 1 :].exists()  # saves most a query
+    return has_many and lines[commands_max(record) - 1 :].exists()
 
 
 def manifest_letters(record: SandboxRecord) -> int:
@@ -355,9 +355,10 @@ class Place:
     ends: dict[str, tuple[int, str, dict[str, Any] | None]]
 
 
-def remember_places(places: dict[UUID, Place]) -> None:
-    """Save the positions and clocks of sandboxes. This happens every second for all of them, so it uses two
-    prepared statements. Rows of sandboxes that were deleted or restarted in the meantime do not match."""
+def remember_places(places: dict[UUID, Place], *, are_used: bool = True) -> None:
+    """Save the positions and clocks of sandboxes, and that they are used now. This happens often for all of
+    them, so it uses two prepared statements. Rows of sandboxes that were deleted or restarted in the meantime
+    do not match."""
     now = timezone.now()
     ends = [
         {
@@ -384,9 +385,8 @@ def remember_places(places: dict[UUID, Place]) -> None:
         for sandbox_id, place in places.items()
     ]
     with transaction.atomic():
-        update_each(
-            SandboxRecord, ("position", "speed", "paused", "branch", "used"), ("id", "attempt"), spots
-        )
+        fields = ("position", "speed", "paused", "branch", *(["used"] if are_used else []))
+        update_each(SandboxRecord, fields, ("id", "attempt"), spots)
         update_each(BranchRecord, ("end", "digest"), ("sandbox", "attempt", "letter", "dropped"), ends)
         for sandbox_id, place in places.items():
             for letter, (_end, _digest, bands) in place.ends.items():

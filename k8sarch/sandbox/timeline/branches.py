@@ -81,17 +81,20 @@ class Snapshots:
         return not full and min(work - below, self.kept[place].work - work) >= self.spacing
 
     def take(self, cluster: Cluster, projection: Projection) -> None:
-        """Take a snapshot here. If there are more than SNAPSHOTS_MAX, delete the least useful one. Older
-        snapshots are therefore further apart than new ones."""
-        snapshot = Snapshot(
-            cluster.now, cluster.world.journal.count, work_of(cluster), WorldSnapshot((cluster, projection))
-        )
+        """Take a snapshot here."""
+        self.add(cluster, WorldSnapshot((cluster, projection)))
+
+    def add(self, cluster: Cluster, world: World) -> Snapshot:
+        """Add `world`, which is a snapshot of `cluster` as it is now. If there are more than SNAPSHOTS_MAX,
+        delete the least useful one. Older snapshots are therefore further apart than new ones."""
+        snapshot = Snapshot(cluster.now, cluster.world.journal.count, work_of(cluster), world)
         self.taken = snapshot.work
         self.spacing = SNAPSHOT_SPACING * max(1, snapshot.world.size // SNAPSHOT_USUAL_BYTES)
         self.is_small = snapshot.world.size < SNAPSHOT_USUAL_BYTES
         self.kept.insert(bisect_right(self.kept, snapshot.work, key=lambda each: each.work), snapshot)
         if len(self.kept) > SNAPSHOTS_MAX:
             self.thin()
+        return snapshot
 
     def thin(self) -> None:
         """Delete the snapshot whose neighbours are closest together; the oldest of several."""
@@ -105,9 +108,7 @@ class Snapshots:
     def to_pack(self) -> Snapshot | None:
         """Return the oldest snapshot that is worth compressing. The first is not, because new clusters are
         cloned from it; nor is the newest, because it shares most of its memory with the cluster."""
-        return next(
-            (snapshot for snapshot in self.kept[1:-1] if isinstance(snapshot.world, WorldSnapshot)), None
-        )
+        return next((each for each in self.kept[1:-1] if isinstance(each.world, WorldSnapshot)), None)
 
     def size(self) -> int:
         """Return the bytes of the snapshots in memory, without what they share with the cluster."""

@@ -27,12 +27,15 @@ class LookAhead:
     are those up to there.
     """
 
+    cluster: Cluster
+    projection: Projection
+
     def __init__(self, timeline: Timeline, named: tuple[Named, ...], keeps_way: bool = False) -> None:
         self.branch = copy(timeline.branch)  # without the commands that somebody gives from now on
         self.named = named
         self.begun = self.clear_until = timeline.cluster.now
-        self.cluster, self.projection = WorldSnapshot((timeline.cluster, timeline.projection)).restore()
-        rows = self.projection.turning_points.rows
+        self.start: WorldSnapshot | None = WorldSnapshot((timeline.cluster, timeline.projection))
+        rows = timeline.projection.turning_points.rows
         self.known = set(rows)
         coming = (row["at"] for row in timed(rows, named).values() if row["at"] > self.begun)
         self.last = min(coming, default=None)  # a turning point in time
@@ -43,14 +46,19 @@ class LookAhead:
         self.changes: tuple[Change, ...] = ()
         self.follower: tuple[Cluster, Projection] | None = None  # see state_at()
         if keeps_way:
-            self.snapshots.take(self.cluster, self.projection)
+            self.snapshots.add(timeline.cluster, self.start)
 
     @property
     def is_done(self) -> bool:
         return self.found is not None or self.is_over
 
     def run(self, ends: float) -> None:
-        """Continue until the turning point is found, at most up to the real instant `ends`."""
+        """Continue until the turning point is found, at most up to the real instant `ends`. The first call
+        only restores the copy, which takes a whole slice."""
+        if self.start is not None:
+            self.cluster, self.projection = self.start.restore()
+            self.start = None
+            return
         if self.is_done:
             return
         has_arrived = False

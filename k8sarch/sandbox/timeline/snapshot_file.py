@@ -29,7 +29,7 @@ class SnapshotFile:
 
     def store(self, world: "World") -> "World":
         """Return the snapshot compressed, and in the file if possible. This can run in any thread."""
-        if not isinstance(world, WorldSnapshot):
+        if isinstance(world, StoredSnapshot):
             return world
         packed = world.packed()
         with self.lock:

@@ -11,17 +11,67 @@ import time
 from collections.abc import Awaitable, Callable
 from typing import Any
 
-from k8sarch.sandbox.limits import BEAT_PERIOD
+from k8sarch.sandbox.limits import ACCEPT_WAIT_MAX, BEAT_PERIOD
+from k8sarch.site.limits import TRY_AGAIN
 
 BEAT = '{"kind":"beat"}'
 Application = Callable[[dict[str, Any], Callable, Callable], Awaitable[None]]
+
+
+def wants_heartbeat(scope: dict[str, Any]) -> bool:
+    return scope["type"] == "websocket" and b"beat=1" in scope["query_string"].split(b"&")
+
+
+def with_early_heartbeat(application: Application) -> Application:
+    """Wrap `application` so that sockets get heartbeats while they wait to be accepted: for a takeover, or
+    behind a whole class. Otherwise their pages would give up, and all would have to wait again. A browser
+    also opens only one socket at a time."""
+
+    async def waiting(scope: dict[str, Any], receive: Callable, send: Callable) -> None:
+        if not wants_heartbeat(scope):
+            await application(scope, receive, send)
+            return
+        lobby = Lobby(send)
+        try:
+            await application(scope, receive, lobby.send)
+        finally:
+            lobby.task.cancel()
+
+    return waiting
+
+
+class Lobby:
+    """Accepts a socket if the application takes longer than BEAT_PERIOD to answer, and sends heartbeats until
+    it does. Nothing else is sent before the application has checked the socket."""
+
+    def __init__(self, send: Callable[[dict[str, Any]], Awaitable[None]]) -> None:
+        self.send_on = send
+        self.has_accepted = False
+        self.task = asyncio.get_running_loop().create_task(self.beat())
+
+    async def send(self, message: dict[str, Any]) -> None:
+        self.task.cancel()
+        if self.has_accepted and message["type"] == "websocket.accept":
+            return
+        if self.has_accepted and message["type"] == "websocket.close":
+            message = {"code": TRY_AGAIN, **message}  # which a page also does after a refused handshake
+        await self.send_on(message)
+
+    async def beat(self) -> None:
+        await asyncio.sleep(BEAT_PERIOD)
+        self.has_accepted = True
+        await self.send_on({"type": "websocket.accept"})
+        for _ in range(int(ACCEPT_WAIT_MAX / BEAT_PERIOD)):
+            await self.send_on({"type": "websocket.send", "text": BEAT})
+            await asyncio.sleep(BEAT_PERIOD)
+        await self.send_on({"type": "websocket.close", "code": TRY_AGAIN})
 
 
 def with_heartbeat(application: Application) -> Application:
     """Wrap `application` so that its quiet sockets get a heartbeat."""
 
     async def beating(scope: dict[str, Any], receive: Callable, send: Callable) -> None:
-        if b"beat=1" not in scope["query_string"].split(b"&"):
+        if not wants_heartbeat(scope):
             await application(scope, receive, send)
             return
         pulse = Pulse(send)

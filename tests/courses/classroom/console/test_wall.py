@@ -12,7 +12,7 @@ from courses.classroom import classes
 from courses.classroom.console.glyph import GLYPH_WIDTH, boxes
 from courses.classroom.console.sparks import SPARK_WIDTH, STEP, WINDOW, Sparks
 from courses.classroom.console.wall import WALLS, wall_of
-from courses.classroom.consumers import seconds_until_update
+from courses.classroom.consumers import LiveClassConsumer, seconds_until_update, updating, wall_period
 from courses.learning import progress, reports
 from courses.limits import SPARK_POINTS
 from courses.models import Hand, LessonProgress, Step
@@ -189,6 +189,18 @@ def test_the_wall_shows_the_lesson_worked_on_last_and_what_was_predicted_there(r
 def test_walls_look_together_and_at_most_twice_a_second_over_time(now):
     assert 0.25 <= seconds_until_update(now) < 0.75
     assert round((now + seconds_until_update(now)) / 0.5, 6) % 1 == 0
+
+
+@pytest.mark.parametrize(("views", "period"), [(1, 0.5), (4, 2.0), (100, 3.0)])
+def test_many_walls_are_updated_less_often(views, period):
+    walls = [LiveClassConsumer() for _ in range(views)]
+    for wall in walls:
+        wall.cost = 0.02
+    updating.update(walls)
+    try:
+        assert wall_period() == period
+    finally:
+        updating.clear()
 
 
 def test_a_tile_shows_the_cluster_that_its_learner_used_last():

@@ -65,16 +65,18 @@ class Door:
             return
         opening = await opening_of(receive)
         ends = time.monotonic() + TAKEOVER_WAIT_MAX
+        known = None
         while hops < HOPS_MAX and time.monotonic() < ends:
             try:
                 async with self.turns.turn(network_in(scope)):
-                    visitor, owner = await process.ask(self.find_owner, scope)
+                    visitor, owner = await process.ask(self.find_owner, scope, known)
             except DataError:
                 await refuse(scope, send, 400, NOT_READABLE)
                 return
             except DatabaseError:
                 await asyncio.sleep(2 * LOOK_PERIOD)
                 continue
+            known = visitor
             if not visitor.home or (owner is not None and owner.id == process.id):
                 ROUTED.labels("served").inc()
                 with self.own_homes.visit(visitor, scope, send) as visit:
@@ -87,6 +89,8 @@ class Door:
                 if await self.pipe_to(owner, way, opening.get("body", b"")):
                     ROUTED.labels("piped").inc()
                     return
+                if way.is_refused:
+                    process.note_refusal(owner.id)
                 if way.has_answered or not way.may_repeat:
                     ROUTED.labels("broken").inc()
                     await break_off(way)
@@ -95,8 +99,8 @@ class Door:
         ROUTED.labels("refused").inc()
         await refuse(scope, send, 503, NO_SERVER)
 
-    def find_owner(self, scope: Scope) -> tuple[Visitor, Process | None]:
-        visitor = self.identify(scope)
+    def find_owner(self, scope: Scope, known: Visitor | None) -> tuple[Visitor, Process | None]:
+        visitor = known or self.identify(scope)
         return visitor, leases.owner_of(visitor.home, process.me) if visitor.home else None
 
     async def pipe_to(self, owner: Process, way: Pipe, body: bytes) -> bool:

@@ -14,10 +14,10 @@ from typing import Any
 from uuid import UUID
 
 from django.db import IntegrityError, OperationalError, transaction
-from django.db.models import Count, Q
+from django.db.models import Count, Q, QuerySet
 from django.db.models.functions import Now
 
-from k8sarch.homes.limits import CLASS_LOAD, LEASE
+from k8sarch.homes.limits import CLASS_LOAD, LEASE, LEASE_IF_REFUSING
 from k8sarch.homes.models import CLASS, Home, Process, SandboxLock
 
 # FOR KEY SHARE blocks a DELETE of the row, but not the UPDATE of a heartbeat. The timeout ends a transaction
@@ -62,10 +62,15 @@ def renew(me: UUID, **state: Any) -> None:
     Process.objects.filter(id=me).update(until=from_now(LEASE), **state)
 
 
-def take_over_expired() -> list[str]:
+def take_over_expired(refusing: Iterable[UUID] = ()) -> list[str]:
     """Delete the processes whose lease has ended, and return their names. One that has an open transaction is
-    left for the next call."""
-    expired = Process.objects.filter(until__lt=Now())
+    left for the next call.
+
+    Those in `refusing` have refused a connection. They need to miss only one heartbeat. If one of them is
+    alive after all, the fence makes that mistake safe.
+    """
+    is_refusing = Q(id__in=list(refusing), until__lt=from_now(LEASE - LEASE_IF_REFUSING))
+    expired = Process.objects.filter(Q(until__lt=Now()) | is_refusing)
     if not expired.exists():
         return []
     with transaction.atomic():
@@ -122,13 +127,30 @@ def claim(process_id: UUID, key: str) -> None:
     Home.objects.bulk_create([Home(key=key, process_id=process_id)], ignore_conflicts=True)
 
 
+def available() -> QuerySet[Process]:
+    """The processes that can take a home: they are not leaving, and have not missed heartbeats."""
+    return Process.objects.filter(is_leaving=False, until__gt=from_now(LEASE / 2))
+
+
 def emptiest(me: UUID) -> Process | None:
     """Choose the process for a new home. That is `me`, which saves a pipe, unless another one has a whole
-    class less to do. Processes that are leaving or have missed heartbeats are left out."""
-    candidates = Process.objects.filter(is_leaving=False, until__gt=from_now(LEASE / 2)).annotate(
+    class less to do."""
+    candidates = available().annotate(
         load=Count("homes") + (CLASS_LOAD - 1) * Count("homes", filter=Q(homes__key__startswith=CLASS))
     )
     return min(candidates, key=lambda each: each.load - (CLASS_LOAD - 1) * (each.id == me), default=None)
+
+
+@transaction.atomic
+def pass_on(me: UUID, key: str, sockets_max: int) -> str:
+    """Give a home to the process with the fewest sockets, if that has at most `sockets_max` and can read our
+    checkpoints. Returns the name of that process, or ""."""
+    release = Process.objects.filter(id=me).values("release")
+    others = available().filter(release__in=release, sockets__lte=sockets_max).exclude(id=me)
+    chosen = others.order_by("sockets").first()
+    if chosen is None or not Home.objects.filter(key=key, process=me).update(process=chosen):
+        return ""
+    return chosen.name
 
 
 def release(me: UUID, keys: Iterable[str]) -> None:

@@ -20,7 +20,9 @@ from k8sarch.homes.limits import (
     HOME_IDLE_MAX_LEAVING,
     HOMES_RELEASED_A_SECOND,
     LOOK_PERIOD,
+    PASS_ON_PERIOD,
     RECHECK_PERIOD,
+    SOCKETS_A_PROCESS,
 )
 from k8sarch.homes.models import CLASS
 from k8sarch.homes.process import process
@@ -71,6 +73,7 @@ class OwnHomes:
         self.sockets: set[Visit] = set()
         self.looked = 0.0  # when the reading of `process.look` began
         self.deadline = 0.0  # of leaving
+        self.moved = 0.0  # when a class last came or was passed on
         process.on_look.append(self.follow)
 
     @contextmanager
@@ -98,6 +101,7 @@ class OwnHomes:
         if home not in self.used:
             if home.startswith(CLASS):
                 log.info("This process now serves %s.", home)
+                self.moved = time.monotonic()
             home_arrived.send(type(self), key=home)
         self.used[home] = time.monotonic()
 
@@ -112,7 +116,7 @@ class OwnHomes:
             self.use(home)
 
     async def run(self) -> None:
-        await asyncio.gather(every_look(self.tidy), every_look(self.recheck))
+        await asyncio.gather(every_look(self.tidy), every_look(self.recheck), every_look(self.pass_on))
 
     async def tidy(self) -> None:
         """Close the sockets of homes that have moved, and release the homes that nobody uses."""
@@ -124,6 +128,18 @@ class OwnHomes:
         idle = [home for home, used in self.used.items() if used < since and home not in self.users]
         if idle:
             await process.ask(leases.release, process.me, idle)
+
+    async def pass_on(self) -> None:
+        """If this process is more than half full, give its smallest class to one that has much less to do.
+        After some failures, one process could otherwise keep all classes while the others are idle."""
+        count = len(self.sockets)
+        if count <= SOCKETS_A_PROCESS or time.monotonic() - self.moved < PASS_ON_PERIOD:
+            return
+        self.moved = time.monotonic()
+        sizes = Counter(visit.visitor.home for visit in self.sockets if visit.visitor.home.startswith(CLASS))
+        for home, size in sizes.most_common()[-1:]:
+            if name := await process.ask(leases.pass_on, process.me, home, count - 2 * size):
+                log.info("This process has %d sockets, so %s now serves %s.", count, name, home)
 
     async def recheck(self) -> None:
         """Close the sockets whose user has signed out, lost a right, or changed homes."""

@@ -63,11 +63,11 @@ def new_client() -> aiohttp.ClientSession:
 
 class Pipe:
     """One try to pass a request on. `has_answered`: the client has got the beginning of an answer.
-    `may_repeat`: trying again cannot do anything twice."""
+    `may_repeat`: trying again cannot do anything twice. `is_refused`: nothing listens at that address."""
 
     def __init__(self, client: aiohttp.ClientSession, scope: Scope, hops: int, receive: Receive, send: Send):
         self.client, self.scope, self.receive, self.send = client, scope, receive, send
-        self.has_answered = False
+        self.has_answered = self.is_refused = False
         self.may_repeat = scope.get("method", "GET") in ("GET", "HEAD")
         mark = SIGNER.sign(f"{hops + 1} {(scope.get('client') or [''])[0]}")
         self.headers = [(HEADER.decode(), mark)] + [
@@ -85,8 +85,9 @@ class Pipe:
                 await self.pass_socket(url)
             else:
                 await first_of(self.pass_request(url, body), self.receive())  # which ends with the client
-        except (aiohttp.ClientConnectorError, aiohttp.ConnectionTimeoutError):
+        except (aiohttp.ClientConnectorError, aiohttp.ConnectionTimeoutError) as error:
             self.may_repeat = True  # nothing was sent
+            self.is_refused = isinstance(error.__cause__, ConnectionRefusedError)
             return False
         except BROKEN:
             return False

@@ -56,6 +56,7 @@ class ThisProcess:
         self.threads = ThreadPoolExecutor(DATABASE_THREADS, "homes")
         self.has_ended = threading.Event()
         self.loop_turned = 0.0  # monotonic
+        self.refusals: dict[UUID, float] = {}  # process → when it last refused a connection (monotonic)
 
     @property
     def me(self) -> UUID:
@@ -110,12 +111,18 @@ class ThisProcess:
                 if now - last > LEASE / 2:
                     works_since = now
                 last, used = now, time.process_time()
-                for name in leases.take_over_expired() if now - works_since > LEASE else ():
+                refusing = [other for other, at in self.refusals.items() if now - at < LEASE]
+                for name in leases.take_over_expired(refusing) if now - works_since > LEASE else ():
                     TAKEOVERS.inc()
                     log.warning("The lease of %s has ended. Its homes are free.", name)
             except DatabaseError as error:
                 HEARTBEAT_FAILURES.inc()
                 log.warning("The lease could not be renewed: %s", str(error).partition("\n")[0])
+
+    def note_refusal(self, other: UUID) -> None:
+        """Nothing listens at the address of that process, so it has probably ended."""
+        living = {each: at for each, at in self.refusals.items() if each in self.look.releases}
+        self.refusals = living | {other: time.monotonic()}
 
     def note_turn(self) -> None:
         self.loop_turned = time.monotonic()

@@ -38,6 +38,7 @@ pytestmark = [pytest.mark.server, pytest.mark.skipif(not services.are_installed(
 KILLS = 2
 MOVED, TRY_AGAIN, GONE = "4012", "4013", "4404"
 NUMBERS = count(1)
+SAVED = "select 1 from sandbox_checkpointrecord where sandbox_id = %s"
 
 
 @pytest.fixture(scope="module")
@@ -192,15 +193,46 @@ async def test_the_next_owner_starts_from_a_checkpoint(site):
         assert await learner.click()
         owner.process.send_signal(signal.SIGINT)
         assert await ended(owner) == 0
-        saved = site.postgresql.rows(
-            "select 1 from sandbox_checkpointrecord where sandbox_id = %s", learner.sandbox
-        )
+        saved = site.postgresql.rows(SAVED, learner.sandbox)
         left = site.postgresql.rows("select name from homes_process")
         await reconnect(learner, door)
 
     assert saved and left == [(door.name,)]
-    kind = "select relpersistence from pg_class where relname = 'sandbox_checkpointrecord'"
-    assert site.postgresql.rows(kind) == [("u",)]
+    site.postgresql.stop()  # as in a crash
+    site.postgresql.start()
+    assert site.postgresql.rows(SAVED, learner.sandbox)
+
+
+async def test_an_owner_that_refuses_connections_is_taken_over_before_its_lease_ends(site):
+    owner, door = site.servers
+    async with taught(site, owner=owner, door=door) as room:
+        learner = await room.join()
+        owner.stop()
+        # From now on its lease never ends, but it always lacks more than one heartbeat.
+        late = "update homes_process set until = now() + interval '3 s' where name = %s"
+        reconnecting = asyncio.create_task(reconnect(learner, door))
+        with psycopg.connect(site.postgresql.url, autocommit=True) as database:
+            await until(lambda: not database.execute(late, [owner.name]).rowcount)
+        await reconnecting
+
+        assert await learner.click()
+
+
+async def test_a_full_process_passes_a_class_on_to_an_idle_one(site):
+    full, idle = site.servers
+    full.stop(signal.SIGINT)
+    full.environment["K8SARCH_CLUSTERS"] = "4"
+    await site.revive()
+    async with taught(site, owner=full, door=idle) as large, taught(site, owner=full, door=idle) as small:
+        staying, moving = [await large.join() for _ in range(3)], await small.join()
+        await large.console()
+        assert await moving.click()
+
+        assert MOVED in await moving.until_closed()
+        await reconnect(moving, idle)
+
+        assert (site.owner_of(large.home), site.owner_of(small.home)) == (full, idle)
+        assert all([await learner.click() for learner in (*staying, moving)])
 
 
 async def test_a_frozen_owner_is_taken_over_and_writes_nothing_when_it_wakes(site):

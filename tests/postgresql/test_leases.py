@@ -110,6 +110,26 @@ def test_a_takeover_frees_homes_and_sandboxes():
     assert leases.owner_of("class/1", b).id == b and leases.lock_sandbox(b, sandbox)
 
 
+def test_a_process_that_refuses_connections_is_taken_over_only_if_it_has_missed_a_heartbeat():
+    beating, silent, late = living("beating"), living("silent"), living("late")
+    with transaction.atomic():
+        Process.objects.filter(id__in=[silent, late]).update(until=leases.from_now(3))
+
+        assert leases.take_over_expired(refusing=[beating, silent]) == ["silent"]
+
+
+def test_a_home_is_passed_on_only_to_a_process_with_room_and_the_same_release():
+    me, busy, newer, leaving = (living(name) for name in ("me", "busy", "newer", "leaving"))
+    leases.claim(me, "class/1")
+    Process.objects.filter(id=busy).update(sockets=100)
+    Process.objects.filter(id=newer).update(release="newer")
+    Process.objects.filter(id=leaving).update(is_leaving=True)
+
+    assert leases.pass_on(me, "class/1", sockets_max=99) == ""
+    assert leases.pass_on(me, "class/1", sockets_max=100) == "busy"
+    assert leases.owner_of("class/1", me).id == busy
+
+
 def test_a_process_is_not_taken_over_while_it_has_a_transaction_open():
     a = living("a")
     expire(a)

@@ -28,6 +28,7 @@ def not_from_tape(seen: Iterable[Seen], spec: ClusterSpec, lines: Iterable[tuple
                 if not waiting or waiting[0][0] > due:
                     break
                 cluster.execute(command_from(waiting.popleft()[1]))
+        journal.take_fresh()  # or it would keep every change
         if (journal.count, cluster.digest) != (each.number, each.digest):
             wrong.append(each)
     return wrong

@@ -10,6 +10,7 @@ import tempfile
 import time
 from collections import Counter
 from collections.abc import Callable, Coroutine
+from concurrent.futures import ProcessPoolExecutor
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -17,6 +18,7 @@ from typing import Any
 from courses.rehearsal.htmx_sockets import HtmxSocket
 from tests.bench.classroom.class_run import Row, load, percentile, under
 from tests.bench.classroom.learners import LESSON, LESSON_NUMBER, Failures, Instructor
+from tests.bench.classroom.processes_run import cores, used
 from tests.bench.classroom.witness import Witness
 from tests.shared_site import Balancer, SharedSite, SiteServer
 
@@ -69,9 +71,8 @@ class FailoverRun:
         async with Balancer([server.port for server in self.site.servers]) as self.balancer:
             try:
                 self.begin(self.site.keep_running())
-                for first in range(0, self.count, CLASS_SIZE):
-                    await self.open_class(range(first, min(first + CLASS_SIZE, self.count)))
-                self.say(f"-- {len(self.learners)} learners are at work")
+                await self.open_classes()
+                await self.say_cores()
                 done: Counter[str] = Counter()
                 for number in range(self.failures):
                     done[await self.fail(number + 1)] += 1
@@ -91,12 +92,26 @@ class FailoverRun:
 
     # People
 
-    async def open_class(self, numbers: range) -> None:
-        instructor, demo = Instructor(self.balancer.address), self.site.demo
-        await instructor.sign_in(demo["instructor"], demo["password"])
-        class_id, code = await instructor.new_class(f"Class {numbers[0] // CLASS_SIZE + 1}")
-        await instructor.choose(class_id, LESSON_NUMBER)
-        self.begin(self.watch(instructor.browser, f"/ws/classes/{class_id}/"))
+    async def open_classes(self) -> None:
+        """The classes fill at the same time, each with one learner after the other."""
+        classes = []
+        for first in range(0, self.count, CLASS_SIZE):
+            instructor, demo = Instructor(self.balancer.address), self.site.demo
+            await instructor.sign_in(demo["instructor"], demo["password"])
+            class_id, code = await instructor.new_class(f"Class {first // CLASS_SIZE + 1}")
+            await instructor.choose(class_id, LESSON_NUMBER)
+            self.begin(self.watch(instructor.browser, f"/ws/classes/{class_id}/"))
+            classes.append((code, range(first, min(first + CLASS_SIZE, self.count))))
+        await asyncio.gather(*(self.fill_class(*each) for each in classes))
+
+    async def say_cores(self) -> None:
+        """Say what the site computes while nothing fails. The rest of the cores is left for takeovers."""
+        await asyncio.sleep(CALM)
+        before = used(self.site)
+        await asyncio.sleep(CLICK_EACH)
+        self.say(f"-- {len(self.learners)} learners are at work; {cores(self.site, before, CLICK_EACH)}")
+
+    async def fill_class(self, code: str, numbers: range) -> None:
         for number in numbers:
             learner = Witness(self.balancer.address, f"Learner {number + 1}", seed=number)
             await learner.join(code)
@@ -195,7 +210,10 @@ class FailoverRun:
     def audit(self) -> None:
         database, learners = self.site.postgresql, self.learners
         lost = sum(len(each.lost(database)) for each in learners)
-        wrong = [found for each in learners for found in each.shown_wrongly(database)]
+        wrong: list[object] = [found for each in learners for found in each.taken_back]
+        with ProcessPoolExecutor() as pool:
+            for replay in [pool.submit(each.replay(database)) for each in learners]:
+                wrong += replay.result()
         ((predictions,),) = database.rows("select count(*) from courses_prediction")
         self.say("-- what the learners saw, against the tapes")
         for row in (

@@ -40,6 +40,18 @@ def cpu_of(pid: int) -> float:
     return 0.0
 
 
+def used(site: SharedSite) -> list[float]:
+    """CPU seconds of each server, then of PostgreSQL, and of the learners."""
+    return [*(cpu_of(each.process.pid) for each in (*site.servers, site.postgresql)), time.process_time()]
+
+
+def cores(site: SharedSite, before: list[float], took: float) -> str:
+    """Say what each part has computed in the `took` real seconds since `before`."""
+    *servers, database, learners = [(now - then) / took for now, then in zip(used(site), before, strict=True)]
+    of_servers = " + ".join(f"{each:.0%}" for each in servers)
+    return f"of a core: servers {of_servers}, PostgreSQL {database:.0%}, learners {learners:.0%}"
+
+
 class ProcessesRun:
     def __init__(self, processes: int, say: Callable[[str], None]) -> None:
         self.processes, self.say = processes, say
@@ -59,11 +71,11 @@ class ProcessesRun:
     async def measure(self) -> None:
         await self.site.revive()
         await self.rest()
-        cores = sorted(os.sched_getaffinity(0))
+        allowed = sorted(os.sched_getaffinity(0))
         for place, server in enumerate(self.site.servers):
             for thread in Path(f"/proc/{server.process.pid}/task").iterdir():
-                os.sched_setaffinity(int(thread.name), [cores[place % len(cores)]])
-        self.say(f"{self.processes} servers on {len(cores)} cores; load of this machine before: {load()}")
+                os.sched_setaffinity(int(thread.name), [allowed[place % len(allowed)]])
+        self.say(f"{self.processes} servers on {len(allowed)} cores; load of this machine before: {load()}")
         instructor, demo = Instructor(self.site.servers[0].address), self.site.demo
         await instructor.sign_in(demo["instructor"], demo["password"])
         held, has_failed = 0, False
@@ -82,7 +94,7 @@ class ProcessesRun:
     async def rest(self) -> None:
         """Wait until the servers have prepared what all lessons share."""
         spent = -1.0
-        while (now := sum(self.used()[: self.processes])) - spent > RESTS * self.processes:
+        while (now := sum(used(self.site)[: self.processes])) - spent > RESTS * self.processes:
             spent = now
             await asyncio.sleep(1)
 
@@ -101,22 +113,13 @@ class ProcessesRun:
         await asyncio.gather(*map(come, numbers))
         await asyncio.sleep(SETTLES)
 
-    def used(self) -> list[float]:
-        """CPU seconds of each server, then of PostgreSQL, and of the learners."""
-        services = (*self.site.servers, self.site.postgresql)
-        return [*(cpu_of(each.process.pid) for each in services), time.process_time()]
-
     async def holds(self, count: int) -> bool:
-        begun, before = time.monotonic(), self.used()
+        begun, before = time.monotonic(), used(self.site)
         await asyncio.sleep(STEP_CLICKING)
         took, clicks = time.monotonic() - begun, taken(self.seen.clicks, begun)
-        *servers, database, learners = [
-            (now - then) / took for now, then in zip(self.used(), before, strict=True)
-        ]
         p50, p99 = percentile(clicks, 0.5), percentile(clicks, 0.99)
         self.say(
-            f"{count:>4} learners: click p50 {p50 * 1e3:.0f} ms, p99 {p99 * 1e3:.0f} ms; of a core: servers "
-            f"{' + '.join(f'{each:.0%}' for each in servers)}, PostgreSQL {database:.0%}, "
-            f"learners {learners:.0%}"
+            f"{count:>4} learners: click p50 {p50 * 1e3:.0f} ms, p99 {p99 * 1e3:.0f} ms; "
+            f"{cores(self.site, before, took)}"
         )
         return p99 < CLICK_P99 and not self.seen.failures

@@ -2,7 +2,9 @@
 
 import json
 import re
+from collections.abc import Callable
 from contextlib import suppress
+from functools import partial
 from typing import Any
 
 from courses import catalogue
@@ -90,8 +92,12 @@ class Witness(Person):
         """The acknowledged commands that are not on the tape at their instant."""
         return sorted(number for number, _at in self.acknowledged.items() - self.saved(database).items())
 
-    def shown_wrongly(self, database: PostgreSQL) -> list[object]:
-        """The projections that the tape does not lead to, or that took changes back."""
+    def replay(self, database: PostgreSQL) -> Callable[[], list[Seen]]:
+        """A function that finds the projections that the tape does not lead to. It can run elsewhere."""
         ((spec,),) = database.rows("select spec from sandbox_sandboxrecord where id = %s", self.sandbox)
         lines = database.rows(TAPE, self.sandbox)
-        return [*not_from_tape(self.seen, spec_from(json.loads(spec)), lines), *self.taken_back]
+        return partial(not_from_tape, self.seen, spec_from(json.loads(spec)), lines)
+
+    def shown_wrongly(self, database: PostgreSQL) -> list[object]:
+        """The projections that the tape does not lead to, or that took changes back."""
+        return [*self.replay(database)(), *self.taken_back]

@@ -23,7 +23,7 @@ class Links:
         # pairs of machines that refuse each other's certificates, in both orders
         self.refusals: dict[tuple[str, str], bool] = {}
         self.slowness: dict[str, Duration] = {}  # machine → extra latency
-        # pairs that were ever slow → last arrival, to keep messages in order
+        # pair of machines → last arrival, to keep messages in order while delayed ones are under way
         self.latest: dict[tuple[str, str], Instant] = {}
         self.is_parted = False  # whether some machines cannot reach each other
         self.is_troubled = False  # see `update_trouble`
@@ -40,8 +40,8 @@ class Links:
         return 0 if source == target else self.slowness.get(source, 0) + self.slowness.get(target, 0)
 
     def update_trouble(self) -> None:
-        """Update `is_troubled`: whether any machine is or was cut off or slow. If not, messages take the fast
-        path."""
+        """Update `is_troubled`: whether any machine is cut off or slow, or delayed messages are under way.
+        If not, messages take the fast path."""
         self.is_parted = bool(self.cuts or self.refusals)
         self.is_troubled = bool(self.is_parted or self.slowness or self.latest)
 
@@ -51,12 +51,15 @@ class Links:
             source in self.cuts or target in self.cuts or (source, target) in self.refusals
         )
 
-    def in_order(self, source: str, target: str, arrival: Instant) -> Instant:
+    def in_order(self, source: str, target: str, now: Instant, arrival: Instant) -> Instant:
         """Delay `arrival` so that the message does not overtake an earlier one between the same machines."""
         pair = (source, target)
-        if self.slowness or pair in self.latest:
-            arrival = max(arrival, self.latest.get(pair, 0))
+        arrival = max(arrival, self.latest.get(pair, 0))
+        if self.slowness:
             self.latest[pair] = arrival
+        elif self.latest and max(self.latest.values()) <= now:
+            self.latest.clear()
+            self.update_trouble()
         return arrival
 
     def cut(self, machine: str) -> bool:
@@ -92,4 +95,6 @@ class Links:
 
     def restore(self, machine: str) -> bool:
         """Remove the extra latency. Returns False when there was none."""
-        return self.slowness.pop(machine, None) is not None
+        was_slow = self.slowness.pop(machine, None) is not None
+        self.update_trouble()
+        return was_slow

@@ -211,14 +211,8 @@ class World:
             if links.is_parted and not self.reaches(sender, to, via):
                 self.handle_cut(parcel, because)
                 return
-            latency = (
-                links.in_order(
-                    route.source,
-                    route.target,
-                    now + latency + links.extra_latency(route.source, route.target),
-                )
-                - now
-            )
+            arrival = now + latency + links.extra_latency(route.source, route.target)
+            latency = links.in_order(route.source, route.target, now, arrival) - now
         # Agenda.enter, inlined to save a call per message.
         agenda = self.agenda
         agenda.order = order = agenda.order + 1

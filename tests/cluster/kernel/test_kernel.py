@@ -172,6 +172,19 @@ def test_messages_never_overtake_each_other_when_a_slow_link_is_healed():
     assert [message for _, message, _ in right.told] == ["slow", "fast"]
 
 
+def test_the_network_is_no_longer_troubled_when_the_last_delayed_message_has_arrived():
+    world, left, _ = two_machines()
+    world.machine("right").slow_cable(ms(400))
+    left.send("right/talker", "slow")
+    world.machine("right").restore_cable()
+    assert world.links.is_troubled
+
+    world.run(seconds(1))
+    left.send("right/talker", "fast")
+
+    assert not world.links.is_troubled
+
+
 def test_nobody_hears_of_a_power_cut():
     world, left, right = two_machines()
     told = right.told  # the memory of a dead process is gone

@@ -79,7 +79,6 @@ def commit_without_majority(monkeypatch):
         log = state.log
         if state.stable > log.commit and log.term_at(state.stable) == state.term:
             log.commit = state.stable
-            state.calm_beat = None
             plan.append(Apply(state.stable))
 
     monkeypatch.setattr(raft, "advance_commit", committed)

@@ -223,7 +223,7 @@ class Cluster:
         world.machines.clear()
         world.routes.clear()
         world.held.clear()
-        world.agenda = Agenda()
+        world.agenda, world.calm = Agenda(), None
 
     # Checkpoints
 

@@ -8,9 +8,8 @@ When the database file reaches its quota, a member raises the alarm NOSPACE thro
 disarmed, all members refuse transactions that put keys, and still serve reads and deletions.
 Source: etcd `server/etcdserver` (raft.go, v3_server.go, server.go, api/v3rpc/quota.go, apply/apply.go).
 
-Simplified: a heartbeat that only confirms the leader is delivered at once and not answered
-(World.deliver_at_once). The store is rebuilt from the last snapshot and the log; etcd also keeps the store
-itself on disk. A read without a known leader waits for one, like a write, up to the request time-out.
+Simplified: the store is rebuilt from the last snapshot and the log; etcd also keeps the store itself on disk.
+A read without a known leader waits for one, like a write, up to the request time-out.
 """
 
 from collections import deque
@@ -21,6 +20,7 @@ from ..kernel.clock import Instant, ms, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.journal import merge
 from . import mvcc, raft
+from .calm import ELECTION, HEARTBEAT, Calm, is_calm
 from .facts import (
     AlarmDisarmed,
     AlarmRaised,
@@ -39,6 +39,7 @@ from .messages import (
     WHY,
     Alarm,
     AlarmReply,
+    AppendReply,
     AskProgress,
     CancelWatch,
     Command,
@@ -48,8 +49,6 @@ from .messages import (
     DefragmentReply,
     Entry,
     Forward,
-    Heartbeat,
-    HeartbeatReply,
     KeyValue,
     Range,
     RangeReply,
@@ -64,6 +63,7 @@ from .messages import (
     Watch,
 )
 from .plan import (
+    BEAT,
     LISTEN,
     Answer,
     Apply,
@@ -129,6 +129,7 @@ class EtcdMember(Component):
         "asked_reads",
         "readable",
         "timeout",
+        "calm",
     )
 
     def __init__(
@@ -169,6 +170,7 @@ class EtcdMember(Component):
         self.asked_reads: tuple[int, int] | None = None
         # (entry that must be applied, highest read that can then be served)
         self.readable: list[tuple[int, int]] = []
+        self.calm: Calm | None = None  # set while the whole group is calm
 
     def start(self) -> None:
         """Load the state from disk, and start the election timer."""
@@ -226,6 +228,8 @@ class EtcdMember(Component):
             plan = RULES[kind](self.state, message, sender, self.world.now)
             if plan:
                 self.carry_out(plan)
+        elif kind is ReadIndexRequest:
+            self.read_index(sender, message.number)
         else:
             self.serve(message, sender)
 
@@ -325,9 +329,7 @@ class EtcdMember(Component):
         if self.proposed:
             proposed, self.proposed = tuple(self.proposed), []
             if self.state.role == raft.LEADER:
-                self.carry_out(
-                    raft.on_propose(self.state, raft.Propose(proposed), self.address, self.world.now)
-                )
+                self.append(proposed)
 
     def save(self, step: Save) -> None:
         self.log_file.write(step)
@@ -340,6 +342,8 @@ class EtcdMember(Component):
 
     def send_step(self, step: Send) -> None:
         to, message, because = step
+        if type(message) is AppendReply and self.calm is not None and self.calm.absorb(message, self.address):
+            return
         world = self.world
         world.post(self.address, to, message, world.because if because is None else because, None)
 
@@ -405,9 +409,9 @@ class EtcdMember(Component):
     def listen_step(self, step: Listen) -> None:
         if step.fresh:
             self.timeout = self.within_a_tick(raft.ELECTION_TICKS + self.chance.below(raft.ELECTION_TICKS))
-            self.disarm("heartbeat")
+            self.disarm(HEARTBEAT)
         self.arm(
-            "election",
+            ELECTION,
             self.timeout,
             self.election_due,
             None,
@@ -423,10 +427,9 @@ class EtcdMember(Component):
         self.carry_out(raft.step(self.state, raft.ELECTION_DUE, self.address, self.world.now))
 
     def beat(self, step: Beat) -> None:
-        if "election" in self.armed:
-            self.disarm("election")
+        self.disarm(ELECTION)
         self.arm(
-            "heartbeat",
+            HEARTBEAT,
             raft.HEARTBEAT_PERIOD,
             self.heartbeat_due,
             None,
@@ -435,34 +438,11 @@ class EtcdMember(Component):
         )
 
     def heartbeat_due(self, _) -> None:
-        state = self.state
-        plan = raft.on_heartbeat_due(state, raft.HEARTBEAT_DUE, self.address, self.world.now)
-        if plan is not state.calm_beat or self.syncing:
-            self.carry_out(plan)
-            return
-        beat, *sends = plan
-        self.beat(beat)
-        answer = HeartbeatReply(state.term, state.round)
-        for send in sends:
-            to, heartbeat, _ = send
-            if not (
-                raft.is_answer_redundant(state, heartbeat, to)
-                and self.world.deliver_at_once(self.address, to, heartbeat, answer)
-            ):
-                self.send_step(send)
-
-    def accept_early(self, message: Heartbeat, sender: str, at: Instant) -> bool:
-        if self.busy or self.syncing or not raft.accept_early(self.state, message, sender, at):
-            return False
-        self.arm(
-            "election",
-            at + self.timeout - self.world.now,
-            self.election_due,
-            None,
-            None,
-            "Then it asks the others whether it may lead.",
-        )
-        return True
+        if is_calm(self):
+            self.beat(BEAT)
+            Calm(self)
+        else:
+            self.carry_out(raft.step(self.state, raft.HEARTBEAT_DUE, self.address, self.world.now))
 
     # Writing
 
@@ -506,11 +486,15 @@ class EtcdMember(Component):
                 # Commands that arrive while the disk is busy are sent together.
                 self.proposed.append((command, because))
             else:
-                self.carry_out(
-                    raft.on_propose(state, raft.Propose(((command, because),)), self.address, self.world.now)
-                )
+                self.append(((command, because),))
         elif state.leader:
             self.send(state.leader, Forward(command), because)
+
+    def append(self, commands: tuple) -> None:
+        """On the leader: append commands, each with its causes, and replicate them."""
+        if self.calm is not None:
+            self.calm.begin_write()
+        self.carry_out(raft.append(self.state, commands))
 
     def leader_known(self, _) -> None:
         """The leader is known again: send the proposals and reads that waited for one."""
@@ -702,9 +686,18 @@ class EtcdMember(Component):
         )
         state = self.state
         if state.role == raft.LEADER:
-            self.carry_out(raft.read_index(state, self.address, number))
+            self.read_index(self.address, number)
         elif state.leader:
             self.send(state.leader, ReadIndexRequest(number), waiting.because)
+
+    def read_index(self, asked_by: str, number: int) -> None:
+        """Find out which entry must be applied for the question `number` of a member."""
+        if self.calm is None or not self.calm.confirm_read(asked_by, number):
+            self.carry_out(raft.step(self.state, ReadIndexRequest(number), asked_by, self.world.now))
+
+    def round_answered(self, asked: tuple[int, int]) -> None:
+        """The followers of a calm group have answered the heartbeats of a term and round."""
+        self.carry_out(raft.on_round_answered(self.state, *asked))
 
     def read_index_known(self, number: int, index: int) -> None:
         """The reads that the question covered can be served once `index` is applied."""

@@ -10,9 +10,6 @@ followers); etcd raft `raft.go` for pre-vote with check-quorum and for the leade
 Simplified: membership is fixed, and leadership cannot be transferred. A member does not tick every 100 ms;
 its timers are set to the tick at which it would act. A lost snapshot is sent again after an election
 time-out; etcd's transport reports the loss.
-
-Performance: in a quiet cluster nearly all events are heartbeats, so a state caches the plans that it returns
-again and again.
 """
 
 from collections.abc import Callable, Sequence
@@ -146,9 +143,6 @@ class RaftState:
         "round",
         "reads",
         "postponed",
-        "calm_beat",
-        "calm_reply",
-        "calm_round",
         "attempts",
         "dropped",
     )
@@ -172,9 +166,6 @@ class RaftState:
         self.round = 0
         self.reads: list[tuple[int, int, str, int]] = []  # leader: (round, index, asking member, its number)
         self.postponed: list[tuple[str, int]] = []  # leader: reads that arrived before its first commit
-        self.calm_beat: tuple | None = None  # leader: cached plan for a heartbeat when nothing has changed
-        self.calm_reply: tuple | None = None  # follower: cached plan for the answer when nothing has changed
-        self.calm_round = -1
         # The last entries that a leader's log replaced; only for display.
         self.dropped: tuple[Entry, ...] = ()
 
@@ -322,7 +313,6 @@ def become(state: RaftState, role: str, leader: str) -> None:
     state.leader = leader
     state.votes, state.progress = {}, {}
     state.reads, state.postponed = [], []
-    state.calm_beat = state.calm_reply = None
 
 
 def enter_term(state: RaftState, term: int) -> list:
@@ -493,7 +483,6 @@ def on_append_reply(state: RaftState, message: AppendReply, peer: str, now: Inst
         progress.match = index
         progress.next = max(progress.next, index + 1) if progress.mode == REPLICATE else index + 1
         progress.mode, progress.paused = REPLICATE, False
-        state.calm_beat = None
         if index > state.log.commit:
             advance_commit(state, plan)
     if progress.lagging_from is not None and progress.match >= state.log.commit:
@@ -541,7 +530,6 @@ def advance_commit(state: RaftState, plan: list) -> None:
     if index <= log.commit or log.term_at(index) != state.term:
         return
     log.commit = index
-    state.calm_beat = None
     for peer, progress in state.progress.items():
         send_missing(state, peer, progress, plan, even_if_empty=progress.mode == REPLICATE)
     plan.append(Apply(index))
@@ -562,10 +550,7 @@ def on_heartbeat_due(state: RaftState, _, sender: str, now: Instant) -> Plan:
         stepping_down = check_quorum(state, now)
         if stepping_down:
             return stepping_down
-    plan = state.calm_beat
-    if plan is None:
-        plan = state.calm_beat = (BEAT, *heartbeats(state))
-    return plan
+    return [BEAT, *heartbeats(state)]
 
 
 def check_quorum(state: RaftState, now: Instant) -> Plan:
@@ -583,11 +568,11 @@ def check_quorum(state: RaftState, now: Instant) -> Plan:
 
 
 def heartbeats(state: RaftState) -> list:
-    term, commit, round_ = state.term, state.log.commit, state.round
-    return [
-        Send(peer, Heartbeat(term, min(progress.match, commit), round_))
-        for peer, progress in state.progress.items()
-    ]
+    return [Send(peer, heartbeat_for(state, progress)) for peer, progress in state.progress.items()]
+
+
+def heartbeat_for(state: RaftState, progress: Progress) -> Heartbeat:
+    return Heartbeat(state.term, min(progress.match, state.log.commit), state.round)
 
 
 def stop_sending_ahead(state: RaftState, silent: tuple[str, ...]) -> None:
@@ -603,19 +588,12 @@ def stop_sending_ahead(state: RaftState, silent: tuple[str, ...]) -> None:
 
 def on_heartbeat(state: RaftState, message: Heartbeat, leader: str, now: Instant) -> Plan:
     """The leader is alive: restart the election timer, and answer."""
-    term, commit, round_ = message
-    if term == state.term and state.leader == leader:
-        state.heard_at = now
-        if commit <= state.log.commit:
-            if round_ != state.calm_round or state.calm_reply is None:
-                state.calm_round = round_
-                state.calm_reply = (LISTEN, Send(leader, HeartbeatReply(term, round_)))
-            return state.calm_reply
-    elif term < state.term:
+    term, commit = message.term, message.commit
+    if term < state.term:
         # Tells a leader that was disconnected about our term.
         return [Send(leader, AppendReply(state.term, 0, False))]
     plan = accept_leader(state, term, leader, now)
-    plan.append(Send(leader, HeartbeatReply(term, round_)))
+    plan.append(Send(leader, HeartbeatReply(term, message.round)))
     if commit > state.log.commit:
         assert commit <= state.log.last_index, (
             f"{state.me} is told that entry {commit} is committed, and does not hold it"
@@ -625,30 +603,22 @@ def on_heartbeat(state: RaftState, message: Heartbeat, leader: str, now: Instant
     return plan
 
 
-def is_answer_redundant(state: RaftState, message: Heartbeat, peer: str) -> bool:
-    """On the leader: whether the follower's answer to this heartbeat cannot contain anything new. False for
-    the first heartbeat after a quorum check, because the next check needs its answer."""
-    progress = state.progress[peer]
+def is_in_step(leader: RaftState, follower: RaftState) -> bool:
+    """Whether a heartbeat and its answer would tell the two nothing but that the other is alive."""
+    progress = leader.progress[follower.me]
     return (
-        progress.active
+        (follower.term, follower.leader) == (leader.term, leader.me)
+        and progress.match == follower.log.commit == leader.log.last_index
+        and progress.round == leader.round
         and progress.mode == REPLICATE
-        and progress.round == message.round
-        and progress.match == state.log.last_index
+        and progress.active
+        and progress.lagging_from is None
     )
-
-
-def accept_early(state: RaftState, message: Heartbeat, leader: str, at: Instant) -> bool:
-    """On a follower: accept, as of `at`, a heartbeat whose only content is that our leader is alive. Returns
-    False when it contains more."""
-    if message.term != state.term or state.leader != leader or message.commit > state.log.commit:
-        return False
-    state.heard_at = at
-    return True
 
 
 def on_heartbeat_reply(state: RaftState, message: HeartbeatReply, peer: str, now: Instant) -> Plan:
     """A follower is alive, and confirms that we led when we asked."""
-    term, round_ = message
+    term, round_ = message.term, message.round
     if term != state.term or state.role != LEADER:
         return follow(state, term, "", now) if term > state.term else NOTHING
     progress = state.progress[peer]
@@ -684,18 +654,38 @@ def read_index(state: RaftState, asked_by: str, number: int) -> list:
         # Entries of earlier terms may be committed without our knowledge.
         state.postponed.append((asked_by, number))
         return []
-    state.round += 1
-    state.reads.append((state.round, log.commit, asked_by, number))
-    state.calm_beat = None
+    begin_round(state, asked_by, number)
     plan = heartbeats(state)
     confirm_reads(state, plan)
+    return plan
+
+
+def begin_round(state: RaftState, asked_by: str, number: int) -> None:
+    """Begin a check of our leadership, for a read at the present commit index."""
+    state.round += 1
+    state.reads.append((state.round, state.log.commit, asked_by, number))
+
+
+def on_round_answered(state: RaftState, term: int, round_: int) -> Plan:
+    """All followers have confirmed that we led `term` in that round; see calm.py."""
+    if state.role != LEADER or term != state.term:
+        return NOTHING
+    for progress in state.progress.values():
+        if round_ > progress.round:
+            progress.round = round_
+    plan: list = []
+    answer_reads(state, round_, plan)
     return plan
 
 
 def confirm_reads(state: RaftState, plan: list) -> None:
     """Answer the reads that a majority has confirmed."""
     heard_rounds = sorted([state.round, *[progress.round for progress in state.progress.values()]])
-    confirmed = heard_rounds[-state.quorum]
+    answer_reads(state, heard_rounds[-state.quorum], plan)
+
+
+def answer_reads(state: RaftState, confirmed: int, plan: list) -> None:
+    """Answer the reads of the rounds up to `confirmed`."""
     while state.reads and state.reads[0][0] <= confirmed:
         _, index, asked_by, number = state.reads.pop(0)
         plan.append(
@@ -762,6 +752,5 @@ FROM_PEERS = (
     AppendReply,
     Heartbeat,
     HeartbeatReply,
-    ReadIndexRequest,
     InstallSnapshot,
 )

@@ -13,6 +13,7 @@ from .disk import File
 from .journal import Fact, merge
 
 DEAD, RUNNING, FROZEN = 0, 1, 2
+SUSPENDED: Instant = -1  # `queued` of a timer without an event
 
 
 class ConnectionRefused(NamedTuple):
@@ -122,11 +123,6 @@ class Component:
         """Handle a message from the component at the address `sender`."""
         raise NotImplementedError(f"{self.address} cannot be sent {message!r}")
 
-    def accept_early(self, message, sender: str, at: Instant) -> bool:
-        """Accept a message ahead of its arrival at `at`, if nothing can happen in between; see
-        World.deliver_at_once."""
-        return False
-
     @property
     def now(self) -> Instant:
         """The current time by the machine's own clock."""
@@ -175,6 +171,18 @@ class Component:
         """Stop the timer `name` if it is running."""
         self.armed.pop(name, None)
 
+    def suspend(self, name: str) -> ArmedTimer:
+        """Keep the running timer `name` from expiring until `resume`. It can still be read and restarted."""
+        timer = self.armed[name]
+        timer.queued = SUSPENDED
+        return timer
+
+    def resume(self, name: str) -> None:
+        """Queue an event for the timer `name`, which has none."""
+        timer, world = self.armed[name], self.world
+        timer.queued = timer.due
+        world.agenda.enter(world.now, timer.due, self, self.timer_due, (name, timer.due), timer.because)
+
     def due(self, name: str) -> Instant | None:
         """The instant at which the timer `name` expires, or None when it is not running."""
         timer = self.armed.get(name)
@@ -194,8 +202,7 @@ class Component:
             return
         world = self.world
         if timer.due > world.now:
-            timer.queued = timer.due
-            world.agenda.enter(world.now, timer.due, self, self.timer_due, (name, timer.due), timer.because)
+            self.resume(name)
             return
         del self.armed[name]
         world.because = timer.because

@@ -51,6 +51,11 @@ class Links:
             source in self.cuts or target in self.cuts or (source, target) in self.refusals
         )
 
+    def is_clear(self, source: str, target: str) -> bool:
+        """Whether messages between two machines arrive after their usual latency. One slow link can delay
+        all others, because messages through a load balancer share the order of their two ends."""
+        return not self.slowness and not self.latest and self.is_open(source, target)
+
     def in_order(self, source: str, target: str, now: Instant, arrival: Instant) -> Instant:
         """Delay `arrival` so that the message does not overtake an earlier one between the same machines."""
         pair = (source, target)

@@ -8,6 +8,7 @@ restores them.
 from dataclasses import dataclass
 from heapq import heappop, heappush
 from sys import intern
+from typing import Protocol
 
 from .agenda import Agenda
 from .clock import Duration, Instant
@@ -37,6 +38,19 @@ class Route:
     receiving: Machine | None
 
 
+class Calm(Protocol):
+    """Periodic work that needs no events while no machine, cable or process changes; see etcd/calm.py."""
+
+    def show(self) -> None:
+        """Time is about to pass. Add the messages of the work to `wire`, if they are being recorded."""
+
+    def catch_up(self) -> None:
+        """Time has stopped. Bring up to date whatever the work changes, because somebody may look."""
+
+    def end(self) -> None:
+        """A machine, cable or process has changed. Go on with events."""
+
+
 class World:
     """The state of everything that is simulated.
 
@@ -62,6 +76,7 @@ class World:
         "wire",
         "routes",
         "held",
+        "calm",
     )
 
     alive = RUNNING  # the world owns the messages in transit
@@ -89,6 +104,7 @@ class World:
         self.routes: dict[tuple, Route] = {}  # (sender, to, via) → route, cached
         # (sender, to) → messages that an open connection retransmits when its route works again
         self.held: dict[tuple[str, str], list[tuple]] = {}
+        self.calm: Calm | None = None
 
     # Time
 
@@ -103,6 +119,8 @@ class World:
         `now` is `until` afterwards, unless the limit on events was reached first.
         """
         at_once, soon, later = self.agenda.at_once, self.agenda.soon, self.agenda.later
+        if self.calm is not None:
+            self.calm.show()
         happened = 0
         while happened != events_max:
             heap = soon if soon and (not later or soon[0] < later[0]) else later
@@ -112,13 +130,15 @@ class World:
                 entry = heappop(heap)
             else:
                 self.now = max(self.now, until)
-                return happened
+                break
             self.now, _, owner, function, argument, self.because = entry
             if owner.alive == RUNNING:
                 function(argument)
             elif owner.alive == FROZEN:
                 owner.backlog.append((function, argument, self.because))
             happened += 1
+        if self.calm is not None:
+            self.calm.catch_up()
         return happened
 
     def run_in(self, component: Component, function, argument) -> None:
@@ -162,6 +182,8 @@ class World:
 
     def state_changed(self, name: str, fact: Fact, routine: bool = False) -> None:
         """Record a change of state of a machine or process, and remember it as the last one of that name."""
+        if self.calm is not None:
+            self.calm.end()
         number = self.journal.enter(self.now, self.because, fact)
         if not routine:
             self.because = (number,)
@@ -286,30 +308,6 @@ class World:
             if self.wire is not None:
                 self.wire.append((sent, self.now, sender, to, message, "done", self.because))
             component.receive(message, sender)
-
-    def deliver_at_once(self, sender: str, to: str, message, answer) -> bool:
-        """Try to deliver `message` and its `answer` without an event for each; returns whether that was
-        possible. If not, the caller must post the message.
-
-        It is possible when the route works and is not slow, and the receiver accepts it in `accept_early`,
-        because the message only updates when the sender was last heard, and so does the answer.
-
-        More than a third of the events of a quiet cluster were etcd's heartbeats and their answers (measured:
-        98 events per simulated second became 63). Simplified: a failure of the route or the receiver during
-        the one or two milliseconds of the exchange takes effect only after it.
-        """
-        route = self.routes.get((sender, to, None)) or self.route(sender, to, None)
-        machine = route.receiving
-        component = machine.components.get(route.process) if machine is not None else None
-        if component is None or component.alive != RUNNING or self.links.is_troubled:
-            return False
-        arrival = self.now + route.latency
-        if not component.accept_early(message, sender, arrival):
-            return False
-        if self.wire is not None:
-            self.wire.append((self.now, arrival, sender, to, message, "done", ()))
-            self.wire.append((arrival, arrival + route.latency, to, sender, answer, "done", ()))
-        return True
 
     def handle_cut(self, parcel: tuple, because: tuple[int, ...]) -> None:
         """Handle a message whose route is cut: drop it, or keep it for a retransmission if it belongs to an

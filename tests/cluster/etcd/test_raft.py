@@ -282,14 +282,6 @@ def test_a_leader_that_hears_one_of_two_goes_on():
     assert state.role == LEADER
 
 
-def test_a_quiet_heartbeat_costs_no_new_plan():
-    state = following(follower(term=3), "etcd-2", 3)
-
-    assert step(state, Heartbeat(3, 0, 0), "etcd-2", LATER) is step(
-        state, Heartbeat(3, 0, 0), "etcd-2", LATER + ms(100)
-    )
-
-
 def test_a_heartbeat_claims_no_more_than_its_follower_holds():
     state = leader(log=entries(1, 1), commit=2)
     state.progress["etcd-2"].match = 1

@@ -7,7 +7,7 @@ program's own.
 """
 
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 from k8sarch.cluster.api import volumes
 from k8sarch.cluster.apiserver import deletion, watch_cache, writes
@@ -91,11 +91,11 @@ def append_without_log_match(monkeypatch):
     def careless(state, message, leader, now):
         previous = min(message.previous_index, state.log.last_index)
         if previous >= state.log.commit:
-            message = message._replace(previous_index=previous, previous_term=state.log.term_at(previous))
+            message = replace(message, previous_index=previous, previous_term=state.log.term_at(previous))
             entries = tuple(
-                entry._replace(index=previous + place) for place, entry in enumerate(message.entries, 1)
+                replace(entry, index=previous + place) for place, entry in enumerate(message.entries, 1)
             )
-            message = message._replace(entries=entries)
+            message = replace(message, entries=entries)
         return on_append(state, message, leader, now)
 
     monkeypatch.setitem(raft.RULES, raft.AppendEntries, careless)
@@ -138,7 +138,7 @@ def conflict_ignored(monkeypatch):
             and "resourceVersion" in body.get("metadata", {})
         ):
             metadata = {key: value for key, value in body["metadata"].items() if key != "resourceVersion"}
-            request = request._replace(body={**body, "metadata": metadata})
+            request = replace(request, body={**body, "metadata": metadata})
         return updated(request, kind, current, desk)
 
     monkeypatch.setattr(writes, "update_outcome", without_version)

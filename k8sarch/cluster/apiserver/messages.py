@@ -5,14 +5,16 @@ request. A watch starts like any other request: it gets one response (code 200, 
 WatchEvents with the same number. Documents in messages are shared and never modified.
 """
 
-from typing import Any, NamedTuple
+from dataclasses import field
+from typing import Any
+
+from ..kernel.structs import struct
 
 Document = dict[str, Any]
 
-NO_OPTIONS: dict[str, Any] = {}
 
-
-class Request(NamedTuple):
+@struct
+class Request:
     """From a client to the API server: one operation on one resource.
 
     `verb`: get list watch create update patch delete deletecollection.
@@ -40,12 +42,13 @@ class Request(NamedTuple):
     name: str | None = None
     subresource: str | None = None
     body: Any = None
-    options: dict[str, Any] = NO_OPTIONS
+    options: dict[str, Any] = field(default_factory=dict)
     user: str = "system:anonymous"
     agent: str = ""
 
 
-class Response(NamedTuple):
+@struct
+class Response:
     """From the API server to a client: the response to the request `id`.
 
     `body` is the object, the list ({"kind": "PodList", "items": […], "metadata": {"resourceVersion": …}}), or
@@ -59,7 +62,7 @@ class Response(NamedTuple):
     id: int
     code: int
     body: Document
-    causes: dict[str, tuple[int, ...]] = {}
+    causes: dict[str, tuple[int, ...]] = field(default_factory=dict)
     warnings: tuple[str, ...] = ()
 
     @property
@@ -68,7 +71,8 @@ class Response(NamedTuple):
         return self.code < 400
 
 
-class WatchEvents(NamedTuple):
+@struct
+class WatchEvents:
     """From the API server to a client: events in the order of revisions, each once.
 
     Each of `events` is (type, document, because), with the type ADDED, MODIFIED, DELETED or BOOKMARK.
@@ -80,39 +84,45 @@ class WatchEvents(NamedTuple):
     events: tuple[tuple[str, Document, tuple[int, ...]], ...]
 
 
-class WatchEnded(NamedTuple):
+@struct
+class WatchEnded:
     """From the API server to a client: the watch has ended. The client can watch again from the last version
     that it received."""
 
     watch_id: int
 
 
-class StopWatch(NamedTuple):
+@struct
+class StopWatch:
     """From a client to the API server: end this watch. Also the answer to events of a watch that the client
     does not know."""
 
     watch_id: int
 
 
-class Ping(NamedTuple):
+@struct
+class Ping:
     """HTTP/2's PING, sent by a client after a silence. The answer is a `Pong` with the same number."""
 
     id: int
 
 
-class Pong(NamedTuple):
+@struct
+class Pong:
     """The answer to a Ping."""
 
     id: int
 
 
-class ReadyCheck(NamedTuple):
+@struct
+class ReadyCheck:
     """`GET /readyz`, sent by the load balancer. The answer is a `Readiness` with the same number."""
 
     id: int
 
 
-class Readiness(NamedTuple):
+@struct
+class Readiness:
     """The answer to a ReadyCheck: 200, or 500 with the name of the failed check."""
 
     id: int
@@ -120,20 +130,23 @@ class Readiness(NamedTuple):
     failed: str = ""
 
 
-class OpenConnection(NamedTuple):
+@struct
+class OpenConnection:
     """From a client to the load balancer: choose an API server. `avoid` is the address of one that just
     failed, or empty."""
 
     avoid: str = ""
 
 
-class ConnectionOpened(NamedTuple):
+@struct
+class ConnectionOpened:
     """From the load balancer to a client: use the API server `backend` ("cp-2/api-server"), and send to it
     through the load balancer."""
 
     backend: str
 
 
-class NoBackend(NamedTuple):
+@struct
+class NoBackend:
     """From the load balancer to a client: no API server is available (in reality a refused or reset
     connection)."""

@@ -1,19 +1,19 @@
 """The outcome of a write: an object to store, an object to remove, or no change."""
 
-from typing import NamedTuple
-
 from ..api.document import Document
 from ..api.errors import success
 from ..api.resource import Resource
 from ..kernel.chance import Chance
 from ..kernel.clock import Instant
+from ..kernel.structs import struct
 from .admission import Objects
 from .authentication import User
 from .messages import Request
 from .scale import scale_of
 
 
-class Write(NamedTuple):
+@struct
+class Write:
     """Store `document`. `claims` are keys that must be free and are written with it; `freed` are claims that
     it gives up."""
 
@@ -23,14 +23,16 @@ class Write(NamedTuple):
     warnings: tuple[str, ...] = ()
 
 
-class Remove(NamedTuple):
+@struct
+class Remove:
     """Remove the object. `document` is its last state, and `claims` are deleted with it."""
 
     document: Document
     claims: tuple[str, ...] = ()
 
 
-class Keep(NamedTuple):
+@struct
+class Keep:
     """No change: the object stays `document`."""
 
     document: Document
@@ -40,7 +42,8 @@ class Keep(NamedTuple):
 Outcome = Write | Remove | Keep
 
 
-class Context(NamedTuple):
+@struct
+class Context:
     """The context in which the outcome of a write is computed, besides the request and the object."""
 
     now: Instant

@@ -7,6 +7,7 @@ aggregated cluster roles itself; upstream, a controller does.
 """
 
 from collections.abc import Iterator
+from dataclasses import replace
 from typing import NamedTuple
 
 from ..api.document import Document
@@ -98,7 +99,7 @@ class Aggregation:
             rules = gathered(role, roles)
             if rules != (role.get("rules") or []):
                 request = Request(0, "update", ROLES, None, role["metadata"]["name"], user=APISERVER)
-                self.server.handle(request._replace(body={**role, "rules": rules}), "")
+                self.server.handle(replace(request, body={**role, "rules": rules}), "")
                 return  # the next one follows when this is stored
 
 

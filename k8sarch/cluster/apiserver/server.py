@@ -11,6 +11,7 @@ Simplified: there is no audit and no priority and fairness, encoding takes no ti
 compacts the history.
 """
 
+from dataclasses import replace
 from typing import Any
 
 from ..api.errors import Expired, StatusError, StoreError, Timeout, Unauthorized
@@ -178,7 +179,7 @@ class APIServer(Component):
             stage = "authorization"
             if token or "impersonateUser" in options:
                 user = impersonated(user, request, objects)
-                request = request._replace(user=user.name)
+                request = replace(request, user=user.name)
             authorize(user, request, objects)
             stage = "routing"
             kind = METRICS.get(request.resource) or kind_of(request, self.cache)

@@ -7,12 +7,13 @@ only one object may have, such as an IP address. It is written and deleted toget
 """
 
 from functools import lru_cache
-from typing import Any, NamedTuple
+from typing import Any
 
 from ..api.document import Document
 from ..api.resource import Resource
 from ..api.resources import RESOURCES
 from ..etcd.messages import KeyValue, prefix_end
+from ..kernel.structs import struct
 
 ROOT = "/registry/"
 END = prefix_end(ROOT)
@@ -63,7 +64,8 @@ def encoded(document: Document, user: str) -> Document:
     return {**document, "metadata": metadata, WRITTEN_BY: user}
 
 
-class Decoded(NamedTuple):
+@struct
+class Decoded:
     """A value from etcd with its decoded document."""
 
     value: Any

@@ -18,6 +18,7 @@ from ..api.resources import BY_PLURAL, Pod
 from ..api.selectors import FieldSelector, Selector, selects, selects_fields
 from ..kernel.clock import Instant
 from ..kernel.journal import Causes, merge
+from ..kernel.structs import struct
 from .change_descriptions import is_routine
 
 HISTORY_MAX = 256
@@ -29,14 +30,16 @@ NOTHING: Mapping[str, Any] = MappingProxyType({})
 ADDED, MODIFIED, DELETED, BOOKMARK = "ADDED", "MODIFIED", "DELETED", "BOOKMARK"
 
 
-class Cached(NamedTuple):
+@struct
+class Cached:
     """An object and the change that stored it."""
 
     document: Document
     because: Causes
 
 
-class Happening(NamedTuple):
+@struct
+class Happening:
     """A change of one object, kept for later watchers. For a deletion, `document` is the last state with the
     new revision."""
 
@@ -112,9 +115,9 @@ class Watcher:
 
     def event_for(self, happening: Happening) -> tuple[str, Document, Causes] | None:
         """The event for this watcher, or None. Its selection can turn a change into ADDED or DELETED."""
-        revision, type_, document, old, because = happening
-        if revision <= self.since:
+        if happening.revision <= self.since:
             return None
+        type_, document, old, because = happening.type, happening.document, happening.old, happening.because
         if self.takes_all:
             return type_, document, because
         takes = self.selection.takes

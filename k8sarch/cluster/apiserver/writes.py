@@ -6,6 +6,7 @@ Simplified: expired events are deleted when another event is created; upstream u
 """
 
 from collections.abc import Iterable
+from dataclasses import replace
 from itertools import chain
 from typing import Any
 
@@ -55,7 +56,7 @@ class Writes:
             return
         if kind is Binding:  # the older path of pods/NAME/binding
             name = get(request.body, "metadata.name") if isinstance(request.body, dict) else None
-            request = request._replace(resource=Pod.plural, name=name, subresource="binding")
+            request = replace(request, resource=Pod.plural, name=name, subresource="binding")
             operation.request, operation.kind = request, Pod
         if request.verb != "create" or request.subresource:
             if not request.name:
@@ -274,7 +275,7 @@ class Writes:
             )
         for _, cached in found:
             metadata = cached.document["metadata"]
-            part = request._replace(verb="delete", name=metadata["name"], namespace=metadata.get("namespace"))
+            part = replace(request, verb="delete", name=metadata["name"], namespace=metadata.get("namespace"))
             child = Operation(
                 part, operation.client, kind, operation.user, operation.because, operation.asked
             )

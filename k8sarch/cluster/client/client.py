@@ -10,7 +10,8 @@ Simplified: the load balancer chooses a server with one message each way. The cl
 1, 2, 4 and 8 s without an answer.
 """
 
-from typing import Any, NamedTuple
+from dataclasses import field
+from typing import Any
 
 from ..apiserver.certificates import untrusted
 from ..apiserver.messages import (
@@ -28,6 +29,7 @@ from ..apiserver.messages import (
 from ..kernel.clock import Duration, Instant, ms, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.journal import Causes, merge
+from ..kernel.structs import struct
 from .facts import ConnectionLost
 
 BALANCER = "load-balancer/balancer"
@@ -42,7 +44,8 @@ REDIAL_FIRST = ms(100)
 REDIAL_MAX = seconds(5)
 
 
-class Reply(NamedTuple):
+@struct
+class Reply:
     """The result of a call. `code` is the HTTP status, or 0 without a response. `reason` is empty
     when `ok`."""
 
@@ -51,7 +54,7 @@ class Reply(NamedTuple):
     body: dict
     reason: str
     because: Causes
-    causes: dict[str, Causes] = {}  # of a list: key of an item → its causes
+    causes: dict[str, Causes] = field(default_factory=dict)  # of a list: key of an item → its causes
     warnings: tuple[str, ...] = ()
 
     @property
@@ -60,7 +63,8 @@ class Reply(NamedTuple):
         return self.body.get("message", "")
 
 
-class Call(NamedTuple):
+@struct
+class Call:
     """A request that is in progress or waits for a connection."""
 
     request: Request
@@ -464,9 +468,18 @@ class Client:
         self, request: Request, then: Any, argument: Any, because: Causes | None, timeout: Duration
     ) -> None:
         """Send a request that was parsed from a path. It gets a new number."""
-        _, verb, resource, namespace, name, subresource, body, options, *_ = request
         self.call(
-            verb, resource, namespace, name, subresource, body, options, then, argument, because, timeout
+            request.verb,
+            request.resource,
+            request.namespace,
+            request.name,
+            request.subresource,
+            request.body,
+            request.options,
+            then,
+            argument,
+            because,
+            timeout,
         )
 
     def ignore_reply(self, reply: Reply, argument: Any) -> None:

@@ -13,13 +13,14 @@ Simplified: informers for rarely used kinds start only when the first object of 
 watch of another informer reports this.
 """
 
-from typing import Any, NamedTuple
+from typing import Any
 
 from ..api.document import key_of
 from ..api.resources import BY_PLURAL
 from ..kernel.chance import Chance
 from ..kernel.clock import ms, seconds
 from ..kernel.journal import Causes
+from ..kernel.structs import struct
 from .cache import Index
 from .client import Client, Reply
 from .facts import Relisted
@@ -34,7 +35,8 @@ SPEC_EXPLAINS = ("nodes", "cronjobs", "horizontalpodautoscalers")
 WATCH_SECONDS = 300  # minWatchTimeout; a watch lasts between one and two times as long
 
 
-class Event(NamedTuple):
+@struct
+class Event:
     """A change of one object. `old` is None for a new object, `new` for a deleted one. `because` are its
     causes."""
 

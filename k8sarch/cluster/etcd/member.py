@@ -14,11 +14,12 @@ A read without a known leader waits for one, like a write, up to the request tim
 
 from collections import deque
 from collections.abc import Callable
-from typing import Any, NamedTuple
+from typing import Any
 
 from ..kernel.clock import Instant, ms, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.journal import merge
+from ..kernel.structs import struct
 from . import mvcc, raft
 from .calm import ELECTION, HEARTBEAT, Calm, is_calm
 from .facts import (
@@ -93,7 +94,8 @@ DEFRAGMENTED_PER_SECOND = 100 * 1024**2  # bytes; typical for an SSD
 ROUNDS_REMEMBERED = 64  # revisions whose details are kept until an API server records them
 
 
-class Waiting(NamedTuple):
+@struct
+class Waiting:
     """A client's request that is not answered yet."""
 
     client: str
@@ -341,11 +343,11 @@ class EtcdMember(Component):
         self.log_file.replace([step.snapshot, Save(self.state.term, self.state.vote)])
 
     def send_step(self, step: Send) -> None:
-        to, message, because = step
+        message, because = step.message, step.because
         if type(message) is AppendReply and self.calm is not None and self.calm.absorb(message, self.address):
             return
         world = self.world
-        world.post(self.address, to, message, world.because if because is None else because, None)
+        world.post(self.address, step.to, message, world.because if because is None else because, None)
 
     def confirm(self, step: Confirm) -> None:
         self.carry_out(
@@ -364,7 +366,7 @@ class EtcdMember(Component):
 
     def record_fact(self, step: Record) -> None:
         """Record a fact, which becomes the cause of the rest of its plan."""
-        fact, silent, also = step
+        fact, silent, also = step.fact, step.silent, step.also
         because = self.causes_of_silence(silent) if silent else merge(self.world.because, also)
         if isinstance(fact, ElectionStarted) and not fact.pre:
             because = self.with_returned_member(because)

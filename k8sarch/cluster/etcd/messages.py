@@ -2,8 +2,7 @@
 
 Messages are never modified. A client numbers its requests (`id`) and watches (`watch_id`), and every answer
 carries that number. Keys are text, values are opaque. A range of keys is [key, end); an empty `end` means the
-single key. (`type: ignore` beside a field: `index` and `count` are the names in the paper, but tuple has
-methods with these names.)
+single key.
 Source: etcd `api/etcdserverpb/rpc.proto` and raft `raftpb/raft.proto`. The messages between members are named
 as in the Raft paper.
 
@@ -11,12 +10,15 @@ Simplified: a transaction can compare only for equality, and only the three revi
 nested transactions or watch filters.
 """
 
-from typing import Any, NamedTuple
+from typing import Any
+
+from ..kernel.structs import struct
 
 # Between members
 
 
-class Command(NamedTuple):
+@struct
+class Command:
     """The content of a log entry: the `request` of a client of the member `origin`, which identifies it by
     `number`. `cost`: the maximum size of what it writes, in bytes."""
 
@@ -26,25 +28,28 @@ class Command(NamedTuple):
     cost: int = 0
 
 
-class Entry(NamedTuple):
+@struct
+class Entry:
     """One entry of the log. `because` are the causes of its proposal. `command` is None for the empty entry
     of a new leader."""
 
-    index: int  # type: ignore[assignment]
+    index: int
     term: int
     because: tuple[int, ...]
     command: Command | None
 
 
-class Snapshot(NamedTuple):
+@struct
+class Snapshot:
     """The content of the store after the entries up to `index` (see `mvcc.Store.frozen`)."""
 
-    index: int  # type: ignore[assignment]
+    index: int
     term: int
     content: tuple
 
 
-class PreVoteRequest(NamedTuple):
+@struct
+class PreVoteRequest:
     """From a member that hears no leader, to all: "would you vote for me in this term?" No member's term
     changes."""
 
@@ -53,14 +58,16 @@ class PreVoteRequest(NamedTuple):
     last_log_term: int
 
 
-class PreVoteReply(NamedTuple):
+@struct
+class PreVoteReply:
     """`term` is the requested term if the vote is granted, else the term of the answering member."""
 
     term: int
     granted: bool
 
 
-class VoteRequest(NamedTuple):
+@struct
+class VoteRequest:
     """From a candidate to all members. A member grants at most one vote per term."""
 
     term: int
@@ -68,14 +75,16 @@ class VoteRequest(NamedTuple):
     last_log_term: int
 
 
-class VoteReply(NamedTuple):
+@struct
+class VoteReply:
     """The answer. It is sent after the vote is on the voter's disk."""
 
     term: int
     granted: bool
 
 
-class Heartbeat(NamedTuple):
+@struct
+class Heartbeat:
     """From the leader to each follower, every 100 ms. `commit` does not exceed what the follower is known to
     have. `round` numbers the leader's checks that it still leads, which reads need (0: none so far)."""
 
@@ -84,14 +93,16 @@ class Heartbeat(NamedTuple):
     round: int
 
 
-class HeartbeatReply(NamedTuple):
+@struct
+class HeartbeatReply:
     """From a follower to the leader: it still follows and has received the check `round`."""
 
     term: int
     round: int
 
 
-class AppendEntries(NamedTuple):
+@struct
+class AppendEntries:
     """From the leader to a follower: `entries` follow the entry (`previous_index`, `previous_term`). All
     entries up to `commit` are committed."""
 
@@ -102,48 +113,54 @@ class AppendEntries(NamedTuple):
     commit: int
 
 
-class AppendReply(NamedTuple):
+@struct
+class AppendReply:
     """Accepted: the follower's log matches the leader's up to `index` and is on its disk. Refused: the
     follower lacks the entry at `index`; the leader should try after `hint_index`, where the follower's entry
     has `hint_term`."""
 
     term: int
-    index: int  # type: ignore[assignment]
+    index: int
     accepted: bool
     hint_index: int = 0
     hint_term: int = 0
 
 
-class InstallSnapshot(NamedTuple):
+@struct
+class InstallSnapshot:
     """From the leader to a follower that needs entries which the leader no longer has."""
 
     term: int
     snapshot: Snapshot
 
 
-class Forward(NamedTuple):
+@struct
+class Forward:
     """From a member to the leader: append this command to the log."""
 
     command: Command
 
 
-class ReadIndexRequest(NamedTuple):
+@struct
+class ReadIndexRequest:
     """From a member to the leader: which entry must be applied before a linearizable read?"""
 
     number: int
 
 
-class ReadIndexReply(NamedTuple):
+@struct
+class ReadIndexReply:
     """The answer of the leader, after a majority has confirmed that it still leads."""
 
     number: int
-    index: int  # type: ignore[assignment]
+    index: int
 
 
 # Contents of the store
 
 
-class KeyValue(NamedTuple):
+@struct
+class KeyValue:
     """A key with its current value. `version` counts the writes since it was created."""
 
     key: str
@@ -153,7 +170,8 @@ class KeyValue(NamedTuple):
     version: int
 
 
-class Event(NamedTuple):
+@struct
+class Event:
     """A change of one key. For a deletion, `key_value` has the value None, version 0 and the revision of the
     deletion. `previous` is the state before the change, None for a creation."""
 
@@ -168,7 +186,8 @@ PUT, DELETE = "PUT", "DELETE"
 # Requests of clients, and their answers
 
 
-class Compare(NamedTuple):
+@struct
+class Compare:
     """Whether `target` ("mod", "create" or "version") of `key` equals `value`. All three are 0 for a key that
     does not exist."""
 
@@ -177,28 +196,32 @@ class Compare(NamedTuple):
     value: int
 
 
-class Put(NamedTuple):
+@struct
+class Put:
     """Store `value` under `key`."""
 
     key: str
     value: Any
 
 
-class Delete(NamedTuple):
+@struct
+class Delete:
     """Remove the keys in [key, end); without `end`, the one key."""
 
     key: str
     end: str = ""
 
 
-class Get(NamedTuple):
+@struct
+class Get:
     """Read the keys in [key, end); without `end`, the one key."""
 
     key: str
     end: str = ""
 
 
-class Txn(NamedTuple):
+@struct
+class Txn:
     """If all `compares` hold, execute `success`, else `failure`, all at one revision. A key can be put only
     once. A Txn without writes is handled like a linearizable Range. `note` is data of the client that etcd
     only passes on."""
@@ -210,7 +233,8 @@ class Txn(NamedTuple):
     note: tuple = ()
 
 
-class TxnReply(NamedTuple):
+@struct
+class TxnReply:
     """`results` has one element per executed operation: the key as written, the deleted keys, or the keys
     that were found."""
 
@@ -220,7 +244,8 @@ class TxnReply(NamedTuple):
     results: tuple[tuple[KeyValue, ...], ...]
 
 
-class Range(NamedTuple):
+@struct
+class Range:
     """Read the keys in [key, end). `revision` 0 means the current one. A `serializable` read returns what
     this member has, which may be stale."""
 
@@ -232,31 +257,35 @@ class Range(NamedTuple):
     serializable: bool = False
 
 
-class RangeReply(NamedTuple):
+@struct
+class RangeReply:
     """`revision` is the revision of the store at the time of the read. `count` is the number of keys without
     the limit."""
 
     id: int
     revision: int
     key_values: tuple[KeyValue, ...]
-    count: int  # type: ignore[assignment]
+    count: int
 
 
-class Compact(NamedTuple):
+@struct
+class Compact:
     """Remove the history before `revision`."""
 
     id: int
     revision: int
 
 
-class CompactReply(NamedTuple):
+@struct
+class CompactReply:
     """Revisions below `revision` can no longer be read."""
 
     id: int
     revision: int
 
 
-class Alarm(NamedTuple):
+@struct
+class Alarm:
     """`action`: "list" the alarms, "raise" one for the member `member`, or "disarm" all. The only kind is
     NOSPACE."""
 
@@ -265,26 +294,30 @@ class Alarm(NamedTuple):
     member: str = ""
 
 
-class AlarmReply(NamedTuple):
+@struct
+class AlarmReply:
     """The members with an alarm, or those whose alarm was disarmed."""
 
     id: int
     members: tuple[str, ...]
 
 
-class Defragment(NamedTuple):
+@struct
+class Defragment:
     """Ask a member to rewrite its database file without the free pages."""
 
     id: int
 
 
-class DefragmentReply(NamedTuple):
+@struct
+class DefragmentReply:
     """The file contains only what is in use."""
 
     id: int
 
 
-class Watch(NamedTuple):
+@struct
+class Watch:
     """Watch the changes in [key, end) from `start_revision` on; 0 means from now on."""
 
     watch_id: int
@@ -293,7 +326,8 @@ class Watch(NamedTuple):
     start_revision: int = 0
 
 
-class WatchCreated(NamedTuple):
+@struct
+class WatchCreated:
     """The watch exists. Changes up to `revision` follow immediately if they were requested, later ones as
     they happen."""
 
@@ -301,7 +335,8 @@ class WatchCreated(NamedTuple):
     revision: int
 
 
-class WatchResponse(NamedTuple):
+@struct
+class WatchResponse:
     """All events of one revision that match the watch, in order. Without events it reports progress: the
     watch has received everything up to `revision`."""
 
@@ -310,13 +345,15 @@ class WatchResponse(NamedTuple):
     events: tuple[Event, ...]
 
 
-class CancelWatch(NamedTuple):
+@struct
+class CancelWatch:
     """End a watch."""
 
     watch_id: int
 
 
-class WatchCancelled(NamedTuple):
+@struct
+class WatchCancelled:
     """The watch has ended. `compact_revision` above 0: the requested revision is compacted, so the client
     must list again and watch from there."""
 
@@ -325,20 +362,23 @@ class WatchCancelled(NamedTuple):
     why: str
 
 
-class AskProgress(NamedTuple):
+@struct
+class AskProgress:
     """Ask how far a watch has come. The answer is a WatchResponse without events, sent after all earlier
     responses."""
 
     watch_id: int
 
 
-class Status(NamedTuple):
+@struct
+class Status:
     """Ask a member for its view of the cluster."""
 
     id: int
 
 
-class StatusReply(NamedTuple):
+@struct
+class StatusReply:
     """The view of the member that was asked."""
 
     id: int
@@ -354,7 +394,8 @@ class StatusReply(NamedTuple):
     alarms: tuple[str, ...]  # the members that have no space
 
 
-class Refused(NamedTuple):
+@struct
+class Refused:
     """A request failed. `reason` is one of the constants below, `why` is etcd's error message. After
     `timed-out`, a write may still be committed."""
 

@@ -16,10 +16,11 @@ real API server.
 
 from bisect import bisect_left
 from collections.abc import Callable
-from typing import Any, NamedTuple
+from typing import Any
 
 import orjson
 
+from ..kernel.structs import struct
 from .messages import (
     COMPACTED,
     DELETE,
@@ -45,13 +46,11 @@ LARGE = 64 * 1024  # bytes; SPACE_MAX applies only to larger writes, so that the
 HISTORY_MAX = 1_000  # revisions kept for watches and old reads; our own limit, see Simplified
 HISTORY_CUT = 100  # how many are removed at a time
 
-FIELD_INDEX = {
-    target: KeyValue._fields.index(field)
-    for target, field in (("mod", "mod_revision"), ("create", "create_revision"), ("version", "version"))
-}
+COMPARED = {"mod": "mod_revision", "create": "create_revision", "version": "version"}  # target → field
 
 
-class Revision(NamedTuple):
+@struct
+class Revision:
     """The changes of one write transaction, and the causes of its proposal. `adds`: how many bytes it adds to
     the database. `frees`: how many of them, and of earlier ones, its compaction frees."""
 
@@ -71,7 +70,8 @@ class StoreError(Exception):
         self.compact_revision = compact_revision
 
 
-class Applied(NamedTuple):
+@struct
+class Applied:
     """A transaction that only put keys, with its results and its revision."""
 
     request: Txn
@@ -85,11 +85,12 @@ APPLIED_MAX = 256
 APPLIED: dict[int, Applied] = {}
 
 
-class Found(NamedTuple):
+@struct
+class Found:
     """Keys in order, up to the limit, and their number without it."""
 
     key_values: tuple[KeyValue, ...]
-    count: int  # type: ignore[assignment]
+    count: int
 
 
 class Store:
@@ -183,9 +184,10 @@ class Store:
         known = APPLIED.get(id(request)) if succeeded else None
         if known is not None and known.request is request and self.is_next(known.revision, because):
             results, revision = known.results, known.revision
-            for _type, now, previous in revision.events:
+            for event in revision.events:
+                now = event.key_value
                 self.live[now.key] = now
-                if previous is None:
+                if event.previous is None:
                     self.newcomers.append(now.key)
         else:
             events: list[Event] = []
@@ -212,20 +214,18 @@ class Store:
         """Whether the same transaction would give this revision here. Compares values, because a member that
         read its log again has other objects."""
         for event in revision.events:
-            if self.live.get(event.key_value.key) != event.previous:
+            found = self.live.get(event.key_value.key)
+            if found is not event.previous and found != event.previous:
                 return False
         return revision.number == self.revision + 1 and revision.because == because
 
     def is_true(self, compare: Compare) -> bool:
-        key, target, value = compare
-        found = self.live.get(key)
-        if found is None:
-            return value == 0
-        return found[FIELD_INDEX[target]] == value
+        found = self.live.get(compare.key)
+        return compare.value == (0 if found is None else getattr(found, COMPARED[compare.target]))
 
     def put(self, operation: Put, revision: int, events: list[Event]) -> tuple[KeyValue, ...]:
         """Write a key. Returns its new state."""
-        key, value = operation
+        key, value = operation.key, operation.value
         previous = self.live.get(key)
         if previous is None:
             now = KeyValue(key, value, revision, revision, 1)
@@ -238,7 +238,7 @@ class Store:
 
     def delete(self, operation: Delete, revision: int, events: list[Event]) -> tuple[KeyValue, ...]:
         """Delete keys. Returns their last state."""
-        key, end = operation
+        key, end = operation.key, operation.end
         gone = []
         for name in self.keys_between(key, end) if end else [key] if key in self.live else []:
             previous = self.live.pop(name)
@@ -248,7 +248,7 @@ class Store:
 
     def find(self, operation: Get, revision: int, events: list[Event]) -> tuple[KeyValue, ...]:
         """Read keys, including the effects of earlier operations of the same transaction."""
-        key, end = operation
+        key, end = operation.key, operation.end
         if end:
             return tuple([self.live[name] for name in self.keys_between(key, end)])
         return (self.live[key],) if key in self.live else ()
@@ -298,10 +298,11 @@ def new_revision(number: int, because: tuple[int, ...], events: tuple[Event, ...
     """Return a revision with its sizes. Compacting it frees the earlier values of its keys, and the records
     of its deletions."""
     adds = frees = 0
-    for kind, now, previous in events:
+    for event in events:
+        now, previous = event.key_value, event.previous
         size = size_of(now.key, now.value)
         adds += size
-        if kind == DELETE:
+        if event.kind == DELETE:
             frees += size
         if previous is not None:
             frees += size_of(previous.key, previous.value)

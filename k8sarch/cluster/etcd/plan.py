@@ -4,28 +4,32 @@ Steps are executed in order. After a Save, Store or StoreSnapshot, all later ste
 plans, wait until the data is on the disk.
 """
 
-from typing import Any, NamedTuple
+from typing import Any
 
 from ..kernel.journal import Fact
+from ..kernel.structs import struct
 from .messages import Entry, Snapshot
 
 
-class Save(NamedTuple):
+@struct
+class Save:
     """Write to disk: the term, and the member that we voted for in it ("" for none)."""
 
     term: int
     voted_for: str
 
 
-class LogBegin(NamedTuple):
+@struct
+class LogBegin:
     """Only on disk, in a log that was compacted: the entries that follow begin after the entry (`index`,
     `term`)."""
 
-    index: int  # type: ignore[assignment]
+    index: int
     term: int
 
 
-class Store(NamedTuple):
+@struct
+class Store:
     """Write to disk: these entries, replacing all entries from the index of the first one on, and the commit
     index."""
 
@@ -33,13 +37,15 @@ class Store(NamedTuple):
     commit: int
 
 
-class StoreSnapshot(NamedTuple):
+@struct
+class StoreSnapshot:
     """Write to disk: this snapshot, replacing the log."""
 
     snapshot: Snapshot
 
 
-class Send(NamedTuple):
+@struct
+class Send:
     """Send a message. `because` None means the causes of the event that produced this plan."""
 
     to: str
@@ -47,36 +53,42 @@ class Send(NamedTuple):
     because: tuple[int, ...] | None = None
 
 
-class Confirm(NamedTuple):
+@struct
+class Confirm:
     """Our own entries up to `index` are on our disk. Count them for the majority of `term`."""
 
-    index: int  # type: ignore[assignment]
+    index: int
     term: int
 
 
-class Apply(NamedTuple):
+@struct
+class Apply:
     """The entries up to `index` are committed. Apply them to the store."""
 
-    index: int  # type: ignore[assignment]
+    index: int
 
 
-class Restore(NamedTuple):
+@struct
+class Restore:
     """Replace the content of the store by this snapshot."""
 
     snapshot: Snapshot
 
 
-class Listen(NamedTuple):
+@struct
+class Listen:
     """Restart the election timer; with `fresh`, with a new random time-out."""
 
     fresh: bool = False
 
 
-class Beat(NamedTuple):
+@struct
+class Beat:
     """We are the leader: start the heartbeat timer and stop the election timer."""
 
 
-class Record(NamedTuple):
+@struct
+class Record:
     """Record `fact`. Its causes are the silence of the members `silent` if there are any, else the causes of
     this plan and `also`. The fact is the cause of the following steps."""
 
@@ -85,11 +97,12 @@ class Record(NamedTuple):
     also: tuple[int, ...] = ()
 
 
-class Answer(NamedTuple):
+@struct
+class Answer:
     """Our own read `number` may be served once the entry `index` is applied."""
 
     number: int
-    index: int  # type: ignore[assignment]
+    index: int
 
 
 LISTEN, LISTEN_FRESH, BEAT = Listen(), Listen(fresh=True), Beat()

@@ -13,9 +13,10 @@ time-out; etcd's transport reports the loss.
 """
 
 from collections.abc import Callable, Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
 from ..kernel.clock import Instant, ms
+from ..kernel.structs import struct
 from .facts import (
     ElectionRepeated,
     ElectionStarted,
@@ -79,24 +80,28 @@ Plan = Sequence[Any]  # steps of plan.py, in the order of execution
 NOTHING: tuple = ()
 
 
-class ElectionDue(NamedTuple):
+@struct
+class ElectionDue:
     """The election timer expired."""
 
 
-class HeartbeatDue(NamedTuple):
+@struct
+class HeartbeatDue:
     """The leader's heartbeat timer expired."""
 
 
-class Propose(NamedTuple):
+@struct
+class Propose:
     """To the leader: append these commands, each with its own causes."""
 
     commands: tuple[tuple[Command, tuple[int, ...]], ...]
 
 
-class Persisted(NamedTuple):
+@struct
+class Persisted:
     """The entries that we appended in `term` are on our disk up to `index`."""
 
-    index: int  # type: ignore[assignment]
+    index: int
     term: int
 
 
@@ -419,7 +424,7 @@ def send_missing(
 
 def on_append(state: RaftState, message: AppendEntries, leader: str, now: Instant) -> Plan:
     """Accept the leader's entries if our log contains the entry before them (5.3)."""
-    term, previous_index, previous_term, entries, commit = message
+    term, previous_index, entries = message.term, message.previous_index, message.entries
     if term < state.term:
         return [Send(leader, AppendReply(state.term, previous_index, False))]
     plan = accept_leader(state, term, leader, now)
@@ -427,8 +432,8 @@ def on_append(state: RaftState, message: AppendEntries, leader: str, now: Instan
     if previous_index < log.commit:
         plan.append(Send(leader, AppendReply(term, log.commit, True)))
         return plan
-    if log.term_at(previous_index) != previous_term:
-        hint = log.last_not_after(previous_index, previous_term)
+    if log.term_at(previous_index) != message.previous_term:
+        hint = log.last_not_after(previous_index, message.previous_term)
         plan.append(Send(leader, AppendReply(term, previous_index, False, hint, log.term_at(hint) or 0)))
         return plan
     last = previous_index + len(entries)
@@ -442,7 +447,7 @@ def on_append(state: RaftState, message: AppendEntries, leader: str, now: Instan
             state.dropped = (*state.dropped, *dropped)[-DROPPED_KEPT:]
             fact = EntryDropped(state.me, leader, dropped[0].index, dropped[-1].index, dropped[-1].term)
             plan.append(Record(fact, also=dropped[-1].because))
-    commit = min(commit, last)
+    commit = min(message.commit, last)
     news = commit > log.commit
     if news:
         log.commit = commit
@@ -698,7 +703,7 @@ def answer_reads(state: RaftState, confirmed: int, plan: list) -> None:
 
 def on_install_snapshot(state: RaftState, message: InstallSnapshot, leader: str, now: Instant) -> Plan:
     """Replace our log by the leader's snapshot, because the entries that we lack are compacted."""
-    term, snapshot = message
+    term, snapshot = message.term, message.snapshot
     if term < state.term:
         return [Send(leader, AppendReply(state.term, 0, False))]
     plan = accept_leader(state, term, leader, now)

@@ -166,8 +166,8 @@ def lines_of(content: Any) -> list[Any]:
 def plain(value: Any) -> Any:
     """Convert a message to JSON values. Named fields become an object with the name of the message as `kind`.
     Causes are left out, because only the simulation knows them."""
-    if isinstance(value, tuple) and hasattr(value, "_fields"):
-        fields = {name: plain(getattr(value, name)) for name in value._fields if name != "because"}
+    if hasattr(value, "__match_args__"):  # a dataclass or a named tuple
+        fields = {name: plain(getattr(value, name)) for name in value.__match_args__ if name != "because"}
         return {"kind": type(value).__name__, **fields}
     if isinstance(value, list | tuple):
         return [plain(each) for each in value]

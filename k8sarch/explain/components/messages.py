@@ -118,7 +118,7 @@ def says(content: Any) -> str:
 def plainly(content: Any) -> str:
     """Return the name of a message in words, with its first text field: "stop container, pod shop/web-x"."""
     name = BETWEEN_WORDS.sub(" ", type(content).__name__).lower()
-    for field in getattr(content, "_fields", ()):
+    for field in getattr(content, "__match_args__", ()):
         value = getattr(content, field)
         if isinstance(value, str) and value and field != "id":
             return f"{name}, {field} {value[:60]}"

@@ -4,6 +4,7 @@ import pickle
 
 import pytest
 
+from k8sarch.cluster.etcd.messages import AppendReply
 from k8sarch.cluster.etcd.raft import HEARTBEAT_PERIOD
 from k8sarch.cluster.kernel.chance import Chance
 from k8sarch.cluster.kernel.clock import ms, seconds
@@ -41,6 +42,7 @@ def work(world, seed, run=lambda world, until: world.run(until)):
         run(world, world.now + 1 + dice.below(dice.pick((ms(3), ms(400)))))
     run(world, world.now + seconds(1))
     run(world, leader_of(world).due("heartbeat") + EXCHANGE)
+    world.because = ()
 
 
 def history(world):
@@ -67,8 +69,10 @@ def test_answers_timers_and_messages_are_those_of_the_long_way(members):
     assert long.calm is None
     assert history(quick) == history(long)
     assert timers(quick) == timers(long)
-    assert set(map(repr, quick.wire)) <= set(map(repr, long.wire))
-    assert len(long.wire) - len(quick.wire) < len(long.wire) // 50  # appends that an answer repeated
+    seen, real = ({repr(entry): entry[4] for entry in world.wire} for world in (quick, long))
+    assert seen.keys() <= real.keys()
+    for missing in (real[entry] for entry in real.keys() - seen.keys()):  # see Simplified
+        assert isinstance(missing, AppendReply) or missing.entries == ()
 
 
 @pytest.mark.parametrize("fault", FAULTS)

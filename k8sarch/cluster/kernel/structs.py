@@ -1,0 +1,21 @@
+"""A class decorator for the small values that a cluster makes by the thousand, such as messages."""
+
+from dataclasses import dataclass, field
+from operator import attrgetter
+from typing import Any, TypeVar, dataclass_transform
+
+T = TypeVar("T")
+
+
+@dataclass_transform(field_specifiers=(field,))
+def struct(cls: type[T]) -> type[T]:
+    """Make a dataclass with slots that is pickled as the arguments of its constructor.
+
+    Measured against a named tuple: it is made, pickled and unpickled in about two thirds of the time, and its
+    fields are read faster. Never modify one. It is not frozen only because that would make it slow again.
+    """
+    made: Any = dataclass(slots=True)(cls)
+    if len(made.__match_args__) > 1:  # else attrgetter returns no tuple
+        values_of = attrgetter(*made.__match_args__)
+        made.__reduce__ = lambda self: (made, values_of(self))
+    return made

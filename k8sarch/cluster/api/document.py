@@ -86,7 +86,10 @@ def sharing(old: Any, new: Any) -> Any:
     if new is old:
         return old
     if isinstance(new, dict) and isinstance(old, dict):
-        fields = {key: sharing(old[key], value) if key in old else value for key, value in new.items()}
+        fields = dict(new)
+        for key, value in new.items():
+            if old.get(key, value) is not value:
+                fields[key] = sharing(old[key], value)
         is_same = list(fields) == list(old) and all(map(is_, fields.values(), old.values()))
         return old if is_same else fields
     if isinstance(new, list) and isinstance(old, list):

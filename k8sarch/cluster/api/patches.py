@@ -119,11 +119,18 @@ def strategically_merged(document: Document, patch: Document, shape: Shape) -> D
         retained = {key for key in checked_list(patch[RETAIN_KEYS], "retainKeys") if isinstance(key, str)}
         result = {key: value for key, value in result.items() if key in retained}
     for key, change in patch.items():
-        if key == RETAIN_KEYS or key.startswith(ORDER):
+        if key[:1] == "$":
+            if key == RETAIN_KEYS or key.startswith(ORDER):
+                continue
+            if key.startswith(REMOVE):
+                name = key.removeprefix(REMOVE)
+                result[name] = missing_from(checked_list(result.get(name), "primitive list"), change)
+                continue
+        if change is None:
+            result.pop(key, None)
             continue
-        if key.startswith(REMOVE):
-            name = key.removeprefix(REMOVE)
-            result[name] = missing_from(checked_list(result.get(name), "primitive list"), change)
+        if not isinstance(change, (dict, list)):
+            result[key] = change
             continue
         inner = (
             shape.fields.get(key, ANY)
@@ -133,11 +140,9 @@ def strategically_merged(document: Document, patch: Document, shape: Shape) -> D
             else ANY
         )
         current = result.get(key)
-        if change is None:
-            result.pop(key, None)
-        elif isinstance(change, dict):
+        if isinstance(change, dict):
             result[key] = strategically_merged(current if isinstance(current, dict) else {}, change, inner)
-        elif isinstance(change, list) and inner.is_merged:
+        elif inner.is_merged:
             result[key] = merged_list(
                 current if isinstance(current, list) else [],
                 change,

@@ -11,6 +11,7 @@ only limits the bytes of an object.
 
 from functools import cache
 from importlib.resources import files
+from operator import is_
 from typing import Any
 
 import orjson
@@ -203,40 +204,15 @@ def conformed(
     return result, tuple(unknown)
 
 
-def fits(shape: Shape, value: Any, old: Any) -> bool:
-    """Whether `conform` would return the value unchanged, which is nearly always so. Faster, because it does
-    not build the path of each value."""
-    if value is old:
-        return True
+def fits(shape: Shape, value: Any) -> bool:
+    """Whether the value is a valid string, time, bool or integer. Most values are, and then `conform` and the
+    path that it needs are saved."""
     kind = shape.kind
-    if kind == "string":
-        return isinstance(value, str)
-    if kind == "struct":
-        if not isinstance(value, dict):
-            return False
-        fields, olds = shape.fields, old if isinstance(old, dict) else {}
-        for key, each in value.items():
-            inner = fields.get(key)
-            if each is None or inner is None or not fits(inner, each, olds.get(key)):
-                return False
-        return value.keys() >= shape.required.keys()
-    item = shape.item
-    if item is not None and isinstance(value, list | dict) and len(value) > ITEMS_MAX:
-        return False
-    if kind == "list" and item is not None and isinstance(value, list):
-        before = old if isinstance(old, list) else ()
-        known = len(before)
-        for place, each in enumerate(value):
-            if each is None or not fits(item, each, before[place] if place < known else None):
-                return False
-        return True
-    if kind == "map" and item is not None and isinstance(value, dict):
-        return all(each is not None and fits(item, each, None) for each in value.values())
-    if kind == "bool":
-        return isinstance(value, bool)
-    if kind == "time":
-        return isinstance(value, str) and is_timestamp(value)
-    return kind == "int" and type(value) is int and -shape.limit <= value < shape.limit
+    if isinstance(value, str):
+        return kind == "string" or (kind == "time" and is_timestamp(value))
+    if type(value) is int:
+        return kind == "int" and -shape.limit <= value < shape.limit
+    return kind == "bool" and isinstance(value, bool)
 
 
 def conform(shape: Shape, value: Any, old: Any, path: str, struct: str, unknown: list[str]) -> Any:
@@ -262,10 +238,10 @@ def conform(shape: Shape, value: Any, old: Any, path: str, struct: str, unknown:
             before = olds[place] if place < len(olds) else None
             if each is None:
                 each = ZEROS.get(item.kind)
-            if not fits(item, each, before):
+            if each is not before and not fits(item, each):
                 each = conform(item, each, before, f"{path}[{place}]", struct, unknown)
             items.append(each)
-        return value if all(new is each for new, each in zip(items, value, strict=True)) else items
+        return value if all(map(is_, items, value)) else items
     elif kind == "map":
         if not isinstance(value, dict):
             raise wrong_type(shape, value, path, struct)
@@ -273,6 +249,8 @@ def conform(shape: Shape, value: Any, old: Any, path: str, struct: str, unknown:
         item = shape.item
         assert item is not None, "a map has items"
         for key, each in value.items():
+            if fits(item, each):
+                continue
             if each is None or conform(item, each, None, f"{path}.{key}", struct, unknown) is not each:
                 return {
                     name: conform(item, inner, None, f"{path}.{name}", struct, unknown)
@@ -327,7 +305,7 @@ def conform_struct(shape: Shape, value: Any, old: Any, path: str, unknown: list[
             del changed[key]
             continue
         inner = fields.get(key)
-        if inner is not None and fits(inner, each, olds.get(key)):
+        if inner is not None and (each is olds.get(key) or fits(inner, each)):
             continue
         here = f"{path}.{key}" if path else key
         if inner is None:
@@ -342,8 +320,9 @@ def conform_struct(shape: Shape, value: Any, old: Any, path: str, unknown: list[
             changed = dict(value) if changed is None else changed
             changed[key] = new
     result = value if changed is None else changed
-    missing = {key: zero for key, zero in shape.required.items() if key not in result}
-    return {**result, **missing} if missing else result
+    if result.keys() >= shape.required.keys():
+        return result
+    return {**result, **{key: zero for key, zero in shape.required.items() if key not in result}}
 
 
 def check_count(items: list | dict, path: str) -> None:

@@ -16,6 +16,7 @@ from ..etcd.messages import (
     WatchResponse,
 )
 from ..kernel.clock import minutes
+from ..kernel.component import Part
 from ..kernel.journal import Causes
 from . import storage
 from .authentication import APISERVER, User
@@ -31,8 +32,10 @@ SYSTEM_NAMESPACES_PERIOD = minutes(1)
 NOBODY = User("", ())
 
 
-class EtcdReflector:
+class EtcdReflector(Part):
     """The connection of one API server to the changes in etcd."""
+
+    __slots__ = ("server", "is_following", "filled_by", "is_guarded")
 
     def __init__(self, server) -> None:
         self.server = server
@@ -122,7 +125,9 @@ class EtcdReflector:
                 continue
             causes = (number,) if number else because
             happen = cache.removed if event.kind == DELETE else cache.stored
-            server.watches.notify(plural, happen(plural, key, revision, document, causes))
+            happening = happen(plural, key, revision, document, causes)
+            if cache.watchers.get(plural):
+                server.watches.notify(plural, happening)
         if not is_known:
             cache.revision = revision
         for operation in server.writes.done.pop(revision, ()):

@@ -11,6 +11,7 @@ from ..api.resources import Endpoints
 from ..api.selectors import check_fields, parse_fields, parse_labels
 from ..etcd.messages import Range, RangeReply
 from ..kernel.clock import seconds
+from ..kernel.component import Part
 from . import pages, storage
 from .endpoints import computed_endpoints
 from .messages import Request, Response
@@ -22,8 +23,10 @@ from .watch_cache import Selection
 FRESH_PATIENCE = seconds(3)  # blockTimeout of the watch cache
 
 
-class Reads:
+class Reads(Part):
     """The read requests of one API server."""
+
+    __slots__ = ("server", "waiting")
 
     def __init__(self, server) -> None:
         self.server = server

@@ -70,6 +70,27 @@ UNREACHABLE = (
 
 
 class APIServer(Component):
+    __slots__ = (
+        "quota",
+        "etcd",
+        "cache",
+        "recent",
+        "reflector",
+        "reads",
+        "watches",
+        "writes",
+        "definitions",
+        "aggregation",
+        "kubelets",
+        "metrics",
+        "handlers",
+        "pending",
+        "last_id",
+        "etcd_answered",
+        "etcd_trouble",
+        "checks",
+    )
+
     def __init__(self, machine, name: str, quota: Quota | None = None) -> None:
         super().__init__(machine, name)
         self.quota = quota or Quota.for_workers(WORKERS_MAX)
@@ -124,14 +145,14 @@ class APIServer(Component):
         match message:
             case WatchResponse():
                 self.reflector.follow(message)
-            case Request() | Ping() if sender not in self.connections:
-                # The request belongs to a connection of an earlier process. TCP answers with a reset.
-                self.answer(sender, ConnectionClosed(self.address), ())
-            case Request():
+            case Request() if sender in self.connections:
                 self.handle(message, sender)
             case TxnReply() | RangeReply():
                 self.etcd_answered, self.etcd_trouble = self.world.now, ()
                 self.answered(message)
+            case Request() | Ping() if sender not in self.connections:
+                # The request belongs to a connection of an earlier process. TCP answers with a reset.
+                self.answer(sender, ConnectionClosed(self.address), ())
             case Refused():
                 self.etcd_trouble = self.world.because
                 self.failed(message.id, error_of(message), self.etcd_trouble)

@@ -149,6 +149,8 @@ class FirstWatcher(Watcher):
 class WatchCache:
     """All objects, the recent history of each kind, and the watchers."""
 
+    __slots__ = ("revision", "objects", "watchers", "history", "filled_at", "horizon", "is_filled")
+
     def __init__(self) -> None:
         self.revision = 0  # the cache is complete up to this revision
         # Each by the plural of a kind. Most kinds have neither objects nor watchers, and so no entry.
@@ -171,7 +173,7 @@ class WatchCache:
 
     def find(self, plural: str, key: str) -> Document | None:
         """The object of that key, or None."""
-        cached = self.of_kind(plural).get(key)
+        cached = self.objects.get(plural, NOTHING).get(key)
         return None if cached is None else cached.document
 
     def all(self, plural: str) -> list[Document]:
@@ -229,12 +231,11 @@ class WatchCache:
             self.objects[plural] = {}
         objects = self.objects[plural]
         was = objects.get(key)
-        objects[key] = Cached(document, because)
         old = None if was is None else was.document
         if was is not None and plural == "nodes" and is_routine("nodes", old, document):
             # A heartbeat has no news, so also keep the causes of the last change that had some.
             because = merge(because, was.because[1:] or was.because)
-            objects[key] = Cached(document, because)
+        objects[key] = Cached(document, because)
         return self.remember(
             plural, Happening(revision, ADDED if old is None else MODIFIED, document, old, because)
         )

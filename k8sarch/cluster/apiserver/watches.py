@@ -7,6 +7,7 @@ from ..api.errors import TooManyRequests
 from ..api.resource import Resource
 from ..api.resources import BY_PLURAL
 from ..kernel.clock import minutes, seconds
+from ..kernel.component import Part
 from ..kernel.journal import Causes
 from . import pages
 from .messages import Response, WatchEnded, WatchEvents
@@ -20,8 +21,10 @@ THEN_BOOKMARKS = "Then it tells its watchers how far it is, and ends the watches
 WATCH_LIFE = minutes(30)  # --min-request-timeout; a watch lasts between one and two times as long
 
 
-class Watches:
+class Watches(Part):
     """The watches of one API server."""
+
+    __slots__ = ("server",)
 
     def __init__(self, server) -> None:
         self.server = server

@@ -18,6 +18,7 @@ from ..api.resources.reviews import Binding
 from ..api.times import timestamp
 from ..etcd.messages import Compare, Delete, Get, Put, Range, RangeReply, Txn, TxnReply
 from ..kernel.clock import Duration, Instant, minutes
+from ..kernel.component import Part
 from ..kernel.journal import Causes
 from . import storage
 from .authentication import APISERVER
@@ -38,8 +39,10 @@ ATTEMPTS_MAX = 5  # attempts of an update: MaxRetryWhenPatchConflicts
 NAME_ATTEMPTS_MAX = 8
 
 
-class Writes:
+class Writes(Part):
     """The write requests of one API server."""
+
+    __slots__ = ("server", "done", "expiry_due", "objects")
 
     def __init__(self, server) -> None:
         self.server = server
@@ -360,16 +363,14 @@ class Lookup:
 def outcome_of(operation: Operation, context: Context) -> Outcome:
     """Compute the outcome of a write."""
     request, kind, current = operation.request, operation.kind, operation.current
-    match request.subresource, request.verb:
-        case "token", _:
-            if current is None:
-                raise NotFound(kind.qualified(), request.name or "")
-            return Keep(issued(current, request.body, context.now))
-        case "binding", _:
-            return binding_outcome(request, kind, current, context)
-        case ("eviction", _) | (_, "delete"):
-            return deletion_outcome(request, kind, current, context)
-        case _, "create":
-            return creation_outcome(request, kind, context)
-        case _:
-            return update_outcome(request, kind, current, context)
+    if request.subresource == "token":
+        if current is None:
+            raise NotFound(kind.qualified(), request.name or "")
+        return Keep(issued(current, request.body, context.now))
+    if request.subresource == "binding":
+        return binding_outcome(request, kind, current, context)
+    if request.subresource == "eviction" or request.verb == "delete":
+        return deletion_outcome(request, kind, current, context)
+    if request.verb == "create":
+        return creation_outcome(request, kind, context)
+    return update_outcome(request, kind, current, context)

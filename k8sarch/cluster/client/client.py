@@ -27,7 +27,7 @@ from ..apiserver.messages import (
     WatchEvents,
 )
 from ..kernel.clock import Duration, Instant, ms, seconds
-from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
+from ..kernel.component import Component, ConnectionClosed, ConnectionRefused, Part
 from ..kernel.journal import Causes, merge
 from ..kernel.structs import struct
 from .facts import ConnectionLost
@@ -87,8 +87,28 @@ def failure(code: int, reason: str, message: str, because: Causes) -> Reply:
     return Reply(False, code, body, reason, because)
 
 
-class Client:
+class Client(Part):
     """The API client of one component."""
+
+    __slots__ = (
+        "component",
+        "user",
+        "is_trusting",
+        "agent",
+        "balancer",
+        "server",
+        "given_up",
+        "is_stopped",
+        "calls",
+        "watches",
+        "informers",
+        "last_id",
+        "heard",
+        "pinged",
+        "dial_patience",
+        "redial_delay",
+        "has_deadline_timer",
+    )
 
     def __init__(self, component: Component, user: str, balancer: str = BALANCER) -> None:
         self.component = component

@@ -19,6 +19,7 @@ from ..api.document import key_of
 from ..api.resources import BY_PLURAL
 from ..kernel.chance import Chance
 from ..kernel.clock import ms, seconds
+from ..kernel.component import Part
 from ..kernel.journal import Causes
 from ..kernel.structs import struct
 from .cache import Index
@@ -47,12 +48,35 @@ class Event:
     because: Causes
 
 
-class Informer:
+class Informer(Part):
     """Follows the objects of one kind, or those that a selector matches.
 
     `woken_by`: the informer whose watch reports the first object of this kind; this one starts then.
     `begins_with`: the informer with which this one starts.
     """
+
+    __slots__ = (
+        "client",
+        "resource",
+        "namespace",
+        "selection",
+        "handlers",
+        "then_synced",
+        "cache",
+        "because",
+        "because_of_spec",
+        "indices",
+        "synced",
+        "version",
+        "must_list",
+        "why",
+        "back_off",
+        "attempt",
+        "chance",
+        "timer",
+        "sleepers",
+        "companions",
+    )
 
     def __init__(
         self,

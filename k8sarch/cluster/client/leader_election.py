@@ -24,6 +24,7 @@ from ..api.resources.lease import Lease, holder_address
 from ..api.times import micro_timestamp
 from ..kernel.chance import Chance
 from ..kernel.clock import Instant, seconds
+from ..kernel.component import Part
 from ..kernel.journal import merge
 from .client import Client, Reply
 from .facts import LeadershipAcquired, LeadershipLost
@@ -42,8 +43,25 @@ def holder_of(world: Any, lease: dict) -> Any:
     return process if election is not None and election.identity == Lease.holder.of(lease) else None
 
 
-class LeaderElection:
+class LeaderElection(Part):
     """The participation of one process in the election for one lease."""
+
+    __slots__ = (
+        "client",
+        "lease",
+        "dice",
+        "identity",
+        "on_started",
+        "on_stopped",
+        "leads",
+        "record",
+        "record_changed",
+        "record_change",
+        "must_read",
+        "silence",
+        "lost",
+        "refused",
+    )
 
     def __init__(self, client: Client, lease: str, on_started: Any, on_stopped: Any) -> None:
         self.client = client

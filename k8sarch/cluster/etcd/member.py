@@ -232,25 +232,25 @@ class EtcdMember(Component):
                 self.carry_out(plan)
         elif kind is ReadIndexRequest:
             self.read_index(sender, message.number)
+        elif kind is ReadIndexReply:
+            self.read_index_known(message.number, message.index)
+        elif kind is Forward:
+            self.propose(message.command, self.world.because)
         else:
             self.serve(message, sender)
 
     def serve(self, message, sender: str) -> None:
-        """Handle a message that is not part of Raft."""
-        if self.postponed is not None and not isinstance(message, Forward | ReadIndexReply):
+        """Handle a message of a client."""
+        if self.postponed is not None:
             self.postponed.append((message, sender, self.world.because))
             return
         match message:
-            case Range(serializable=False):
+            case Range() if not message.serializable:
                 self.read(message, sender)
-            case Range():
-                self.answer_range(Waiting(sender, message, self.world.because, self.world.now))
             case Txn() | Compact() | Alarm():
                 self.write(message, sender)
-            case Forward():
-                self.propose(message.command, self.world.because)
-            case ReadIndexReply():
-                self.read_index_known(message.number, message.index)
+            case Range():
+                self.answer_range(Waiting(sender, message, self.world.because, self.world.now))
             case Defragment():
                 self.defragment(message, sender)
             case Watch():
@@ -288,10 +288,11 @@ class EtcdMember(Component):
             self.queue.append((self.world.because, plan))
             return
         self.busy = True
-        for place, step in enumerate(plan):
+        steps = iter(plan)
+        for step in steps:
             kind = type(step)
             if kind in WRITES:
-                self.queue.appendleft((self.world.because, plan[place:]))
+                self.queue.appendleft((self.world.because, (step, *steps)))
                 break
             CARRY_OUT[kind](self, step)
         if self.queue:
@@ -310,11 +311,10 @@ class EtcdMember(Component):
                 kind = type(step)
                 if kind in WRITES:
                     self.syncing = True
-                    CARRY_OUT[kind](self, step)
                 elif self.syncing:
                     behind.append(step)
-                else:
-                    CARRY_OUT[kind](self, step)
+                    continue
+                CARRY_OUT[kind](self, step)
             if behind:
                 waiting.append((self.world.because, behind))
         if self.syncing:
@@ -350,9 +350,9 @@ class EtcdMember(Component):
         world.post(self.address, step.to, message, world.because if because is None else because, None)
 
     def confirm(self, step: Confirm) -> None:
-        self.carry_out(
-            raft.step(self.state, raft.Persisted(step.index, step.term), self.address, self.world.now)
-        )
+        plan = raft.step(self.state, raft.Persisted(step.index, step.term), self.address, self.world.now)
+        if plan:
+            self.carry_out(plan)
 
     def apply_step(self, step: Apply) -> None:
         self.apply(step.index)
@@ -527,7 +527,8 @@ class EtcdMember(Component):
                 world.because = entry.because
                 self.apply_entry(entry, entry.command)
         world.because = context
-        self.serve_reads()
+        if self.readable:
+            self.serve_reads()
         newest = self.state.snapshot
         if self.applied - (newest.index if newest else 0) >= raft.SNAPSHOT_PERIOD:
             self.take_snapshot()
@@ -715,7 +716,9 @@ class EtcdMember(Component):
         """Answer the reads whose entry is applied."""
         while self.postponed is None and self.readable and self.readable[0][0] <= self.applied:
             _, covered = self.readable.pop(0)
-            for number in [number for number in self.reading if number <= covered]:
+            for number in list(self.reading):
+                if number > covered:
+                    break
                 waiting = self.reading.pop(number)
                 if type(waiting.request) is Range:
                     self.answer_range(waiting)
@@ -800,9 +803,8 @@ class EtcdMember(Component):
 
     def deliver(self, envelopes: list[Envelope]) -> None:
         """Send messages to watching clients."""
-        post, address = self.world.post, self.address
-        for to, message, because in envelopes:
-            post(address, to, message, because, None)
+        for envelope in envelopes:
+            self.world.post(self.address, envelope.to, envelope.message, envelope.because, None)
 
 
 RULES = raft.RULES

@@ -83,6 +83,10 @@ APPLIED_MAX = 256
 # All members apply the same transactions, so they share the results to save memory. This cache is global and
 # not part of a cluster's state, and never changes a result.
 APPLIED: dict[int, Applied] = {}
+MEASURED_MAX = 256
+# A cache of the same kind for the sizes of values, which are needed when one is proposed, written and
+# replaced. It keeps the value, so that no other object gets its identity.
+MEASURED: dict[int, tuple[int, Any]] = {}
 
 
 @struct
@@ -128,7 +132,7 @@ class Store:
             return limit_keys(self.past(request.key, request.end, request.revision), request.limit)
         if not request.end:
             found = self.live.get(request.key)
-            return limit_keys([] if found is None else [found], request.limit)
+            return Found((), 0) if found is None else Found((found,), 1)
         return limit_keys(
             [self.live[key] for key in self.keys_between(request.key, request.end)], request.limit
         )
@@ -311,7 +315,15 @@ def new_revision(number: int, because: tuple[int, ...], events: tuple[Event, ...
 
 def size_of(key: str, value: Any) -> int:
     """The estimated size of a key and its value in the database, in bytes."""
-    return RECORD_BYTES + len(key) + len(orjson.dumps(value))
+    if id(value) in MEASURED:
+        size, _ = MEASURED[id(value)]
+    else:
+        size = len(orjson.dumps(value))
+        if len(MEASURED) >= MEASURED_MAX:
+            MEASURED.clear()
+        if size < LARGE:
+            MEASURED[id(value)] = size, value
+    return RECORD_BYTES + len(key) + size
 
 
 def limit_keys(key_values: list[KeyValue], limit: int) -> Found:
@@ -330,10 +342,14 @@ def has_writes(request: Txn) -> bool:
 
 def cost(request: Txn) -> int:
     """Return the maximum size of what a transaction writes, in bytes. Deletions cost nothing."""
-    return max(
-        sum([size_of(operation.key, operation.value) for operation in operations if type(operation) is Put])
-        for operations in (request.success, request.failure)
-    )
+    most = 0
+    for operations in (request.success, request.failure):
+        size = 0
+        for operation in operations:
+            if type(operation) is Put:
+                size += size_of(operation.key, operation.value)
+        most = max(most, size)
+    return most
 
 
 def check(request: Txn, needed: int, store: Store) -> None:

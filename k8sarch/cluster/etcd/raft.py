@@ -380,7 +380,7 @@ def append(state: RaftState, commands: tuple[tuple[Command | None, tuple[int, ..
     entries = tuple(
         [Entry(index + place, term, because, command) for place, (command, because) in enumerate(commands, 1)]
     )
-    log.entries.extend(entries)
+    log.put(entries)
     plan: list = []
     for peer, progress in state.progress.items():
         send_missing(state, peer, progress, plan)
@@ -413,7 +413,8 @@ def send_missing(
             progress.mode, progress.snapshot_beat = SNAPSHOT, state.beats
             plan.append(Send(peer, InstallSnapshot(state.term, state.snapshot)))
         return
-    entries = log.slice(progress.next, previous + ENTRIES_PER_MESSAGE_MAX)
+    is_behind = previous < log.last_index
+    entries = log.slice(progress.next, previous + ENTRIES_PER_MESSAGE_MAX) if is_behind else ()
     if progress.mode == PROBE:
         progress.paused = True
     else:
@@ -437,10 +438,9 @@ def on_append(state: RaftState, message: AppendEntries, leader: str, now: Instan
         plan.append(Send(leader, AppendReply(term, previous_index, False, hint, log.term_at(hint) or 0)))
         return plan
     last = previous_index + len(entries)
-    known = 0
-    while known < len(entries) and log.term_at(entries[known].index) == entries[known].term:
-        known += 1
-    fresh = entries[known:]
+    fresh = entries
+    while fresh and fresh[0].index <= log.last_index and log.term_at(fresh[0].index) == fresh[0].term:
+        fresh = fresh[1:]
     if fresh:
         dropped = log.put(fresh)
         if dropped:
@@ -530,7 +530,10 @@ def advance_commit(state: RaftState, plan: list) -> None:
     """Advance the commit index if a majority has more entries of our term, and tell the followers
     (figure 8)."""
     log = state.log
-    held = sorted([state.stable, *[progress.match for progress in state.progress.values()]])
+    held = [state.stable]
+    for progress in state.progress.values():
+        held.append(progress.match)
+    held.sort()
     index = held[-state.quorum]
     if index <= log.commit or log.term_at(index) != state.term:
         return

@@ -11,7 +11,7 @@ from .messages import Entry
 class RaftLog:
     """Entries `offset` + 1 … `last_index`; those up to `commit` are committed."""
 
-    __slots__ = ("offset", "offset_term", "entries", "commit")
+    __slots__ = ("offset", "offset_term", "entries", "last_index", "commit")
 
     def __init__(
         self, offset: int = 0, offset_term: int = 0, entries: tuple[Entry, ...] | list[Entry] = ()
@@ -19,12 +19,8 @@ class RaftLog:
         self.offset = offset
         self.offset_term = offset_term
         self.entries = list(entries)
+        self.last_index = offset + len(self.entries)  # 0 when there never was an entry
         self.commit = offset
-
-    @property
-    def last_index(self) -> int:
-        """The index of the newest entry, or 0 when there never was one."""
-        return self.offset + len(self.entries)
 
     @property
     def last_term(self) -> int:
@@ -34,10 +30,9 @@ class RaftLog:
     def term_at(self, index: int) -> int | None:
         """The term of the entry at `index`; 0 for index 0; None when the entry is compacted or does not
         exist."""
-        place = index - self.offset
-        if place == 0:
-            return self.offset_term
-        return self.entries[place - 1].term if 0 < place <= len(self.entries) else None
+        if self.offset < index <= self.last_index:
+            return self.entries[index - self.offset - 1].term
+        return self.offset_term if index == self.offset else None
 
     def entry(self, index: int) -> Entry:
         """The entry at `index`, which must exist."""
@@ -61,6 +56,7 @@ class RaftLog:
         place = first - self.offset - 1
         dropped = self.entries[place:]
         self.entries[place:] = entries
+        self.last_index = entries[-1].index
         return dropped
 
     def last_not_after(self, index: int, term: int) -> int:
@@ -86,4 +82,5 @@ class RaftLog:
     def restore(self, index: int, term: int) -> None:
         """Replace the whole log by a snapshot that covers the entries up to `index`."""
         assert index > self.commit, f"a snapshot at {index} would take commit {self.commit} back"
-        self.offset, self.offset_term, self.entries, self.commit = index, term, [], index
+        self.offset, self.offset_term, self.entries = index, term, []
+        self.last_index = self.commit = index

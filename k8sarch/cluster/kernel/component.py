@@ -54,12 +54,18 @@ def attributes_of(thing: Any) -> dict[str, Any]:
     return (in_dict or {}) | (in_slots or {})
 
 
+class Part:
+    """The base class of a component's helper objects that have slots, so that `Component.die` finds them."""
+
+    __slots__ = ()
+
+
 def is_part(thing: Any, whole: Any) -> bool:
     """Whether `thing` is a helper object of `whole`: it refers back to `whole` and is not itself a
     process."""
-    if isinstance(thing, Component) or not hasattr(thing, "__dict__"):
+    if isinstance(thing, Component) or not (isinstance(thing, Part) or hasattr(thing, "__dict__")):
         return False
-    return any(value is whole for value in vars(thing).values())
+    return any(value is whole for value in attributes_of(thing).values())
 
 
 class Component:

@@ -5,9 +5,8 @@ be pickled at any time. The recent changes and the recorded messages are not inc
 restores them.
 """
 
-from dataclasses import dataclass
 from heapq import heappop, heappush
-from sys import intern
+from sys import intern, maxsize
 from typing import Protocol
 
 from .agenda import Agenda
@@ -17,15 +16,16 @@ from .facts import MachineAdded, MachineRemoved, MachineWentDown, ProcessStopped
 from .journal import Fact, Journal
 from .links import Links
 from .machine import Machine
+from .structs import struct
 
 HELD_MAX = 1_000  # messages of one connection that wait for a cable; about what a socket buffer holds
 
 
-@dataclass(slots=True)
+@struct
 class Route:
     """The route of a message from one address to another: the machine and process at both ends, the hop
-    between them if any, and the latency when no link is slow. `sending` and `receiving` are the machine
-    objects, or None for a machine that does not exist."""
+    between them if any, and the latency when no link is slow. The last three are the processes that run on
+    these machines, by name."""
 
     source: str
     asker: str
@@ -34,8 +34,9 @@ class Route:
     latency: Duration
     hop: str
     hop_process: str
-    sending: Machine | None
-    receiving: Machine | None
+    at_source: dict[str, Component]
+    at_target: dict[str, Component]
+    at_hop: dict[str, Component]
 
 
 class Calm(Protocol):
@@ -112,7 +113,7 @@ class World:
         """Call `function(argument)` after `delay`, if `owner` is still running then."""
         self.agenda.enter(self.now, self.now + delay, owner, function, argument, because)
 
-    def run(self, until: Instant, events_max: int | None = None) -> int:
+    def run(self, until: Instant, events_max: int = maxsize) -> int:
         """Process the events that are due up to `until`, or the first `events_max` of them. Returns how many
         there were.
 
@@ -121,8 +122,7 @@ class World:
         at_once, soon, later = self.agenda.at_once, self.agenda.soon, self.agenda.later
         if self.calm is not None:
             self.calm.show()
-        happened = 0
-        while happened != events_max:
+        for happened in range(events_max):  # noqa: B007
             heap = soon if soon and (not later or soon[0] < later[0]) else later
             if at_once:
                 entry = heappop(heap) if heap and heap[0][0] <= self.now else at_once.popleft()
@@ -136,7 +136,8 @@ class World:
                 function(argument)
             elif owner.alive == FROZEN:
                 owner.backlog.append((function, argument, self.because))
-            happened += 1
+        else:
+            happened = events_max
         if self.calm is not None:
             self.calm.catch_up()
         return happened
@@ -180,6 +181,10 @@ class World:
         machine = self.machines.get(machine_name)
         return None if machine is None else machine.components.get(process)
 
+    def processes_on(self, name: str) -> dict[str, Component]:
+        """The processes of a machine, now and later; none if it does not exist."""
+        return self.machines[name].components if name in self.machines else {}
+
     def state_changed(self, name: str, fact: Fact, routine: bool = False) -> None:
         """Record a change of state of a machine or process, and remember it as the last one of that name."""
         if self.calm is not None:
@@ -198,6 +203,10 @@ class World:
             (number for key, number in self.state_changes.items() if key == name or key.startswith(inside)),
             default=0,
         )
+
+    def is_dark(self, name: str) -> bool:
+        """Whether a machine has no power, or does not exist."""
+        return name not in self.machines or not self.machines[name].power
 
     def is_down(self, name: str) -> bool:
         """Whether a machine, or a process given by its address, does not work: no power or no network, dead
@@ -225,20 +234,22 @@ class World:
         """Deliver `message`. A message to a machine that is cut off or has no power is lost, unless it
         belongs to an open connection: TCP then sends it again when the network works."""
         route = self.routes.get((sender, to, via)) or self.route(sender, to, via)
-        links, now, latency = self.links, self.now, route.latency
-        component = route.sending.components.get(route.asker) if route.sending is not None else None
-        owner = component if component is not None and to in component.connections else None
+        now, arrival = self.now, self.now + route.latency
+        owner = route.at_source.get(route.asker)
+        if owner is not None and to not in owner.connections:
+            owner = None
         parcel = (sender, to, message, via, now, route, owner)
-        if links.is_troubled:
+        if self.links.is_troubled:
+            links = self.links
             if links.is_parted and not self.reaches(sender, to, via):
                 self.handle_cut(parcel, because)
                 return
-            arrival = now + latency + links.extra_latency(route.source, route.target)
-            latency = links.in_order(route.source, route.target, now, arrival) - now
+            arrival += links.extra_latency(route.source, route.target)
+            arrival = links.in_order(route.source, route.target, now, arrival)
         # Agenda.enter, inlined to save a call per message.
         agenda = self.agenda
         agenda.order = order = agenda.order + 1
-        heappush(agenda.soon, (now + latency, order, self, self.arrive, parcel, because))
+        heappush(agenda.soon, (arrival, order, self, self.arrive, parcel, because))
 
     def route(self, sender: str, to: str, via: str | None) -> Route:
         """The route between two addresses. Cached, because almost every message takes a route that was used
@@ -257,8 +268,9 @@ class World:
             latency=latency,
             hop=hop,
             hop_process=hop_process,
-            sending=self.machines.get(source),
-            receiving=self.machines.get(target),
+            at_source=self.processes_on(source),
+            at_target=self.processes_on(target),
+            at_hop=self.processes_on(hop),
         )
         self.routes[sender, to, via] = route
         return route
@@ -271,26 +283,20 @@ class World:
         return (
             links.is_open(route.source, route.hop)
             and links.is_open(route.hop, route.target)
-            and self.is_hop_running(route)
+            and route.hop_process in route.at_hop
         )
-
-    def is_hop_running(self, route: Route) -> bool:
-        """Whether the process that forwards messages exists."""
-        machine = self.machines.get(route.hop)
-        return machine is not None and route.hop_process in machine.components
 
     def arrive(self, parcel: tuple) -> None:
         """Deliver a message at the end of its route."""
         sender, to, message, via, sent, route, owner = parcel
-        machine = route.receiving
-        if machine is None or not machine.power or (route.hop and not self.is_hop_running(route)):
+        component = route.at_target.get(route.process)
+        if (component is None and self.is_dark(route.target)) or (
+            via is not None and route.hop_process not in route.at_hop
+        ):
             self.record_loss(parcel, "lost", self.because)
-            return
-        if self.links.is_parted and not self.reaches(sender, to, via):
+        elif self.links.is_parted and not self.reaches(sender, to, via):
             self.handle_cut(parcel, self.because)
-            return
-        component = machine.components.get(route.process)
-        if component is None:
+        elif component is None:
             self.record_loss(parcel, "refused", self.because)
             if not isinstance(message, (ConnectionRefused, ConnectionClosed)):
                 self.post(to, sender, ConnectionRefused(to, message), self.because, via)

@@ -12,7 +12,7 @@ RFC_3339 = re.compile(
 )
 # The longest duration in a document or a request: 68 years. Upstream also allows int64, and overflows.
 SECONDS_MAX = 2**31 - 1
-SECOND, MICROSECOND = timedelta(seconds=1), timedelta(microseconds=1)
+MINUTE, MICROSECOND = timedelta(minutes=1), timedelta(microseconds=1)
 
 
 def timestamp(instant: Instant) -> str:
@@ -24,7 +24,13 @@ def timestamp(instant: Instant) -> str:
 def of_second(second: int) -> str:
     """The timestamp of a whole second. Cached, because when many pods start, each writes the same second a
     dozen times."""
-    return (EPOCH + second * SECOND).isoformat()[:19] + "Z"
+    return f"{of_minute(second // 60)}:{second % 60:02}Z"
+
+
+@lru_cache(maxsize=1_024)
+def of_minute(minute: int) -> str:
+    """A timestamp up to its minute: `2026-01-01T00:00`."""
+    return (EPOCH + minute * MINUTE).isoformat()[:16]
 
 
 def micro_timestamp(instant: Instant) -> str:

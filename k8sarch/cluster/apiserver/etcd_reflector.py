@@ -124,8 +124,10 @@ class EtcdReflector(Part):
             if is_known:
                 continue
             causes = (number,) if number else because
-            happen = cache.removed if event.kind == DELETE else cache.stored
-            happening = happen(plural, key, revision, document, causes)
+            if event.kind == DELETE:
+                happening = cache.removed(plural, key, revision, document, causes)
+            else:
+                happening = cache.stored(plural, key, revision, document, causes, event.key_value.value)
             if cache.watchers.get(plural):
                 server.watches.notify(plural, happening)
         if not is_known:

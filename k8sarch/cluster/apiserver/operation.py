@@ -8,6 +8,7 @@ from ..kernel.journal import Causes
 from .authentication import User
 from .messages import Request
 from .outcome import Outcome
+from .watch_cache import Cached
 
 
 class Operation:
@@ -24,6 +25,7 @@ class Operation:
         "step",
         "is_fresh",
         "attempts",
+        "cached",
         "current",
         "outcome",
         "taken",
@@ -46,6 +48,7 @@ class Operation:
         self.step: Any = None  # called with etcd's answer
         self.is_fresh = False  # whether `current` is known to be the newest version
         self.attempts = 0
+        self.cached: Cached | None = None  # the object when the request arrived
         self.current: dict | None = None
         self.outcome: Outcome | None = None
         self.taken: frozenset[str] = frozenset()

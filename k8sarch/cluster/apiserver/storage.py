@@ -14,6 +14,7 @@ from ..api.resource import Resource
 from ..api.resources import RESOURCES
 from ..etcd.messages import KeyValue, prefix_end
 from ..kernel.structs import struct
+from .watch_cache import Cached
 
 ROOT = "/registry/"
 END = prefix_end(ROOT)
@@ -55,10 +56,13 @@ def place_of(key: str) -> tuple[str, str] | None:
     return f"{plural}.{first}", rest
 
 
-def encoded(document: Document, user: str) -> Document:
-    """The value to store in etcd."""
+def encoded(document: Document, user: str, before: Cached | None = None) -> Document:
+    """The value to store in etcd. It shares unchanged metadata with the value of `before`, because etcd keeps
+    a thousand revisions, and most of them only renew a Lease or change a status."""
     metadata = document["metadata"]
-    if "resourceVersion" in metadata:
+    if before is not None and before.value is not None and metadata is before.document["metadata"]:
+        metadata = before.value["metadata"]
+    elif "resourceVersion" in metadata:
         metadata = metadata.copy()
         del metadata["resourceVersion"]
     return {**document, "metadata": metadata, WRITTEN_BY: user}

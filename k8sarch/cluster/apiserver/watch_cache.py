@@ -32,10 +32,11 @@ ADDED, MODIFIED, DELETED, BOOKMARK = "ADDED", "MODIFIED", "DELETED", "BOOKMARK"
 
 @struct
 class Cached:
-    """An object and the change that stored it."""
+    """An object and the change that stored it. `value`: the object as etcd has it, if that is known."""
 
     document: Document
     because: Causes
+    value: Document | None = None
 
 
 @struct
@@ -223,7 +224,9 @@ class WatchCache:
             del self.objects[plural]
         self.is_filled = True
 
-    def stored(self, plural: str, key: str, revision: int, document: Document, because: Causes) -> Happening:
+    def stored(
+        self, plural: str, key: str, revision: int, document: Document, because: Causes, value: Document
+    ) -> Happening:
         """Add an object that was created or changed."""
         if plural == DEFINITIONS:
             self.horizon.setdefault(key, self.revision)
@@ -235,7 +238,7 @@ class WatchCache:
         if was is not None and plural == "nodes" and is_routine("nodes", old, document):
             # A heartbeat has no news, so also keep the causes of the last change that had some.
             because = merge(because, was.because[1:] or was.because)
-        objects[key] = Cached(document, because)
+        objects[key] = Cached(document, because, value)
         return self.remember(
             plural, Happening(revision, ADDED if old is None else MODIFIED, document, old, because)
         )

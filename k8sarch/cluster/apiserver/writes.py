@@ -80,7 +80,8 @@ class Writes(Part):
         request, kind = operation.request, operation.kind
         operation.key = storage.etcd_key(kind, request.namespace, request.name or "")
         key = f"{request.namespace}/{request.name}" if kind.namespaced else request.name or ""
-        operation.current = served(kind, self.server.cache.find(kind.plural, key))
+        operation.cached = cached = self.server.cache.of_kind(kind.plural).get(key)
+        operation.current = None if cached is None else served(kind, cached.document)
 
     def attempt(self, operation: Operation, answers: dict[str, str] | None = None) -> None:
         """Compute the outcome and send the transaction. If it fails because the cached object may be old,
@@ -192,7 +193,7 @@ class Writes(Part):
             removals = tuple(Delete(each) for each in (key, *outcome.claims))
             message = Txn(self.server.next_id(), (compare,), removals, (Get(key),), note)
         else:
-            value = storage.encoded(kind.stored(document), request.user)
+            value = storage.encoded(kind.stored(document), request.user, operation.cached)
             put = Put(key, frozen(value) if self.server.reflector.is_guarded else value)
             if outcome.claims or outcome.freed:
                 compares = (compare, *(Compare(claim, "mod", 0) for claim in outcome.claims))

@@ -4,7 +4,7 @@ In such a group, heartbeats and most answers tell nobody anything new, so they n
 timer and the election timers are suspended. `catch_up` computes what the heartbeats would have done to them,
 and the world calls it before anybody can look. Any change of state of a machine, cable or process ends the
 calm, and so does a write that a heartbeat may meet. Entries are always replicated message by message.
-Measured: a quiet cluster has 41 events in a simulated second, instead of 98.
+Measured: a quiet cluster has 42 events in a simulated second, instead of 98.
 
 Simplified: while all members of etcd work, a heartbeat or an answer without news is certain to arrive once it
 is sent. A failure during the two milliseconds of such an exchange takes effect only after it, and the
@@ -90,6 +90,7 @@ class Calm:
         self.began = self.next_beat = world.now
         self.last_sent: tuple[Instant, Causes] = (world.now, self.timer.because)  # the latest heartbeat
         self.is_shown = False  # whether an event waits for the next heartbeat, see `show`
+        self.catch_up()
         self.show()
 
     # Called by the world

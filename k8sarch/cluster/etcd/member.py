@@ -496,7 +496,7 @@ class EtcdMember(Component):
         """On the leader: append commands, each with its causes, and replicate them."""
         if self.calm is not None:
             self.calm.begin_write()
-        self.carry_out(raft.append(self.state, commands))
+        self.carry_out(raft.on_propose(self.state, raft.Propose(commands), self.address, self.world.now))
 
     def leader_known(self, _) -> None:
         """The leader is known again: send the proposals and reads that waited for one."""

@@ -751,6 +751,7 @@ RULES: dict[type, Callable[..., Any]] = {
     ReadIndexRequest: on_read_index,
     InstallSnapshot: on_install_snapshot,
 }
+# The messages of other members that go straight to their rule. A ReadIndexRequest may take a shortcut first.
 FROM_PEERS = (
     PreVoteRequest,
     PreVoteReply,

@@ -63,9 +63,11 @@ class Part:
 def is_part(thing: Any, whole: Any) -> bool:
     """Whether `thing` is a helper object of `whole`: it refers back to `whole` and is not itself a
     process."""
-    if isinstance(thing, Component) or not (isinstance(thing, Part) or hasattr(thing, "__dict__")):
+    if isinstance(thing, Part):
+        return any(value is whole for value in attributes_of(thing).values())
+    if isinstance(thing, Component) or not hasattr(thing, "__dict__"):
         return False
-    return any(value is whole for value in attributes_of(thing).values())
+    return any(value is whole for value in vars(thing).values())
 
 
 class Component:

@@ -122,7 +122,7 @@ class World:
         at_once, soon, later = self.agenda.at_once, self.agenda.soon, self.agenda.later
         if self.calm is not None:
             self.calm.show()
-        for happened in range(events_max):  # noqa: B007
+        for happened in range(events_max):  # noqa: B007 - it is returned
             heap = soon if soon and (not later or soon[0] < later[0]) else later
             if at_once:
                 entry = heappop(heap) if heap and heap[0][0] <= self.now else at_once.popleft()

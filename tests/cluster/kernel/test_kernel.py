@@ -7,7 +7,7 @@ import pytest
 
 from k8sarch.cluster.kernel.chance import Chance
 from k8sarch.cluster.kernel.clock import format_instant, minutes, ms, parse_duration, seconds
-from k8sarch.cluster.kernel.component import Component, ConnectionClosed, ConnectionRefused
+from k8sarch.cluster.kernel.component import Component, ConnectionClosed, ConnectionRefused, Part
 from k8sarch.cluster.kernel.disk import SYNC_LATENCY
 from k8sarch.cluster.kernel.journal import (
     BECAUSE_MAX,
@@ -183,6 +183,31 @@ def test_the_network_is_no_longer_troubled_when_the_last_delayed_message_has_arr
     left.send("right/talker", "fast")
 
     assert not world.links.is_troubled
+
+
+def test_a_suspended_timer_can_be_restarted_and_expires_only_when_it_is_resumed():
+    world, left, _ = two_machines()
+    left.arm("save", ms(10), left.saved)
+    left.suspend("save")
+    world.run(ms(20))
+    left.arm("save", ms(10), left.saved)
+    world.run(ms(25))
+    left.resume("save")
+    world.run(seconds(1))
+
+    assert left.told == [(ms(30), "saved", "left/talker")]
+
+
+def test_a_process_that_ends_clears_its_parts_with_slots():
+    class Helper(Part):
+        __slots__ = ("owner",)
+
+    world, left, _ = two_machines()
+    left.helper = helper = Helper()
+    helper.owner = left
+    world.machine("left").kill("talker")
+
+    assert not hasattr(helper, "owner")
 
 
 def test_nobody_hears_of_a_power_cut():

@@ -11,6 +11,7 @@ Simplified: there is no audit and no priority and fairness, encoding takes no ti
 compacts the history.
 """
 
+from dataclasses import replace
 from typing import Any
 
 from ..api.errors import Expired, StatusError, StoreError, Timeout, Unauthorized
@@ -69,6 +70,27 @@ UNREACHABLE = (
 
 
 class APIServer(Component):
+    __slots__ = (
+        "quota",
+        "etcd",
+        "cache",
+        "recent",
+        "reflector",
+        "reads",
+        "watches",
+        "writes",
+        "definitions",
+        "aggregation",
+        "kubelets",
+        "metrics",
+        "handlers",
+        "pending",
+        "last_id",
+        "etcd_answered",
+        "etcd_trouble",
+        "checks",
+    )
+
     def __init__(self, machine, name: str, quota: Quota | None = None) -> None:
         super().__init__(machine, name)
         self.quota = quota or Quota.for_workers(WORKERS_MAX)
@@ -123,14 +145,14 @@ class APIServer(Component):
         match message:
             case WatchResponse():
                 self.reflector.follow(message)
-            case Request() | Ping() if sender not in self.connections:
-                # The request belongs to a connection of an earlier process. TCP answers with a reset.
-                self.answer(sender, ConnectionClosed(self.address), ())
-            case Request():
+            case Request() if sender in self.connections:
                 self.handle(message, sender)
             case TxnReply() | RangeReply():
                 self.etcd_answered, self.etcd_trouble = self.world.now, ()
                 self.answered(message)
+            case Request() | Ping() if sender not in self.connections:
+                # The request belongs to a connection of an earlier process. TCP answers with a reset.
+                self.answer(sender, ConnectionClosed(self.address), ())
             case Refused():
                 self.etcd_trouble = self.world.because
                 self.failed(message.id, error_of(message), self.etcd_trouble)
@@ -178,7 +200,7 @@ class APIServer(Component):
             stage = "authorization"
             if token or "impersonateUser" in options:
                 user = impersonated(user, request, objects)
-                request = request._replace(user=user.name)
+                request = replace(request, user=user.name)
             authorize(user, request, objects)
             stage = "routing"
             kind = METRICS.get(request.resource) or kind_of(request, self.cache)

@@ -18,6 +18,7 @@ from ..api.resources import BY_PLURAL, Pod
 from ..api.selectors import FieldSelector, Selector, selects, selects_fields
 from ..kernel.clock import Instant
 from ..kernel.journal import Causes, merge
+from ..kernel.structs import struct
 from .change_descriptions import is_routine
 
 HISTORY_MAX = 256
@@ -29,14 +30,17 @@ NOTHING: Mapping[str, Any] = MappingProxyType({})
 ADDED, MODIFIED, DELETED, BOOKMARK = "ADDED", "MODIFIED", "DELETED", "BOOKMARK"
 
 
-class Cached(NamedTuple):
-    """An object and the change that stored it."""
+@struct
+class Cached:
+    """An object and the change that stored it. `value`: the object as etcd has it, if that is known."""
 
     document: Document
     because: Causes
+    value: Document | None = None
 
 
-class Happening(NamedTuple):
+@struct
+class Happening:
     """A change of one object, kept for later watchers. For a deletion, `document` is the last state with the
     new revision."""
 
@@ -112,9 +116,9 @@ class Watcher:
 
     def event_for(self, happening: Happening) -> tuple[str, Document, Causes] | None:
         """The event for this watcher, or None. Its selection can turn a change into ADDED or DELETED."""
-        revision, type_, document, old, because = happening
-        if revision <= self.since:
+        if happening.revision <= self.since:
             return None
+        type_, document, old, because = happening.type, happening.document, happening.old, happening.because
         if self.takes_all:
             return type_, document, because
         takes = self.selection.takes
@@ -146,6 +150,8 @@ class FirstWatcher(Watcher):
 class WatchCache:
     """All objects, the recent history of each kind, and the watchers."""
 
+    __slots__ = ("revision", "objects", "watchers", "history", "filled_at", "horizon", "is_filled")
+
     def __init__(self) -> None:
         self.revision = 0  # the cache is complete up to this revision
         # Each by the plural of a kind. Most kinds have neither objects nor watchers, and so no entry.
@@ -168,7 +174,7 @@ class WatchCache:
 
     def find(self, plural: str, key: str) -> Document | None:
         """The object of that key, or None."""
-        cached = self.of_kind(plural).get(key)
+        cached = self.objects.get(plural, NOTHING).get(key)
         return None if cached is None else cached.document
 
     def all(self, plural: str) -> list[Document]:
@@ -218,7 +224,9 @@ class WatchCache:
             del self.objects[plural]
         self.is_filled = True
 
-    def stored(self, plural: str, key: str, revision: int, document: Document, because: Causes) -> Happening:
+    def stored(
+        self, plural: str, key: str, revision: int, document: Document, because: Causes, value: Document
+    ) -> Happening:
         """Add an object that was created or changed."""
         if plural == DEFINITIONS:
             self.horizon.setdefault(key, self.revision)
@@ -226,12 +234,11 @@ class WatchCache:
             self.objects[plural] = {}
         objects = self.objects[plural]
         was = objects.get(key)
-        objects[key] = Cached(document, because)
         old = None if was is None else was.document
         if was is not None and plural == "nodes" and is_routine("nodes", old, document):
             # A heartbeat has no news, so also keep the causes of the last change that had some.
             because = merge(because, was.because[1:] or was.because)
-            objects[key] = Cached(document, because)
+        objects[key] = Cached(document, because, value)
         return self.remember(
             plural, Happening(revision, ADDED if old is None else MODIFIED, document, old, because)
         )

@@ -6,6 +6,7 @@ Simplified: expired events are deleted when another event is created; upstream u
 """
 
 from collections.abc import Iterable
+from dataclasses import replace
 from itertools import chain
 from typing import Any
 
@@ -17,6 +18,7 @@ from ..api.resources.reviews import Binding
 from ..api.times import timestamp
 from ..etcd.messages import Compare, Delete, Get, Put, Range, RangeReply, Txn, TxnReply
 from ..kernel.clock import Duration, Instant, minutes
+from ..kernel.component import Part
 from ..kernel.journal import Causes
 from . import storage
 from .authentication import APISERVER
@@ -37,8 +39,10 @@ ATTEMPTS_MAX = 5  # attempts of an update: MaxRetryWhenPatchConflicts
 NAME_ATTEMPTS_MAX = 8
 
 
-class Writes:
+class Writes(Part):
     """The write requests of one API server."""
+
+    __slots__ = ("server", "done", "expiry_due", "objects")
 
     def __init__(self, server) -> None:
         self.server = server
@@ -55,7 +59,7 @@ class Writes:
             return
         if kind is Binding:  # the older path of pods/NAME/binding
             name = get(request.body, "metadata.name") if isinstance(request.body, dict) else None
-            request = request._replace(resource=Pod.plural, name=name, subresource="binding")
+            request = replace(request, resource=Pod.plural, name=name, subresource="binding")
             operation.request, operation.kind = request, Pod
         if request.verb != "create" or request.subresource:
             if not request.name:
@@ -76,7 +80,8 @@ class Writes:
         request, kind = operation.request, operation.kind
         operation.key = storage.etcd_key(kind, request.namespace, request.name or "")
         key = f"{request.namespace}/{request.name}" if kind.namespaced else request.name or ""
-        operation.current = served(kind, self.server.cache.find(kind.plural, key))
+        operation.cached = cached = self.server.cache.of_kind(kind.plural).get(key)
+        operation.current = None if cached is None else served(kind, cached.document)
 
     def attempt(self, operation: Operation, answers: dict[str, str] | None = None) -> None:
         """Compute the outcome and send the transaction. If it fails because the cached object may be old,
@@ -188,7 +193,7 @@ class Writes:
             removals = tuple(Delete(each) for each in (key, *outcome.claims))
             message = Txn(self.server.next_id(), (compare,), removals, (Get(key),), note)
         else:
-            value = storage.encoded(kind.stored(document), request.user)
+            value = storage.encoded(kind.stored(document), request.user, operation.cached)
             put = Put(key, frozen(value) if self.server.reflector.is_guarded else value)
             if outcome.claims or outcome.freed:
                 compares = (compare, *(Compare(claim, "mod", 0) for claim in outcome.claims))
@@ -274,7 +279,7 @@ class Writes:
             )
         for _, cached in found:
             metadata = cached.document["metadata"]
-            part = request._replace(verb="delete", name=metadata["name"], namespace=metadata.get("namespace"))
+            part = replace(request, verb="delete", name=metadata["name"], namespace=metadata.get("namespace"))
             child = Operation(
                 part, operation.client, kind, operation.user, operation.because, operation.asked
             )
@@ -359,16 +364,14 @@ class Lookup:
 def outcome_of(operation: Operation, context: Context) -> Outcome:
     """Compute the outcome of a write."""
     request, kind, current = operation.request, operation.kind, operation.current
-    match request.subresource, request.verb:
-        case "token", _:
-            if current is None:
-                raise NotFound(kind.qualified(), request.name or "")
-            return Keep(issued(current, request.body, context.now))
-        case "binding", _:
-            return binding_outcome(request, kind, current, context)
-        case ("eviction", _) | (_, "delete"):
-            return deletion_outcome(request, kind, current, context)
-        case _, "create":
-            return creation_outcome(request, kind, context)
-        case _:
-            return update_outcome(request, kind, current, context)
+    if request.subresource == "token":
+        if current is None:
+            raise NotFound(kind.qualified(), request.name or "")
+        return Keep(issued(current, request.body, context.now))
+    if request.subresource == "binding":
+        return binding_outcome(request, kind, current, context)
+    if request.subresource == "eviction" or request.verb == "delete":
+        return deletion_outcome(request, kind, current, context)
+    if request.verb == "create":
+        return creation_outcome(request, kind, context)
+    return update_outcome(request, kind, current, context)

@@ -8,19 +8,20 @@ When the database file reaches its quota, a member raises the alarm NOSPACE thro
 disarmed, all members refuse transactions that put keys, and still serve reads and deletions.
 Source: etcd `server/etcdserver` (raft.go, v3_server.go, server.go, api/v3rpc/quota.go, apply/apply.go).
 
-Simplified: a heartbeat that only confirms the leader is delivered at once and not answered
-(World.deliver_at_once). The store is rebuilt from the last snapshot and the log; etcd also keeps the store
-itself on disk. A read without a known leader waits for one, like a write, up to the request time-out.
+Simplified: the store is rebuilt from the last snapshot and the log; etcd also keeps the store itself on disk.
+A read without a known leader waits for one, like a write, up to the request time-out.
 """
 
 from collections import deque
 from collections.abc import Callable
-from typing import Any, NamedTuple
+from typing import Any
 
 from ..kernel.clock import Instant, ms, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.journal import merge
+from ..kernel.structs import struct
 from . import mvcc, raft
+from .calm import ELECTION, HEARTBEAT, Calm, is_calm
 from .facts import (
     AlarmDisarmed,
     AlarmRaised,
@@ -39,6 +40,7 @@ from .messages import (
     WHY,
     Alarm,
     AlarmReply,
+    AppendReply,
     AskProgress,
     CancelWatch,
     Command,
@@ -48,8 +50,6 @@ from .messages import (
     DefragmentReply,
     Entry,
     Forward,
-    Heartbeat,
-    HeartbeatReply,
     KeyValue,
     Range,
     RangeReply,
@@ -64,6 +64,7 @@ from .messages import (
     Watch,
 )
 from .plan import (
+    BEAT,
     LISTEN,
     Answer,
     Apply,
@@ -93,7 +94,8 @@ DEFRAGMENTED_PER_SECOND = 100 * 1024**2  # bytes; typical for an SSD
 ROUNDS_REMEMBERED = 64  # revisions whose details are kept until an API server records them
 
 
-class Waiting(NamedTuple):
+@struct
+class Waiting:
     """A client's request that is not answered yet."""
 
     client: str
@@ -129,6 +131,7 @@ class EtcdMember(Component):
         "asked_reads",
         "readable",
         "timeout",
+        "calm",
     )
 
     def __init__(
@@ -169,6 +172,7 @@ class EtcdMember(Component):
         self.asked_reads: tuple[int, int] | None = None
         # (entry that must be applied, highest read that can then be served)
         self.readable: list[tuple[int, int]] = []
+        self.calm: Calm | None = None  # set while the whole group is calm
 
     def start(self) -> None:
         """Load the state from disk, and start the election timer."""
@@ -226,25 +230,27 @@ class EtcdMember(Component):
             plan = RULES[kind](self.state, message, sender, self.world.now)
             if plan:
                 self.carry_out(plan)
+        elif kind is ReadIndexRequest:
+            self.read_index(sender, message.number)
+        elif kind is ReadIndexReply:
+            self.read_index_known(message.number, message.index)
+        elif kind is Forward:
+            self.propose(message.command, self.world.because)
         else:
             self.serve(message, sender)
 
     def serve(self, message, sender: str) -> None:
-        """Handle a message that is not part of Raft."""
-        if self.postponed is not None and not isinstance(message, Forward | ReadIndexReply):
+        """Handle a message of a client."""
+        if self.postponed is not None:
             self.postponed.append((message, sender, self.world.because))
             return
         match message:
-            case Range(serializable=False):
+            case Range() if not message.serializable:
                 self.read(message, sender)
-            case Range():
-                self.answer_range(Waiting(sender, message, self.world.because, self.world.now))
             case Txn() | Compact() | Alarm():
                 self.write(message, sender)
-            case Forward():
-                self.propose(message.command, self.world.because)
-            case ReadIndexReply():
-                self.read_index_known(message.number, message.index)
+            case Range():
+                self.answer_range(Waiting(sender, message, self.world.because, self.world.now))
             case Defragment():
                 self.defragment(message, sender)
             case Watch():
@@ -282,10 +288,11 @@ class EtcdMember(Component):
             self.queue.append((self.world.because, plan))
             return
         self.busy = True
-        for place, step in enumerate(plan):
+        steps = iter(plan)
+        for step in steps:
             kind = type(step)
             if kind in WRITES:
-                self.queue.appendleft((self.world.because, plan[place:]))
+                self.queue.appendleft((self.world.because, (step, *steps)))
                 break
             CARRY_OUT[kind](self, step)
         if self.queue:
@@ -304,11 +311,10 @@ class EtcdMember(Component):
                 kind = type(step)
                 if kind in WRITES:
                     self.syncing = True
-                    CARRY_OUT[kind](self, step)
                 elif self.syncing:
                     behind.append(step)
-                else:
-                    CARRY_OUT[kind](self, step)
+                    continue
+                CARRY_OUT[kind](self, step)
             if behind:
                 waiting.append((self.world.because, behind))
         if self.syncing:
@@ -325,9 +331,7 @@ class EtcdMember(Component):
         if self.proposed:
             proposed, self.proposed = tuple(self.proposed), []
             if self.state.role == raft.LEADER:
-                self.carry_out(
-                    raft.on_propose(self.state, raft.Propose(proposed), self.address, self.world.now)
-                )
+                self.append(proposed)
 
     def save(self, step: Save) -> None:
         self.log_file.write(step)
@@ -339,14 +343,16 @@ class EtcdMember(Component):
         self.log_file.replace([step.snapshot, Save(self.state.term, self.state.vote)])
 
     def send_step(self, step: Send) -> None:
-        to, message, because = step
+        message, because = step.message, step.because
+        if type(message) is AppendReply and self.calm is not None and self.calm.absorb(message, self.address):
+            return
         world = self.world
-        world.post(self.address, to, message, world.because if because is None else because, None)
+        world.post(self.address, step.to, message, world.because if because is None else because, None)
 
     def confirm(self, step: Confirm) -> None:
-        self.carry_out(
-            raft.step(self.state, raft.Persisted(step.index, step.term), self.address, self.world.now)
-        )
+        plan = raft.step(self.state, raft.Persisted(step.index, step.term), self.address, self.world.now)
+        if plan:
+            self.carry_out(plan)
 
     def apply_step(self, step: Apply) -> None:
         self.apply(step.index)
@@ -360,7 +366,7 @@ class EtcdMember(Component):
 
     def record_fact(self, step: Record) -> None:
         """Record a fact, which becomes the cause of the rest of its plan."""
-        fact, silent, also = step
+        fact, silent, also = step.fact, step.silent, step.also
         because = self.causes_of_silence(silent) if silent else merge(self.world.because, also)
         if isinstance(fact, ElectionStarted) and not fact.pre:
             because = self.with_returned_member(because)
@@ -405,9 +411,9 @@ class EtcdMember(Component):
     def listen_step(self, step: Listen) -> None:
         if step.fresh:
             self.timeout = self.within_a_tick(raft.ELECTION_TICKS + self.chance.below(raft.ELECTION_TICKS))
-            self.disarm("heartbeat")
+            self.disarm(HEARTBEAT)
         self.arm(
-            "election",
+            ELECTION,
             self.timeout,
             self.election_due,
             None,
@@ -423,10 +429,9 @@ class EtcdMember(Component):
         self.carry_out(raft.step(self.state, raft.ELECTION_DUE, self.address, self.world.now))
 
     def beat(self, step: Beat) -> None:
-        if "election" in self.armed:
-            self.disarm("election")
+        self.disarm(ELECTION)
         self.arm(
-            "heartbeat",
+            HEARTBEAT,
             raft.HEARTBEAT_PERIOD,
             self.heartbeat_due,
             None,
@@ -435,34 +440,11 @@ class EtcdMember(Component):
         )
 
     def heartbeat_due(self, _) -> None:
-        state = self.state
-        plan = raft.on_heartbeat_due(state, raft.HEARTBEAT_DUE, self.address, self.world.now)
-        if plan is not state.calm_beat or self.syncing:
-            self.carry_out(plan)
-            return
-        beat, *sends = plan
-        self.beat(beat)
-        answer = HeartbeatReply(state.term, state.round)
-        for send in sends:
-            to, heartbeat, _ = send
-            if not (
-                raft.is_answer_redundant(state, heartbeat, to)
-                and self.world.deliver_at_once(self.address, to, heartbeat, answer)
-            ):
-                self.send_step(send)
-
-    def accept_early(self, message: Heartbeat, sender: str, at: Instant) -> bool:
-        if self.busy or self.syncing or not raft.accept_early(self.state, message, sender, at):
-            return False
-        self.arm(
-            "election",
-            at + self.timeout - self.world.now,
-            self.election_due,
-            None,
-            None,
-            "Then it asks the others whether it may lead.",
-        )
-        return True
+        if is_calm(self):
+            self.beat(BEAT)
+            Calm(self)
+        else:
+            self.carry_out(raft.step(self.state, raft.HEARTBEAT_DUE, self.address, self.world.now))
 
     # Writing
 
@@ -506,11 +488,15 @@ class EtcdMember(Component):
                 # Commands that arrive while the disk is busy are sent together.
                 self.proposed.append((command, because))
             else:
-                self.carry_out(
-                    raft.on_propose(state, raft.Propose(((command, because),)), self.address, self.world.now)
-                )
+                self.append(((command, because),))
         elif state.leader:
             self.send(state.leader, Forward(command), because)
+
+    def append(self, commands: tuple) -> None:
+        """On the leader: append commands, each with its causes, and replicate them."""
+        if self.calm is not None:
+            self.calm.begin_write()
+        self.carry_out(raft.on_propose(self.state, raft.Propose(commands), self.address, self.world.now))
 
     def leader_known(self, _) -> None:
         """The leader is known again: send the proposals and reads that waited for one."""
@@ -541,7 +527,8 @@ class EtcdMember(Component):
                 world.because = entry.because
                 self.apply_entry(entry, entry.command)
         world.because = context
-        self.serve_reads()
+        if self.readable:
+            self.serve_reads()
         newest = self.state.snapshot
         if self.applied - (newest.index if newest else 0) >= raft.SNAPSHOT_PERIOD:
             self.take_snapshot()
@@ -702,9 +689,18 @@ class EtcdMember(Component):
         )
         state = self.state
         if state.role == raft.LEADER:
-            self.carry_out(raft.read_index(state, self.address, number))
+            self.read_index(self.address, number)
         elif state.leader:
             self.send(state.leader, ReadIndexRequest(number), waiting.because)
+
+    def read_index(self, asked_by: str, number: int) -> None:
+        """Find out which entry must be applied for the question `number` of a member."""
+        if self.calm is None or not self.calm.confirm_read(asked_by, number):
+            self.carry_out(raft.step(self.state, ReadIndexRequest(number), asked_by, self.world.now))
+
+    def round_answered(self, asked: tuple[int, int]) -> None:
+        """The followers of a calm group have answered the heartbeats of a term and round."""
+        self.carry_out(raft.on_round_answered(self.state, *asked))
 
     def read_index_known(self, number: int, index: int) -> None:
         """The reads that the question covered can be served once `index` is applied."""
@@ -720,7 +716,9 @@ class EtcdMember(Component):
         """Answer the reads whose entry is applied."""
         while self.postponed is None and self.readable and self.readable[0][0] <= self.applied:
             _, covered = self.readable.pop(0)
-            for number in [number for number in self.reading if number <= covered]:
+            for number in list(self.reading):
+                if number > covered:
+                    break
                 waiting = self.reading.pop(number)
                 if type(waiting.request) is Range:
                     self.answer_range(waiting)
@@ -805,9 +803,8 @@ class EtcdMember(Component):
 
     def deliver(self, envelopes: list[Envelope]) -> None:
         """Send messages to watching clients."""
-        post, address = self.world.post, self.address
-        for to, message, because in envelopes:
-            post(address, to, message, because, None)
+        for envelope in envelopes:
+            self.world.post(self.address, envelope.to, envelope.message, envelope.because, None)
 
 
 RULES = raft.RULES

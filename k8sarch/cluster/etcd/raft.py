@@ -10,15 +10,13 @@ followers); etcd raft `raft.go` for pre-vote with check-quorum and for the leade
 Simplified: membership is fixed, and leadership cannot be transferred. A member does not tick every 100 ms;
 its timers are set to the tick at which it would act. A lost snapshot is sent again after an election
 time-out; etcd's transport reports the loss.
-
-Performance: in a quiet cluster nearly all events are heartbeats, so a state caches the plans that it returns
-again and again.
 """
 
 from collections.abc import Callable, Sequence
-from typing import Any, NamedTuple
+from typing import Any
 
 from ..kernel.clock import Instant, ms
+from ..kernel.structs import struct
 from .facts import (
     ElectionRepeated,
     ElectionStarted,
@@ -82,24 +80,28 @@ Plan = Sequence[Any]  # steps of plan.py, in the order of execution
 NOTHING: tuple = ()
 
 
-class ElectionDue(NamedTuple):
+@struct
+class ElectionDue:
     """The election timer expired."""
 
 
-class HeartbeatDue(NamedTuple):
+@struct
+class HeartbeatDue:
     """The leader's heartbeat timer expired."""
 
 
-class Propose(NamedTuple):
+@struct
+class Propose:
     """To the leader: append these commands, each with its own causes."""
 
     commands: tuple[tuple[Command, tuple[int, ...]], ...]
 
 
-class Persisted(NamedTuple):
+@struct
+class Persisted:
     """The entries that we appended in `term` are on our disk up to `index`."""
 
-    index: int  # type: ignore[assignment]
+    index: int
     term: int
 
 
@@ -146,9 +148,6 @@ class RaftState:
         "round",
         "reads",
         "postponed",
-        "calm_beat",
-        "calm_reply",
-        "calm_round",
         "attempts",
         "dropped",
     )
@@ -172,9 +171,6 @@ class RaftState:
         self.round = 0
         self.reads: list[tuple[int, int, str, int]] = []  # leader: (round, index, asking member, its number)
         self.postponed: list[tuple[str, int]] = []  # leader: reads that arrived before its first commit
-        self.calm_beat: tuple | None = None  # leader: cached plan for a heartbeat when nothing has changed
-        self.calm_reply: tuple | None = None  # follower: cached plan for the answer when nothing has changed
-        self.calm_round = -1
         # The last entries that a leader's log replaced; only for display.
         self.dropped: tuple[Entry, ...] = ()
 
@@ -322,7 +318,6 @@ def become(state: RaftState, role: str, leader: str) -> None:
     state.leader = leader
     state.votes, state.progress = {}, {}
     state.reads, state.postponed = [], []
-    state.calm_beat = state.calm_reply = None
 
 
 def enter_term(state: RaftState, term: int) -> list:
@@ -385,7 +380,7 @@ def append(state: RaftState, commands: tuple[tuple[Command | None, tuple[int, ..
     entries = tuple(
         [Entry(index + place, term, because, command) for place, (command, because) in enumerate(commands, 1)]
     )
-    log.entries.extend(entries)
+    log.put(entries)
     plan: list = []
     for peer, progress in state.progress.items():
         send_missing(state, peer, progress, plan)
@@ -418,7 +413,8 @@ def send_missing(
             progress.mode, progress.snapshot_beat = SNAPSHOT, state.beats
             plan.append(Send(peer, InstallSnapshot(state.term, state.snapshot)))
         return
-    entries = log.slice(progress.next, previous + ENTRIES_PER_MESSAGE_MAX)
+    is_behind = previous < log.last_index
+    entries = log.slice(progress.next, previous + ENTRIES_PER_MESSAGE_MAX) if is_behind else ()
     if progress.mode == PROBE:
         progress.paused = True
     else:
@@ -429,7 +425,7 @@ def send_missing(
 
 def on_append(state: RaftState, message: AppendEntries, leader: str, now: Instant) -> Plan:
     """Accept the leader's entries if our log contains the entry before them (5.3)."""
-    term, previous_index, previous_term, entries, commit = message
+    term, previous_index, entries = message.term, message.previous_index, message.entries
     if term < state.term:
         return [Send(leader, AppendReply(state.term, previous_index, False))]
     plan = accept_leader(state, term, leader, now)
@@ -437,22 +433,21 @@ def on_append(state: RaftState, message: AppendEntries, leader: str, now: Instan
     if previous_index < log.commit:
         plan.append(Send(leader, AppendReply(term, log.commit, True)))
         return plan
-    if log.term_at(previous_index) != previous_term:
-        hint = log.last_not_after(previous_index, previous_term)
+    if log.term_at(previous_index) != message.previous_term:
+        hint = log.last_not_after(previous_index, message.previous_term)
         plan.append(Send(leader, AppendReply(term, previous_index, False, hint, log.term_at(hint) or 0)))
         return plan
     last = previous_index + len(entries)
-    known = 0
-    while known < len(entries) and log.term_at(entries[known].index) == entries[known].term:
-        known += 1
-    fresh = entries[known:]
+    fresh = entries
+    while fresh and fresh[0].index <= log.last_index and log.term_at(fresh[0].index) == fresh[0].term:
+        fresh = fresh[1:]
     if fresh:
         dropped = log.put(fresh)
         if dropped:
             state.dropped = (*state.dropped, *dropped)[-DROPPED_KEPT:]
             fact = EntryDropped(state.me, leader, dropped[0].index, dropped[-1].index, dropped[-1].term)
             plan.append(Record(fact, also=dropped[-1].because))
-    commit = min(commit, last)
+    commit = min(message.commit, last)
     news = commit > log.commit
     if news:
         log.commit = commit
@@ -493,7 +488,6 @@ def on_append_reply(state: RaftState, message: AppendReply, peer: str, now: Inst
         progress.match = index
         progress.next = max(progress.next, index + 1) if progress.mode == REPLICATE else index + 1
         progress.mode, progress.paused = REPLICATE, False
-        state.calm_beat = None
         if index > state.log.commit:
             advance_commit(state, plan)
     if progress.lagging_from is not None and progress.match >= state.log.commit:
@@ -536,12 +530,14 @@ def advance_commit(state: RaftState, plan: list) -> None:
     """Advance the commit index if a majority has more entries of our term, and tell the followers
     (figure 8)."""
     log = state.log
-    held = sorted([state.stable, *[progress.match for progress in state.progress.values()]])
+    held = [state.stable]
+    for progress in state.progress.values():
+        held.append(progress.match)
+    held.sort()
     index = held[-state.quorum]
     if index <= log.commit or log.term_at(index) != state.term:
         return
     log.commit = index
-    state.calm_beat = None
     for peer, progress in state.progress.items():
         send_missing(state, peer, progress, plan, even_if_empty=progress.mode == REPLICATE)
     plan.append(Apply(index))
@@ -562,10 +558,7 @@ def on_heartbeat_due(state: RaftState, _, sender: str, now: Instant) -> Plan:
         stepping_down = check_quorum(state, now)
         if stepping_down:
             return stepping_down
-    plan = state.calm_beat
-    if plan is None:
-        plan = state.calm_beat = (BEAT, *heartbeats(state))
-    return plan
+    return [BEAT, *heartbeats(state)]
 
 
 def check_quorum(state: RaftState, now: Instant) -> Plan:
@@ -583,11 +576,11 @@ def check_quorum(state: RaftState, now: Instant) -> Plan:
 
 
 def heartbeats(state: RaftState) -> list:
-    term, commit, round_ = state.term, state.log.commit, state.round
-    return [
-        Send(peer, Heartbeat(term, min(progress.match, commit), round_))
-        for peer, progress in state.progress.items()
-    ]
+    return [Send(peer, heartbeat_for(state, progress)) for peer, progress in state.progress.items()]
+
+
+def heartbeat_for(state: RaftState, progress: Progress) -> Heartbeat:
+    return Heartbeat(state.term, min(progress.match, state.log.commit), state.round)
 
 
 def stop_sending_ahead(state: RaftState, silent: tuple[str, ...]) -> None:
@@ -603,19 +596,12 @@ def stop_sending_ahead(state: RaftState, silent: tuple[str, ...]) -> None:
 
 def on_heartbeat(state: RaftState, message: Heartbeat, leader: str, now: Instant) -> Plan:
     """The leader is alive: restart the election timer, and answer."""
-    term, commit, round_ = message
-    if term == state.term and state.leader == leader:
-        state.heard_at = now
-        if commit <= state.log.commit:
-            if round_ != state.calm_round or state.calm_reply is None:
-                state.calm_round = round_
-                state.calm_reply = (LISTEN, Send(leader, HeartbeatReply(term, round_)))
-            return state.calm_reply
-    elif term < state.term:
+    term, commit = message.term, message.commit
+    if term < state.term:
         # Tells a leader that was disconnected about our term.
         return [Send(leader, AppendReply(state.term, 0, False))]
     plan = accept_leader(state, term, leader, now)
-    plan.append(Send(leader, HeartbeatReply(term, round_)))
+    plan.append(Send(leader, HeartbeatReply(term, message.round)))
     if commit > state.log.commit:
         assert commit <= state.log.last_index, (
             f"{state.me} is told that entry {commit} is committed, and does not hold it"
@@ -625,30 +611,22 @@ def on_heartbeat(state: RaftState, message: Heartbeat, leader: str, now: Instant
     return plan
 
 
-def is_answer_redundant(state: RaftState, message: Heartbeat, peer: str) -> bool:
-    """On the leader: whether the follower's answer to this heartbeat cannot contain anything new. False for
-    the first heartbeat after a quorum check, because the next check needs its answer."""
-    progress = state.progress[peer]
+def is_in_step(leader: RaftState, follower: RaftState) -> bool:
+    """Whether a heartbeat and its answer would tell the two nothing but that the other is alive."""
+    progress = leader.progress[follower.me]
     return (
-        progress.active
+        (follower.term, follower.leader) == (leader.term, leader.me)
+        and progress.match == follower.log.commit == leader.log.last_index
+        and progress.round == leader.round
         and progress.mode == REPLICATE
-        and progress.round == message.round
-        and progress.match == state.log.last_index
+        and progress.active
+        and progress.lagging_from is None
     )
-
-
-def accept_early(state: RaftState, message: Heartbeat, leader: str, at: Instant) -> bool:
-    """On a follower: accept, as of `at`, a heartbeat whose only content is that our leader is alive. Returns
-    False when it contains more."""
-    if message.term != state.term or state.leader != leader or message.commit > state.log.commit:
-        return False
-    state.heard_at = at
-    return True
 
 
 def on_heartbeat_reply(state: RaftState, message: HeartbeatReply, peer: str, now: Instant) -> Plan:
     """A follower is alive, and confirms that we led when we asked."""
-    term, round_ = message
+    term, round_ = message.term, message.round
     if term != state.term or state.role != LEADER:
         return follow(state, term, "", now) if term > state.term else NOTHING
     progress = state.progress[peer]
@@ -684,18 +662,38 @@ def read_index(state: RaftState, asked_by: str, number: int) -> list:
         # Entries of earlier terms may be committed without our knowledge.
         state.postponed.append((asked_by, number))
         return []
-    state.round += 1
-    state.reads.append((state.round, log.commit, asked_by, number))
-    state.calm_beat = None
+    begin_round(state, asked_by, number)
     plan = heartbeats(state)
     confirm_reads(state, plan)
+    return plan
+
+
+def begin_round(state: RaftState, asked_by: str, number: int) -> None:
+    """Begin a check of our leadership, for a read at the present commit index."""
+    state.round += 1
+    state.reads.append((state.round, state.log.commit, asked_by, number))
+
+
+def on_round_answered(state: RaftState, term: int, round_: int) -> Plan:
+    """All followers have confirmed that we led `term` in that round; see calm.py."""
+    if state.role != LEADER or term != state.term:
+        return NOTHING
+    for progress in state.progress.values():
+        if round_ > progress.round:
+            progress.round = round_
+    plan: list = []
+    answer_reads(state, round_, plan)
     return plan
 
 
 def confirm_reads(state: RaftState, plan: list) -> None:
     """Answer the reads that a majority has confirmed."""
     heard_rounds = sorted([state.round, *[progress.round for progress in state.progress.values()]])
-    confirmed = heard_rounds[-state.quorum]
+    answer_reads(state, heard_rounds[-state.quorum], plan)
+
+
+def answer_reads(state: RaftState, confirmed: int, plan: list) -> None:
+    """Answer the reads of the rounds up to `confirmed`."""
     while state.reads and state.reads[0][0] <= confirmed:
         _, index, asked_by, number = state.reads.pop(0)
         plan.append(
@@ -708,7 +706,7 @@ def confirm_reads(state: RaftState, plan: list) -> None:
 
 def on_install_snapshot(state: RaftState, message: InstallSnapshot, leader: str, now: Instant) -> Plan:
     """Replace our log by the leader's snapshot, because the entries that we lack are compacted."""
-    term, snapshot = message
+    term, snapshot = message.term, message.snapshot
     if term < state.term:
         return [Send(leader, AppendReply(state.term, 0, False))]
     plan = accept_leader(state, term, leader, now)
@@ -753,6 +751,7 @@ RULES: dict[type, Callable[..., Any]] = {
     ReadIndexRequest: on_read_index,
     InstallSnapshot: on_install_snapshot,
 }
+# The messages of other members that go straight to their rule. A ReadIndexRequest may take a shortcut first.
 FROM_PEERS = (
     PreVoteRequest,
     PreVoteReply,
@@ -762,6 +761,5 @@ FROM_PEERS = (
     AppendReply,
     Heartbeat,
     HeartbeatReply,
-    ReadIndexRequest,
     InstallSnapshot,
 )

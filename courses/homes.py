@@ -18,6 +18,7 @@ from courses.classroom import presence
 from courses.classroom.line.state import membership_of
 from courses.classroom.recording.recorder import recorder
 from courses.models import Classroom, Help
+from courses.rehearsal import rehearsals
 from k8sarch.homes.models import CLASS, PERSON
 from k8sarch.homes.own_homes import Visitor, home_arrived, home_left
 from k8sarch.sandbox import api as sandboxes
@@ -86,3 +87,10 @@ def stop_recording(key: str, **_signal: object) -> None:
     """Otherwise this process would end the session that the new owner records."""
     if key.startswith(CLASS):
         recorder.forget(int(key.removeprefix(CLASS)))
+
+
+@receiver(home_left)
+def stop_rehearsal(key: str, **_signal: object) -> None:
+    """The console is now served by the new owner, which could neither show nor stop it."""
+    if key.startswith(CLASS) and (rehearsal := rehearsals.running(int(key.removeprefix(CLASS)))):
+        rehearsal.stop()

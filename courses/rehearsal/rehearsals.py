@@ -84,11 +84,15 @@ class Rehearsal:
         """Start the learners in a new thread."""
         self.thread.start()
 
-    def end(self) -> None:
-        """Stop the learners, and wait until they have left."""
+    def stop(self) -> None:
+        """Tell the learners to leave."""
         if self.loop is not None and self.over is not None:
             with suppress(RuntimeError):  # it just ended by itself
                 self.loop.call_soon_threadsafe(self.over.set)
+
+    def end(self) -> None:
+        """Stop the learners, and wait until they have left."""
+        self.stop()
         if self.thread.is_alive():
             self.thread.join(FAREWELL)
 

@@ -107,6 +107,8 @@ class OwnHomes:
         self.looked = begun
         for home in [home for home, used in self.used.items() if home not in look.homes and used < begun]:
             del self.used[home]
+            if home.startswith(CLASS):
+                log.info("This process no longer serves %s.", home)
             home_left.send(type(self), key=home)
         for home in look.homes - self.used.keys():
             self.use(home)

@@ -71,6 +71,7 @@ from k8sarch.sandbox.models import (
     Moment,
     SandboxRecord,
     ScheduledFaultRecord,
+    StuckStep,
     TapeLine,
 )
 
@@ -349,7 +350,7 @@ RULES = (
         "sandboxes",
         _("A sandbox, after it was last used"),
         old_sandboxes,
-        (SandboxRecord, BranchRecord, TapeLine, ScheduledFaultRecord, CheckpointRecord, ClientKey),
+        (SandboxRecord, BranchRecord, TapeLine, ScheduledFaultRecord, CheckpointRecord, StuckStep, ClientKey),
     ),
     Rule("moments", _("A link to a moment, after it was made"), old_moments, (Moment,)),
     Rule("deeds", _("What you did step by step, as your instructors see it"), old_deeds, (Deed,)),

@@ -128,6 +128,23 @@ class CheckpointRecord(models.Model):
         return f"checkpoint of {self.sandbox_id}"
 
 
+class StuckStep(models.Model):
+    """A step of a sandbox that had not ended at the time `seen`, for the process that opens the sandbox next.
+    `stuck_step.py` writes the row, and only with PostgreSQL. The other fields are those of `watchdog.Place`.
+    """
+
+    sandbox = models.OneToOneField(
+        SandboxRecord, on_delete=models.CASCADE, primary_key=True, related_name="+"
+    )
+    branch = models.CharField(max_length=1)
+    commands = models.PositiveIntegerField()
+    at = models.BigIntegerField()
+    seen = models.DateTimeField()
+
+    def __str__(self) -> str:
+        return f"stuck step of {self.sandbox_id}"
+
+
 class Moment(models.Model):
     """A cluster at one instant, for everybody who has the link: what was shown, and the tape that leads
     there.

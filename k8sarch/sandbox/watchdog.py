@@ -19,15 +19,14 @@ import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from pathlib import Path
-from struct import Struct
 from types import FrameType
 from typing import ClassVar, NamedTuple
 from uuid import UUID
 
 from k8sarch.sandbox import stuck_step
 from k8sarch.sandbox.limits import REPORT_AFTER, STEP_SECONDS_MAX
+from k8sarch.sandbox.stuck_step import MARK
 
-MARK = Struct(f"{stuck_step.BEGUN.format}16s1sIq")  # followed by the fields of Place
 NO_MARK = bytes(MARK.size)
 SAME_PLACE = 1_000_000  # two deaths within one second of cluster time (microseconds) have the same cause
 HAS_TIMER = hasattr(signal, "setitimer")
@@ -87,7 +86,7 @@ class Watchdog:
         is_to_blame = is_stuck or is_again
         if died is not None and not is_to_blame:
             self.marks[:] = NO_MARK + self.marks[: MARK.size]
-        program = [sys.executable, "-I", "-S", stuck_step.__file__, str(file), str(self.report_after)]
+        program = [sys.executable, "-I", stuck_step.__file__, str(file), str(self.report_after)]
         self.marker = subprocess.Popen(program, stdin=subprocess.PIPE, start_new_session=True)
         return died if is_to_blame else None  # the mark stays until the next step
 

@@ -10,6 +10,7 @@ import os
 import shutil
 import signal
 import subprocess
+import sys
 from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import asynccontextmanager
 from itertools import count
@@ -30,6 +31,7 @@ from tests import services
 from tests.bench.classroom.learners import LESSON, LESSON_NUMBER, Instructor
 from tests.bench.classroom.witness import Witness
 from tests.patience import PATIENCE
+from tests.sandbox.test_watchdog import NEVER_ENDS
 from tests.servers import answer_to, fill
 from tests.shared_site import ROOT, Balancer, SharedSite, SiteServer
 
@@ -437,6 +439,81 @@ async def test_a_class_line_does_not_follow_its_learner_into_the_class_of_anothe
         assert not site.postgresql.rows(
             "select 1 from courses_classsession where classroom_id = %s", second.id
         )
+
+
+async def test_a_locked_speed_holds_for_a_cluster_that_another_process_has_open(site):
+    one, other = site.servers
+    async with taught(site, owner=one, door=one) as first, taught(site, owner=other, door=one) as second:
+        learner = await first.join()
+        clock = f"select speed, held from sandbox_sandboxrecord where id = '{learner.sandbox}'"
+        await learner.stage.say({"do": "pace", "speed": 10})
+        await until(lambda: site.postgresql.rows(clock) == [(10, False)])
+        await learner.join(second.code)
+
+        await second.console()
+        await second.instructor.browser.post(f"/teach/classes/{second.id}/pace/", {"pace": "locked"})
+        await learner.until_closed()
+        await until(
+            lambda: (
+                not site.postgresql.rows(
+                    "select 1 from homes_sandboxlock where sandbox = %s", learner.sandbox
+                )
+            )
+        )
+
+        assert site.postgresql.rows(clock) == [(1, True)]
+
+
+async def test_a_rehearsal_ends_when_its_class_moves(site):
+    owner, other = site.servers
+    async with taught(site, owner=owner, door=other) as room:
+        browser, console = room.instructor.browser, f"/teach/classes/{room.id}/"
+        await browser.post(f"{console}rehearsal/", {"careful": "0", "hasty": "0", "stuck": "1"})
+        while "1 of 1 simulated learners have joined" not in (await browser.get(console)).text:
+            await asyncio.sleep(0.1)
+
+        site.place(room.home, other)
+        await until(lambda: f"no longer serves {room.home}." in owner.log.read_text())
+        site.place(room.home, owner)
+
+        async with asyncio.timeout(PATIENCE):
+            while "1 simulated learner is in the class" not in (await browser.get(console)).text:
+                await asyncio.sleep(0.1)
+
+
+WITH_A_BUG = f"""
+import runpy, sys
+sys.path.insert(0, {str(ROOT)!r})
+from k8sarch.cluster import Cluster
+execute = Cluster.execute
+Cluster.execute = lambda self, command: {NEVER_ENDS} if "hangs" in command.line() else execute(self, command)
+runpy.run_path({str(ROOT / "manage.py")!r}, run_name="__main__")
+"""
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="needs /proc")
+async def test_the_next_owner_undoes_a_command_in_which_the_last_one_hung(site, tmp_path):
+    owner, door = site.servers
+    owner.stop(signal.SIGINT)
+    (tmp_path / "manage.py").write_text(WITH_A_BUG)
+    owner.source = tmp_path
+    await site.revive()
+    async with taught(site, owner=owner, door=door) as room:
+        learner, neighbour = await room.join(), await room.join()
+        assert await learner.click() and await neighbour.click()
+        try:
+            await learner.act("kubectl create namespace hangs")
+            await learner.until_closed()
+            await until(lambda: site.postgresql.rows("select 1 from sandbox_stuckstep"))
+        finally:
+            owner.stop()
+        await reconnect(learner, door)
+        await reconnect(neighbour, door)
+
+        undone = "select undone from sandbox_sandboxrecord where id = %s"
+        assert site.postgresql.rows(undone, learner.sandbox) == [("kubectl create namespace hangs",)]
+        assert site.postgresql.rows(undone, neighbour.sandbox) == [("",)]
+        assert not site.postgresql.rows("select 1 from sandbox_stuckstep")
 
 
 @pytest.mark.parametrize("header", ['Cookie: k8sarch_session="\\000aaaaaaaa"', "X-Odd: a\x01b"])

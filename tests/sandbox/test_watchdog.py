@@ -8,9 +8,11 @@ from uuid import UUID
 import orjson
 import pytest
 from asgiref.sync import sync_to_async
+from django.utils import timezone
 
-from k8sarch.cluster import command_from
+from k8sarch.cluster import ClusterSpec, command_from
 from k8sarch.sandbox.engine.host import host
+from k8sarch.sandbox.models import SandboxRecord, StuckStep
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.stuck_step import BEGUN
 from k8sarch.sandbox.watchdog import Place, TooMuchWork, Watchdog, watchdog
@@ -72,6 +74,20 @@ def test_a_process_that_was_killed_in_a_good_step_blames_no_command_unless_it_ha
     die_in_a_step(tmp_path, ID, 4, WAITS)
     die_in_a_step(tmp_path, ID, 4, WAITS)
     assert Watchdog().open(tmp_path) == Place(ID, "A", 4, 50_000_000)
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize("is_saved_later", [False, True])
+def test_a_step_that_another_process_found_stuck_is_undone_unless_it_has_ended(is_saved_later):
+    record = store.create(owner="a", kind=SandboxRecord.OWN, name="A", spec=ClusterSpec())
+    store.append(record.id, store.load(record.id).branches["A"], 7, "kubectl get pods")
+    StuckStep.objects.create(sandbox=record, branch="A", commands=1, at=7, seen=timezone.now())
+    if is_saved_later:
+        store.remember_places({record.id: store.Place(1, "A", 7, 1, True, {})})
+
+    store.undo_stuck_command(record.id)
+
+    assert len(store.load(record.id).tape.lines) == (1 if is_saved_later else 0)
 
 
 @pytest.mark.django_db(transaction=True)

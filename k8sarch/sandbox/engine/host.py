@@ -216,6 +216,8 @@ class Host:
     async def load(self, sandbox_id: UUID, since: int | None) -> Sandbox | None:
         """Load a sandbox from the database. Returns None if one of its commands took too long; that command
         is now undone. Raises RequestError."""
+        if settings.HAS_HOMES and await sync_to_async(store.undo_stuck_command)(sandbox_id):
+            log.error("a process hung in a command of sandbox %s; it is undone", sandbox_id)
         kept = await sync_to_async(store.load)(sandbox_id)
         if kept is None:
             raise RequestError(_(GONE_SAYS))

@@ -24,11 +24,14 @@ from k8sarch.sandbox.limits import (
     VISITOR_ATTEMPTS_MAX,
     VISITOR_COMMANDS_MAX,
 )
-from k8sarch.sandbox.models import BranchRecord, SandboxRecord, TapeLine
+from k8sarch.sandbox.models import BranchRecord, SandboxRecord, StuckStep, TapeLine
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.storage import checkpoints
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.watchdog import Place as StepPlace
+
+# Another process may have saved an instructor's speed that the sandbox in memory does not have yet.
+SPEED_UNLESS_HELD = "CASE WHEN held THEN speed ELSE %s END"
 
 
 def sandbox_limit_text() -> str:
@@ -308,6 +311,19 @@ def has_gone_past(place: StepPlace) -> bool:
     return not record or not tape or record.position > place.at or len(tape.lines) > place.commands
 
 
+def undo_stuck_command(sandbox_id: UUID) -> bool:
+    """Undo the command in which the last process with this sandbox hung, and return whether there is one. The
+    caller has locked the sandbox."""
+    stuck = StuckStep.objects.filter(sandbox=sandbox_id).select_related("sandbox").first()
+    if stuck is None:
+        return False
+    place = StepPlace(sandbox_id, stuck.branch, stuck.commands, stuck.at)
+    has_ended = stuck.sandbox.used > stuck.seen or has_gone_past(place)  # the step was only slow
+    with transaction.atomic():
+        stuck.delete()
+        return not has_ended and undo_command(place)
+
+
 def add_branch(sandbox_id: UUID, attempt: int, branch: Branch, replaces_parent: bool = False) -> None:
     """Save a branch that was made elsewhere. Its parent is a branch of the same attempt, which is dropped if
     `replaces_parent`. Raises TooMany."""
@@ -384,9 +400,8 @@ def remember_places(places: dict[UUID, Place]) -> None:
         for sandbox_id, place in places.items()
     ]
     with transaction.atomic():
-        update_each(
-            SandboxRecord, ("position", "speed", "paused", "branch", "used"), ("id", "attempt"), spots
-        )
+        values = ("position", "speed", "paused", "branch", "used")
+        update_each(SandboxRecord, values, ("id", "attempt"), spots, speed=SPEED_UNLESS_HELD)
         update_each(BranchRecord, ("end", "digest"), ("sandbox", "attempt", "letter", "dropped"), ends)
         for sandbox_id, place in places.items():
             for letter, (_end, _digest, bands) in place.ends.items():
@@ -397,12 +412,13 @@ def remember_places(places: dict[UUID, Place]) -> None:
 
 
 def update_each(
-    model: type[Model], values: tuple[str, ...], keys: tuple[str, ...], rows: list[dict[str, Any]]
+    model: type[Model], values: tuple[str, ...], keys: tuple[str, ...], rows: list[dict[str, Any]], **sql: str
 ) -> None:
-    """Set the fields `values` of each row that matches its `keys`, with one prepared statement."""
+    """Set the fields `values` of each row that matches its `keys`, with one prepared statement. `sql` maps a
+    field to an expression around its value."""
     fields: list[Any] = [model._meta.get_field(name) for name in (*values, *keys)]
     quoted = connection.ops.quote_name
-    columns = [f"{quoted(field.column)} = %s" for field in fields]
+    columns = [f"{quoted(field.column)} = {sql.get(field.name, '%s')}" for field in fields]
     wanted, where = ", ".join(columns[: len(values)]), " AND ".join(columns[len(values) :])
     prepared = [[field.get_db_prep_save(row[field.name], connection) for field in fields] for row in rows]
     with connection.cursor() as cursor:
@@ -419,7 +435,8 @@ def drop_branch(sandbox_id: UUID, letter: str) -> None:
 
 def remember_pace(sandbox_id: UUID, speed: float, paused: bool) -> None:
     """Save the speed and the pause of a sandbox."""
-    SandboxRecord.objects.filter(id=sandbox_id).update(speed=speed, paused=paused)
+    row = {"speed": speed, "paused": paused, "id": sandbox_id}
+    update_each(SandboxRecord, ("speed", "paused"), ("id",), [row], speed=SPEED_UNLESS_HELD)
     if not paused:
         SandboxRecord.objects.filter(id=sandbox_id).exclude(undone="").update(undone="")
 
@@ -466,7 +483,7 @@ def start_over(sandbox_id: UUID) -> int:
         BranchRecord.objects.filter(sandbox=record, attempt__lte=record.attempt - kept).delete()
         record.attempt, record.position, record.release, record.branch = record.attempt + 1, 0, release(), "A"
         record.undone = ""
-        record.save()
+        record.save(update_fields=["attempt", "position", "release", "branch", "undone", "used"])
         BranchRecord.objects.create(sandbox=record, attempt=record.attempt, letter=record.branch)
     checkpoints.remove([sandbox_id])
     return record.attempt

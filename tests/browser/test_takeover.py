@@ -8,7 +8,8 @@ from playwright.sync_api import Page, expect
 
 from tests import services
 from tests.browser.people import join, sign_in
-from tests.browser.stage import WITHOUT_POWER, Stage
+from tests.browser.stage import LESSON, WITHOUT_POWER, Stage
+from tests.browser.test_sandbox import open_new
 from tests.servers import fill
 from tests.shared_site import SharedSite
 
@@ -46,6 +47,12 @@ def test_pages_go_on_without_a_reload_when_their_server_is_killed(
     operator = instructor.context.new_page()
     operator.goto(f"{site.address}/operators/")
     expect(instructor.locator("#wall")).to_contain_text("Iris")
+    lesson, sandbox = learner.context.new_page(), learner.context.new_page()
+    lesson.goto(site.address + LESSON)
+    open_new(sandbox, site)
+    pages = {"lesson": lesson, "sandbox": sandbox, "console": instructor}
+    for page in pages.values():
+        expect(page.locator(".served-by:visible")).to_have_text(f"Served by {owner.name}")
     instructor.evaluate("window.isFirstLoad = true")
     notice, banner = instructor.locator("[data-line-state]"), stage.root.locator("[data-part=connection]")
 
@@ -60,3 +67,6 @@ def test_pages_go_on_without_a_reload_when_their_server_is_killed(
     for machine in ("worker-2", "worker-3"):
         expect(stage.thing(f"machines/{machine}")).to_have_accessible_name(WITHOUT_POWER)
     assert instructor.evaluate("window.isFirstLoad")
+    for name, page in pages.items():
+        expect(page.locator(".served-by:visible")).to_have_text(f"Served by {door.name}")
+        take_pictures(page, f"served-by-{name}")

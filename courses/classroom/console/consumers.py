@@ -22,6 +22,7 @@ from courses.classroom.consumers import LiveClassConsumer
 from courses.classroom.recording.recorder import recorder
 from courses.limits import WALL_MESSAGE_CHARACTERS_MAX, WALL_UNSEEN_MAX, WALL_UNSEEN_SECONDS
 from courses.models import Classroom
+from k8sarch.homes.process import process
 from k8sarch.site.limits import TRY_AGAIN
 
 
@@ -40,6 +41,9 @@ class ConsoleConsumer(LiveClassConsumer):
         if self.updates is not None:
             presence.mark_present(self.class_id)
             recorder.attend(self.class_id, self, is_console=True)
+            if process.id is not None:  # another process may have rendered the page
+                context = {"served_by": settings.PROCESS_NAME, "id": "served-by", "oob": True}
+                await self.send(text_data=render_to_string("_served_by.html", context))
 
     async def disconnect(self, code: int) -> None:
         recorder.leave(self.class_id, self)

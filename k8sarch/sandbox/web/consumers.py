@@ -7,6 +7,7 @@ from typing import Any
 from uuid import UUID
 
 from asgiref.sync import sync_to_async
+from django.conf import settings
 from django.db import DatabaseError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
@@ -359,6 +360,7 @@ class SandboxConsumer(PromptConsumer):
         self.connection.shown = count
         resumed = None if since is None or since > count else {"changes": count - since, "from": since}
         more = {"rights": self.right, "resumed": resumed, "sandbox": str(self.sandbox_id)}
+        more["server"] = settings.PROCESS_NAME if settings.HAS_HOMES else ""
         streams = host.connections.streams[sandbox.id]
         place = {"stream": streams.id, "print": streams.printed_last}
         await self.send(text_data=protocol.encoded({**projection, **more, **place}))

@@ -90,6 +90,25 @@ def test_only_the_refusal_of_the_pipelines_own_account_counts(account, state):
     assert played(lesson, (line, "run 1s"))["parts"][0]["state"] == state
 
 
+@pytest.mark.parametrize(
+    ("subjects", "is_done"),
+    [
+        ("--serviceaccount=shop:deployer", True),
+        ("--serviceaccount=default:deployer --serviceaccount=shop:deployer", True),
+        ("--user=system:serviceaccount:shop:deployer", True),
+        ("--serviceaccount=default:deployer", False),
+        ("--serviceaccount=shop:deployers", False),
+        ("--user=deployer", False),
+    ],
+)
+def test_only_a_binding_for_the_pipelines_own_account_counts(subjects, is_done):
+    lesson = catalogue.current().numbered("1.2")
+    line = f"kubectl create rolebinding deployer --role=deployer {subjects} -n shop"
+    parts = played(lesson, (*lesson.task.answer[:3], line, "run 1s"))["parts"]
+
+    assert (parts[2]["state"] == "done") == is_done
+
+
 @each_lesson
 def test_the_answer_passes(lesson):
     verdict = played(lesson, lesson.task.answer)

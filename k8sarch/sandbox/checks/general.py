@@ -39,13 +39,18 @@ def object_has(
     seconds: str = "0",
 ) -> PartState:
     """`count` objects have these values for `seconds`. `resource`: for example "deployments". `name`: a
-    pattern for namespace/name. `values`: JSONPaths with a pattern for each; a missing value is ""."""
+    pattern for namespace/name. `values`: JSONPaths with a pattern for each, or a list of patterns of which
+    one must match; a missing value is ""."""
+    patterns = {
+        path: value if isinstance(value, list | tuple) else [value] for path, value in dict(values).items()
+    }
     history: list[tuple[int, bool]] = []
     there: set[str] = set()
     for change in _writes(evidence, resource, name):
         document = change.fact.document
         has_values = change.fact.verb != "deleted" and all(
-            fnmatchcase(value_at(path, document), str(value)) for path, value in dict(values).items()
+            any(fnmatchcase(value_at(path, document), str(each)) for each in allowed)
+            for path, allowed in patterns.items()
         )
         (there.add if has_values else there.discard)(key_of(change))
         history.append((change.at, len(there) >= int(count)))

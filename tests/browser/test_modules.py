@@ -426,6 +426,17 @@ def test_the_control_plane_says_why_it_is_not_writable(ask: Ask, servers: int, f
     assert f"Control plane writable no {why}" in said
 
 
+def test_the_pods_of_a_shop_are_counted_only_if_it_has_some(ask: Ask) -> None:
+    keys = """(module, counts) => {
+        const shop = { success: null, writable: true, servers: 1, voters: 1, members: 1, ...counts };
+        return module.trees({ tables: { price: { shop } }, at: 1, number: 1 }, [], 'lesson')
+            .filter(Boolean).map((tree) => tree.key ?? tree.tag);
+    }"""
+
+    assert ask("panels/metrics.js", keys, {"ready": 0, "desired": 0}) == ["p"]
+    assert "ready" in ask("panels/metrics.js", keys, {"ready": 0, "desired": 0, "answered": 9})
+
+
 def test_a_lesson_shows_the_latency_only_while_requests_are_slow(ask: Ask) -> None:
     keys = """(module, latency) => {
         const shop = { success: 100, answered: 1, writable: true, servers: 1, voters: 1, members: 1, latency };

@@ -86,6 +86,17 @@ def test_what_no_object_stands_behind_is_refused_in_words(shop, reference):
         ownership(ClusterView(cluster), projection.tables, reference)
 
 
+def test_the_printed_moment_of_a_cluster_without_the_shop_counts_no_shop_pods():
+    cluster, projection = Cluster(ClusterSpec(app="none")), Projection()
+    cluster.run(30_000_000)
+    for change in cluster.take_changes():
+        projection.fold(change)
+
+    says = moment_drawing(projection.tables, cluster.now, "Empty").says
+
+    assert says.startswith("The control plane is writable.")
+
+
 def test_the_printed_moment_says_all_that_the_stage_says():
     cluster, projection = at(112, (60, "fault power_off machine=worker-2"))
     drawing = moment_drawing(projection.tables, cluster.now, "Shop")

@@ -60,12 +60,13 @@ def summary_of(tables: Tables) -> str:
     """Summarize the instant: how the shop fares, and which machines have a problem."""
     price = next(iter(tables["price"].values()), None)
     sentences = []
-    if price is not None:
+    if price is not None and (price.get("desired") or "answered" in price):
         sentences.append(
             _("Requests answered: {success} %. Shop pods believed ready: {ready} of {desired}.").format(
                 success=price["success"], ready=price["ready"], desired=price["desired"]
             )
         )
+    if price is not None:
         sentences.append(
             _("The control plane is writable.")
             if price["writable"]

@@ -26,7 +26,7 @@ export function addSample(samples, projection) {
 /** @param {any} projection @param {Samples} samples @param {string} variant */
 export function trees(projection, samples, variant) {
   const [, row] = rowsOf(projection, 'price')[0] ?? [];
-  if (!row || (row.answered === undefined && row.desired === undefined))
+  if (!row || (row.answered === undefined && !row.desired))
     return [tag('p', { class: 'empty' }, t('No shop runs here, so there are no requests to measure.'))];
   const rate = Object.entries(projection.tables.traffic ?? {}).find(([key]) => key.startsWith('users>'))?.[1];
   const none = row.success === null || row.success === undefined;

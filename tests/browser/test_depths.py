@@ -138,6 +138,19 @@ def test_the_keyboard_walks_from_the_map_to_the_bytes_and_back(opened, take_pict
     expect(stage.thing("components/cp-2/etcd")).to_be_focused()
 
 
+def test_the_focus_goes_to_the_next_entry_when_its_own_leaves_the_log(opened):
+    stage = opened()
+    stage.look("components/cp-2/etcd")
+    expect(stage.depth.locator(".log-row .entry.held")).to_have_count(30)
+    oldest = stage.depth.evaluate_handle(
+        "depth => { const entry = depth.querySelector('.entry.held'); entry.focus(); return entry; }"
+    )
+
+    stage.page.wait_for_function("entry => !entry.isConnected", arg=oldest)
+
+    assert re.match(r"entry \d+ of term \d", stage.focused)
+
+
 def test_clicks_walk_the_same_way_and_the_header_says_where_one_is(opened):
     stage = opened()
     page, depth, crumbs = stage.page, stage.depth, stage.page.locator("ol.crumbs")

@@ -191,7 +191,9 @@ export function drawDepth(page, now) {
   const words = t('Loading.');
   const sticks = [...box.querySelectorAll('[data-stick]')].filter((part) => !part.contains(document.activeElement) && part.scrollHeight - part.scrollTop - part.clientHeight < AT_END);
   const were = new Set(box.querySelectorAll('[data-stick], [data-newest-right]'));
+  const keepFocus = drawing?.focusKeeper(box);
   render(box, drawing && page.look ? drawing.trees(page, now, box.clientWidth - SCROLLBAR, box.clientHeight) : [tag('p', { key: 'waiting', class: 'waiting' }, words)]);
+  keepFocus?.();
   for (const part of box.querySelectorAll('[data-stick]')) if (sticks.includes(part) || !were.has(part)) part.scrollTop = part.scrollHeight; // the newest entry
   for (const part of box.querySelectorAll('[data-newest-right]')) if (!were.has(part)) part.scrollLeft = part.scrollWidth;
 }

@@ -36,6 +36,16 @@ export function listen(page) {
   for (const kind of ['pointermove', 'focusin']) page.part('depth').addEventListener(kind, light);
 }
 
+/** Old entries leave a view as new ones arrive. Call the result after drawing: if the focused entry has left, it focuses the next one, so that
+ * the keyboard keeps its place. @param {Element} box */
+export function focusKeeper(box) {
+  const focused = document.activeElement;
+  if (!focused?.matches('.depth [data-walk]')) return null;
+  const all = /** @type {HTMLElement[]} */ ([...box.querySelectorAll('[data-walk]')]);
+  const later = all.slice(all.findIndex((each) => each === focused));
+  return () => later.find((each) => each.isConnected)?.focus({ preventScroll: true });
+}
+
 /** @param {import('../page.js').Page} page @param {number} now @param {number} width @param {number} height */
 export function trees(page, now, width, height) {
   const { view, of, level, at } = page.look;

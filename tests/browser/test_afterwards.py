@@ -16,7 +16,7 @@ from tests.servers import Server
 from .conftest import PHONE
 from .people import join, sign_in
 from .stage import LESSON, Stage, explain
-from .test_lesson import RIGHT_ANSWERS, Lesson
+from .test_lesson import Lesson, answer_quizzes
 from .test_pages_whole import COLOURS_ONLY, troubles
 
 
@@ -47,10 +47,7 @@ def does_the_lesson(page: Page, site: Server) -> None:
     lesson.go_on_to(4)
 
     explain(strip)
-    for answer in RIGHT_ANSWERS[LESSON]:
-        strip.get_by_text(answer).click()
-        strip.locator(".quiz[open] button[type=submit]").first.click()
-        expect(strip.locator(".quiz .holds", has_text="Yes.").last).to_be_visible()
+    answer_quizzes(strip)
     lesson.wait_for_step(6)
 
 

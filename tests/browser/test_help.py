@@ -7,7 +7,7 @@ from urllib.parse import parse_qs, urlsplit
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.people import join
+from tests.browser.people import join, sign_in
 from tests.browser.stage import LESSON, Stage
 from tests.browser.test_pages_whole import troubles
 from tests.servers import Server
@@ -15,12 +15,7 @@ from tests.servers import Server
 
 def opened_console(page: Page, site: Server, nickname: str) -> str:
     """Sign in, open the console with that learner in its side; returns the learner's id."""
-    name, password = site.login()
-    page.goto(f"{site.address}/sign-in/?next=/teach/")
-    page.get_by_label("name").first.fill(name)
-    page.get_by_label("password").fill(password)
-    page.keyboard.press("Enter")
-    page.get_by_role("link", name="Demo class").first.click()
+    sign_in(page, site)
     page.locator("#wall a", has_text=nickname).first.click()
     expect(page.locator("#side-help")).to_be_visible()
     return parse_qs(urlsplit(page.url).query)["learner"][0]

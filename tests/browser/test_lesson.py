@@ -34,6 +34,14 @@ VOTES = (
 )
 
 
+def answer_quizzes(strip: Locator) -> None:
+    """Answer the questions of LESSON correctly."""
+    for answer in RIGHT_ANSWERS[LESSON]:
+        strip.get_by_text(answer).click()
+        strip.locator(".quiz[open] button[type=submit]").first.click()
+        expect(strip.locator(".quiz .holds", has_text="Yes.").last).to_be_visible()
+
+
 class Lesson:
     """The page of a lesson."""
 
@@ -145,10 +153,7 @@ def test_a_lesson_from_prediction_to_three_marks_by_mouse(at):
     assert not found, "\n".join(found)
 
     explain(strip)
-    for answer in RIGHT_ANSWERS[LESSON]:
-        strip.get_by_text(answer).click()
-        strip.locator(".quiz[open] button[type=submit]").first.click()
-        expect(strip.locator(".quiz .holds", has_text="Yes.").last).to_be_visible()
+    answer_quizzes(strip)
     lesson.wait_for_step(6)
     seen = strip.locator("[data-score=number] [data-go]")
     seen.click()

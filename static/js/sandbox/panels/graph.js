@@ -3,6 +3,7 @@
 import { render } from '../svg.js';
 import { tag } from '../tag.js';
 import { t } from '../words.js';
+import { dialogHeader, dialogNamed } from './dialog.js';
 
 const sheet = document.createElement('link');
 Object.assign(sheet, { rel: 'stylesheet', href: new URL('../../../css/graph.css', import.meta.url).href });
@@ -30,35 +31,22 @@ export async function open(page, reference, see) {
 
 const said = (drawing, name) => drawing.querySelector(name)?.textContent ?? '';
 
-/** @param {(reference: string) => void} see @returns {HTMLDialogElement} */
-function box(see) {
-  const found = document.querySelector('dialog.graph');
-  if (found) return /** @type {HTMLDialogElement} */ (found);
-  const made = document.createElement('dialog');
-  made.className = 'graph';
-  made.setAttribute('aria-labelledby', 'graph-title');
-  made.addEventListener('click', (event) => {
-    const on = /** @type {Element} */ (event.target);
-    const reference = on.closest('a[href*="#see="]')?.getAttribute('href')?.split('#see=')[1];
-    if (reference) {
+/** @param {(reference: string) => void} see */
+const box = (see) =>
+  dialogNamed('graph', (made) =>
+    made.addEventListener('click', (event) => {
+      const reference = /** @type {Element} */ (event.target).closest('a[href*="#see="]')?.getAttribute('href')?.split('#see=')[1];
+      if (!reference) return;
       event.preventDefault();
       made.close();
       see(reference);
-    } else if (on === made || on.closest('[data-close]')) made.close(); // a click on the backdrop has the dialog as its target
-  });
-  document.body.append(made);
-  return made;
-}
+    }),
+  );
 
 /** @param {HTMLDialogElement} dialogue @param {string} title @param {string} says @param {string} file @param {Element[]} drawing */
 function draw(dialogue, title, says, file, ...drawing) {
   render(dialogue, [
-    tag(
-      'header',
-      { key: 'header' },
-      tag('h2', { id: 'graph-title' }, title),
-      tag('button', { type: 'button', class: 'button', 'data-close': '' }, t('Close')),
-    ),
+    dialogHeader('graph', title),
     tag('p', { key: 'says', role: 'status' }, says),
     tag('div', { key: 'owners', class: 'owners' }),
     file !== '' && tag('p', { key: 'file' }, tag('a', { href: file, download: '' }, t('Download as SVG'))),

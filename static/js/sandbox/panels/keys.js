@@ -4,6 +4,7 @@ import { areLettersOn, setLetters } from '../keymap.js';
 import { render } from '../svg.js';
 import { tag } from '../tag.js';
 import { t } from '../words.js';
+import { dialogHeader, dialogNamed } from './dialog.js';
 
 /** Keys, their effect, and whether they are single characters, which can be switched off. */
 const rows = () => [
@@ -39,24 +40,13 @@ export function toggle() {
   return dialogue.showModal();
 }
 
-/** @returns {HTMLDialogElement} */
-function box() {
-  const found = document.querySelector('dialog.keys');
-  if (found) return /** @type {HTMLDialogElement} */ (found);
-  const made = document.createElement('dialog');
-  made.className = 'keys';
-  made.setAttribute('aria-labelledby', 'keys-title');
-  made.addEventListener('click', (event) => {
-    const on = /** @type {Element} */ (event.target);
-    if (on === made || on.closest('[data-close]')) made.close(); // a click on the backdrop has the dialog as its target
-  });
-  made.addEventListener('change', (event) => {
-    setLetters(/** @type {HTMLInputElement} */ (event.target).checked);
-    draw(made);
-  });
-  document.body.append(made);
-  return made;
-}
+const box = () =>
+  dialogNamed('keys', (made) =>
+    made.addEventListener('change', (event) => {
+      setLetters(/** @type {HTMLInputElement} */ (event.target).checked);
+      draw(made);
+    }),
+  );
 
 function draw(dialogue) {
   const isOn = areLettersOn();
@@ -64,12 +54,7 @@ function draw(dialogue) {
     tag(
       'div',
       null,
-      tag(
-        'header',
-        null,
-        tag('h2', { id: 'keys-title' }, t('Keyboard shortcuts')),
-        tag('button', { type: 'button', class: 'button', 'data-close': '' }, t('Close')),
-      ),
+      dialogHeader('keys', t('Keyboard shortcuts')),
       tag(
         'dl',
         null,

@@ -3,6 +3,7 @@
 import { render } from '../svg.js';
 import { inSeconds, tag } from '../tag.js';
 import { t } from '../words.js';
+import { dialogHeader, dialogNamed } from './dialog.js';
 
 const FRAME = { width: 960, height: 760 }; // initial size of an embedded frame, in px
 
@@ -18,12 +19,7 @@ export async function open(message) {
       tag(
         'div',
         null,
-        tag(
-          'header',
-          null,
-          tag('h2', { id: 'moment-title' }, t('Link to this moment')),
-          tag('button', { type: 'button', class: 'button', 'data-close': '' }, t('Close')),
-        ),
+        dialogHeader('moment', t('Link to this moment')),
         tag('p', null, t('Anyone with the link can look at your cluster at {at} and ask why. It includes the commands that you gave.', { at })),
         field('link', t('Link'), link, copied),
         field('frame', t('Code to embed it in a page'), frame, copied),
@@ -33,7 +29,6 @@ export async function open(message) {
     ]);
   dialogue.onclick = async (event) => {
     const on = /** @type {Element} */ (event.target);
-    if (on === dialogue || on.closest('[data-close]')) dialogue.close();
     const name = on.closest('[data-copy]')?.getAttribute('data-copy');
     if (name) draw(await copied(dialogue, name));
   };
@@ -74,16 +69,9 @@ async function copied(dialogue, name) {
   }
 }
 
-/** @returns {HTMLDialogElement} */
-function box() {
-  const found = document.querySelector('dialog.moment');
-  if (found) return /** @type {HTMLDialogElement} */ (found);
-  const sheet = document.createElement('link');
-  Object.assign(sheet, { rel: 'stylesheet', href: new URL('../../../css/moment.css', import.meta.url).href });
-  document.head.append(sheet);
-  const made = document.createElement('dialog');
-  made.className = 'moment';
-  made.setAttribute('aria-labelledby', 'moment-title');
-  document.body.append(made);
-  return made;
-}
+const box = () =>
+  dialogNamed('moment', () => {
+    const sheet = document.createElement('link');
+    Object.assign(sheet, { rel: 'stylesheet', href: new URL('../../../css/moment.css', import.meta.url).href });
+    document.head.append(sheet);
+  });

@@ -52,7 +52,7 @@ def test_pages_go_on_without_a_reload_when_their_server_is_killed(
     open_new(sandbox, site)
     pages = {"lesson": lesson, "sandbox": sandbox, "console": instructor}
     for page in pages.values():
-        expect(page.locator(".served-by:visible")).to_have_text(f"Served by {owner.name}")
+        expect(page.locator(".served-by")).to_have_text(f"Served by {owner.name}")
     instructor.evaluate("window.isFirstLoad = true")
     notice, banner = instructor.locator("[data-line-state]"), stage.root.locator("[data-part=connection]")
 
@@ -68,5 +68,6 @@ def test_pages_go_on_without_a_reload_when_their_server_is_killed(
         expect(stage.thing(f"machines/{machine}")).to_have_accessible_name(WITHOUT_POWER)
     assert instructor.evaluate("window.isFirstLoad")
     for name, page in pages.items():
-        expect(page.locator(".served-by:visible")).to_have_text(f"Served by {door.name}")
-        take_pictures(page, f"served-by-{name}")
+        expect(page.locator(".served-by")).to_have_text(f"Served by {door.name}")
+        page.locator(".served-by").scroll_into_view_if_needed()
+        take_pictures(page, f"served-by-{name}", phone_at=".served-by")

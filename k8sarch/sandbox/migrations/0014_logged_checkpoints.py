@@ -13,7 +13,7 @@ def tune_postgresql(apps, schema_editor):
 class Migration(migrations.Migration):
 
     dependencies = [
-        ('sandbox', '0012_checkpoints'),
+        ('sandbox', '0013_stuck_steps'),
     ]
 
     operations = [

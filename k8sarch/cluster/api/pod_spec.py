@@ -7,6 +7,7 @@ of pod affinity, 10 of anti-affinity, and 32 KiB, because hundreds of pods can s
 """
 
 from collections.abc import Iterator, Sequence
+from operator import is_not
 from typing import Any
 
 import orjson
@@ -70,9 +71,9 @@ def defaulted_pod_spec(spec: Document, defaults: Document = POD_DEFAULTS) -> Doc
         containers = spec.get(key)
         if containers:
             filled = [defaulted_container(container) for container in containers]
-            if any(new is not old for new, old in zip(filled, containers, strict=True)):
+            if any(map(is_not, filled, containers)):
                 changes[key] = filled
-    if not changes and all(key in spec for key in defaults):
+    if not changes and defaults.keys() <= spec.keys():
         return spec
     return {**defaults, **spec, **changes}
 
@@ -95,7 +96,7 @@ def defaulted_container(container: Document) -> Document:
         changes["ports"] = [port if "protocol" in port else {**port, "protocol": "TCP"} for port in ports]
     for name in PROBES:
         probe = container.get(name)
-        if probe and not all(key in probe for key in PROBE_DEFAULTS):
+        if probe and not PROBE_DEFAULTS.keys() <= probe.keys():
             changes[name] = defaulted_probe(probe)
     return {**container, **changes} if changes else container
 

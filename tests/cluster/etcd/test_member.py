@@ -470,13 +470,12 @@ def votes_for_a_shorter_log(monkeypatch):
 
 
 def keeps_entries_that_differ(monkeypatch):
-    monkeypatch.setattr(
-        RaftLog,
-        "put",
-        lambda self, entries: (
-            self.entries.extend(entries[max(self.last_index - entries[0].index + 1, 0) :]) or []
-        ),
-    )
+    def put(self, entries):
+        self.entries.extend(entries[max(self.last_index - entries[0].index + 1, 0) :])
+        self.last_index = self.offset + len(self.entries)
+        return []
+
+    monkeypatch.setattr(RaftLog, "put", put)
 
 
 @pytest.mark.parametrize(

@@ -137,9 +137,9 @@ class SharedSite:
         return Counter(line.partition(" ERROR ")[2][:150] for line in lines if " ERROR " in line)
 
     def place(self, home: str, server: SiteServer) -> None:
-        """Decide who owns a home that nobody is using."""
-        self.postgresql.rows("delete from homes_home where key = %s", home)
-        insert = "insert into homes_home (key, process_id) select %s, id from homes_process where name = %s"
+        """Decide who owns a home."""
+        insert = """insert into homes_home (key, process_id) select %s, id from homes_process where name = %s
+            on conflict (key) do update set process_id = excluded.process_id"""
         self.postgresql.rows(insert, home, server.name)
 
     def owner_of(self, home: str) -> SiteServer | None:

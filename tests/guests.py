@@ -444,7 +444,7 @@ def network(chance: Chance, name: str) -> Guest:
 
 
 def custom(chance: Chance, name: str) -> Guest:
-    """A custom kind, with objects that have a finalizer, and that own a ConfigMap."""
+    """A custom kind, with objects that have a finalizer."""
     plural = f"{name.replace('-', '')}s"
     group = "example.com"
     schema = {

@@ -230,6 +230,8 @@ class Player:
                     found += asked.after_change(change)
             except AssertionError as error:  # the engine's own invariants
                 found = [f"assertion: {error}"]
+            except Exception as error:  # a hunt goes on, and tells the tape
+                found = [f"crash: {error!r}"]
             self.events += happened
             if self.events > EVENTS_MAX:
                 found.append(f"no end: {EVENTS_MAX} events happened")

@@ -128,7 +128,7 @@ class EtcdReflector(Part):
                 happening = cache.removed(plural, key, revision, document, causes)
             else:
                 happening = cache.stored(plural, key, revision, document, causes, event.key_value.value)
-            if cache.watchers.get(plural):
+            if plural != "leases" or cache.watchers.get(plural):  # most revisions are renewals
                 server.watches.notify(plural, happening)
         if not is_known:
             cache.revision = revision

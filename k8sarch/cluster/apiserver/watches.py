@@ -3,6 +3,7 @@
 Source: apiserver `pkg/endpoints/handlers/watch.go`, `pkg/storage/cacher/cache_watcher.go`.
 """
 
+from ..api.document import Document
 from ..api.errors import TooManyRequests
 from ..api.resource import Resource
 from ..api.resources import BY_PLURAL
@@ -19,6 +20,19 @@ from .watch_cache import ADDED, BOOKMARK, FirstWatcher, Happening, Selection, Wa
 BOOKMARK_PERIOD = minutes(1)
 THEN_BOOKMARKS = "Then it tells its watchers how far it is, and ends the watches whose time is up."
 WATCH_LIFE = minutes(30)  # --min-request-timeout; a watch lasts between one and two times as long
+
+
+def linked_kinds(watcher: Watcher) -> tuple[str, ...]:
+    """The kinds whose first linked object a watcher waits for; see Informer. The options of programs outside
+    the cluster are strings, so these cannot ask for that."""
+    kinds = watcher.options.get("firstLinkedOf")
+    return kinds if isinstance(kinds, tuple) else ()
+
+
+def is_linked(document: Document) -> bool:
+    """Whether an object has owners, or is being deleted and may wait for its dependents."""
+    metadata = document["metadata"]
+    return bool(metadata.get("ownerReferences")) or "deletionTimestamp" in metadata
 
 
 class Watches(Part):
@@ -90,6 +104,11 @@ class Watches(Part):
             kind = BY_PLURAL.get(plural)
             if kind is not None:
                 self.announce_first(watcher, kind)
+        for plural in linked_kinds(watcher):
+            for cached in self.server.cache.of_kind(plural).values():
+                if is_linked(cached.document):
+                    self.announce_linked(watcher, plural, cached.document, cached.because)
+                    break
 
     def announce_first(self, watcher: Watcher, kind: type[Resource]) -> None:
         """Send the first object of another kind over this watch, as soon as one exists."""
@@ -103,6 +122,12 @@ class Watches(Part):
                     watcher.client, watcher.id, kind, Selection(), cache.revision, False, watcher.until, {}
                 )
             )
+
+    def announce_linked(self, watcher: Watcher, plural: str, document: Document, because: Causes) -> None:
+        """Send an object of another kind that the garbage collector must know, once for each kind."""
+        others = tuple(each for each in linked_kinds(watcher) if each != plural)
+        watcher.options = {**watcher.options, "firstLinkedOf": others}
+        self.send(watcher, ((ADDED, document, because),), because)
 
     def end_watch(self, place: tuple[str, int]) -> None:
         """End a watch whose time is up."""
@@ -136,6 +161,10 @@ class Watches(Part):
             heard = watcher.event_for(happening)
             if heard is not None:
                 self.send(watcher, (heard,), happening.because)
+        if plural not in ("leases", "pods") and is_linked(happening.document):  # these are always watched
+            for watcher in self.server.cache.watchers_of("namespaces"):
+                if plural in linked_kinds(watcher):
+                    self.announce_linked(watcher, plural, happening.document, happening.because)
 
     def send(self, watcher: Watcher, events: tuple, because: Causes) -> None:
         """Send events to a watcher, in the form that it asked for."""

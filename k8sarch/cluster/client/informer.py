@@ -10,13 +10,14 @@ in its cache (resourceVersion 0); later lists are not older than what was seen. 
 watch resumes at its last version. 410 Gone leads to a new list. The back-off starts at 800 ms and doubles up
 to 30 s, plus a random delay of up to the same length.
 Simplified: informers for rarely used kinds start only when the first object of their kind is created. The
-watch of another informer reports this.
+watch of another informer reports this. Kinds that only the garbage collector needs are watched from their
+first linked object on: one that has an owner, or is being deleted.
 """
 
 from typing import Any
 
 from ..api.document import key_of
-from ..api.resources import BY_PLURAL
+from ..api.resources import BY_KIND, BY_PLURAL
 from ..kernel.chance import Chance
 from ..kernel.clock import ms, seconds
 from ..kernel.component import Part
@@ -76,6 +77,8 @@ class Informer(Part):
         "timer",
         "sleepers",
         "companions",
+        "linked",
+        "then_linked",
     )
 
     def __init__(
@@ -119,6 +122,8 @@ class Informer(Part):
         # kind → the informer that starts when the first object of this kind is created
         self.sleepers: dict[str, Informer] = {}
         self.companions: list[Informer] = []  # informers that start together with this one
+        self.linked: tuple[str, ...] = ()  # see `report_linked`
+        self.then_linked: Any = None
         if woken_by is not None:
             woken_by.sleepers[BY_PLURAL[resource].kind] = self
             self.synced = True
@@ -132,10 +137,20 @@ class Informer(Part):
         """Start to list and watch."""
         self.synced = False
         for companion in self.companions:
-            companion.begin()
+            companion.wake()
         self.client.informers.append(self)
         if self.client.server is not None:
             self.connected()
+
+    def wake(self) -> None:
+        """Start, unless this has happened."""
+        if self not in self.client.informers:
+            self.begin()
+
+    def report_linked(self, resources: tuple[str, ...], then: Any) -> None:
+        """Call `then(resource)` when one of these other resources has a linked object. This is repeated with
+        each new watch. Only an informer of namespaces can do it."""
+        self.linked, self.then_linked = resources, then
 
     def index(self, name: str, values_of: Any) -> Index:
         """The index `name`, created on first use. `values_of(document)` returns the values that a document is
@@ -158,7 +173,7 @@ class Informer(Part):
         if self in self.client.informers:
             self.client.informers.remove(self)
         self.handlers, self.cache, self.because, self.because_of_spec, self.indices = [], {}, {}, {}, {}
-        self.sleepers, self.companions = {}, []
+        self.sleepers, self.companions, self.linked, self.then_linked = {}, [], (), None
 
     # Called by the client when its connection changes
 
@@ -193,6 +208,8 @@ class Informer(Part):
             }
             if self.sleepers:
                 watched["firstOf"] = tuple(sleeper.resource for sleeper in self.sleepers.values())
+            if self.linked:
+                watched["firstLinkedOf"] = self.linked
             self.client.open_watch(self, watched)
 
     def pause(self) -> None:
@@ -253,6 +270,9 @@ class Informer(Part):
         for type_, document, because in events:
             if self.sleepers and document["kind"] in self.sleepers:
                 self.sleepers.pop(document["kind"]).begin()
+                continue
+            if self.linked and (resource := BY_KIND[document["kind"]].plural) != self.resource:
+                self.then_linked(resource)
                 continue
             self.version = document["metadata"]["resourceVersion"]
             if type_ != "BOOKMARK":

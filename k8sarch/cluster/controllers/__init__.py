@@ -19,7 +19,7 @@ from .disruption import DisruptionController
 from .endpointslice import EndpointSliceController
 from .endpointslice_mirroring import EndpointSliceMirroringController
 from .ephemeral_volume import EphemeralVolumeController
-from .garbage_collector import GarbageCollector
+from .garbage_collector import COLLECTED, GarbageCollector
 from .horizontal_pod_autoscaler import HorizontalPodAutoscalerController
 from .ingress_status import IngressStatusController
 from .job import JobController
@@ -97,10 +97,14 @@ COMPANIONS = {
     "secrets": "resourcequotas",
     "storageclasses": "persistentvolumeclaims",
 }
+# resources that are watched only when the garbage collector needs them, or with their companion
+ON_DEMAND = tuple(resource for resource in COLLECTED if resource not in (*WATCHED, *RARE))
 RARE_INDICES = {"owners": owner_uids, "orphans": orphan_namespace, "namespace": namespace_of}
 
 # resource → index name → the function that returns the values under which an object is indexed
 INDICES = {
+    "namespaces": {"owners": owner_uids},
+    "nodes": {"owners": owner_uids},
     "leases": {"owners": owner_uids},
     "pods": {
         "owners": owner_uids,
@@ -115,4 +119,4 @@ INDICES = {
     "replicasets": {"owners": owner_uids, "orphans": orphan_namespace, "namespace": namespace_of},
 }
 
-__all__ = ["COMPANIONS", "CONTROLLERS", "INDICES", "RARE", "RARE_INDICES", "WATCHED"]
+__all__ = ["COMPANIONS", "CONTROLLERS", "INDICES", "ON_DEMAND", "RARE", "RARE_INDICES", "WATCHED"]

@@ -53,8 +53,13 @@ class Cache:
         return self.component.silence(seen, of)
 
     def find(self, resource: str, key: str) -> Document | None:
-        """Return the object, or None."""
-        return self.informers[resource].cache.get(key)
+        """Return the object, or None; also if its kind is no longer defined."""
+        informer = self.informers.get(resource)
+        return None if informer is None else informer.cache.get(key)
+
+    def require(self, resource: str) -> None:
+        """Make sure that a built-in resource is watched. Controllers that follow it wait for its list."""
+        self.component.watch_kind(resource)
 
     def all(self, resource: str) -> dict[str, Document]:
         """Return all objects of a kind by key, oldest entry first. Do not modify the result."""
@@ -150,7 +155,7 @@ class Controller:
     tick: Duration = 0  # how often `due_keys` is called; 0 for never
 
     def watch_of(self, resource: str) -> Watch | None:
-        """Return the watch for a custom resource, or None if the controller does not need one."""
+        """Return the watch for any resource that is watched, if the controller follows all of them."""
         return None
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:

@@ -5,8 +5,9 @@ missing ones are removed.
 
 Source: pkg/controller/garbagecollector/garbagecollector.go, graph_builder.go, v1.34.
 
-Simplified: the dependency graph consists of the informer caches of the controller manager; owners of other
-kinds are assumed to exist.
+Simplified: the dependency graph consists of the informer caches of the controller manager. Most kinds are
+watched only from the moment when one of their objects has an owner, is one, or is being deleted. Of the
+Leases, only those of nodes are watched. Owners of unknown kinds are assumed to exist.
 """
 
 from collections.abc import Iterable, Iterator
@@ -14,13 +15,16 @@ from collections.abc import Iterable, Iterator
 from ..api.document import Document, get
 from ..api.resources import BY_KIND, BY_PLURAL
 from ..client.informer import Event
-from .controller import DEFINITIONS, OWNED, Cache, Controller, Watch
+from .controller import DEFINITIONS, Cache, Controller, Watch
 from .facts import counted_in_words
 from .plan import Delete, InParallel, Patch, Step, VerifyGone, Why
 
-# kinds that can have owners
-GRAPH = ("leases", "pods", *OWNED)
-OWNERS = ("nodes", "namespaces", *GRAPH)
+# the built-in resources in the graph; upstream ignores events, too
+COLLECTED = tuple(
+    plural
+    for plural, kind in BY_PLURAL.items()
+    if {"watch", "delete"} <= {*kind.verbs} and plural != "events"
+)
 FOREGROUND = "foregroundDeletion"
 ORPHAN = "orphan"
 WATCHED_FIELDS = ("deletionTimestamp", "finalizers", "ownerReferences")
@@ -45,6 +49,9 @@ class AffectedKeys:
         before = {} if old is None else old["metadata"]
         if before and all(before.get(name) == metadata.get(name) for name in WATCHED_FIELDS):
             return ()
+        for reference in references or ():
+            if (place := owner_key(reference, new, cache)) is not None:
+                cache.require(place[0])
         states = [owner_state(reference, new, cache) for reference in references or ()]
         is_concerned = is_deleted or any(state != "lives" for state in states)
         keys = [f"{self.resource} {event.key}"] if is_concerned else []
@@ -54,17 +61,21 @@ class AffectedKeys:
 
 
 def owner_key(reference: Document, document: Document, cache: Cache) -> tuple[str, str] | None:
-    """Return resource and key of an owner, or None if its kind is not in the graph."""
+    """Return resource and key of an owner, or None if it is not in the graph. An object without a namespace
+    cannot have an owner in one, and is never collected for that."""
     kind = BY_KIND.get(reference["kind"])
     namespace, name = document["metadata"].get("namespace"), reference["name"]
     if kind is not None and kind.api_version == reference.get("apiVersion", kind.api_version):
-        place = f"{namespace}/{name}" if kind.namespaced else name
-        return (kind.plural, place) if kind.plural in OWNERS else None
+        if kind.plural not in COLLECTED or (kind.namespaced and not namespace):
+            return None
+        return kind.plural, f"{namespace}/{name}" if kind.namespaced else name
     for resource in defined(cache):
         spec = cache.all(DEFINITIONS)[resource]["spec"]
         known = (spec["group"], spec["names"]["kind"])
         if known == (reference["apiVersion"].partition("/")[0], reference["kind"]):
-            return resource, f"{namespace}/{name}" if spec["scope"] == "Namespaced" else name
+            if spec["scope"] != "Namespaced":
+                return resource, name
+            return (resource, f"{namespace}/{name}") if namespace else None
     return None
 
 
@@ -88,7 +99,7 @@ def defined(cache: Cache) -> list[str]:
 
 def dependents(owner: Document, cache: Cache) -> Iterator[str]:
     """Yield the keys of all objects that have `owner` as an owner."""
-    for resource in (*GRAPH, *defined(cache)):
+    for resource in cache.informers:
         for key in cache.group(resource, "owners", owner["metadata"]["uid"]):
             yield f"{resource} {key}"
 
@@ -114,7 +125,6 @@ class GarbageCollector(Controller):
     name = "garbage-collector"
     source = "garbage-collector-controller"
     workers = 20
-    watches = tuple(Watch(resource, AffectedKeys(resource)) for resource in OWNERS)
 
     def watch_of(self, resource: str) -> Watch:
         return Watch(resource, AffectedKeys(resource))

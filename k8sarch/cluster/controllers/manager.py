@@ -13,8 +13,8 @@ from ..client.event_recorder import EventRecorder
 from ..client.informer import Event, Informer
 from ..client.leader_election import LeaderElection
 from ..kernel.component import Component
-from . import COMPANIONS, CONTROLLERS, INDICES, RARE, RARE_INDICES, WATCHED
-from .controller import DEFINITIONS, Cache, namespace_of
+from . import COMPANIONS, CONTROLLERS, INDICES, ON_DEMAND, RARE, RARE_INDICES, WATCHED
+from .controller import DEFINITIONS, Cache
 from .pod_tally import PodTally
 from .runner import Runner
 
@@ -64,26 +64,37 @@ class ControllerManager(Component):
             informer = self.informers[resource] = Informer(
                 self.client, resource, then_synced=self.synced, begins_with=self.informers[other]
             )
-            informer.index("namespace", namespace_of)
+            for name, values_of in RARE_INDICES.items():
+                informer.index(name, values_of)
         self.informers["pods"].indices["tally"] = PodTally()
         self.informers[DEFINITIONS].add_handler(self.kind_defined)
+        self.informers["namespaces"].report_linked(ON_DEMAND, self.watch_kind)
         cache = Cache(self, self.informers)
         for controller in CONTROLLERS:
             if controller.name in self.controllers_off:
                 continue
             events = EventRecorder(self.client, controller.source)
-            self.runners[controller.name] = Runner(self, self.client, events, cache, controller())
+            runner = self.runners[controller.name] = Runner(self, self.client, events, cache, controller())
+            for resource in self.informers:
+                runner.follow(runner.controller.watch_of(resource))
 
     def kind_defined(self, event: Event) -> None:
         """Start or stop watching custom resources when their definition is created or deleted."""
         if event.new is None:
             self.informers.pop(event.key).stop()
-        elif event.key not in self.informers:
-            informer = self.informers[event.key] = Informer(self.client, event.key, then_synced=self.synced)
+        else:
+            self.watch_kind(event.key)
+
+    def watch_kind(self, resource: str) -> None:
+        """Start to watch a custom resource, or one of ON_DEMAND. Any other is watched if it has objects."""
+        if resource in COMPANIONS:
+            self.informers[resource].wake()
+        elif resource not in self.informers:
+            informer = self.informers[resource] = Informer(self.client, resource, then_synced=self.synced)
             for name, values_of in RARE_INDICES.items():
                 informer.index(name, values_of)
             for runner in self.runners.values():
-                runner.follow(runner.controller.watch_of(event.key))
+                runner.follow(runner.controller.watch_of(resource))
 
     def synced(self, informer: Informer) -> None:
         """Called when an informer has its first complete list. The controllers run while all informers have

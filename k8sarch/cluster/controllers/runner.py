@@ -15,6 +15,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from ..api.document import Document, key_of, split_key
+from ..api.resources import BY_PLURAL
 from ..client.client import Client, Reply
 from ..client.event_recorder import EventRecorder
 from ..client.informer import Event
@@ -99,12 +100,15 @@ class Runner:
         self.timers: dict[str, bool] = {}
         self.is_stopped = False
         self.is_open = False  # whether all informers have synced
+        self.needed: list[str] = []  # the built-in resources that it follows
         for watch in controller.watches:
             self.follow(watch)
 
     def follow(self, watch: Watch | None) -> None:
         """Enqueue the keys that later changes of a resource affect."""
         if watch is not None:
+            if watch.resource in BY_PLURAL:  # a custom one may never be served
+                self.needed.append(watch.resource)
             self.cache.informers[watch.resource].add_handler(Handler(self, watch.keys).changed)
 
     def open(self, began: Causes = ()) -> None:
@@ -167,7 +171,7 @@ class Runner:
     def has_synced(self) -> bool:
         """Return whether no informer of this controller waits for its first list."""
         informers = self.cache.informers
-        return all(informers[watch.resource].synced for watch in self.controller.watches)
+        return all(informers[resource].synced for resource in self.needed)
 
     def is_up_to_date(self, key: str) -> bool:
         """Return whether the informers have seen what was last written for the key."""
@@ -176,7 +180,8 @@ class Runner:
             return True
         if expected.until > self.component.world.now:
             for resource, version in expected.versions.items():
-                if int(self.cache.informers[resource].version or 0) < version:
+                informer = self.cache.informers.get(resource)  # None if its definition was deleted
+                if informer is not None and int(informer.version or 0) < version:
                     return False
             for resource, object_key, uid in expected.gone:
                 found = self.cache.find(resource, object_key)

@@ -1,0 +1,51 @@
+# rule: The garbage collector covers every kind: a ConfigMap, a Secret or a Role can have an owner, and be one.
+# source: kubernetes/pkg/controller/garbagecollector/garbagecollector.go (GetDeletableResources, Sync)
+# shows: PlanMade TerminalPrinted
+
+cluster control_planes=1 workers=1 zones=1 seed=33 app=none
+run 10s
+    The node controller takes not-ready:NoSchedule off worker-1
+
+kubectl create serviceaccount robot
+kubectl create secret generic kept
+run 1s
+    serviceaccount/robot created
+    secret/kept created
+
+kubectl get serviceaccount/robot secret/kept -o jsonpath={.items[*].metadata.uid}
+run 1s
+    dff29cd5-8c25-4292-bc38-93d3f2ff1e75 468e8dbf-9650-450b-8bd6-4a01570e598b
+
+kubectl apply -f - {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "settings", "ownerReferences": [{"apiVersion": "v1", "kind": "ServiceAccount", "name": "robot", "uid": "dff29cd5-8c25-4292-bc38-93d3f2ff1e75"}]}}
+kubectl apply -f - {"apiVersion": "rbac.authorization.k8s.io/v1", "kind": "Role", "metadata": {"name": "reader", "ownerReferences": [{"apiVersion": "v1", "kind": "Secret", "name": "kept", "uid": "468e8dbf-9650-450b-8bd6-4a01570e598b"}]}}
+run 2s
+    configmap/settings created
+    role.rbac.authorization.k8s.io/reader created
+
+kubectl delete serviceaccount robot
+run 2s
+    serviceaccount "robot" deleted from default namespace
+    The owner of ConfigMap default/settings is gone, so the garbage collector deletes it
+must The owner of ConfigMap default/settings is gone, so the garbage collector deletes it
+
+kubectl delete secret kept --cascade=orphan
+run 2s
+    secret "kept" deleted from default namespace
+    default/kept is deleted and leaves what it owns: 1 object without an owner
+must default/kept is deleted and leaves what it owns: 1 object without an owner
+
+kubectl create priorityclass high --value=10
+run 1s
+    priorityclass.scheduling.k8s.io/high created
+
+kubectl delete priorityclass high --cascade=foreground
+run 2s
+    priorityclass.scheduling.k8s.io "high" deleted
+    All dependents of high are gone, so it can be deleted
+must All dependents of high are gone, so it can be deleted
+
+kubectl get configmaps,secrets,roles -o name
+run 1s
+    configmap/kube-root-ca.crt
+    role.rbac.authorization.k8s.io/reader
+must role.rbac.authorization.k8s.io/reader

@@ -76,9 +76,11 @@ def home_of_person(owner: str | None) -> str:
 
 
 @receiver(home_arrived)
-def wait_for_instructor(key: str, **_signal: object) -> None:
-    """The clocks of a class stay held while its console connects to the new owner."""
+def welcome_class(key: str, **_signal: object) -> None:
+    """The clocks of a class stay held while its console connects to the new owner, and its clusters are
+    opened first."""
     if key.startswith(CLASS):
+        sandboxes.expect_takeover()
         presence.mark_present(int(key.removeprefix(CLASS)))
 
 

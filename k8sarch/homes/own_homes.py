@@ -134,14 +134,15 @@ class OwnHomes:
     async def pass_on(self) -> None:
         """If this process is more than half full, give its smallest class to one that has much less to do.
         After some failures, one process could otherwise keep all classes while the others are idle."""
-        count = len(self.sockets)
-        if count <= SOCKETS_A_PROCESS or time.monotonic() - self.moved < PASS_ON_PERIOD:
+        if time.monotonic() - self.moved < PASS_ON_PERIOD:
             return
-        self.moved = time.monotonic()
         sizes = Counter(visit.visitor.home for visit in self.sockets if visit.visitor.home.startswith(CLASS))
-        for home, size in sizes.most_common()[-1:]:
+        count = sizes.total()  # without those of visitors, who could otherwise push classes around
+        if count > SOCKETS_A_PROCESS:
+            self.moved = time.monotonic()
+            home, size = sizes.most_common()[-1]
             if name := await process.ask(leases.pass_on, process.me, home, count - 2 * size):
-                log.info("This process has %d sockets, so %s now serves %s.", count, name, home)
+                log.info("The classes here have %d sockets, so %s now serves %s.", count, name, home)
 
     async def recheck(self) -> None:
         """Close the sockets whose user has signed out, lost a right, or changed homes."""

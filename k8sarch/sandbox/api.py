@@ -532,6 +532,11 @@ def remove_all_unloaded(of_owners: Iterable[str]) -> None:
     owners.remove_all(of_owners)
 
 
+def expect_takeover() -> None:
+    """Open the clusters of returning pages before other work, for a short time."""
+    host.expect_takeover()
+
+
 async def after_takeover() -> None:
     """Wait while people wait for clusters that another process ran until it ended; some seconds at most."""
     await host.after_takeover()

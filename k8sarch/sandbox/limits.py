@@ -16,8 +16,11 @@ TICK_BUDGET = 0.035  # real seconds of computing in one frame period, for all sa
 # The same while a class is being opened after a takeover. It is enough for a hundred quiet clusters, unless
 # the machine is overloaded; then their clocks slow down.
 TICK_BUDGET_IN_TAKEOVER = 0.008
+# Real seconds after the start, or the arrival of a class, in which sandboxes are taken over. Without this
+# limit, a page could claim for ever that its cluster is urgent.
+TAKEOVER_WITHIN = 30.0
 TAKEOVER_LASTS = 1.0  # real seconds after the last such sandbox, in which the next page may be connecting
-TAKEOVER_WAIT_MAX = 10.0  # real seconds for which less urgent work waits for the end of a takeover
+DEFERRED_MAX = 10.0  # real seconds for which less urgent work waits for the end of a takeover
 OPENING_TURN = 0.25  # real seconds for which a sandbox is opened in a takeover before the next one has a turn
 LONG_SLICE = 0.05  # CPU seconds of a slice after which its sandbox rests: a single event can take that long
 RESTS = 4  # times the length of that slice: so one sandbox never takes more than a fifth of a core
@@ -50,6 +53,7 @@ SEEN_WAIT_MAX = 30.0  # real seconds that a message may stay unacknowledged unti
 SLOW_ANSWER = 1.0
 BEAT_PERIOD = 3.0  # real seconds of silence on a socket before a heartbeat; a page gives up after eight
 ACCEPT_WAIT_MAX = 30.0  # real seconds in which a socket gets heartbeats while it waits to be served
+EARLY_BYTES_MAX = 4_096  # that it may send meanwhile; a page only says hello
 SEEN_A_SECOND = 20  # acknowledgements; a page sends one every few seconds
 SEEN_BURST = 60
 KEPT_ROWS_MAX = 2_000  # changes of rows kept for a page that lost its connection

@@ -28,6 +28,7 @@ SAVE = """INSERT INTO sandbox_stuckstep (sandbox_id, branch, commands, at, seen)
     SELECT id, %s, %s, %s, to_timestamp(%s) FROM sandbox_sandboxrecord WHERE id = %s
     ON CONFLICT (sandbox_id) DO UPDATE
     SET branch = excluded.branch, commands = excluded.commands, at = excluded.at, seen = excluded.seen"""
+FORGET = "DELETE FROM sandbox_stuckstep WHERE sandbox_id = %s AND seen = to_timestamp(%s)"
 
 
 def watch(file: Path, seconds_max: float, database_url: str) -> None:
@@ -35,17 +36,23 @@ def watch(file: Path, seconds_max: float, database_url: str) -> None:
     other_process = Thread(target=sys.stdin.read, daemon=True)
     other_process.start()
     step, save_at = 0.0, float("inf")  # when the last step began, and the CPU time at which it is saved
+    saved: tuple[UUID, float] | None = None  # the sandbox and the time of the row of that step
     with file.open("r+b") as opened, mmap.mmap(opened.fileno(), 0) as marks:
         while other_process.is_alive():
-            begun, _is_stuck, *place = MARK.unpack_from(marks)
+            begun, _is_stuck, name, branch, commands, at = MARK.unpack_from(marks)
             if begun and time.monotonic() - begun > seconds_max:
                 marks[BEGUN.size - 1] = True
+            if saved and begun != step:  # it was only slow
+                execute(database_url, FORGET, saved)
+                saved = None
             if begun and database_url:
                 with suppress(OSError):  # there is no /proc
                     if begun != step:
                         step, save_at = begun, computed(os.getppid()) + SAVE_AFTER
-                    elif computed(os.getppid()) > save_at and save(database_url, *place):
-                        save_at = float("inf")
+                    elif not saved and computed(os.getppid()) > save_at:
+                        sandbox_id, seen = UUID(bytes=name), time.time()
+                        if execute(database_url, SAVE, (branch.decode(), commands, at, seen, sandbox_id)):
+                            saved = sandbox_id, seen
             other_process.join(LOOK_PERIOD)
 
 
@@ -55,14 +62,13 @@ def computed(pid: int) -> float:
     return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
-def save(database_url: str, sandbox_id: bytes, branch: bytes, commands: int, at: int) -> bool:
-    """Save a step in the database, and return whether that worked."""
-    seen = time.time()
+def execute(database_url: str, statement: str, values: tuple) -> bool:
+    """Run a statement, and return whether that worked."""
     import psycopg  # only now, because it needs more memory than the rest of this process
 
     try:
         with psycopg.connect(database_url, connect_timeout=2) as connection:
-            connection.execute(SAVE, (branch.decode(), commands, at, seen, UUID(bytes=sandbox_id)))
+            connection.execute(statement, values)
     except psycopg.Error:
         return False
     return True

@@ -5,7 +5,7 @@ import asyncio
 import pytest
 from channels.testing import WebsocketCommunicator
 
-from k8sarch.sandbox.limits import SOCKETS_A_PERSON
+from k8sarch.sandbox.limits import EARLY_BYTES_MAX, SOCKETS_A_PERSON
 from k8sarch.sandbox.web import heartbeat
 from k8sarch.site.limits import TRY_AGAIN
 from tests.patience import PATIENCE
@@ -46,6 +46,27 @@ async def test_a_socket_has_a_heartbeat_while_it_waits_for_an_answer(monkeypatch
         pass
 
     assert message == {"type": "websocket.close", "code": TRY_AGAIN if "close" in answer else 1000}
+
+
+async def test_a_waiting_socket_may_say_hello_but_not_much_more(monkeypatch):
+    monkeypatch.setattr(heartbeat, "BEAT_PERIOD", 0.05)
+    has_turn, heard = asyncio.Event(), []
+
+    async def slow(scope, receive, send) -> None:
+        await has_turn.wait()
+        while (message := await receive())["type"] != "websocket.disconnect":
+            heard.append(message.get("text"))
+
+    socket = WebsocketCommunicator(heartbeat.with_early_heartbeat(slow), "/?beat=1")
+    await socket.connect(timeout=PATIENCE)
+    await socket.send_to(text_data="hello")
+    await socket.send_to(text_data="x" * EARLY_BYTES_MAX)
+    while "text" in (last := await socket.receive_output(PATIENCE)):
+        pass
+    has_turn.set()
+    await socket.disconnect()
+
+    assert (last["code"], heard) == (TRY_AGAIN, [None, "hello"])
 
 
 async def test_sockets_that_a_page_gave_up_do_not_count_against_it():

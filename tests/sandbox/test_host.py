@@ -516,23 +516,38 @@ async def test_a_checkpoint_can_be_opened_at_once_and_is_a_snapshot_too():
     assert (await SandboxRecord.objects.aget(id=record.id)).used == used  # a console follows that column
 
 
+async def test_a_sandbox_that_has_stopped_gets_no_checkpoint():
+    sandbox = await host.open((await sandbox_of("a")).id)
+    sandbox.stopped = "in the middle of an event"
+
+    await host.saver.write_checkpoint(sandbox)
+
+    assert not await sync_to_async(checkpoints.shelf().read)(sandbox.id)
+
+
 async def test_the_positions_of_a_crowd_are_saved_less_often(monkeypatch):
     monkeypatch.setattr(saving, "CLOCKS_SAVED", 1)
     crowd = Worker()
-    for record in [await sandbox_of(owner) for owner in "abc"]:
+    for record in [await sandbox_of(owner) for owner in "abcde"]:
         crowd.open(record.id, Tape(spec_from(record.spec)), 0).viewers = 1
+    fast, left, *_ = crowd.sandboxes.values()
     saver, saved = saving.Saver(crowd, lambda: True), []
 
-    for _ in range(3):
+    for _ in range(4):
+        await SandboxRecord.objects.aupdate(position=0)
         await saver.save(host.unload_idle)
         saved.append(await SandboxRecord.objects.filter(position__gt=0).acount())
+        fast.playback.speed, left.viewers = 60, 0
 
-    assert saved == [0, 0, 3]
+    assert saved == [5, 2, 1, 4]  # all are new; the fast one and the one that was left; the fast one; all
 
 
 async def test_other_work_waits_while_the_clusters_of_a_dead_server_are_opened():
     records = [await sandbox_of(owner) for owner in "ab"]
     await host.start_watchdog()
+    host.takeover_ends = 0.0
+    assert not host.is_awaited(records[0].id, since=1)  # any page can say that
+    host.expect_takeover()
     async with host.one_slice:  # so neither can be finished
         opening = asyncio.gather(*(host.open(record.id, since=1) for record in records))
         while len(host.opening) < 2:

@@ -491,6 +491,32 @@ def test_in_a_crowd_a_cluster_has_fewer_and_fewer_turns_after_its_command():
     assert ticks == [1, 2, 3, 5, 8, 10, 15, 20, 30, 40]
 
 
+def test_in_a_crowd_every_fast_cluster_gets_frames_and_a_quiet_one_makes_up_for_a_missed_turn():
+    worker = Worker()
+    crowd = [worker.open(UUID(int=number), Tape(SPEC), 0) for number in range(12)]
+    for sandbox in crowd:
+        sandbox.viewers = 1
+    crowd[1].playback.speed = 10
+
+    frames = [worker.tick(0.05, budget=float("inf")) for _ in range(2)]
+    worker.tick(0.05, budget=0.0)
+    behind = [each for each in crowd if each.is_behind]
+
+    assert any(crowd[1].id in sent for sent in frames)
+    assert len(behind) > 1 and set(behind) <= set(worker.whose_turn(0.05, 1e9))
+
+
+def test_a_fork_keeps_no_snapshot_of_its_future_however_many_events_it_has_had():
+    worker, sandbox = opened()
+    worker.take_snapshot(sandbox)
+    earlier, _ = sandbox.branch.snapshots.kept[-1].world.restore()
+    worker.run_folding(sandbox, sandbox.cluster.now + seconds(1))
+    worker.take_snapshot(sandbox)
+    earlier.world.agenda.order += 10_000  # heartbeats are events only while somebody watches
+
+    assert {each.at for each in sandbox.branch.fork("B", earlier).snapshots.kept} == {earlier.now}
+
+
 def test_a_page_that_claims_to_have_seen_the_future_cannot_make_the_server_compute_it(monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.engine.worker.CATCH_UP_SPENT", 0)
     sandbox = Worker().open(UUID(int=1), Tape(SPEC), 0, since=10**9)

@@ -7,10 +7,15 @@ closed since the last one: a closed cluster is a reference cycle, which only a f
 """
 
 import gc
+import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 
 from k8sarch.sandbox.limits import CLOSED_MAX, LOOKS_CALM, LOOKS_MAX
+
+# One entry for each open `disabled` block of any thread. The first says whether the collector was enabled.
+BLOCKS: list[bool] = []
+SWITCH = threading.RLock()
 
 
 def collections_so_far() -> int:
@@ -26,13 +31,15 @@ def freeze() -> None:
 @contextmanager
 def disabled() -> Iterator[None]:
     """Disable the collector inside the block, so that it does not interrupt the work there."""
-    was_awake = gc.isenabled()
-    gc.disable()
+    with SWITCH:
+        BLOCKS.append(gc.isenabled())
+        gc.disable()
     try:
         yield
     finally:
-        if was_awake:
-            gc.enable()
+        with SWITCH:
+            if BLOCKS.pop():
+                gc.enable()
 
 
 class Collector:

@@ -41,6 +41,7 @@ from k8sarch.sandbox.limits import (
     ARRIVAL_MAX,
     BEGIN_AGAIN,
     CLOCK_PERIOD,
+    DEFERRED_MAX,
     DISMANTLED_AFTER,
     FRAME_PERIOD,
     IDLE_MAX,
@@ -50,7 +51,7 @@ from k8sarch.sandbox.limits import (
     SLICE,
     START_OVER_PERIOD,
     TAKEOVER_LASTS,
-    TAKEOVER_WAIT_MAX,
+    TAKEOVER_WITHIN,
     TAPE_LINES_MAX,
     TICK_BUDGET,
     TICK_BUDGET_IN_TAKEOVER,
@@ -104,6 +105,7 @@ class Host:
         self.is_watched = False  # the watchdog runs
         self.loop: asyncio.AbstractEventLoop | None = None
         self.task: asyncio.Task | None = None
+        self.expect_takeover()
         self.forget_loop()
 
     def know_loop(self) -> None:
@@ -230,7 +232,7 @@ class Host:
         is now undone. Raises RequestError."""
         if settings.HAS_HOMES and await sync_to_async(store.undo_stuck_command)(sandbox_id):
             log.error("a process hung in a command of sandbox %s; it is undone", sandbox_id)
-        kept = await sync_to_async(load_for_long)(sandbox_id)
+        kept = await sync_to_async(load_and_freeze)(sandbox_id)
         if kept is None:
             raise RequestError(_(GONE_SAYS))
         steps = self.worker.opening(
@@ -257,17 +259,24 @@ class Host:
         return sandbox
 
     def is_awaited(self, sandbox_id: UUID, since: int | None) -> bool:
-        """Whether a member was working with this sandbox until their server ended."""
-        return since is not None and all(visited != sandbox_id for visited, _ in self.visitors.values())
+        """Whether a member's page says that it has shown this sandbox, shortly after a server may have
+        ended."""
+        is_of_member = all(visited != sandbox_id for visited, _ in self.visitors.values())
+        return since is not None and is_of_member and time.monotonic() < self.takeover_ends
+
+    def expect_takeover(self) -> None:
+        """Pages of a class that another process has served may come now."""
+        self.takeover_ends = time.monotonic() + TAKEOVER_WITHIN
 
     @property
     def is_taking_over(self) -> bool:
         """Whether several members wait for their clusters. Then other work should wait, if it can."""
-        return self.awaited > 1 or time.monotonic() - self.awaited_at[0] < TAKEOVER_LASTS
+        now = time.monotonic()
+        return now < self.takeover_ends and (self.awaited > 1 or now - self.awaited_at[0] < TAKEOVER_LASTS)
 
     async def after_takeover(self) -> None:
         """Wait until members no longer wait for their clusters, but not for long."""
-        ends = time.monotonic() + TAKEOVER_WAIT_MAX
+        ends = time.monotonic() + DEFERRED_MAX
         while self.is_taking_over and time.monotonic() < ends:
             await asyncio.sleep(TAKEOVER_LASTS / 2)
 
@@ -277,7 +286,7 @@ class Host:
         class would wait until its last cluster is open."""
         while True:
             async with self.one_slice:
-                turn_ends = time.perf_counter() + (OPENING_TURN if is_urgent else 0)
+                turn_ends = time.perf_counter() + (OPENING_TURN if is_urgent and self.is_taking_over else 0)
                 while True:
                     ends = time.perf_counter() + SLICE
                     try:
@@ -784,7 +793,7 @@ class Host:
         }
 
 
-def load_for_long(sandbox_id: UUID) -> store.SavedSandbox | None:
+def load_and_freeze(sandbox_id: UUID) -> store.SavedSandbox | None:
     """Load a sandbox. The garbage collector would check all objects of its checkpoint, and free none."""
     with collector.disabled():
         kept = store.load(sandbox_id)

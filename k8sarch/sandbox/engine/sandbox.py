@@ -114,6 +114,11 @@ class Sandbox:
         has_output = self.output.messages or self.output.notices
         return self.playback.is_calm and not is_changing and not has_output
 
+    @property
+    def is_behind(self) -> bool:
+        """Whether its last turn was too short for the time that it was given."""
+        return self.timeline.cluster.now < self.playback.target
+
     def is_quiet(self, now: float) -> bool:
         """Whether it is calm and has had no command shortly before the real instant `now`."""
         return now - self.acted_at > QUIET_AFTER and self.is_calm

@@ -65,7 +65,9 @@ class Saver:
 
     def __init__(self, worker: Worker, is_needed_elsewhere: Callable[[], bool]) -> None:
         self.worker, self.is_needed_elsewhere = worker, is_needed_elsewhere
-        self.saves = 0  # since the positions were last saved
+        self.saves = 0  # since all positions were last saved
+        self.looked = 0.0  # real clock of the last save
+        self.were_calm: dict[UUID, bool] = {}  # for each sandbox that was moving then
         self.snapshot_file = SnapshotFile(settings.DATA_DIR)
         self.checkpoints: dict[UUID, Checkpointed] = {}  # the last one of each sandbox
         self.task: asyncio.Task | None = None
@@ -79,7 +81,7 @@ class Saver:
         self.task, self.one_write = None, asyncio.Lock()
 
     def opened(self, sandbox: Sandbox) -> None:
-        """Its only snapshots are those of its template and its checkpoint. It was opened from the later."""
+        """Its only snapshots are those of its template and its checkpoint. It was opened from the newer."""
         start = sandbox.branch.snapshots.best(sandbox.cluster.now)
         at, work = (start.at, start.work) if start is not None else (0, 0)
         self.checkpoints[sandbox.id] = checkpointed(sandbox)._replace(clock=0.0, at=at, work=work)
@@ -107,17 +109,33 @@ class Saver:
             self.is_disk_refusing = True
 
     async def save(self, unload_idle: Callable[[], Awaitable[None]]) -> None:
-        moving = self.moving()
-        self.saves += 1
-        if self.saves * CLOCKS_SAVED >= len(moving) or self.saves >= CLOCKS_WAIT_MAX or self.is_disk_refusing:
-            await self.save_places(moving)
-            self.saves = 0
+        await self.save_due_places()
         await self.save_checkpoints()
         await unload_idle()
         await self.pack_snapshots()
 
     def moving(self) -> list[Sandbox]:
         return [each for each in self.worker.sandboxes.values() if each.is_moving]
+
+    async def save_due_places(self) -> None:
+        """Save the positions. In a crowd, those of quiet sandboxes wait for some seconds: after a crash they
+        are soon computed again, up to what their pages have shown."""
+        moving, earlier = self.moving(), self.were_calm
+        self.were_calm = {each.id: each.is_calm for each in moving}
+        since, self.looked = self.looked, time.perf_counter()
+        self.saves += 1
+        left = [self.worker.sandboxes.get(name) for name in earlier.keys() - self.were_calm.keys()]
+        urgent = [each for each in left if each is not None and not each.stopped]
+        if self.saves * CLOCKS_SAVED >= len(moving) or self.saves >= CLOCKS_WAIT_MAX or self.is_disk_refusing:
+            await self.save_places(moving)
+            self.saves = 0
+        else:
+            urgent += [
+                each
+                for each in moving
+                if each.acted_at > since or not (each.is_calm and earlier.get(each.id))
+            ]
+        await self.save_places([each for each in urgent if self.worker.has(each)], are_used=False)
 
     async def save_clocks(self) -> None:
         """Save the position of every sandbox that somebody watches."""
@@ -144,20 +162,24 @@ class Saver:
             if now - last.clock >= CHECKPOINT_PERIOD
             and sandbox_id in sandboxes
             and is_outdated(last, sandboxes[sandbox_id])
+            and not (sandboxes[sandbox_id].stopped or self.worker.rests(sandboxes[sandbox_id]))
         ]
         for _clock, sandbox_id in sorted(waiting)[:CHECKPOINTS_A_SECOND]:
             sandbox = sandboxes.get(sandbox_id)
-            if sandbox is not None and not self.worker.rests(sandbox) and not self.is_needed_elsewhere():
+            if sandbox is not None and not self.is_needed_elsewhere():
                 self.checkpoints[sandbox_id] = checkpointed(sandbox)
                 await self.write_checkpoint(sandbox)
 
     async def write_checkpoint(self, sandbox: Sandbox) -> None:
         """Save a checkpoint and the position. The checkpoint is also a snapshot of the branch, because
         packing it is most of the work for both."""
+        self.worker.run_guarded(sandbox, sandbox.absorb)
+        if sandbox.stopped:  # perhaps in the middle of an event
+            return
         with meter.span("checkpoint"), self.worker.measured(sandbox):
-            sandbox.absorb()
             taken = checkpoints.take(sandbox.cluster, sandbox.projection, sandbox.tape)
         snapshot = sandbox.branch.snapshots.add(sandbox.cluster, taken.world)
+        self.worker.bound_snapshots()
         # A checkpoint beyond the saved position could not be opened.
         await self.save_places([sandbox], are_used=False)
         write = sync_to_async(self.write_both, thread_sensitive=False, executor=WRITERS)

@@ -357,8 +357,8 @@ class Worker:
             sandbox.playback.grant(sandbox.cluster.now, waited, sandbox.is_moving, sandbox.is_past)
         yield from self.share_out(turns, budget)
         piece = 0.0
-        for place, sandbox in enumerate(turns):
-            if not self.has(sandbox) or (self.shares > 1 and not self.is_framed(place, sandbox, now)):
+        for sandbox in turns:
+            if not self.has(sandbox) or (self.shares > 1 and not self.is_framed(sandbox, now)):
                 continue
             if self.rests(sandbox) and not sandbox.stopped:
                 continue
@@ -376,8 +376,8 @@ class Worker:
                 piece = 0.0
 
     def whose_turn(self, real_seconds: float, now: float) -> list[Sandbox]:
-        """Return the sandboxes that run in this tick: all, or in a crowd those in use and a share of the
-        quiet ones. Each gets the time that has passed since its last turn."""
+        """Return the sandboxes that run in this tick: all, or in a crowd those that are in use or behind,
+        and a share of the quiet ones. Each gets the time that has passed since its last turn."""
         self.ticks += 1
         self.moving = sum(sandbox.is_moving for sandbox in self.sandboxes.values())
         self.shares = min(QUIET_TURN_MAX, -(-self.moving // CROWD)) or 1
@@ -386,16 +386,18 @@ class Worker:
             sandbox.waited += real_seconds
             age = now - sandbox.acted_at
             is_in_use = age <= QUIET_AFTER and sandbox.waited >= WAITS_AFTER_COMMAND * age
-            if (place + self.ticks) % self.shares == 0 or is_in_use or not sandbox.is_calm:
+            is_due = (place + self.ticks) % self.shares == 0
+            if is_due or is_in_use or not sandbox.is_calm or sandbox.is_behind:
                 turns.append(sandbox)
         return turns
 
-    def is_framed(self, place: int, sandbox: Sandbox, now: float) -> bool:
-        """Whether the sandbox at that place in `turns` gets a frame in this tick of a crowd. One that runs
-        fast towards a scheduled fault gets few frames, because it would never arrive otherwise."""
+    def is_framed(self, sandbox: Sandbox, now: float) -> bool:
+        """Whether a sandbox that has a turn gets a frame in this tick of a crowd. One that runs fast towards
+        a scheduled fault gets few frames, because it would never arrive otherwise."""
         is_changing = bool(sandbox.output.notices) or sandbox.timeline.has_jumped
         is_own = now - sandbox.acted_at <= QUIET_AFTER or is_changing
-        return is_own or sandbox.is_calm or (place + self.ticks) % min(self.shares, FAST_FRAME_MAX) == 0
+        is_due = (sandbox.id.int + self.ticks) % min(self.shares, FAST_FRAME_MAX) == 0
+        return is_own or is_due or (sandbox.is_calm and not sandbox.is_behind)
 
     def framed(self, sandbox: Sandbox, now: float) -> dict[str, Any] | None:
         """Return its frame. If even that fails, the sandbox stops, and its viewers get one last frame."""

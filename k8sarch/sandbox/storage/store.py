@@ -227,7 +227,8 @@ def commands_max(record: SandboxRecord) -> int:
 def has_all_commands(record: SandboxRecord) -> bool:
     """Whether the owner's clusters have as many commands as they may have."""
     lines = TapeLine.objects.filter(branch__sandbox__owner=record.owner).order_by()
-    has_many = lines[min(VISITOR_COMMANDS_MAX, MEMBER_COMMANDS_MAX) - 1 :].exists()  # saves most a query
+    # Most owners have few, and that spares the query for their limit.
+    has_many = lines[min(VISITOR_COMMANDS_MAX, MEMBER_COMMANDS_MAX) - 1 :].exists()
     return has_many and lines[commands_max(record) - 1 :].exists()
 
 

@@ -46,6 +46,11 @@ class Snapshot:
     work: int
     world: World
 
+    @property
+    def position(self) -> tuple[int, int]:
+        """Its place in the history. The work does not tell that: a watched cluster has more events."""
+        return self.at, self.number
+
 
 class Snapshots:
     """The snapshots of one branch, oldest first. Forks share those of their common past."""
@@ -58,8 +63,8 @@ class Snapshots:
 
     def up_to(self, cluster: Cluster) -> "Snapshots":
         """Return the snapshots of a branch that forks at the position of `cluster`."""
-        work = work_of(cluster)
-        return Snapshots(tuple(snapshot for snapshot in self.kept if snapshot.work <= work))
+        here = cluster.now, cluster.world.journal.count
+        return Snapshots(tuple(snapshot for snapshot in self.kept if snapshot.position <= here))
 
     def best(self, at: int) -> Snapshot | None:
         """Return the last snapshot at or before the instant `at`."""
@@ -91,7 +96,7 @@ class Snapshots:
         self.taken = snapshot.work
         self.spacing = SNAPSHOT_SPACING * max(1, snapshot.world.size // SNAPSHOT_USUAL_BYTES)
         self.is_small = snapshot.world.size < SNAPSHOT_USUAL_BYTES
-        self.kept.insert(bisect_right(self.kept, snapshot.work, key=lambda each: each.work), snapshot)
+        self.kept.insert(bisect_right(self.kept, snapshot.position, key=lambda each: each.position), snapshot)
         if len(self.kept) > SNAPSHOTS_MAX:
             self.thin()
         return snapshot

@@ -8,10 +8,12 @@ unacknowledged messages.
 
 import asyncio
 import time
+from collections import deque
 from collections.abc import Awaitable, Callable
+from contextlib import suppress
 from typing import Any
 
-from k8sarch.sandbox.limits import ACCEPT_WAIT_MAX, BEAT_PERIOD
+from k8sarch.sandbox.limits import ACCEPT_WAIT_MAX, BEAT_PERIOD, EARLY_BYTES_MAX
 from k8sarch.site.limits import TRY_AGAIN
 
 BEAT = '{"kind":"beat"}'
@@ -31,9 +33,9 @@ def with_early_heartbeat(application: Application) -> Application:
         if not wants_heartbeat(scope):
             await application(scope, receive, send)
             return
-        lobby = Lobby(send)
+        lobby = Lobby(await receive(), receive, send)
         try:
-            await application(scope, receive, lobby.send)
+            await application(scope, lobby.receive, lobby.send)
         finally:
             lobby.task.cancel()
 
@@ -44,10 +46,14 @@ class Lobby:
     """Accepts a socket if the application takes longer than BEAT_PERIOD to answer, and sends heartbeats until
     it does. Nothing else is sent before the application has checked the socket."""
 
-    def __init__(self, send: Callable[[dict[str, Any]], Awaitable[None]]) -> None:
-        self.send_on = send
+    def __init__(self, opening: dict[str, Any], receive: Callable, send: Callable) -> None:
+        self.received = deque([opening])  # that the application has not read yet
+        self.receive_on, self.send_on = receive, send
         self.has_accepted = False
-        self.task = asyncio.get_running_loop().create_task(self.beat())
+        self.task = asyncio.get_running_loop().create_task(self.wait())
+
+    async def receive(self) -> dict[str, Any]:
+        return self.received.popleft() if self.received else await self.receive_on()
 
     async def send(self, message: dict[str, Any]) -> None:
         self.task.cancel()
@@ -57,13 +63,22 @@ class Lobby:
             message = {"code": TRY_AGAIN, **message}  # which a page also does after a refused handshake
         await self.send_on(message)
 
-    async def beat(self) -> None:
+    async def wait(self) -> None:
         await asyncio.sleep(BEAT_PERIOD)
         self.has_accepted = True
         await self.send_on({"type": "websocket.accept"})
-        for _ in range(int(ACCEPT_WAIT_MAX / BEAT_PERIOD)):
+        size, ends = 0, time.monotonic() + ACCEPT_WAIT_MAX
+        while size <= EARLY_BYTES_MAX and time.monotonic() < ends:
             await self.send_on({"type": "websocket.send", "text": BEAT})
-            await asyncio.sleep(BEAT_PERIOD)
+            with suppress(TimeoutError):
+                async with asyncio.timeout(BEAT_PERIOD):
+                    message = await self.receive_on()
+                if message["type"] == "websocket.disconnect":
+                    self.received.append(message)
+                    return
+                size += len(message.get("text") or message.get("bytes") or "") + len(BEAT)
+                if size <= EARLY_BYTES_MAX:
+                    self.received.append(message)
         await self.send_on({"type": "websocket.close", "code": TRY_AGAIN})
 
 

@@ -114,10 +114,9 @@ class Calm:
 
     def show(self) -> None:
         """While messages are recorded, catch up at every heartbeat, so that each gets its place."""
-        world = self.world
-        if world.wire is not None and not self.is_shown:
+        if self.world.wire is not None and not self.is_shown:
             self.is_shown = True
-            world.enter(self.next_beat - world.now, self, self.beat_due, None, ())
+            self.world.agenda.enter_for_viewer(self.next_beat, self, self.beat_due)
 
     def beat_due(self, _) -> None:
         self.is_shown = False

@@ -37,6 +37,11 @@ class Agenda:
             heap = self.soon if at - now <= SOON else self.later
             heappush(heap, (at, order, owner, function, argument, because))
 
+    def enter_for_viewer(self, at: Instant, owner, function) -> None:
+        """Schedule an event that exists only because somebody looks, at most one for an instant. It is not
+        counted, because `order` tells positions in a history apart and must depend on the tape alone."""
+        heappush(self.soon, (at, 0, owner, function, None, ()))
+
     def due(self, now: Instant) -> Instant | None:
         """The instant of the next event, or None when the queue is empty."""
         if self.at_once:

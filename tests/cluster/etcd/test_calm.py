@@ -107,6 +107,7 @@ def test_looking_changes_nothing():
 
     assert history(left_alone) == history(watched)
     assert timers(left_alone) == timers(watched)
+    assert left_alone.agenda.order == watched.agenda.order
 
 
 def test_heartbeats_need_no_events_and_are_seen_by_who_looks():

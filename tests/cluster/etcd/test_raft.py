@@ -28,7 +28,7 @@ from k8sarch.cluster.etcd.raft import (
     compact,
     step,
 )
-from k8sarch.cluster.kernel.clock import ms, seconds
+from k8sarch.cluster.kernel.clock import seconds
 
 from .worlds import entries, follower, leader
 

@@ -361,6 +361,17 @@ def test_snapshots_never_exceed_their_limit_and_stand_at_even_distances(monkeypa
     assert max(ways) <= 4 * snapshots.kept[-1].work / most
 
 
+def test_a_fork_gets_no_later_snapshot_even_if_nothing_happened_in_between():
+    snapshots, cluster = Snapshots(), Cluster(ClusterSpec(control_planes=1, workers=1))
+    cluster.run(seconds(30))
+    (earlier,) = WorldSnapshot([cluster]).restore()
+    cluster.run(cluster.world.agenda.due(cluster.now) - 1)
+    snapshots.take(cluster, Projection())
+
+    assert branches.work_of(earlier) == branches.work_of(cluster)
+    assert snapshots.up_to(earlier).kept == []
+
+
 def test_a_snapshot_is_taken_in_a_slice_of_its_own_on_the_way_too(fresh, monkeypatch):
     sandbox = fresh.sandbox
     monkeypatch.setattr(branches, "SNAPSHOT_SPACING", 500)

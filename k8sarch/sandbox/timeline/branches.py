@@ -59,7 +59,7 @@ class Snapshots:
     def up_to(self, cluster: Cluster) -> "Snapshots":
         """Return the snapshots of a branch that forks at the position of `cluster`."""
         work = work_of(cluster)
-        return Snapshots(tuple(snapshot for snapshot in self.kept if snapshot.work <= work))
+        return Snapshots(tuple(each for each in self.kept if each.work <= work and each.at <= cluster.now))
 
     def best(self, at: int) -> Snapshot | None:
         """Return the last snapshot at or before the instant `at`."""

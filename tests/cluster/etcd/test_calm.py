@@ -73,6 +73,8 @@ def test_answers_timers_and_messages_are_those_of_the_long_way(members):
     assert seen.keys() <= real.keys()
     for missing in (real[entry] for entry in real.keys() - seen.keys()):  # see Simplified
         assert isinstance(missing, AppendReply) or missing.entries == ()
+    quick.machine("bystander").power_on()  # ends the calm
+    assert leader_of(quick).state.beats == leader_of(long).state.beats
 
 
 @pytest.mark.parametrize("fault", FAULTS)

@@ -230,7 +230,7 @@ class Player:
                     found += asked.after_change(change)
             except AssertionError as error:  # the engine's own invariants
                 found = [f"assertion: {error}"]
-            except Exception as error:  # a hunt goes on, and tells the tape
+            except Exception as error:  # noqa: BLE001 - a hunt goes on, and tells the tape
                 found = [f"crash: {error!r}"]
             self.events += happened
             if self.events > EVENTS_MAX:

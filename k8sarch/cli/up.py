@@ -73,7 +73,7 @@ def run(arguments: list[str]) -> int:
 
     from twisted.internet.task import LoopingCall
 
-    from courses import preview
+    from courses import catalogue, preview
     from courses.catalogue import warming
     from courses.limits import VISITOR_CHECK_SECONDS
     from courses.people.retention import (
@@ -88,6 +88,8 @@ def run(arguments: list[str]) -> int:
     from k8sarch.site.open_files import allow_open_files
     from k8sarch.site.web_server import Server
 
+    if settings.HAS_HOMES:
+        catalogue.current()  # before this process gets classes, which would wait a second for it
     steps = warming.warming_up()
 
     def warm_up() -> None:

@@ -10,6 +10,7 @@ LEASE_IF_REFUSING = 1.5  # the same for a process at whose address nothing liste
 LOOP_STANDS_MAX = 20.0
 LOOK_PERIOD = 0.5  # between two readings of who lives and what this process owns
 RETRY_PERIOD = 0.25
+LOCK_RETRY_MAX = 1.0  # between two tries to lock a sandbox; a whole class may be waiting
 
 TAKEOVER_WAIT_MAX = 20.0  # how long a request waits for a dead owner to be replaced, or for the database
 CONNECT_SECONDS_MAX = 2.0  # to another process or to Redis

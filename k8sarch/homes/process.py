@@ -27,6 +27,7 @@ from k8sarch.homes.limits import (
     DATABASE_THREADS,
     HEARTBEAT_PERIOD,
     LEASE,
+    LOCK_RETRY_MAX,
     LOOK_PERIOD,
     LOOP_STANDS_MAX,
     RETRY_PERIOD,
@@ -147,11 +148,12 @@ class ThisProcess:
     async def lock_sandbox(self, sandbox_id: UUID) -> bool:
         """Wait until no other process has the sandbox in memory, and lock it. Returns False if that takes too
         long. Raises DatabaseError."""
-        ends = time.monotonic() + TAKEOVER_WAIT_MAX
+        ends, wait = time.monotonic() + TAKEOVER_WAIT_MAX, RETRY_PERIOD
         while self.id is not None and not await self.ask(leases.lock_sandbox, self.id, sandbox_id):
             if time.monotonic() > ends:
                 return False
-            await asyncio.sleep(RETRY_PERIOD)
+            await asyncio.sleep(wait)
+            wait = min(2 * wait, LOCK_RETRY_MAX)
         return True
 
     async def unlock_sandbox(self, sandbox_id: UUID) -> None:

@@ -32,7 +32,7 @@ from .ownership import (
 )
 from .plan import Create, Delete, InParallel, Requeue, Step, Update, Why, WriteEvent
 from .replicaset import ready_since
-from .revisions import REVISION_HASH, delete_old_revisions, keep_revision
+from .revisions import REVISION_HASH, adopt_revisions, delete_old_revisions, keep_revision
 
 BURST_MAX = 250
 BACK_OFF_FIRST, BACK_OFF_MAX = seconds(1), seconds(15 * 60)
@@ -194,9 +194,12 @@ class DaemonSetController(Controller):
         view = DaemonSet(document)
         if view.is_being_deleted:
             return
+        adoptions = [*adopt_revisions(view, cache), *adopt_pods(document, view, cache)]
+        if adoptions:  # everything else depends on what it owns
+            yield from (*adoptions, Requeue(0, keeps_causes=True))
+            return
         daemons = Daemons(document, cache)
         yield from keep_revision(view, view.template, REVISION_HASH, cache)
-        yield from adopt_pods(document, view, cache)
         yield from release_pods(document, view, cache)
         nodes, surplus = yield from self.missing_and_surplus(daemons)
         if not nodes and not surplus and view.strategy == ROLLING:

@@ -13,6 +13,7 @@ from ..api.resource import Resource, owner_reference
 from .controller import Cache
 from .deployment import template_hash
 from .facts import counted_in_words
+from .ownership import is_selected
 from .plan import Create, Delete, Patch, Step, Why
 
 REVISION_HASH = "controller-revision-hash"
@@ -22,6 +23,17 @@ def revisions_of(owner: Resource, cache: Cache) -> list[Document]:
     """Return the revisions of a workload, oldest first."""
     found = cache.group("controllerrevisions", "owners", owner.uid).values()
     return sorted(found, key=lambda each: (each["revision"], each["metadata"]["name"]))
+
+
+def adopt_revisions(owner: Resource, cache: Cache) -> Iterator[Step]:
+    """Adopt matching revisions that have no controller. `--cascade=orphan` leaves them."""
+    for key, revision in cache.group("controllerrevisions", "orphans", owner.namespace or "").items():
+        metadata = revision["metadata"]
+        if "deletionTimestamp" not in metadata and is_selected(owner.document, revision):
+            references = [*(metadata.get("ownerReferences") or ()), owner_reference(owner)]
+            changes = {"metadata": {"uid": metadata["uid"], "ownerReferences": references}}
+            yield Why(f"{key} has no controller and matches {owner.name}, which adopts it")
+            yield Patch("controllerrevisions", key, changes)
 
 
 def name_of_revision(owner: Resource, template: Document) -> str:

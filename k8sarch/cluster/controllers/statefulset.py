@@ -23,7 +23,14 @@ from .facts import counted_in_words
 from .ownership import OwnerOf, adopt_pods, is_selected, new_pod, owner_of_step, release_pods
 from .plan import Create, Delete, InParallel, Patch, Requeue, Step, Update, Why, WriteEvent
 from .replicaset import ready_since
-from .revisions import REVISION_HASH, delete_old_revisions, keep_revision, name_of_revision, revisions_of
+from .revisions import (
+    REVISION_HASH,
+    adopt_revisions,
+    delete_old_revisions,
+    keep_revision,
+    name_of_revision,
+    revisions_of,
+)
 
 POD_NAME, POD_INDEX = "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index"
 BURST_MAX = 500
@@ -160,8 +167,14 @@ class StatefulSetController(Controller):
             return
         members = Members(document, cache)
         view = members.view
+        adoptions = [
+            *adopt_revisions(view, cache),
+            *adopt_pods(document, view, cache, lambda pod: ordinal_of(view, pod) >= 0),
+        ]
+        if adoptions:  # everything else depends on what it owns
+            yield from (*adoptions, Requeue(0, keeps_causes=True))
+            return
         yield from keep_revision(view, view.template, "controller.kubernetes.io/hash", cache)
-        yield from adopt_pods(document, view, cache, lambda pod: ordinal_of(view, pod) >= 0)
         yield from release_pods(document, view, cache)
         yield from keep_claims(members)
         if view.management == PARALLEL:

@@ -219,6 +219,11 @@ class Resource:
         return False
 
     @classmethod
+    def is_collected(cls, document: Document) -> bool:
+        """Whether the garbage collector sees the object, and so can remove its own finalizers from it."""
+        return True
+
+    @classmethod
     def claims(cls, document: Document) -> tuple[str, ...]:
         """The keys in etcd of everything that only this object may have, such as an IP address."""
         return ()

@@ -77,7 +77,8 @@ def deletion_outcome(
     if request.subresource == "eviction":
         check_budget(current, context.objects)
     default = ORPHAN if kind.orphans_by_default else None
-    finalizers = finalizers_for(metadata.get("finalizers") or [], options.get("propagationPolicy") or default)
+    policy = (options.get("propagationPolicy") or default) if kind.is_collected(current) else None
+    finalizers = finalizers_for(metadata.get("finalizers") or [], policy)
     grace = kind(current).grace_period(options.get("gracePeriodSeconds"))
     if metadata.get("deletionTimestamp"):
         return repeated_deletion_outcome(

@@ -37,11 +37,12 @@ OWNED = (
 class Cache:
     """Read access to the caches of the shared informers."""
 
-    __slots__ = ("informers", "component")
+    __slots__ = ("informers", "component", "since")
 
     def __init__(self, component: Any, informers: dict[str, Informer]) -> None:
         self.component = component
         self.informers = informers
+        self.since: Instant = component.now  # when the first informers started
 
     @property
     def now(self) -> Instant:

@@ -7,7 +7,8 @@ Source: pkg/controller/garbagecollector/garbagecollector.go, graph_builder.go, v
 
 Simplified: the dependency graph consists of the informer caches of the controller manager. Most kinds are
 watched only from the moment when one of their objects has an owner, is one, or is being deleted. Of the
-Leases, only those of nodes are watched. Owners of unknown kinds are assumed to exist.
+Leases, only those of nodes are watched; others are always deleted in the background, and are not deleted with
+their owners. Owners of unknown kinds are assumed to exist.
 """
 
 from collections.abc import Iterable, Iterator
@@ -15,9 +16,10 @@ from collections.abc import Iterable, Iterator
 from ..api.document import Document, get
 from ..api.resources import BY_KIND, BY_PLURAL
 from ..client.informer import Event
+from ..kernel.clock import seconds
 from .controller import DEFINITIONS, Cache, Controller, Watch
 from .facts import counted_in_words
-from .plan import Delete, InParallel, Patch, Step, VerifyGone, Why
+from .plan import Delete, InParallel, Patch, Requeue, Step, VerifyGone, Why
 
 # the built-in resources in the graph; upstream ignores events, too
 COLLECTED = tuple(
@@ -28,6 +30,9 @@ COLLECTED = tuple(
 FOREGROUND = "foregroundDeletion"
 ORPHAN = "orphan"
 WATCHED_FIELDS = ("deletionTimestamp", "finalizers", "ownerReferences")
+# A new leader learns only after its first lists which other kinds it must watch. Until then, an owner may
+# have dependents that it does not know.
+SETTLING = seconds(2)
 
 
 class AffectedKeys:
@@ -57,6 +62,8 @@ class AffectedKeys:
         keys = [f"{self.resource} {event.key}"] if is_concerned else []
         if is_deleted or (before and before.get("ownerReferences") != references):
             keys.extend(waiting_owners(old or new, cache))
+        if old is None and self.resource == DEFINITIONS:
+            keys.extend(owned_by_kind(new["spec"]["names"]["kind"], cache))
         return keys
 
 
@@ -65,7 +72,7 @@ def owner_key(reference: Document, document: Document, cache: Cache) -> tuple[st
     cannot have an owner in one, and is never collected for that."""
     kind = BY_KIND.get(reference["kind"])
     namespace, name = document["metadata"].get("namespace"), reference["name"]
-    if kind is not None and kind.api_version == reference.get("apiVersion", kind.api_version):
+    if kind is not None and kind.group() == reference.get("apiVersion", kind.api_version).rpartition("/")[0]:
         if kind.plural not in COLLECTED or (kind.namespaced and not namespace):
             return None
         return kind.plural, f"{namespace}/{name}" if kind.namespaced else name
@@ -104,6 +111,15 @@ def dependents(owner: Document, cache: Cache) -> Iterator[str]:
             yield f"{resource} {key}"
 
 
+def owned_by_kind(kind: str, cache: Cache) -> Iterator[str]:
+    """Yield the keys of all objects with an owner of this kind. While the kind was unknown, their owners were
+    assumed to exist."""
+    for resource in cache.informers:
+        for key, document in cache.all(resource).items():
+            if any(each["kind"] == kind for each in document["metadata"].get("ownerReferences") or ()):
+                yield f"{resource} {key}"
+
+
 def waiting_owners(document: Document, cache: Cache) -> Iterator[str]:
     """Yield the keys of the owners that wait for `document` to be deleted."""
     for reference in document["metadata"].get("ownerReferences") or ():
@@ -136,7 +152,10 @@ class GarbageCollector(Controller):
             return
         if "deletionTimestamp" in document["metadata"]:
             finalizers = document["metadata"].get("finalizers") or ()
-            if ORPHAN in finalizers:
+            unsettled = cache.since + SETTLING - cache.now
+            if unsettled > 0 and (ORPHAN in finalizers or FOREGROUND in finalizers):
+                yield Requeue(unsettled, keeps_causes=True)
+            elif ORPHAN in finalizers:
                 yield from self.orphan_dependents(resource, object_key, document, cache)
             elif FOREGROUND in finalizers:
                 yield from self.delete_dependents(resource, object_key, document, cache)
@@ -225,6 +244,7 @@ def without_owners(document: Document, uids: tuple[str, ...]) -> Document:
 
 def deletion_options(document: Document, cache: Cache) -> dict[str, str]:
     """Use foreground deletion for an object with dependents, so that the last in the chain is deleted
-    first."""
-    owns_something = next(dependents(document, cache), None) is not None
-    return {"propagationPolicy": "Foreground" if owns_something else "Background"}
+    first. If one of them already waits for its own dependents, the chain may be a cycle that never ends."""
+    owned = [cache.find(*dependent.split(" ", 1)) or {} for dependent in dependents(document, cache)]
+    may_wait = owned and not any(FOREGROUND in get(each, "metadata.finalizers", ()) for each in owned)
+    return {"propagationPolicy": "Foreground" if may_wait else "Background"}

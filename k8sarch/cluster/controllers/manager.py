@@ -8,6 +8,7 @@ Source: cmd/kube-controller-manager.
 
 from typing import Any
 
+from ..api.resources import BY_PLURAL
 from ..client.client import BALANCER, Client
 from ..client.event_recorder import EventRecorder
 from ..client.informer import Event, Informer
@@ -98,8 +99,8 @@ class ControllerManager(Component):
 
     def synced(self, informer: Informer) -> None:
         """Called when an informer has its first complete list. The controllers run while all informers have
-        one."""
-        if all(each.synced for each in self.informers.values()):
+        one. Those of custom resources do not count, because their kind may never be served."""
+        if all(each.synced for resource, each in self.informers.items() if resource in BY_PLURAL):
             for runner in self.runners.values():
                 runner.open(self.began)
 

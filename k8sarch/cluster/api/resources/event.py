@@ -73,6 +73,10 @@ class Event(Resource):
         """Add the reference to the object. Go always writes it because it is not a pointer."""
         return document if "involvedObject" in document else {**document, "involvedObject": {}}
 
+    @classmethod
+    def is_collected(cls, document: Document) -> bool:
+        return False
+
     def problems(self) -> Iterator[Problem]:
         """Validate the event. The rules are stricter for events with `eventTime`, from newer clients."""
         if not self.event_time:

@@ -35,6 +35,10 @@ class Lease(Resource):
             return False
         return {**spec, "renewTime": was.get("renewTime")} == was
 
+    @classmethod
+    def is_collected(cls, document: Document) -> bool:
+        return document["metadata"]["namespace"] == "kube-node-lease"
+
     def problems(self) -> Iterator[Problem]:
         duration = Lease.duration_seconds.of(self.document)
         if "leaseDurationSeconds" in self.document.get("spec", {}) and duration <= 0:

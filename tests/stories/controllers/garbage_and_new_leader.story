@@ -1,0 +1,54 @@
+# rule: A new leader finishes the deletions that began without one, for owners and dependents of every kind.
+# source: kubernetes/pkg/controller/garbagecollector/garbagecollector.go (Run, Sync)
+# shows: PlanMade TerminalPrinted
+
+cluster control_planes=1 workers=1 zones=1 seed=3 app=none
+run 10s
+    The node controller takes not-ready:NoSchedule off worker-1
+
+kubectl apply -f - {"apiVersion": "apiextensions.k8s.io/v1", "kind": "CustomResourceDefinition", "metadata": {"name": "lamps.example.com"}, "spec": {"group": "example.com", "scope": "Namespaced", "names": {"plural": "lamps", "kind": "Lamp"}, "versions": [{"name": "v1", "served": true, "storage": true, "schema": {"openAPIV3Schema": {"type": "object", "x-kubernetes-preserve-unknown-fields": true}}}]}}
+run 1s
+    customresourcedefinition.apiextensions.k8s.io/lamps.example.com created
+
+kubectl apply -f - {"apiVersion": "example.com/v1", "kind": "Lamp", "metadata": {"name": "desk"}}
+run 1s
+    lamp.example.com/desk created
+
+kubectl get lamp desk -n default -o jsonpath={.metadata.uid}
+run 1s
+    4a11446c-2ce8-45ec-98ea-374d4ac64a4b
+
+kubectl apply -f - {"apiVersion": "v1", "kind": "Service", "metadata": {"name": "light", "ownerReferences": [{"apiVersion": "example.com/v1", "kind": "Lamp", "name": "desk", "uid": "4a11446c-2ce8-45ec-98ea-374d4ac64a4b"}]}, "spec": {"ports": [{"port": 80}]}}
+run 1s
+    service/light created
+
+kubectl create deployment web --image=nginx --replicas=0
+run 1s
+    deployment.apps/web created
+    Deployment default/web has no ReplicaSet of its template: its controller creates web-6dc5cd68db with 0 replicas
+
+kubectl get deployment web -n default -o jsonpath={.metadata.uid}
+run 1s
+    79e0c288-4b51-4dca-9716-b7596e571004
+
+kubectl apply -f - {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "kept", "ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "79e0c288-4b51-4dca-9716-b7596e571004"}]}}
+run 1s
+    configmap/kept created
+
+fault kill_process machine=cp-1 process=controller-manager
+run 1s
+kubectl delete lamp desk
+run 1s
+    lamp.example.com "desk" deleted from default namespace
+
+kubectl delete deployment web --cascade=orphan
+run 1s
+    deployment.apps "web" deleted from default namespace
+
+heal kill_process machine=cp-1 process=controller-manager
+run 30s
+    The owner of Service default/light is gone, so the garbage collector deletes it
+    default/web is deleted and leaves what it owns: 2 objects without an owner
+must The owner of Service default/light is gone, so the garbage collector deletes it
+must default/web is deleted and leaves what it owns: 2 objects without an owner
+must not The owner of ConfigMap default/kept is gone*

@@ -12,6 +12,7 @@ from .amounts import Amount, Amounts, amounts_of, pod_amounts, total
 from .document import Document, get
 from .pod_state import is_finished
 from .resource import Resource
+from .resources import BY_PLURAL
 
 ONE = Amount(1000)
 COMPUTE = ("cpu", "memory", "ephemeral-storage")
@@ -31,9 +32,12 @@ OF_CLASS = ".storageclass.storage.k8s.io/"
 
 
 def counted_plural(name: str) -> str:
-    """The plural of the kind that a resource of a quota limits: "jobs" for "count/jobs.batch"."""
+    """The plural of the kind that a resource of a quota limits: "jobs" for "count/jobs.batch". That of
+    a custom kind includes its group."""
     if name.startswith("count/"):
-        return name.removeprefix("count/").partition(".")[0]
+        qualified = name.removeprefix("count/")
+        kind = BY_PLURAL.get(qualified.partition(".")[0])
+        return kind.plural if kind is not None and kind.qualified() == qualified else qualified
     if name.startswith("services."):
         return "services"
     if name == STORAGE or OF_CLASS in name:

@@ -2,7 +2,8 @@
 
 Source: pkg/controller/disruption/disruption.go, v1.34.
 
-Simplified: pods whose controller is a custom resource count as pods without a controller.
+Simplified: pods whose controller is a custom resource, or cannot be scaled, count as pods without a
+controller.
 """
 
 from collections.abc import Iterable, Iterator
@@ -116,7 +117,7 @@ def workload_of(document: Document, cache: Cache) -> Document | None:
     """Return the workload that controls a pod or a ReplicaSet, or None."""
     reference = Resource(document).controller or {}
     kind = BY_KIND.get(reference.get("kind", ""))
-    if kind is None or kind.plural not in cache.informers:
+    if kind is None or "scale" not in kind.subresources:
         return None
     owner = cache.find(kind.plural, f"{document['metadata']['namespace']}/{reference['name']}")
     return owner if owner is not None and owner["metadata"]["uid"] == reference["uid"] else None

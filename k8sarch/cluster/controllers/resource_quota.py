@@ -3,43 +3,61 @@
 Source: pkg/controller/resourcequota/resource_quota_controller.go.
 
 Simplified: only this controller updates the status, a moment after an object was admitted. Upstream, the API
-server already does so when it admits the object.
+server already does so when it admits the object. The status counts no Leases, although their limit applies.
 """
 
 from collections.abc import Iterable, Iterator
 
 from ..api.amounts import ZERO, Amounts, total
+from ..api.custom_kinds import custom_kind
+from ..api.document import Document
 from ..api.pod_state import is_finished
 from ..api.quota_usage import counted_plural, used_by
+from ..api.resource import Resource
 from ..api.resources import BY_PLURAL, ResourceQuota
 from ..client.informer import Event
-from .controller import Cache, Controller, Watch, itself
+from .controller import DEFINITIONS, Cache, Controller, Watch
+from .garbage_collector import COLLECTED
 from .plan import Patch, Step, Why
 
 QUOTAS = "resourcequotas"
-COUNTED = (
-    "pods",
-    "services",
-    "persistentvolumeclaims",
-    "configmaps",
-    "secrets",
-    "deployments",
-    "replicasets",
-    "daemonsets",
-    "statefulsets",
-    "jobs",
-    "cronjobs",
-    "replicationcontrollers",
-)
+
+
+def is_counted(resource: str) -> bool:
+    """Return whether the objects of a built-in or custom resource can count in the status of a quota."""
+    kind = BY_PLURAL.get(resource)
+    return kind is None or (kind.namespaced and resource in COLLECTED and resource != "leases")
+
+
+def changed_quota(event: Event, cache: Cache) -> Iterable[str]:
+    """Return the quota, and all others of its namespace if it is new or gone. Watch the kinds that it
+    counts."""
+    for resource in map(counted_plural, ResourceQuota(event.new or {}).hard):
+        if resource in BY_PLURAL and is_counted(resource):
+            cache.require(resource)
+    return (event.key, *quotas_of_namespace(event, cache))
 
 
 def quotas_of_namespace(event: Event, cache: Cache) -> Iterable[str]:
-    """Return the quotas of the namespace in which an object was created, deleted or finished."""
+    """Return the quotas of the namespace in which an object was created or deleted, or a pod finished."""
     if not cache.all(QUOTAS):
         return ()
-    if event.old and event.new and is_finished(event.old) == is_finished(event.new):
+    if event.old and event.new and has_finished(event.old) == has_finished(event.new):
         return ()
     return cache.group(QUOTAS, "namespace", event.key.partition("/")[0])
+
+
+def has_finished(document: Document) -> bool:
+    """Return whether the object is a finished pod. The status of a custom object can have any form."""
+    return document["apiVersion"] == "v1" and is_finished(document)
+
+
+def counted_kind(resource: str, cache: Cache) -> type[Resource] | None:
+    """Return the kind of a resource, or None if its objects are not counted."""
+    if resource not in cache.informers or not is_counted(resource):
+        return None
+    definition = cache.find(DEFINITIONS, resource)
+    return BY_PLURAL.get(resource) if definition is None else custom_kind(definition)
 
 
 class ResourceQuotaController(Controller):
@@ -47,7 +65,11 @@ class ResourceQuotaController(Controller):
 
     name = "resourcequota"
     source = "resourcequota-controller"
-    watches = (Watch(QUOTAS, itself), *(Watch(resource, quotas_of_namespace) for resource in COUNTED))
+
+    def watch_of(self, resource: str) -> Watch | None:
+        if not is_counted(resource):
+            return None
+        return Watch(resource, changed_quota if resource == QUOTAS else quotas_of_namespace)
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:
         document = cache.find(QUOTAS, key)
@@ -56,9 +78,9 @@ class ResourceQuotaController(Controller):
         quota = ResourceQuota(document)
         counted = Amounts()
         for plural in dict.fromkeys(map(counted_plural, quota.hard)):
-            if plural in cache.informers:
+            if (kind := counted_kind(plural, cache)) is not None:
                 objects = cache.group(plural, "namespace", quota.namespace).values()
-                counted = total(counted, used_by(BY_PLURAL[plural], objects, document))
+                counted = total(counted, used_by(kind, objects, document))
         used = {name: str(counted.get(name, ZERO)) for name in quota.hard}
         if quota.status_hard == quota.hard and quota.used == used:
             return

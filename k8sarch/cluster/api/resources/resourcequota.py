@@ -3,6 +3,7 @@
 Source: `pkg/apis/core/validation/validation.go` (ValidateResourceQuota).
 """
 
+import re
 from collections.abc import Callable, Iterator
 
 from ...kernel.clock import Instant
@@ -19,6 +20,12 @@ SCOPES = (
     "Terminating",
 )
 OPERATORS = ("DoesNotExist", "Exists", "In", "NotIn")
+# the resources that a quota can name without a prefix such as count/
+STANDARD = re.compile(
+    r"((requests|limits)\.)?(cpu|memory|ephemeral-storage)|(requests\.)?hugepages-.*|requests\.storage|pods"
+    r"|services(\.nodeports|\.loadbalancers)?|configmaps|secrets|persistentvolumeclaims"
+    r"|replicationcontrollers|resourcequotas"
+)
 
 
 def usage_cell(of_limits: bool) -> Callable[["ResourceQuota", Instant], str]:
@@ -63,6 +70,8 @@ class ResourceQuota(Resource):
     def problems(self) -> Iterator[Problem]:
         for name, quantity in self.hard.items():
             path = f"spec.hard[{name}]"
+            if "/" not in name and not STANDARD.fullmatch(name):
+                yield invalid(path, name, "must be a standard resource for quota")
             try:
                 amount = thousandths(quantity)
             except ValueError as error:

@@ -1,0 +1,27 @@
+# rule: A budget with maxUnavailable allows no eviction of a pod whose controller cannot be scaled.
+# source: kubernetes/pkg/controller/disruption/disruption.go (getExpectedScale, failSafe)
+# shows: TerminalPrinted
+
+cluster control_planes=1 workers=1 zones=1 seed=3 app=none
+run 10s
+kubectl create configmap boss
+run 1s
+    configmap/boss created
+
+kubectl get configmap boss -n default -o jsonpath={.metadata.uid}
+run 1s
+    6f118090-25d9-41d0-b0ce-585d5b5a760e
+
+kubectl apply -f - {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "web", "labels": {"app": "web"}, "ownerReferences": [{"apiVersion": "v1", "kind": "ConfigMap", "name": "boss", "uid": "6f118090-25d9-41d0-b0ce-585d5b5a760e", "controller": true}]}, "spec": {"containers": [{"name": "c", "image": "nginx"}]}}
+run 6s
+    pod/web created
+
+kubectl create pdb web --selector=app=web --max-unavailable=1
+run 1s
+    poddisruptionbudget.policy/web created
+
+kubectl get pdb
+run 1s
+    NAME   MIN AVAILABLE   MAX UNAVAILABLE   ALLOWED DISRUPTIONS   AGE
+    web    N/A             1                 0                     1s
+must web * N/A * 1 * 0 *

@@ -15,7 +15,14 @@ from ..kernel.chance import Chance
 from ..kernel.clock import Duration, Instant, minutes, ms, seconds
 from ..kernel.journal import merge
 from .facts import NodeReadinessReported, NodeRegistered
-from .node_status import conditions_of, lease_document, micro_timestamp, node_document, readiness
+from .node_status import (
+    conditions_of,
+    extended_changes,
+    lease_document,
+    micro_timestamp,
+    node_document,
+    readiness,
+)
 
 LEASE_PERIOD = seconds(10)
 STATUS_PERIOD = seconds(10)
@@ -120,6 +127,9 @@ class NodeHeartbeat:
         if in_use != kubelet.disks.reported:
             status["volumesInUse"] = in_use or None
             because = merge(because, kubelet.disks.because)
+            changed = True
+        if extended := extended_changes(self.node):
+            status["allocatable"] = extended
             changed = True
         if changed or is_old:
             self.is_reporting = True

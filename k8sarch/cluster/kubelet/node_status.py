@@ -3,6 +3,7 @@
 Source: pkg/kubelet/nodestatus/setters.go, kubelet_node_status.go; reasons and messages are upstream's.
 
 Simplified: nodes never run out of process numbers, so PIDPressure is always False.
+Simplified: the first Lease of a node has no owner, so it stays when the Node is deleted.
 """
 
 from collections.abc import Sequence
@@ -117,6 +118,19 @@ def node_document(name: str, zone: str, verdict: tuple[str, str, str], now: Inst
             },
         },
     }
+
+
+def extended_changes(node: dict) -> dict[str, str | None]:
+    """Return the patch of `allocatable` that makes its extended resources those of `capacity`.
+
+    Source: pkg/kubelet/nodestatus/setters.go (MachineInfo).
+    """
+    status = node.get("status") or {}
+    capacity, allocatable = status.get("capacity") or {}, status.get("allocatable") or {}
+    if capacity == allocatable:
+        return {}
+    names = [name for name in {**allocatable, **capacity} if "/" in name]
+    return {name: capacity.get(name) for name in names if capacity.get(name) != allocatable.get(name)}
 
 
 def lease_document(name: str, uid: str, now: Instant) -> dict:

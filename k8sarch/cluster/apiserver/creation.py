@@ -6,9 +6,11 @@ Source: apiserver `pkg/registry/rest/create.go`, and the strategies in `pkg/regi
 from typing import Any, NamedTuple
 
 from ..api.custom_kinds import CustomResource
-from ..api.document import Document
-from ..api.errors import BadRequest, Invalid
+from ..api.document import Document, get
+from ..api.errors import BadRequest, Forbidden, Invalid
+from ..api.ignored_fields import ignored_warnings
 from ..api.resource import Resource
+from ..api.resources import Secret
 from ..api.schema import conformed, strict_decoding_error
 from ..api.times import timestamp
 from ..api.validation import metadata_problems
@@ -19,6 +21,8 @@ from .messages import Request
 from .names import generated_name
 from .outcome import Context, Write
 from .service_addresses import with_addresses
+from .tokens import with_token
+from .watch_cache import DEFINITIONS
 
 
 def decode_body(
@@ -92,6 +96,11 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
     name = asked.get("name") or request.name or ""
     if not name and asked.get("generateName"):
         name = generated_name(asked["generateName"], context.chance)
+    if issubclass(kind, CustomResource) and get(
+        context.objects.find(DEFINITIONS, kind.plural) or {}, "metadata.deletionTimestamp"
+    ):
+        why = "create not allowed while custom resource definition is terminating"
+        raise Forbidden(kind.qualified(), name, why)
     metadata = {**asked, "name": name}
     if kind.namespaced:
         metadata["namespace"] = request.namespace
@@ -140,6 +149,10 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
         remember_spec(body, as_defaulted, document)
     if kind.needs_addresses:
         document = with_addresses(document, context.objects.all("services"), context.taken)
+    if kind is Secret:
+        document = with_token(document, context.objects, context.now)
+    if known is None:
+        warnings = (*warnings, *ignored_warnings(kind.plural, document))
     if not kind.has_effect:
         warnings = (*warnings, f"this cluster stores a {kind.kind}, but no component acts on it")
     document = with_creator(request, kind, document, config, timestamp(context.now))

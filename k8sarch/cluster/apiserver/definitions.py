@@ -3,6 +3,8 @@
 Source: apiextensions-apiserver `pkg/apiserver/customresource_handler.go`,
 `pkg/controller/finalizer/crd_finalizer.go`.
 Simplified: the server that handled the deletion cleans up; upstream runs a controller in every API server.
+Simplified: if you remove the finalizer of a definition by hand, its remaining objects stay in etcd. They are
+not listed when the kind is defined again, until the API server restarts.
 """
 
 from typing import Any

@@ -3,7 +3,8 @@
 All clusters share these documents.
 
 Simplified: upstream, the components create these objects in the first second. The CA certificate is a
-placeholder, because connections are not encrypted.
+placeholder, because connections are not encrypted. Only a cluster of `runcluster` starts with the Service
+`kubernetes`, and nothing restores it or the default roles after a deletion.
 """
 
 from functools import cache

@@ -5,6 +5,7 @@ Source: structured-merge-diff `merge/update.go`, `typed/tofieldset.go`, `fieldpa
 `pkg/util/managedfields`.
 Simplified: upstream keeps managedFields for all objects. Here only objects written by a client outside the
 cluster have them, because they would double the memory of most objects. Writes of /status are not tracked.
+An apply to /scale is refused.
 """
 
 from collections.abc import Iterable, Iterator

@@ -2,11 +2,13 @@
 
 Source: k8s `pkg/registry/core/serviceaccount/storage/token.go`, `pkg/serviceaccount/claims.go`.
 Simplified: the signing key is the uid of the account, because a cluster has no private keys. Tokens are not
-bound to pods or Secrets.
+bound to pods or Secrets. A Secret of the type kubernetes.io/service-account-token gets its token when it is
+created, and only if the account exists; upstream, a controller adds the token, and deletes the Secret of a
+missing account.
 """
 
 import hmac
-from base64 import urlsafe_b64decode, urlsafe_b64encode
+from base64 import b64encode, urlsafe_b64decode, urlsafe_b64encode
 from binascii import Error as Base64Error
 from typing import Any
 
@@ -14,7 +16,7 @@ import orjson
 
 from ..api.document import Document, get
 from ..api.errors import BadRequest, Invalid, Unauthorized, invalid
-from ..api.resources.serviceaccount import TOKEN_SECONDS
+from ..api.resources.serviceaccount import CERTIFICATE, TOKEN_SECONDS
 from ..api.schema import conformed
 from ..api.times import EPOCH, SECONDS_MAX, timestamp
 from ..kernel.clock import Instant, seconds
@@ -81,6 +83,25 @@ def issued(account: Document, body: Any, now: Instant) -> Document:
         "metadata": {**named, "creationTimestamp": timestamp(now)},
         "spec": spec,
         "status": status,
+    }
+
+
+def with_token(secret: Document, objects: Objects, now: Instant) -> Document:
+    """The new Secret with a long-lived token, if it asks for one."""
+    metadata = secret["metadata"]
+    annotations = metadata.get("annotations") or {}
+    name = annotations.get("kubernetes.io/service-account.name")
+    account = objects.find("serviceaccounts", f"{metadata['namespace']}/{name}")
+    if secret["type"] != "kubernetes.io/service-account-token" or account is None:
+        return secret
+    token = issued(account, {"spec": {"expirationSeconds": SECONDS_MAX}}, now)["status"]["token"]
+    plain = {"ca.crt": CERTIFICATE, "namespace": metadata["namespace"], "token": token}
+    data = {key: b64encode(value.encode()).decode() for key, value in plain.items()}
+    annotations = {**annotations, "kubernetes.io/service-account.uid": account["metadata"]["uid"]}
+    return {
+        **secret,
+        "metadata": {**metadata, "annotations": annotations},
+        "data": {**(secret.get("data") or {}), **data},
     }
 
 

@@ -18,6 +18,7 @@ from ..api.errors import (
     UnsupportedMediaType,
     invalid,
 )
+from ..api.ignored_fields import ignored_warnings
 from ..api.patches import patched
 from ..api.resource import Resource
 from ..api.resources import Pod
@@ -106,6 +107,8 @@ def update_outcome(
         return Remove(new, kind.claims(current))
     if new == current:
         return Keep(current, warnings)
+    if not request.subresource and new.get("spec") is not current.get("spec"):
+        warnings = (*warnings, *ignored_warnings(kind.plural, new))
     new = with_writer(request, kind, new, current, timestamp(context.now))
     if not kind.needs_addresses or new["spec"] is current["spec"]:
         return Write(new, (), (), warnings)

@@ -3,6 +3,7 @@
 Source: kubernetes.io/docs/concepts/services-networking/ingress (path types, host names with a wildcard).
 
 Simplified: one controller serves the Ingresses of all classes, and ImplementationSpecific means Prefix.
+Annotations, such as those that rewrite paths, have no effect.
 """
 
 from collections.abc import Iterable

@@ -2,7 +2,7 @@
 
 Source: pkg/controller/podautoscaler/horizontal.go, v1.34.
 
-Simplified: there are no custom and no external metrics.
+Simplified: there are no custom and no external metrics. A custom resource cannot be the target.
 """
 
 from collections.abc import Generator, Iterator

@@ -7,6 +7,7 @@ the next sync of the pod, once a minute.
 Source: pkg/volume/configmap, secret, projected, downwardapi; pkg/volume/util/nestedpendingoperations;
 goroutinemap/exponentialbackoff.
 
+Simplified: the type of a hostPath is not checked.
 Simplified: file modes and owners are ignored. Only claims, and files from ConfigMaps and Secrets, can keep a
 pod waiting. The containers of the sample application have no token. A pod is synced every 60 s (upstream:
 every 60 to 90 s).

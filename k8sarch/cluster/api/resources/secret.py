@@ -5,8 +5,15 @@ from collections.abc import Iterator
 
 from ..base64_fields import check_base64, without_breaks
 from ..document import Document, without
-from ..errors import Problem, forbidden
+from ..errors import Problem, forbidden, required
 from ..resource import AGE, NAME, Column, Field, Resource
+
+REQUIRED_KEYS = {
+    "kubernetes.io/dockercfg": (".dockercfg",),
+    "kubernetes.io/dockerconfigjson": (".dockerconfigjson",),
+    "kubernetes.io/ssh-auth": ("ssh-privatekey",),
+    "kubernetes.io/tls": ("tls.crt", "tls.key"),
+}
 
 
 class Secret(Resource):
@@ -41,6 +48,11 @@ class Secret(Resource):
         added = {key: b64encode(value.encode()).decode() for key, value in plain.items()}
         data = {"data": {**(document.get("data") or {}), **added}} if plain else {}
         return {"type": "Opaque", **without(document, "stringData"), **data}
+
+    def problems(self) -> Iterator[Problem]:
+        for key in REQUIRED_KEYS.get(self.type, ()):
+            if key not in self.data:
+                yield required(f"data[{key}]")
 
     def problems_of_update(self, old: "Secret") -> Iterator[Problem]:
         if self.type != old.type:

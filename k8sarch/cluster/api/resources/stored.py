@@ -12,6 +12,7 @@ from typing import Any
 from ...kernel.clock import Instant
 from ..document import get
 from ..resource import AGE, NAME, Column, Resource
+from ..role_validation import binding_problems, binding_update_problems, role_problems
 
 Cell = Callable[[Any, Instant], str | int]
 
@@ -88,7 +89,8 @@ def kind(
 
 PodTemplate = kind("v1", "PodTemplate", "podtemplates", returns_deleted=True)
 # The API server enforces these kinds. Their names may contain colons.
-RULES: dict[str, Any] = {"has_effect": True, "name_rule": "path"}
+RULES: dict[str, Any] = {"has_effect": True, "name_rule": "path", "problems": role_problems}
+BINDS = {**RULES, "problems": binding_problems, "problems_of_update": binding_update_problems}
 CREATED_AT = Column("Created At", value("metadata.creationTimestamp", "<unknown>"), type="date")
 Role = kind("rbac.authorization.k8s.io/v1", "Role", "roles", (), (NAME, CREATED_AT), **RULES)
 ClusterRole = kind(
@@ -106,7 +108,7 @@ BINDING = (
     Column("Groups", subjects_cell("Group"), wide=True),
     Column("ServiceAccounts", subjects_cell("ServiceAccount"), wide=True),
 )
-RoleBinding = kind("rbac.authorization.k8s.io/v1", "RoleBinding", "rolebindings", (), BINDING, **RULES)
+RoleBinding = kind("rbac.authorization.k8s.io/v1", "RoleBinding", "rolebindings", (), BINDING, **BINDS)
 ClusterRoleBinding = kind(
     "rbac.authorization.k8s.io/v1",
     "ClusterRoleBinding",
@@ -114,7 +116,7 @@ ClusterRoleBinding = kind(
     (),
     BINDING,
     namespaced=False,
-    **RULES,
+    **BINDS,
 )
 RuntimeClass = kind(
     "node.k8s.io/v1", "RuntimeClass", "runtimeclasses", (), (text("Handler", "handler"),), namespaced=False

@@ -61,7 +61,7 @@ class Patch(Verb):
         kind, name, document = target
         if reply.ok:
             is_same = reply.body == document
-            self.output(f"{full_name(kind, name)} patched{' (no change)' if is_same else ''}")
+            self.output_written(reply, f"{full_name(kind, name)} patched{' (no change)' if is_same else ''}")
         else:
             self.print_refusal(reply)
         self.request_done()

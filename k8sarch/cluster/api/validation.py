@@ -18,6 +18,7 @@ SUBDOMAIN = re.compile(r"[a-z0-9](?:[-a-z0-9]*[a-z0-9])?(?:\.[a-z0-9](?:[-a-z0-9
 QUALIFIED = re.compile(r"(?:[A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]\Z")
 LABEL_VALUE = re.compile(r"(?:(?:[A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?\Z")
 PATH_SEGMENT = re.compile(r"(?!\.\.?\Z)[^/%]+\Z")
+CONFIG_KEY = re.compile(r"[-._a-zA-Z0-9]+\Z")
 ANNOTATIONS_BYTES_MAX = 256 * 1024
 
 NAME_RULES = {
@@ -114,6 +115,25 @@ def annotation_problems(annotations: Mapping[str, str], path: str) -> Iterator[P
         yield from qualified_name_problems(key.lower(), path)
     if sum(len(key) + len(value) for key, value in annotations.items()) > ANNOTATIONS_BYTES_MAX:
         yield Problem("Too long", path, None, f"may not be more than {ANNOTATIONS_BYTES_MAX} bytes")
+
+
+def config_key_problems(data: Mapping[str, str], field: str) -> Iterator[Problem]:
+    """Validate the keys of a ConfigMap or a Secret, which become file names."""
+    for key in data:
+        path = f"{field}[{key}]"
+        if len(key) > 253:
+            yield invalid(path, key, "must be no more than 253 characters")
+        if not CONFIG_KEY.match(key):
+            yield invalid(
+                path,
+                key,
+                "a valid config key must consist of alphanumeric characters, '-', '_' or '.' (e.g. "
+                "'key.name',  or 'KEY_NAME',  or 'key-name', regex used for validation is '[-._a-zA-Z0-9]+')",
+            )
+        if key in (".", ".."):
+            yield invalid(path, key, f"must not be '{key}'")
+        elif key.startswith(".."):
+            yield invalid(path, key, "must not start with '..'")
 
 
 def metadata_problems(metadata: Document, name_rule: str) -> Iterator[Problem]:

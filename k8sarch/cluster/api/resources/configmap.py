@@ -4,8 +4,9 @@ from collections.abc import Iterator
 
 from ..base64_fields import check_base64, without_breaks
 from ..document import Document
-from ..errors import Problem, forbidden
+from ..errors import Problem, forbidden, invalid
 from ..resource import AGE, NAME, Column, Field, Resource
+from ..validation import config_key_problems
 
 
 class ConfigMap(Resource):
@@ -31,6 +32,13 @@ class ConfigMap(Resource):
     @classmethod
     def defaulted(cls, document: Document) -> Document:
         return without_breaks(document, "binaryData")
+
+    def problems(self) -> Iterator[Problem]:
+        yield from config_key_problems(self.data, "data")
+        yield from config_key_problems(self.binary_data, "binaryData")
+        for key in self.data:
+            if key in self.binary_data:
+                yield invalid(f"data[{key}]", key, "duplicate of key present in binaryData")
 
     def problems_of_update(self, old: "ConfigMap") -> Iterator[Problem]:
         if old.immutable and (not self.immutable or self.data != old.data):

@@ -7,6 +7,7 @@ from ..base64_fields import check_base64, without_breaks
 from ..document import Document, without
 from ..errors import Problem, forbidden, required
 from ..resource import AGE, NAME, Column, Field, Resource
+from ..validation import config_key_problems
 
 REQUIRED_KEYS = {
     "kubernetes.io/dockercfg": (".dockercfg",),
@@ -50,6 +51,7 @@ class Secret(Resource):
         return {"type": "Opaque", **without(document, "stringData"), **data}
 
     def problems(self) -> Iterator[Problem]:
+        yield from config_key_problems(self.data, "data")
         for key in REQUIRED_KEYS.get(self.type, ()):
             if key not in self.data:
                 yield required(f"data[{key}]")

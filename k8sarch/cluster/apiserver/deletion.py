@@ -9,8 +9,9 @@ from typing import Any
 
 from ..api.conditions import with_condition
 from ..api.document import Document
-from ..api.errors import BadRequest, Conflict, Invalid, NotFound, Problem
+from ..api.errors import BadRequest, Conflict, Forbidden, Invalid, NotFound, Problem
 from ..api.resource import Resource
+from ..api.resources.priorityclass import SYSTEM_CLASSES, PriorityClass
 from ..api.times import SECONDS_MAX, instant_of, timestamp
 from ..kernel.clock import seconds
 from . import admission
@@ -54,6 +55,10 @@ def deletion_outcome(
     """The outcome of a DELETE or an Eviction."""
     if current is None:
         raise NotFound(kind.qualified(), request.name or "")
+    if kind is PriorityClass and request.name in SYSTEM_CLASSES:
+        raise Forbidden(
+            kind.qualified(), request.name, "this is a system priority class and cannot be deleted"
+        )
     options = delete_options(request)
     metadata = current["metadata"]
     check_preconditions(kind, metadata, options.get("preconditions"))

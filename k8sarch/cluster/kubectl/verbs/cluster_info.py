@@ -84,7 +84,7 @@ class ApiResources(ClusterInfo):
 
     def text(self) -> str:
         flags = self.arguments.flags
-        rows = []
+        found: dict[tuple[str, str], list[str]] = {}  # the preferred version of a group comes first
         for version in ["v1", *group_versions(self.custom)]:
             group = version.rpartition("/")[0]
             if flags.get("api-group", group) != group:
@@ -95,8 +95,9 @@ class ApiResources(ClusterInfo):
                 if "/" in entry["name"] or is_wanted != str(entry["namespaced"]).lower():
                     continue
                 short = ",".join(entry.get("shortNames") or ())
-                rows.append([entry["name"], short, version, str(entry["namespaced"]).lower(), entry["kind"]])
-        rows.sort(key=lambda row: (row[2].rpartition("/")[0], row[0]))
+                row = [entry["name"], short, version, str(entry["namespaced"]).lower(), entry["kind"]]
+                found.setdefault((group, entry["name"]), row)
+        rows = [found[key] for key in sorted(found)]
         if flags.get("output") == "name":
             return "\n".join(".".join(filter(None, (row[0], row[2].rpartition("/")[0]))) for row in rows)
         return aligned(rows if self.arguments.has("no-headers") else [HEADER, *rows])

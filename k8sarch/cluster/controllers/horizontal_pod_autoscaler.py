@@ -2,7 +2,8 @@
 
 Source: pkg/controller/podautoscaler/horizontal.go, v1.34.
 
-Simplified: there are no custom and no external metrics. A custom resource cannot be the target.
+Simplified: there are no custom and no external metrics. A custom resource cannot be the target. Two
+autoscalers for the same pods both act; upstream, both stop with the reason AmbiguousSelector.
 """
 
 from collections.abc import Generator, Iterator

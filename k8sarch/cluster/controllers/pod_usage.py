@@ -88,15 +88,21 @@ def is_near(value: int, wanted: int) -> bool:
 
 
 def level(usage: dict[str, int], requests: dict[str, int]) -> int:
-    """Return the usage as a percentage of the requests, or the average without requests."""
+    """Return the usage as a percentage of the requests, or the average without requests. Raises Unknown."""
     total = sum(usage.values())
-    return total * 100 // sum(requests[pod] for pod in usage) if requests else total // len(usage)
+    if not requests:
+        return total // len(usage)
+    requested = sum(requests[pod] for pod in usage)
+    if not requested:
+        raise Unknown("no metrics returned matched known pods")
+    return total * 100 // requested
 
 
 def request_of(pod: Document, resource: str, only: str | None) -> int:
     """Return what the containers of a pod request. Raises Unknown if one requests nothing."""
     total = 0
-    for container in pod["spec"]["containers"]:
+    sidecars = [each for each in Pod.init_containers.of(pod) if each.get("restartPolicy") == "Always"]
+    for container in (*pod["spec"]["containers"], *sidecars):
         if only in (None, container["name"]):
             request = ((container.get("resources") or {}).get("requests") or {}).get(resource)
             if not request:

@@ -11,6 +11,7 @@ from itertools import zip_longest
 from ...kernel.clock import Instant
 from ..document import Document, get
 from ..errors import Problem, invalid, required, unsupported
+from ..quantity import thousandths
 from ..resource import AGE, NAME, Column, Field, Resource, first_few
 
 WINDOW_MAX, PERIOD_MAX = 3600, 1800  # seconds
@@ -128,14 +129,26 @@ class HorizontalPodAutoscaler(Resource):
             target = source_of(metric).get("target")
             if not target:
                 yield required(f"{path}.{field}", "must populate information for the given metric source")
-            elif not any(target.get(each) for each in ("averageUtilization", "averageValue", "value")):
-                yield required(
-                    f"{path}.{field}.target.averageUtilization",
-                    "must set either a target raw value or a target utilization",
-                )
+            else:
+                yield from target_problems(target, f"{path}.{field}.target", metric["type"])
         for direction in ("scaleUp", "scaleDown"):
             rules = get(self.document, f"spec.behavior.{direction}", {})
             yield from rules_problems(rules, f"spec.behavior.{direction}")
+
+
+def target_problems(target: Document, path: str, type_: str) -> Iterator[Problem]:
+    """Validate the target of a metric."""
+    usable = ("averageUtilization", "averageValue", *(() if type_.endswith("Resource") else ("value",)))
+    if all(target.get(field) is None for field in usable):
+        why = "must set either a target raw value or a target utilization"
+        yield required(f"{path}.averageUtilization", why)
+    for field in usable:
+        try:
+            if target.get(field) is not None and thousandths(target[field]) <= 0:
+                why = "must be greater than 0" if field == "averageUtilization" else "must be positive"
+                yield invalid(f"{path}.{field}", target[field], why)
+        except ValueError as error:
+            yield invalid(f"{path}.{field}", target[field], str(error))
 
 
 def rules_problems(rules: Document, path: str) -> Iterator[Problem]:

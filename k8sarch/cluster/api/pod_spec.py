@@ -71,6 +71,10 @@ def defaulted_pod_spec(spec: Document, defaults: Document = POD_DEFAULTS) -> Doc
         containers = spec.get(key)
         if containers:
             filled = [defaulted_container(container) for container in containers]
+            if (
+                defaults is POD_DEFAULTS
+            ):  # not in a template, where the requests follow a change of the limits
+                filled = [with_requests(container) for container in filled]
             if any(map(is_not, filled, containers)):
                 changes[key] = filled
     if not changes and defaults.keys() <= spec.keys():
@@ -87,10 +91,6 @@ def defaulted_container(container: Document) -> Document:
         changes["imagePullPolicy"] = (
             "Always" if "@" not in image and tag in ("", "latest") else "IfNotPresent"
         )
-    resources = container.get("resources") or {}
-    limits, requests = resources.get("limits") or {}, resources.get("requests") or {}
-    if any(name not in requests for name in limits):
-        changes["resources"] = {**resources, "requests": {**limits, **requests}}
     ports = container.get("ports")
     if ports and any("protocol" not in port for port in ports):
         changes["ports"] = [port if "protocol" in port else {**port, "protocol": "TCP"} for port in ports]
@@ -99,6 +99,15 @@ def defaulted_container(container: Document) -> Document:
         if probe and not PROBE_DEFAULTS.keys() <= probe.keys():
             changes[name] = defaulted_probe(probe)
     return {**container, **changes} if changes else container
+
+
+def with_requests(container: Document) -> Document:
+    """The container with its limits in place of missing requests."""
+    resources = container.get("resources") or {}
+    limits, requests = resources.get("limits") or {}, resources.get("requests") or {}
+    if limits.keys() <= requests.keys():
+        return container
+    return {**container, "resources": {**resources, "requests": {**limits, **requests}}}
 
 
 def defaulted_probe(probe: Document) -> Document:

@@ -14,9 +14,9 @@ run 40s
     Container api of pod shop/api-8685bf58ff-bxjvn on worker-2 ended with code 0: its pod was deleted
     Container api of pod shop/api-8685bf58ff-9rn6q on worker-1 ended with code 0: its pod was deleted
     Container api of pod shop/api-8685bf58ff-mxbzh on worker-1 ended with code 0: its pod was deleted
-    Container coredns of pod kube-system/coredns-cc74d4ccf-fcz9q on worker-2 ended with code 137: the kernel killed it, because it used more memory than its limit
-    Container coredns of pod kube-system/coredns-cc74d4ccf-fcz9q on worker-2 ended with code 137: the kernel killed it, because it used more memory than its limit
-    Container coredns of pod kube-system/coredns-cc74d4ccf-fcz9q on worker-2 ended with code 137: the kernel killed it, because it used more memory than its limit
+    Container coredns of pod kube-system/coredns-78bf847f5-fcz9q on worker-2 ended with code 137: the kernel killed it, because it used more memory than its limit
+    Container coredns of pod kube-system/coredns-78bf847f5-fcz9q on worker-2 ended with code 137: the kernel killed it, because it used more memory than its limit
+    Container coredns of pod kube-system/coredns-78bf847f5-fcz9q on worker-2 ended with code 137: the kernel killed it, because it used more memory than its limit
 must Container coredns of pod * ended with code 137: the kernel killed it, because it used more memory than its limit
 
 kubectl patch deployment api -n shop -p '{"spec":{"template":{"spec":{"dnsConfig":{"options":[{"name":"ndots","value":"2"}]}}}}}'

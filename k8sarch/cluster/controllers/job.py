@@ -38,11 +38,17 @@ def job_of_pod(event: Event, cache: Cache) -> Iterable[str]:
     """Return the Job of a pod. If the Job no longer exists, the pod's finalizer must still be removed."""
     pod = event.new or event.old
     assert pod is not None, "an event has at least one version"
+    key = job_key(pod)
+    return () if key is None else (key,)
+
+
+def job_key(pod: Document) -> str | None:
+    """Return the key of the Job that owns a pod, or that owned it and has not counted it."""
     key, metadata = controller_of(pod, "Job"), pod["metadata"]
     if key is not None:
-        return (key,)
+        return key
     name = (metadata.get("labels") or {}).get(JOB_NAME)
-    return (f"{metadata['namespace']}/{name}",) if name and is_tracked(pod) else ()
+    return f"{metadata['namespace']}/{name}" if name and is_tracked(pod) else None
 
 
 def is_tracked(pod: Document) -> bool:
@@ -215,7 +221,12 @@ class Run:
         job = self.job
         if (job.template.get("spec") or {}).get("restartPolicy") != "OnFailure":
             return False
-        restarts = sum(Pod(pod).restarts for pod in self.pods if not is_finished(pod))
+        restarts = sum(
+            status.get("restartCount", 0)
+            for pod in map(Pod, self.pods)
+            if not pod.is_terminal
+            for status in (*pod.init_container_statuses, *pod.container_statuses)
+        )
         return restarts > 0 if job.backoff_limit == 0 else restarts >= job.backoff_limit
 
     def time_left(self) -> Duration | None:
@@ -343,6 +354,7 @@ class JobController(Controller):
             yield from release_orphans(key, cache)
             return
         job = Job(document)
+        yield from release_orphans(key, cache, job.uid)
         if job.is_finished or get(document, "spec.managedBy"):
             return
         run = Run(job, cache, self.failures.get(key, (0, 0)))
@@ -478,18 +490,24 @@ class JobController(Controller):
         return refused_pod_event("jobs", step, message, cache)
 
 
-def release_orphans(key: str, cache: Cache) -> Iterator[Step]:
-    """Remove the finalizers from the pods of a Job that no longer exists."""
-    namespace, _, name = key.partition("/")
-    left = tuple(
-        without_tracking(pod)
-        for pod in cache.group("pods", "namespace", namespace).values()
-        if is_tracked(pod) and (pod["metadata"].get("labels") or {}).get(JOB_NAME) == name
-    )
+def release_orphans(key: str, cache: Cache, uid: str = "") -> Iterator[Step]:
+    """Remove the finalizers from the pods of a Job that no longer exists. `uid`: that of a Job that has its
+    name now."""
+    left = [
+        pod
+        for pod in cache.group("pods", "namespace", key.partition("/")[0]).values()
+        if is_tracked(pod) and job_key(pod) == key and not (uid and owner_uid(pod) in ("", uid))
+    ]
     if left:
-        yield VerifyGone("jobs", key, "")
+        for gone in dict.fromkeys(map(owner_uid, left)) if uid else ("",):
+            yield VerifyGone("jobs", key, gone)
         yield Why(f"Job {key} is gone: its controller releases {counted_in_words(len(left), 'pod')}")
-        yield InParallel(left)
+        yield InParallel(tuple(map(without_tracking, left)))
+
+
+def owner_uid(pod: Document) -> str:
+    """Return the uid of a pod's controller, or an empty text."""
+    return (Pod(pod).controller or {}).get("uid", "")
 
 
 def set_condition(status: Document, type_: str, reason: str, message: str, now: Instant) -> None:

@@ -177,6 +177,7 @@ class StatefulSetController(Controller):
         yield from keep_revision(view, view.template, "controller.kubernetes.io/hash", cache)
         yield from release_pods(document, view, cache)
         yield from keep_claims(members)
+        yield from restore_claims(members)
         if view.management == PARALLEL:
             yield from self.change_all(members)
         else:
@@ -350,6 +351,18 @@ def keep_claims(members: Members) -> Iterator[Step]:
                 wanted = [*others, owner_reference(view)] if is_deleted else others
                 changes = {"metadata": {"ownerReferences": wanted or None}}
                 yield Patch("persistentvolumeclaims", key, changes)
+
+
+def restore_claims(members: Members) -> Iterator[Step]:
+    """Create the missing claims of pending pods. A claim that is deleted can outlast the pod that used it,
+    and disappear only when the next pod exists."""
+    for ordinal, pod in members.pods.items():
+        if ordinal in members.ordinals and Pod.phase.of(pod) == "Pending" and not is_terminating(pod):
+            for claim in members.claims_of(ordinal).values():
+                key = f"{members.view.namespace}/{claim['metadata']['name']}"
+                if key not in members.claims:
+                    yield Why(f"StatefulSet {members.view.key} lacks claim {key}: its controller creates it")
+                    yield Create("persistentvolumeclaims", claim)
 
 
 def event_of(step: Any, cache: Cache, reason: str, outcome: str) -> WriteEvent | None:

@@ -63,6 +63,7 @@ class ContainerWorker:
     exit_code: int = 0
     reason: str = ""  # why it waits, or why it ended if the exit code does not tell
     message: str = ""
+    must_restart: bool = False  # the kubelet stopped it in order to start it again
     retry_at: Instant = 0  # when a failed image pull or start is repeated
     last_words: str = ""  # its termination message, or the runtime's error
     # (id, exit code, reason, started, finished, last words) of the previous instance
@@ -155,6 +156,8 @@ class PodWorker:
             return False
         if container.role == SIDECAR:
             return not self.is_finished
+        if container.must_restart:
+            return True
         if container.role == INIT:
             return container.exit_code != 0 and self.policy != "Never"
         return self.policy == "Always" or self.policy == "OnFailure" and container.exit_code != 0

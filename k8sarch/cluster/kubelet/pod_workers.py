@@ -158,6 +158,7 @@ class PodWorkers:
             if known.spec.get("image") != new.spec.get("image"):
                 known.spec, known.has_image = new.spec, False
                 if known.stage == RUNNING and not worker.is_ending:
+                    known.must_restart = known.role == MAIN
                     self.stop(worker, known, "its image was changed", because)
                     text = f"Container {name} definition changed, will be restarted"
                     self.kubelet.events.note(worker.pod, "Normal", "Killing", text, because)
@@ -401,6 +402,7 @@ class PodWorkers:
         """Prepare an exited container for its next instance."""
         container.last = instance(container)
         container.apply("restart")
+        container.must_restart = False
         container.reason = container.message = ""
 
     def delay_start(self, worker: PodWorker, container: ContainerWorker, reason: str, message: str) -> None:
@@ -451,10 +453,18 @@ class PodWorkers:
         """Send a request to the runtime."""
         self.kubelet.send(self.runtime, message, because)
 
-    def stop(self, worker: PodWorker, container: ContainerWorker, why: str, because: tuple[int, ...]) -> None:
-        """Stop a container within the pod's grace period: run its preStop hook, then ask the runtime."""
+    def stop(
+        self,
+        worker: PodWorker,
+        container: ContainerWorker,
+        why: str,
+        because: tuple[int, ...],
+        grace_seconds: int | None = None,
+    ) -> None:
+        """Stop a container within the grace period, by default the pod's: run its preStop hook, then ask the
+        runtime."""
         container.apply("stop")
-        kubelet, grace = self.kubelet, worker.grace
+        kubelet, grace = self.kubelet, worker.grace if grace_seconds is None else seconds(grace_seconds)
         if container.role == SIDECAR and worker.stops_since is not None:
             grace -= kubelet.now - worker.stops_since
         hook = run_hook(kubelet, worker, container, PRE_STOP)

@@ -11,7 +11,7 @@ from ..runtime.messages import Probe, ProbeResult, ServingChanged
 from .facts import ProbeFailed, ReadinessChanged
 from .pod_actions import STOPPING, ContainerWorker, PodWorker
 from .pod_status import statuses_in
-from .probes import LIVENESS, READINESS, STARTUP, ProbeState, probes_of
+from .probes import KINDS, LIVENESS, READINESS, STARTUP, ProbeState, probes_of
 
 CONTAINERS = "containers"
 
@@ -130,7 +130,9 @@ class Prober:
             if container.allows("stop") and not worker.is_ending:
                 text = f"Container {container.name} failed {probe.kind} probe, will be restarted"
                 kubelet.tell(worker, container, "Killing", text)
-                kubelet.pods.stop(worker, container, f"its {probe.kind} probe failed", because)
+                container.must_restart = worker.policy != "Never"
+                grace = container.spec[KINDS[probe.kind]].get("terminationGracePeriodSeconds")
+                kubelet.pods.stop(worker, container, f"its {probe.kind} probe failed", because, grace)
             return
         if probe.kind == READINESS:
             fact = ReadinessChanged(

@@ -103,12 +103,13 @@ class Volumes:
                 continue
             volume = volumes.get(each["name"], {})
             is_made = any(kind in volume for kind in MADE)
+            claim = volume.get("persistentVolumeClaim") or {}
             mounts.append(
                 Mount(
                     each["mountPath"],
                     self.key_of(worker, volume),
                     self.files_of(worker, volume),
-                    is_made or bool(each.get("readOnly")),
+                    is_made or bool(each.get("readOnly") or claim.get("readOnly")),
                     expansion.of(each.get("subPathExpr") or "", values) or each.get("subPath") or "",
                 )
             )

@@ -58,6 +58,7 @@ PROGRAMS = {  # program of an image → other commands in such an image
     "python3": "python pip pip3",
 }
 API_SERVER = BUILT_IN["kubernetes.default"]
+API_ENDPOINT = "192.168.1.1", 6443  # of the first API server
 OUTSIDE = "203.0.113.10"  # the address of every host on the internet (RFC 5737)
 PUBLIC = re.compile(r"^[a-z0-9.-]+\.(com|org|net|io|edu|gov|ch|de|uk|eu)\.?$")
 NAMES_MAX = 50  # of one container, whose lookups are recorded
@@ -203,6 +204,8 @@ class Surroundings:
         found = resolve(self.containers, self.resolver, name, self.ip)
         if found is None and PUBLIC.search(name.lower()) and self.has_dns:
             found = Found(name, (OUTSIDE,))
+        elif found is not None and not found.addresses and PUBLIC.search(found.name):  # an ExternalName
+            found = found._replace(addresses=(OUTSIDE,))
         self.record_lookup(name, found)
         return (name, ()) if found is None else (found.name, found.addresses)
 
@@ -225,10 +228,14 @@ class Surroundings:
 
     def reaches(self, address: str) -> bool:
         """Return whether an address is reachable."""
-        return (
-            address.startswith(("127.", OUTSIDE))
-            or connect(self.containers, self.ip, address, 0).error != TIMED_OUT
-        )
+        if address == OUTSIDE:
+            return self.may_leave(address, 0)
+        return address.startswith("127.") or connect(self.containers, self.ip, address, 0).error != TIMED_OUT
+
+    def may_leave(self, address: str, port: int) -> bool:
+        """Return whether the NetworkPolicies allow a connection to an address that is not a pod's."""
+        policies = dataplane_of(self.containers).policies
+        return policies is None or policies.cause_of_refusal(self.ip, address, port, "TCP") is None
 
     def server_at(self, host: str, port: int) -> tuple[Files, ContainerConfig] | str:
         """Return files and configuration of the container that serves a port, or why there is none."""
@@ -252,6 +259,11 @@ class Surroundings:
         if address.startswith("127."):
             reply = self.containers.programs.respond(self.ip, port, self.ip, path, "", request.content)
             return reply._replace(address=address)
+        if address in (OUTSIDE, API_SERVER):
+            # policies apply after the address of a Service was replaced
+            target = API_ENDPOINT if address == API_SERVER else (address, port)
+            if not self.may_leave(*target):
+                return Reply(error=TIMED_OUT, address=address)
         if address == OUTSIDE:
             text = f"<!DOCTYPE html>\n<title>{host}</title>\n"
             return Reply(200 if port in (80, 443) else 0, text, address=address, took=ms(50))

@@ -1,6 +1,6 @@
 """Service: a stable address for a changing set of pods."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from ...kernel.clock import Instant
 from ..document import Document, get
@@ -14,6 +14,7 @@ TYPES = ("ClusterIP", "NodePort", "LoadBalancer", "ExternalName")
 OUTSIDE = ("NodePort", "LoadBalancer")  # types that clients outside the cluster can reach
 AFFINITY_TIMEOUT = 10_800  # seconds; default of sessionAffinityConfig.clientIP.timeoutSeconds
 AFFINITIES = ("ClientIP", "None")
+TRAFFIC_POLICIES = ("Cluster", "Local")
 ADDRESS_CLAIMS, PORT_CLAIMS = "/registry/ipaddresses/", "/registry/ranges/servicenodeports/"
 
 
@@ -160,8 +161,18 @@ class Service(Resource):
         affinity = self.document["spec"].get("sessionAffinity")
         if affinity not in AFFINITIES:
             yield unsupported("spec.sessionAffinity", affinity, AFFINITIES)
-        if self.type == "ExternalName" and not self.document["spec"].get("externalName"):
-            yield required("spec.externalName")
+        if self.type == "ExternalName":
+            name = (self.document["spec"].get("externalName") or "").removesuffix(".")
+            if not name:
+                yield required("spec.externalName")
+            elif wrong := name_problem(name, "subdomain", "spec.externalName"):
+                yield wrong
+        if self.type in OUTSIDE and self.cluster_ip == "None":
+            yield invalid("spec.clusterIPs[0]", "None", f"may not be set to 'None' for {self.type} services")
+        for field in ("externalTrafficPolicy", "internalTrafficPolicy"):
+            if (self.document["spec"].get(field) or "Cluster") not in TRAFFIC_POLICIES:
+                yield unsupported(f"spec.{field}", self.document["spec"][field], TRAFFIC_POLICIES)
+        yield from duplicate_ports(self.ports)
         yield from label_problems(self.selector, "spec.selector")
         yield from family_problems(self.document["spec"])
         policy = self.document["spec"].get("externalTrafficPolicy")
@@ -206,6 +217,18 @@ def family_problems(spec: Document) -> Iterator[Problem]:
             yield invalid(f"spec.ipFamilies[{number}]", family, "not configured on this cluster")
 
 
+def duplicate_ports(ports: Sequence[Document]) -> Iterator[Problem]:
+    """Validate that each port and each node port is used once for a protocol."""
+    seen: dict[tuple[str, str, int], bool] = {}
+    for number, port in enumerate(ports):
+        for field, path in (("port", ""), ("nodePort", ".nodePort")):
+            if port.get(field):
+                key = field, port.get("protocol", "TCP"), port[field]
+                if key in seen:
+                    yield duplicate(f"spec.ports[{number}]{path}", port[field])
+                seen[key] = True
+
+
 def service_port_problems(port: Document, path: str, several: bool, names: list[str]) -> Iterator[Problem]:
     """Validate a port. `names` are the names used so far; this port's name is added."""
     name = port.get("name") or ""
@@ -224,3 +247,5 @@ def service_port_problems(port: Document, path: str, several: bool, names: list[
     target = port.get("targetPort")
     if isinstance(target, int):
         yield from port_problems(target, f"{path}.targetPort")
+    elif target and target.isdecimal():  # a number in quotes is a name
+        yield invalid(f"{path}.targetPort", target, "must contain at least one letter (a-z)")

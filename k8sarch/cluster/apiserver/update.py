@@ -8,7 +8,7 @@ Simplified: a PUT never creates an object. A write of /status does not change me
 """
 
 from ..api.custom_kinds import CustomResource
-from ..api.document import Document, get, sharing
+from ..api.document import Document, get, sharing, without
 from ..api.errors import (
     BadRequest,
     Conflict,
@@ -280,10 +280,11 @@ def binding_outcome(
         "lastProbeTime": None,
         "lastTransitionTime": timestamp(context.now),
     }
+    status = without(current.get("status") or {}, "nominatedNodeName")
     return Write(
         {
             **current,
             "spec": {**current["spec"], "nodeName": node},
-            "status": {**(current.get("status") or {}), "conditions": [*others, scheduled]},
+            "status": {**status, "conditions": [*others, scheduled]},
         }
     )

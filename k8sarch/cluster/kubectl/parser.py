@@ -73,7 +73,7 @@ SHORT = {
     "p": "patch",
     "w": "watch",
 }
-EVERYWHERE = ("namespace", "as", "token", "insecure-skip-tls-verify", "help")
+EVERYWHERE = ("namespace", "as", "as-group", "token", "insecure-skip-tls-verify", "help")
 # Verbs that this terminal does not support, and why
 UNSUPPORTED = {
     "certificate": "no certificates are signed here",
@@ -200,6 +200,8 @@ def arguments_of(line: str, words: list[str], verbs: Mapping[str, Any]) -> Argum
         raise UsageError(f"Usage:\n  {verbs[verb].usage}", 0)
     if not verbs[verb].takes_command:
         plain, command = plain + command, []
+    if "as-group" in flags and not flags.get("as"):
+        raise UsageError("error: requesting uid, groups or user-extra without impersonating a user")
     return Arguments(line, verb, plain, flags, [], command, repeated)
 
 

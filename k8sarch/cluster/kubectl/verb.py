@@ -41,10 +41,13 @@ class OtherUser(Client):
     """Sends kubectl's requests as another user: with `--as`, which kubernetes-admin may do, or with the token
     of a service account (`--token`)."""
 
-    def __init__(self, client: Client, user: str, token: str) -> None:
+    def __init__(self, client: Client, user: str, token: str, groups: list[str]) -> None:
         self.client = client
         self.user = user or client.user
-        self.token = token
+        self.options = {"token": token} if token else {}
+        if groups:  # they do not follow from the name
+            self.user = client.user
+            self.options |= {"impersonateUser": user, "impersonateGroups": ",".join(groups)}
 
     def call(
         self,
@@ -69,9 +72,9 @@ class OtherUser(Client):
 
     @contextmanager
     def identified(self, options: dict | None) -> Iterator[dict]:
-        """Lend the client the other user's name, and add the token to the options of a request."""
+        """Lend the client the other user's name, and add its token and groups to a request's options."""
         own, self.client.user = self.client.user, self.user
-        yield {**(options or {}), **({"token": self.token} if self.token else {})}
+        yield {**(options or {}), **self.options}
         self.client.user = own
 
     def close_watch(self, informer: Any) -> None:
@@ -113,7 +116,8 @@ class Verb:
     def __init__(self, kubectl, arguments: Arguments) -> None:
         self.kubectl = kubectl
         user, token = arguments.flags.get("as", ""), arguments.flags.get("token", "")
-        self.client = OtherUser(kubectl.client, user, token) if user or token else kubectl.client
+        groups = arguments.values("as-group")
+        self.client = OtherUser(kubectl.client, user, token, groups) if user or token else kubectl.client
         self.arguments = arguments
         self.run: Any = None  # the `Run` of a command in a script; see script.py
         self.streams: list[Any] = []  # its open watches; see stream.py

@@ -112,7 +112,9 @@ class Set(Verb):
             account = {"spec": {"serviceAccountName": self.value}}
             self.change(kind, name, {"spec": {"template": account}} if template else account, SAID[self.what])
             return
-        containers = (template["spec"] if template else spec).get("containers") or []
+        pod = template["spec"] if template else spec
+        fields = ("containers", "initContainers") if self.what == "image" else ("containers",)
+        containers = [each for field in fields for each in pod.get(field) or ()]
         if self.arguments.has("list"):
             self.show_variables(kind, name, containers)
             return
@@ -120,15 +122,19 @@ class Set(Verb):
         named = self.arguments.flags.get("containers", "*")
         if self.what == "image" and not self.knows_all(containers):
             return
-        changed = [
-            patch
-            for each in containers
-            if self.what == "image" or named in ("*", each["name"])
-            if (patch := change[self.what](each))
-        ]
-        if changed:
-            order = [{"name": each["name"]} for each in containers]
-            patch = {"spec": {"$setElementOrder/containers": order, "containers": changed}}
+        changes: Document = {}
+        for field in fields:
+            changed = [
+                patch
+                for each in pod.get(field) or ()
+                if self.what == "image" or named in ("*", each["name"])
+                if (patch := change[self.what](each))
+            ]
+            if changed:
+                order = [{"name": each["name"]} for each in pod[field]]
+                changes |= {f"$setElementOrder/{field}": order, field: changed}
+        if changes:
+            patch = {"spec": changes}
             self.change(kind, name, {"spec": {"template": patch}} if template else patch, SAID[self.what])
 
     def select(self, kind: type[Resource], name: str, old: Document) -> None:

@@ -6,7 +6,8 @@ etcd compares last: the key must be unchanged since it was read, or still be fre
 Source: apiserver `pkg/server/config.go` (DefaultBuildHandlerChain), `pkg/registry/generic/registry/store.go`
 (Update compares the version after the mutating admission and before BeforeUpdate and the validating
 admission).
-Simplified: there is no impersonation, audit, priority and fairness, or validating phase of admission.
+Simplified: there is no stage for impersonation, audit, priority and fairness, or the validating phase of
+admission.
 """
 
 from ..api.errors import StatusError

@@ -3,7 +3,9 @@
 `connect` applies the packet rules of the source node, and returns the pod that the packets reach. It does not
 check whether a program listens there.
 
-Simplified: the result is known at once, even if a real connection would time out.
+Simplified: the result is known at once, even if a real connection would time out. A pod with
+`hostNetwork` still has an address of its own. Neither it nor a `hostPort` can be reached at the address of
+the node; only the scheduler respects these ports. Containers of one pod can listen on the same port.
 """
 
 from typing import NamedTuple

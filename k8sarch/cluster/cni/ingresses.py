@@ -3,7 +3,8 @@
 Source: kubernetes.io/docs/concepts/services-networking/ingress (path types, host names with a wildcard).
 
 Simplified: one controller serves the Ingresses of all classes, and ImplementationSpecific means Prefix.
-Annotations, such as those that rewrite paths, have no effect.
+Annotations, such as those that rewrite paths, have no effect. A Service of the type ExternalName cannot be
+a backend.
 """
 
 from collections.abc import Iterable

@@ -7,7 +7,8 @@ node status. A pod can start when its volumes are in that list, and in status.vo
 Source: pkg/kubelet/volumemanager (volume_manager.go, populator/desired_state_of_world_populator.go,
 reconciler), pkg/volume/util/operationexecutor/operation_generator.go (VerifyControllerAttachedVolume).
 
-Simplified: a pod on a node that is cut off keeps its disk after this was detached by force.
+Simplified: a pod on a node that is cut off keeps its disk after this was detached by force. A volume with
+the mode Block is mounted as a folder, and `volumeDevices` have no effect.
 """
 
 from typing import Any

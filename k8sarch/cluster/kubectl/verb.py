@@ -20,6 +20,7 @@ from ..kernel.journal import merge
 from .parser import Arguments, Target, UsageError, kind_of, targets
 from .printers import full_name
 
+NONE_FOUND = "No resources found"
 # The API server reports a time-out after 60 s. kubectl itself would wait forever.
 REQUEST_TIMEOUT = seconds(75)
 TIMEOUT_MAX = minutes(60)  # of --timeout; until then, the command is part of every saved cluster
@@ -126,6 +127,7 @@ class Verb:
         self.printed: list[str] = []
         self.errors: list[str] = []  # error messages, printed at the end
         self.has_failed = False
+        self.has_found = False  # whether the selector matched an object of any kind
         self.refusal_causes: tuple[int, ...] = ()  # causes of the refusals, latest first
         self.pending = 0  # number of pending replies
 
@@ -205,8 +207,10 @@ class Verb:
         if reply.ok:
             for document in reply.body["items"]:
                 self.visit(kind, document["metadata"]["name"])
-            if not reply.body["items"]:
-                self.errors.append("No resources found")
+            self.has_found = self.has_found or bool(reply.body["items"])
+            self.errors = [text for text in self.errors if text != NONE_FOUND]
+            if not self.has_found:
+                self.errors.append(NONE_FOUND)
         else:
             self.print_refusal(reply)
         self.request_done()

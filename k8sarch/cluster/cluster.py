@@ -69,7 +69,7 @@ class Cluster:
         spec, beginning = self.spec, self.world.because
         members = tuple(f"{name}/etcd" for name in spec.control_plane_names())
         servers = tuple(f"{name}/api-server" for name in spec.control_plane_names())
-        content = first_objects((SHOP,) if spec.app == "shop" else ())
+        content = first_objects((SHOP,) if spec.app == "shop" else (), spec.control_planes)
         expire = seconds(spec.certificates)
         machines = []
         for number, name in enumerate(spec.control_plane_names(), start=1):

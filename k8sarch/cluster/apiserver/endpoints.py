@@ -11,13 +11,15 @@ from collections.abc import Iterator
 from ..api.document import Document, key_of
 from ..api.resources import Service
 from ..api.resources.endpointslice import SERVICE_NAME
+from ..api.resources.service import API_ADDRESS
 from .watch_cache import Cached, Selection, WatchCache
 
 MANAGED_BY = {"endpoints.kubernetes.io/managed-by": "endpoint-controller"}
+NOT_MIRRORED = {"endpointslice.kubernetes.io/skip-mirror": "true"}  # of `kubernetes`, which has its own slice
 
 
 def computed_endpoints(cache: WatchCache, selection: Selection) -> Iterator[tuple[str, Cached]]:
-    """Yield the key and the Endpoints of every selected Service with a selector."""
+    """Yield the key and the Endpoints of every selected Service with a selector, and of `kubernetes`."""
     slices: dict[str, list[Document]] = {}
     for document in cache.all("endpointslices"):
         if document["addressType"] != "IPv4":
@@ -25,7 +27,7 @@ def computed_endpoints(cache: WatchCache, selection: Selection) -> Iterator[tupl
         name = (document["metadata"].get("labels") or {}).get(SERVICE_NAME)
         slices.setdefault(f"{document['metadata']['namespace']}/{name}", []).append(document)
     for service in cache.all("services"):
-        if service["spec"].get("selector"):
+        if service["spec"].get("selector") or service["spec"].get("clusterIP") == API_ADDRESS:
             key = key_of(service)
             endpoints = endpoints_of(Service(service), slices.get(key, []))
             if selection.takes(endpoints):
@@ -44,7 +46,7 @@ def endpoints_of(service: Service, slices: list[Document]) -> Document:
             "uid": service.uid,
             "resourceVersion": str(max(versions)),
             "creationTimestamp": service.creation_timestamp,
-            "labels": {**service.labels, **MANAGED_BY},
+            "labels": {**service.labels, **MANAGED_BY} if service.selector else NOT_MIRRORED,
         },
         "subsets": [
             subset_of(each)

@@ -3,15 +3,17 @@
 All clusters share these documents.
 
 Simplified: upstream, the components create these objects in the first second. The CA certificate is a
-placeholder, because connections are not encrypted. Only a cluster of `runcluster` starts with the Service
-`kubernetes`, and nothing restores it or the default roles after a deletion.
+placeholder, because connections are not encrypted. The Service `kubernetes` always lists all API servers, and
+nothing restores it or the default roles after a deletion.
 """
 
 from functools import cache
 
 from ..api.document import Document
 from ..api.resources import BY_KIND
+from ..api.resources.endpointslice import SERVICE_NAME
 from ..api.resources.priorityclass import SYSTEM_CLASSES
+from ..api.resources.service import API_ADDRESS, API_PORT, api_server_address
 from ..api.resources.serviceaccount import namespace_objects
 from ..api.resources.storageclass import WAIT
 from ..api.times import timestamp
@@ -38,6 +40,20 @@ NETWORK_STORAGE = {
     "allowVolumeExpansion": True,
     "volumeBindingMode": WAIT,
 }
+API_SERVICE = {
+    "apiVersion": "v1",
+    "kind": "Service",
+    "metadata": {
+        "name": "kubernetes",
+        "namespace": "default",
+        "labels": {"component": "apiserver", "provider": "kubernetes"},
+    },
+    "spec": {
+        "clusterIP": API_ADDRESS,
+        "clusterIPs": [API_ADDRESS],
+        "ports": [{"name": "https", "port": 443, "targetPort": API_PORT}],
+    },
+}
 DUTIES = {
     "system-cluster-critical": "run in the cluster, but can be moved to another node if necessary.",
     "system-node-critical": "not be moved from their current node.",
@@ -55,11 +71,26 @@ def priority_class(name: str, value: int) -> Document:
     }
 
 
+def api_slice(control_planes: int) -> Document:
+    """The EndpointSlice of the Service `kubernetes`."""
+    return {
+        "apiVersion": "discovery.k8s.io/v1",
+        "kind": "EndpointSlice",
+        "metadata": {"name": "kubernetes", "namespace": "default", "labels": {SERVICE_NAME: "kubernetes"}},
+        "addressType": "IPv4",
+        "endpoints": [
+            {"addresses": [api_server_address(number)], "conditions": {"ready": True}}
+            for number in range(1, control_planes + 1)
+        ],
+        "ports": [{"name": "https", "port": API_PORT, "protocol": "TCP"}],
+    }
+
+
 @cache
-def first_objects(namespaces: tuple[str, ...]) -> tuple[KeyValue, ...]:
+def first_objects(namespaces: tuple[str, ...], control_planes: int = 1) -> tuple[KeyValue, ...]:
     """The entries in etcd. `namespaces`: those that exist from the start, besides the system's."""
     documents = [priority_class(name, value) for name, value in SYSTEM_CLASSES.items()]
-    documents += [DEFAULT_STORAGE, NETWORK_STORAGE, *DEFAULT_ROLES]
+    documents += [DEFAULT_STORAGE, NETWORK_STORAGE, *DEFAULT_ROLES, API_SERVICE, api_slice(control_planes)]
     for namespace in (*SYSTEM_NAMESPACES, *namespaces):
         documents += namespace_objects(namespace)
     return tuple(map(stored, documents))

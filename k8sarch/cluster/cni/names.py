@@ -15,6 +15,7 @@ from functools import lru_cache
 from ipaddress import AddressValueError, IPv4Address
 from typing import NamedTuple
 
+from ..api.resources.service import API_ADDRESS
 from ..kernel.clock import seconds
 from ..kernel.component import Component
 from ..kernel.journal import Causes
@@ -27,8 +28,8 @@ DNS_SERVICE = "kube-system/kube-dns"
 LOOKUP_TIMEOUT = seconds(10)  # two attempts of 5 s, as in resolv.conf(5)
 ALIASES_MAX = 8  # maximum length of a chain of external names
 NAME_MAX = 253
-# Services of every cluster; here they have no API object
-BUILT_IN = {"kubernetes.default": "10.96.0.1", "kube-dns.kube-system": DNS_SERVER}
+# Services whose names are found even if they have no API object
+BUILT_IN = {"kubernetes.default": API_ADDRESS, "kube-dns.kube-system": DNS_SERVER}
 
 
 class Found(NamedTuple):

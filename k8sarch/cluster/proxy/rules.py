@@ -4,10 +4,11 @@ These are the ready endpoints. If there are none, endpoints that are terminating
 
 Source: pkg/proxy/topology.go, CategorizeEndpoints.
 
-Simplified: topology hints are ignored.
+Simplified: topology hints are ignored. The Service `kubernetes` has no rules; pods reach the API servers
+without them.
 """
 
-from ..api.resources.service import AFFINITY_TIMEOUT
+from ..api.resources.service import AFFINITY_TIMEOUT, API_ADDRESS
 from ..cni.dataplane import Policy
 from ..cni.packets import Endpoint
 from ..kernel.clock import seconds
@@ -59,6 +60,6 @@ def policy_of(service: dict) -> Policy | None:
 
 
 def has_rules(service: dict) -> bool:
-    """Return whether a Service needs rules. Headless Services and external names do not."""
+    """Return whether a Service needs rules. Headless Services, external names and `kubernetes` do not."""
     spec = service.get("spec") or {}
-    return spec.get("type") != "ExternalName" and spec.get("clusterIP") != "None"
+    return spec.get("type") != "ExternalName" and spec.get("clusterIP") not in ("None", API_ADDRESS)

@@ -9,6 +9,7 @@ from datetime import datetime, timedelta
 from types import MappingProxyType
 from typing import Any
 
+from ..api.resources.service import API_PORT, api_server_address
 from ..api.times import EPOCH
 from ..apiserver.direct_reads import read_api
 from ..cni.address_plan import DNS_SERVER
@@ -58,7 +59,7 @@ PROGRAMS = {  # program of an image → other commands in such an image
     "python3": "python pip pip3",
 }
 API_SERVER = BUILT_IN["kubernetes.default"]
-API_ENDPOINT = "192.168.1.1", 6443  # of the first API server
+API_ENDPOINT = api_server_address(1), API_PORT
 OUTSIDE = "203.0.113.10"  # the address of every host on the internet (RFC 5737)
 PUBLIC = re.compile(r"^[a-z0-9.-]+\.(com|org|net|io|edu|gov|ch|de|uk|eu)\.?$")
 NAMES_MAX = 50  # of one container, whose lookups are recorded

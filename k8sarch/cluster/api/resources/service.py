@@ -16,6 +16,12 @@ AFFINITY_TIMEOUT = 10_800  # seconds; default of sessionAffinityConfig.clientIP.
 AFFINITIES = ("ClientIP", "None")
 TRAFFIC_POLICIES = ("Cluster", "Local")
 ADDRESS_CLAIMS, PORT_CLAIMS = "/registry/ipaddresses/", "/registry/ranges/servicenodeports/"
+API_ADDRESS, API_PORT = "10.96.0.1", 6443  # the cluster IP of the Service `kubernetes`, and its target port
+
+
+def api_server_address(number: int) -> str:
+    """The address of an API server, counted from 1."""
+    return f"192.168.1.{number}"
 
 
 def external_cell(service: "Service", now: Instant) -> str:

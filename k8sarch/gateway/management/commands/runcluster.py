@@ -50,7 +50,7 @@ class Command(BaseCommand):
                     "zones": options["zones"],
                     "seed": options["seed"],
                     "app": options["app"],
-                    "objects": system_services(options["control_planes"]),
+                    "objects": system_services(),
                 },
                 WORKERS_MAX,
             )

@@ -20,6 +20,7 @@ from ..kernel.journal import merge
 from .parser import Arguments, Target, UsageError, kind_of, targets
 from .printers import full_name
 
+NONE_FOUND = "No resources found"
 # The API server reports a time-out after 60 s. kubectl itself would wait forever.
 REQUEST_TIMEOUT = seconds(75)
 TIMEOUT_MAX = minutes(60)  # of --timeout; until then, the command is part of every saved cluster
@@ -41,10 +42,13 @@ class OtherUser(Client):
     """Sends kubectl's requests as another user: with `--as`, which kubernetes-admin may do, or with the token
     of a service account (`--token`)."""
 
-    def __init__(self, client: Client, user: str, token: str) -> None:
+    def __init__(self, client: Client, user: str, token: str, groups: list[str]) -> None:
         self.client = client
         self.user = user or client.user
-        self.token = token
+        self.options = {"token": token} if token else {}
+        if groups:  # they do not follow from the name
+            self.user = client.user
+            self.options |= {"impersonateUser": user, "impersonateGroups": ",".join(groups)}
 
     def call(
         self,
@@ -69,9 +73,9 @@ class OtherUser(Client):
 
     @contextmanager
     def identified(self, options: dict | None) -> Iterator[dict]:
-        """Lend the client the other user's name, and add the token to the options of a request."""
+        """Lend the client the other user's name, and add its token and groups to a request's options."""
         own, self.client.user = self.client.user, self.user
-        yield {**(options or {}), **({"token": self.token} if self.token else {})}
+        yield {**(options or {}), **self.options}
         self.client.user = own
 
     def close_watch(self, informer: Any) -> None:
@@ -113,7 +117,8 @@ class Verb:
     def __init__(self, kubectl, arguments: Arguments) -> None:
         self.kubectl = kubectl
         user, token = arguments.flags.get("as", ""), arguments.flags.get("token", "")
-        self.client = OtherUser(kubectl.client, user, token) if user or token else kubectl.client
+        groups = arguments.values("as-group")
+        self.client = OtherUser(kubectl.client, user, token, groups) if user or token else kubectl.client
         self.arguments = arguments
         self.run: Any = None  # the `Run` of a command in a script; see script.py
         self.streams: list[Any] = []  # its open watches; see stream.py
@@ -122,6 +127,7 @@ class Verb:
         self.printed: list[str] = []
         self.errors: list[str] = []  # error messages, printed at the end
         self.has_failed = False
+        self.has_found = False  # whether the selector matched an object of any kind
         self.refusal_causes: tuple[int, ...] = ()  # causes of the refusals, latest first
         self.pending = 0  # number of pending replies
 
@@ -201,8 +207,10 @@ class Verb:
         if reply.ok:
             for document in reply.body["items"]:
                 self.visit(kind, document["metadata"]["name"])
-            if not reply.body["items"]:
-                self.errors.append("No resources found")
+            self.has_found = self.has_found or bool(reply.body["items"])
+            self.errors = [text for text in self.errors if text != NONE_FOUND]
+            if not self.has_found:
+                self.errors.append(NONE_FOUND)
         else:
             self.print_refusal(reply)
         self.request_done()

@@ -73,6 +73,7 @@ class Known:
         self.ended: dict[str, bool] = {}  # pods that were counted as ended
         self.tainted_at: dict[str, dict[tuple, Instant]] = {}  # node → taint → since when
         self.no_execute: dict[str, Instant] = {}  # node → since when it is tainted so without a break
+        self.last_no_execute: dict[str, tuple[Instant, Instant]] = {}  # the same for the time before
         self.unready: dict[
             str, tuple[Instant, str]
         ] = {}  # pods that must leave the endpoints: uid → since, key
@@ -358,6 +359,9 @@ def evictions_wait(known: Known, change: Change) -> Sentences:
             return
         node = fact.document["spec"].get("nodeName")
         since = known.no_execute.get(node)
+        begun, ended = known.last_no_execute.get(node, (0, 0))
+        if ended - begun >= TOLERATION and known.now - ended < PATIENCE:
+            return  # the controller had not yet seen that the taint was removed
         tolerates = all(
             each.get("tolerationSeconds") in (None, 300)
             for each in fact.document["spec"].get("tolerations") or ()
@@ -391,8 +395,8 @@ def keeps_objects(known: Known, change: Change) -> Sentences:
             known.tainted_at[fact.name] = {taint: old.get(taint, at) for taint, at in taints.items()}
             if any(effect == "NoExecute" for _, effect in taints):
                 known.no_execute.setdefault(fact.name, change.at)  # one taint may take the place of another
-            else:
-                known.no_execute.pop(fact.name, None)
+            elif fact.name in known.no_execute:
+                known.last_no_execute[fact.name] = known.no_execute.pop(fact.name), change.at
         elif fact.resource == "pods":
             if fact.verb == "deleted" or is_active(fact.document) and is_ready(fact.document):
                 known.unready.pop(fact.uid, None)

@@ -247,3 +247,15 @@ def test_no_mutator_works_on_a_guarded_document(change):
     with pytest.raises(Mutated):
         change(document)
     assert repr(document) == before
+
+
+def test_a_cluster_can_be_saved_and_freed_during_a_request_as_another_user():
+    tape = Tape(ClusterSpec(), ((seconds(30), "kubectl get pods --watch --as=kubernetes-admin"),))
+    cluster = tape.play(seconds(30))
+
+    again = Cluster.from_checkpoint(cluster.checkpoint())
+    for each in (cluster, again):
+        each.run(seconds(35))
+
+    assert again.digest == cluster.digest
+    again.dismantle()

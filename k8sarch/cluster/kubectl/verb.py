@@ -82,6 +82,10 @@ class OtherUser(Client):
         """End a watch."""
         self.client.close_watch(informer)
 
+    def __getstate__(self) -> tuple[dict, dict]:
+        """Pickle would take the properties below for the slots of a Client, and could not restore them."""
+        return vars(self), {"user": self.user}
+
     @property
     def informers(self) -> list[Any]:  # type: ignore[override]
         """The watches of the connection."""

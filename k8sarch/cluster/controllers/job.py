@@ -24,7 +24,7 @@ from .facts import counted_in_words
 from .job_indexes import indexes_from, indexes_text
 from .job_policies import failure_action, met_success_rule
 from .ownership import new_pod, pod_event, refused_pod_event
-from .plan import Create, Delete, InParallel, Patch, Requeue, Step, VerifyGone, Why, WriteEvent
+from .plan import Create, Delete, InParallel, Patch, Requeue, Step, Update, VerifyGone, Why, WriteEvent
 from .replicaset import deletion_rank
 
 BURST_MAX = 500
@@ -465,9 +465,9 @@ class JobController(Controller):
         if tracked:
             yield Why(f"Job {job.key} counts {counted_in_words(len(tracked), 'finished pod')}")
             status["uncountedTerminatedPods"] = {part: uids for part, uids in uncounted.items() if uids}
-            yield from status_patch(job.key, old, tidy(status))
-            old = tidy(status)
+            yield from status_update(document, tidy(status))
             yield InParallel(tuple(map(without_tracking, tracked)))
+            return  # the changed pods bring the Job back, with its new resourceVersion
         for part, uids in uncounted.items():
             status[part] += len(uids)
         status["uncountedTerminatedPods"] = {}
@@ -477,7 +477,7 @@ class JobController(Controller):
             set_condition(status, ended, *verdict[1:], run.now)
             if not ends_badly:
                 status["completionTime"] = timestamp(run.now)
-        yield from status_patch(job.key, old, tidy(status))
+        yield from status_update(document, tidy(status))
         if ended == "Complete":
             yield WriteEvent(document, "Normal", "Completed", "Job completed")
         elif ended and verdict is not None:
@@ -491,8 +491,8 @@ class JobController(Controller):
 
 
 def release_orphans(key: str, cache: Cache, uid: str = "") -> Iterator[Step]:
-    """Remove the finalizers from the pods of a Job that no longer exists. `uid`: that of a Job that has its
-    name now."""
+    """Remove the finalizers from the pods of a deleted Job. If a new Job has the same name, `uid` is its
+    uid."""
     left = [
         pod
         for pod in cache.group("pods", "namespace", key.partition("/")[0]).values()
@@ -558,12 +558,8 @@ def tidy(status: Document) -> Document:
     return {key: value for key, value in status.items() if value or key not in empty}
 
 
-def status_patch(key: str, old: Document, new: Document) -> Iterator[Step]:
-    """Return the step that changes a Job's status from `old` to `new`, if they differ."""
-    changes = {name: value for name, value in new.items() if old.get(name) != value}
-    changes.update(dict.fromkeys((name for name in old if name not in new), None))
-    part = "uncountedTerminatedPods"
-    if part in changes and part in new:
-        changes[part] = {**dict.fromkeys(old.get(part) or (), None), **new[part]}
-    if changes:
-        yield Patch("jobs", key, {"status": changes}, "status")
+def status_update(document: Document, status: Document) -> Iterator[Step]:
+    """Return the step that writes a Job's status, if it has changed. Unlike a patch, an update is refused if
+    it arrives late, so it cannot list a pod that was counted in the meantime."""
+    if status != (document.get("status") or {}):
+        yield Update("jobs", {**document, "status": status}, "status")

@@ -23,6 +23,8 @@ must sum *Failed*
 
 why job/sum
     24.6 s The Job controller changed Job default/sum: failed
+    beside: 24.6 s The Job controller changed Job default/sum
+    24.6 s The Job controller changed Pod default/sum-wfbch: status changed
     24.6 s The kubelet of worker-1 reported default/sum-wfbch: Failed
     beside: 22.0 s The scheduler bound default/sum-wfbch to worker-1
     24.6 s Container sum of pod default/sum-wfbch on worker-1 ended with code 1: it ended by itself

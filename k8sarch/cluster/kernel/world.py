@@ -46,7 +46,7 @@ class Calm(Protocol):
         """Time is about to pass. Add the messages of the work to `wire`, if they are being recorded."""
 
     def catch_up(self) -> None:
-        """Time has stopped. Bring up to date whatever the work changes, because somebody may look."""
+        """The run has ended. Apply the effects of the work, because the state may now be read."""
 
     def end(self) -> None:
         """A machine, cable or process has changed. Go on with events."""
@@ -122,7 +122,8 @@ class World:
         at_once, soon, later = self.agenda.at_once, self.agenda.soon, self.agenda.later
         if self.calm is not None:
             self.calm.show()
-        for happened in range(events_max):  # noqa: B007 - it is returned
+        happened = 0
+        while happened < events_max:
             heap = soon if soon and (not later or soon[0] < later[0]) else later
             if at_once:
                 entry = heappop(heap) if heap and heap[0][0] <= self.now else at_once.popleft()
@@ -136,8 +137,7 @@ class World:
                 function(argument)
             elif owner.alive == FROZEN:
                 owner.backlog.append((function, argument, self.because))
-        else:
-            happened = events_max
+            happened += 1
         if self.calm is not None:
             self.calm.catch_up()
         return happened
@@ -288,7 +288,7 @@ class World:
 
     def arrive(self, parcel: tuple) -> None:
         """Deliver a message at the end of its route."""
-        sender, to, message, via, sent, route, owner = parcel
+        sender, to, message, via, _, route, _ = parcel
         component = route.at_target.get(route.process)
         if (component is None and self.is_dark(route.target)) or (
             via is not None and route.hop_process not in route.at_hop
@@ -301,8 +301,15 @@ class World:
             if not isinstance(message, (ConnectionRefused, ConnectionClosed)):
                 self.post(to, sender, ConnectionRefused(to, message), self.because, via)
         elif component.alive == FROZEN:
-            component.backlog.append((self.arrive, parcel, self.because))
-        elif type(message) is ConnectionClosed:
+            component.backlog.append((self.deliver, parcel, self.because))
+        else:
+            self.deliver(parcel)
+
+    def deliver(self, parcel: tuple) -> None:
+        """Give a message to its process. It has arrived, so the state of the network no longer matters."""
+        sender, to, message, via, sent, route, owner = parcel
+        component = route.at_target[route.process]
+        if type(message) is ConnectionClosed:
             if sender in component.connections:
                 del component.connections[sender]
                 component.receive(message, sender)

@@ -259,6 +259,18 @@ def test_a_frozen_process_does_later_what_it_missed():
     assert right.told == [(seconds(5), "hello", "left/talker")]
 
 
+def test_a_frozen_process_keeps_what_arrived_before_its_cable_was_cut():
+    world, left, right = two_machines()
+    world.machine("right").freeze("talker")
+    left.send("right/talker", "hello")
+    world.run(seconds(1))
+    world.machine("right").cut_cable()
+    world.machine("right").thaw("talker")
+    world.run(seconds(2))
+
+    assert right.told == [(seconds(1), "hello", "left/talker")]
+
+
 def test_only_what_was_synced_survives_a_power_cut():
     world, left, right = two_machines()
     left.send("right/talker", "kept")

@@ -93,6 +93,6 @@ def stop_recording(key: str, **_signal: object) -> None:
 
 @receiver(home_left)
 def stop_rehearsal(key: str, **_signal: object) -> None:
-    """The console is now served by the new owner, which could neither show nor stop it."""
+    """End the rehearsal of a class that has moved. The new owner could neither show nor stop it."""
     if key.startswith(CLASS) and (rehearsal := rehearsals.running(int(key.removeprefix(CLASS)))):
         rehearsal.stop()

@@ -89,7 +89,7 @@ def run(arguments: list[str]) -> int:
     from k8sarch.site.web_server import Server
 
     if settings.HAS_HOMES:
-        catalogue.current()  # before this process gets classes, which would wait a second for it
+        catalogue.current()  # load it now, so that the first class does not wait
     steps = warming.warming_up()
 
     def warm_up() -> None:
@@ -121,7 +121,7 @@ def run(arguments: list[str]) -> int:
             LoopingCall(server.http_factory.reactor.callInThread, preview.preview.look).start(
                 preview.LOOKS_EVERY
             )
-        server.http_factory.reactor.callInThread(release)  # or the first learners would wait for it
+        server.http_factory.reactor.callInThread(release)  # now, so that the first learners do not wait
         warms.start(WARMS_EVERY, now=False)
         for remove in (remove_idle_visitors, remove_surplus_visitors, remove_surplus_failures):
             LoopingCall(server.http_factory.reactor.callInThread, remove).start(

@@ -143,8 +143,8 @@ def emptiest(me: UUID) -> Process | None:
 
 @transaction.atomic
 def pass_on(me: UUID, key: str, sockets_max: int) -> str:
-    """Give a home to the process with the fewest sockets, if that has at most `sockets_max` and can read our
-    checkpoints. Returns the name of that process, or ""."""
+    """Give a home to the process with the fewest sockets. It must run the same release and have at most
+    `sockets_max` sockets. Returns its name, or "" if there is no such process."""
     release = Process.objects.filter(id=me).values("release")
     others = available().filter(release__in=release, sockets__lte=sockets_max).exclude(id=me)
     chosen = others.order_by("sockets").first()

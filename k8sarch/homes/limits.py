@@ -4,7 +4,7 @@ from k8sarch.site.limits import CLUSTERS_MAX
 
 LEASE = 5.0  # without a heartbeat for this long, a process counts as dead
 HEARTBEAT_PERIOD = 1.0
-LEASE_IF_REFUSING = 1.5  # the same for a process at whose address nothing listens
+LEASE_IF_REFUSING = 1.5  # the lease of a process whose address refuses connections
 # A command may block the event loop for 5 s (sandbox/limits.py). A process whose loop stands for much longer
 # stops renewing its lease.
 LOOP_STANDS_MAX = 20.0
@@ -18,10 +18,9 @@ HOPS_MAX = 3  # a home can move while a request is on its way
 DATABASE_THREADS = 2  # that look up homes
 
 CLASS_LOAD = 30  # a class counts as this many people when a new home is placed
-# Each learner has two sockets, so a process with this many is half full. Beyond that it passes a class on, at
-# most once in a period, and not until its last new class has had time to connect.
+# Each learner has two sockets, so a process with this many is half full. With more, it passes a class on.
 SOCKETS_A_PROCESS = CLUSTERS_MAX
-PASS_ON_PERIOD = 10.0
+PASS_ON_PERIOD = 10.0  # a process waits this long after it gets a class or passes one on
 # Without a request or a socket until a home is released. The recorded session of a class ends before that.
 HOME_IDLE_MAX = 1_000.0
 HOME_IDLE_MAX_LEAVING = 5.0  # the same in a process that is leaving; enough to go from one page to the next

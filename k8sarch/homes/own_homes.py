@@ -137,7 +137,7 @@ class OwnHomes:
         if time.monotonic() - self.moved < PASS_ON_PERIOD:
             return
         sizes = Counter(visit.visitor.home for visit in self.sockets if visit.visitor.home.startswith(CLASS))
-        count = sizes.total()  # without those of visitors, who could otherwise push classes around
+        count = sizes.total()  # visitors' sockets do not count, so visitors cannot make a class move
         if count > SOCKETS_A_PROCESS:
             self.moved = time.monotonic()
             home, size = sizes.most_common()[-1]

@@ -538,7 +538,7 @@ def expect_takeover() -> None:
 
 
 async def after_takeover() -> None:
-    """Wait while people wait for clusters that another process ran until it ended; some seconds at most."""
+    """Wait until the current takeover has ended, for DEFERRED_MAX seconds at most."""
     await host.after_takeover()
 
 

@@ -13,13 +13,12 @@ TIMERS_PERIOD = 0.4  # real seconds between two updates of a sandbox's timers
 TIMERS_SHOWN = 24  # rows of timers; those tied to a command come first, the rest is only counted
 SLICE = 0.005  # real seconds that one sandbox may compute without a break while others wait
 TICK_BUDGET = 0.035  # real seconds of computing in one frame period, for all sandboxes together
-# The same while a class is being opened after a takeover. It is enough for a hundred quiet clusters, unless
-# the machine is overloaded; then their clocks slow down.
+# The budget during a takeover. If the running clusters need more, their clocks slow down.
 TICK_BUDGET_IN_TAKEOVER = 0.008
-# Real seconds after the start, or the arrival of a class, in which sandboxes are taken over. Without this
-# limit, a page could claim for ever that its cluster is urgent.
+# A takeover ends at most this many real seconds after the process starts or gets a class. Otherwise a page
+# could always claim that its cluster is urgent.
 TAKEOVER_WITHIN = 30.0
-TAKEOVER_LASTS = 1.0  # real seconds after the last such sandbox, in which the next page may be connecting
+TAKEOVER_LASTS = 1.0  # a takeover continues while three pages have returned within this many real seconds
 DEFERRED_MAX = 10.0  # real seconds for which less urgent work waits for the end of a takeover
 OPENING_TURN = 0.25  # real seconds for which a sandbox is opened in a takeover before the next one has a turn
 LONG_SLICE = 0.05  # CPU seconds of a slice after which its sandbox rests: a single event can take that long
@@ -35,12 +34,12 @@ REPORT_AFTER = 10.0  # real seconds in one step after which the process counts a
 # Clusters that run in every tick; if there are more, the quiet ones take turns. A turn costs as much as a
 # third of a second of a quiet cluster, because the processor's caches have none of its data.
 CROWD = 10
-QUIET_TURN_MAX = 10  # ticks between two turns of a quiet cluster in a crowd: half a second
-FAST_FRAME_MAX = 4  # ticks between two frames of a cluster that runs fast in a crowd
+QUIET_TURN_MAX = 10  # in a crowd, a quiet cluster runs at least every tenth tick (half a second)
+FAST_FRAME_MAX = 4  # in a crowd, a fast cluster gets a frame at least every fourth tick
 QUIET_AFTER = 1.0  # real seconds after its last command until a cluster counts as quiet
-# Until then, it waits for its next turn in a crowd for this share of the time since the command.
+# In a crowd, turns get rarer after a command: the wait is this fraction of the time since the command.
 WAITS_AFTER_COMMAND = 1 / 3
-QUIET_LOOKS = 4  # turns between two looks at the timers and the task of a quiet cluster in a crowd
+QUIET_LOOKS = 4  # in a crowd, the timers and the task of a quiet cluster are checked every fourth turn
 SOON_PERIOD = 1.0  # real seconds that minor changes may wait for others on the map
 ROUTINE_PERIOD = 2.0  # the same for rates and lease renewals; between them the page runs the clock by itself
 # Real seconds after a frame in which served visitors wait. The shop has two a second, so they come in pairs.
@@ -53,7 +52,7 @@ SEEN_WAIT_MAX = 30.0  # real seconds that a message may stay unacknowledged unti
 SLOW_ANSWER = 1.0
 BEAT_PERIOD = 3.0  # real seconds of silence on a socket before a heartbeat; a page gives up after eight
 ACCEPT_WAIT_MAX = 30.0  # real seconds in which a socket gets heartbeats while it waits to be served
-EARLY_BYTES_MAX = 4_096  # that it may send meanwhile; a page only says hello
+EARLY_BYTES_MAX = 4_096  # a waiting socket may send this much; a page only says hello
 SEEN_A_SECOND = 20  # acknowledgements; a page sends one every few seconds
 SEEN_BURST = 60
 KEPT_ROWS_MAX = 2_000  # changes of rows kept for a page that lost its connection
@@ -157,8 +156,8 @@ UNUSED_MAX = 40  # sandboxes without a viewer that stay in memory; a busy one ta
 UNUSED_KEPT = 60.0
 BEGIN_AGAIN = 1.0  # real seconds until the clock task restarts after an error
 CLOCK_PERIOD = 1.0  # real seconds between two saves of the clocks
-# Clocks that are saved each time. More of them are saved less often, but at least every CLOCKS_WAIT_MAX
-# times. After a crash, a page tells how far it had come.
+# Up to CLOCKS_SAVED clocks are saved in every CLOCK_PERIOD. With more, quiet ones wait for up to
+# CLOCKS_WAIT_MAX periods. After a crash, each page reports how far its cluster had run.
 CLOCKS_SAVED = 30
 CLOCKS_WAIT_MAX = 5
 CHECKPOINT_PERIOD = 30.0  # real seconds between two checkpoints of a sandbox, at least

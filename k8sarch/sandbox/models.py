@@ -114,7 +114,7 @@ class ScheduledFaultRecord(models.Model):
 
 
 class CheckpointRecord(models.Model):
-    """A checkpoint, if the database is PostgreSQL. Tapes do not need it. `size`: the bytes of `content`."""
+    """A checkpoint in PostgreSQL. It only makes opening faster. `size`: the bytes of `content`."""
 
     sandbox = models.OneToOneField(
         SandboxRecord, on_delete=models.CASCADE, primary_key=True, related_name="+"

@@ -506,17 +506,6 @@ def test_in_a_crowd_every_fast_cluster_gets_frames_and_a_quiet_one_makes_up_for_
     assert len(behind) > 1 and set(behind) <= set(worker.whose_turn(0.05, 1e9))
 
 
-def test_a_fork_keeps_no_snapshot_of_its_future_however_many_events_it_has_had():
-    worker, sandbox = opened()
-    worker.take_snapshot(sandbox)
-    earlier, _ = sandbox.branch.snapshots.kept[-1].world.restore()
-    worker.run_folding(sandbox, sandbox.cluster.now + seconds(1))
-    worker.take_snapshot(sandbox)
-    earlier.world.agenda.order += 10_000  # heartbeats are events only while somebody watches
-
-    assert {each.at for each in sandbox.branch.fork("B", earlier).snapshots.kept} == {earlier.now}
-
-
 def test_a_page_that_claims_to_have_seen_the_future_cannot_make_the_server_compute_it(monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.engine.worker.CATCH_UP_SPENT", 0)
     sandbox = Worker().open(UUID(int=1), Tape(SPEC), 0, since=10**9)

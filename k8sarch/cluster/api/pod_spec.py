@@ -71,9 +71,8 @@ def defaulted_pod_spec(spec: Document, defaults: Document = POD_DEFAULTS) -> Doc
         containers = spec.get(key)
         if containers:
             filled = [defaulted_container(container) for container in containers]
-            if (
-                defaults is POD_DEFAULTS
-            ):  # not in a template, where the requests follow a change of the limits
+            # A template gets no requests, so that its pods follow a later change of its limits.
+            if defaults is POD_DEFAULTS:
                 filled = [with_requests(container) for container in filled]
             if any(map(is_not, filled, containers)):
                 changes[key] = filled

@@ -205,8 +205,8 @@ def conformed(
 
 
 def fits(shape: Shape, value: Any) -> bool:
-    """Whether the value is a valid string, time, bool or integer. Most values are, and then `conform` and the
-    path that it needs are saved."""
+    """Whether the value is a valid string, time, bool or integer. This quick check avoids a call of
+    `conform` for most values."""
     kind = shape.kind
     if isinstance(value, str):
         return kind == "string" or (kind == "time" and is_timestamp(value))

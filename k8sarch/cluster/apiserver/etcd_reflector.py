@@ -128,8 +128,7 @@ class EtcdReflector(Part):
                 happening = cache.removed(plural, key, revision, document, causes)
             else:
                 happening = cache.stored(plural, key, revision, document, causes, event.key_value.value)
-            if plural != "leases" or cache.watchers.get(plural):  # most revisions are renewals
-                server.watches.notify(plural, happening)
+            server.watches.notify(plural, happening)
         if not is_known:
             cache.revision = revision
         for operation in server.writes.done.pop(revision, ()):

@@ -23,8 +23,8 @@ WATCH_LIFE = minutes(30)  # --min-request-timeout; a watch lasts between one and
 
 
 def linked_kinds(watcher: Watcher) -> tuple[str, ...]:
-    """The kinds whose first linked object a watcher waits for; see Informer. The options of programs outside
-    the cluster are strings, so these cannot ask for that."""
+    """The kinds whose first linked object a watcher waits for; see Informer. External clients cannot use
+    this option, because their options are always strings."""
     kinds = watcher.options.get("firstLinkedOf")
     return kinds if isinstance(kinds, tuple) else ()
 
@@ -124,7 +124,7 @@ class Watches(Part):
             )
 
     def announce_linked(self, watcher: Watcher, plural: str, document: Document, because: Causes) -> None:
-        """Send an object of another kind that the garbage collector must know, once for each kind."""
+        """Tell a watcher about the first linked object of a kind, so that it starts to watch that kind."""
         others = tuple(each for each in linked_kinds(watcher) if each != plural)
         watcher.options = {**watcher.options, "firstLinkedOf": others}
         self.send(watcher, ((ADDED, document, because),), because)

@@ -143,13 +143,13 @@ class Informer(Part):
             self.connected()
 
     def wake(self) -> None:
-        """Start, unless this has happened."""
+        """Start the informer if it is not running."""
         if self not in self.client.informers:
             self.begin()
 
     def report_linked(self, resources: tuple[str, ...], then: Any) -> None:
-        """Call `then(resource)` when one of these other resources has a linked object. This is repeated with
-        each new watch. Only an informer of namespaces can do it."""
+        """Call `then(resource)` when an object of one of `resources` has an owner or is being deleted.
+        Each new watch reports it again. Only the informer of namespaces supports this."""
         self.linked, self.then_linked = resources, then
 
     def index(self, name: str, values_of: Any) -> Index:

@@ -54,7 +54,7 @@ class Cache:
         return self.component.silence(seen, of)
 
     def find(self, resource: str, key: str) -> Document | None:
-        """Return the object, or None; also if its kind is no longer defined."""
+        """Return the object, or None if the object or its kind does not exist."""
         informer = self.informers.get(resource)
         return None if informer is None else informer.cache.get(key)
 
@@ -156,7 +156,7 @@ class Controller:
     tick: Duration = 0  # how often `due_keys` is called; 0 for never
 
     def watch_of(self, resource: str) -> Watch | None:
-        """Return the watch for any resource that is watched, if the controller follows all of them."""
+        """Return an additional watch for `resource`, or None. For controllers that follow every kind."""
         return None
 
     def reconcile(self, key: str, cache: Cache) -> Iterator[Step]:

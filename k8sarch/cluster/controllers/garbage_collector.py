@@ -30,8 +30,8 @@ COLLECTED = tuple(
 FOREGROUND = "foregroundDeletion"
 ORPHAN = "orphan"
 WATCHED_FIELDS = ("deletionTimestamp", "finalizers", "ownerReferences")
-# A new leader learns only after its first lists which other kinds it must watch. Until then, an owner may
-# have dependents that it does not know.
+# A new leader starts some informers only after its first lists. It waits this long for them, because it
+# does not know all dependents before.
 SETTLING = seconds(2)
 
 

@@ -56,17 +56,9 @@ class ControllerManager(Component):
             for name, values_of in INDICES.get(resource, {}).items():
                 informer.index(name, values_of)
         for resource in RARE:
-            informer = self.informers[resource] = Informer(
-                self.client, resource, then_synced=self.synced, woken_by=self.informers["namespaces"]
-            )
-            for name, values_of in RARE_INDICES.items():
-                informer.index(name, values_of)
+            self.add_rare(resource, woken_by=self.informers["namespaces"])
         for resource, other in COMPANIONS.items():
-            informer = self.informers[resource] = Informer(
-                self.client, resource, then_synced=self.synced, begins_with=self.informers[other]
-            )
-            for name, values_of in RARE_INDICES.items():
-                informer.index(name, values_of)
+            self.add_rare(resource, begins_with=self.informers[other])
         self.informers["pods"].indices["tally"] = PodTally()
         self.informers[DEFINITIONS].add_handler(self.kind_defined)
         self.informers["namespaces"].report_linked(ON_DEMAND, self.watch_kind)
@@ -79,6 +71,13 @@ class ControllerManager(Component):
             for resource in self.informers:
                 runner.follow(runner.controller.watch_of(resource))
 
+    def add_rare(self, resource: str, **options: Any) -> None:
+        """Add the informer of a rarely used kind. `options` say when it starts; see Informer."""
+        informer = Informer(self.client, resource, then_synced=self.synced, **options)
+        self.informers[resource] = informer
+        for name, values_of in RARE_INDICES.items():
+            informer.index(name, values_of)
+
     def kind_defined(self, event: Event) -> None:
         """Start or stop watching custom resources when their definition is created or deleted."""
         if event.new is None:
@@ -87,13 +86,11 @@ class ControllerManager(Component):
             self.watch_kind(event.key)
 
     def watch_kind(self, resource: str) -> None:
-        """Start to watch a custom resource, or one of ON_DEMAND. Any other is watched if it has objects."""
+        """Start the informer of a custom resource, or of one in ON_DEMAND. The others start by themselves."""
         if resource in COMPANIONS:
             self.informers[resource].wake()
         elif resource not in self.informers:
-            informer = self.informers[resource] = Informer(self.client, resource, then_synced=self.synced)
-            for name, values_of in RARE_INDICES.items():
-                informer.index(name, values_of)
+            self.add_rare(resource)
             for runner in self.runners.values():
                 runner.follow(runner.controller.watch_of(resource))
 

@@ -24,7 +24,7 @@ QUOTAS = "resourcequotas"
 
 
 def is_counted(resource: str) -> bool:
-    """Return whether the objects of a built-in or custom resource can count in the status of a quota."""
+    """Return whether a quota can count the objects of this built-in or custom resource."""
     kind = BY_PLURAL.get(resource)
     return kind is None or (kind.namespaced and resource in COLLECTED and resource != "leases")
 

@@ -85,7 +85,7 @@ class Calm:
         world.calm = leader.calm = self
         latencies = sorted([0, *[follower.latency for follower in self.followers.values()]])
         self.round_trip = 2 * latencies[self.state.quorum - 1]  # until a majority has answered
-        # until all have answered an append, if each must first finish an earlier write to disk
+        # the longest time until all followers answer an append, including an earlier write to disk
         self.write_time = 2 * latencies[-1] + 2 * leader.machine.disk.sync_latency
         self.began = self.next_beat = world.now
         self.last_sent: tuple[Instant, Causes] = (world.now, self.timer.because)  # the latest heartbeat

@@ -612,7 +612,7 @@ def on_heartbeat(state: RaftState, message: Heartbeat, leader: str, now: Instant
 
 
 def is_in_step(leader: RaftState, follower: RaftState) -> bool:
-    """Whether a heartbeat and its answer would tell the two nothing but that the other is alive."""
+    """Whether a heartbeat and its answer would only confirm that both members are alive."""
     progress = leader.progress[follower.me]
     return (
         (follower.term, follower.leader) == (leader.term, leader.me)

@@ -38,8 +38,8 @@ class Agenda:
             heappush(heap, (at, order, owner, function, argument, because))
 
     def enter_for_viewer(self, at: Instant, owner, function) -> None:
-        """Schedule an event that exists only because somebody looks, at most one for an instant. It is not
-        counted, because `order` tells positions in a history apart and must depend on the tape alone."""
+        """Schedule an event that is needed only while messages are recorded; at most one for each instant.
+        It does not increase `order`, which must depend on the tape alone."""
         heappush(self.soon, (at, 0, owner, function, None, ()))
 
     def due(self, now: Instant) -> Instant | None:

@@ -112,7 +112,7 @@ class NodeHeartbeat:
         kubelet = self.kubelet
         verdict = readiness(kubelet.runtime_heard, kubelet.world.now)
         if self.verdict is None or verdict[0] != self.verdict[0]:
-            # A kubelet that was frozen has not heard its runtime for long, although that has not changed.
+            # After a freeze, the runtime only seems to have been silent. The cause is the freeze.
             thawed = kubelet.changed_since(max(self.because, default=0), kubelet.address)
             because = kubelet.runtime_because or thawed or self.because
             self.verdict_because = (kubelet.record(NodeReadinessReported(self.name, *verdict), because),)

@@ -234,7 +234,7 @@ class Surroundings:
         return address.startswith("127.") or connect(self.containers, self.ip, address, 0).error != TIMED_OUT
 
     def may_leave(self, address: str, port: int) -> bool:
-        """Return whether the NetworkPolicies allow a connection to an address that is not a pod's."""
+        """Return whether NetworkPolicies allow a connection to an address outside the pod network."""
         policies = dataplane_of(self.containers).policies
         return policies is None or policies.cause_of_refusal(self.ip, address, port, "TCP") is None
 

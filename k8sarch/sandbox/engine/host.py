@@ -259,13 +259,12 @@ class Host:
         return sandbox
 
     def is_awaited(self, sandbox_id: UUID, since: int | None) -> bool:
-        """Whether a member's page says that it has shown this sandbox, shortly after a server may have
-        ended."""
+        """Whether a member's page returns to this sandbox while a takeover is expected."""
         is_of_member = all(visited != sandbox_id for visited, _ in self.visitors.values())
         return since is not None and is_of_member and time.monotonic() < self.takeover_ends
 
     def expect_takeover(self) -> None:
-        """Pages of a class that another process has served may come now."""
+        """Give priority to returning pages for the next TAKEOVER_WITHIN seconds."""
         self.takeover_ends = time.monotonic() + TAKEOVER_WITHIN
 
     @property
@@ -275,7 +274,7 @@ class Host:
         return now < self.takeover_ends and (self.awaited > 1 or now - self.awaited_at[0] < TAKEOVER_LASTS)
 
     async def after_takeover(self) -> None:
-        """Wait until members no longer wait for their clusters, but not for long."""
+        """Wait until `is_taking_over` is false, for DEFERRED_MAX seconds at most."""
         ends = time.monotonic() + DEFERRED_MAX
         while self.is_taking_over and time.monotonic() < ends:
             await asyncio.sleep(TAKEOVER_LASTS / 2)
@@ -571,7 +570,8 @@ class Host:
     async def pace(self, sandbox_id: UUID, speed: float | None, is_paused: bool | None) -> None:
         """Change the speed, pause or play, and save it."""
         sandbox = await self.open(sandbox_id)
-        now, playback, sandbox.acted_at = sandbox.cluster.now, sandbox.playback, time.perf_counter()
+        now, playback = sandbox.cluster.now, sandbox.playback
+        sandbox.acted_at = time.perf_counter()
         if speed is not None:
             playback.set_speed(now, speed)
         if is_paused:
@@ -794,7 +794,7 @@ class Host:
 
 
 def load_and_freeze(sandbox_id: UUID) -> store.SavedSandbox | None:
-    """Load a sandbox. The garbage collector would check all objects of its checkpoint, and free none."""
+    """Load a sandbox, and hide its objects from Python's garbage collector. They contain no garbage."""
     with collector.disabled():
         kept = store.load(sandbox_id)
         collector.freeze()

@@ -81,7 +81,7 @@ class Saver:
         self.task, self.one_write = None, asyncio.Lock()
 
     def opened(self, sandbox: Sandbox) -> None:
-        """Its only snapshots are those of its template and its checkpoint. It was opened from the newer."""
+        """Remember the snapshot that the sandbox was opened from: its checkpoint, or else its template."""
         start = sandbox.branch.snapshots.best(sandbox.cluster.now)
         at, work = (start.at, start.work) if start is not None else (0, 0)
         self.checkpoints[sandbox.id] = checkpointed(sandbox)._replace(clock=0.0, at=at, work=work)

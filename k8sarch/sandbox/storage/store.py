@@ -227,7 +227,7 @@ def commands_max(record: SandboxRecord) -> int:
 def has_all_commands(record: SandboxRecord) -> bool:
     """Whether the owner's clusters have as many commands as they may have."""
     lines = TapeLine.objects.filter(branch__sandbox__owner=record.owner).order_by()
-    # Most owners have few, and that spares the query for their limit.
+    # Most owners have few sandboxes. For them, the limit is not queried.
     has_many = lines[min(VISITOR_COMMANDS_MAX, MEMBER_COMMANDS_MAX) - 1 :].exists()
     return has_many and lines[commands_max(record) - 1 :].exists()
 
@@ -313,8 +313,8 @@ def has_gone_past(place: StepPlace) -> bool:
 
 
 def undo_stuck_command(sandbox_id: UUID) -> bool:
-    """Undo the command in which the last process with this sandbox hung, and return whether there is one. The
-    caller has locked the sandbox."""
+    """If the sandbox's previous process hung in a command, undo that command. Returns whether it did. The
+    caller must hold the sandbox's lock."""
     stuck = StuckStep.objects.filter(sandbox=sandbox_id).select_related("sandbox").first()
     if stuck is None:
         return False
@@ -373,8 +373,8 @@ class Place:
 
 
 def remember_places(places: dict[UUID, Place], *, are_used: bool = True) -> None:
-    """Save the positions and clocks of sandboxes, and that they are used now. This happens often for all of
-    them, so it uses two prepared statements. Rows of sandboxes that were deleted or restarted in the meantime
+    """Save the positions and clocks of sandboxes. With `are_used`, also mark them as used now. This runs
+    often, so it uses two prepared statements. Rows of sandboxes that were deleted or restarted meanwhile
     do not match."""
     now = timezone.now()
     ends = [

@@ -48,7 +48,7 @@ class Snapshot:
 
     @property
     def position(self) -> tuple[int, int]:
-        """Its place in the history. The work does not tell that: a watched cluster has more events."""
+        """The instant and the number of changes. `work` can be the same at two different instants."""
         return self.at, self.number
 
 

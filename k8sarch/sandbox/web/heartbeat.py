@@ -47,7 +47,7 @@ class Lobby:
     it does. Nothing else is sent before the application has checked the socket."""
 
     def __init__(self, opening: dict[str, Any], receive: Callable, send: Callable) -> None:
-        self.received = deque([opening])  # that the application has not read yet
+        self.received = deque([opening])  # messages that the application has not read yet
         self.receive_on, self.send_on = receive, send
         self.has_accepted = False
         self.task = asyncio.get_running_loop().create_task(self.wait())
@@ -60,7 +60,7 @@ class Lobby:
         if self.has_accepted and message["type"] == "websocket.accept":
             return
         if self.has_accepted and message["type"] == "websocket.close":
-            message = {"code": TRY_AGAIN, **message}  # which a page also does after a refused handshake
+            message = {"code": TRY_AGAIN, **message}  # the page tries again, as after a refused handshake
         await self.send_on(message)
 
     async def wait(self) -> None:

@@ -1,4 +1,4 @@
-# rule: The garbage collector covers every kind: a ConfigMap, a Secret or a Role can have an owner, and be one.
+# rule: The garbage collector is not limited to workloads: a ConfigMap, a Secret or a Role can have an owner, and be one.
 # source: kubernetes/pkg/controller/garbagecollector/garbagecollector.go (GetDeletableResources, Sync)
 # shows: PlanMade TerminalPrinted
 

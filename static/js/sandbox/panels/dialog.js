@@ -13,7 +13,7 @@ export function dialogNamed(name, setUp) {
   made.setAttribute('aria-labelledby', `${name}-title`);
   made.addEventListener('click', (event) => {
     const on = /** @type {Element} */ (event.target);
-    if (on === made || on.closest('[data-close]')) made.close(); // a click on the backdrop has the dialog as its target
+    if (on === made || on.closest('[data-close]')) made.close(); // `made` is the target of a click on the backdrop
   });
   setUp(made);
   document.body.append(made);

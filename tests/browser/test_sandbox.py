@@ -100,10 +100,19 @@ def test_a_control_plane_of_one_three_or_five_is_built_and_votes(members, opened
     take_pictures(stage.page, f"sandbox-{members}")
 
 
+def test_with_the_shop_there_are_visitors_and_web_pods_to_ask_for(opened):
+    stage = opened()
+
+    expect(stage.root.get_by_role("button", name="Ask for five web pods")).to_be_visible()
+    expect(stage.root).to_contain_text("Each mark is a visitor")
+
+
 def test_without_the_shop_no_request_pays(opened):
     stage = opened(shop=False)
 
     expect(stage.root.locator("[data-part='price']")).to_contain_text("No shop runs here")
+    expect(stage.root.locator("[data-part='ideas'] button")).to_have_count(2)
+    expect(stage.root).not_to_contain_text("Each mark is a visitor")
     assert not stage.pods
 
 

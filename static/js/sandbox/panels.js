@@ -45,7 +45,7 @@ export function drawPanels(page, wall, now, sizes, doing) {
   page.root.classList.toggle('detailed', page.detailed);
   const isNew = variant === 'full' && page.mayAct && page.hasProjection && !page.root.classList.contains('acted');
   part('ideas').hidden = !isNew;
-  if (isNew) render(part('ideas'), ideas.trees());
+  if (isNew) render(part('ideas'), ideas.trees(Boolean(projection.tables.price?.shop?.desired)));
   render(part('price'), price.trees(projection, page.samples, isPhone ? 'phone' : variant));
   const room = Math.max(Math.floor((sizes.timers.height - TIMERS_MARGIN) / TIMER_HEIGHT), 2);
   if (page.unfolded && page.hasProjection && wall - page.routineTimers.asked > ROUTINE_AGAIN) {

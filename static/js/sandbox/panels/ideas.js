@@ -1,13 +1,14 @@
 // @ts-check
-/** Three things worth trying in a new sandbox. They disappear after the first command. Pure. */
+/** Things worth trying in a new sandbox. They disappear after the first command. Pure. */
 import { tag } from '../tag.js';
 import { t } from '../words.js';
 
-export const trees = () => [
+/** @param {boolean} hasShop */
+export const trees = (hasShop) => [
   tag('span', { key: 'title' }, t('Worth trying')),
   ...[
     ['power', t('Switch off a worker')],
-    ['scale', t('Ask for five web pods')],
+    ...(hasShop ? [['scale', t('Ask for five web pods')]] : []),
     ['leader', t('Switch off the etcd leader')],
   ].map(([name, words]) => tag('button', { key: name, type: 'button', 'data-act': `idea:${name}` }, words)),
 ];

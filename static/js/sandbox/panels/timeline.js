@@ -103,7 +103,9 @@ export function axisOf(projection, now, width, phone, about) {
 const calmWords = (visitors, from) =>
   visitors.some(([, end, , failed]) => failed && end >= from)
     ? t('Each mark is a visitor. The tall ones got an error.')
-    : t('Each mark is a visitor. All of them were served.');
+    : visitors.length > 0
+      ? t('Each mark is a visitor. All of them were served.')
+      : '';
 
 /** A branch below the line: its letter and a line from its start to its end. Clicking it switches to the branch. */
 function branchOf(branch, current, about, y, axis, now) {

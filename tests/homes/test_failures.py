@@ -13,6 +13,8 @@ import subprocess
 import sys
 from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import asynccontextmanager
+from functools import partial
+from inspect import iscoroutinefunction
 from itertools import count
 from pathlib import Path
 
@@ -70,7 +72,7 @@ async def site(shared_site) -> AsyncIterator[SharedSite]:
 async def until(is_so: Callable[[], object]) -> None:
     """Ask the database or a server again and again."""
     async with asyncio.timeout(PATIENCE):
-        while not await asyncio.to_thread(is_so):
+        while not await (is_so() if iscoroutinefunction(is_so) else asyncio.to_thread(is_so)):
             await asyncio.sleep(0.1)
 
 
@@ -500,17 +502,18 @@ async def test_a_rehearsal_ends_when_its_class_moves(site):
     owner, other = site.servers
     async with taught(site, owner=owner, door=other) as room:
         browser, console = room.instructor.browser, f"/teach/classes/{room.id}/"
+
+        async def says(text: str) -> bool:
+            return text in (await browser.get(console)).text
+
         await browser.post(f"{console}rehearsal/", {"careful": "0", "hasty": "0", "stuck": "1"})
-        while "1 of 1 simulated learners have joined" not in (await browser.get(console)).text:
-            await asyncio.sleep(0.1)
+        await until(partial(says, "1 of 1 simulated learners have joined"))
 
         site.place(room.home, other)
         await until(lambda: f"no longer serves {room.home}." in owner.log.read_text())
         site.place(room.home, owner)
 
-        async with asyncio.timeout(PATIENCE):
-            while "1 simulated learner is in the class" not in (await browser.get(console)).text:
-                await asyncio.sleep(0.1)
+        await until(partial(says, "1 simulated learner is in the class"))
 
 
 WITH_A_BUG = f"""

@@ -234,7 +234,9 @@ def site() -> Iterator[int]:
     """The whole site with a database of its own; its port."""
     with tempfile.TemporaryDirectory() as folder:
         command = [sys.executable, str(ROOT / "manage.py"), "up", "--port", "0"]
-        with running(command, str(ROOT), {"K8SARCH_DATA": folder, "K8SARCH_NO_VENV": "1"}) as process:
+        places = 5 * OTHERS  # all are visitors from one network, which gets a quarter of the places
+        variables = {"K8SARCH_DATA": folder, "K8SARCH_NO_VENV": "1", "K8SARCH_CLUSTERS": str(places)}
+        with running(command, str(ROOT), variables) as process:
             port = 0
             for line in process.stdout:
                 if line.startswith("Ready."):

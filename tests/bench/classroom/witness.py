@@ -1,5 +1,6 @@
 """A learner who remembers what the site showed and acknowledged, to hold it against the database later."""
 
+import asyncio
 import json
 import re
 from collections.abc import Callable
@@ -13,6 +14,7 @@ from courses.rehearsal.stage import Stage
 from k8sarch.cluster import spec_from
 from tests.audit import Seen, not_from_tape
 from tests.bench.classroom.learners import LESSON_NUMBER, SOCKET
+from tests.patience import PATIENCE
 from tests.services import PostgreSQL
 
 CLICK = re.compile(r"click=(\d+)")
@@ -78,7 +80,8 @@ class Witness(Person):
 
     async def until_closed(self) -> str:
         """Wait until the server closes the socket, and return its code and reason."""
-        await self.stage.until(lambda: bool(self.stage.closed))
+        async with asyncio.timeout(PATIENCE):
+            await self.stage.until(lambda: bool(self.stage.closed))
         return self.stage.closed
 
     # Afterwards

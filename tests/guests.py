@@ -586,7 +586,7 @@ def hooked(chance: Chance, name: str) -> Guest:
       - {if: "object.metadata.name.endsWith('z')", deny: no name may end with z}
     """
     program = f"{name}-policy"
-    env = [{"name": "RULES", "value": rules}, {"name": "CPU_MS", "value": str(chance.pick((1, 500, 4000)))}]
+    slowness = chance.pick((1, 500, 4000))
     server = service(program, program)
     server["spec"]["ports"] = [{"port": 443, "targetPort": 8443}]
     webhook = {
@@ -605,18 +605,22 @@ def hooked(chance: Chance, name: str) -> Guest:
     if kind.startswith("Mutating"):
         webhook["reinvocationPolicy"] = chance.pick(("Never", "IfNeeded"))
     else:
-        env[0]["value"] = rules.replace("patch: [", "warn: [")
+        rules = rules.replace("patch: [", "warn: [")
     configuration = {
         "apiVersion": "admissionregistration.k8s.io/v1",
         "kind": kind,
         "metadata": {"name": name},
         "webhooks": [webhook],
     }
+
+    def backend(cpu_ms: int) -> list[dict[str, Any]]:
+        env = [{"name": "RULES", "value": rules}, {"name": "CPU_MS", "value": str(cpu_ms)}]
+        return [workload("Deployment", program, template(program, container("policy:1", env=env))), server]
+
     return Guest(
         name,
         [
-            workload("Deployment", program, template(program, container("policy:1", env=env))),
-            server,
+            *backend(slowness),
             configuration,
             workload("Deployment", name, template(name, container()), replicas=2),
         ],
@@ -626,8 +630,9 @@ def hooked(chance: Chance, name: str) -> Guest:
             f"kubectl delete pods -l app={program}",
             f"kubectl set env deployment/{program} CPU_MS=1",
         ],
-        # A webhook that is always too slow would keep the pods from being created.
-        [f"kubectl set env deployment/{program} CPU_MS=1"],
+        # A webhook keeps the pods from being created if it is always too slow, or if a fault kept its
+        # Deployment from being created.
+        [applied(*backend(1))],
         [
             f"kubectl delete {kind.lower()} {name}",
             f"kubectl delete deployment {name} {program}",

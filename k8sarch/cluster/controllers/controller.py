@@ -13,7 +13,7 @@ from ..api.volumes import claim_names
 from ..client.cache import Index
 from ..client.informer import Event, Informer
 from ..kernel.clock import Duration, Instant
-from ..kernel.journal import Causes
+from ..kernel.journal import Causes, merge
 from .plan import Read, Step, Update, WriteEvent
 
 DEFINITIONS = "customresourcedefinitions"
@@ -50,8 +50,14 @@ class Cache:
         return self.component.now
 
     def silence(self, seen: int, of: str) -> Causes:
-        """Return the causes of a decision based on a machine's silence; see Component.silence."""
-        return self.component.silence(seen, of)
+        """Return the causes of a decision based on a node's silence; see Component.silence. If nothing has
+        happened to the node, its heartbeats were lost in the control plane."""
+        component = self.component
+        world = component.world
+        if world.last_state_change(of) < seen and not (world.is_down(of) or world.is_down(f"{of}/kubelet")):
+            if trouble := component.client.path_failure() or component.client.path_change(seen):
+                return merge((seen,), trouble)
+        return component.silence(seen, of)
 
     def find(self, resource: str, key: str) -> Document | None:
         """Return the object, or None if the object or its kind does not exist."""

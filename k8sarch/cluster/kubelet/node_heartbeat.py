@@ -145,7 +145,7 @@ class NodeHeartbeat:
                 {"status": status},
                 "status",
                 then=self.status_written,
-                because=merge(self.unblocking_causes(), because),
+                because=merge(self.unblocking_causes(present), because),
             )
 
     def tell(self, type_: str, reason: str, message: str, because: tuple[int, ...]) -> None:
@@ -153,18 +153,20 @@ class NodeHeartbeat:
         if self.node is not None:
             self.kubelet.events.note(self.node, type_, reason, message, because)
 
-    def unblocking_causes(self) -> tuple[int, ...]:
+    def unblocking_causes(self, conditions: list[dict]) -> tuple[int, ...]:
         """Return why a status can be written now that could not be written before.
 
-        This is the last event on this machine or, after a failed write, on any component between here and
-        etcd.
+        This is the last event on this machine. After a failed write, or if the node was taken for silent
+        without such an event, it is the last event on any component between here and etcd.
         """
         if not self.written:
             return ()
         kubelet = self.kubelet
-        if self.has_failed_write:
+        here = kubelet.changed_since(self.written, self.name, kubelet.address)
+        is_unknown = any(condition["status"] == "Unknown" for condition in conditions)
+        if self.has_failed_write or (is_unknown and not here):
             return kubelet.client.path_change(self.written)
-        return kubelet.changed_since(self.written, self.name, kubelet.address)
+        return here
 
     def status_written(self, reply, _) -> None:
         """Handle the reply to a status write. A failed write is retried immediately, up to five times."""

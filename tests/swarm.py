@@ -31,7 +31,6 @@ PROCESSES = {
     "control-plane": ("etcd", "api-server", "scheduler", "controller-manager"),
     "worker": ("kubelet", "runtime", "kube-proxy"),
 }
-EVENTS_A_SLICE = 1  # the questions are asked after every event
 EVENTS_MAX = 2_000_000  # ten times what a run needs
 
 
@@ -168,14 +167,15 @@ class Storm:
         )
 
 
-def run(seed: int, storm: int = STORM, calm: int = CALM, kinds: tuple[str, ...] = ()) -> Run:
+def run(seed: int, storm: int = STORM, calm: int = CALM, kinds: tuple[str, ...] = (), stride: int = 1) -> Run:
     """Play one seed: `storm` microseconds of it, then `calm`. Stops at the first violation. `kinds`: the
-    guests that come besides the shop."""
+    guests that come besides the shop. `stride`: the number of events between two checks of the whole cluster;
+    every change and every message is checked in any case."""
     chance = Chance(seed, "storm")
     spec = spec_of(chance, seed)
     cluster = Cluster(spec)
     result = Run(seed, Tape(spec))
-    player = Player(cluster, Invariants(cluster), result)
+    player = Player(cluster, Invariants(cluster), result, stride)
     weather = Storm(chance, spec)
     guests = Guests(Chance(seed, "guests"), kinds)
     at = seconds(20) + chance.below(seconds(20))
@@ -200,8 +200,9 @@ def run(seed: int, storm: int = STORM, calm: int = CALM, kinds: tuple[str, ...] 
 class Player:
     """Plays one cluster and asks on the way."""
 
-    def __init__(self, cluster: Cluster, asked: Invariants, result: Run) -> None:
+    def __init__(self, cluster: Cluster, asked: Invariants, result: Run, stride: int = 1) -> None:
         self.cluster = cluster
+        self.stride = stride
         self.asked = asked
         self.result = result
         self.events = 0
@@ -218,12 +219,12 @@ class Player:
         return line
 
     def advance(self, until: int) -> bool:
-        """Let time pass, asking after every event; False from the first violation on."""
+        """Let time pass, asking on the way; False from the first violation on."""
         cluster, asked, result = self.cluster, self.asked, self.result
-        happened = EVENTS_A_SLICE
-        while happened == EVENTS_A_SLICE and not result.violations:
+        happened = self.stride
+        while happened == self.stride and not result.violations:
             try:
-                happened = cluster.run(until, events_max=EVENTS_A_SLICE)
+                happened = cluster.run(until, events_max=self.stride)
                 found = asked.after_event()
                 for change in cluster.take_changes():
                     note(result.ledger, change.fact)

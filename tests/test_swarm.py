@@ -24,6 +24,7 @@ GATE = (8, 10, 15, 19, 21, 40)
 # Seeds of shorter storms with guests of all kinds. Together every controller has something to do.
 GUESTS, GUESTS_STORM = (12, 18), minutes(8)
 LONG_CALM = minutes(20)  # of a hunt: longer than every back-off
+STRIDE = 8  # of a hunt: a third faster than a check after every event
 TOLD_MAX = 5  # failures that are told in full
 
 # What happened in no run was tested by no run. (A snapshot is installed in none of these: no storm keeps a
@@ -84,7 +85,7 @@ def test_nothing_breaks_and_everything_rare_happens(request, capsys):
     wished, first = request.config.getoption("--seeds"), request.config.getoption("--first-seed")
     storm = minutes(request.config.getoption("--minutes"))
     if wished:
-        runs = [(seed, storm, LONG_CALM, tuple(KINDS)) for seed in range(first, first + wished)]
+        runs = [(seed, storm, LONG_CALM, tuple(KINDS), STRIDE) for seed in range(first, first + wished)]
     else:
         runs = [(seed, storm, CALM, ()) for seed in GATE]
         runs += [(seed, min(storm, GUESTS_STORM), CALM, tuple(KINDS)) for seed in GUESTS]

@@ -311,13 +311,17 @@ def test_a_lesson_by_keyboard_alone(at):
 
     leader = lesson.stage.root.locator("[data-see^='components/'][data-see$='/etcd'][aria-label*='leader']")
     machine = leader.get_attribute("data-see").split("/")[1]
+    line = lesson.stage.root.get_by_label("kubectl command")
+    expect(line).to_be_visible()  # the task needs it
+    page.evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))")
+    expect(line).not_to_be_focused()
     lesson.stage.thing(f"machines/{machine}").focus()
     press("f")
     expect(lesson.stage.root.locator("[data-part='menu']")).to_be_visible()
     press("Enter")
     while lesson.stage.arrive() != "The new leader accepts writes.":
         press("Space")
-    lesson.stage.root.get_by_label("kubectl command").focus()  # open already, because the task needs it
+    line.focus()
     page.keyboard.type("kubectl scale deployment web --replicas=4 -n shop")
     press("Enter")
     lesson.stage.arrive()

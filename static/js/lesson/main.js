@@ -295,7 +295,7 @@ function openTerminal() {
   const from = Number(strip()?.dataset.terminal);
   if (isTerminalOpened || !from || step() < from || strip()?.dataset.passed) return;
   isTerminalOpened = true;
-  if (!isSmall.matches) dispatch('sandbox:act', 'terminal');
+  if (!isSmall.matches) dispatch('sandbox:act', 'terminal:unfocused'); // the learner may be using the stage
 }
 
 /** The list of turning points in the step "Act". Where the stage is only a strip, it has no room for the sentence, so the list shows it. */

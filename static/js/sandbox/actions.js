@@ -70,11 +70,11 @@ export function createActions(page, show) {
       page.isEndSeen = true;
       page.root.dispatchEvent(new CustomEvent('sandbox:story', { bubbles: true }));
     },
-    terminal: () => {
+    terminal: (/** @type {'unfocused'=} */ how) => {
       if (page.variant === 'lesson') page.detailed = true; // elsewhere the panels are always open
       page.manifest = null;
       openTerminal();
-      focusTerminal();
+      if (how !== 'unfocused') focusTerminal();
     },
     manifest: () => loadManifestHelp().then(({ example }) => edit(page.manifest?.text ?? kept(MANIFEST) ?? example)),
     add: () => {

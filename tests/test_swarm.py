@@ -25,6 +25,8 @@ GATE = (8, 10, 15, 19, 21, 40)
 GUESTS, GUESTS_STORM = (12, 18), minutes(8)
 LONG_CALM = minutes(20)  # of a hunt: longer than every back-off
 STRIDE = 8  # of a hunt: a third faster than a check after every event
+# Seeds whose failure no story repeats → the minutes of storm that it needs. Each was a pod without a cause.
+FOUND = {1370: 2, 1412: 14, 1424: 7, 1481: 33}
 TOLD_MAX = 5  # failures that are told in full
 
 # What happened in no run was tested by no run. (A snapshot is installed in none of these: no storm keeps a
@@ -108,6 +110,11 @@ def test_nothing_breaks_and_everything_rare_happens(request, capsys):
         assert not [name for name in RARE + RARE_WITH_GUESTS if not ledger[name]], (
             "these never happened: draw storms in which they do"
         )
+
+
+@pytest.mark.parametrize(("seed", "storm"), FOUND.items())
+def test_a_seed_that_once_failed_passes(seed, storm):
+    assert run(seed, minutes(storm), CALM, tuple(KINDS), STRIDE).violations == []
 
 
 @pytest.mark.parametrize("seed", [3])

@@ -165,6 +165,9 @@ class EtcdReflector(Part):
                 describe_change(plural, old, document),
             )
         fact = RoutineStored if is_routine(plural, old, document) else ObjectStored
+        if plural == "nodes" and fact is ObjectStored and not because:
+            # A routine report is news only if it was held up until the node counted as silent.
+            because = (self.server.world.newest_state_change,)
         metadata = document["metadata"]
         asked, round_ = self.server.world.rounds.pop(revision, ((), ()))
         *request, user = asked or ("",)

@@ -61,10 +61,12 @@ class WorkQueue:
         sources[source] = because, is_important
         self.wake()
 
-    def add_cause(self, because: Causes) -> None:
+    def add_cause(self, because: Causes, only_if_none: bool = False) -> None:
         """Add `because` to the causes of every waiting key, after the most important one."""
         for key, sources in self.pending.items():
             before = causes_of(sources)
+            if before and only_if_none:
+                continue
             self.pending[key] = {"": (merge(before[:1], because, before[1:]), True)}
 
     def add_after(self, key: str, delay: Duration, because: Causes = ()) -> None:
@@ -74,16 +76,19 @@ class WorkQueue:
             return
         due = self.component.world.now + delay
         known = self.later.get(key)
-        if known is None or due < known[0]:
-            self.later[key] = (due, because)
-            self.component.arm(
-                self.timer(key),
-                delay,
-                self.delay_over,
-                (key, due),
-                because,
-                f"Then the {self.name} controller looks at {key} again.",
-            )
+        if known is not None and known[0] <= due:
+            if known[1] or not because:
+                return
+            due = known[0]  # the earlier look has no causes of its own, so it passes these on
+        self.later[key] = (due, because)
+        self.component.arm(
+            self.timer(key),
+            due - self.component.world.now,
+            self.delay_over,
+            (key, due),
+            because,
+            f"Then the {self.name} controller looks at {key} again.",
+        )
 
     def timer(self, key: str) -> str:
         """The name of the timer for a delayed key."""

@@ -52,12 +52,13 @@ class Cache:
     def silence(self, seen: int, of: str) -> Causes:
         """Return the causes of a decision based on a node's silence; see Component.silence. If nothing has
         happened to the node, its heartbeats were lost in the control plane."""
-        component = self.component
-        world = component.world
-        if world.last_state_change(of) < seen and not (world.is_down(of) or world.is_down(f"{of}/kubelet")):
-            if trouble := component.client.path_failure() or component.client.path_change(seen):
-                return merge((seen,), trouble)
-        return component.silence(seen, of)
+        world, client = self.component.world, self.component.client
+        is_well = world.last_state_change(of) < seen and not (
+            world.is_down(of) or world.is_down(f"{of}/kubelet")
+        )
+        if is_well and (trouble := client.path_failure() or client.path_change(seen)):
+            return merge((seen,), trouble)
+        return self.component.silence(seen, of)
 
     def find(self, resource: str, key: str) -> Document | None:
         """Return the object, or None if the object or its kind does not exist."""

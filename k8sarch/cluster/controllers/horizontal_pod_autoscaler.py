@@ -15,6 +15,7 @@ from ..api.resources import BY_KIND, HorizontalPodAutoscaler
 from ..api.selectors import format_selector, selector_of
 from ..api.times import timestamp
 from ..kernel.clock import Instant, seconds
+from ..kernel.journal import merge
 from .controller import Cache, Controller, Watch, itself
 from .ownership import is_selected
 from .plan import Patch, Read, Requeue, Step, Update, Why, WriteEvent
@@ -116,10 +117,13 @@ class HorizontalPodAutoscalerController(Controller):
             size, why = yield from self.size_for(scaler, current, pods, measured, memory, conditions, status)
             status["desiredReplicas"] = size
             if size != current:
+                because = cache.because_of_spec("horizontalpodautoscalers", key)
+                if not because or not scaler.min_replicas <= current <= scaler.max_replicas:
+                    because = merge(because, cache.because(resource, place))  # somebody may have scaled it
                 yield Why(
                     f"HorizontalPodAutoscaler {key} sets {scaler.target_kind} {scaler.target_name} from "
                     f"{current} to {size} replicas: {why}",
-                    cache.because_of_spec("horizontalpodautoscalers", key),
+                    because,
                     compared=(("replicas", str(size), str(current)),),
                 )
                 yield Patch(resource, place, {"spec": {"replicas": size}}, "scale")

@@ -121,6 +121,8 @@ class Runner:
         for key, because in held.items():
             self.queue.add(key, because)
         if self.is_open:
+            # A rarely used kind was listed later, and a restarted API server knows no causes of its objects.
+            self.queue.add_cause(began, only_if_none=True)
             return
         self.is_open = True
         self.queue.add_cause(began)

@@ -53,8 +53,10 @@ why deployment/shop
     117.4 s The ReplicaSet controller created default/shop-56cfc5bc78-62hxw, because it had 1 of 2
     117.4 s The Deployment controller scaled ReplicaSet default/shop-56cfc5bc78 from 1 to 2
     117.4 s The HorizontalPodAutoscaler controller scaled Deployment default/shop from 1 to 2
+    beside: 110.0 s The Deployment controller changed Deployment default/shop: 1 of 1 ready
     55.0 s The HorizontalPodAutoscaler controller changed HorizontalPodAutoscaler default/shop
     40.0 s The HorizontalPodAutoscaler controller changed HorizontalPodAutoscaler default/shop
+    beside: 31.3 s The Deployment controller changed Deployment default/shop: 9 of 9 ready
     10.0 s kubectl created HorizontalPodAutoscaler default/shop
     10.0 s You applied HorizontalPodAutoscaler shop
 must why * You applied HorizontalPodAutoscaler shop

@@ -1,0 +1,40 @@
+# rule: If somebody scales a workload below the minimum of its autoscaler, that is a cause of scaling it up again.
+# source: kubernetes/pkg/controller/podautoscaler/horizontal.go (reconcileAutoscaler)
+# shows: PlanMade
+
+cluster control_planes=1 workers=2 zones=1 seed=6 app=none
+run 10s
+    The node controller takes not-ready:NoSchedule off worker-1
+    The node controller takes not-ready:NoSchedule off worker-2
+
+kubectl create deployment web --image=nginx --replicas=2
+run 10s
+    Deployment default/web has no ReplicaSet of its template: its controller creates web-6dc5cd68db with 2 replicas
+    ReplicaSet default/web-6dc5cd68db has 0 of 2 pods: its controller creates 2
+
+kubectl autoscale deployment web --min=2 --max=4
+run 40s
+kubectl scale deployment web --replicas=1
+run 20s
+    Deployment default/web scales ReplicaSet web-6dc5cd68db down from 2 to 1
+    ReplicaSet default/web-6dc5cd68db has 2 pods and wants 1: its controller deletes 1
+    HorizontalPodAutoscaler default/web sets Deployment web from 1 to 2 replicas: Current number of replicas below Spec.MinReplicas
+    Deployment default/web scales ReplicaSet web-6dc5cd68db up from 1 to 2
+    ReplicaSet default/web-6dc5cd68db has 1 of 2 pods: its controller creates 1
+
+why deployment/web
+    65.6 s The Deployment controller changed Deployment default/web: 2 of 2 ready
+    65.6 s The ReplicaSet controller changed ReplicaSet default/web-6dc5cd68db: 2 of 2 ready
+    65.6 s The kubelet of worker-2 reported default/web-6dc5cd68db-jjgvh: Running, ready
+    beside: 65.0 s The scheduler bound default/web-6dc5cd68db-jjgvh to worker-2
+    beside: 65.3 s The runtime of worker-2 made the sandbox of pod default/web-6dc5cd68db-jjgvh, with the address 10.244.2.3
+    65.6 s The runtime of worker-2 started container nginx of pod default/web-6dc5cd68db-jjgvh
+    beside: 65.3 s The runtime of worker-2 made the sandbox of pod default/web-6dc5cd68db-jjgvh, with the address 10.244.2.3
+    65.0 s The scheduler bound default/web-6dc5cd68db-jjgvh to worker-2
+    65.0 s The ReplicaSet controller created default/web-6dc5cd68db-jjgvh, because it had 1 of 2
+    65.0 s The Deployment controller scaled ReplicaSet default/web-6dc5cd68db from 1 to 2
+    65.0 s The HorizontalPodAutoscaler controller scaled Deployment default/web from 1 to 2
+    beside: 60.0 s The Deployment controller changed Deployment default/web: 1 of 1 ready
+    20.0 s kubectl created HorizontalPodAutoscaler default/web
+    20.0 s You typed: kubectl autoscale deployment web --min=2 --max=4
+must why beside: * The Deployment controller changed Deployment default/web: 1 of 1 ready

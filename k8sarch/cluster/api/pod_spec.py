@@ -1,9 +1,11 @@
-"""Defaults and validation of a pod's spec, alone or in a template.
+"""Defaults of a pod's spec, alone or in a template, and the rules that relate its parts to each other.
+
+The rules of single fields are in `field_rules`.
 
 Source: `pkg/apis/core/v1/defaults.go`, `pkg/apis/core/validation/validation.go`.
-Simplified: names, images, ports, resources, probes and policies are validated; the types of volumes are not.
-Upstream limits a pod only by etcd's 1.5 MiB; here a pod has at most 20 containers, 100 tolerations, 10 terms
-of pod affinity, 10 of anti-affinity, and 32 KiB, because hundreds of pods can share one template.
+Simplified: upstream limits a pod only by etcd's 1.5 MiB; here a pod has at most 20 containers, 100
+tolerations, 10 terms of pod affinity, 10 of anti-affinity, and 32 KiB, because hundreds of pods can share one
+template.
 """
 
 from collections.abc import Iterator, Sequence
@@ -12,15 +14,10 @@ from typing import Any
 
 import orjson
 
-from .document import Document
-from .errors import Problem, duplicate, forbidden, invalid, required, too_many, unsupported
-from .quantity import thousandths
+from .document import Document, get
+from .errors import Problem, duplicate, forbidden, invalid, required, too_many
 from .validation import (
-    expression_problems,
-    label_problems,
     name_problem,
-    qualified_name_problems,
-    selector_problems,
 )
 
 CONTAINER_FIELDS = ("containers", "initContainers", "ephemeralContainers")
@@ -54,13 +51,17 @@ PROBE_DEFAULTS: Document = {
     "failureThreshold": 3,
 }
 PROBES = ("livenessProbe", "readinessProbe", "startupProbe")
+INNER_DEFAULTS: dict[str, Document] = {  # by the name of the field that holds the struct
+    **dict.fromkeys(PROBES, PROBE_DEFAULTS),
+    "httpGet": {"path": "/", "scheme": "HTTP"},
+    "grpc": {"service": ""},
+    "fieldRef": {"apiVersion": "v1"},
+    "resourceFieldRef": {"divisor": "0"},
+    "serviceAccountToken": {"expirationSeconds": 3600},
+    "onPodConditions": {"status": "True"},  # of a Job
+}
 NOT_FOR_INIT = "may not be set for init containers without restartPolicy=Always"
-RESTART_POLICIES = ("Always", "OnFailure", "Never")
-DNS_POLICIES = ("ClusterFirstWithHostNet", "ClusterFirst", "Default", "None")
-PULL_POLICIES = ("Always", "IfNotPresent", "Never")
-PROTOCOLS = ("TCP", "UDP", "SCTP")
 SYSTEM_CRITICAL = 2_000_000_000  # the lowest priority of pods that belong to the system
-SPREAD_ACTIONS = ("DoNotSchedule", "ScheduleAnyway")
 EFFECTS = ("NoSchedule", "PreferNoSchedule", "NoExecute")
 
 
@@ -74,8 +75,19 @@ def defaulted_pod_spec(spec: Document, defaults: Document = POD_DEFAULTS) -> Doc
             # A template gets no requests, so that its pods follow a later change of its limits.
             if defaults is POD_DEFAULTS:
                 filled = [with_requests(container) for container in filled]
+                if spec.get("hostNetwork"):
+                    filled = [with_host_ports(container) for container in filled]
             if any(map(is_not, filled, containers)):
                 changes[key] = filled
+    if volumes := spec.get("volumes"):
+        filled = [defaulted_volume(volume) for volume in volumes]
+        if filled != volumes:
+            changes["volumes"] = filled
+    if account := spec.get("serviceAccountName") or spec.get("serviceAccount"):
+        names = ("serviceAccountName", "serviceAccount")  # the second is deprecated
+        changes |= {name: account for name in names if spec.get(name) != account}
+    if spec.get("terminationGracePeriodSeconds", 0) < 0:
+        changes["terminationGracePeriodSeconds"] = 1
     if not changes and defaults.keys() <= spec.keys():
         return spec
     return {**defaults, **spec, **changes}
@@ -93,11 +105,46 @@ def defaulted_container(container: Document) -> Document:
     ports = container.get("ports")
     if ports and any("protocol" not in port for port in ports):
         changes["ports"] = [port if "protocol" in port else {**port, "protocol": "TCP"} for port in ports]
-    for name in PROBES:
-        probe = container.get(name)
-        if probe and not PROBE_DEFAULTS.keys() <= probe.keys():
-            changes[name] = defaulted_probe(probe)
+    for name in (*PROBES, "lifecycle", "env"):
+        if name in container and (filled := with_inner_defaults(name, container[name])) != container[name]:
+            changes[name] = filled
     return {**container, **changes} if changes else container
+
+
+def with_inner_defaults(field: str, value: Any) -> Any:
+    """The value of a field with INNER_DEFAULTS at every depth."""
+    if isinstance(value, list):
+        return [with_inner_defaults(field, item) for item in value]
+    if not isinstance(value, dict):
+        return value
+    filled = {inner: with_inner_defaults(inner, each) for inner, each in value.items()}
+    return {**INNER_DEFAULTS.get(field, {}), **filled}
+
+
+def defaulted_volume(volume: Document) -> Document:
+    """The volume with all default values. One without a source is an emptyDir."""
+    if volume.keys() <= {"name"}:
+        return {**volume, "emptyDir": {}}
+    filled = dict(volume)
+    for source in ("configMap", "secret", "downwardAPI", "projected"):
+        if source in volume:
+            filled[source] = {"defaultMode": 0o644, **with_inner_defaults(source, volume[source])}
+    if "hostPath" in volume:
+        filled["hostPath"] = {"type": "", **volume["hostPath"]}
+    if (claim := get(volume, "ephemeral.volumeClaimTemplate")) is not None:
+        spec = {"volumeMode": "Filesystem", **(claim.get("spec") or {})}
+        filled["ephemeral"] = {"volumeClaimTemplate": {"metadata": {}, **claim, "spec": spec}}
+    return filled
+
+
+def with_host_ports(container: Document) -> Document:
+    """The container of a pod in the network of its node, where every port is a host port."""
+    if all("hostPort" in port for port in container.get("ports") or ()):
+        return container
+    return {
+        **container,
+        "ports": [{"hostPort": port["containerPort"], **port} for port in container["ports"]],
+    }
 
 
 def with_requests(container: Document) -> Document:
@@ -107,15 +154,6 @@ def with_requests(container: Document) -> Document:
     if limits.keys() <= requests.keys():
         return container
     return {**container, "resources": {**resources, "requests": {**limits, **requests}}}
-
-
-def defaulted_probe(probe: Document) -> Document:
-    """The probe with its default periods and thresholds."""
-    http = probe.get("httpGet")
-    filled = {**PROBE_DEFAULTS, **probe}
-    if http:
-        filled["httpGet"] = {"path": "/", "scheme": "HTTP", **http}
-    return filled
 
 
 def defaulted_template(template: Document) -> Document:
@@ -170,142 +208,71 @@ def pod_spec_problems(spec: Document, path: str) -> Iterator[Problem]:
     for key in CONTAINER_FIELDS:
         for number, container in enumerate(spec.get(key) or ()):
             here = f"{path}.{key}[{number}]"
-            yield from container_problems(container, here, names)
+            yield from named_problems(container, here, names)
             yield from mount_problems(container.get("volumeMounts") or (), volumes, f"{here}.volumeMounts")
+            yield from device_problems(container.get("volumeDevices") or (), spec, f"{here}.volumeDevices")
+            yield from sleep_problems(container.get("lifecycle") or {}, spec, f"{here}.lifecycle")
             if key == "initContainers" and container.get("restartPolicy") != "Always":
                 for field in ("lifecycle", *PROBES):
                     if container.get(field) is not None:
                         yield forbidden(f"{here}.{field}", NOT_FOR_INIT)
-    if spec.get("restartPolicy", "Always") not in RESTART_POLICIES:
-        yield unsupported(f"{path}.restartPolicy", spec["restartPolicy"], RESTART_POLICIES)
-    if (spec.get("dnsPolicy") or "ClusterFirst") not in DNS_POLICIES:
-        yield unsupported(f"{path}.dnsPolicy", spec["dnsPolicy"], DNS_POLICIES)
-    if spec.get("dnsPolicy") == "None" and not (spec.get("dnsConfig") or {}).get("nameservers"):
+    yield from host_port_problems(spec, f"{path}.containers")
+    if spec.get("dnsPolicy") == "None" and "dnsConfig" not in spec:
+        yield required(f"{path}.dnsConfig", "must provide `dnsConfig` when `dnsPolicy` is None")
+    elif spec.get("dnsPolicy") == "None" and not spec["dnsConfig"].get("nameservers"):
         detail = "must provide at least one DNS nameserver when `dnsPolicy` is None"
         yield required(f"{path}.dnsConfig.nameservers", detail)
-    grace = spec.get("terminationGracePeriodSeconds", 0)
-    if grace < 0:
-        yield invalid(f"{path}.terminationGracePeriodSeconds", grace, "must be greater than or equal to 0")
-    if spec.get("nodeName"):
-        wrong = name_problem(spec["nodeName"], "subdomain", f"{path}.nodeName")
-        if wrong is not None:
-            yield wrong
-    if spec.get("nodeSelector"):
-        yield from label_problems(spec["nodeSelector"], f"{path}.nodeSelector")
+    if spec.get("shareProcessNamespace") and spec.get("hostPID"):
+        detail = "ShareProcessNamespace and HostPID cannot both be enabled"
+        yield invalid(f"{path}.shareProcessNamespace", True, detail)
+    if spec.get("schedulingGates") and spec.get("nodeName"):
+        yield forbidden(f"{path}.nodeName", "cannot be set until all schedulingGates have been cleared")
     tolerations = spec.get("tolerations") or ()
     if len(tolerations) > TOLERATIONS_MAX:
         yield too_many(f"{path}.tolerations", len(tolerations), TOLERATIONS_MAX)
-    for number, toleration in enumerate(tolerations):
-        yield from toleration_problems(toleration, f"{path}.tolerations[{number}]")
-    affinity = spec.get("affinity") or {}
-    if affinity.get("nodeAffinity"):
-        yield from node_affinity_problems(affinity["nodeAffinity"], f"{path}.affinity.nodeAffinity")
     for field in ("podAffinity", "podAntiAffinity"):
-        if affinity.get(field):
-            yield from pod_affinity_problems(affinity[field], f"{path}.affinity.{field}")
-    if spec.get("schedulingGates") and spec.get("nodeName"):
-        yield forbidden(f"{path}.nodeName", "cannot be set until all schedulingGates have been cleared")
-    yield from spread_problems(spec.get("topologySpreadConstraints") or (), path)
+        terms = sum(map(len, get(spec, ("affinity", field), {}).values()))
+        if terms > POD_TERMS_MAX:
+            yield too_many(f"{path}.affinity.{field}", terms, POD_TERMS_MAX)
 
 
-def node_affinity_problems(affinity: Document, path: str) -> Iterator[Problem]:
-    """Validate the required and the preferred terms of a node affinity."""
-    required_terms = affinity.get("requiredDuringSchedulingIgnoredDuringExecution")
-    if required_terms is not None:
-        here = f"{path}.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms"
-        if not required_terms.get("nodeSelectorTerms"):
-            yield required(here, "must have at least one node selector term")
-        for number, term in enumerate(required_terms.get("nodeSelectorTerms") or ()):
-            yield from node_term_problems(term, f"{here}[{number}]")
-    for number, preferred in enumerate(affinity.get("preferredDuringSchedulingIgnoredDuringExecution") or ()):
-        here = f"{path}.preferredDuringSchedulingIgnoredDuringExecution[{number}]"
-        if not 1 <= preferred["weight"] <= 100:
-            yield invalid(f"{here}.weight", preferred["weight"], "must be in the range 1-100")
-        yield from node_term_problems(preferred.get("preference") or {}, f"{here}.preference")
+def host_port_problems(spec: Document, path: str) -> Iterator[Problem]:
+    """No two containers claim the same port of the node."""
+    claimed = set()
+    for number, container in enumerate(spec.get("containers") or ()):
+        for place, port in enumerate(container.get("ports") or ()):
+            if "hostPort" not in port:
+                continue
+            here = f"{path}[{number}].ports[{place}].hostPort"
+            claim = f"{port.get('protocol')}/{port.get('hostIP', '')}/{port['hostPort']}"
+            if claim in claimed:
+                yield duplicate(here, claim)
+            claimed.add(claim)
+            if spec.get("hostNetwork") and port["hostPort"] != port["containerPort"]:
+                yield invalid(here, port["hostPort"], "must match `containerPort` when `hostNetwork` is true")
 
 
-def pod_affinity_problems(affinity: Document, path: str) -> Iterator[Problem]:
-    """Validate the terms of a pod affinity or anti-affinity."""
-    here = f"{path}.requiredDuringSchedulingIgnoredDuringExecution"
-    terms = [
-        (term, f"{here}[{number}]")
-        for number, term in enumerate(affinity.get("requiredDuringSchedulingIgnoredDuringExecution") or ())
-    ]
-    for number, preferred in enumerate(affinity.get("preferredDuringSchedulingIgnoredDuringExecution") or ()):
-        here = f"{path}.preferredDuringSchedulingIgnoredDuringExecution[{number}]"
-        if not 1 <= preferred["weight"] <= 100:
-            yield invalid(f"{here}.weight", preferred["weight"], "must be in the range 1-100")
-        terms.append((preferred.get("podAffinityTerm") or {}, f"{here}.podAffinityTerm"))
-    if len(terms) > POD_TERMS_MAX:
-        yield too_many(path, len(terms), POD_TERMS_MAX)
-        return
-    for term, here in terms:
-        if not term.get("topologyKey"):
-            yield required(f"{here}.topologyKey", "can not be empty")
-        for field in ("labelSelector", "namespaceSelector"):
-            yield from selector_problems(term.get(field) or {}, f"{here}.{field}")
+def sleep_problems(lifecycle: Document, spec: Document, path: str) -> Iterator[Problem]:
+    """A hook may not sleep for longer than the grace period."""
+    grace = spec.get("terminationGracePeriodSeconds", POD_DEFAULTS["terminationGracePeriodSeconds"])
+    for hook in ("postStart", "preStop"):
+        if not 0 <= (seconds := get(lifecycle, (hook, "sleep", "seconds"), 0)) <= grace:
+            detail = f"must be non-negative and less than terminationGracePeriodSeconds ({grace})"
+            yield invalid(f"{path}.{hook}.sleep", seconds, detail)
 
 
-def node_term_problems(term: Document, path: str) -> Iterator[Problem]:
-    """Validate the expressions of one term."""
-    for number, expression in enumerate(term.get("matchExpressions") or ()):
-        here, operator = f"{path}.matchExpressions[{number}]", expression["operator"]
-        if operator in ("Gt", "Lt"):
-            if len(expression.get("values") or ()) != 1:
-                yield required(
-                    f"{here}.values", "must be specified single value when `operator` is 'Lt' or 'Gt'"
-                )
-            yield from qualified_name_problems(expression["key"], f"{here}.key")
-        else:
-            yield from expression_problems(expression, here)
-    for number, expression in enumerate(term.get("matchFields") or ()):
-        here = f"{path}.matchFields[{number}]"
-        if expression["operator"] not in ("In", "NotIn"):
-            yield invalid(f"{here}.operator", expression["operator"], "not a valid selector operator")
-        elif len(expression.get("values") or ()) != 1:
-            yield required(
-                f"{here}.values",
-                "must be only one value when `operator` is 'In' or 'NotIn' for node field selector",
-            )
-        if expression["key"] != "metadata.name":
-            yield invalid(f"{here}.key", expression["key"], "not a valid field selector key")
-
-
-def spread_problems(constraints: Sequence[Document], path: str) -> Iterator[Problem]:
-    """Validate the topology spread constraints of the spec at `path`."""
-    for number, constraint in enumerate(constraints):
-        here = f"{path}.topologySpreadConstraints[{number}]"
-        if constraint["maxSkew"] <= 0:
-            yield invalid(f"{here}.maxSkew", constraint["maxSkew"], "must be greater than zero")
-        if not constraint["topologyKey"]:
-            yield required(f"{here}.topologyKey", "can not be empty")
-        if constraint["whenUnsatisfiable"] not in SPREAD_ACTIONS:
-            yield unsupported(f"{here}.whenUnsatisfiable", constraint["whenUnsatisfiable"], SPREAD_ACTIONS)
-        if constraint.get("minDomains", 1) <= 0:
-            yield invalid(f"{here}.minDomains", constraint["minDomains"], "must be greater than zero")
-        yield from selector_problems(constraint.get("labelSelector") or {}, f"{here}.labelSelector")
-
-
-def toleration_problems(toleration: Document, path: str) -> Iterator[Problem]:
-    """Validate a toleration."""
-    operator = toleration.get("operator") or "Equal"
-    if operator not in ("Equal", "Exists"):
-        yield unsupported(f"{path}.operator", operator, ("Equal", "Exists"))
-    if operator == "Exists" and toleration.get("value"):
-        yield invalid(
-            f"{path}.operator", toleration["value"], "value must be empty when `operator` is 'Exists'"
-        )
-    if not toleration.get("key") and operator != "Exists":
-        yield invalid(
-            f"{path}.operator",
-            operator,
-            'operator must be Exists when `key` is empty, which means "match all values and all keys"',
-        )
-    effect = toleration.get("effect") or ""
-    if effect and effect not in EFFECTS:
-        yield unsupported(f"{path}.effect", effect, EFFECTS)
-    if toleration.get("tolerationSeconds") is not None and effect != "NoExecute":
-        yield invalid(f"{path}.effect", effect, "effect must be 'NoExecute' when `tolerationSeconds` is set")
+def device_problems(devices: Sequence[Document], spec: Document, path: str) -> Iterator[Problem]:
+    """Each block device of a container is another claim of the pod."""
+    for number, device in enumerate(devices):
+        here, name = f"{path}[{number}].name", device["name"]
+        volume = next((each for each in spec.get("volumes") or () if each["name"] == name), None)
+        if volume is None:
+            yield Problem("Not found", here, name) if name else required(here)
+        elif "persistentVolumeClaim" not in volume and "ephemeral" not in volume:
+            detail = "can only use volume source type of PersistentVolumeClaim or Ephemeral for block mode"
+            yield invalid(here, name, detail)
+        elif any(each["name"] == name for each in devices[:number]):
+            yield invalid(here, name, "must be unique")
 
 
 def named_problems(part: Document, path: str, names: list[str]) -> Iterator[Problem]:
@@ -336,71 +303,3 @@ def mount_problems(mounts: Sequence[Document], volumes: list[str], path: str) ->
         elif at in paths:
             yield invalid(f"{here}.mountPath", at, "must be unique")
         paths[at] = True
-
-
-def container_problems(container: Document, path: str, names: list[str]) -> Iterator[Problem]:
-    """Validate a container. `names` are the names used so far; this container's name is added."""
-    yield from named_problems(container, path, names)
-    image = container.get("image") or ""
-    if not image:
-        yield required(f"{path}.image")
-    elif image != image.strip():
-        yield invalid(f"{path}.image", image, "must not have leading or trailing whitespace")
-    policy = container.get("imagePullPolicy", "Always")
-    if policy not in PULL_POLICIES:
-        yield unsupported(f"{path}.imagePullPolicy", policy, PULL_POLICIES)
-    for number, port in enumerate(container.get("ports") or ()):
-        yield from port_problems(port.get("containerPort"), f"{path}.ports[{number}].containerPort")
-        if port.get("protocol", "TCP") not in PROTOCOLS:
-            yield unsupported(f"{path}.ports[{number}].protocol", port["protocol"], PROTOCOLS)
-    for number, variable in enumerate(container.get("env") or ()):
-        if not variable.get("name"):
-            yield required(f"{path}.env[{number}].name")
-    yield from resource_problems(container.get("resources") or {}, f"{path}.resources")
-    for probe in PROBES:
-        if container.get(probe) is not None:
-            yield from probe_problems(container[probe], f"{path}.{probe}", probe)
-
-
-def port_problems(port: Any, path: str) -> Iterator[Problem]:
-    """Validate a port number (1 to 65535)."""
-    if port is None:
-        yield required(path)
-    elif not 1 <= port <= 65535:
-        yield invalid(path, port, "must be between 1 and 65535, inclusive")
-
-
-def resource_problems(resources: Document, path: str) -> Iterator[Problem]:
-    """Validate requests and limits: valid quantities, not negative, and no request above its limit."""
-    measured: dict[tuple[str, str], int] = {}
-    for part in ("limits", "requests"):
-        for name, quantity in (resources.get(part) or {}).items():
-            try:
-                measured[part, name] = thousandths(quantity)
-            except ValueError as error:
-                yield invalid(f"{path}.{part}[{name}]", quantity, str(error))
-                continue
-            if measured[part, name] < 0:
-                yield invalid(f"{path}.{part}[{name}]", quantity, "must be greater than or equal to 0")
-    for (part, name), amount in measured.items():
-        limit = measured.get(("limits", name))
-        if part == "requests" and limit is not None and amount > limit:
-            yield invalid(
-                f"{path}.requests",
-                resources["requests"][name],
-                f"must be less than or equal to {name} limit of {resources['limits'][name]}",
-            )
-
-
-def probe_problems(probe: Document, path: str, name: str) -> Iterator[Problem]:
-    """Validate a probe: exactly one handler, and valid numbers."""
-    ways = [way for way in ("exec", "httpGet", "tcpSocket", "grpc") if probe.get(way) is not None]
-    if not ways:
-        yield required(path, "must specify a handler type")
-    elif len(ways) > 1:
-        yield Problem("Forbidden", f"{path}.{ways[1]}", None, "may not specify more than 1 handler type")
-    for key in (*PROBE_DEFAULTS, "initialDelaySeconds"):
-        if probe.get(key, 0) < 0:
-            yield invalid(f"{path}.{key}", probe[key], "must be greater than or equal to 0")
-    if name != "readinessProbe" and probe.get("successThreshold", 1) != 1:
-        yield invalid(f"{path}.successThreshold", probe["successThreshold"], "must be 1")

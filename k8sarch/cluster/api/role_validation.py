@@ -1,14 +1,27 @@
-"""Validates roles and their bindings.
+"""Defaults and validation of roles and their bindings.
 
 Source: `pkg/apis/rbac/validation/validation.go`.
 """
 
 from collections.abc import Iterator
 
+from .document import Document
 from .errors import Problem, invalid, required, unsupported
 from .resource import Resource
 
 SUBJECTS = ("ServiceAccount", "User", "Group")
+RBAC = "rbac.authorization.k8s.io"
+
+
+def defaulted_binding(_, binding: Document) -> Document:
+    """The binding with the API groups of its role, its users and its groups."""
+    filled = {**binding, "roleRef": {"apiGroup": RBAC, "name": "", **binding.get("roleRef", {})}}
+    if binding.get("subjects"):
+        filled["subjects"] = [
+            {"apiGroup": RBAC, **each} if each["kind"] in ("User", "Group") else each
+            for each in binding["subjects"]
+        ]
+    return binding if filled == binding else filled
 
 
 def role_problems(role: Resource) -> Iterator[Problem]:

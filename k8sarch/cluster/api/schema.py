@@ -6,7 +6,7 @@ process and are never part of a world.
 Simplified: the format byte and required fields that hold an object or a list are checked only by the
 validation of each kind. A duration is an int32, also where upstream has an int64 (SECONDS_MAX in times.py). A
 list or a map has at most 1,000 items, because the cluster compares some of them with each other; upstream
-only limits the bytes of an object.
+only limits the bytes of an object. Empty maps and lists are stored as they were sent; upstream drops them.
 """
 
 from functools import cache
@@ -29,7 +29,43 @@ ITEMS_MAX = 1_000
 GO_NAMES = {str: "string", bool: "bool", int: "number", float: "number", list: "array", dict: "object"}
 # The zero values that Go uses for a null in a list and for a missing required field.
 ZEROS = {"struct": {}, "map": {}, "list": [], "string": "", "bool": False, "int": 0, "int-or-string": 0}
-PLAIN = ("string", "bool", "int")
+PLAIN = ("string", "bool", "int", "int-or-string")
+# Fields in which Go cannot tell "", 0 or false from no value. They are dropped, and so get their defaults.
+CONTAINER = "imagePullPolicy terminationMessagePath terminationMessagePolicy workingDir stdin stdinOnce tty"
+UNSET_IF_ZERO = {
+    "PodSpec": "restartPolicy dnsPolicy schedulerName serviceAccountName serviceAccount priorityClassName "
+    "nodeName hostname subdomain hostNetwork hostPID hostIPC",
+    "Container": CONTAINER,
+    "EphemeralContainer": CONTAINER,
+    "ContainerPort": "name hostPort hostIP protocol",
+    "EnvVar": "value",
+    "EnvFromSource": "prefix",
+    "ObjectFieldSelector": "apiVersion",
+    "Probe": "initialDelaySeconds timeoutSeconds periodSeconds successThreshold failureThreshold",
+    "HTTPGetAction": "path host scheme",
+    "VolumeMount": "subPath subPathExpr readOnly",
+    "EmptyDirVolumeSource": "medium",
+    "Toleration": "key operator value effect",
+    "DeploymentSpec": "minReadySeconds paused",
+    "DeploymentStrategy": "type",
+    "DaemonSetUpdateStrategy": "type",
+    "StatefulSetUpdateStrategy": "type",
+    "StatefulSetSpec": "podManagementPolicy",
+    "StatefulSetPersistentVolumeClaimRetentionPolicy": "whenDeleted whenScaled",
+    "PodFailurePolicyOnPodConditionsPattern": "status",
+    "CronJobSpec": "concurrencyPolicy",
+    "ServiceSpec": "type clusterIP sessionAffinity externalTrafficPolicy",
+    "ServicePort": "name protocol targetPort nodePort",
+    "EndpointAddress": "hostname",
+    "IngressRule": "host",
+    "IngressTLS": "secretName",
+    "ServiceBackendPort": "name number",
+    "PersistentVolumeSpec": "persistentVolumeReclaimPolicy storageClassName",
+    "Secret": "type",
+    "RoleRef": "apiGroup",
+    "Subject": "apiGroup",
+    "CustomResourceDefinitionNames": "singular listKind",
+}
 # The groups whose definitions are not in k8s.io/api.
 PACKAGES = {
     "apiextensions": "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions",
@@ -53,6 +89,7 @@ class Shape:
         "name",
         "fields",
         "required",
+        "unset_if_zero",
         "item",
         "merge_key",
         "is_merged",
@@ -70,6 +107,7 @@ class Shape:
         self.fields: dict[str, Shape] = {}
         # required plain fields, which Go always writes, and their zero values
         self.required: dict[str, Any] = {}
+        self.unset_if_zero = UNSET_IF_ZERO.get(name, "").split()
         self.item: Shape | None = None
         self.merge_key = ""  # of a list: the field that identifies an item in a strategic merge
         self.is_merged = False  # of a list: whether a strategic merge merges it instead of replacing it
@@ -284,11 +322,11 @@ def conform(shape: Shape, value: Any, old: Any, path: str, struct: str, unknown:
 
 
 def canonical_or_wrong(quantity: str | int | float) -> str | int | float:
-    """The quantity in its canonical form. A malformed one stays; the validation of the kind reports it."""
+    """The quantity in its canonical form. Raises WrongType if it is malformed."""
     try:
         text = canonical(quantity)
-    except ValueError:
-        return quantity
+    except ValueError as error:
+        raise WrongType(str(error)) from error
     return quantity if text == quantity else text
 
 
@@ -300,7 +338,7 @@ def conform_struct(shape: Shape, value: Any, old: Any, path: str, unknown: list[
     olds = old if isinstance(old, dict) else {}
     changed: dict[str, Any] | None = None
     for key, each in value.items():
-        if each is None:
+        if not each and (each is None or key in shape.unset_if_zero):
             changed = dict(value) if changed is None else changed
             del changed[key]
             continue

@@ -46,13 +46,17 @@ NAME_RULES = {
         "and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is "
         "'[a-z]([-a-z0-9]*[a-z0-9])?')",
     ),
-    "path": (PATH_SEGMENT, 253, "may not be '.' or '..', and may not contain '/' or '%'"),
+    "path": (PATH_SEGMENT, 253, ""),
 }
 
 
 def name_problem(name: str, rule: str, path: str) -> Problem | None:
     """Validate a name. Returns None when it is valid. `rule`: subdomain, label, label-1035, path."""
     pattern, length_max, sentence = NAME_RULES[rule]
+    if rule == "path":
+        sentence = (
+            f"may not contain '{'/' if '/' in name else '%'}'" if name.strip(".") else f"may not be '{name}'"
+        )
     if len(name) > length_max:
         return invalid(path, name, f"must be no more than {length_max} characters")
     if not pattern.match(name):
@@ -80,7 +84,7 @@ def qualified_name_problems(key: str, path: str) -> Iterator[Problem]:
     if not name:
         yield invalid(path, key, "name part must be non-empty")
     elif len(name) > 63:
-        yield invalid(path, key, "name part must be no more than 63 characters")
+        yield invalid(path, key, "name part must be no more than 63 bytes")
     elif not QUALIFIED.match(name):
         yield invalid(
             path,
@@ -93,26 +97,29 @@ def qualified_name_problems(key: str, path: str) -> Iterator[Problem]:
         )
 
 
-def label_problems(labels: Mapping[str, Any], path: str) -> Iterator[Problem]:
+def label_problems(labels: Mapping[str, str], path: str) -> Iterator[Problem]:
     for key, value in labels.items():
         yield from qualified_name_problems(key, path)
-        if not isinstance(value, str) or len(value) > 63 or not LABEL_VALUE.match(value):
-            sentence = (
-                "must be no more than 63 characters"
-                if isinstance(value, str) and len(value) > 63
-                else "a valid label must be an empty string or consist of alphanumeric characters, '-', "
-                "'_' or '.', and must start "
-                "and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', "
-                "regex used for "
-                "validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')"
-            )
-            yield invalid(path, value, sentence)
+        yield from label_value_problems(value, path)
+
+
+def label_value_problems(value: str, path: str) -> Iterator[Problem]:
+    if len(value) > 63:
+        yield invalid(path, value, "must be no more than 63 bytes")
+    elif not LABEL_VALUE.match(value):
+        yield invalid(
+            path,
+            value,
+            "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', "
+            "and must start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or "
+            "'12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')",
+        )
 
 
 def annotation_problems(annotations: Mapping[str, str], path: str) -> Iterator[Problem]:
     """Validate the keys of annotations, and their total size (256 KiB)."""
     for key in annotations:
-        yield from qualified_name_problems(key.lower(), path)
+        yield from (problem._replace(value=key) for problem in qualified_name_problems(key.lower(), path))
     if sum(len(key) + len(value) for key, value in annotations.items()) > ANNOTATIONS_BYTES_MAX:
         yield Problem("Too long", path, None, f"may not be more than {ANNOTATIONS_BYTES_MAX} bytes")
 
@@ -120,20 +127,23 @@ def annotation_problems(annotations: Mapping[str, str], path: str) -> Iterator[P
 def config_key_problems(data: Mapping[str, str], field: str) -> Iterator[Problem]:
     """Validate the keys of a ConfigMap or a Secret, which become file names."""
     for key in data:
-        path = f"{field}[{key}]"
-        if len(key) > 253:
-            yield invalid(path, key, "must be no more than 253 characters")
-        if not CONFIG_KEY.match(key):
-            yield invalid(
-                path,
-                key,
-                "a valid config key must consist of alphanumeric characters, '-', '_' or '.' (e.g. "
-                "'key.name',  or 'KEY_NAME',  or 'key-name', regex used for validation is '[-._a-zA-Z0-9]+')",
-            )
-        if key in (".", ".."):
-            yield invalid(path, key, f"must not be '{key}'")
-        elif key.startswith(".."):
-            yield invalid(path, key, "must not start with '..'")
+        yield from config_key_name_problems(key, f"{field}[{key}]")
+
+
+def config_key_name_problems(key: str, path: str) -> Iterator[Problem]:
+    if len(key) > 253:
+        yield invalid(path, key, "must be no more than 253 characters")
+    if not CONFIG_KEY.match(key):
+        yield invalid(
+            path,
+            key,
+            "a valid config key must consist of alphanumeric characters, '-', '_' or '.' (e.g. "
+            "'key.name',  or 'KEY_NAME',  or 'key-name', regex used for validation is '[-._a-zA-Z0-9]+')",
+        )
+    if key in (".", ".."):
+        yield invalid(path, key, f"must not be '{key}'")
+    elif key.startswith(".."):
+        yield invalid(path, key, "must not start with '..'")
 
 
 def metadata_problems(metadata: Document, name_rule: str) -> Iterator[Problem]:
@@ -180,6 +190,12 @@ def owner_problems(references: list[Document]) -> Iterator[Problem]:
 IMMUTABLE = "field is immutable"
 
 
+def immutable(path: str, new: Any, old: Any) -> Iterator[Problem]:
+    """The field at `path` may not change."""
+    if new != old:
+        yield invalid(path, new, IMMUTABLE)
+
+
 def metadata_update_problems(new: Document, old: Document) -> Iterator[Problem]:
     """Validate a change of metadata from `old` to `new`."""
     for field in ("name", "namespace", "uid", "creationTimestamp"):
@@ -196,27 +212,12 @@ def metadata_update_problems(new: Document, old: Document) -> Iterator[Problem]:
             )
 
 
-def selector_problems(selector: Document, path: str) -> Iterator[Problem]:
-    """Validate a label selector."""
-    yield from label_problems(selector.get("matchLabels") or {}, f"{path}.matchLabels")
-    for number, expression in enumerate(selector.get("matchExpressions") or ()):
-        yield from expression_problems(expression, f"{path}.matchExpressions[{number}]")
-
-
-def expression_problems(expression: Document, path: str) -> Iterator[Problem]:
-    """Validate one expression of a selector."""
-    operator, values = expression.get("operator"), expression.get("values") or ()
-    if operator in ("In", "NotIn"):
-        if not values:
-            yield required(f"{path}.values", "must be specified when `operator` is 'In' or 'NotIn'")
-    elif operator in ("Exists", "DoesNotExist"):
-        if values:
-            yield forbidden(
-                f"{path}.values", "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"
-            )
-    else:
-        yield invalid(f"{path}.operator", operator, "not a valid selector operator")
-    yield from qualified_name_problems(expression.get("key") or "", f"{path}.key")
+def is_selected(selector: Document, labels: Mapping[str, str]) -> bool:
+    """Whether a selector matches the labels. An unknown operator is reported elsewhere, so it counts as a
+    match."""
+    operators = [each["operator"] for each in selector.get("matchExpressions") or ()]
+    is_known = all(each in ("In", "NotIn", "Exists", "DoesNotExist") for each in operators)
+    return not is_known or selects(from_label_selector(selector), labels)
 
 
 def workload_problems(spec: Document, kind: str = "ReplicaSet") -> Iterator[Problem]:
@@ -239,12 +240,11 @@ def workload_problems(spec: Document, kind: str = "ReplicaSet") -> Iterator[Prob
         noun = "deployment" if kind == "ReplicaSet" else kind.lower()
         yield invalid("spec.selector", selector, f"empty selector is invalid for {noun}")
         return
-    wrong = list(selector_problems(selector, "spec.selector"))
-    yield from wrong
     labels = (template.get("metadata") or {}).get("labels") or {}
-    yield from label_problems(labels, "spec.template.metadata.labels")
-    if not wrong and not selects(from_label_selector(selector), labels):
-        yield invalid("spec.template.metadata.labels", labels, "`selector` does not match template `labels`")
+    if not is_selected(selector, labels):
+        yield invalid(
+            "spec.template.metadata.labels", labels or None, "`selector` does not match template `labels`"
+        )
     policy = pod.get("restartPolicy", "Always")
     if policy != "Always":
         yield unsupported("spec.template.spec.restartPolicy", policy, ("Always",))

@@ -8,6 +8,7 @@ from typing import Any, NamedTuple
 from ..api.custom_kinds import CustomResource
 from ..api.document import Document, get
 from ..api.errors import BadRequest, Forbidden, Invalid
+from ..api.field_rules import field_problems
 from ..api.ignored_fields import ignored_warnings
 from ..api.resource import Resource
 from ..api.resources import Secret
@@ -139,10 +140,10 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
         bool(request.options.get("dryRun")),
     )
     document = admission.admit(attempt, context.objects)
-    problems = [
-        *metadata_problems(document["metadata"], kind.name_rule),
-        *(kind(document).problems_of_creation() if known is None or not is_as_known(document, known) else ()),
-    ]
+    problems = [*metadata_problems(document["metadata"], kind.name_rule)]
+    if known is None or not is_as_known(document, known):
+        problems += field_problems(kind, document)
+        problems += kind(document).problems_of_creation()
     if problems:
         raise Invalid(kind.qualified_kind(), name or asked.get("generateName", ""), problems)
     if kind.shares_specs and known is None and not warnings:

@@ -19,7 +19,7 @@ WORKLOADS = (
     "daemonsets deployments deployments/scale replicasets replicasets/scale statefulsets statefulsets/scale"
 )
 DISCOVERY = "/api /api/* /apis /apis/* /healthz /livez /openapi /openapi/* /readyz /version /version/"
-HEALTH = "/healthz /healthz/* /livez /livez/* /metrics /metrics/slis /readyz /readyz/*"
+HEALTH = "/flagz /healthz /healthz/* /livez /livez/* /metrics /metrics/slis /readyz /readyz/* /statusz"
 ISSUER = (
     "/.well-known/openid-configuration /.well-known/openid-configuration/ /openid/v1/jwks /openid/v1/jwks/"
 )
@@ -45,6 +45,7 @@ VIEW = (
         "resourcequotas resourcequotas/status",
     ),
     rule(READ, "", "namespaces"),
+    rule(READ, "events.k8s.io", "events"),
     rule(READ, "discovery.k8s.io", "endpointslices"),
     rule(
         READ,
@@ -56,6 +57,7 @@ VIEW = (
     rule(READ, "batch", "cronjobs cronjobs/status jobs jobs/status"),
     rule(READ, "policy", "poddisruptionbudgets poddisruptionbudgets/status"),
     rule(READ, "networking.k8s.io", "ingresses ingresses/status networkpolicies"),
+    rule(READ, "resource.k8s.io", "resourceclaims resourceclaims/status resourceclaimtemplates"),
 )
 EDIT = (
     rule(READ, "", f"{EXEC} secrets services/proxy"),
@@ -74,6 +76,9 @@ EDIT = (
     rule(WRITE, "batch", "cronjobs jobs"),
     rule(WRITE, "policy", "poddisruptionbudgets"),
     rule(WRITE, "networking.k8s.io", "ingresses networkpolicies"),
+    rule(WRITE, "events.k8s.io", "events"),
+    rule((*READ, *WRITE), "coordination.k8s.io", "leases"),
+    rule(WRITE, "resource.k8s.io", "resourceclaims resourceclaimtemplates"),
 )
 ADMIN = (
     rule(("create",), "authorization.k8s.io", "localsubjectaccessreviews"),

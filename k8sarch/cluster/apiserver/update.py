@@ -18,6 +18,7 @@ from ..api.errors import (
     UnsupportedMediaType,
     invalid,
 )
+from ..api.field_rules import field_problems
 from ..api.ignored_fields import ignored_warnings
 from ..api.patches import patched
 from ..api.resource import Resource
@@ -202,6 +203,7 @@ def validated_update(
         view = kind(new)
         old = kind(current)
         problems += view.problems_of_resize(old) if is_resize else view.problems_of_update(old)
+        problems += field_problems(kind, new, current)
         problems += view.problems()
         if kind.counts_generation:
             generation = current["metadata"].get("generation", 0) + 1

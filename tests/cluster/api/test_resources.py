@@ -4,6 +4,7 @@ import pytest
 
 from k8sarch.cluster.api.base64_fields import first_error
 from k8sarch.cluster.api.errors import BadRequest
+from k8sarch.cluster.api.field_rules import field_problems
 from k8sarch.cluster.api.resources import BY_KIND, BY_PLURAL, RESOURCES, Deployment, Node, Pod, Service
 from k8sarch.cluster.kernel.clock import seconds
 
@@ -16,7 +17,7 @@ def pod(**container):
 
 
 def said(view):
-    return [str(problem) for problem in view.problems()]
+    return [str(problem) for problem in (*field_problems(type(view), view.document), *view.problems())]
 
 
 def test_the_lists_agree():
@@ -73,9 +74,8 @@ def test_quality_of_service(resources, quality):
         ),
         (
             {"ports": [{"containerPort": 0}]},
-            "ports[0].containerPort: Invalid value: 0: must be between 1 and 65535, inclusive",
+            "ports[0].containerPort: Required value",
         ),
-        ({"resources": {"requests": {"cpu": "x"}}}, "quantities must match the regular expression"),
         (
             {"resources": {"requests": {"cpu": "2"}, "limits": {"cpu": "1"}}},
             "must be less than or equal to cpu limit of 1",
@@ -88,7 +88,9 @@ def test_what_is_wrong_with_a_container(container, problem):
 
 
 def required_terms(*terms):
-    return {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": terms}}}
+    return {
+        "nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [*terms]}}
+    }
 
 
 def expressions(operator, *values, part="matchExpressions"):

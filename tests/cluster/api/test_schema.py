@@ -34,7 +34,8 @@ def test_quantities_are_written_in_their_shortest_form():
         return {"spec": {"containers": [{"name": "c", "resources": {"limits": quantities}}]}}
 
     assert conformed("Pod", limits(cpu=0.5, memory="1024Mi"))[0] == limits(cpu="500m", memory="1Gi")
-    assert conformed("Pod", limits(cpu="x"))[0] == limits(cpu="x")
+    with pytest.raises(BadRequest, match="cannot be handled as a Pod: quantities must match"):
+        conformed("Pod", limits(cpu="x"))
 
 
 def test_nulls_and_unknown_fields_go_and_the_latter_are_named():

@@ -37,7 +37,10 @@ def version(name, is_stored, **more):
         "served": True,
         "storage": is_stored,
         "schema": {"openAPIV3Schema": schema},
-        "subresources": {"status": {}, "scale": {"specReplicasPath": ".spec.bulbs"}},
+        "subresources": {
+            "status": {},
+            "scale": {"specReplicasPath": ".spec.bulbs", "statusReplicasPath": ".status.bulbs"},
+        },
         "additionalPrinterColumns": [{"name": "Colour", "type": "string", "jsonPath": ".spec.colour"}],
         **more,
     }

@@ -59,8 +59,8 @@ run 1s
     "RaftTerm" : 1
     "Version" : "3.7.0"
     "StorageVersion" : "3.7.0"
-    "DBSize" : 969757
-    "DBSizeInUse" : 969757
+    "DBSize" : 971958
+    "DBSizeInUse" : 971958
     "DBSizeQuota" : 1048576
     "Leader" : 12927814411518517487
     "IsLearner" : false
@@ -77,18 +77,18 @@ must compacted revision 33
 
 etcdctl endpoint status
 run 1s
-    cp-1:2379, 9c5ac0e20acd218, 3.7.0, 3.7.0, 970 kB, 51 kB, 95%, 1.0 MB, false, false, 1, 80, 80, memberID:12927814411518517487 alarm:NOSPACE, , false
-    cp-2:2379, b368d2b678bca0ef, 3.7.0, 3.7.0, 970 kB, 51 kB, 95%, 1.0 MB, true, false, 1, 80, 80, memberID:12927814411518517487 alarm:NOSPACE, , false
-    cp-3:2379, 670366b43c2c994a, 3.7.0, 3.7.0, 970 kB, 51 kB, 95%, 1.0 MB, false, false, 1, 80, 80, memberID:12927814411518517487 alarm:NOSPACE, , false
+    cp-1:2379, 9c5ac0e20acd218, 3.7.0, 3.7.0, 972 kB, 53 kB, 95%, 1.0 MB, false, false, 1, 80, 80, memberID:12927814411518517487 alarm:NOSPACE, , false
+    cp-2:2379, b368d2b678bca0ef, 3.7.0, 3.7.0, 972 kB, 53 kB, 95%, 1.0 MB, true, false, 1, 80, 80, memberID:12927814411518517487 alarm:NOSPACE, , false
+    cp-3:2379, 670366b43c2c994a, 3.7.0, 3.7.0, 972 kB, 53 kB, 95%, 1.0 MB, false, false, 1, 80, 80, memberID:12927814411518517487 alarm:NOSPACE, , false
 
 etcdctl defrag
 run 1s
-    etcd on cp-1 defragmented its database: the file had 970 kB and now has 51 kB
-    etcd on cp-2 defragmented its database: the file had 970 kB and now has 51 kB
-    etcd on cp-3 defragmented its database: the file had 970 kB and now has 51 kB
-    Finished defragmenting etcd member[cp-1:2379]. took 0.988ms
-    Finished defragmenting etcd member[cp-2:2379]. took 0.988ms
-    Finished defragmenting etcd member[cp-3:2379]. took 0.988ms
+    etcd on cp-1 defragmented its database: the file had 972 kB and now has 53 kB
+    etcd on cp-2 defragmented its database: the file had 972 kB and now has 53 kB
+    etcd on cp-3 defragmented its database: the file had 972 kB and now has 53 kB
+    Finished defragmenting etcd member[cp-1:2379]. took 1.009ms
+    Finished defragmenting etcd member[cp-2:2379]. took 1.009ms
+    Finished defragmenting etcd member[cp-3:2379]. took 1.009ms
 must Finished defragmenting etcd member?cp-1:2379?. took *
 must Finished defragmenting etcd member?cp-3:2379?. took *
 
@@ -106,8 +106,8 @@ fault isolate machine=cp-1
 run 1s
 etcdctl defrag --endpoints=cp-1:2379,cp-2:2379
 run 6s
-    etcd on cp-2 defragmented its database: the file had 184 kB and now has 184 kB
+    etcd on cp-2 defragmented its database: the file had 187 kB and now has 187 kB
     Failed to defragment etcd member[cp-1:2379]. took 5000ms. (context deadline exceeded)
-    Finished defragmenting etcd member[cp-2:2379]. took 2.259ms
+    Finished defragmenting etcd member[cp-2:2379]. took 2.28ms
 must Failed to defragment etcd member?cp-1:2379?. took 5000ms. (context deadline exceeded)
 must Finished defragmenting etcd member?cp-2:2379?. took *

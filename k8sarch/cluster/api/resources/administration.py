@@ -75,6 +75,7 @@ ADMINISTRATION = (
         (),
         (Column("Service", served_by_cell), Column("Available", available_cell)),
         subresources=WITH_STATUS,
+        categories=("api-extensions",),
         **CLUSTER,
     ),
     kind(

@@ -55,6 +55,7 @@ class ValidatingAdmissionPolicy(Resource):
 
     __slots__ = ()
     api_version, kind = GROUP, "ValidatingAdmissionPolicy"
+    categories = ("api-extensions",)
     plural, singular = "validatingadmissionpolicies", "validatingadmissionpolicy"
     namespaced = False
     subresources: ClassVar[tuple[str, ...]] = ("status",)
@@ -159,6 +160,7 @@ class ValidatingAdmissionPolicyBinding(Resource):
 
     __slots__ = ()
     api_version, kind = GROUP, "ValidatingAdmissionPolicyBinding"
+    categories = ("api-extensions",)
     plural, singular = "validatingadmissionpolicybindings", "validatingadmissionpolicybinding"
     namespaced = False
     counts_generation = True
@@ -209,6 +211,7 @@ class ValidatingWebhookConfiguration(Resource):
 
     __slots__ = ()
     api_version, kind = GROUP, "ValidatingWebhookConfiguration"
+    categories = ("api-extensions",)
     plural, singular = "validatingwebhookconfigurations", "validatingwebhookconfiguration"
     namespaced = False
     counts_generation = True

@@ -9,6 +9,7 @@ between versions changes only the apiVersion; conversion webhooks are refused.
 from collections.abc import Iterator
 from typing import Any
 
+from ...kernel.clock import Instant
 from ..custom_rules import rule_problems
 from ..document import Document, get
 from ..errors import Problem, forbidden, invalid, required, unsupported
@@ -21,12 +22,19 @@ CLEANUP = "customresourcecleanup.apiextensions.k8s.io"
 SCOPES = ("Cluster", "Namespaced")
 
 
+def versions_cell(definition: "CustomResourceDefinition", now: Instant) -> str:
+    """The served versions: "v1(storage),v2"."""
+    served = [each for each in definition.versions if each.get("served")]
+    return ",".join(sorted(each["name"] + "(storage)" * bool(each.get("storage")) for each in served))
+
+
 class CustomResourceDefinition(Resource):
     """The names, scope, versions and schemas of a kind."""
 
     __slots__ = ()
     api_version, kind = "apiextensions.k8s.io/v1", "CustomResourceDefinition"
     plural, singular = "customresourcedefinitions", "customresourcedefinition"
+    categories = ("api-extensions",)
     short = ("crd", "crds")
     namespaced = False
     subresources = ("status",)
@@ -38,7 +46,13 @@ class CustomResourceDefinition(Resource):
 
     columns = (
         NAME,
+        Column("Scope", lambda view, now: get(view.document, "spec.scope", "")),
+        Column("Versions", versions_cell),
         Column("Created At", lambda view, now: view.creation_timestamp or "<unknown>", type="date"),
+        Column("Group", lambda view, now: view.group_name, wide=True),
+        Column("Kind", lambda view, now: view.names.get("kind", ""), wide=True),
+        Column("ShortNames", lambda view, now: ",".join(view.names.get("shortNames") or ()), wide=True),
+        Column("Established", lambda view, now: str(view.is_true("Established")).lower(), wide=True),
     )
 
     @classmethod

@@ -8,7 +8,7 @@ from ..pod_spec import defaulted_template, pod_spec_problems
 from ..resource import AGE, NAME, Column, Field, Resource, containers_cell, images_cell
 from ..selectors import format_selector, from_label_selector
 from ..validation import workload_problems
-from .deployment import int_or_percent_problems, resolve_int_or_percent
+from .deployment import resolve_int_or_percent, share_problems
 
 ROLLING, ON_DELETE = "RollingUpdate", "OnDelete"
 TEMPLATE_GENERATION = "deprecated.daemonset.template.generation"
@@ -116,8 +116,8 @@ def strategy_problems(strategy: Document) -> Iterator[Problem]:
     elif kind == ROLLING:
         path = "spec.updateStrategy.rollingUpdate"
         unavailable, surge = rolling.get("maxUnavailable", 0), rolling.get("maxSurge", 0)
-        yield from int_or_percent_problems(unavailable, f"{path}.maxUnavailable")
-        yield from int_or_percent_problems(surge, f"{path}.maxSurge")
+        yield from share_problems(unavailable, f"{path}.maxUnavailable")
+        yield from share_problems(surge, f"{path}.maxSurge")
         amounts = resolve_int_or_percent(unavailable, 100), resolve_int_or_percent(surge, 100)
         if all(amounts):
             yield invalid(f"{path}.maxSurge", surge, "may not be set when maxUnavailable is non-zero")

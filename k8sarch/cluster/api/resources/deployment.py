@@ -112,10 +112,17 @@ def strategy_problems(strategy: Document) -> Iterator[Problem]:
     elif rolling is not None:
         path = "spec.strategy.rollingUpdate"
         unavailable, surge = rolling.get("maxUnavailable"), rolling.get("maxSurge")
-        yield from int_or_percent_problems(unavailable, f"{path}.maxUnavailable")
+        yield from share_problems(unavailable, f"{path}.maxUnavailable")
         yield from int_or_percent_problems(surge, f"{path}.maxSurge")
         if resolve_int_or_percent(unavailable, 100) == 0 == resolve_int_or_percent(surge, 100):
             yield invalid(f"{path}.maxUnavailable", unavailable, "may not be 0 when `maxSurge` is 0")
+
+
+def share_problems(value: int | str | None, path: str) -> Iterator[Problem]:
+    """Validate a number of pods, or a percentage of at most 100."""
+    yield from int_or_percent_problems(value, path)
+    if isinstance(value, str) and (resolve_int_or_percent(value, 100) or 0) > 100:
+        yield invalid(path, value, "must not be greater than 100%")
 
 
 def int_or_percent_problems(value: int | str | None, path: str) -> Iterator[Problem]:

@@ -7,9 +7,10 @@ EndpointSlices; see `apiserver/endpoints.py`.
 from collections.abc import Iterator
 
 from ...kernel.clock import Instant
+from ..document import Document
 from ..errors import Problem, required
 from ..resource import AGE, NAME, Column, Field, Resource, first_few
-from .endpointslice import address_problems
+from .endpointslice import address_problems, with_protocols
 
 
 def endpoints_cell(endpoints: "Endpoints", now: Instant) -> str:
@@ -36,6 +37,11 @@ class Endpoints(Resource):
 
     columns = (NAME, Column("Endpoints", endpoints_cell), AGE)
 
+    @classmethod
+    def defaulted(cls, document: Document) -> Document:
+        subsets = [with_protocols(subset) for subset in document.get("subsets") or ()]
+        return document if subsets == (document.get("subsets") or []) else {**document, "subsets": subsets}
+
     def problems(self) -> Iterator[Problem]:
         for number, subset in enumerate(self.subsets):
             path = f"subsets[{number}]"
@@ -43,4 +49,4 @@ class Endpoints(Resource):
                 yield required(path, "must specify `addresses` or `notReadyAddresses`")
             for field in ("addresses", "notReadyAddresses"):
                 for place, address in enumerate(subset.get(field) or ()):
-                    yield from address_problems([address.get("ip") or ""], f"{path}.{field}[{place}].ip")
+                    yield from address_problems(address["ip"], f"{path}.{field}[{place}].ip")

@@ -1,9 +1,10 @@
 """EndpointSlice: the current addresses behind a Service."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 from ipaddress import AddressValueError, IPv4Address
 
 from ...kernel.clock import Instant
+from ..document import Document
 from ..errors import Problem, invalid, required, too_many, unsupported
 from ..resource import AGE, NAME, Column, Field, Resource, first_few
 
@@ -21,13 +22,20 @@ def endpoints_cell(slice: "EndpointSlice", now: Instant) -> str:
     return first_few(addresses, "<unset>")
 
 
-def address_problems(addresses: Iterable[str], path: str) -> Iterator[Problem]:
-    """Validate the IPv4 addresses of an endpoint."""
-    for place, address in enumerate(addresses):
-        try:
-            IPv4Address(address)
-        except AddressValueError:
-            yield invalid(f"{path}[{place}]", address, "must be a valid IPv4 address, (e.g. 10.9.8.7)")
+def with_protocols(holder: Document) -> Document:
+    """A slice or a subset in which every port has a protocol."""
+    ports = holder.get("ports") or ()
+    if all("protocol" in port for port in ports):
+        return holder
+    return {**holder, "ports": [{"protocol": "TCP", **port} for port in ports]}
+
+
+def address_problems(address: str, path: str) -> Iterator[Problem]:
+    """Validate an IPv4 address."""
+    try:
+        IPv4Address(address)
+    except AddressValueError:
+        yield invalid(path, address, "must be a valid IPv4 address, (e.g. 10.9.8.7)")
 
 
 class EndpointSlice(Resource):
@@ -54,6 +62,13 @@ class EndpointSlice(Resource):
         AGE,
     )
 
+    @classmethod
+    def defaulted(cls, document: Document) -> Document:
+        endpoints = document.get("endpoints") or ()
+        if not all("conditions" in endpoint for endpoint in endpoints):
+            document = {**document, "endpoints": [{"conditions": {}, **each} for each in endpoints]}
+        return with_protocols(document)
+
     def problems(self) -> Iterator[Problem]:
         if not self.address_type:
             yield required("addressType")
@@ -65,4 +80,5 @@ class EndpointSlice(Resource):
             if not endpoint.get("addresses"):
                 yield required(f"endpoints[{number}].addresses", "must contain at least 1 address")
             if self.address_type == "IPv4":
-                yield from address_problems(endpoint.get("addresses") or (), f"endpoints[{number}].addresses")
+                for place, address in enumerate(endpoint.get("addresses") or ()):
+                    yield from address_problems(address, f"endpoints[{number}].addresses[{place}]")

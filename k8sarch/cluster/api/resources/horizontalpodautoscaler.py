@@ -72,6 +72,7 @@ class HorizontalPodAutoscaler(Resource):
         "horizontalpodautoscaler",
         ("hpa",),
     )
+    counts_generation = True
     subresources = ("status",)
     categories = ("all",)
 
@@ -109,9 +110,6 @@ class HorizontalPodAutoscaler(Resource):
         return document if filled == spec else {**document, "spec": filled}
 
     def problems(self) -> Iterator[Problem]:
-        for field in ("kind", "name"):
-            if not get(self.document, f"spec.scaleTargetRef.{field}"):
-                yield required(f"spec.scaleTargetRef.{field}")
         if self.min_replicas < 1:
             yield invalid("spec.minReplicas", self.min_replicas, "must be greater than or equal to 1")
         if self.max_replicas < 1:
@@ -143,12 +141,9 @@ def target_problems(target: Document, path: str, type_: str) -> Iterator[Problem
         why = "must set either a target raw value or a target utilization"
         yield required(f"{path}.averageUtilization", why)
     for field in usable:
-        try:
-            if target.get(field) is not None and thousandths(target[field]) <= 0:
-                why = "must be greater than 0" if field == "averageUtilization" else "must be positive"
-                yield invalid(f"{path}.{field}", target[field], why)
-        except ValueError as error:
-            yield invalid(f"{path}.{field}", target[field], str(error))
+        if target.get(field) is not None and thousandths(target[field]) <= 0:
+            why = "must be greater than 0" if field == "averageUtilization" else "must be positive"
+            yield invalid(f"{path}.{field}", target[field], why)
 
 
 def rules_problems(rules: Document, path: str) -> Iterator[Problem]:

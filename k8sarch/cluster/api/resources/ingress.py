@@ -5,9 +5,8 @@ from collections.abc import Iterator
 
 from ...kernel.clock import Instant
 from ..document import Document, get
-from ..errors import Problem, invalid, required, unsupported
+from ..errors import Problem, invalid
 from ..resource import AGE, NAME, Column, Field, Resource, first_few
-from ..validation import name_problem
 
 PATH_TYPES = ("Exact", "ImplementationSpecific", "Prefix")
 GROUP = "networking.k8s.io/v1"
@@ -60,43 +59,8 @@ class Ingress(Resource):
 
     def problems(self) -> Iterator[Problem]:
         spec = self.document.get("spec") or {}
-        if not self.rules and not spec.get("defaultBackend"):
-            yield invalid("spec", spec, "either `defaultBackend` or `rules` must be specified")
-        if spec.get("defaultBackend"):
-            yield from backend_problems(spec["defaultBackend"], "spec.defaultBackend")
-        for number, rule in enumerate(self.rules):
-            path = f"spec.rules[{number}]"
-            if rule.get("host"):
-                wrong = name_problem(rule["host"].removeprefix("*."), "subdomain", f"{path}.host")
-                if wrong is not None:
-                    yield wrong
-            for place, route in enumerate(get(rule, "http.paths") or ()):
-                yield from route_problems(route, f"{path}.http.paths[{place}]")
-
-
-def route_problems(route: Document, path: str) -> Iterator[Problem]:
-    """Validate one path of a rule."""
-    type_, wanted = route.get("pathType"), route.get("path") or ""
-    if not type_:
-        yield required(f"{path}.pathType", "pathType must be specified")
-    elif type_ not in PATH_TYPES:
-        yield unsupported(f"{path}.pathType", type_, PATH_TYPES)
-    elif not wanted.startswith("/") and (wanted or type_ != "ImplementationSpecific"):
-        yield invalid(f"{path}.path", wanted, "must be an absolute path")
-    yield from backend_problems(route.get("backend") or {}, f"{path}.backend")
-
-
-def backend_problems(backend: Document, path: str) -> Iterator[Problem]:
-    """Validate a backend: the name and the port of a Service, or another object."""
-    service = backend.get("service")
-    if service is None and not backend.get("resource"):
-        yield required(path, "resource or service backend is required")
-    elif service is not None:
-        if not service.get("name"):
-            yield required(f"{path}.service.name")
-        port = service.get("port") or {}
-        if not port.get("name") and not port.get("number"):
-            yield required(path, "port name or number is required")
+        if not self.rules and "defaultBackend" not in spec:
+            yield invalid("spec", None, "either `defaultBackend` or `rules` must be specified")
 
 
 class IngressClass(Resource):

@@ -4,16 +4,17 @@ Source: `pkg/apis/batch/v1/defaults.go`, `pkg/apis/batch/validation/validation.g
 `pkg/registry/batch/job/strategy.go`.
 """
 
+import re
 from collections.abc import Iterator
 
 from ...kernel.clock import Instant
 from ..document import Document, replaced, without
-from ..errors import Problem, invalid, required, unsupported
-from ..pod_spec import defaulted_template, pod_spec_problems
+from ..errors import OMITTED, Problem, invalid, required, unsupported
+from ..pod_spec import CONTAINER_FIELDS, defaulted_template, pod_spec_problems, with_inner_defaults
 from ..resource import AGE, NAME, Column, Field, Resource, containers_cell, images_cell
-from ..selectors import format_selector, from_label_selector, selects
+from ..selectors import format_selector, from_label_selector
 from ..times import human_duration, instant_of
-from ..validation import IMMUTABLE, label_problems
+from ..validation import IMMUTABLE, is_selected
 
 INDEXED, NON_INDEXED = "Indexed", "NonIndexed"
 CONTROLLER_UID, JOB_NAME = "batch.kubernetes.io/controller-uid", "batch.kubernetes.io/job-name"
@@ -114,6 +115,8 @@ class Job(Resource):
             filled["completions"] = 1
         if "template" in spec:
             filled["template"] = defaulted_template(spec["template"])
+        if "podFailurePolicy" in spec:
+            filled["podFailurePolicy"] = with_inner_defaults("podFailurePolicy", spec["podFailurePolicy"])
         return document if filled == spec else {**document, "spec": filled}
 
     @classmethod
@@ -147,12 +150,11 @@ class Job(Resource):
             if (spec.get(field) or 0) < 0:
                 yield invalid(f"spec.{field}", spec[field], "must be greater than or equal to 0")
         labels = (template.get("metadata") or {}).get("labels") or {}
-        yield from label_problems(labels, "spec.template.metadata.labels")
         if self.selector is None:
             yield required("spec.selector")
         elif not self.manual_selector and CONTROLLER_UID not in (self.selector.get("matchLabels") or {}):
             yield invalid("spec.selector", self.selector, "`selector` not auto-generated")
-        elif not selects(from_label_selector(self.selector), labels):
+        elif not is_selected(self.selector, labels):
             yield invalid(
                 "spec.template.metadata.labels", labels, "`selector` does not match template `labels`"
             )
@@ -174,10 +176,19 @@ class Job(Resource):
         """Validate what depends on the completion mode."""
         spec = self.document["spec"]
         if self.completion_mode not in (INDEXED, NON_INDEXED):
-            yield unsupported("spec.completionMode", self.completion_mode, (INDEXED, NON_INDEXED))
+            yield unsupported("spec.completionMode", self.completion_mode, (NON_INDEXED, INDEXED))
         elif self.is_indexed:
             if self.completions is None:
                 yield required("spec.completions", f"when completion mode is {INDEXED}")
+            elif spec.get("maxFailedIndexes", 0) > self.completions:
+                detail = "must be less than or equal to completions"
+                yield invalid("spec.maxFailedIndexes", spec["maxFailedIndexes"], detail)
+            if "maxFailedIndexes" in spec and "backoffLimitPerIndex" not in spec:
+                yield required("spec.backoffLimitPerIndex", "when maxFailedIndexes is specified")
+            for number, rule in enumerate(self.success_rules):
+                yield from success_problems(
+                    rule, self.completions or 0, f"spec.successPolicy.rules[{number}]"
+                )
             if self.parallelism > PARALLELISM_MAX:
                 yield invalid(
                     "spec.parallelism",
@@ -209,8 +220,13 @@ class Job(Resource):
             if bool(codes) == bool(rule.get("onPodConditions")):
                 wrong = "both OnExitCodes and OnPodConditions is not supported"
                 missing = "one of OnExitCodes and OnPodConditions is required"
-                yield Problem("Invalid value", path, {}, f"specifying {wrong if codes else missing}")
+                yield invalid(path, OMITTED, f"specifying {wrong if codes else missing}")
             if codes:
+                pod = self.template.get("spec") or {}
+                names = [each["name"] for field in CONTAINER_FIELDS for each in pod.get(field) or ()]
+                if codes.get("containerName") not in (None, *names):
+                    detail = "must be one of the container or initContainer names in the pod template"
+                    yield invalid(f"{path}.onExitCodes.containerName", codes["containerName"], detail)
                 if codes.get("operator") not in ("In", "NotIn"):
                     yield unsupported(f"{path}.onExitCodes.operator", codes.get("operator"), ("In", "NotIn"))
                 if not codes.get("values"):
@@ -255,3 +271,21 @@ def schedulable(template: Document, may_move: bool) -> Document:
     ):
         template = without(template, path)
     return template
+
+
+def success_problems(rule: Document, completions: int, path: str) -> Iterator[Problem]:
+    """A rule of the success policy names indexes that exist, and asks for no more than it names."""
+    most, where = completions, "the number of specified completions"
+    if (text := rule.get("succeededIndexes")) is not None:
+        most, last, where = 0, -1, "the number of indexes in the specified succeededIndexes field"
+        for part in text.split(",") if text else ():
+            found = re.fullmatch(r"([0-9]{1,10})(?:-([0-9]{1,10}))?", part)
+            if found is None or not last < int(found[1]) <= int(found[2] or found[1]) < completions:
+                detail = f'error parsing succeededIndexes: "{part}" is not the next range of the indexes'
+                yield invalid(f"{path}.succeededIndexes", text, detail)
+                return
+            last = int(found[2] or found[1])
+            most += last - int(found[1]) + 1
+    if rule.get("succeededCount", 0) > most:
+        detail = f"must be less than or equal to {most} ({where})"
+        yield invalid(f"{path}.succeededCount", rule["succeededCount"], detail)

@@ -74,13 +74,11 @@ def with_defaults(limit: Document) -> Document:
 
 def limit_problems(limit: Document, path: str) -> Iterator[Problem]:
     """Validate the bounds for one type."""
-    amounts: dict[tuple[str, str], int] = {}
-    for part in PARTS:
-        for name, quantity in (limit.get(part) or {}).items():
-            try:
-                amounts[part, name] = thousandths(quantity)
-            except ValueError as error:
-                yield invalid(f"{path}.{part}[{name}]", quantity, str(error))
+    amounts = {
+        (part, name): thousandths(quantity)
+        for part in PARTS
+        for name, quantity in (limit.get(part) or {}).items()
+    }
     if limit["type"] == POD:
         for part in ("default", "defaultRequest"):
             if limit.get(part):
@@ -99,3 +97,8 @@ def limit_problems(limit: Document, path: str) -> Iterator[Problem]:
             yield invalid(
                 f"{path}.maxLimitRequestRatio[{name}]", quantity, f"ratio {quantity} is less than 1"
             )
+        elif amounts.get(("min", name)) and ("max", name) in amounts:
+            most = amounts["max", name] / amounts["min", name]
+            if amounts["maxLimitRequestRatio", name] > most * 1000:
+                detail = f"ratio {quantity} is greater than max/min = {most:f}"
+                yield invalid(f"{path}.maxLimitRequestRatio[{name}]", quantity, detail)

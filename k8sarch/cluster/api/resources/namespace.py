@@ -1,7 +1,7 @@
 """Namespace: a scope for names."""
 
 from ..document import Document
-from ..resource import AGE, NAME, Column, Field, Resource
+from ..resource import AGE, ALL_VERBS, NAME, Column, Field, Resource
 
 NAME_LABEL = "kubernetes.io/metadata.name"
 IMMORTAL = ("default", "kube-system", "kube-public")
@@ -14,6 +14,7 @@ class Namespace(Resource):
     api_version, kind, plural, singular, short = "v1", "Namespace", "namespaces", "namespace", ("ns",)
     namespaced = False
     subresources = ("status", "finalize")
+    verbs = tuple(verb for verb in ALL_VERBS if verb != "deletecollection")
     name_rule = "label"
     selectable = ("status.phase",)
 

@@ -1,13 +1,11 @@
 """Node: the API object of a machine that runs pods."""
 
 from collections.abc import Iterator
-from itertools import chain
 
 from ...kernel.clock import Instant
 from ..document import Document
-from ..errors import BadRequest, Problem, required, too_many, unsupported
+from ..errors import Problem, required, too_many, unsupported
 from ..pod_spec import EFFECTS
-from ..quantity import thousandths
 from ..resource import AGE, NAME, Column, Field, Resource
 from ..validation import qualified_name_problems
 
@@ -75,18 +73,6 @@ class Node(Resource):
             if address.get("type") == type:
                 return address.get("address", "<none>")
         return "<none>"
-
-    @classmethod
-    def check_decoded(cls, document: Document) -> None:
-        """Check the quantities in capacity and allocatable. The scheduler relies on them."""
-        status = document.get("status") or {}
-        for value in chain(
-            (status.get("capacity") or {}).values(), (status.get("allocatable") or {}).values()
-        ):
-            try:
-                thousandths(value)
-            except ValueError as error:
-                raise BadRequest(f'Node in version "v1" cannot be handled as a Node: {error}') from error
 
     @classmethod
     def prepare_for_create(cls, document: Document) -> Document:

@@ -3,15 +3,14 @@
 Source: `pkg/apis/core/v1/defaults.go`, `pkg/apis/core/validation/validation.go` (ValidatePersistentVolume).
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterator
 
 from ...kernel.clock import Instant
 from ..document import Document, get
-from ..errors import Problem, forbidden, invalid, required, unsupported
-from ..pod_spec import node_term_problems
-from ..quantity import thousandths
+from ..errors import Problem, forbidden, required
 from ..resource import AGE, NAME, Column, Field, Resource
-from ..volumes import MODES, modes_text
+from ..validation import immutable
+from ..volumes import modes_text
 
 POLICIES = ("Delete", "Recycle", "Retain")
 # the fields of the spec that are not the source of the volume
@@ -88,53 +87,27 @@ class PersistentVolume(Resource):
     def defaulted(cls, document: Document) -> Document:
         defaults = {"persistentVolumeReclaimPolicy": "Retain", "volumeMode": "Filesystem"}
         spec = document.get("spec") or {}
-        return document if defaults.keys() <= spec.keys() else {**document, "spec": {**defaults, **spec}}
+        filled = {**defaults, **spec}
+        if "hostPath" in spec:
+            filled["hostPath"] = {"type": "", **spec["hostPath"]}
+        return document if filled == spec else {**document, "spec": filled}
 
     def problems(self) -> Iterator[Problem]:
         spec = self.document["spec"]
-        if not self.access_modes:
-            yield required("spec.accessModes")
-        yield from mode_problems(self.access_modes)
-        if not spec.get("capacity"):
-            yield required("spec.capacity")
-        elif list(spec["capacity"]) != ["storage"]:
-            yield unsupported("spec.capacity", spec["capacity"], ("storage",))
-        else:
-            yield from storage_problems(self.capacity, "spec.capacity[storage]")
         sources = [field for field in spec if field not in NO_SOURCES]
         if not sources:
             yield required("spec", "must specify a volume type")
         for source in sources[1:]:
             yield forbidden(f"spec.{source}", "may not specify more than 1 volume type")
-        if "local" in spec and not get(spec, "nodeAffinity.required"):
+        if "local" in spec and "nodeAffinity" not in spec:
             yield required("spec.nodeAffinity", "Local volume requires node affinity")
-        terms = get(spec, "nodeAffinity.required.nodeSelectorTerms", ())
-        for number, term in enumerate(terms):
-            path = f"spec.nodeAffinity.required.nodeSelectorTerms[{number}]"
-            yield from node_term_problems(term, path)
-        if self.reclaim_policy not in POLICIES:
-            yield unsupported("spec.persistentVolumeReclaimPolicy", self.reclaim_policy, POLICIES)
 
     def problems_of_update(self, old: "PersistentVolume") -> Iterator[Problem]:
         new_spec, old_spec = self.document["spec"], old.document["spec"]
+        if "nodeAffinity" in old_spec:
+            yield from immutable("nodeAffinity", new_spec.get("nodeAffinity"), old_spec["nodeAffinity"])
         for field in old_spec:
             if field not in NO_SOURCES and new_spec.get(field) != old_spec[field]:
                 yield forbidden(
                     "spec.persistentvolumesource", "spec.persistentvolumesource is immutable after creation"
                 )
-
-
-def mode_problems(modes: Iterable[str]) -> Iterator[Problem]:
-    """Validate the access modes of a volume or a claim."""
-    for mode in modes:
-        if mode not in MODES:
-            yield unsupported("spec.accessModes", mode, sorted(MODES))
-
-
-def storage_problems(quantity: str | int, path: str) -> Iterator[Problem]:
-    """Validate an amount of storage, which must be positive."""
-    try:
-        if thousandths(quantity) <= 0:
-            yield invalid(path, quantity, "must be greater than zero")
-    except ValueError as error:
-        yield invalid(path, quantity, str(error))

@@ -6,13 +6,12 @@ Source: `pkg/apis/core/v1/defaults.go`, `pkg/apis/core/validation/validation.go`
 
 from collections.abc import Iterator
 
-from ..document import Document, get, without
-from ..errors import Problem, forbidden, required
+from ..document import Document, without
+from ..errors import Problem, forbidden
 from ..quantity import thousandths
 from ..resource import AGE, NAME, Column, Field, Resource
-from ..validation import selector_problems
 from ..volumes import modes_text
-from .persistentvolume import ATTRIBUTES_CLASS, VOLUME_MODE, mode_problems, storage_problems
+from .persistentvolume import ATTRIBUTES_CLASS, VOLUME_MODE
 
 IMMUTABLE = (
     "spec is immutable after creation except resources.requests and volumeAttributesClassName for bound "
@@ -65,18 +64,6 @@ class PersistentVolumeClaim(Resource):
         if "volumeMode" in spec:
             return document
         return {**document, "spec": {**spec, "volumeMode": "Filesystem"}}
-
-    def problems(self) -> Iterator[Problem]:
-        if not self.access_modes:
-            yield required("spec.accessModes", "at least 1 access mode is required")
-        yield from mode_problems(self.access_modes)
-        if "ReadWriteOncePod" in self.access_modes and len(self.access_modes) > 1:
-            yield forbidden("spec.accessModes", "may not use ReadWriteOncePod with other access modes")
-        if get(self.document, "spec.resources.requests.storage") is None:
-            yield required("spec.resources[storage]")
-        else:
-            yield from storage_problems(self.requested, "spec.resources[storage]")
-        yield from selector_problems(get(self.document, "spec.selector") or {}, "spec.selector")
 
     def problems_of_update(self, old: "PersistentVolumeClaim") -> Iterator[Problem]:
         new_spec, old_spec = fixed_part(self.document["spec"], old), fixed_part(old.document["spec"], old)

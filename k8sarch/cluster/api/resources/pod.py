@@ -5,12 +5,13 @@ from typing import NamedTuple
 
 from ...kernel.clock import Instant
 from ..conditions import condition_status
-from ..document import Document, replaced, without
+from ..document import Document, get, replaced, without
 from ..errors import Problem, forbidden, invalid
 from ..pod_spec import defaulted_pod_spec, pod_spec_problems, quality_of_service
 from ..pod_state import is_active, is_finished, is_ready
 from ..resource import AGE, NAME, Column, Field, Resource, human_age
 
+NODE_TERMS = "nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms"
 RESIZABLE = ("cpu", "memory")
 UPDATES_ALLOWED = (
     "pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,"
@@ -162,6 +163,7 @@ class Pod(Resource):
     tolerations = Field("spec.tolerations", list, default=())
     node_selector = Field("spec.nodeSelector", dict, default={})
     affinity = Field("spec.affinity", dict, default={})
+    active_deadline = Field("spec.activeDeadlineSeconds", int)
     priority = Field("spec.priority", int, default=0)
     termination_grace_period = Field("spec.terminationGracePeriodSeconds", int, default=30)
     phase = Field("status.phase", str, default="Pending")
@@ -223,7 +225,12 @@ class Pod(Resource):
         return 1 if grace < 0 else grace
 
     def problems(self) -> Iterator[Problem]:
-        return pod_spec_problems(self.document["spec"], "spec")
+        yield from pod_spec_problems(self.document["spec"], "spec")
+        for field in ("containers", "initContainers"):
+            for number, container in enumerate(self.document["spec"].get(field) or ()):
+                if (image := container.get("image", "")) != image.strip():
+                    detail = "must not have leading or trailing whitespace"
+                    yield invalid(f"spec.{field}[{number}].image", image, detail)
 
     def problems_of_resize(self, old: "Pod") -> Iterator[Problem]:
         """Validate new resources of a pod, which may be running.
@@ -248,7 +255,16 @@ class Pod(Resource):
     def problems_of_update(self, old: "Pod") -> Iterator[Problem]:
         if self.document["spec"] is old.document["spec"]:
             return
+        for field in ("containers", "initContainers"):
+            if len(self.document["spec"].get(field) or ()) != len(old.document["spec"].get(field) or ()):
+                yield forbidden(f"spec.{field}", "pod updates may not add or remove containers")
+                return
+        yield from deadline_problems(self.active_deadline, old.active_deadline)
         gates = old.document["spec"].get("schedulingGates") or ()
+        if gates:
+            yield from narrowing_problems(
+                get(self.affinity, NODE_TERMS, ()), get(old.affinity, NODE_TERMS, ())
+            )
         for number, gate in enumerate(self.document["spec"].get("schedulingGates") or ()):
             if gate not in gates:
                 detail = f"only deletion is allowed, but found new scheduling gate '{gate['name']}'"
@@ -258,7 +274,8 @@ class Pod(Resource):
             yield invalid("spec.nodeSelector", self.node_selector, detail)
         if comparable(self.document, bool(gates)) != comparable(old.document, bool(gates)):
             yield forbidden("spec", UPDATES_ALLOWED)
-        elif any(toleration not in self.tolerations for toleration in old.tolerations):
+        tolerated = [without(each, "tolerationSeconds") for each in self.tolerations]
+        if any(without(each, "tolerationSeconds") not in tolerated for each in old.tolerations):
             yield forbidden(
                 "spec.tolerations", "existing toleration can not be modified except its tolerationSeconds"
             )
@@ -270,15 +287,39 @@ class Pod(Resource):
                 yield forbidden("spec.ephemeralContainers", message)
 
 
+def deadline_problems(new: int | None, old: int | None) -> Iterator[Problem]:
+    """A deadline can only be set or shortened."""
+    if old is not None and new is None:
+        yield invalid(
+            "spec.activeDeadlineSeconds", None, "must not update from a positive integer to nil value"
+        )
+    elif old is not None and new is not None and new > old:
+        yield invalid("spec.activeDeadlineSeconds", new, "must be less than or equal to previous value")
+
+
+def narrowing_problems(new: Sequence[Document], old: Sequence[Document]) -> Iterator[Problem]:
+    """The required node affinity of a gated pod can only get more expressions."""
+    path = f"spec.affinity.{NODE_TERMS}"
+    if old and len(new) != len(old):
+        yield invalid(path, new, "no additions/deletions to non-empty NodeSelectorTerms list are allowed")
+        return
+    for number, (term, before) in enumerate(zip(new, old, strict=False)):
+        if any((term.get(field) or [])[: len(kept)] != kept for field, kept in before.items()):
+            yield invalid(f"{path}[{number}]", term, "only additions are allowed (no mutations or deletions)")
+
+
 def comparable(document: Document, is_gated: bool) -> Document:
-    """The spec without the fields that an update may change. These include nodeSelector and affinity while
-    the pod has scheduling gates (`is_gated`)."""
+    """The spec without the fields that an update may change. These include nodeSelector and the node affinity
+    while the pod has scheduling gates (`is_gated`)."""
     spec = document["spec"]
     changing = ("tolerations", "activeDeadlineSeconds", "schedulingGates", "ephemeralContainers")
-    for field in (*changing, "nodeSelector", "affinity") if is_gated else changing:
+    for field in changing:
         spec = without(spec, field)
-    if (spec.get("terminationGracePeriodSeconds") or 0) < 0:
-        spec = replaced(spec, "terminationGracePeriodSeconds", 1)
+    if is_gated:
+        spec = {
+            **without(spec, "nodeSelector"),
+            "affinity": without(spec.get("affinity") or {}, "nodeAffinity"),
+        }
     for field in ("containers", "initContainers"):
         if field in spec:
             spec = replaced(spec, field, [without(container, "image") for container in spec[field]])

@@ -8,8 +8,7 @@ from collections.abc import Iterator
 from ..document import Document
 from ..errors import Problem, invalid, unsupported
 from ..resource import AGE, NAME, Column, Field, Resource
-from ..validation import selector_problems
-from .deployment import int_or_percent_problems, resolve_int_or_percent
+from .deployment import share_problems
 
 POLICIES = ("AlwaysAllow", "IfHealthyBudget")
 
@@ -18,6 +17,7 @@ class PodDisruptionBudget(Resource):
     """How many pods of an application may be evicted at the same time."""
 
     __slots__ = ()
+    name_rule = "path"
     api_version, kind, plural, singular, short = (
         "policy/v1",
         "PodDisruptionBudget",
@@ -55,12 +55,8 @@ class PodDisruptionBudget(Resource):
             yield invalid("spec", self.document["spec"], "minAvailable and maxUnavailable cannot be both set")
         for field in ("minAvailable", "maxUnavailable"):
             value = self.document["spec"].get(field)
-            if value is None:
-                continue
-            yield from int_or_percent_problems(value, f"spec.{field}")
-            if isinstance(value, str) and (resolve_int_or_percent(value, 100) or 0) > 100:
-                yield invalid(f"spec.{field}", value, "must not be greater than 100%")
-        yield from selector_problems(self.selector or {}, "spec.selector")
+            if value is not None:
+                yield from share_problems(value, f"spec.{field}")
         if self.unhealthy_policy not in POLICIES:
             yield unsupported("spec.unhealthyPodEvictionPolicy", self.unhealthy_policy, POLICIES)
 

@@ -9,6 +9,7 @@ from ..document import Document
 from ..errors import Problem, forbidden
 from ..pod_spec import SYSTEM_CRITICAL
 from ..resource import AGE, NAME, Column, Field, Resource
+from ..validation import immutable
 
 USER_VALUE_MAX = 1_000_000_000
 SYSTEM_CLASSES = {"system-cluster-critical": SYSTEM_CRITICAL, "system-node-critical": 2_000_001_000}
@@ -26,6 +27,7 @@ class PriorityClass(Resource):
         ("pc",),
     )
     namespaced = False
+    counts_generation = True
 
     value = Field("value", int, default=0)
     is_global_default = Field("globalDefault", bool, default=False)
@@ -36,12 +38,12 @@ class PriorityClass(Resource):
         Column("Value", lambda priority, now: priority.value, type="integer"),
         Column("Global-Default", lambda priority, now: str(priority.is_global_default).lower()),
         AGE,
-        Column("PreemptionPolicy", lambda priority, now: priority.preemption_policy, wide=True),
+        Column("PreemptionPolicy", lambda priority, now: priority.preemption_policy),
     )
 
     @classmethod
     def defaulted(cls, document: Document) -> Document:
-        return {"preemptionPolicy": "PreemptLowerPriority", **document}
+        return {"value": 0, "preemptionPolicy": "PreemptLowerPriority", **document}
 
     def problems(self) -> Iterator[Problem]:
         if self.name.startswith("system-"):
@@ -57,5 +59,4 @@ class PriorityClass(Resource):
     def problems_of_update(self, old: "PriorityClass") -> Iterator[Problem]:
         if self.value != old.value:
             yield forbidden("value", "may not be changed in an update.")
-        if self.preemption_policy != old.preemption_policy:
-            yield forbidden("preemptionPolicy", "may not be changed in an update.")
+        yield from immutable("preemptionPolicy", self.preemption_policy, old.preemption_policy)

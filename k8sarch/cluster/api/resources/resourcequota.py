@@ -72,11 +72,7 @@ class ResourceQuota(Resource):
             path = f"spec.hard[{name}]"
             if "/" not in name and not STANDARD.fullmatch(name):
                 yield invalid(path, name, "must be a standard resource for quota")
-            try:
-                amount = thousandths(quantity)
-            except ValueError as error:
-                yield invalid(path, quantity, str(error))
-                continue
+            amount = thousandths(quantity)
             if amount < 0:
                 yield invalid(path, quantity, "must be greater than or equal to 0")
             if amount % 1000 and "cpu" not in name:
@@ -93,5 +89,5 @@ class ResourceQuota(Resource):
                 yield unsupported(f"{path}.operator", expression["operator"], OPERATORS)
 
     def problems_of_update(self, old: "ResourceQuota") -> Iterator[Problem]:
-        if sorted(self.scopes) != sorted(old.scopes):
+        if set(self.scopes) != set(old.scopes):
             yield invalid("spec.scopes", list(self.scopes), "field is immutable")

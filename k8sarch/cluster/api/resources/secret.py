@@ -1,13 +1,15 @@
 """Secret: confidential settings of pods. The values are encoded in base64, not encrypted."""
 
-from base64 import b64encode
+from base64 import b64decode, b64encode
 from collections.abc import Iterator
+
+import orjson
 
 from ..base64_fields import check_base64, without_breaks
 from ..document import Document, without
-from ..errors import Problem, forbidden, required
+from ..errors import Problem, forbidden, invalid, required
 from ..resource import AGE, NAME, Column, Field, Resource
-from ..validation import config_key_problems
+from ..validation import config_key_problems, immutable
 
 REQUIRED_KEYS = {
     "kubernetes.io/dockercfg": (".dockercfg",),
@@ -15,6 +17,13 @@ REQUIRED_KEYS = {
     "kubernetes.io/ssh-auth": ("ssh-privatekey",),
     "kubernetes.io/tls": ("tls.crt", "tls.key"),
 }
+
+
+def is_json_object(text: bytes) -> bool:
+    try:
+        return isinstance(orjson.loads(text), dict)
+    except orjson.JSONDecodeError:
+        return False
 
 
 class Secret(Resource):
@@ -55,9 +64,12 @@ class Secret(Resource):
         for key in REQUIRED_KEYS.get(self.type, ()):
             if key not in self.data:
                 yield required(f"data[{key}]")
+            elif key.startswith(".docker") and not is_json_object(b64decode(self.data[key])):
+                yield invalid(f"data[{key}]", "<secret contents redacted>", "must be a JSON object")
+        if self.type == "kubernetes.io/basic-auth" and not self.data.keys() & {"username", "password"}:
+            yield from (required("data[username]"), required("data[password]"))
 
     def problems_of_update(self, old: "Secret") -> Iterator[Problem]:
-        if self.type != old.type:
-            yield forbidden("type", "field is immutable")
+        yield from immutable("type", self.type, old.type)
         if old.immutable and (not self.immutable or self.data != old.data):
             yield forbidden("data", "field is immutable when `immutable` is set")

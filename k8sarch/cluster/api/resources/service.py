@@ -4,11 +4,10 @@ from collections.abc import Iterator, Sequence
 
 from ...kernel.clock import Instant
 from ..document import Document, get
-from ..errors import Problem, duplicate, forbidden, invalid, required, unsupported
-from ..pod_spec import PROTOCOLS, port_problems
+from ..errors import Problem, duplicate, forbidden, invalid, required
 from ..resource import AGE, NAME, Column, Field, Resource
 from ..selectors import format_selector, from_map
-from ..validation import label_problems, name_problem
+from ..validation import name_problem
 
 TYPES = ("ClusterIP", "NodePort", "LoadBalancer", "ExternalName")
 OUTSIDE = ("NodePort", "LoadBalancer")  # types that clients outside the cluster can reach
@@ -50,7 +49,7 @@ class Service(Resource):
     __slots__ = ()
     api_version, kind, plural, singular, short = "v1", "Service", "services", "service", ("svc",)
     subresources = ("status", "proxy")
-    name_rule = "label-1035"
+    name_rule = "label"
     stored_as = "services/specs"
     categories = ("all",)
     needs_addresses = True
@@ -106,7 +105,8 @@ class Service(Resource):
         if filled["type"] == "LoadBalancer":
             filled.setdefault("allocateLoadBalancerNodePorts", True)
         if filled["sessionAffinity"] == "ClientIP":
-            filled.setdefault("sessionAffinityConfig", {"clientIP": {"timeoutSeconds": AFFINITY_TIMEOUT}})
+            timeout = get(spec, "sessionAffinityConfig.clientIP.timeoutSeconds", AFFINITY_TIMEOUT)
+            filled["sessionAffinityConfig"] = {"clientIP": {"timeoutSeconds": timeout}}
         else:
             filled.pop("sessionAffinityConfig", None)
         if spec.get("ports"):
@@ -160,13 +160,8 @@ class Service(Resource):
         return document if spec == new else {**document, "spec": spec}
 
     def problems(self) -> Iterator[Problem]:
-        if self.type not in TYPES:
-            yield unsupported("spec.type", self.type, TYPES)
         if not self.ports and self.cluster_ip != "None" and self.type != "ExternalName":
             yield required("spec.ports")
-        affinity = self.document["spec"].get("sessionAffinity")
-        if affinity not in AFFINITIES:
-            yield unsupported("spec.sessionAffinity", affinity, AFFINITIES)
         if self.type == "ExternalName":
             name = (self.document["spec"].get("externalName") or "").removesuffix(".")
             if not name:
@@ -175,20 +170,16 @@ class Service(Resource):
                 yield wrong
         if self.type in OUTSIDE and self.cluster_ip == "None":
             yield invalid("spec.clusterIPs[0]", "None", f"may not be set to 'None' for {self.type} services")
-        for field in ("externalTrafficPolicy", "internalTrafficPolicy"):
-            if (self.document["spec"].get(field) or "Cluster") not in TRAFFIC_POLICIES:
-                yield unsupported(f"spec.{field}", self.document["spec"][field], TRAFFIC_POLICIES)
         yield from duplicate_ports(self.ports)
-        yield from label_problems(self.selector, "spec.selector")
         yield from family_problems(self.document["spec"])
         policy = self.document["spec"].get("externalTrafficPolicy")
-        if policy and self.type not in OUTSIDE:
+        if policy and self.type not in OUTSIDE and not self.document["spec"].get("externalIPs"):
             yield invalid(
                 "spec.externalTrafficPolicy", policy, "may only be set for externally-accessible services"
             )
-        names: list[str] = []
         for number, port in enumerate(self.ports):
-            yield from service_port_problems(port, f"spec.ports[{number}]", len(self.ports) > 1, names)
+            if len(self.ports) > 1 and not port.get("name"):
+                yield required(f"spec.ports[{number}].name")
             if port.get("nodePort") and self.type not in OUTSIDE:
                 yield forbidden(
                     f"spec.ports[{number}].nodePort", f"may not be used when `type` is '{self.type}'"
@@ -233,25 +224,3 @@ def duplicate_ports(ports: Sequence[Document]) -> Iterator[Problem]:
                 if key in seen:
                     yield duplicate(f"spec.ports[{number}]{path}", port[field])
                 seen[key] = True
-
-
-def service_port_problems(port: Document, path: str, several: bool, names: list[str]) -> Iterator[Problem]:
-    """Validate a port. `names` are the names used so far; this port's name is added."""
-    name = port.get("name") or ""
-    if several and not name:
-        yield required(f"{path}.name")
-    elif name:
-        wrong = name_problem(name, "label", f"{path}.name")
-        if wrong is not None:
-            yield wrong
-        if name in names:
-            yield duplicate(f"{path}.name", name)
-        names.append(name)
-    yield from port_problems(port.get("port"), f"{path}.port")
-    if port.get("protocol", "TCP") not in PROTOCOLS:
-        yield unsupported(f"{path}.protocol", port["protocol"], PROTOCOLS)
-    target = port.get("targetPort")
-    if isinstance(target, int):
-        yield from port_problems(target, f"{path}.targetPort")
-    elif target and target.isdecimal():  # a number in quotes is a name
-        yield invalid(f"{path}.targetPort", target, "must contain at least one letter (a-z)")

@@ -6,28 +6,16 @@ Source: `pkg/apis/apps/v1/defaults.go`, `pkg/apis/apps/validation/validation.go`
 from collections.abc import Iterator
 
 from ..document import Document
-from ..errors import Problem, forbidden, invalid, required, unsupported
+from ..errors import Problem, invalid, required, unsupported
 from ..pod_spec import defaulted_template, pod_spec_problems
 from ..resource import AGE, NAME, Column, Field, Resource, containers_cell, images_cell
-from ..validation import workload_problems
-from .deployment import int_or_percent_problems, resolve_int_or_percent
+from ..validation import immutable, workload_problems
+from .deployment import resolve_int_or_percent, share_problems
 
 ROLLING, ON_DELETE = "RollingUpdate", "OnDelete"
 ORDERED, PARALLEL = "OrderedReady", "Parallel"
 RETAIN, DELETE = "Retain", "Delete"
-CHANGEABLE = (
-    "replicas",
-    "ordinals",
-    "template",
-    "updateStrategy",
-    "revisionHistoryLimit",
-    "persistentVolumeClaimRetentionPolicy",
-    "minReadySeconds",
-)
-UPDATES_ALLOWED = (
-    "updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', "
-    "'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden"
-)
+FIXED = ("selector", "volumeClaimTemplates", "serviceName", "podManagementPolicy")
 
 
 class StatefulSet(Resource):
@@ -42,6 +30,7 @@ class StatefulSet(Resource):
         ("sts",),
     )
     subresources = ("status", "scale")
+    name_rule = "label"
     counts_generation = True
     categories = ("all",)
 
@@ -74,10 +63,19 @@ class StatefulSet(Resource):
     @classmethod
     def defaulted(cls, document: Document) -> Document:
         spec = document.get("spec") or {}
-        filled = {"replicas": 1, "revisionHistoryLimit": 10, "podManagementPolicy": ORDERED, **spec}
+        filled = {
+            "replicas": 1,
+            "serviceName": "",
+            "revisionHistoryLimit": 10,
+            "podManagementPolicy": ORDERED,
+            **spec,
+        }
         strategy = {"type": ROLLING, **(spec.get("updateStrategy") or {})}
-        if strategy["type"] == ROLLING:
-            strategy["rollingUpdate"] = {"partition": 0, **(strategy.get("rollingUpdate") or {})}
+        # Upstream adds nothing if the author chose the type and left out its parameters.
+        is_chosen = "type" in (spec.get("updateStrategy") or {}) and "rollingUpdate" not in strategy
+        if strategy["type"] == ROLLING and not is_chosen:
+            rolling = strategy.get("rollingUpdate") or {}
+            strategy["rollingUpdate"] = {"partition": 0, "maxUnavailable": 1, **rolling}
         filled["updateStrategy"] = strategy
         filled["persistentVolumeClaimRetentionPolicy"] = {
             "whenDeleted": RETAIN,
@@ -101,9 +99,9 @@ class StatefulSet(Resource):
             yield required("spec.template")
         else:
             spec = self.template.get("spec") or {}
-            names = [(claim.get("metadata") or {}).get("name") for claim in self.claim_templates]
+            names = dict.fromkeys(claim["metadata"].get("name") for claim in self.claim_templates)
             volumes = [each for each in spec.get("volumes") or () if each.get("name") not in names]
-            volumes += [{"name": name} for name in names]  # each pod gets a volume for each claim
+            volumes += [{"name": name, "persistentVolumeClaim": {}} for name in names]  # each pod gets these
             yield from pod_spec_problems({**spec, "volumes": volumes}, "spec.template.spec")
         if self.management not in (ORDERED, PARALLEL):
             yield invalid("spec.podManagementPolicy", self.management, f"must be '{ORDERED}' or '{PARALLEL}'")
@@ -111,7 +109,7 @@ class StatefulSet(Resource):
             chosen = self.document["spec"]["updateStrategy"]
             yield invalid("spec.updateStrategy", chosen, f"must be '{ROLLING}' or '{ON_DELETE}'")
         path = "spec.updateStrategy.rollingUpdate.maxUnavailable"
-        yield from int_or_percent_problems(self.max_unavailable, path)
+        yield from share_problems(self.max_unavailable, path)
         if resolve_int_or_percent(self.max_unavailable, 100) == 0:
             yield invalid(path, self.max_unavailable, "cannot be 0")
         for path, number in (
@@ -126,16 +124,12 @@ class StatefulSet(Resource):
         ):
             if policy not in (RETAIN, DELETE):
                 path = f"spec.persistentVolumeClaimRetentionPolicy.{field}"
-                yield unsupported(path, policy, (DELETE, RETAIN))
+                yield unsupported(path, policy, (RETAIN, DELETE))
 
     def problems_of_update(self, old: "StatefulSet") -> Iterator[Problem]:
         new_spec, old_spec = self.document["spec"], old.document["spec"]
-        if any(
-            new_spec.get(field) != old_spec.get(field)
-            for field in {**new_spec, **old_spec}
-            if field not in CHANGEABLE
-        ):
-            yield forbidden("spec", UPDATES_ALLOWED)
+        for field in FIXED:
+            yield from immutable(f"spec.{field}", new_spec.get(field), old_spec.get(field))
 
 
 def defaulted_claim(claim: Document) -> Document:

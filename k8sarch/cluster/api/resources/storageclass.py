@@ -7,8 +7,9 @@ from collections.abc import Iterator
 
 from ...kernel.clock import Instant
 from ..document import Document
-from ..errors import Problem, forbidden, invalid, required, unsupported
+from ..errors import Problem
 from ..resource import AGE, NAME, Column, Field, Resource
+from ..validation import immutable
 from ..volumes import IS_DEFAULT
 
 IMMEDIATE, WAIT = "Immediate", "WaitForFirstConsumer"
@@ -58,21 +59,6 @@ class StorageClass(Resource):
     def defaulted(cls, document: Document) -> Document:
         return {"reclaimPolicy": DELETE, "volumeBindingMode": IMMEDIATE, **document}
 
-    def problems(self) -> Iterator[Problem]:
-        if not self.provisioner:
-            yield required("provisioner")
-        if self.reclaim_policy not in (DELETE, RETAIN):
-            yield unsupported("reclaimPolicy", self.reclaim_policy, (DELETE, RETAIN))
-        if self.binding_mode not in (IMMEDIATE, WAIT):
-            yield unsupported("volumeBindingMode", self.binding_mode, (IMMEDIATE, WAIT))
-
     def problems_of_update(self, old: "StorageClass") -> Iterator[Problem]:
-        for field, new, was in (
-            ("parameters", self.parameters, old.parameters),
-            ("provisioner", self.provisioner, old.provisioner),
-            ("reclaimPolicy", self.reclaim_policy, old.reclaim_policy),
-        ):
-            if new != was:
-                yield forbidden(field, f"updates to {field} are forbidden.")
-        if self.binding_mode != old.binding_mode:
-            yield invalid("volumeBindingMode", self.binding_mode, "field is immutable")
+        for field in ("parameters", "provisioner", "reclaimPolicy", "volumeBindingMode"):
+            yield from immutable(field, self.document.get(field) or None, old.document.get(field) or None)

@@ -10,9 +10,10 @@ from collections.abc import Callable
 from typing import Any
 
 from ...kernel.clock import Instant
-from ..document import get
+from ..document import Document, get
+from ..pod_spec import defaulted_template, pod_spec_problems
 from ..resource import AGE, NAME, Column, Resource
-from ..role_validation import binding_problems, binding_update_problems, role_problems
+from ..role_validation import binding_problems, binding_update_problems, defaulted_binding, role_problems
 
 Cell = Callable[[Any, Instant], str | int]
 
@@ -87,10 +88,46 @@ def kind(
     return type(name, (Resource,), attributes)
 
 
-PodTemplate = kind("v1", "PodTemplate", "podtemplates", returns_deleted=True)
+def containers_field(field: str) -> Cell:
+    """A cell with one field of each container of a PodTemplate."""
+    return lambda view, now: ",".join(
+        each[field] for each in get(view.document, "template.spec.containers", ())
+    )
+
+
+def pod_labels_cell(template: Resource, now: Instant) -> str:
+    labels = get(template.document, "template.metadata.labels", {})
+    return ",".join(f"{key}={value}" for key, value in sorted(labels.items())) or "<none>"
+
+
+def with_pod_defaults(_, document: Document) -> Document:
+    return {**document, "template": defaulted_template(document.get("template") or {})}
+
+
+PodTemplate = kind(
+    "v1",
+    "PodTemplate",
+    "podtemplates",
+    (),
+    (
+        NAME,
+        Column("Containers", containers_field("name")),
+        Column("Images", containers_field("image")),
+        Column("Pod Labels", pod_labels_cell),
+    ),
+    returns_deleted=True,
+    counts_generation=True,
+    defaulted=classmethod(with_pod_defaults),
+    problems=lambda view: pod_spec_problems(view.document["template"]["spec"], "template.spec"),
+)
 # The API server enforces these kinds. Their names may contain colons.
 RULES: dict[str, Any] = {"has_effect": True, "name_rule": "path", "problems": role_problems}
-BINDS = {**RULES, "problems": binding_problems, "problems_of_update": binding_update_problems}
+BINDS = {
+    **RULES,
+    "defaulted": classmethod(defaulted_binding),
+    "problems": binding_problems,
+    "problems_of_update": binding_update_problems,
+}
 CREATED_AT = Column("Created At", value("metadata.creationTimestamp", "<unknown>"), type="date")
 Role = kind("rbac.authorization.k8s.io/v1", "Role", "roles", (), (NAME, CREATED_AT), **RULES)
 ClusterRole = kind(

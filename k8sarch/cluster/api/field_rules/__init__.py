@@ -1,0 +1,60 @@
+"""Validates the fields of a struct in the same way wherever it occurs, such as a probe in a Pod or a CronJob.
+
+A table maps the name of a struct in the published schema to the rules of its fields. Rules that need the
+whole object, or its previous version, belong to the class of its kind.
+Simplified: an error names the exact field, also where upstream leaves out an index. Of the types of volumes,
+only those that are in common use are validated.
+"""
+
+from collections.abc import Iterator
+from itertools import islice
+from typing import Any
+
+from ..custom_kinds import CustomResource
+from ..document import Document
+from ..errors import Problem, required
+from ..resource import Resource
+from ..schema import Shape, shapes
+from . import cluster, network, pods, storage
+from .rule import WHOLE, Implied, Required, Rules
+
+RULES: dict[str, Rules] = pods.RULES | storage.RULES | network.RULES | cluster.RULES
+PROBLEMS_MAX = 100
+EMPTY: tuple = ("", [], None)
+
+
+def field_problems(kind: type[Resource], document: Document, old: Document | None = None) -> list[Problem]:
+    """Validate an object without its status. Parts that are the same object in `old` are not checked again.
+    A custom kind has no such rules."""
+    if issubclass(kind, CustomResource):
+        return []
+    wanted = {field: value for field, value in document.items() if field != "status"}
+    return list(islice(struct_problems(shapes()[kind.kind], wanted, old, ""), PROBLEMS_MAX))
+
+
+def struct_problems(shape: Shape, struct: Document, old: Any, path: str) -> Iterator[Problem]:
+    """Apply the rules of a struct, and of all structs in it."""
+    prefix = f"{path}." if path else ""
+    for field, rules in RULES.get(shape.name, {}).items():
+        value, here = (struct, path) if field == WHOLE else (struct.get(field), prefix + field)
+        for rule in rules:
+            if isinstance(rule, Required):
+                if value in EMPTY:
+                    yield required(here, rule.detail)
+                    break
+            elif isinstance(rule, Implied):
+                if value is None:
+                    yield from struct_problems(shape.fields[field], shape.fields[field].required, None, here)
+            elif value is not None:
+                yield from rule(value, here)
+    for field, value in struct.items():
+        if not isinstance(value, dict | list) or (inner := shape.fields.get(field)) is None:
+            continue
+        before = old.get(field) if old else None
+        if value is before:
+            continue
+        if inner.kind == "struct" and isinstance(value, dict):
+            yield from struct_problems(inner, value, before, prefix + field)
+        elif inner.kind == "list" and inner.item is not None and inner.item.kind == "struct":
+            for place, item in enumerate(value):
+                yield from struct_problems(inner.item, item, None, f"{prefix}{field}[{place}]")

@@ -1,0 +1,166 @@
+"""The rules of workloads, autoscalers, roles, webhooks and custom resource definitions.
+
+Source: the packages `validation` of the groups in `pkg/apis`, and of apiextensions-apiserver.
+"""
+
+from collections.abc import Iterator
+
+from ..document import Document
+from ..errors import Problem, invalid, required, unsupported
+from ..role_validation import RBAC
+from .rule import (
+    IMPLIED,
+    REQUIRED,
+    WHOLE,
+    Required,
+    Rules,
+    between,
+    check,
+    each,
+    label,
+    label_value,
+    named,
+    not_negative,
+    one_of,
+    path_segment,
+    qualified_name,
+    subdomain,
+    unique,
+)
+
+COLUMN_TYPES = ("boolean", "date", "integer", "number", "string")
+COLUMN_TYPE = f"must be one of {','.join(COLUMN_TYPES)}"
+
+word = named("label-1035")
+failure_policy = one_of("Fail", "Ignore")
+
+
+def not_empty(value: str, path: str) -> Iterator[Problem]:
+    if not value:
+        yield required(path)
+
+
+def success_rule(rule: Document, path: str) -> Iterator[Problem]:
+    if not rule:
+        yield required(path, "at least one of succeededCount or succeededIndexes must be specified")
+
+
+def scale_target(target: Document, path: str) -> Iterator[Problem]:
+    """Only a ReplicationController can be scaled in the core group."""
+    version = target.get("apiVersion", "")
+    if "/" not in version and target["kind"] != "ReplicationController":
+        yield invalid(f"{path}.apiVersion", version, "apiVersion must specify API group")
+
+
+def scope_values(expression: Document, path: str) -> Iterator[Problem]:
+    if expression["operator"] in ("In", "NotIn") and not expression.get("values"):
+        detail = "must be at least one value when `operator` is 'In' or 'NotIn' for scope selector"
+        yield required(f"{path}.values", detail)
+
+
+def subject(subject: Document, path: str) -> Iterator[Problem]:
+    """Users and groups belong to the API group of RBAC, and service accounts to the core group."""
+    group = "" if subject["kind"] == "ServiceAccount" else RBAC
+    if not subject["name"]:
+        yield required(f"{path}.name")
+    elif not group:
+        yield from subdomain(subject["name"], f"{path}.name")
+    if subject.get("apiGroup", group) != group:
+        yield unsupported(f"{path}.apiGroup", subject["apiGroup"], (group,))
+
+
+def limit_type(name: str, path: str) -> Iterator[Problem]:
+    yield from qualified_name(name, path)
+    if "/" not in name and name not in ("Pod", "Container", "PersistentVolumeClaim"):
+        yield invalid(path, name, "must be a standard limit type or fully qualified")
+
+
+def url_path(text: str, path: str) -> Iterator[Problem]:
+    if text and not text.startswith("/"):
+        yield invalid(path, text, "must start with a '/'")
+
+
+MATCH: Rules = {
+    "operations": (REQUIRED, each(one_of("*", "CONNECT", "CREATE", "DELETE", "UPDATE"))),
+    "apiGroups": (REQUIRED,),
+    "apiVersions": (REQUIRED, each(not_empty)),
+    "resources": (REQUIRED, each(not_empty)),
+    "scope": (one_of("*", "Cluster", "Namespaced"),),
+}
+BINDING: Rules = {"subjects": (each(subject),)}
+WEBHOOK: Rules = {
+    "name": (subdomain,),
+    "failurePolicy": (failure_policy,),
+    "matchPolicy": (one_of("Equivalent", "Exact"),),
+    "timeoutSeconds": (between(1, 30, "the timeout value must be between 1 and 30 seconds"),),
+    "admissionReviewVersions": (unique(), each(word)),
+}
+RULES: dict[str, Rules] = {
+    "StatefulSetSpec": {"serviceName": (lambda name, path: label(name, path) if name else (),)},
+    "PodFailurePolicyOnExitCodesRequirement": {"values": (unique(),)},
+    "PodFailurePolicyOnPodConditionsPattern": {
+        "type": (qualified_name,),
+        "status": (one_of("False", "True", "Unknown"),),
+    },
+    "SuccessPolicyRule": {WHOLE: (success_rule,), "succeededCount": (not_negative,)},
+    "Taint": {"value": (label_value,)},
+    "RuntimeClass": {"handler": (REQUIRED, label)},
+    "PriorityClass": {"preemptionPolicy": (REQUIRED, one_of("PreemptLowerPriority", "Never"))},
+    "ScopedResourceSelectorRequirement": {WHOLE: (scope_values,)},
+    "LimitRangeItem": {"type": (limit_type,)},
+    # Autoscalers
+    "HorizontalPodAutoscalerSpec": {"scaleTargetRef": (IMPLIED, scale_target)},
+    "CrossVersionObjectReference": dict.fromkeys(("kind", "name"), (REQUIRED, path_segment)),
+    "ResourceMetricSource": {"name": (Required("must specify a resource name"),)},
+    "PodsMetricSource": {"metric": (IMPLIED,)},
+    "MetricIdentifier": {"name": (Required("must specify a metric name"), path_segment)},
+    "MetricTarget": {
+        "type": (
+            Required("must specify a metric target type"),
+            check(
+                lambda name: name in ("Utilization", "Value", "AverageValue"),
+                "must be either Utilization, Value, or AverageValue",
+            ),
+        )
+    },
+    "HPAScalingRules": {"selectPolicy": (one_of("Disabled", "Max", "Min"),)},
+    "HPAScalingPolicy": {"type": (one_of("Percent", "Pods"),)},
+    # Roles
+    "AggregationRule": {
+        "clusterRoleSelectors": (
+            Required("at least one clusterRoleSelector required if aggregationRule is non-nil"),
+        )
+    },
+    "RoleRef": {"apiGroup": (one_of(RBAC),), "name": (REQUIRED, path_segment)},
+    # A FlowSchema has another struct with the name Subject.
+    **dict.fromkeys(("RoleBinding", "ClusterRoleBinding"), BINDING),
+    # Admission
+    "ValidatingWebhookConfiguration": {"webhooks": (unique("name"),)},
+    "MutatingWebhookConfiguration": {"webhooks": (unique("name"),)},
+    "ValidatingWebhook": WEBHOOK,
+    "MutatingWebhook": WEBHOOK,
+    "RuleWithOperations": MATCH,
+    "NamedRuleWithOperations": MATCH,
+    "ServiceReference": {
+        "name": (REQUIRED,),
+        "namespace": (REQUIRED,),
+        "path": (url_path,),
+        "port": (between(1, 65535, "port is not valid: must be between 1 and 65535, inclusive"),),
+    },
+    # Custom resource definitions
+    "CustomResourceDefinitionNames": {
+        "singular": (word,),
+        "shortNames": (each(word),),
+        "categories": (each(word),),
+    },
+    "CustomResourceColumnDefinition": {
+        "name": (REQUIRED,),
+        "type": (Required(COLUMN_TYPE), check(lambda name: name in COLUMN_TYPES, COLUMN_TYPE)),
+    },
+    "CustomResourceSubresourceScale": {
+        "statusReplicasPath": (
+            REQUIRED,
+            check(lambda path: path.startswith(".status."), "should be a json path under .status"),
+        )
+    },
+}

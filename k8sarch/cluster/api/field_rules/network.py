@@ -1,0 +1,164 @@
+"""The rules of Services, their endpoints, Ingresses and NetworkPolicies.
+
+Source: the packages `validation` of `pkg/apis/core`, `pkg/apis/discovery` and `pkg/apis/networking`.
+"""
+
+from collections.abc import Iterator
+from ipaddress import ip_network
+
+from ..document import Document
+from ..errors import Problem, forbidden, invalid, required
+from ..validation import label_problems
+from .rule import (
+    IMPLIED,
+    REQUIRED,
+    WHOLE,
+    Required,
+    Rules,
+    address,
+    between,
+    check,
+    each,
+    is_network,
+    label,
+    network,
+    one_of,
+    port_name,
+    port_number,
+    port_or_name,
+    protocol,
+    qualified_name,
+    subdomain,
+    unique,
+)
+
+traffic_policy = one_of("Cluster", "Local")
+
+
+def host(name: str, path: str) -> Iterator[Problem]:
+    """The name of a host, which can begin with a wildcard."""
+    yield from subdomain(name.removeprefix("*."), path)
+
+
+def route_path(route: Document, path: str) -> Iterator[Problem]:
+    wanted = route.get("path", "")
+    if not wanted.startswith("/") and (wanted or route["pathType"] in ("Exact", "Prefix")):
+        yield invalid(f"{path}.path", wanted, "must be an absolute path")
+
+
+def backend(backend: Document, path: str) -> Iterator[Problem]:
+    """A backend is one port of a Service, or another object."""
+    port = (backend.get("service") or {}).get("port") or {}
+    if not backend:
+        yield invalid(path, "", "resource or service backend is required")
+    elif len(backend) > 1:
+        yield invalid(path, "", "cannot set both resource and service backends")
+    elif len(port) > 1:
+        yield invalid(path, "", "cannot set both port name & port number")
+    elif "service" in backend and not port:
+        yield required(path, "port name or number is required")
+
+
+def controller_name(name: str, path: str) -> Iterator[Problem]:
+    domain, _, rest = name.partition("/")
+    if not domain or not rest:
+        yield invalid(path, name, 'must be a domain-prefixed path (such as "acme.io/foo")')
+    else:
+        yield from subdomain(domain, path)
+
+
+def peer(peer: Document, path: str) -> Iterator[Problem]:
+    """A peer has selectors or an address range."""
+    if not peer:
+        yield required(path, "must specify a peer")
+    elif "ipBlock" in peer and len(peer) > 1:
+        yield forbidden(path, "may not specify both ipBlock and another peer")
+
+
+def exceptions(block: Document, path: str) -> Iterator[Problem]:
+    """The exceptions of an address range lie inside it."""
+    for place, text in enumerate(block.get("except") or ()):
+        if is_network(text) and is_network(block["cidr"]):
+            inner, outer = ip_network(text, strict=False), ip_network(block["cidr"], strict=False)
+            if inner.network_address not in outer or inner.prefixlen <= outer.prefixlen:
+                yield invalid(f"{path}.except[{place}]", text, "must be a strict subset of `cidr`")
+
+
+def port_range(port: Document, path: str) -> Iterator[Problem]:
+    first, last, path = port.get("port"), port.get("endPort"), f"{path}.endPort"
+    if last is None:
+        return
+    if first is None:
+        yield invalid(path, last, "may not be specified when `port` is not specified")
+    elif isinstance(first, str):
+        yield invalid(path, last, "may not be specified when `port` is non-numeric")
+    elif last < first:
+        yield invalid(path, last, "must be greater than or equal to `port`")
+
+
+ENDPOINT: Rules = {"hostname": (label,), "nodeName": (subdomain,)}
+RULES: dict[str, Rules] = {
+    "ServiceSpec": {
+        "type": (one_of("ClusterIP", "ExternalName", "LoadBalancer", "NodePort"),),
+        "ports": (unique("name"),),
+        "selector": (label_problems,),
+        "sessionAffinity": (one_of("ClientIP", "None"),),
+        "externalIPs": (each(address),),
+        "loadBalancerSourceRanges": (each(lambda text, path: network(text.strip(), path)),),
+        "externalTrafficPolicy": (traffic_policy,),
+        "internalTrafficPolicy": (traffic_policy,),
+        "trafficDistribution": (one_of("PreferClose", "PreferSameZone", "PreferSameNode"),),
+        "ipFamilyPolicy": (one_of("PreferDualStack", "RequireDualStack", "SingleStack"),),
+        "ipFamilies": (unique(),),
+    },
+    "ServicePort": {
+        "name": (label,),
+        "port": (port_number,),
+        "protocol": (protocol,),
+        "targetPort": (port_or_name,),
+        "appProtocol": (qualified_name,),
+    },
+    "ClientIPConfig": {"timeoutSeconds": (between(1, 86400, "must be greater than 0 and less than 86400"),)},
+    "EndpointAddress": ENDPOINT,
+    "Endpoint": ENDPOINT,
+    "EndpointSlice": {"ports": (unique("name"),)},
+    "EndpointSubset": {"ports": (each(lambda port, path: port_number(port["port"], f"{path}.port")),)},
+    # Endpoints and EndpointSlices each have a struct of this name.
+    "EndpointPort": {
+        "name": (lambda name, path: label(name, path) if name else (),),
+        "protocol": (protocol,),
+    },
+    # Ingress
+    "IngressSpec": {"ingressClassName": (subdomain,)},
+    "IngressRule": {"host": (host,)},
+    "IngressTLS": {"hosts": (each(host),), "secretName": (subdomain,)},
+    "HTTPIngressRuleValue": {"paths": (REQUIRED,)},
+    "HTTPIngressPath": {
+        "pathType": (
+            Required("pathType must be specified"),
+            one_of("Exact", "ImplementationSpecific", "Prefix"),
+        ),
+        WHOLE: (route_path,),
+        "backend": (IMPLIED,),
+    },
+    "IngressBackend": {WHOLE: (backend,)},
+    "IngressServiceBackend": {"name": (REQUIRED, label)},
+    "ServiceBackendPort": {"name": (port_name,), "number": (port_number,)},
+    "IngressClass": {"spec": (IMPLIED,)},
+    "IngressClassSpec": {"controller": (REQUIRED, controller_name)},
+    # NetworkPolicy
+    "NetworkPolicySpec": {
+        "policyTypes": (
+            check(lambda types: len(types) <= 2, "may not specify more than two policyTypes"),
+            each(one_of("Ingress", "Egress")),
+        )
+    },
+    "NetworkPolicyPeer": {WHOLE: (peer,)},
+    "IPBlock": {"cidr": (REQUIRED, network), "except": (each(network),), WHOLE: (exceptions,)},
+    "NetworkPolicyPort": {
+        "protocol": (one_of("TCP", "UDP", "SCTP"),),
+        "port": (port_or_name,),
+        "endPort": (port_number,),
+        WHOLE: (port_range,),
+    },
+}

@@ -1,0 +1,372 @@
+"""The rules of pods and their containers.
+
+Source: `pkg/apis/core/validation/validation.go`.
+"""
+
+import re
+from collections.abc import Iterator
+
+from ..document import Document
+from ..errors import Problem, duplicate, forbidden, invalid, required, unsupported
+from ..pod_spec import EFFECTS
+from ..quantity import thousandths
+from ..validation import annotation_problems, label_problems
+from .rule import (
+    IMPLIED,
+    REQUIRED,
+    WHOLE,
+    Required,
+    Rule,
+    Rules,
+    address,
+    between,
+    check,
+    config_key,
+    each,
+    label,
+    label_value,
+    no_backsteps,
+    not_negative,
+    one_handler,
+    one_of,
+    port_name,
+    port_number,
+    port_or_name,
+    protocol,
+    qualified_name,
+    relative,
+    subdomain,
+    unique,
+)
+
+INT32_MAX = 2**31 - 1
+STANDARD_RESOURCES = ("cpu", "ephemeral-storage", "memory")
+RESOURCE_FIELDS = tuple(f"{part}.{name}" for part in ("limits", "requests") for name in STANDARD_RESOURCES)
+VARIABLE_FIELDS = (
+    *("metadata.name", "metadata.namespace", "metadata.uid", "spec.nodeName", "spec.serviceAccountName"),
+    *("status.hostIP", "status.hostIPs", "status.podIP", "status.podIPs"),
+)
+FILE_FIELDS = ("metadata.annotations", "metadata.labels", *VARIABLE_FIELDS[:3])
+OTHER_FIELDS = ("spec.restartPolicy", "spec.schedulerName", "status.phase")
+SUBSCRIPTED = re.compile(r"metadata\.(?:labels|annotations)\['(.*)'\]")
+SOURCES = ("fieldRef", "resourceFieldRef", "configMapKeyRef", "secretKeyRef", "fileKeyRef")
+SYSCTL = r"^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$"
+PROFILE_TYPES = ("Localhost", "RuntimeDefault", "Unconfined")
+RESTART_POLICIES = ("Always", "OnFailure", "Never")
+PULL_POLICIES = ("Always", "IfNotPresent", "Never")
+
+user_id = between(0, INT32_MAX)
+weight = between(1, 100, "must be in the range 1-100")
+above_zero = check(lambda value: value > 0, "must be greater than zero")
+header_name = check(
+    re.compile(r"[-A-Za-z0-9]+").fullmatch,
+    "a valid HTTP header must consist of alphanumeric characters or '-' (e.g. 'X-Header-Name', regex used "
+    "for validation is '[-A-Za-z0-9]+')",
+)
+variable_name = check(
+    re.compile(r"[ -<>-~]+").fullmatch,
+    "a valid environment variable name must consist only of printable ASCII characters other than '='",
+)
+
+
+def pod_field(*supported: str) -> Rule:
+    """The rule of a fieldRef that may name these fields, or one label or annotation."""
+
+    def rule(reference: Document, path: str) -> Iterator[Problem]:
+        field, version, here = reference["fieldPath"], reference.get("apiVersion"), f"{path}.fieldPath"
+        if not field:
+            yield required(here)
+        elif version not in (None, "v1"):
+            yield invalid(here, field, f"error converting fieldPath: unsupported pod version: {version}")
+        elif subscripted := SUBSCRIPTED.fullmatch(field):
+            yield from qualified_name(subscripted[1].lower(), path)
+        elif field not in (*VARIABLE_FIELDS, *FILE_FIELDS, *OTHER_FIELDS):
+            yield invalid(here, field, f"error converting fieldPath: field label not supported: {field}")
+        elif field not in supported:
+            yield unsupported(here, field, supported)
+
+    return rule
+
+
+def resource_field(field: str, path: str) -> Iterator[Problem]:
+    if field not in RESOURCE_FIELDS and not field.startswith(("limits.hugepages-", "requests.hugepages-")):
+        yield unsupported(path, field, RESOURCE_FIELDS)
+
+
+def variable(variable: Document, path: str) -> Iterator[Problem]:
+    """An environment variable has a value or one source."""
+    if "valueFrom" not in variable:
+        return
+    path, count = f"{path}.valueFrom", len(variable["valueFrom"])
+    if not count:
+        first = ", ".join(f"`{source}`" for source in SOURCES[:-1])
+        yield invalid(path, "", f"must specify one of: {first} or `{SOURCES[-1]}`")
+    elif variable.get("value"):
+        yield invalid(path, "", "may not be specified when `value` is not empty")
+    elif count > 1:
+        yield invalid(path, "", "may not have more than one field specified at a time")
+
+
+def variables_source(source: Document, path: str) -> Iterator[Problem]:
+    """An entry of envFrom has one source."""
+    if "configMapRef" not in source and "secretRef" not in source:
+        yield invalid(path, "", "must specify one of: `configMapRef` or `secretRef`")
+    elif "configMapRef" in source and "secretRef" in source:
+        yield invalid(path, "", "may not have more than one field specified at a time")
+
+
+def key_reference(reference: Document, path: str) -> Iterator[Problem]:
+    """Upstream reports a missing name as an invalid one."""
+    yield from subdomain(reference.get("name", ""), f"{path}.name")
+
+
+def resources(resources: Document, path: str) -> Iterator[Problem]:
+    """No request is above its limit. Extended resources are whole and cannot be overcommitted."""
+    limits = resources.get("limits") or {}
+    for part in ("limits", "requests"):
+        for name, quantity in (resources.get(part) or {}).items():
+            here, amount = f"{path}.{part}[{name}]", thousandths(quantity)
+            yield from qualified_name(name, here)
+            if "/" not in name and name not in STANDARD_RESOURCES and not name.startswith("hugepages-"):
+                yield invalid(here, name, "must be a standard resource type or fully qualified")
+                yield invalid(here, name, "must be a standard resource for containers")
+            if amount < 0:
+                yield invalid(here, quantity, "must be greater than or equal to 0")
+            if amount % 1000 and "/" in name:
+                yield invalid(here, quantity, "must be an integer")
+    for name, quantity in (resources.get("requests") or {}).items():
+        is_exact = name.startswith("hugepages-") or ("/" in name and "kubernetes.io/" not in name)
+        if name not in limits:
+            if is_exact:
+                yield required(f"{path}.limits", "Limit must be set for non overcommitable resources")
+            continue
+        excess = thousandths(quantity) - thousandths(limits[name])
+        if excess > 0 or (excess and is_exact):
+            relation = "equal to" if is_exact else "less than or equal to"
+            yield invalid(f"{path}.requests", quantity, f"must be {relation} {name} limit of {limits[name]}")
+
+
+def one_success(probe: Document, path: str) -> Iterator[Problem]:
+    if probe.get("successThreshold", 1) != 1:
+        yield invalid(f"{path}.successThreshold", probe["successThreshold"], "must be 1")
+
+
+def privileges(context: Document, path: str) -> Iterator[Problem]:
+    if context.get("allowPrivilegeEscalation") is False and context.get("privileged"):
+        yield invalid(
+            path, context, "cannot set `allowPrivilegeEscalation` to false and `privileged` to true"
+        )
+
+
+def profile(field: str, system: str) -> Rules:
+    """The rules of a seccomp or an AppArmor profile."""
+
+    def rule(profile: Document, path: str) -> Iterator[Problem]:
+        here = f"{path}.localhostProfile"
+        if profile["type"] == "Localhost" and "localhostProfile" not in profile:
+            yield required(here, f"must be set when {system} type is Localhost")
+        elif profile["type"] != "Localhost" and "localhostProfile" in profile:
+            yield invalid(here, profile, f"can only be set when {system} type is Localhost")
+
+    return {
+        "type": (Required(f"type is required when {field} is set"), one_of(*PROFILE_TYPES)),
+        WHOLE: (rule,),
+    }
+
+
+def toleration(toleration: Document, path: str) -> Iterator[Problem]:
+    """The operator fits the key and the value, and only NoExecute has a time limit."""
+    operator, value, here = toleration.get("operator", ""), toleration.get("value", ""), f"{path}.operator"
+    if not toleration.get("key") and operator != "Exists":
+        detail = 'operator must be Exists when `key` is empty, which means "match all values and all keys"'
+        yield invalid(here, operator, detail)
+    if operator != "Exists":
+        yield from label_value(value, here)
+    elif value:
+        yield invalid(here, value, "value must be empty when `operator` is 'Exists'")
+    if "tolerationSeconds" in toleration and toleration.get("effect") != "NoExecute":
+        detail = "effect must be 'NoExecute' when `tolerationSeconds` is set"
+        yield invalid(f"{path}.effect", toleration.get("effect", ""), detail)
+
+
+def requirement(expression: Document, path: str) -> Iterator[Problem]:
+    """One expression of a label selector."""
+    operator, values = expression["operator"], expression.get("values") or ()
+    if operator in ("In", "NotIn"):
+        if not values:
+            yield required(f"{path}.values", "must be specified when `operator` is 'In' or 'NotIn'")
+    elif operator in ("Exists", "DoesNotExist"):
+        if values:
+            detail = "may not be specified when `operator` is 'Exists' or 'DoesNotExist'"
+            yield forbidden(f"{path}.values", detail)
+    else:
+        yield invalid(f"{path}.operator", operator, "not a valid selector operator")
+    yield from qualified_name(expression["key"], f"{path}.key")
+    yield from each(label_value)(values, f"{path}.values")
+
+
+def node_requirement(expression: Document, path: str) -> Iterator[Problem]:
+    """One expression about the labels of a node, which can also compare numbers."""
+    if expression["operator"] not in ("Gt", "Lt"):
+        yield from requirement(expression, path)
+        return
+    if len(expression.get("values") or ()) != 1:
+        yield required(f"{path}.values", "must be specified single value when `operator` is 'Lt' or 'Gt'")
+    yield from qualified_name(expression["key"], f"{path}.key")
+
+
+def node_field_requirement(expression: Document, path: str) -> Iterator[Problem]:
+    """One expression about the name of a node."""
+    values = expression.get("values") or ()
+    if expression["operator"] not in ("In", "NotIn"):
+        yield invalid(f"{path}.operator", expression["operator"], "not a valid selector operator")
+    elif len(values) != 1:
+        detail = "must be only one value when `operator` is 'In' or 'NotIn' for node field selector"
+        yield required(f"{path}.values", detail)
+    if expression["key"] != "metadata.name":
+        yield invalid(f"{path}.key", expression["key"], "not a valid field selector key")
+    yield from each(subdomain)(values, f"{path}.values")
+
+
+def spread_constraints(constraints: list[Document], path: str) -> Iterator[Problem]:
+    pairs = [f"{{{each['topologyKey']}, {each['whenUnsatisfiable']}}}" for each in constraints]
+    for place, pair in enumerate(pairs):
+        if pair in pairs[place + 1 :]:
+            yield duplicate(f"{path}[{place}].{{topologyKey, whenUnsatisfiable}}", pair)
+
+
+def label_keys(term: Document, path: str) -> Iterator[Problem]:
+    """matchLabelKeys adds to a selector, so there must be one."""
+    if term.get("matchLabelKeys") and "labelSelector" not in term:
+        yield forbidden(f"{path}.matchLabelKeys", "must not be specified when labelSelector is not set")
+
+
+def search_domain(domain: str, path: str) -> Iterator[Problem]:
+    """Like a subdomain, but it can contain underscores and end with a dot."""
+    if domain != "." and any(subdomain(domain.removesuffix(".").replace("_", "a"), path)):
+        yield from subdomain(domain, path)
+
+
+def template(template: Document, path: str) -> Iterator[Problem]:
+    metadata = template.get("metadata") or {}
+    yield from label_problems(metadata.get("labels") or {}, f"{path}.labels")
+    yield from annotation_problems(metadata.get("annotations") or {}, f"{path}.annotations")
+
+
+CONTAINER: Rules = {
+    "image": (REQUIRED,),
+    "imagePullPolicy": (one_of(*PULL_POLICIES),),
+    "terminationMessagePolicy": (one_of("File", "FallbackToLogsOnError"),),
+    "restartPolicy": (one_of(*sorted(RESTART_POLICIES)),),
+    "ports": (unique("name"),),
+    "resizePolicy": (unique("resourceName"),),
+    "livenessProbe": (one_success,),
+    "startupProbe": (one_success,),
+}
+KEY_REFERENCE: Rules = {WHOLE: (key_reference,), "key": (REQUIRED, config_key)}
+RULES: dict[str, Rules] = {
+    "PodTemplateSpec": {WHOLE: (template,)},
+    "PodSpec": {
+        "restartPolicy": (one_of(*RESTART_POLICIES),),
+        "dnsPolicy": (one_of("ClusterFirstWithHostNet", "ClusterFirst", "Default", "None"),),
+        "nodeSelector": (label_problems,),
+        "activeDeadlineSeconds": (between(1, INT32_MAX),),
+        "schedulingGates": (unique("name"),),
+        "topologySpreadConstraints": (spread_constraints,),
+        "preemptionPolicy": (one_of("PreemptLowerPriority", "Never"),),
+        **dict.fromkeys(("hostname", "subdomain"), (label,)),
+        **dict.fromkeys(
+            ("nodeName", "serviceAccountName", "priorityClassName", "runtimeClassName"), (subdomain,)
+        ),
+    },
+    "PodOS": {"name": (REQUIRED, one_of("linux", "windows"))},
+    "HostAlias": {"ip": (address,), "hostnames": (each(subdomain),)},
+    "PodDNSConfig": {"nameservers": (each(address),), "searches": (each(search_domain),)},
+    "PodDNSConfigOption": {"name": (Required("must not be empty"),)},
+    "PodReadinessGate": {"conditionType": (qualified_name,)},
+    "PodSchedulingGate": {"name": (qualified_name,)},
+    # Containers
+    "Container": CONTAINER,
+    "EphemeralContainer": CONTAINER,
+    "ContainerPort": {
+        "name": (port_name,),
+        "containerPort": (lambda port, path: port_number(port, path) if port else (required(path),),),
+        "hostPort": (port_number,),
+        "protocol": (protocol,),
+    },
+    "ResourceRequirements": {WHOLE: (resources,)},
+    "ContainerResizePolicy": {
+        "resourceName": (REQUIRED, one_of("cpu", "memory")),
+        "restartPolicy": (REQUIRED, one_of("NotRequired", "RestartContainer")),
+    },
+    # Environment variables
+    "EnvVar": {"name": (REQUIRED, variable_name), WHOLE: (variable,)},
+    "EnvVarSource": {"fieldRef": (pod_field(*VARIABLE_FIELDS),)},
+    "EnvFromSource": {"prefix": (variable_name,), WHOLE: (variables_source,)},
+    "ConfigMapEnvSource": {"name": (REQUIRED, subdomain)},
+    "SecretEnvSource": {"name": (REQUIRED, subdomain)},
+    "ConfigMapKeySelector": KEY_REFERENCE,
+    "SecretKeySelector": KEY_REFERENCE,
+    "ResourceFieldSelector": {"resource": (REQUIRED, resource_field)},
+    # Probes and hooks
+    "Probe": {
+        WHOLE: (one_handler("exec", "httpGet", "tcpSocket", "grpc"),),
+        "terminationGracePeriodSeconds": (check(lambda value: value > 0, "must be greater than 0"),),
+        **dict.fromkeys(("initialDelaySeconds", "timeoutSeconds", "periodSeconds"), (not_negative,)),
+        **dict.fromkeys(("successThreshold", "failureThreshold"), (not_negative,)),
+    },
+    "LifecycleHandler": {WHOLE: (one_handler("exec", "httpGet", "tcpSocket", "sleep"),)},
+    "ExecAction": {"command": (REQUIRED,)},
+    "HTTPGetAction": {"port": (port_or_name,), "scheme": (one_of("HTTP", "HTTPS"),)},
+    "HTTPHeader": {"name": (header_name,)},
+    "TCPSocketAction": {"port": (port_or_name,)},
+    "GRPCAction": {"port": (port_number,)},
+    # Security
+    "SecurityContext": {"runAsUser": (user_id,), "runAsGroup": (user_id,), WHOLE: (privileges,)},
+    "PodSecurityContext": {
+        **dict.fromkeys(("fsGroup", "runAsUser", "runAsGroup"), (user_id,)),
+        "supplementalGroups": (each(user_id),),
+        "fsGroupChangePolicy": (one_of("Always", "OnRootMismatch"),),
+        "sysctls": (unique("name"),),
+    },
+    "Sysctl": {
+        "name": (
+            REQUIRED,
+            check(
+                lambda name: len(name) <= 253 and re.fullmatch(SYSCTL, name),
+                f"must have at most 253 characters and match regex {SYSCTL}",
+            ),
+        )
+    },
+    "SeccompProfile": {**profile("seccompProfile", "seccomp"), "localhostProfile": (relative, no_backsteps)},
+    "AppArmorProfile": profile("appArmorProfile", "AppArmor"),
+    # Scheduling
+    "Toleration": {
+        "key": (qualified_name,),
+        WHOLE: (toleration,),
+        "operator": (one_of("Equal", "Exists"),),
+        "effect": (one_of(*EFFECTS),),
+    },
+    "LabelSelector": {"matchLabels": (label_problems,), "matchExpressions": (each(requirement),)},
+    "NodeSelector": {"nodeSelectorTerms": (Required("must have at least one node selector term"),)},
+    "NodeSelectorTerm": {
+        "matchExpressions": (each(node_requirement),),
+        "matchFields": (each(node_field_requirement),),
+    },
+    "PreferredSchedulingTerm": {"weight": (weight,)},
+    "WeightedPodAffinityTerm": {"weight": (weight,), "podAffinityTerm": (IMPLIED,)},
+    "PodAffinityTerm": {
+        "namespaces": (each(label),),
+        "topologyKey": (Required("can not be empty"), qualified_name),
+        WHOLE: (label_keys,),
+    },
+    "TopologySpreadConstraint": {
+        "maxSkew": (above_zero,),
+        "topologyKey": (Required("can not be empty"),),
+        "whenUnsatisfiable": (one_of("DoNotSchedule", "ScheduleAnyway"),),
+        "minDomains": (above_zero,),
+        "matchLabelKeys": (each(qualified_name),),
+        WHOLE: (label_keys,),
+        **dict.fromkeys(("nodeAffinityPolicy", "nodeTaintsPolicy"), (one_of("Honor", "Ignore"),)),
+    },
+}

@@ -381,12 +381,14 @@ class NodeLifecycleController(Controller):
                 kept.extend(present)
                 yield Requeue(wait)
         if sorted(map(identity, kept)) != sorted(map(identity, taints)):
-            ready_causes = (
-                health.ready_causes if health is not None and is_about_readiness(taints, kept) else ()
-            )
+            changed = {key for key, _ in set(map(identity, taints)) ^ set(map(identity, kept))}
+            because: tuple[int, ...] = ()
+            if health is not None and changed & {NOT_READY, UNREACHABLE}:
+                because = health.ready_causes
+            elif changed & set(PRESSURE_TAINTS.values()):
+                because = cache.because("nodes", name)
             yield Why(
-                describe_taint_change(name, taints, kept),
-                ready_causes or cache.because_of_spec("nodes", name),
+                describe_taint_change(name, taints, kept), because or cache.because_of_spec("nodes", name)
             )
             yield Update(
                 "nodes",
@@ -482,12 +484,6 @@ def is_no_execute(taint: Document) -> bool:
 def has_no_execute(node: Document) -> bool:
     """Return whether the node has one of the managed NoExecute taints."""
     return any(is_no_execute(taint) for taint in get(node, "spec.taints", ()))
-
-
-def is_about_readiness(before: list[Document], after: list[Document]) -> bool:
-    """Return whether a taint for the Ready condition was added or removed."""
-    changed = {identity(taint) for taint in before} ^ {identity(taint) for taint in after}
-    return any(key in (NOT_READY, UNREACHABLE) for key, _ in sorted(changed))
 
 
 def identity(taint: Document) -> tuple[str, str]:

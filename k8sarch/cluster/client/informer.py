@@ -66,6 +66,7 @@ class Informer(Part):
         "cache",
         "because",
         "because_of_spec",
+        "removals",
         "indices",
         "synced",
         "version",
@@ -107,6 +108,8 @@ class Informer(Part):
         self.because: dict[str, Causes] = {}  # key → causes of the newest known version
         # for SPEC_EXPLAINS: causes of the last change of the spec
         self.because_of_spec: dict[str, Causes] = {}
+        # key → causes of a deletion before the first list, as far as the server remembers
+        self.removals: dict[str, Causes] = {}
         self.indices: dict[str, Any] = {}  # name → Index, or an object with the same interface
         self.synced = False
         # version of the last list or event; None before the first list
@@ -250,6 +253,8 @@ class Informer(Part):
     def replace(self, reply: Reply) -> None:
         """Update the cache to match the list, and call the handlers for every difference."""
         listed = {key_of(document): document for document in reply.body["items"]}
+        if not self.synced:
+            self.removals = {key: because for key, because in reply.causes.items() if key not in listed}
         for key in [key for key in self.cache if key not in listed]:
             # the deletion was missed: use its causes, or else the last known ones
             self.put(DELETED, key, self.cache[key], reply.causes.get(key) or self.because.get(key, ()))

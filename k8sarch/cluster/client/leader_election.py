@@ -251,8 +251,6 @@ class LeaderElection(Part):
         ended = component.ended_since(seen, *names) if holder != component.address else ()
         broken = ended or component.changed_since(seen, *names)
         ended = lost if lost[0] > seen else broken or self.client.path_change(seen)
-        if not ended and names[0] in component.world.links.slowness:  # since before the last renewal
-            ended = component.changed_since(0, names[0])
         return merge((seen,) if seen else (), ended)
 
     def why_unrenewed(self) -> tuple[int, ...]:

@@ -69,6 +69,12 @@ class WorkQueue:
                 continue
             self.pending[key] = {"": (merge(before[:1], because, before[1:]), True)}
 
+    def add_newer_cause(self, key: str, because: Causes) -> None:
+        """Make `because` the most important cause of a waiting key, if it is newer than all others."""
+        before = causes_of(self.pending[key]) if key in self.pending else None
+        if before is not None and max(because, default=0) > max(before, default=0):
+            self.pending[key] = {"": (merge(because, before), True)}
+
     def add_after(self, key: str, delay: Duration, because: Causes = ()) -> None:
         """Add `key` after `delay`, unless it is already scheduled earlier."""
         if delay <= 0:

@@ -115,7 +115,8 @@ class Runner:
         """Start to reconcile, after all informers have synced.
 
         Objects that were deleted while there was no leader leave no event. The first decisions therefore also
-        get `began` as a cause: the change that made this process the leader.
+        get `began` as a cause: the change that made this process the leader. The owner of a deleted pod also
+        gets that deletion, if nothing of the owner has changed since.
         """
         held, self.deferred = self.deferred, {}
         for key, because in held.items():
@@ -125,6 +126,8 @@ class Runner:
             self.queue.add_cause(began, only_if_none=True)
             return
         self.is_open = True
+        for pod, because in self.cache.informers["pods"].removals.items():
+            self.queue.add_newer_cause(pod.rpartition("-")[0], because)  # the key of its owner
         self.queue.add_cause(began)
         if self.controller.tick:
             self.component.after(0, self.tick, None, ())

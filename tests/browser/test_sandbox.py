@@ -105,6 +105,7 @@ def test_with_the_shop_there_are_visitors_and_web_pods_to_ask_for(opened):
 
     expect(stage.root.get_by_role("button", name="Ask for five web pods")).to_be_visible()
     expect(stage.root).to_contain_text("Each mark is a visitor")
+    expect(stage.root).to_contain_text("Shop traffic")
 
 
 def test_without_the_shop_no_request_pays(opened):
@@ -113,6 +114,7 @@ def test_without_the_shop_no_request_pays(opened):
     expect(stage.root.locator("[data-part='price']")).to_contain_text("No shop runs here")
     expect(stage.root.locator("[data-part='ideas'] button")).to_have_count(2)
     expect(stage.root).not_to_contain_text("Each mark is a visitor")
+    expect(stage.root).not_to_contain_text("Shop traffic")
     assert not stage.pods
 
 

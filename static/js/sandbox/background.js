@@ -44,7 +44,7 @@ export function backgroundOf(projection, now, geometry, machines, waiting) {
         strong: false,
       });
   }
-  const notes = left < 100 ? [] : notesOf(geometry, machines);
+  const notes = left < 100 ? [] : notesOf(geometry, machines, Boolean(projection.tables.price?.shop?.desired));
   return {
     stubs,
     notes,
@@ -53,7 +53,7 @@ export function backgroundOf(projection, now, geometry, machines, waiting) {
   };
 }
 
-function notesOf(geometry, machines) {
+function notesOf(geometry, machines, hasTraffic) {
   const count = (role) => machines.filter(([, row]) => row.role === role).length;
   const machinesSaid = (number) => (number === 1 ? t('1 machine') : t('{count} machines', { count: number }));
   const zones = Object.keys(geometry.zones).length;
@@ -69,6 +69,6 @@ function notesOf(geometry, machines) {
     { x: 16, y: worker + 16, words: t('Workers'), strong: true },
     { x: 16, y: worker + 31, words: machinesSaid(count('worker')) },
     { x: 16, y: worker + 45, words: zones === 1 ? t('1 zone') : t('{count} zones', { count: zones }) },
-    geometry.lanes.length && { x: 16, y: geometry.lanes[0] - 22, words: t('Shop traffic'), strong: true },
+    hasTraffic && geometry.lanes.length && { x: 16, y: geometry.lanes[0] - 22, words: t('Shop traffic'), strong: true },
   ].filter(Boolean);
 }

@@ -16,9 +16,7 @@ import orjson
 
 from .document import Document, get
 from .errors import Problem, duplicate, forbidden, invalid, required, too_many
-from .validation import (
-    name_problem,
-)
+from .validation import name_problem
 
 CONTAINER_FIELDS = ("containers", "initContainers", "ephemeralContainers")
 CONTAINERS_MAX = 20
@@ -237,7 +235,7 @@ def pod_spec_problems(spec: Document, path: str) -> Iterator[Problem]:
 
 
 def host_port_problems(spec: Document, path: str) -> Iterator[Problem]:
-    """No two containers claim the same port of the node."""
+    """No two containers claim the same port of the node. With hostNetwork, it is the container's port."""
     claimed = set()
     for number, container in enumerate(spec.get("containers") or ()):
         for place, port in enumerate(container.get("ports") or ()):
@@ -262,7 +260,7 @@ def sleep_problems(lifecycle: Document, spec: Document, path: str) -> Iterator[P
 
 
 def device_problems(devices: Sequence[Document], spec: Document, path: str) -> Iterator[Problem]:
-    """Each block device of a container is another claim of the pod."""
+    """Each block device names a different volume, which is a claim."""
     for number, device in enumerate(devices):
         here, name = f"{path}[{number}].name", device["name"]
         volume = next((each for each in spec.get("volumes") or () if each["name"] == name), None)

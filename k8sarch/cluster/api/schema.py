@@ -12,12 +12,12 @@ only limits the bytes of an object. Empty maps and lists are stored as they were
 from functools import cache
 from importlib.resources import files
 from operator import is_
-from typing import Any
+from typing import Any, NamedTuple
 
 import orjson
 
 from .errors import BadRequest
-from .quantity import canonical
+from .quantity import canonical, thousandths
 from .resource import Resource
 from .resources import RESOURCES
 from .times import is_timestamp
@@ -30,8 +30,8 @@ GO_NAMES = {str: "string", bool: "bool", int: "number", float: "number", list: "
 # The zero values that Go uses for a null in a list and for a missing required field.
 ZEROS = {"struct": {}, "map": {}, "list": [], "string": "", "bool": False, "int": 0, "int-or-string": 0}
 PLAIN = ("string", "bool", "int", "int-or-string")
-# Fields in which Go cannot tell "", 0 or false from no value. They are dropped, and so get their defaults.
 CONTAINER = "imagePullPolicy terminationMessagePath terminationMessagePolicy workingDir stdin stdinOnce tty"
+# Fields in which Go cannot tell "", 0 or false from no value. They are dropped, and so get their defaults.
 UNSET_IF_ZERO = {
     "PodSpec": "restartPolicy dnsPolicy schedulerName serviceAccountName serviceAccount priorityClassName "
     "nodeName hostname subdomain hostNetwork hostPID hostIPC",
@@ -224,22 +224,39 @@ class WrongType(Exception):
     one."""
 
 
-def conformed(
-    kind: str, document: dict[str, Any], old: dict[str, Any] | None = None, shape: Shape | None = None
-) -> tuple[dict[str, Any], tuple[str, ...]]:
-    """Return the document without nulls and unknown fields, and the paths of the unknown fields. A custom
-    kind passes its own `shape`.
+class Decoding(NamedTuple):
+    """One call of `conformed`."""
 
-    Parts that are the same object in `old`, which is valid, are not checked again. Raises BadRequest when a
-    value has the wrong type.
+    unknown: list[str]  # the paths of the unknown fields so far
+    is_partial: bool
+
+
+def conformed(
+    kind: str,
+    document: dict[str, Any],
+    old: dict[str, Any] | None = None,
+    shape: Shape | None = None,
+    is_partial: bool = False,
+) -> tuple[dict[str, Any], tuple[str, ...]]:
+    """Return the document as Go would write it again, and the paths of the unknown fields. A custom kind
+    passes its own `shape`.
+
+    Nulls, unknown fields and the zeros of UNSET_IF_ZERO are dropped, and missing required fields get zeros.
+    With `is_partial`, for a server-side apply, zeros are neither dropped nor added. Parts that are the same
+    object in `old`, which is valid, are not checked again. Raises BadRequest when a value has the wrong type.
     """
-    unknown: list[str] = []
+    decoding = Decoding([], is_partial)
     try:
-        result = conform(shape or shapes()[kind], document, old, "", "", unknown)
+        result = conform(shape or shapes()[kind], document, old, "", "", decoding)
     except WrongType as wrong:
         version = str(document.get("apiVersion", "v1")).rpartition("/")[2]
         raise BadRequest(f'{kind} in version "{version}" cannot be handled as a {kind}: {wrong}') from wrong
-    return result, tuple(unknown)
+    return result, tuple(decoding.unknown)
+
+
+def is_zero(shape: Shape, value: Any) -> bool:
+    """Whether an empty value has the type of its field."""
+    return fits(shape, value) or (shape.kind == "int-or-string" and type(value) in (int, str))
 
 
 def fits(shape: Shape, value: Any) -> bool:
@@ -253,7 +270,7 @@ def fits(shape: Shape, value: Any) -> bool:
     return kind == "bool" and isinstance(value, bool)
 
 
-def conform(shape: Shape, value: Any, old: Any, path: str, struct: str, unknown: list[str]) -> Any:
+def conform(shape: Shape, value: Any, old: Any, path: str, struct: str, decoding: Decoding) -> Any:
     """Convert a value to `shape`. `path` is its path and `struct` the name of the struct that contains it,
     both for error messages."""
     if value is old:
@@ -263,7 +280,7 @@ def conform(shape: Shape, value: Any, old: Any, path: str, struct: str, unknown:
         if not isinstance(value, str):
             raise wrong_type(shape, value, path, struct)
     elif kind == "struct":
-        return conform_struct(shape, value, old, path, unknown)
+        return conform_struct(shape, value, old, path, decoding)
     elif kind == "list":
         if not isinstance(value, list):
             raise wrong_type(shape, value, path, struct)
@@ -277,7 +294,7 @@ def conform(shape: Shape, value: Any, old: Any, path: str, struct: str, unknown:
             if each is None:
                 each = ZEROS.get(item.kind)
             if each is not before and not fits(item, each):
-                each = conform(item, each, before, f"{path}[{place}]", struct, unknown)
+                each = conform(item, each, before, f"{path}[{place}]", struct, decoding)
             items.append(each)
         return value if all(map(is_, items, value)) else items
     elif kind == "map":
@@ -289,9 +306,9 @@ def conform(shape: Shape, value: Any, old: Any, path: str, struct: str, unknown:
         for key, each in value.items():
             if fits(item, each):
                 continue
-            if each is None or conform(item, each, None, f"{path}.{key}", struct, unknown) is not each:
+            if each is None or conform(item, each, None, f"{path}.{key}", struct, decoding) is not each:
                 return {
-                    name: conform(item, inner, None, f"{path}.{name}", struct, unknown)
+                    name: conform(item, inner, None, f"{path}.{name}", struct, decoding)
                     for name, inner in value.items()
                     if inner is not None
                 }
@@ -317,28 +334,29 @@ def conform(shape: Shape, value: Any, old: Any, path: str, struct: str, unknown:
         ):
             raise wrong_type(shape, value, path, struct)
         if kind == "quantity":
-            return canonical_or_wrong(value)
+            return canonical_quantity(value)
     return value
 
 
-def canonical_or_wrong(quantity: str | int | float) -> str | int | float:
+def canonical_quantity(quantity: str | int | float) -> str | int | float:
     """The quantity in its canonical form. Raises WrongType if it is malformed."""
     try:
         text = canonical(quantity)
+        thousandths(text)  # a smaller suffix can make it too long
     except ValueError as error:
         raise WrongType(str(error)) from error
     return quantity if text == quantity else text
 
 
-def conform_struct(shape: Shape, value: Any, old: Any, path: str, unknown: list[str]) -> Any:
+def conform_struct(shape: Shape, value: Any, old: Any, path: str, decoding: Decoding) -> Any:
     """Convert each field of a struct by its own shape. Returns the same object if nothing was removed."""
     if not isinstance(value, dict):
         raise wrong_type(shape, value, path, "")
-    fields = shape.fields
+    fields, unset = shape.fields, () if decoding.is_partial else shape.unset_if_zero
     olds = old if isinstance(old, dict) else {}
     changed: dict[str, Any] | None = None
     for key, each in value.items():
-        if not each and (each is None or key in shape.unset_if_zero):
+        if each is None or (not each and key in unset and is_zero(fields[key], each)):
             changed = dict(value) if changed is None else changed
             del changed[key]
             continue
@@ -349,16 +367,16 @@ def conform_struct(shape: Shape, value: Any, old: Any, path: str, unknown: list[
         if inner is None:
             if shape.is_open:
                 continue
-            unknown.append(here)
+            decoding.unknown.append(here)
             changed = dict(value) if changed is None else changed
             del changed[key]
             continue
-        new = conform(inner, each, olds.get(key), here, shape.name, unknown)
+        new = conform(inner, each, olds.get(key), here, shape.name, decoding)
         if new is not each:
             changed = dict(value) if changed is None else changed
             changed[key] = new
     result = value if changed is None else changed
-    if result.keys() >= shape.required.keys():
+    if result.keys() >= shape.required.keys() or decoding.is_partial:
         return result
     return {**result, **{key: zero for key, zero in shape.required.items() if key not in result}}
 

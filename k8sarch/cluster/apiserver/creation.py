@@ -27,10 +27,10 @@ from .watch_cache import DEFINITIONS
 
 
 def decode_body(
-    request: Request, kind: type[Resource], body: Any, old: Document | None = None
+    request: Request, kind: type[Resource], body: Any, old: Document | None = None, is_partial: bool = False
 ) -> tuple[Document, tuple[str, ...]]:
     """Check the body of a request. Returns the document without nulls and unknown fields, and warnings about
-    the unknown fields.
+    the unknown fields. See `conformed` for `old` and `is_partial`.
 
     Raises BadRequest when the body is not a document of this kind, or has unknown fields under
     fieldValidation=Strict.
@@ -54,7 +54,7 @@ def decode_body(
     if issubclass(kind, CustomResource):
         document, unknown = kind.decoded(body)
     else:
-        document, unknown = conformed(kind.kind, body, old)
+        document, unknown = conformed(kind.kind, body, old, is_partial=is_partial)
     if not isinstance(document.get("metadata", {}), dict):
         raise BadRequest(f"the object provided is unrecognized (must be of type {kind.kind})")
     kind.check_decoded(document)

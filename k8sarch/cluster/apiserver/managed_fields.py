@@ -279,7 +279,13 @@ def applied(request: Request, kind: type[Resource], config: Document, live: Docu
             raise conflict(kind, live["metadata"]["name"], refused)
     for manager, path in conflicts:
         manager.owned.pop(path, None)
-    gone = {path: None for path in mine.owned if path not in wanted}
+    # The structs around a field go with it, or the defaults in them, which nobody owns, would remain.
+    gone = {
+        path[:length]: None
+        for path in mine.owned
+        if path not in wanted
+        for length in range(min(2, len(path)), len(path) + 1)
+    }
     kept = {
         path[:length]: None
         for paths in (wanted, *(manager.owned for manager in others))

@@ -4,7 +4,8 @@
 another write came first.
 Source: apiserver `pkg/registry/rest/update.go`, `pkg/registry/generic/registry/store.go`, and the strategies
 in `pkg/registry`.
-Simplified: a PUT never creates an object. A write of /status does not change metadata.
+Simplified: a PUT never creates an object. A write of /status does not change metadata. A pod does not get the
+labels of its node's zone and region when it is bound.
 """
 
 from ..api.custom_kinds import CustomResource
@@ -61,10 +62,11 @@ def update_outcome(
     if request.subresource == "scale":
         new = scaled(request, kind, current)
     elif is_apply(request):
-        config, warnings = decode_body(request, kind, request.body)
+        config, warnings = decode_body(request, kind, request.body, is_partial=True)
         if get(config, "metadata.managedFields"):
             raise BadRequest("metadata.managedFields must be nil")
         new = applied(request, kind, config, current, timestamp(context.now))
+        new, _ = decode_body(request, kind, sharing(current, new), current)
     elif request.verb == "patch":
         patch_type = request.options.get("patchType", "strategic")
         if patch_type == "strategic" and issubclass(kind, CustomResource):

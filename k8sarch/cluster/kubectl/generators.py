@@ -8,6 +8,7 @@ from base64 import b64encode
 from collections.abc import Callable
 from sys import intern
 from typing import Any
+from zlib import crc32
 
 import orjson
 
@@ -51,6 +52,8 @@ def pairs(values: list[str], flag: str) -> dict[str, str]:
 def container_of(image: str, arguments: Arguments, name: str = "") -> Document:
     """A container, by default named after its image."""
     own = image.rpartition("/")[2].partition(":")[0].partition("@")[0]
+    if "_" in own or "." in own:  # kubectl adds five random characters
+        own = f"{own.replace('_', '-').replace('.', '-')}-{crc32(image.encode()) % 16**5:05x}"
     container: Document = {"name": name or own, "image": image}
     if arguments.command:
         container["command"] = arguments.command
@@ -270,7 +273,7 @@ def ingress(name: str, arguments: Arguments) -> Document:
         }
         rules.setdefault(host, []).append(entry)
         if more and more[0].startswith("tls"):
-            secrets.setdefault(more[0].partition("=")[2], []).append(host)
+            secrets.setdefault(more[0].partition("=")[2], []).extend([host] if host else [])
     if not rules:
         raise UsageError(
             "error: not enough information provided: every ingress has to either specify a default-backend "
@@ -283,7 +286,8 @@ def ingress(name: str, arguments: Arguments) -> Document:
     }
     if secrets:
         spec["tls"] = [
-            {"hosts": hosts, **({"secretName": key} if key else {})} for key, hosts in secrets.items()
+            {**({"hosts": hosts} if hosts else {}), **({"secretName": key} if key else {})}
+            for key, hosts in secrets.items()
         ]
     if "class" in arguments.flags:
         spec["ingressClassName"] = arguments.flags["class"]

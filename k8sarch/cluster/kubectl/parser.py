@@ -18,7 +18,7 @@ import orjson
 from ..api.custom_kinds import CustomResource
 from ..api.resource import Resource
 from ..api.resources import RESOURCES
-from ..api.schema import WrongType, conform, metadata_shape
+from ..api.schema import Decoding, WrongType, conform, metadata_shape
 from ..kernel.clock import Duration, parse_duration
 
 DOCUMENTS_MAX = 100
@@ -265,7 +265,7 @@ def objects_in(found: list[Any]) -> list[dict]:
                 "error: unable to decode STDIN: an object is expected, with its kind and metadata"
             )
         try:
-            conform(metadata_shape(), document.get("metadata", {}), None, "metadata", "", [])
+            conform(metadata_shape(), document.get("metadata", {}), None, "metadata", "", Decoding([], False))
         except WrongType as wrong:
             raise UsageError(f'error: unable to decode "STDIN": {wrong}') from wrong
     return found

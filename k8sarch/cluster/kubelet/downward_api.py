@@ -17,6 +17,8 @@ def field_value(worker: PodWorker, path: str) -> str:
     field, bracket, key = path.partition("['")
     node = worker.pod["spec"].get("nodeName", "")
     match field:
+        case "spec.host":
+            return node
         case "status.podIP" | "status.podIPs":
             return worker.ip
         case "status.hostIP" | "status.hostIPs":

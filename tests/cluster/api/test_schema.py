@@ -73,3 +73,16 @@ def test_wrong_types_are_refused_as_go_words_it(wrong, words):
     with pytest.raises(BadRequest) as refusal:
         conformed("Deployment", wrong)
     assert words in refusal.value.message
+
+
+@pytest.mark.parametrize(
+    "container",
+    [
+        {"env": [{"name": "A", "value": 0}]},
+        {"env": [{"name": "A", "value": False}]},
+        {"resources": {"limits": {"cpu": "1" * 30 + ".5"}}},
+    ],
+)
+def test_a_zero_of_another_type_and_a_quantity_that_grows_too_long_are_refused(container):
+    with pytest.raises(BadRequest):
+        conformed("Pod", {"spec": {"containers": [container]}})

@@ -2,6 +2,7 @@
 
 import pytest
 
+from k8sarch.cluster.api.document import replaced
 from k8sarch.cluster.api.resources import Deployment
 from k8sarch.cluster.apiserver.managed_fields import decoded, encoded, fields_of, readable
 from tests.cluster.apiserver.worlds import Ground, deployment
@@ -101,3 +102,46 @@ def test_fields_survive_their_written_form():
     assert sorted(decoded(encoded(fields))) == sorted(fields)
     said = [readable(path) for path in fields]
     assert '.spec.template.spec.containers[name="web"].ports[containerPort=80,protocol="TCP"]' in said
+
+
+def pod_spec(answer):
+    code, body = answer
+    assert code == 200, body
+    return body["spec"]["template"]["spec"]
+
+
+def test_a_struct_goes_with_its_last_field_although_it_has_defaults(ground):
+    def config(volume, **more):
+        return replaced(web(1, box(**more)), "spec.template.spec.volumes", [{"name": "data", **volume}])
+
+    apply(ground, "ann", config({"configMap": {"name": "a"}}, readinessProbe={"httpGet": {"port": 80}}))
+    spec = pod_spec(apply(ground, "ann", config({"emptyDir": {}})))
+
+    assert spec["volumes"] == [{"name": "data", "emptyDir": {}}]
+    assert "readinessProbe" not in spec["containers"][0]
+
+
+def test_an_apply_can_set_a_field_to_its_zero_value(ground):
+    apply(ground, "ann", replaced(web(1, box()), "spec.paused", True))
+
+    _, body = apply(ground, "ben", replaced(web(1, box()), "spec.paused", False), force="true")
+
+    assert "paused" not in body["spec"]
+
+
+def test_an_apply_need_not_repeat_the_required_fields_of_others(ground):
+    apply(ground, "ann", web(1, box(readinessProbe={"httpGet": {"port": 80}})))
+
+    spec = pod_spec(apply(ground, "ben", web(1, box(readinessProbe={"httpGet": {"path": "/ok"}}))))
+
+    assert spec["containers"][0]["readinessProbe"]["httpGet"] == {"port": 80, "path": "/ok", "scheme": "HTTP"}
+
+
+def test_an_apply_that_removes_a_required_field_is_refused(ground):
+    profile = {"type": "Localhost", "localhostProfile": "a"}
+    apply(ground, "ann", web(1, box(securityContext={"seccompProfile": profile})))
+    apply(ground, "ben", web(1, box(securityContext={"seccompProfile": {"localhostProfile": "a"}})))
+
+    code, body = apply(ground, "ann", web(1, box()))
+
+    assert code == 422 and "seccompProfile.type: Required value" in body["message"]

@@ -74,6 +74,7 @@ def pod_field(*supported: str) -> Rule:
 
     def rule(reference: Document, path: str) -> Iterator[Problem]:
         field, version, here = reference["fieldPath"], reference.get("apiVersion"), f"{path}.fieldPath"
+        field = "spec.nodeName" if field == "spec.host" else field  # its old name
         if not field:
             yield required(here)
         elif version not in (None, "v1"):
@@ -202,7 +203,8 @@ def requirement(expression: Document, path: str) -> Iterator[Problem]:
     else:
         yield invalid(f"{path}.operator", operator, "not a valid selector operator")
     yield from qualified_name(expression["key"], f"{path}.key")
-    yield from each(label_value)(values, f"{path}.values")
+    if ".preference." not in path:  # upstream lets a preferred node affinity name any value
+        yield from each(label_value)(values, f"{path}.values")
 
 
 def node_requirement(expression: Document, path: str) -> Iterator[Problem]:

@@ -10,7 +10,7 @@ from itertools import zip_longest
 
 from ...kernel.clock import Instant
 from ..document import Document, get
-from ..errors import Problem, invalid, required, unsupported
+from ..errors import Problem, forbidden, invalid, required, unsupported
 from ..quantity import thousandths
 from ..resource import AGE, NAME, Column, Field, Resource, first_few
 
@@ -110,8 +110,13 @@ class HorizontalPodAutoscaler(Resource):
         return document if filled == spec else {**document, "spec": filled}
 
     def problems(self) -> Iterator[Problem]:
-        if self.min_replicas < 1:
-            yield invalid("spec.minReplicas", self.min_replicas, "must be greater than or equal to 1")
+        if self.min_replicas < 0:
+            yield invalid("spec.minReplicas", self.min_replicas, "must be greater than or equal to 0")
+        elif not self.min_replicas and not any(
+            each["type"] in ("Object", "External") for each in self.metrics
+        ):
+            why = "must specify at least one Object or External metric to support scaling to zero replicas"
+            yield forbidden("spec.metrics", why)
         if self.max_replicas < 1:
             yield invalid("spec.maxReplicas", self.max_replicas, "must be greater than 0")
         if self.max_replicas < self.min_replicas:

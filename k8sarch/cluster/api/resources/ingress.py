@@ -8,7 +8,6 @@ from ..document import Document, get
 from ..errors import Problem, invalid
 from ..resource import AGE, NAME, Column, Field, Resource, first_few
 
-PATH_TYPES = ("Exact", "ImplementationSpecific", "Prefix")
 GROUP = "networking.k8s.io/v1"
 # the images of ingress controllers
 CONTROLLERS = re.compile(r"ingress-nginx/controller|nginx-ingress|kubernetes-ingress|(^|/)traefik($|[:@])")

@@ -5,8 +5,6 @@ from ..document import Document
 from ..resource import AGE, NAME, Column, Field, Resource
 from ..selectors import format_selector, from_label_selector
 
-TYPES = ("Egress", "Ingress")
-
 
 def selector_cell(policy: "NetworkPolicy", now: Instant) -> str:
     """The selector of the pods."""

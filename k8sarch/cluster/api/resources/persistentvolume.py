@@ -12,7 +12,6 @@ from ..resource import AGE, NAME, Column, Field, Resource
 from ..validation import immutable
 from ..volumes import modes_text
 
-POLICIES = ("Delete", "Recycle", "Retain")
 # the fields of the spec that are not the source of the volume
 NO_SOURCES = (
     "accessModes",

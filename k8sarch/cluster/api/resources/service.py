@@ -9,11 +9,8 @@ from ..resource import AGE, NAME, Column, Field, Resource
 from ..selectors import format_selector, from_map
 from ..validation import name_problem
 
-TYPES = ("ClusterIP", "NodePort", "LoadBalancer", "ExternalName")
 OUTSIDE = ("NodePort", "LoadBalancer")  # types that clients outside the cluster can reach
 AFFINITY_TIMEOUT = 10_800  # seconds; default of sessionAffinityConfig.clientIP.timeoutSeconds
-AFFINITIES = ("ClientIP", "None")
-TRAFFIC_POLICIES = ("Cluster", "Local")
 ADDRESS_CLAIMS, PORT_CLAIMS = "/registry/ipaddresses/", "/registry/ranges/servicenodeports/"
 API_ADDRESS, API_PORT = "10.96.0.1", 6443  # the cluster IP of the Service `kubernetes`, and its target port
 
@@ -100,7 +97,7 @@ class Service(Resource):
                 "ipFamilies": ["IPv4", "IPv6"] if is_dual else ["IPv4"],
                 **filled,
             }
-        if filled["type"] in OUTSIDE:
+        if is_reached_from_outside(filled):
             filled.setdefault("externalTrafficPolicy", "Cluster")
         if filled["type"] == "LoadBalancer":
             filled.setdefault("allocateLoadBalancerNodePorts", True)
@@ -134,7 +131,7 @@ class Service(Resource):
             "ipFamilies": has_address,
             "ipFamilyPolicy": has_address,
             "internalTrafficPolicy": has_address,
-            "externalTrafficPolicy": type_ in OUTSIDE,
+            "externalTrafficPolicy": is_reached_from_outside(new),
             "allocateLoadBalancerNodePorts": type_ == "LoadBalancer",
             "healthCheckNodePort": type_ == "LoadBalancer" and new.get("externalTrafficPolicy") == "Local",
         }
@@ -173,7 +170,7 @@ class Service(Resource):
         yield from duplicate_ports(self.ports)
         yield from family_problems(self.document["spec"])
         policy = self.document["spec"].get("externalTrafficPolicy")
-        if policy and self.type not in OUTSIDE and not self.document["spec"].get("externalIPs"):
+        if policy and not is_reached_from_outside(self.document["spec"]):
             yield invalid(
                 "spec.externalTrafficPolicy", policy, "may only be set for externally-accessible services"
             )
@@ -200,6 +197,11 @@ class Service(Resource):
 def is_headless_without_selector(spec: Document) -> bool:
     """Whether the Service is headless and has no selector. Such a Service may have any IP family."""
     return spec.get("clusterIP") == "None" and not spec.get("selector")
+
+
+def is_reached_from_outside(spec: Document) -> bool:
+    type_ = spec.get("type", "ClusterIP")
+    return type_ in OUTSIDE or (type_ == "ClusterIP" and bool(spec.get("externalIPs")))
 
 
 def family_problems(spec: Document) -> Iterator[Problem]:

@@ -13,7 +13,7 @@ from ..validation import immutable
 from ..volumes import IS_DEFAULT
 
 IMMEDIATE, WAIT = "Immediate", "WaitForFirstConsumer"
-RETAIN, DELETE = "Retain", "Delete"
+DELETE = "Delete"
 
 
 def name_cell(storage: "StorageClass", now: Instant) -> str:

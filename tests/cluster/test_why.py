@@ -115,9 +115,7 @@ def test_the_evidence_is_the_scores_the_plan_the_round_and_the_stages():
     for row, total in zip(scores["rows"], totals, strict=True):
         assert sum(int(cell.split(" × ")[0]) * int(cell.split(" × ")[1]) for cell in row[1:-1]) == total
     assert totals == sorted(totals, reverse=True) and "TaintToleration" in scores["head"]
-    assert refusals["rows"] == [
-        ["worker-2", "TaintToleration", "node(s) had untolerated taint {node.kubernetes.io/unreachable: }"]
-    ]
+    assert refusals["rows"] == [["worker-2", "TaintToleration", "node(s) had untolerated taint(s)"]]
     assert created["evidence"][0]["rows"] == [["pods", "3", "2"]]
     assert "Step 1: create pods" in created["evidence"][0]["notes"]
     assert {"request", "round"} <= set(kinds(created))

@@ -168,14 +168,17 @@ def detach(attachment: Document, volume: str, memory: Memory, cache: Cache) -> I
 
 def refuse(volume: str, pods: list[Document], users: list[Document], told: list[str]) -> Iterator[Step]:
     """Tell pods, once, that their volume is attached to another node, where `users` use it."""
-    why = "Volume is already exclusively attached to one node and can't be attached to another"
+    why = (
+        "Volume is already exclusively attached to one node, waiting on detach before it can be attached to "
+        "another node"
+    )
     if users:
         names = ", ".join(user["metadata"]["name"] for user in users)
         why = f"Volume is already used by pod(s) {names}"
     for pod in pods:
         if pod["metadata"]["uid"] not in told:
             told.append(pod["metadata"]["uid"])
-            said = f'Multi-Attach error for volume "{volume}" {why}'
+            said = f'Waiting for detach for volume "{volume}" {why}'
             yield WriteEvent(pod, "Warning", "FailedAttachVolume", said)
 
 

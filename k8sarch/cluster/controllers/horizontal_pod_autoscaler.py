@@ -157,10 +157,10 @@ class HorizontalPodAutoscalerController(Controller):
         if current < scaler.min_replicas:
             return scaler.min_replicas, "Current number of replicas below Spec.MinReplicas"
         proposals: list[Proposal] = []
-        failure = ""
+        failure, behavior = "", get(scaler.document, "spec.behavior", {})
         for metric in scaler.metrics:
             try:
-                proposals.append(proposal_for(metric, current, pods, measured, conditions.now))
+                proposals.append(proposal_for(metric, current, pods, measured, conditions.now, behavior))
             except Unknown as unknown:
                 source = get(metric, "resource.name") or get(metric, "containerResource.name") or "metric"
                 reason = f"FailedGet{metric['type']}Metric"

@@ -13,7 +13,8 @@ Source: pkg/controller/nodelifecycle/node_lifecycle_controller.go, scheduler/rat
 
 Simplified: a node whose kubelet never posted a status does not count for its zone, one with the label
 node.kubernetes.io/exclude-disruption does; a zone is identified by its zone label alone; the events
-RegisteredNode and RemovingNode are not written.
+RegisteredNode and RemovingNode are not written. Before it sets the conditions to Unknown, upstream reads the
+Lease from the API server, in case its cache is behind; this controller trusts its cache.
 """
 
 from collections.abc import Iterable, Iterator

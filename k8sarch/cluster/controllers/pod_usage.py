@@ -6,7 +6,7 @@ Source: pkg/controller/podautoscaler/replica_calculator.go, metrics/utilization.
 from typing import NamedTuple
 
 from ..api.conditions import find_condition
-from ..api.document import Document
+from ..api.document import Document, get
 from ..api.quantity import quantity_text, thousandths
 from ..api.resources import Pod
 from ..api.resources.horizontalpodautoscaler import source_of
@@ -31,7 +31,12 @@ class Proposal(NamedTuple):
 
 
 def proposal_for(
-    metric: Document, current: int, pods: list[Document], measured: dict[str, Document], now: Instant
+    metric: Document,
+    current: int,
+    pods: list[Document],
+    measured: dict[str, Document],
+    now: Instant,
+    behavior: Document,
 ) -> Proposal:
     """Return the proposal of one metric. `measured`: pod name → its PodMetrics. Raises Unknown."""
     source = source_of(metric)
@@ -67,7 +72,7 @@ def proposal_for(
     what = f"{resource} resource" + (f" of container {only}" if only else "")
     name = f"{what} {'utilization (percentage of request)' if share is not None else ''}".strip()
     if not missing and not (idle and value > wanted):
-        size = current if is_near(value, wanted) else -(-value * len(usage) // wanted)
+        size = current if is_near(value, wanted, behavior) else -(-value * len(usage) // wanted)
         return Proposal(size, status, name)
     if missing and value != wanted:
         # pods without metrics count with their full target when scaling down, and with 0 when scaling up
@@ -77,14 +82,19 @@ def proposal_for(
         usage |= dict.fromkeys(idle, 0)
     again = level(usage, requests)
     size = -(-again * len(usage) // wanted)
-    if is_near(again, wanted) or (value > wanted) != (again > wanted) or (size > current) != (again > wanted):
+    if (
+        is_near(again, wanted, behavior)
+        or (value > wanted) != (again > wanted)
+        or (size > current) != (again > wanted)
+    ):
         size = current
     return Proposal(size, status, name)
 
 
-def is_near(value: int, wanted: int) -> bool:
-    """Return whether a value is within the tolerance of 10 %."""
-    return abs(value - wanted) * 10 <= wanted
+def is_near(value: int, wanted: int, behavior: Document) -> bool:
+    """Return whether a value is within the tolerance that `behavior` sets for its direction, or else 10 %."""
+    tolerance = get(behavior, "scaleUp.tolerance" if value > wanted else "scaleDown.tolerance", "100m")
+    return abs(value - wanted) * 1000 <= wanted * thousandths(tolerance)
 
 
 def level(usage: dict[str, int], requests: dict[str, int]) -> int:

@@ -5,7 +5,7 @@ ready. A pod that never becomes ready therefore blocks the set until somebody de
 an update replaces several pods at once.
 
 Source: pkg/controller/statefulset (stateful_set_control.go, stateful_set_utils.go, stateful_pod_control.go),
-v1.34; for maxUnavailable v1.35.
+v1.37.
 """
 
 from collections.abc import Iterator
@@ -224,26 +224,20 @@ class StatefulSetController(Controller):
             yield from self.update_next(members)
 
     def update_next(self, members: Members) -> Iterator[Step]:
-        """Delete the last pod with an old template, if all pods after it are updated and available. With
-        maxUnavailable, delete as many of them as that allows."""
+        """Delete the last pods with an old template, as far as maxUnavailable allows. With the policy
+        Parallel, first delete the old pods that are not available anyway."""
         view = members.view
         if view.strategy == ON_DELETE:
             return
+        pods = [members.pods[ordinal] for ordinal in members.ordinals]
         allowed = resolve_int_or_percent(view.max_unavailable, view.replicas) or 1
-        if allowed > 1:
-            pods = [members.pods[ordinal] for ordinal in members.ordinals]
-            allowed -= sum(not members.is_healthy(pod) for pod in pods)
-            old = [pod for pod in pods[view.partition :] if is_outdated(members, pod)]
-            if old and allowed > 0:
-                yield from self.delete(members, old[::-1][:allowed], f"to update to {members.newest}")
-            return
-        for ordinal in reversed(members.ordinals[view.partition :]):
-            pod = members.pods[ordinal]
-            if is_outdated(members, pod):
-                yield from self.delete(members, [pod], f"to update it to {members.newest}")
-                return
-            if not members.is_healthy(pod):
-                return
+        allowed -= sum(not members.is_healthy(pod) for pod in pods)
+        old = [pod for pod in reversed(pods[view.partition :]) if is_outdated(members, pod)]
+        chosen = [pod for pod in old if not members.is_healthy(pod)] if view.management == PARALLEL else []
+        chosen += [pod for pod in old if members.is_healthy(pod)][: max(allowed, 0)]
+        if chosen:
+            them = "it" if len(chosen) == 1 else "them"
+            yield from self.delete(members, chosen[:BURST_MAX], f"to update {them} to {members.newest}")
 
     def create(self, members: Members, ordinals: list[int]) -> Iterator[Step]:
         """Create pods, and before them the claims that they lack."""
@@ -268,7 +262,7 @@ class StatefulSetController(Controller):
                     members.document,
                     "Normal",
                     "SuccessfulCreate",
-                    f"create Claim {claim['metadata']['name']} Pod {view.name}-{ordinal} in StatefulSet "
+                    f"Create Claim {claim['metadata']['name']} Pod {view.name}-{ordinal} in StatefulSet "
                     f"{view.name} success",
                 )
         yield InParallel(tuple(Create("pods", members.pod(ordinal)) for ordinal in ordinals))
@@ -301,7 +295,7 @@ class StatefulSetController(Controller):
         current = sum(revision_of(pod) == members.current for pod in alive)
         updated = sum(revision_of(pod) == members.newest for pod in alive)
         current_revision = members.current
-        if view.strategy == ROLLING and updated == len(pods) == ready:
+        if updated == len(pods) == ready == view.replicas:
             current, current_revision = updated, members.newest
         available = sum(map(members.is_available, pods))
         status: Document = {
@@ -375,6 +369,6 @@ def event_of(step: Any, cache: Cache, reason: str, outcome: str) -> WriteEvent |
         owner,
         "Normal" if reason == "Successful" else "Warning",
         f"{reason}{verb}",
-        f"{verb.lower()} Pod {step.document['metadata']['name']} in StatefulSet {owner['metadata']['name']} "
+        f"{verb} Pod {step.document['metadata']['name']} in StatefulSet {owner['metadata']['name']} "
         f"{outcome}",
     )

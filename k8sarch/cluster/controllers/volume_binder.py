@@ -8,7 +8,7 @@ Source: pkg/controller/volume/persistentvolume/pv_controller.go, pkg/controller/
 pkg/controller/volume/pvprotection.
 
 Simplified: a claim that cannot be bound is tried again when something changes, not every 15 s. The reclaim
-policy Recycle frees a volume at once.
+policy Recycle frees a volume at once. Claims do not have the condition Unused.
 """
 
 from collections.abc import Iterable, Iterator

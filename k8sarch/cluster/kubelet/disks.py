@@ -15,11 +15,8 @@ from typing import Any
 
 from ..api.document import get
 from ..api.volumes import claim_names, claims_by_volume, is_attachable, unique_name
-from ..kernel.clock import seconds
 from ..kernel.journal import Causes, merge
 from .pod_actions import NO_SANDBOX, PodWorker
-
-PATIENCE = seconds(123)  # podAttachAndMountTimeout
 
 
 class Disks:
@@ -98,8 +95,7 @@ class Disks:
         return [volume for volume in self.volumes.get(worker.uid, {}).values() if is_attachable(volume)]
 
     def are_usable(self, worker: PodWorker) -> bool:
-        """Return whether a pod can use all its volumes. If a claim has none, or the pod waits for too long,
-        write an event."""
+        """Return whether a pod can use all its volumes. If a claim has none, write an event."""
         errors, known = self.errors.pop(worker.uid, {}), self.volumes.get(worker.uid, {})
         attached = attached_to(self.kubelet.heartbeat.node)
         missing = [
@@ -109,7 +105,6 @@ class Disks:
         ]
         if errors:
             self.find(worker)
-        if errors or missing and self.kubelet.world.now - worker.accepted_at >= PATIENCE:
             text = complaint(worker.pod, missing, errors)
             self.kubelet.events.note(worker.pod, "Warning", "FailedMount", text, worker.because)
         if errors or missing:
@@ -172,5 +167,5 @@ def complaint(pod: dict, missing: list[str], errors: dict[str, str]) -> str:
     return (
         f"Unable to attach or mount volumes: unmounted volumes=[{' '.join([*unattached, *failed])}], "
         f"unattached volumes=[{' '.join(unattached)}], failed to process volumes=[{' '.join(failed)}]: "
-        f"{why or 'context deadline exceeded'}"
+        f"{why}"
     )

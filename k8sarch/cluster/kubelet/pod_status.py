@@ -5,6 +5,8 @@ transition times stay the same while nothing changes.
 
 Source: pkg/kubelet/kubelet_pods.go (generateAPIPodStatus), pkg/kubelet/status/generate.go; reasons are
 upstream's.
+
+Simplified: the status of a pod and its conditions have no observedGeneration.
 """
 
 from ..api.conditions import condition_status
@@ -190,6 +192,11 @@ def crash_message(worker: PodWorker, container: ContainerWorker) -> str:
     """Return upstream's message for a container in back-off."""
     delay = duration_text(container.crash_back_off.delay)
     return f"back-off {delay} restarting failed container={container.name} pod={display_name(worker)}"
+
+
+def present_message(image: str) -> str:
+    """Return the text of the event for an image that needs no pull."""
+    return f'Container image "{image}" already present on machine and can be accessed by the pod'
 
 
 def display_name(worker: PodWorker) -> str:

@@ -56,7 +56,7 @@ from .pod_actions import (
     WaitForVolumes,
     plan,
 )
-from .pod_status import UNKNOWN_CODE, UNKNOWN_REASON, differs, instance, statuses_in
+from .pod_status import UNKNOWN_CODE, UNKNOWN_REASON, differs, instance, present_message, statuses_in
 from .sources import Unavailable
 from .volumes import has_token
 
@@ -379,7 +379,7 @@ class PodWorkers:
                 container.crash_back_off.attempt(container.finished_at, self.kubelet.now)
                 self.renew(container)
                 if container.spec["imagePullPolicy"] != "Always":
-                    text = f'Container image "{container.spec["image"]}" already present on machine'
+                    text = present_message(container.spec["image"])
                     self.kubelet.tell(worker, container, "Pulled", text)
             case Wait(name, until):
                 self.wait(worker, worker.containers[name], until)

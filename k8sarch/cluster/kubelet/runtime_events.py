@@ -34,7 +34,7 @@ from .pod_actions import (
     ContainerWorker,
     PodWorker,
 )
-from .pod_status import display_name, duration_text
+from .pod_status import display_name, duration_text, present_message
 
 ERR_IMAGE_PULL_SHOWN = seconds(2)  # our own value; then ErrImagePull becomes ImagePullBackOff
 
@@ -73,7 +73,7 @@ class RuntimeEvents:
             return
         container.apply("pulled")
         container.has_image, container.reason, container.message = True, "", ""
-        said = f'Container image "{message.image}" already present on machine'
+        said = present_message(message.image)
         if message.took:
             container.because = merge(self.kubelet.world.because, container.because)
             took = duration_text(message.took)

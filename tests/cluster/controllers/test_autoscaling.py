@@ -43,12 +43,12 @@ def measured(**usage: str) -> dict:
     ],
 )
 def test_the_size_follows_the_usage(usage, size):
-    assert proposal_for(CPU, 2, [pod("a"), pod("b")], measured(**usage), NOW).replicas == size
+    assert proposal_for(CPU, 2, [pod("a"), pod("b")], measured(**usage), NOW, {}).replicas == size
 
 
 def test_without_metrics_there_is_no_size():
     with pytest.raises(Unknown, match="no metrics returned from resource metrics API"):
-        proposal_for(CPU, 1, [pod("a")], {}, NOW)
+        proposal_for(CPU, 1, [pod("a")], {}, NOW, {})
 
 
 def scaler(**spec) -> HorizontalPodAutoscaler:
@@ -72,3 +72,10 @@ def test_a_policy_limits_the_change_in_its_period():
     rules = scaler(behavior={"scaleDown": {"stabilizationWindowSeconds": 0, **down}})
     assert decided(rules, 8, 2, [], [], NOW).replicas == 6
     assert decided(rules, 6, 2, [], [Change(NOW - seconds(30), -2)], NOW).replicas == 6
+
+
+@pytest.mark.parametrize("direction, size", [("scaleUp", 2), ("scaleDown", 3)])
+def test_each_direction_has_its_own_tolerance(direction, size):
+    behavior = {direction: {"tolerance": "500m"}}
+
+    assert proposal_for(CPU, 2, [pod("a"), pod("b")], measured(a="70m", b="70m"), NOW, behavior).replicas == size

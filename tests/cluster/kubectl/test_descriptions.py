@@ -82,7 +82,7 @@ Containers:
     Limits:
       cpu:     1
       memory:  64Mi
-    Liveness:  http-get http://:80/a delay=0s timeout=1s period=10s #success=1 #failure=3
+    Liveness:  http-get http://:80/a delay=0s timeout=1s period=10s successThreshold=1 failureThreshold=3
     Environment:
       A:     1
       B:     full (v1:metadata.name)

@@ -91,7 +91,7 @@ def test_the_message_counts_reasons_and_sorts_them():
     assert isinstance(outcome, NoFit)
     assert outcome.message == (
         "0/4 nodes are available: 1 Insufficient cpu, "
-        "1 node(s) had untolerated taint {node.kubernetes.io/unreachable: }, "
+        "1 node(s) had untolerated taint(s), "
         "2 node(s) were unschedulable."
     )
 

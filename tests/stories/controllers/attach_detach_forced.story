@@ -24,8 +24,8 @@ run 3m
 
 kubectl get events
 run 1s
-must *Multi-Attach error for volume "pvc-*" Volume is already used by pod(s) one
-must *pod/two *Unable to attach or mount volumes: unmounted volumes=[[]data], unattached volumes=[[]data], *
+must *Waiting for detach for volume "pvc-*" Volume is already used by pod(s) one
+must not *Unable to attach or mount volumes*
 
 fault power_off machine=worker-1
 run 1m

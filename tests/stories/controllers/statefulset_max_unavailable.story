@@ -14,14 +14,14 @@ run 10s
 kubectl set image statefulset/db db=nginx:1.27
 run 30s
     StatefulSet default/db has a new template, which its controller keeps as db-d58d84cdd
-    StatefulSet default/db: its controller deletes db-3, db-2 to update to db-d58d84cdd
+    StatefulSet default/db: its controller deletes db-3, db-2 to update them to db-d58d84cdd
     StatefulSet default/db lacks db-3: its controller creates 1 pod
     StatefulSet default/db lacks db-2: its controller creates 1 pod
-    StatefulSet default/db: its controller deletes db-1 to update to db-d58d84cdd
+    StatefulSet default/db: its controller deletes db-1 to update it to db-d58d84cdd
     StatefulSet default/db lacks db-1: its controller creates 1 pod
-    StatefulSet default/db: its controller deletes db-0 to update to db-d58d84cdd
+    StatefulSet default/db: its controller deletes db-0 to update it to db-d58d84cdd
     StatefulSet default/db lacks db-0: its controller creates 1 pod
-must StatefulSet default/db: its controller deletes db-3, db-2 to update to db-*
+must StatefulSet default/db: its controller deletes db-3, db-2 to update them to db-*
 
 kubectl patch statefulset db -p '{"spec":{"updateStrategy":{"rollingUpdate":{"maxUnavailable":0}}}}'
 run 1s

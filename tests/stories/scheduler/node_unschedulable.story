@@ -20,6 +20,6 @@ must not The kubelet of * stops pod *
 
 kubectl uncordon worker-1
 run 5s
-    The scheduler found no node for default/front-64dcdbcbd9-p7cbs: 0/2 nodes are available: 1 node(s) had untolerated taint {node.kubernetes.io/unschedulable: }, 1 node(s) were unschedulable.
+    The scheduler found no node for default/front-64dcdbcbd9-p7cbs: 0/2 nodes are available: 1 node(s) had untolerated taint(s), 1 node(s) were unschedulable.
     The scheduler chose worker-1 for default/front-64dcdbcbd9-p7cbs: no other node fits
 must The scheduler chose worker-1 for default/front-*: no other node fits within 3s

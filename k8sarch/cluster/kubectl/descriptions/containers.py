@@ -40,8 +40,8 @@ def probe_text(probe: Document) -> str:
     """What a probe does, and its numbers."""
     numbers = (
         f"delay={probe.get('initialDelaySeconds', 0)}s timeout={probe.get('timeoutSeconds', 1)}s "
-        f"period={probe.get('periodSeconds', 10)}s #success={probe.get('successThreshold', 1)} "
-        f"#failure={probe.get('failureThreshold', 3)}"
+        f"period={probe.get('periodSeconds', 10)}s successThreshold={probe.get('successThreshold', 1)} "
+        f"failureThreshold={probe.get('failureThreshold', 3)}"
     )
     if "exec" in probe:
         return f"exec [{' '.join(probe['exec'].get('command') or ())}] {numbers}"
@@ -51,7 +51,7 @@ def probe_text(probe: Document) -> str:
         return f"http-get {scheme}://{host}:{asked['port']}{asked.get('path', '')} {numbers}"
     if "tcpSocket" in probe:
         return f"tcp-socket {probe['tcpSocket'].get('host', '')}:{probe['tcpSocket']['port']} {numbers}"
-    return f"unknown {numbers}"
+    return f"grpc <pod>:{probe['grpc']['port']} {probe['grpc'].get('service', '')} {numbers}"
 
 
 def variable_lines(variable: Document, pod: Document | None) -> list[str]:

@@ -20,8 +20,8 @@ from .volume_binding import VolumeBinding
 from .volume_restrictions import VolumeRestrictions
 
 PLUGINS: tuple[type[Plugin], ...] = (
-    NodeUnschedulable,
     NodeName,
+    NodeUnschedulable,
     TaintToleration,
     NodeAffinity,
     NodePorts,

@@ -7,6 +7,8 @@ from ...api.taints import Taint, tolerates
 from ..framework import SCORE_MAX, Cycle, Plugin, Refusal
 from ..snapshot import NodeInfo, PodInfo
 
+REFUSAL = Refusal(("node(s) had untolerated taint(s)",))
+
 
 def is_tolerated(pod: PodInfo, taint: Taint) -> bool:
     """Return whether the pod tolerates `taint`."""
@@ -31,10 +33,7 @@ class TaintToleration(Plugin):
     retry_on = ("node added", "node taints changed")
 
     def filter(self, pod: PodInfo, node: NodeInfo, cycle: Cycle) -> Refusal | None:
-        taint = untolerated_taint(pod, node)
-        if taint is None:
-            return None
-        return Refusal((f"node(s) had untolerated taint {{{taint.key}: {taint.value}}}",))
+        return None if untolerated_taint(pod, node) is None else REFUSAL
 
     def score(self, pod: PodInfo, node: NodeInfo, cycle: Cycle) -> int:
         return sum(

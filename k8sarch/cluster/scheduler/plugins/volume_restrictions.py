@@ -12,7 +12,10 @@ from ..snapshot import NodeInfo, PodInfo
 from ..volumes import CLAIMS
 
 REFUSAL = Refusal(
-    ("node has pod using PersistentVolumeClaim with the same name and ReadWriteOncePod access mode",),
+    (
+        "node(s) unavailable due to PersistentVolumeClaim with ReadWriteOncePod access mode already in-use "
+        "by another pod",
+    ),
     is_resolvable=True,
 )
 

@@ -26,7 +26,7 @@ GUESTS, GUESTS_STORM = (12, 18), minutes(8)
 LONG_CALM = minutes(20)  # of a hunt: longer than every back-off
 STRIDE = 8  # of a hunt: a third faster than a check after every event
 # Seeds whose failure no story repeats → the minutes of storm that it needs. Each was a pod without a cause.
-FOUND = {1370: 2, 1412: 14, 1424: 7, 1481: 33}
+FOUND = {1370: 2, 1412: 14, 1424: 7, 1481: 33, 1639: 33}
 TOLD_MAX = 5  # failures that are told in full
 
 # What happened in no run was tested by no run. (A snapshot is installed in none of these: no storm keeps a

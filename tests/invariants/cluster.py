@@ -22,6 +22,7 @@ from k8sarch.cluster.apiserver.storage import FOLDERS, place_of
 from k8sarch.cluster.client.facts import LeadershipAcquired, LeadershipLost
 from k8sarch.cluster.client.leader_election import LEASE_DURATION
 from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.controllers.facts import PlanRefused
 from k8sarch.cluster.etcd.facts import LeaderElected, LeaderSteppedDown
 from k8sarch.cluster.etcd.messages import PUT, Get, Range, RangeReply, Refused, Txn, TxnReply
 from k8sarch.cluster.kernel.clock import Instant, seconds
@@ -301,8 +302,12 @@ def welcome(known: Known, fact: ObjectStored, node: str) -> Sentences:
 
 def no_creation_storm(known: Known, change: Change) -> Sentences:
     """A ReplicaSet creates no more than twice what it was ever asked for, and what took the place of pods
-    that others ended (K8)."""
+    that others ended (K8). A request that timed out is repeated, and can still be stored later."""
     fact = change.fact
+    if isinstance(fact, PlanRefused) and (fact.controller, fact.reason) == ("replicaset", "Timeout"):
+        uid = get(known.objects["replicasets"].get(fact.key, {}), "metadata.uid")
+        if uid in known.sets:
+            known.sets[uid]["ended"] += known.sets[uid]["desired"]
     if not isinstance(fact, ObjectStored):
         return
     if fact.resource == "replicasets" and fact.verb != "deleted":

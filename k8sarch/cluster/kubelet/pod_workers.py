@@ -114,14 +114,16 @@ class PodWorkers:
         """Handle a pod event from the informer."""
         if not self.is_open:
             return
+        # A restarted API server may not know the causes of an old change. We learn it now that we reach one.
+        because = event.because or self.kubelet.client.path_change(0)
         if event.new is not None:
-            self.update_pod(event.new, event.because)
+            self.update_pod(event.new, because)
             return
         worker = self.workers.get(event.old["metadata"]["uid"])
         if worker is not None:
             worker.is_gone = True
             grace = worker.pod["metadata"].get("deletionGracePeriodSeconds")
-            self.end(worker, "the API no longer has it", event.because, grace)
+            self.end(worker, "the API no longer has it", because, grace)
             self.sync(worker)
 
     def update_pod(self, document: dict, because: tuple[int, ...]) -> None:

@@ -78,4 +78,6 @@ def test_a_policy_limits_the_change_in_its_period():
 def test_each_direction_has_its_own_tolerance(direction, size):
     behavior = {direction: {"tolerance": "500m"}}
 
-    assert proposal_for(CPU, 2, [pod("a"), pod("b")], measured(a="70m", b="70m"), NOW, behavior).replicas == size
+    assert (
+        proposal_for(CPU, 2, [pod("a"), pod("b")], measured(a="70m", b="70m"), NOW, behavior).replicas == size
+    )

@@ -304,7 +304,11 @@ def no_creation_storm(known: Known, change: Change) -> Sentences:
     """A ReplicaSet creates no more than twice what it was ever asked for, and what took the place of pods
     that others ended (K8). A request that timed out is repeated, and can still be stored later."""
     fact = change.fact
-    if isinstance(fact, PlanRefused) and (fact.controller, fact.reason) == ("replicaset", "Timeout"):
+    if (
+        isinstance(fact, PlanRefused)
+        and fact.controller == "replicaset"
+        and fact.reason in ("Timeout", "Unknown")
+    ):
         uid = get(known.objects["replicasets"].get(fact.key, {}), "metadata.uid")
         if uid in known.sets:
             known.sets[uid]["ended"] += known.sets[uid]["desired"]

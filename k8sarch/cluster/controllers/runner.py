@@ -371,7 +371,7 @@ class Runner:
         elif isinstance(step, Create) and is_of_ending_namespace(reply):
             plan.is_moot = True
         elif not self.can_continue(reply, step):
-            plan.refusal = plan.refusal or reply.reason
+            plan.refusal = plan.refusal or reply.reason or "Unknown"  # an error of etcd has no reason
             note = self.controller.on_refusal(step, reply.message, self.cache)
             if note is not None:
                 self.events.note(note.about, note.type, note.reason, note.message, plan.because)

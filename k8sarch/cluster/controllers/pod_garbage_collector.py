@@ -76,31 +76,24 @@ class PodGarbageCollector(Controller):
             return
         name = pod["spec"].get("nodeName")
         node = cache.find("nodes", name) if name else None
-        now = {"gracePeriodSeconds": 0}
         if name and node is None:
             if self.memory.missing.get(name, cache.now) + QUARANTINE > cache.now:
                 return
             yield VerifyGone("nodes", name, "")
             yield Why(f"{name} is no longer a node of this cluster, so its pod {key} is removed")
-            yield Patch(
-                "pods",
-                key,
-                {"metadata": {"uid": pod["metadata"]["uid"]}, "status": failed_status(pod, cache.now)},
-                "status",
-            )
-            yield Delete("pods", pod, now)
+            yield from remove(key, pod, conditions=with_condition(pod, disruption(cache.now)))
         elif "deletionTimestamp" in pod["metadata"] and node is None:
-            yield Why(f"{key} was deleted before it had a node, so it is removed")
-            yield Delete("pods", pod, now)
+            yield Why(f"{key} was deleted before it had a node, so it is removed", cache.because("pods", key))
+            yield from remove(key, pod)
         elif "deletionTimestamp" in pod["metadata"] and node is not None and is_out_of_service(node):
             yield Why(
                 f"{name} is out of service, so its deleted pod {key} is removed without waiting for it",
                 merge(cache.because_of_spec("nodes", node["metadata"]["name"]), cache.because("pods", key)),
             )
-            yield Delete("pods", pod, now)
+            yield from remove(key, pod)
         elif is_finished(pod):
             yield Why(f"More than {TERMINATED_MAX} pods have ended; {key} is among the oldest and is removed")
-            yield Delete("pods", pod, now)
+            yield from remove(key, pod)
 
 
 def is_out_of_service(node: Document) -> bool:
@@ -109,13 +102,21 @@ def is_out_of_service(node: Document) -> bool:
     return not view.is_ready and any(taint["key"] == OUT_OF_SERVICE for taint in view.taints)
 
 
-def failed_status(pod: Document, now: Instant) -> Document:
-    """Return the final status of a pod whose node is gone."""
-    condition = {
+def remove(key: str, pod: Document, **status: object) -> Iterator[Step]:
+    """Delete a pod without a grace period. If it has not ended, first mark it as Failed, with `status`,
+    because its Job can wait for that."""
+    if not is_finished(pod):
+        changes = {"metadata": {"uid": pod["metadata"]["uid"]}, "status": {"phase": "Failed", **status}}
+        yield Patch("pods", key, changes, "status")
+    yield Delete("pods", pod, {"gracePeriodSeconds": 0})
+
+
+def disruption(now: Instant) -> Document:
+    """Return the condition of a pod whose node is gone."""
+    return {
         "type": "DisruptionTarget",
         "status": "True",
         "reason": "DeletionByPodGC",
         "message": "PodGC: node no longer exists",
         "lastTransitionTime": timestamp(now),
     }
-    return {"phase": "Failed", "conditions": with_condition(pod, condition)}

@@ -37,8 +37,8 @@ must not The scheduler chose *
 kubectl taint nodes worker-2 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
 run 40s
     worker-2 is out of service, so its deleted pod default/db-0 is removed without waiting for it
-    StatefulSet default/db lacks db-0: its controller creates 1 pod
     worker-2 is out of service: the disk of default/data-db-0 is detached from it without waiting
+    StatefulSet default/db lacks db-0: its controller creates 1 pod
     The scheduler chose worker-1 for default/db-0: no other node fits
     The cloud has detached the disk of default/data-db-0 from worker-2
     default/db-0 on worker-1 needs the disk of default/data-db-0: it must be attached there

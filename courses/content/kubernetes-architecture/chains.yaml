@@ -167,8 +167,8 @@
 '5.5':
 - '0:00 You typed: kubectl rollout restart deployment/greeter -n shop.'
 - 0:00 The Deployment controller created a ReplicaSet for greeter, which asks for 1 pod.
-- 0:00 The ReplicaSet controller counted 0 of 1 pods and created shop/greeter-7779f56bff-v9gpc.
-- 0:00 The scheduler bound shop/greeter-7779f56bff-v9gpc to worker-2.
+- 0:00 The ReplicaSet controller counted 0 of 1 pods and created shop/greeter-58bc57d8f7-v9gpc.
+- 0:00 The scheduler bound shop/greeter-58bc57d8f7-v9gpc to worker-2.
 - 0:00 The kubelet read the ConfigMap and started the container with its new value.
 '5.6':
 - '0:00 You typed: kubectl rollout restart deployment/web -n shop.'

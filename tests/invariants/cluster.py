@@ -347,13 +347,13 @@ def leases_are_not_stolen(known: Known, change: Change) -> Sentences:
             and holder  # a holder may give it back at any time
             and before["spec"]["holderIdentity"] != holder
         ):
-            age = known.now - known.stored_at[fact.resource, key_of(fact)]
+            age = change.at - known.stored_at[fact.resource, key_of(fact)]
             if age < LEASE_DURATION_TRUE:
                 yield (
                     f"{holder} took the lease {fact.name} from {before['spec']['holderIdentity']} "
                     f"{age / 1e6:.1f} s after its renewal"
                 )
-        known.stored_at[fact.resource, key_of(fact)] = known.now
+        known.stored_at[fact.resource, key_of(fact)] = change.at
 
 
 LEASE_DURATION_TRUE = LEASE_DURATION  # of the rule, whatever the program was made to use

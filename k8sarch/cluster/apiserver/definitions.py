@@ -2,7 +2,7 @@
 
 Source: apiextensions-apiserver `pkg/apiserver/customresource_handler.go`,
 `pkg/controller/finalizer/crd_finalizer.go`.
-Simplified: the server that handled the deletion cleans up; upstream runs a controller in every API server.
+Simplified: the server that handled the deletion cleans up. If it fails, another one does so within a minute.
 Simplified: if you remove the finalizer of a definition by hand, its remaining objects stay in etcd. They are
 not listed when the kind is defined again, until the API server restarts.
 """
@@ -53,7 +53,17 @@ class Definitions:
         """Continue the deletion after this server has written a definition or a custom object."""
         if kind is not CustomResourceDefinition and not issubclass(kind, CustomResource):
             return
-        name = document["metadata"]["name"] if kind is CustomResourceDefinition else kind.plural
+        self.clean_up(document["metadata"]["name"] if kind is CustomResourceDefinition else kind.plural)
+
+    def resume(self) -> None:
+        """Continue all deletions, in case a failure has interrupted one."""
+        for name, cached in list(self.server.cache.of_kind(DEFINITIONS).items()):
+            if "deletionTimestamp" in cached.document["metadata"]:
+                self.server.world.because = cached.because
+                self.clean_up(name)
+
+    def clean_up(self, name: str) -> None:
+        """Take the next step if this definition is being deleted."""
         definition = self.server.cache.find(DEFINITIONS, name)
         if definition is None or not CustomResourceDefinition(definition).is_being_deleted:
             return

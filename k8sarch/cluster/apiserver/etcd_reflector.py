@@ -86,7 +86,7 @@ class EtcdReflector(Part):
     def keep_system_namespaces(self, _) -> None:
         """Create the namespaces that every cluster has, if they are missing. Upstream's controller of that
         name also runs in the API server, once a minute. When several servers do it at once, all but one get
-        AlreadyExists."""
+        AlreadyExists. The same timer continues the deletion of definitions."""
         self.server.arm(
             "system namespaces",
             SYSTEM_NAMESPACES_PERIOD,
@@ -100,6 +100,7 @@ class EtcdReflector(Part):
                 self.server.handle(
                     Request(0, "create", "namespaces", None, name, body=body, user=APISERVER), ""
                 )
+        self.server.definitions.resume()
 
     def follow(self, message: WatchResponse) -> None:
         """Handle a new revision: record it if no server did, update the cache, notify the watchers, and

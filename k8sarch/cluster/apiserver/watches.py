@@ -137,13 +137,13 @@ class Watches(Part):
 
     def send_bookmarks(self, _) -> None:
         """Every minute: send bookmarks to the watchers that requested them, and end watches whose
-        time is up."""
-        now = self.server.world.now
+        time is up. A watcher that is ahead of this server gets none, or it would go back in time."""
+        now, revision = self.server.world.now, self.server.cache.revision
         self.server.drop_half_open()
         for watcher in self.server.cache.all_watchers():
             if watcher.until <= now:
                 self.end_watch((watcher.client, watcher.id))
-            elif watcher.bookmarks and self.server.reflector.is_following:
+            elif watcher.bookmarks and self.server.reflector.is_following and watcher.since <= revision:
                 self.send(watcher, ((BOOKMARK, self.bookmark(watcher.kind), ()),), ())
         self.server.arm("bookmarks", BOOKMARK_PERIOD, self.send_bookmarks, then=THEN_BOOKMARKS)
 

@@ -758,3 +758,10 @@ def test_the_pods_of_a_deleted_job_stay_unless_the_client_asks_otherwise(ground)
 
     assert finalizers("usual") == ["orphan"]
     assert finalizers("all", propagationPolicy="Background") is None
+
+
+def test_a_server_that_is_behind_a_watch_sends_it_no_bookmark(ground):
+    watch = ground.send("watch", "pods", resourceVersion="9999", allowWatchBookmarks=True)
+    ground.run(minutes(2))
+
+    assert ground.events(watch) == []

@@ -248,7 +248,9 @@ class Player:
                 f"at {format_instant(self.cluster.now)}: "
                 "10 s after the last fault was healed nobody leads etcd"
             )
-        for _ in range(2):  # tidy up; the first may meet an API server that is not ready yet
+        # Tidy up. The first round may meet an API server that is not ready yet. The second may then only
+        # release a deleted claim, so a long run has a third, which creates it again.
+        for _ in range(3 if calm > CALM else 2):
             for worker in self.cluster.spec.worker_names():
                 self.give(f"kubectl uncordon {worker}")
             for app in ("web", "api", "db"):

@@ -1,20 +1,17 @@
-"""The API server refuses the same mistakes as a real kube-apiserver, and fills in the same defaults.
-
-`upstream/answers.json` has the answers of v1.37.3, which `upstream/record.py` recorded.
-"""
+"""Compares the API server with a real kube-apiserver v1.37.3. `upstream/record.py` recorded its answers."""
 
 import json
 
 import pytest
 
 from k8sarch.cluster.api.field_rules import RULES
-from k8sarch.cluster.api.resources import BY_KIND
+from k8sarch.cluster.api.resources import BY_KIND, RESOURCES
 from k8sarch.cluster.api.schema import UNSET_IF_ZERO, Shape, shapes
 from k8sarch.cluster.apiserver.first_objects import first_objects
-from tests.cluster.apiserver.upstream.cases import ANSWERS, MANIFESTS, answers, title
+from tests.cluster.apiserver.upstream.cases import FOLDER, MANIFESTS, MISTAKES, accepted, defaults, errors
 from tests.cluster.apiserver.worlds import Ground
 
-RECORDED = json.loads(ANSWERS.read_text())
+REAL = {path.stem: json.loads(path.read_text()) for path in (FOLDER / "answers").glob("*.json")}
 # Upstream accepts these in a dry run, and we refuse them.
 STRICTER = {
     "Service/balanced": ["spec.ports[0].nodePort -1"],
@@ -24,33 +21,58 @@ STRICTER = {
 }
 
 
-@pytest.mark.parametrize("manifest", MANIFESTS, ids=title)
-def test_a_manifest_and_its_mistakes_get_the_answers_of_a_real_server(manifest):
-    ground, kind = Ground(content=first_objects(())), BY_KIND[manifest["kind"]]
+def sender(title):
+    """Return a `Send` for a manifest, in a new cluster."""
+    ground, manifest = Ground(content=first_objects(())), MANIFESTS[title]
+    kind = BY_KIND[manifest["kind"]]
+    namespace = "default" if kind.namespaced else None
 
     def send(verb, body, is_dry):
-        options = {"dryRun": "All"} if is_dry else {}
+        options = {"patchType": "merge", **({"dryRun": "All"} if is_dry else {})}
         name = None if verb == "create" else manifest["metadata"]["name"]
         ground.asker.got.clear()
-        code, answer = ground.ask(
-            verb,
-            kind.plural,
-            "default" if kind.namespaced else None,
-            name,
-            body,
-            patchType="merge",
-            **options,
-        )
+        code, answer = ground.ask(verb, kind.plural, namespace, name, body, **options)
         assert code < 500, answer
-        return answer if code < 300 else None
+        return answer
 
-    ours, real = answers(manifest, send), RECORDED[title(manifest)]
+    return send
 
-    assert ours["stored"] == real["stored"]
-    stricter = STRICTER.get(title(manifest), ())
-    assert ours["accepted"] == {
-        label: can for label, can in real["accepted"].items() if label not in stricter
+
+@pytest.mark.parametrize("title", MANIFESTS)
+def test_the_same_variants_are_accepted(title):
+    real = REAL["accepted"].get(title, {})
+
+    assert accepted(title, sender(title)) == {
+        label: verbs for label, verbs in real.items() if label not in STRICTER.get(title, ())
     }
+
+
+@pytest.mark.parametrize("title", MANIFESTS)
+def test_the_defaults_are_the_same(title):
+    assert defaults(title, sender(title)) == REAL["defaults"][title]
+
+
+@pytest.mark.parametrize("title", MISTAKES)
+def test_a_mistake_gets_upstreams_message(title):
+    """Upstream can report more errors for one mistake than we do."""
+    for mistake, messages in errors(title, sender(title)).items():
+        assert messages and set(messages) <= set(REAL["errors"][title][mistake]), mistake
+
+
+def test_discovery_is_the_same():
+    def entry(kind):
+        return " | ".join(
+            " ".join(sorted(names)) for names in (kind.verbs, kind.short, kind.categories or ())
+        )
+
+    assert {kind.kind: entry(kind) for kind in RESOURCES} == REAL["discovery"]
+
+
+def test_the_columns_are_the_same():
+    def columns(kind):
+        return ", ".join(f"({each.name})" if each.wide else each.name for each in kind.columns).upper()
+
+    assert {name: columns(BY_KIND[name]) for name in REAL["columns"]} == REAL["columns"]
 
 
 def test_every_rule_names_a_field_of_every_struct_with_its_name():
@@ -68,5 +90,5 @@ def test_every_rule_names_a_field_of_every_struct_with_its_name():
 
     missing = {(name, field) for name, field in named for shape in structs[name] if field not in shape.fields}
 
-    # That of an APIService has no path, and a subject of a FlowSchema no API group. Neither is required.
+    # APIServices and FlowSchemas use these struct names too, without these optional fields.
     assert missing == {("ServiceReference", "path"), ("Subject", "apiGroup")}

@@ -14,6 +14,7 @@ from ..document import Document, get
 from ..pod_spec import defaulted_template, pod_spec_problems
 from ..resource import AGE, NAME, Column, Resource
 from ..role_validation import binding_problems, binding_update_problems, defaulted_binding, role_problems
+from ..selectors import format_selector, from_map
 
 Cell = Callable[[Any, Instant], str | int]
 
@@ -89,7 +90,7 @@ def kind(
 
 
 def containers_field(field: str) -> Cell:
-    """A cell with one field of each container of a PodTemplate."""
+    """Return a cell that lists `field` for all containers of a PodTemplate, separated by commas."""
     return lambda view, now: ",".join(
         each[field] for each in get(view.document, "template.spec.containers", ())
     )
@@ -97,7 +98,7 @@ def containers_field(field: str) -> Cell:
 
 def pod_labels_cell(template: Resource, now: Instant) -> str:
     labels = get(template.document, "template.metadata.labels", {})
-    return ",".join(f"{key}={value}" for key, value in sorted(labels.items())) or "<none>"
+    return format_selector(from_map(labels)) or "<none>"
 
 
 def with_pod_defaults(_, document: Document) -> Document:
@@ -140,7 +141,9 @@ ClusterRole = kind(
     **RULES,
 )
 BINDING = (
+    NAME,
     Column("Role", role_cell),
+    AGE,
     Column("Users", subjects_cell("User"), wide=True),
     Column("Groups", subjects_cell("Group"), wide=True),
     Column("ServiceAccounts", subjects_cell("ServiceAccount"), wide=True),

@@ -1,4 +1,4 @@
-# Valid objects with the fields that people use. test_like_upstream.py spoils one field at a time.
+# Valid objects with commonly used fields. cases.py changes one field at a time.
 apiVersion: v1
 kind: Pod
 metadata:
@@ -50,6 +50,7 @@ spec:
       envFrom: [{secretRef: {name: passwords}}]
       env:
         - {name: NODE, valueFrom: {fieldRef: {apiVersion: v1, fieldPath: spec.nodeName}}}
+    - {name: alias, image: redis, env: [{name: A, valueFrom: {fieldRef: {fieldPath: spec.host}}}]}
     - {name: third, image: redis, env: [{name: A, valueFrom: {configMapKeyRef: {name: settings, key: a}}}]}
     - {name: fourth, image: redis, env: [{name: A, valueFrom: {secretKeyRef: {name: passwords, key: a}}}]}
     - {name: fifth, image: redis, env: [{name: A, valueFrom: {resourceFieldRef: {resource: limits.cpu}}}]}
@@ -126,7 +127,7 @@ spec:
           - matchExpressions: [{key: disk, operator: In, values: [ssd]}]
             matchFields: [{key: metadata.name, operator: In, values: [worker-1]}]
       preferredDuringSchedulingIgnoredDuringExecution:
-        - {weight: 10, preference: {matchExpressions: [{key: fast, operator: Exists}]}}
+        - {weight: 10, preference: {matchExpressions: [{key: fast, operator: In, values: [very]}]}}
     podAntiAffinity:
       requiredDuringSchedulingIgnoredDuringExecution:
         - {topologyKey: kubernetes.io/hostname, namespaces: [shop], labelSelector: {matchLabels: {app: web}}}
@@ -506,3 +507,20 @@ spec:
         openAPIV3Schema:
           type: object
           properties: {spec: {type: object, properties: {watts: {type: integer, default: 40}}}}
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: MutatingWebhookConfiguration
+metadata: {name: defaults}
+webhooks:
+  - name: defaults.example.com
+    admissionReviewVersions: [v1]
+    sideEffects: None
+    failurePolicy: Ignore
+    matchPolicy: Exact
+    timeoutSeconds: 5
+    clientConfig: {service: {name: defaults, namespace: shop}}
+---
+apiVersion: v1
+kind: Service
+metadata: {name: routed}
+spec: {ports: [{port: 80}], externalIPs: [192.0.2.1], externalTrafficPolicy: Local}

@@ -630,8 +630,7 @@ def hooked(chance: Chance, name: str) -> Guest:
             f"kubectl delete pods -l app={program}",
             f"kubectl set env deployment/{program} CPU_MS=1",
         ],
-        # A webhook keeps the pods from being created if it is always too slow, or if a fault kept its
-        # Deployment from being created.
+        # The webhook blocks new pods if its backend is too slow, or is missing because of a fault.
         [applied(*backend(1))],
         [
             f"kubectl delete {kind.lower()} {name}",

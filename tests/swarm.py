@@ -219,7 +219,7 @@ class Player:
         return line
 
     def advance(self, until: int) -> bool:
-        """Let time pass, asking on the way; False from the first violation on."""
+        """Let time pass, checking the invariants; False from the first violation on."""
         cluster, asked, result = self.cluster, self.asked, self.result
         happened = self.stride
         while happened == self.stride and not result.violations:
@@ -248,8 +248,8 @@ class Player:
                 f"at {format_instant(self.cluster.now)}: "
                 "10 s after the last fault was healed nobody leads etcd"
             )
-        # Tidy up. The first round may meet an API server that is not ready yet. The second may then only
-        # release a deleted claim, so a long run has a third, which creates it again.
+        # Restore the workloads. The first round can fail because no API server is ready. Replacing a deleted
+        # claim then takes two more rounds, for which only a long run has time.
         for _ in range(3 if calm > CALM else 2):
             for worker in self.cluster.spec.worker_names():
                 self.give(f"kubectl uncordon {worker}")

@@ -36,7 +36,7 @@ LABELS = {  # name, or the part before its colon → (label, kind)
     "registration": ("registers again", WAIT),
     "pod status": ("writes a status again", WAIT),
     "bookmarks": ("next bookmarks", ROUTINE),
-    "system namespaces": ("next check of its namespaces", ROUTINE),
+    "housekeeping": ("next routine check", ROUTINE),
     "etcd": ("reads etcd again", WAIT),
     "rules": ("next sync", WAIT),
     "image pull": ("pull time-out", WAIT),

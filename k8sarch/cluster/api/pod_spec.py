@@ -1,6 +1,6 @@
-"""Defaults of a pod's spec, alone or in a template, and the rules that relate its parts to each other.
+"""Defaults for pod specs, and the validation rules that involve several parts of a spec.
 
-The rules of single fields are in `field_rules`.
+The rules for single fields are in `field_rules`.
 
 Source: `pkg/apis/core/v1/defaults.go`, `pkg/apis/core/validation/validation.go`.
 Simplified: upstream limits a pod only by etcd's 1.5 MiB; here a pod has at most 20 containers, 100
@@ -56,7 +56,6 @@ INNER_DEFAULTS: dict[str, Document] = {  # by the name of the field that holds t
     "fieldRef": {"apiVersion": "v1"},
     "resourceFieldRef": {"divisor": "0"},
     "serviceAccountToken": {"expirationSeconds": 3600},
-    "onPodConditions": {"status": "True"},  # of a Job
 }
 NOT_FOR_INIT = "may not be set for init containers without restartPolicy=Always"
 SYSTEM_CRITICAL = 2_000_000_000  # the lowest priority of pods that belong to the system
@@ -110,7 +109,7 @@ def defaulted_container(container: Document) -> Document:
 
 
 def with_inner_defaults(field: str, value: Any) -> Any:
-    """The value of a field with INNER_DEFAULTS at every depth."""
+    """Return `value` with INNER_DEFAULTS applied recursively. `field` is the name of its field."""
     if isinstance(value, list):
         return [with_inner_defaults(field, item) for item in value]
     if not isinstance(value, dict):
@@ -120,7 +119,7 @@ def with_inner_defaults(field: str, value: Any) -> Any:
 
 
 def defaulted_volume(volume: Document) -> Document:
-    """The volume with all default values. One without a source is an emptyDir."""
+    """The volume with all default values. A volume without a source becomes an emptyDir."""
     if volume.keys() <= {"name"}:
         return {**volume, "emptyDir": {}}
     filled = dict(volume)
@@ -136,7 +135,7 @@ def defaulted_volume(volume: Document) -> Document:
 
 
 def with_host_ports(container: Document) -> Document:
-    """The container of a pod in the network of its node, where every port is a host port."""
+    """Return the container with a `hostPort` for each port, as `hostNetwork` requires."""
     if all("hostPort" in port for port in container.get("ports") or ()):
         return container
     return {
@@ -235,7 +234,7 @@ def pod_spec_problems(spec: Document, path: str) -> Iterator[Problem]:
 
 
 def host_port_problems(spec: Document, path: str) -> Iterator[Problem]:
-    """No two containers claim the same port of the node. With hostNetwork, it is the container's port."""
+    """Check that host ports are unique. With `hostNetwork`, each must equal its container port."""
     claimed = set()
     for number, container in enumerate(spec.get("containers") or ()):
         for place, port in enumerate(container.get("ports") or ()):
@@ -251,7 +250,7 @@ def host_port_problems(spec: Document, path: str) -> Iterator[Problem]:
 
 
 def sleep_problems(lifecycle: Document, spec: Document, path: str) -> Iterator[Problem]:
-    """A hook may not sleep for longer than the grace period."""
+    """Check that no hook sleeps for longer than the grace period."""
     grace = spec.get("terminationGracePeriodSeconds", POD_DEFAULTS["terminationGracePeriodSeconds"])
     for hook in ("postStart", "preStop"):
         if not 0 <= (seconds := get(lifecycle, (hook, "sleep", "seconds"), 0)) <= grace:
@@ -260,7 +259,7 @@ def sleep_problems(lifecycle: Document, spec: Document, path: str) -> Iterator[P
 
 
 def device_problems(devices: Sequence[Document], spec: Document, path: str) -> Iterator[Problem]:
-    """Each block device names a different volume, which is a claim."""
+    """Check that each block device refers to its own claim or ephemeral volume."""
     for number, device in enumerate(devices):
         here, name = f"{path}[{number}].name", device["name"]
         volume = next((each for each in spec.get("volumes") or () if each["name"] == name), None)

@@ -14,7 +14,7 @@ RBAC = "rbac.authorization.k8s.io"
 
 
 def defaulted_binding(_, binding: Document) -> Document:
-    """The binding with the API groups of its role, its users and its groups."""
+    """Return the binding with the default `apiGroup` in its `roleRef` and subjects."""
     filled = {**binding, "roleRef": {"apiGroup": RBAC, "name": "", **binding.get("roleRef", {})}}
     if binding.get("subjects"):
         filled["subjects"] = [

@@ -31,7 +31,7 @@ GO_NAMES = {str: "string", bool: "bool", int: "number", float: "number", list: "
 ZEROS = {"struct": {}, "map": {}, "list": [], "string": "", "bool": False, "int": 0, "int-or-string": 0}
 PLAIN = ("string", "bool", "int", "int-or-string")
 CONTAINER = "imagePullPolicy terminationMessagePath terminationMessagePolicy workingDir stdin stdinOnce tty"
-# Fields in which Go cannot tell "", 0 or false from no value. They are dropped, and so get their defaults.
+# In these fields, Go treats "", 0 and false as unset. Such values are dropped, so that the defaults apply.
 UNSET_IF_ZERO = {
     "PodSpec": "restartPolicy dnsPolicy schedulerName serviceAccountName serviceAccount priorityClassName "
     "nodeName hostname subdomain hostNetwork hostPID hostIPC",
@@ -225,7 +225,7 @@ class WrongType(Exception):
 
 
 class Decoding(NamedTuple):
-    """One call of `conformed`."""
+    """The state that one call of `conformed` passes down."""
 
     unknown: list[str]  # the paths of the unknown fields so far
     is_partial: bool
@@ -238,7 +238,7 @@ def conformed(
     shape: Shape | None = None,
     is_partial: bool = False,
 ) -> tuple[dict[str, Any], tuple[str, ...]]:
-    """Return the document as Go would write it again, and the paths of the unknown fields. A custom kind
+    """Return the normalized document and the paths of the unknown fields. A custom kind
     passes its own `shape`.
 
     Nulls, unknown fields and the zeros of UNSET_IF_ZERO are dropped, and missing required fields get zeros.
@@ -255,7 +255,7 @@ def conformed(
 
 
 def is_zero(shape: Shape, value: Any) -> bool:
-    """Whether an empty value has the type of its field."""
+    """Whether a falsy value has the right type for its field. For example, 0 is not a valid string."""
     return fits(shape, value) or (shape.kind == "int-or-string" and type(value) in (int, str))
 
 
@@ -342,7 +342,7 @@ def canonical_quantity(quantity: str | int | float) -> str | int | float:
     """The quantity in its canonical form. Raises WrongType if it is malformed."""
     try:
         text = canonical(quantity)
-        thousandths(text)  # a smaller suffix can make it too long
+        thousandths(text)  # the canonical form can have too many digits
     except ValueError as error:
         raise WrongType(str(error)) from error
     return quantity if text == quantity else text

@@ -46,17 +46,13 @@ NAME_RULES = {
         "and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is "
         "'[a-z]([-a-z0-9]*[a-z0-9])?')",
     ),
-    "path": (PATH_SEGMENT, 253, ""),
+    "path": (PATH_SEGMENT, 253, "may not be '.' or '..', and may not contain '/' or '%'"),
 }
 
 
 def name_problem(name: str, rule: str, path: str) -> Problem | None:
     """Validate a name. Returns None when it is valid. `rule`: subdomain, label, label-1035, path."""
     pattern, length_max, sentence = NAME_RULES[rule]
-    if rule == "path":
-        sentence = (
-            f"may not contain '{'/' if '/' in name else '%'}'" if name.strip(".") else f"may not be '{name}'"
-        )
     if len(name) > length_max:
         return invalid(path, name, f"must be no more than {length_max} characters")
     if not pattern.match(name):
@@ -191,7 +187,7 @@ IMMUTABLE = "field is immutable"
 
 
 def immutable(path: str, new: Any, old: Any) -> Iterator[Problem]:
-    """The field at `path` may not change."""
+    """Report a problem if the field at `path` has changed."""
     if new != old:
         yield invalid(path, new, IMMUTABLE)
 
@@ -212,9 +208,9 @@ def metadata_update_problems(new: Document, old: Document) -> Iterator[Problem]:
             )
 
 
-def is_selected(selector: Document, labels: Mapping[str, str]) -> bool:
-    """Whether a selector matches the labels. An unknown operator is reported elsewhere, so it counts as a
-    match."""
+def matches_template(selector: Document, labels: Mapping[str, str]) -> bool:
+    """Whether a selector matches the labels of a template. Returns True for an unknown operator, because
+    the field rules report that error."""
     operators = [each["operator"] for each in selector.get("matchExpressions") or ()]
     is_known = all(each in ("In", "NotIn", "Exists", "DoesNotExist") for each in operators)
     return not is_known or selects(from_label_selector(selector), labels)
@@ -241,7 +237,7 @@ def workload_problems(spec: Document, kind: str = "ReplicaSet") -> Iterator[Prob
         yield invalid("spec.selector", selector, f"empty selector is invalid for {noun}")
         return
     labels = (template.get("metadata") or {}).get("labels") or {}
-    if not is_selected(selector, labels):
+    if not matches_template(selector, labels):
         yield invalid(
             "spec.template.metadata.labels", labels or None, "`selector` does not match template `labels`"
         )

@@ -8,8 +8,8 @@ rights (authorization.py).
 from typing import Any
 
 from ..api.document import Document
+from ..api.role_validation import RBAC
 
-RBAC = "rbac.authorization.k8s.io"
 READ, WRITE = ("get", "list", "watch"), ("create", "delete", "deletecollection", "patch", "update")
 AGGREGATE = f"{RBAC}/aggregate-to-"
 DEFAULT = {"kubernetes.io/bootstrapping": "rbac-defaults"}

@@ -28,7 +28,7 @@ from .operation import Operation
 WATCH_ID = 1
 CHANGES_REMEMBERED = 1_000  # numbers of the latest changes, kept for servers that see the revisions later
 SYSTEM_NAMESPACES = ("default", "kube-node-lease", "kube-public", "kube-system")
-SYSTEM_NAMESPACES_PERIOD = minutes(1)
+HOUSEKEEPING_PERIOD = minutes(1)
 NOBODY = User("", ())
 
 
@@ -81,18 +81,22 @@ class EtcdReflector(Part):
     def watch_started(self, message: WatchCreated) -> None:
         """The watch has started. The next read shows whether etcd answers."""
         self.is_following = True
-        self.keep_system_namespaces(None)
+        self.do_housekeeping(None)
 
-    def keep_system_namespaces(self, _) -> None:
-        """Create the namespaces that every cluster has, if they are missing. Upstream's controller of that
-        name also runs in the API server, once a minute. When several servers do it at once, all but one get
-        AlreadyExists. The same timer continues the deletion of definitions."""
+    def do_housekeeping(self, _) -> None:
+        """Run the controllers that are part of the API server. This repeats every minute."""
         self.server.arm(
-            "system namespaces",
-            SYSTEM_NAMESPACES_PERIOD,
-            self.keep_system_namespaces,
-            then="Then it checks whether the system namespaces exist.",
+            "housekeeping",
+            HOUSEKEEPING_PERIOD,
+            self.do_housekeeping,
+            then="Then it checks the system namespaces, and continues interrupted deletions of definitions.",
         )
+        self.keep_system_namespaces()
+        self.server.definitions.resume()
+
+    def keep_system_namespaces(self) -> None:
+        """Create the namespaces that every cluster has, if they are missing. If several servers do so at
+        once, all but one get AlreadyExists."""
         for name in SYSTEM_NAMESPACES:
             if self.server.cache.is_filled and self.server.cache.find("namespaces", name) is None:
                 body = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
@@ -100,7 +104,6 @@ class EtcdReflector(Part):
                 self.server.handle(
                     Request(0, "create", "namespaces", None, name, body=body, user=APISERVER), ""
                 )
-        self.server.definitions.resume()
 
     def follow(self, message: WatchResponse) -> None:
         """Handle a new revision: record it if no server did, update the cache, notify the watchers, and
@@ -167,7 +170,7 @@ class EtcdReflector(Part):
             )
         fact = RoutineStored if is_routine(plural, old, document) else ObjectStored
         if plural == "nodes" and fact is ObjectStored and not because:
-            # A routine report is news only if it was held up until the node counted as silent.
+            # A routine status report has no causes. If it changes the node, a fault has delayed it.
             because = (self.server.world.newest_state_change,)
         metadata = document["metadata"]
         asked, round_ = self.server.world.rounds.pop(revision, ((), ()))

@@ -279,7 +279,7 @@ def applied(request: Request, kind: type[Resource], config: Document, live: Docu
             raise conflict(kind, live["metadata"]["name"], refused)
     for manager, path in conflicts:
         manager.owned.pop(path, None)
-    # The structs around a field go with it, or the defaults in them, which nobody owns, would remain.
+    # Also remove the enclosing structs. Otherwise their defaults, which nobody owns, would keep them.
     gone = {
         path[:length]: None
         for path in mine.owned

@@ -62,7 +62,8 @@ class WorkQueue:
         self.wake()
 
     def add_cause(self, because: Causes, only_if_none: bool = False) -> None:
-        """Add `because` to the causes of every waiting key, after the most important one."""
+        """Add `because` to the causes of every waiting key, after the most important one. With
+        `only_if_none`, keys that already have causes are left alone."""
         for key, sources in self.pending.items():
             before = causes_of(sources)
             if before and only_if_none:
@@ -85,7 +86,7 @@ class WorkQueue:
         if known is not None and known[0] <= due:
             if known[1] or not because:
                 return
-            due = known[0]  # the earlier look has no causes of its own, so it passes these on
+            due = known[0]  # keep the earlier time; it has no causes, so give it these
         self.later[key] = (due, because)
         self.component.arm(
             self.timer(key),

@@ -103,8 +103,8 @@ def is_out_of_service(node: Document) -> bool:
 
 
 def remove(key: str, pod: Document, **status: object) -> Iterator[Step]:
-    """Delete a pod without a grace period. If it has not ended, first mark it as Failed, with `status`,
-    because its Job can wait for that."""
+    """Delete a pod without a grace period. If it is still active, first set its phase to Failed, because a
+    Job can wait for that phase. `status` has more fields to set."""
     if not is_finished(pod):
         changes = {"metadata": {"uid": pod["metadata"]["uid"]}, "status": {"phase": "Failed", **status}}
         yield Patch("pods", key, changes, "status")

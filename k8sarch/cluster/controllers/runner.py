@@ -115,14 +115,14 @@ class Runner:
         """Start to reconcile, after all informers have synced.
 
         Objects that were deleted while there was no leader leave no event. The first decisions therefore also
-        get `began` as a cause: the change that made this process the leader. The owner of a deleted pod also
-        gets that deletion, if nothing of the owner has changed since.
+        get `began` as a cause: the change that made this process the leader. If a pod was deleted after the
+        last change of its owner, that deletion becomes the main cause for the owner.
         """
         held, self.deferred = self.deferred, {}
         for key, because in held.items():
             self.queue.add(key, because)
         if self.is_open:
-            # A rarely used kind was listed later, and a restarted API server knows no causes of its objects.
+            # A rarely used kind is listed later. Its objects can lack causes after an API server restart.
             self.queue.add_cause(began, only_if_none=True)
             return
         self.is_open = True

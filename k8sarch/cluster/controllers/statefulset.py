@@ -5,7 +5,7 @@ ready. A pod that never becomes ready therefore blocks the set until somebody de
 an update replaces several pods at once.
 
 Source: pkg/controller/statefulset (stateful_set_control.go, stateful_set_utils.go, stateful_pod_control.go),
-v1.37.
+v1.34; for updates and events v1.37.
 """
 
 from collections.abc import Iterator
@@ -225,7 +225,7 @@ class StatefulSetController(Controller):
 
     def update_next(self, members: Members) -> Iterator[Step]:
         """Delete the last pods with an old template, as far as maxUnavailable allows. With the policy
-        Parallel, first delete the old pods that are not available anyway."""
+        Parallel, first delete the old pods that are unavailable."""
         view = members.view
         if view.strategy == ON_DELETE:
             return

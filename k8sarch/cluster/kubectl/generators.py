@@ -13,9 +13,9 @@ from zlib import crc32
 import orjson
 
 from ..api.document import Document
+from ..api.role_validation import RBAC
 from .parser import Arguments, UsageError, int_or_string, kind_named
 
-RBAC = "rbac.authorization.k8s.io"
 DOCKER_SERVER = "https://index.docker.io/v1/"
 Generator = Callable[[str, Arguments], Document]
 
@@ -52,7 +52,7 @@ def pairs(values: list[str], flag: str) -> dict[str, str]:
 def container_of(image: str, arguments: Arguments, name: str = "") -> Document:
     """A container, by default named after its image."""
     own = image.rpartition("/")[2].partition(":")[0].partition("@")[0]
-    if "_" in own or "." in own:  # kubectl adds five random characters
+    if "_" in own or "." in own:  # kubectl adds a random suffix; ours must be reproducible
         own = f"{own.replace('_', '-').replace('.', '-')}-{crc32(image.encode()) % 16**5:05x}"
     container: Document = {"name": name or own, "image": image}
     if arguments.command:

@@ -156,8 +156,8 @@ class NodeHeartbeat:
     def unblocking_causes(self, conditions: list[dict]) -> tuple[int, ...]:
         """Return why a status can be written now that could not be written before.
 
-        This is the last event on this machine. After a failed write, or if the node was taken for silent
-        without such an event, it is the last event on any component between here and etcd.
+        This is the last event on this machine. If a write has failed, or the node became Unknown although
+        nothing happened here, it is the last event on any component between here and etcd.
         """
         if not self.written:
             return ()

@@ -114,7 +114,7 @@ class PodWorkers:
         """Handle a pod event from the informer."""
         if not self.is_open:
             return
-        # A restarted API server may not know the causes of an old change. We learn it now that we reach one.
+        # A restarted API server can forget the causes of old changes. Then name what restored the connection.
         because = event.because or self.kubelet.client.path_change(0)
         if event.new is not None:
             self.update_pod(event.new, because)

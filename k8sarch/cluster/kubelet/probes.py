@@ -7,7 +7,7 @@ When the startup probe has succeeded, the readiness probe is sent at once.
 Source: pkg/kubelet/prober/worker.go and prober_manager.go (UpdatePodStatus); API defaults: period 10 s,
 1 success, 3 failures, no initial delay.
 
-Simplified: a grpc probe only checks whether the port is open, and fails with the message of a TCP probe. The
+Simplified: a gRPC probe behaves like a TCP probe, and its error messages are those of a TCP probe. The
 images of the sample application answer on every path. Without a startup probe, the first readiness probe
 waits for its interval. A real kubelet sends it as soon as the container runs, so pods can be ready some
 seconds earlier. The scheme, host and headers of an HTTP probe are ignored. A probe with an unknown port name

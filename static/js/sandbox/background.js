@@ -1,6 +1,6 @@
 // @ts-check
 /** Data for the stage's background: margin notes, connections to the bus (broken without power or cable), and zone frames. Pure. */
-import { rowOf } from './projection.js';
+import { hasShop, rowOf } from './projection.js';
 import { inSeconds } from './tag.js';
 import { t } from './words.js';
 
@@ -44,7 +44,7 @@ export function backgroundOf(projection, now, geometry, machines, waiting) {
         strong: false,
       });
   }
-  const notes = left < 100 ? [] : notesOf(geometry, machines, Boolean(projection.tables.price?.shop?.desired));
+  const notes = left < 100 ? [] : notesOf(geometry, machines, hasShop(projection));
   return {
     stubs,
     notes,

@@ -1,6 +1,6 @@
 // @ts-check
 /** Draws everything around the stage: metrics, causes, timers, drawer, dock and connection status. */
-import { rowByReference } from './projection.js';
+import { hasShop, rowByReference } from './projection.js';
 import { isQuiet } from './motion.js';
 import { mayTravel } from './page.js';
 import { instantAt, startPlayhead } from './playhead.js';
@@ -45,7 +45,7 @@ export function drawPanels(page, wall, now, sizes, doing) {
   page.root.classList.toggle('detailed', page.detailed);
   const isNew = variant === 'full' && page.mayAct && page.hasProjection && !page.root.classList.contains('acted');
   part('ideas').hidden = !isNew;
-  if (isNew) render(part('ideas'), ideas.trees(Boolean(projection.tables.price?.shop?.desired)));
+  if (isNew) render(part('ideas'), ideas.trees(hasShop(projection)));
   render(part('price'), price.trees(projection, page.samples, isPhone ? 'phone' : variant));
   const room = Math.max(Math.floor((sizes.timers.height - TIMERS_MARGIN) / TIMER_HEIGHT), 2);
   if (page.unfolded && page.hasProjection && wall - page.routineTimers.asked > ROUTINE_AGAIN) {

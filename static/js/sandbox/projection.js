@@ -57,3 +57,6 @@ export function rowByReference(projection, reference) {
 }
 
 const collator = new Intl.Collator('en', { numeric: true });
+
+/** Whether the sample shop runs in the cluster. */
+export const hasShop = (projection) => Boolean(rowOf(projection, 'price', 'shop')?.desired);

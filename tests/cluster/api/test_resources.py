@@ -270,3 +270,26 @@ def test_a_secret_encodes_what_was_given_as_text():
 )
 def test_base64_is_decoded_as_in_go(text, at):
     assert first_error(text) == at
+
+
+def test_an_ephemeral_container_has_the_rules_of_a_container():
+    document = {"spec": {"ephemeralContainers": [{"name": "debug"}]}}
+
+    assert [*map(str, field_problems(Pod, document))] == ["spec.ephemeralContainers[0].image: Required value"]
+
+
+def test_a_rule_of_an_admission_policy_needs_operations():
+    rule = {"apiGroups": [""], "apiVersions": ["v1"], "resources": ["pods"]}
+    document = {"spec": {"matchConstraints": {"resourceRules": [rule]}}}
+
+    [problem] = field_problems(BY_KIND["ValidatingAdmissionPolicy"], document)
+
+    assert str(problem) == "spec.matchConstraints.resourceRules[0].operations: Required value"
+
+
+def test_an_update_keeps_the_traffic_policy_of_a_service_with_external_addresses():
+    old = {"spec": {"type": "ClusterIP", "externalIPs": ["192.0.2.1"], "externalTrafficPolicy": "Local"}}
+
+    new = Service.prepare_for_update({"spec": {**old["spec"], "selector": {"app": "web"}}}, old)
+
+    assert new["spec"]["externalTrafficPolicy"] == "Local"

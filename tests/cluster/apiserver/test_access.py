@@ -90,6 +90,7 @@ def test_a_default_role_can_be_bound_and_extended(ground):
     ann = {"kind": "User", "name": "ann"}
     ground.ask("create", "rolebindings", "shop", body=binding("edit", ann, kind="ClusterRole"))
     assert ground.ask("create", "pods", "shop", body=pod(), user="ann")[0] == 201
+    assert ground.ask("list", "leases", "shop", user="ann")[0] == 200
     assert ground.ask("list", "podtemplates", "shop", user="ann")[0] == 403
 
     label = {"rbac.authorization.k8s.io/aggregate-to-edit": "true"}

@@ -1,4 +1,4 @@
-# rule: A controller repeats a write that etcd did not answer in time, although the error has no reason.
+# rule: A controller retries a write that timed out in etcd, even though the error has no reason field.
 # source: kubernetes/pkg/controller/deployment/deployment_controller.go (handleErr)
 # shows: PlanRefused
 

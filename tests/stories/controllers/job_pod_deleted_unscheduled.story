@@ -1,4 +1,4 @@
-# rule: The pod garbage collector marks a deleted pod without a node as Failed, so a Job that waits for that phase replaces it.
+# rule: If an unscheduled pod is deleted, the pod garbage collector marks it as Failed. Its Job then replaces it.
 # source: kubernetes/pkg/controller/podgc/gc_controller.go (gcUnscheduledTerminating, markFailedAndDeletePodWithCondition)
 # shows: PlanMade
 

@@ -1,4 +1,4 @@
-# rule: An update of a StatefulSet with the policy Parallel replaces all old pods that are not ready at once, whatever maxUnavailable says.
+# rule: When a Parallel StatefulSet is updated, all old pods that are not ready are replaced at once. maxUnavailable does not limit this.
 # source: kubernetes/pkg/controller/statefulset/stateful_set_control.go (updateStatefulSetAfterInvariantEstablished), v1.37
 # shows: PlanMade
 

@@ -1,4 +1,4 @@
-# rule: If the API server that handled the deletion of a definition stops, the next one deletes its objects.
+# rule: The deletion of a CustomResourceDefinition continues after the API server restarts.
 # source: apiextensions-apiserver/pkg/controller/finalizer/crd_finalizer.go
 # shows: ObjectStored
 

@@ -1,4 +1,4 @@
-# rule: kubectl makes a valid name for a container from an image with an underscore, and gives TLS no host if the rule has none.
+# rule: kubectl create accepts an image name with an underscore, and a TLS rule without a host.
 # source: kubectl/pkg/cmd/create/create_deployment.go (sanitizeAndUniquify), create_ingress.go (buildTLSRules)
 # shows: TerminalPrinted
 

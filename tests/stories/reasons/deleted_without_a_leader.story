@@ -1,4 +1,4 @@
-# rule: A pod that is deleted while no controller manager leads is replaced by the next leader, because of that deletion.
+# rule: If a pod is deleted while there is no leader, the next leader replaces it and names the deletion as the cause.
 # source: kubernetes/pkg/controller/replicaset/replica_set.go (syncReplicaSet)
 # shows: LeadershipAcquired
 

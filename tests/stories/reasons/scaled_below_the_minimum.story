@@ -1,4 +1,4 @@
-# rule: If somebody scales a workload below the minimum of its autoscaler, that is a cause of scaling it up again.
+# rule: If you scale a workload below its autoscaler's minimum, the autoscaler scales it up and names that change as a cause.
 # source: kubernetes/pkg/controller/podautoscaler/horizontal.go (reconcileAutoscaler)
 # shows: PlanMade
 

@@ -1,4 +1,4 @@
-# rule: A healthy node becomes Unknown if its API server cannot reach etcd. The cause is that failure, and the cause of the recovery is the repair.
+# rule: A healthy node becomes Unknown if its API server cannot reach etcd. The causes name the etcd failure, and later its repair.
 # source: pkg/kubelet/kubelet_node_status.go; kubeadm gives each API server only the etcd member on its own machine
 # shows: NodeSilent NodeHeardAgain
 

@@ -1,9 +1,9 @@
-"""Validates the fields of a struct in the same way wherever it occurs, such as a probe in a Pod or a CronJob.
+"""Validates each struct wherever it occurs. For example, a probe has the same rules in a Pod and a CronJob.
 
 A table maps the name of a struct in the published schema to the rules of its fields. Rules that need the
 whole object, or its previous version, belong to the class of its kind.
-Simplified: an error names the exact field, also where upstream leaves out an index. Of the types of volumes,
-only those that are in common use are validated.
+Simplified: some errors have a different field path or wording than upstream's. Only the common volume types
+are validated.
 """
 
 from collections.abc import Iterator
@@ -24,8 +24,8 @@ EMPTY: tuple = ("", [], None)
 
 
 def field_problems(kind: type[Resource], document: Document, old: Document | None = None) -> list[Problem]:
-    """Validate an object without its status. Parts that are the same object in `old` are not checked again.
-    A custom kind has no such rules."""
+    """Validate everything in an object except its status. Structs that it shares with `old` are skipped.
+    Custom kinds have no field rules."""
     if issubclass(kind, CustomResource):
         return []
     wanted = {field: value for field, value in document.items() if field != "status"}

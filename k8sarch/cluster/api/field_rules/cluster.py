@@ -1,6 +1,6 @@
 """The rules of workloads, autoscalers, roles, webhooks and custom resource definitions.
 
-Source: the packages `validation` of the groups in `pkg/apis`, and of apiextensions-apiserver.
+Source: the `validation` packages in `pkg/apis` and in apiextensions-apiserver.
 """
 
 from collections.abc import Iterator
@@ -22,6 +22,7 @@ from .rule import (
     named,
     not_negative,
     one_of,
+    optional,
     path_segment,
     qualified_name,
     subdomain,
@@ -32,7 +33,6 @@ COLUMN_TYPES = ("boolean", "date", "integer", "number", "string")
 COLUMN_TYPE = f"must be one of {','.join(COLUMN_TYPES)}"
 
 word = named("label-1035")
-failure_policy = one_of("Fail", "Ignore")
 
 
 def not_empty(value: str, path: str) -> Iterator[Problem]:
@@ -46,7 +46,7 @@ def success_rule(rule: Document, path: str) -> Iterator[Problem]:
 
 
 def scale_target(target: Document, path: str) -> Iterator[Problem]:
-    """Only a ReplicationController can be scaled in the core group."""
+    """Check that `apiVersion` includes an API group. ReplicationControllers are exempt: they have none."""
     version = target.get("apiVersion", "")
     if "/" not in version and target["kind"] != "ReplicationController":
         yield invalid(f"{path}.apiVersion", version, "apiVersion must specify API group")
@@ -59,7 +59,7 @@ def scope_values(expression: Document, path: str) -> Iterator[Problem]:
 
 
 def subject(subject: Document, path: str) -> Iterator[Problem]:
-    """Users and groups belong to the API group of RBAC, and service accounts to the core group."""
+    """Validate the name and `apiGroup` of a subject. The group must be empty for a ServiceAccount."""
     group = "" if subject["kind"] == "ServiceAccount" else RBAC
     if not subject["name"]:
         yield required(f"{path}.name")
@@ -75,11 +75,6 @@ def limit_type(name: str, path: str) -> Iterator[Problem]:
         yield invalid(path, name, "must be a standard limit type or fully qualified")
 
 
-def url_path(text: str, path: str) -> Iterator[Problem]:
-    if text and not text.startswith("/"):
-        yield invalid(path, text, "must start with a '/'")
-
-
 MATCH: Rules = {
     "operations": (REQUIRED, each(one_of("*", "CONNECT", "CREATE", "DELETE", "UPDATE"))),
     "apiGroups": (REQUIRED,),
@@ -90,13 +85,13 @@ MATCH: Rules = {
 BINDING: Rules = {"subjects": (each(subject),)}
 WEBHOOK: Rules = {
     "name": (subdomain,),
-    "failurePolicy": (failure_policy,),
+    "failurePolicy": (one_of("Fail", "Ignore"),),
     "matchPolicy": (one_of("Equivalent", "Exact"),),
     "timeoutSeconds": (between(1, 30, "the timeout value must be between 1 and 30 seconds"),),
     "admissionReviewVersions": (unique(), each(word)),
 }
 RULES: dict[str, Rules] = {
-    "StatefulSetSpec": {"serviceName": (lambda name, path: label(name, path) if name else (),)},
+    "StatefulSetSpec": {"serviceName": (optional(label),)},
     "PodFailurePolicyOnExitCodesRequirement": {"values": (unique(),)},
     "PodFailurePolicyOnPodConditionsPattern": {
         "type": (qualified_name,),
@@ -132,7 +127,7 @@ RULES: dict[str, Rules] = {
         )
     },
     "RoleRef": {"apiGroup": (one_of(RBAC),), "name": (REQUIRED, path_segment)},
-    # A FlowSchema has another struct with the name Subject.
+    # FlowSchemas also have a struct named Subject, so subjects are validated through their binding.
     **dict.fromkeys(("RoleBinding", "ClusterRoleBinding"), BINDING),
     # Admission
     "ValidatingWebhookConfiguration": {"webhooks": (unique("name"),)},
@@ -144,7 +139,7 @@ RULES: dict[str, Rules] = {
     "ServiceReference": {
         "name": (REQUIRED,),
         "namespace": (REQUIRED,),
-        "path": (url_path,),
+        "path": (optional(check(lambda path: path.startswith("/"), "must start with a '/'")),),
         "port": (between(1, 65535, "port is not valid: must be between 1 and 65535, inclusive"),),
     },
     # Custom resource definitions

@@ -1,6 +1,6 @@
 """The rules of Services, their endpoints, Ingresses and NetworkPolicies.
 
-Source: the packages `validation` of `pkg/apis/core`, `pkg/apis/discovery` and `pkg/apis/networking`.
+Source: the `validation` packages in `pkg/apis/core`, `pkg/apis/discovery` and `pkg/apis/networking`.
 """
 
 from collections.abc import Iterator
@@ -23,6 +23,7 @@ from .rule import (
     label,
     network,
     one_of,
+    optional,
     port_name,
     port_number,
     port_or_name,
@@ -36,7 +37,7 @@ traffic_policy = one_of("Cluster", "Local")
 
 
 def host(name: str, path: str) -> Iterator[Problem]:
-    """The name of a host, which can begin with a wildcard."""
+    """Validate a host name. It can start with a wildcard."""
     yield from subdomain(name.removeprefix("*."), path)
 
 
@@ -47,7 +48,7 @@ def route_path(route: Document, path: str) -> Iterator[Problem]:
 
 
 def backend(backend: Document, path: str) -> Iterator[Problem]:
-    """A backend is one port of a Service, or another object."""
+    """Check that a backend names either one Service port or a resource."""
     port = (backend.get("service") or {}).get("port") or {}
     if not backend:
         yield invalid(path, "", "resource or service backend is required")
@@ -68,7 +69,7 @@ def controller_name(name: str, path: str) -> Iterator[Problem]:
 
 
 def peer(peer: Document, path: str) -> Iterator[Problem]:
-    """A peer has selectors or an address range."""
+    """Check that a peer has either selectors or an `ipBlock`."""
     if not peer:
         yield required(path, "must specify a peer")
     elif "ipBlock" in peer and len(peer) > 1:
@@ -76,7 +77,7 @@ def peer(peer: Document, path: str) -> Iterator[Problem]:
 
 
 def exceptions(block: Document, path: str) -> Iterator[Problem]:
-    """The exceptions of an address range lie inside it."""
+    """Check that each range in `except` is a strict subset of `cidr`."""
     for place, text in enumerate(block.get("except") or ()):
         if is_network(text) and is_network(block["cidr"]):
             inner, outer = ip_network(text, strict=False), ip_network(block["cidr"], strict=False)
@@ -125,7 +126,7 @@ RULES: dict[str, Rules] = {
     "EndpointSubset": {"ports": (each(lambda port, path: port_number(port["port"], f"{path}.port")),)},
     # Endpoints and EndpointSlices each have a struct of this name.
     "EndpointPort": {
-        "name": (lambda name, path: label(name, path) if name else (),),
+        "name": (optional(label),),
         "protocol": (protocol,),
     },
     # Ingress

@@ -46,7 +46,13 @@ VARIABLE_FIELDS = (
     *("metadata.name", "metadata.namespace", "metadata.uid", "spec.nodeName", "spec.serviceAccountName"),
     *("status.hostIP", "status.hostIPs", "status.podIP", "status.podIPs"),
 )
-FILE_FIELDS = ("metadata.annotations", "metadata.labels", *VARIABLE_FIELDS[:3])
+FILE_FIELDS = (
+    "metadata.annotations",
+    "metadata.labels",
+    "metadata.name",
+    "metadata.namespace",
+    "metadata.uid",
+)
 OTHER_FIELDS = ("spec.restartPolicy", "spec.schedulerName", "status.phase")
 SUBSCRIPTED = re.compile(r"metadata\.(?:labels|annotations)\['(.*)'\]")
 SOURCES = ("fieldRef", "resourceFieldRef", "configMapKeyRef", "secretKeyRef", "fileKeyRef")
@@ -70,11 +76,11 @@ variable_name = check(
 
 
 def pod_field(*supported: str) -> Rule:
-    """The rule of a fieldRef that may name these fields, or one label or annotation."""
+    """Return a rule for a fieldRef. It accepts the `supported` fields, and single labels and annotations."""
 
     def rule(reference: Document, path: str) -> Iterator[Problem]:
         field, version, here = reference["fieldPath"], reference.get("apiVersion"), f"{path}.fieldPath"
-        field = "spec.nodeName" if field == "spec.host" else field  # its old name
+        field = "spec.nodeName" if field == "spec.host" else field  # a deprecated alias
         if not field:
             yield required(here)
         elif version not in (None, "v1"):
@@ -95,7 +101,7 @@ def resource_field(field: str, path: str) -> Iterator[Problem]:
 
 
 def variable(variable: Document, path: str) -> Iterator[Problem]:
-    """An environment variable has a value or one source."""
+    """Check that `valueFrom` has exactly one source and is not combined with `value`."""
     if "valueFrom" not in variable:
         return
     path, count = f"{path}.valueFrom", len(variable["valueFrom"])
@@ -109,7 +115,7 @@ def variable(variable: Document, path: str) -> Iterator[Problem]:
 
 
 def variables_source(source: Document, path: str) -> Iterator[Problem]:
-    """An entry of envFrom has one source."""
+    """Check that an entry of `envFrom` has exactly one source."""
     if "configMapRef" not in source and "secretRef" not in source:
         yield invalid(path, "", "must specify one of: `configMapRef` or `secretRef`")
     elif "configMapRef" in source and "secretRef" in source:
@@ -117,12 +123,13 @@ def variables_source(source: Document, path: str) -> Iterator[Problem]:
 
 
 def key_reference(reference: Document, path: str) -> Iterator[Problem]:
-    """Upstream reports a missing name as an invalid one."""
+    """Validate the name of a ConfigMap or Secret. Upstream reports a missing name as invalid."""
     yield from subdomain(reference.get("name", ""), f"{path}.name")
 
 
 def resources(resources: Document, path: str) -> Iterator[Problem]:
-    """No request is above its limit. Extended resources are whole and cannot be overcommitted."""
+    """Validate requests and limits. A request cannot exceed its limit. For an extended resource, both must be
+    the same integer."""
     limits = resources.get("limits") or {}
     for part in ("limits", "requests"):
         for name, quantity in (resources.get(part) or {}).items():
@@ -160,7 +167,7 @@ def privileges(context: Document, path: str) -> Iterator[Problem]:
 
 
 def profile(field: str, system: str) -> Rules:
-    """The rules of a seccomp or an AppArmor profile."""
+    """Return the rules for a seccomp or AppArmor profile."""
 
     def rule(profile: Document, path: str) -> Iterator[Problem]:
         here = f"{path}.localhostProfile"
@@ -176,7 +183,7 @@ def profile(field: str, system: str) -> Rules:
 
 
 def toleration(toleration: Document, path: str) -> Iterator[Problem]:
-    """The operator fits the key and the value, and only NoExecute has a time limit."""
+    """Check that the operator suits the key and value, and that only NoExecute has `tolerationSeconds`."""
     operator, value, here = toleration.get("operator", ""), toleration.get("value", ""), f"{path}.operator"
     if not toleration.get("key") and operator != "Exists":
         detail = 'operator must be Exists when `key` is empty, which means "match all values and all keys"'
@@ -191,7 +198,7 @@ def toleration(toleration: Document, path: str) -> Iterator[Problem]:
 
 
 def requirement(expression: Document, path: str) -> Iterator[Problem]:
-    """One expression of a label selector."""
+    """Validate the key and operator of a selector expression."""
     operator, values = expression["operator"], expression.get("values") or ()
     if operator in ("In", "NotIn"):
         if not values:
@@ -203,12 +210,19 @@ def requirement(expression: Document, path: str) -> Iterator[Problem]:
     else:
         yield invalid(f"{path}.operator", operator, "not a valid selector operator")
     yield from qualified_name(expression["key"], f"{path}.key")
-    if ".preference." not in path:  # upstream lets a preferred node affinity name any value
-        yield from each(label_value)(values, f"{path}.values")
+
+
+def label_values(expression: Document, path: str) -> Iterator[Problem]:
+    yield from each(label_value)(expression.get("values") or (), f"{path}.values")
+
+
+def required_term(term: Document, path: str) -> Iterator[Problem]:
+    """Validate the values of a required node affinity term. A preferred term accepts any value."""
+    yield from each(label_values)(term.get("matchExpressions") or (), f"{path}.matchExpressions")
 
 
 def node_requirement(expression: Document, path: str) -> Iterator[Problem]:
-    """One expression about the labels of a node, which can also compare numbers."""
+    """Validate a node selector expression, which can also use the operators Gt and Lt."""
     if expression["operator"] not in ("Gt", "Lt"):
         yield from requirement(expression, path)
         return
@@ -218,7 +232,7 @@ def node_requirement(expression: Document, path: str) -> Iterator[Problem]:
 
 
 def node_field_requirement(expression: Document, path: str) -> Iterator[Problem]:
-    """One expression about the name of a node."""
+    """Validate an entry of `matchFields`, which can only select a node by name."""
     values = expression.get("values") or ()
     if expression["operator"] not in ("In", "NotIn"):
         yield invalid(f"{path}.operator", expression["operator"], "not a valid selector operator")
@@ -238,13 +252,13 @@ def spread_constraints(constraints: list[Document], path: str) -> Iterator[Probl
 
 
 def label_keys(term: Document, path: str) -> Iterator[Problem]:
-    """matchLabelKeys adds to a selector, so there must be one."""
+    """Check that `matchLabelKeys` is only used together with `labelSelector`."""
     if term.get("matchLabelKeys") and "labelSelector" not in term:
         yield forbidden(f"{path}.matchLabelKeys", "must not be specified when labelSelector is not set")
 
 
 def search_domain(domain: str, path: str) -> Iterator[Problem]:
-    """Like a subdomain, but it can contain underscores and end with a dot."""
+    """Validate a DNS search domain. Underscores and a trailing dot are allowed."""
     if domain != "." and any(subdomain(domain.removesuffix(".").replace("_", "a"), path)):
         yield from subdomain(domain, path)
 
@@ -349,8 +363,13 @@ RULES: dict[str, Rules] = {
         "operator": (one_of("Equal", "Exists"),),
         "effect": (one_of(*EFFECTS),),
     },
-    "LabelSelector": {"matchLabels": (label_problems,), "matchExpressions": (each(requirement),)},
-    "NodeSelector": {"nodeSelectorTerms": (Required("must have at least one node selector term"),)},
+    "LabelSelector": {
+        "matchLabels": (label_problems,),
+        "matchExpressions": (each(requirement, label_values),),
+    },
+    "NodeSelector": {
+        "nodeSelectorTerms": (Required("must have at least one node selector term"), each(required_term))
+    },
     "NodeSelectorTerm": {
         "matchExpressions": (each(node_requirement),),
         "matchFields": (each(node_field_requirement),),

@@ -1,4 +1,4 @@
-"""The parts of which the tables of rules are made. The messages are upstream's."""
+"""Building blocks for the rule tables. A rule takes a value and its path, and returns its problems."""
 
 import re
 from collections.abc import Callable, Iterable, Iterator
@@ -9,19 +9,19 @@ from ..document import Document
 from ..errors import Problem, duplicate, forbidden, invalid, required, unsupported
 from ..validation import config_key_name_problems, label_value_problems, name_problem, qualified_name_problems
 
-Rule = Callable[[Any, str], Iterable[Problem]]  # takes a value and its path
-WHOLE = ""  # in place of a field: the rules get the whole struct
+Rule = Callable[[Any, str], Iterable[Problem]]
+WHOLE = ""  # the table key for rules that validate the whole struct
 CIDR = "must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)"
 
 
 class Required(NamedTuple):
-    """The first rule of a field that may not be missing or empty."""
+    """Marks a field as required. If it is missing or empty, its other rules are skipped."""
 
     detail: str = ""
 
 
 class Implied:
-    """The first rule of a struct that is validated as an empty one if it is missing."""
+    """Marks a field that holds a struct. If the field is missing, an empty struct is validated instead."""
 
 
 REQUIRED, IMPLIED = Required(), Implied()
@@ -29,7 +29,7 @@ Rules = dict[str, tuple[Rule | Required | Implied, ...]]  # by field
 
 
 def check(holds: Callable[[Any], Any], detail: str) -> Rule:
-    """A rule with one condition."""
+    """Return a rule that reports `detail` unless `holds(value)` is true."""
     return lambda value, path: () if holds(value) else (invalid(path, value, detail),)
 
 
@@ -38,18 +38,18 @@ def one_of(*supported: str) -> Rule:
 
 
 def between(least: int, most: int, detail: str = "") -> Rule:
-    """A range that includes both ends."""
+    """Return a rule that accepts `least`, `most` and the numbers between them."""
     detail = detail or f"must be between {least} and {most}, inclusive"
     return check(lambda value: least <= value <= most, detail)
 
 
 def named(name_rule: str) -> Rule:
-    """A name; see `name_problem`."""
+    """Return a rule for one format of names. See `name_problem` for the formats."""
     return lambda value, path: filter(None, [name_problem(value, name_rule, path)])
 
 
 def each(*rules: Rule) -> Rule:
-    """Apply rules to every item of a list."""
+    """Return a rule that applies `rules` to every item of a list."""
     return lambda items, path: (
         problem
         for place, item in enumerate(items)
@@ -58,8 +58,13 @@ def each(*rules: Rule) -> Rule:
     )
 
 
+def optional(rule: Rule) -> Rule:
+    """Return a rule that accepts an empty string and applies `rule` to any other value."""
+    return lambda value, path: rule(value, path) if value else ()
+
+
 def unique(field: str = "") -> Rule:
-    """No two items of a list are equal, or have the same `field`."""
+    """Return a rule that refuses duplicates in a list. If `field` is given, only that field is compared."""
 
     def rule(items: list, path: str) -> Iterator[Problem]:
         seen = set()
@@ -74,7 +79,7 @@ def unique(field: str = "") -> Rule:
 
 
 def one_handler(*fields: str) -> Rule:
-    """Exactly one of these fields of a probe or a hook is set."""
+    """Return a rule that requires a probe or a hook to set exactly one of `fields`."""
 
     def rule(handler: Document, path: str) -> Iterator[Problem]:
         chosen = [field for field in fields if field in handler]
@@ -87,7 +92,7 @@ def one_handler(*fields: str) -> Rule:
 
 
 def parses(parse: Callable[[str], Any]) -> Callable[[str], bool]:
-    """A condition that holds if `parse` raises no ValueError."""
+    """Return a function that tells whether `parse` accepts a text without raising ValueError."""
 
     def holds(text: str) -> bool:
         try:
@@ -100,7 +105,7 @@ def parses(parse: Callable[[str], Any]) -> Callable[[str], bool]:
 
 
 def port_name(name: str, path: str) -> Iterator[Problem]:
-    """An IANA service name."""
+    """Validate a port name, which has the format of an IANA service name."""
     for is_wrong, detail in (
         (len(name) > 15, "must be no more than 15 characters"),
         (
@@ -116,7 +121,7 @@ def port_name(name: str, path: str) -> Iterator[Problem]:
 
 
 def port_or_name(port: int | str, path: str) -> Iterable[Problem]:
-    """A number in quotes counts as a name."""
+    """Validate a port number or name. A quoted number is treated as a name."""
     return port_name(port, path) if isinstance(port, str) else port_number(port, path)
 
 

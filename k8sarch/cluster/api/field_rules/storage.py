@@ -11,7 +11,6 @@ from ..quantity import thousandths
 from ..volumes import MODES
 from .pods import FILE_FIELDS, pod_field
 from .rule import (
-    IMPLIED,
     REQUIRED,
     WHOLE,
     Required,
@@ -21,6 +20,7 @@ from .rule import (
     check,
     no_backsteps,
     one_of,
+    optional,
     qualified_name,
     relative,
     subdomain,
@@ -59,7 +59,7 @@ def one_sub_path(mount: Document, path: str) -> Iterator[Problem]:
 
 
 def downward_file(file: Document, path: str) -> Iterator[Problem]:
-    """A file has one source. It belongs to no container, so it must name the one whose resources it means."""
+    """Check that a downward API file has exactly one source. A `resourceFieldRef` must name a container."""
     if "fieldRef" not in file and "resourceFieldRef" not in file:
         yield required(path, "one of fieldRef and resourceFieldRef is required")
     elif "fieldRef" in file and "resourceFieldRef" in file:
@@ -69,7 +69,7 @@ def downward_file(file: Document, path: str) -> Iterator[Problem]:
 
 
 def projected_paths(volume: Document, path: str) -> Iterator[Problem]:
-    """No two sources write the same file."""
+    """Check that the files of a projected volume have different paths."""
     seen = set()
     for source in volume.get("sources") or ():
         for projection in source.values():
@@ -100,12 +100,12 @@ def capacity(capacity: Document, path: str) -> Iterator[Problem]:
 
 
 def any_case(rule: Rule) -> Rule:
-    """Apply a rule for names to the name of a driver, which may have capital letters."""
+    """Return a case-insensitive version of `rule`. Driver names can contain capital letters."""
     return lambda name, path: rule(name.lower(), path)
 
 
 RULES: dict[str, Rules] = {
-    # Of pods
+    # Pod volumes
     "Volume": {WHOLE: (one_source,)},
     "VolumeMount": {
         "mountPropagation": (one_of("Bidirectional", "HostToContainer", "None"),),
@@ -146,13 +146,11 @@ RULES: dict[str, Rules] = {
     },
     "CSIVolumeSource": {"driver": (REQUIRED, any_case(subdomain))},
     "EphemeralVolumeSource": {"volumeClaimTemplate": (REQUIRED,)},
-    "PersistentVolumeClaimTemplate": {"spec": (IMPLIED,)},
     # Persistent volumes
-    "PersistentVolumeClaim": {"spec": (IMPLIED,)},
     "PersistentVolumeClaimSpec": {
         "accessModes": (Required("at least 1 access mode is required"), access_modes),
         WHOLE: (requested_storage,),
-        "storageClassName": (lambda name, path: subdomain(name, path) if name else (),),
+        "storageClassName": (optional(subdomain),),
         "volumeMode": (volume_mode,),
     },
     "PersistentVolumeSpec": {

@@ -7,7 +7,7 @@ from ..errors import Problem, invalid, required, unsupported
 from ..pod_spec import defaulted_template, pod_spec_problems
 from ..resource import AGE, NAME, Column, Field, Resource, containers_cell, images_cell
 from ..selectors import format_selector, from_label_selector
-from ..validation import workload_problems
+from ..validation import immutable, workload_problems
 from .deployment import resolve_int_or_percent, share_problems
 
 ROLLING, ON_DELETE = "RollingUpdate", "OnDelete"
@@ -104,8 +104,7 @@ class DaemonSet(Resource):
         yield from strategy_problems(spec.get("updateStrategy") or {})
 
     def problems_of_update(self, old: "DaemonSet") -> Iterator[Problem]:
-        if self.selector != old.selector:
-            yield invalid("spec.selector", self.selector, "field is immutable")
+        yield from immutable("spec.selector", self.selector, old.selector)
 
 
 def strategy_problems(strategy: Document) -> Iterator[Problem]:

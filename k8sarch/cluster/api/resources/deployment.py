@@ -7,7 +7,7 @@ from ..errors import Problem, forbidden, invalid, required, unsupported
 from ..pod_spec import defaulted_template, pod_spec_problems
 from ..resource import AGE, NAME, Column, Field, Resource, containers_cell, images_cell
 from ..selectors import format_selector, from_label_selector
-from ..validation import workload_problems
+from ..validation import immutable, workload_problems
 
 ROLLING, RECREATE = "RollingUpdate", "Recreate"
 REVISION = "deployment.kubernetes.io/revision"
@@ -96,8 +96,7 @@ class Deployment(Resource):
             )
 
     def problems_of_update(self, old: "Deployment") -> Iterator[Problem]:
-        if self.selector != old.selector:
-            yield invalid("spec.selector", self.selector, "field is immutable")
+        yield from immutable("spec.selector", self.selector, old.selector)
 
 
 def strategy_problems(strategy: Document) -> Iterator[Problem]:

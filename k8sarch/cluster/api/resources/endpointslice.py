@@ -23,7 +23,7 @@ def endpoints_cell(slice: "EndpointSlice", now: Instant) -> str:
 
 
 def with_protocols(holder: Document) -> Document:
-    """A slice or a subset in which every port has a protocol."""
+    """Return an EndpointSlice or an Endpoints subset with TCP as the default protocol of its ports."""
     ports = holder.get("ports") or ()
     if all("protocol" in port for port in ports):
         return holder

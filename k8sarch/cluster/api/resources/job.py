@@ -8,13 +8,13 @@ import re
 from collections.abc import Iterator
 
 from ...kernel.clock import Instant
-from ..document import Document, replaced, without
+from ..document import Document, get, replaced, without
 from ..errors import OMITTED, Problem, invalid, required, unsupported
-from ..pod_spec import CONTAINER_FIELDS, defaulted_template, pod_spec_problems, with_inner_defaults
+from ..pod_spec import CONTAINER_FIELDS, defaulted_template, pod_spec_problems
 from ..resource import AGE, NAME, Column, Field, Resource, containers_cell, images_cell
 from ..selectors import format_selector, from_label_selector
 from ..times import human_duration, instant_of
-from ..validation import IMMUTABLE, is_selected
+from ..validation import IMMUTABLE, immutable, matches_template
 
 INDEXED, NON_INDEXED = "Indexed", "NonIndexed"
 CONTROLLER_UID, JOB_NAME = "batch.kubernetes.io/controller-uid", "batch.kubernetes.io/job-name"
@@ -115,8 +115,8 @@ class Job(Resource):
             filled["completions"] = 1
         if "template" in spec:
             filled["template"] = defaulted_template(spec["template"])
-        if "podFailurePolicy" in spec:
-            filled["podFailurePolicy"] = with_inner_defaults("podFailurePolicy", spec["podFailurePolicy"])
+        if rules := get(spec, "podFailurePolicy.rules"):
+            filled["podFailurePolicy"] = {"rules": [defaulted_failure_rule(rule) for rule in rules]}
         return document if filled == spec else {**document, "spec": filled}
 
     @classmethod
@@ -154,7 +154,7 @@ class Job(Resource):
             yield required("spec.selector")
         elif not self.manual_selector and CONTROLLER_UID not in (self.selector.get("matchLabels") or {}):
             yield invalid("spec.selector", self.selector, "`selector` not auto-generated")
-        elif not is_selected(self.selector, labels):
+        elif not matches_template(self.selector, labels):
             yield invalid(
                 "spec.template.metadata.labels", labels, "`selector` does not match template `labels`"
             )
@@ -241,8 +241,7 @@ class Job(Resource):
         is_elastic = self.is_indexed and self.completions == self.parallelism
         if self.completions != old.completions and not is_elastic:
             yield invalid("spec.completions", self.completions, IMMUTABLE)
-        if self.selector != old.selector:
-            yield invalid("spec.selector", self.selector, IMMUTABLE)
+        yield from immutable("spec.selector", self.selector, old.selector)
         may_move = old.suspend and old.start_time is None
         if schedulable(self.template, may_move) != schedulable(old.template, may_move):
             yield invalid("spec.template", self.template, IMMUTABLE)
@@ -254,8 +253,7 @@ class Job(Resource):
             "managedBy",
             "successPolicy",
         ):
-            if new_spec.get(field) != old_spec.get(field):
-                yield invalid(f"spec.{field}", new_spec.get(field), IMMUTABLE)
+            yield from immutable(f"spec.{field}", new_spec.get(field), old_spec.get(field))
 
 
 def schedulable(template: Document, may_move: bool) -> Document:
@@ -273,8 +271,15 @@ def schedulable(template: Document, may_move: bool) -> Document:
     return template
 
 
+def defaulted_failure_rule(rule: Document) -> Document:
+    """Return the rule with the status True in each pod condition that has none."""
+    if "onPodConditions" not in rule:
+        return rule
+    return {**rule, "onPodConditions": [{"status": "True", **each} for each in rule["onPodConditions"]]}
+
+
 def success_problems(rule: Document, completions: int, path: str) -> Iterator[Problem]:
-    """A rule of the success policy names indexes that exist, and asks for no more than it names."""
+    """Check that the indexes of a success rule exist, and that `succeededCount` can be reached."""
     most, where = completions, "the number of specified completions"
     if (text := rule.get("succeededIndexes")) is not None:
         most, last, where = 0, -1, "the number of indexes in the specified succeededIndexes field"

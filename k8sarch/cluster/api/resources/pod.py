@@ -288,7 +288,7 @@ class Pod(Resource):
 
 
 def deadline_problems(new: int | None, old: int | None) -> Iterator[Problem]:
-    """A deadline can only be set or shortened."""
+    """Check that an update only sets or shortens `activeDeadlineSeconds`."""
     if old is not None and new is None:
         yield invalid(
             "spec.activeDeadlineSeconds", None, "must not update from a positive integer to nil value"
@@ -298,7 +298,7 @@ def deadline_problems(new: int | None, old: int | None) -> Iterator[Problem]:
 
 
 def narrowing_problems(new: Sequence[Document], old: Sequence[Document]) -> Iterator[Problem]:
-    """The required node affinity of a gated pod can only get more expressions."""
+    """Check that an update only adds expressions to the required node affinity of a gated pod."""
     path = f"spec.affinity.{NODE_TERMS}"
     if old and len(new) != len(old):
         yield invalid(path, new, "no additions/deletions to non-empty NodeSelectorTerms list are allowed")
@@ -309,8 +309,8 @@ def narrowing_problems(new: Sequence[Document], old: Sequence[Document]) -> Iter
 
 
 def comparable(document: Document, is_gated: bool) -> Document:
-    """The spec without the fields that an update may change. These include nodeSelector and the node affinity
-    while the pod has scheduling gates (`is_gated`)."""
+    """Return the immutable part of a pod's spec. While the pod has scheduling gates (`is_gated`), its
+    nodeSelector and node affinity can still change."""
     spec = document["spec"]
     changing = ("tolerations", "activeDeadlineSeconds", "schedulingGates", "ephemeralContainers")
     for field in changing:

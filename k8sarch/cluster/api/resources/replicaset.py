@@ -3,11 +3,11 @@
 from collections.abc import Iterator
 
 from ..document import Document
-from ..errors import Problem, invalid, required
+from ..errors import Problem, required
 from ..pod_spec import defaulted_template, pod_spec_problems
 from ..resource import AGE, NAME, Column, Field, Resource, containers_cell, images_cell
 from ..selectors import format_selector, selector_of
-from ..validation import workload_problems
+from ..validation import immutable, workload_problems
 
 
 class ReplicaSet(Resource):
@@ -66,5 +66,4 @@ class ReplicaSet(Resource):
             yield from pod_spec_problems(self.template.get("spec") or {}, "spec.template.spec")
 
     def problems_of_update(self, old: "ReplicaSet") -> Iterator[Problem]:
-        if self.selector != old.selector:
-            yield invalid("spec.selector", self.selector, "field is immutable")
+        yield from immutable("spec.selector", self.selector, old.selector)

@@ -71,7 +71,7 @@ class StatefulSet(Resource):
             **spec,
         }
         strategy = {"type": ROLLING, **(spec.get("updateStrategy") or {})}
-        # Upstream adds nothing if the author chose the type and left out its parameters.
+        # Upstream sets no defaults if the manifest has `type` but no `rollingUpdate`.
         is_chosen = "type" in (spec.get("updateStrategy") or {}) and "rollingUpdate" not in strategy
         if strategy["type"] == ROLLING and not is_chosen:
             rolling = strategy.get("rollingUpdate") or {}
@@ -101,7 +101,7 @@ class StatefulSet(Resource):
             spec = self.template.get("spec") or {}
             names = dict.fromkeys(claim["metadata"].get("name") for claim in self.claim_templates)
             volumes = [each for each in spec.get("volumes") or () if each.get("name") not in names]
-            volumes += [{"name": name, "persistentVolumeClaim": {}} for name in names]  # each pod gets these
+            volumes += [{"name": name, "persistentVolumeClaim": {}} for name in names]  # added to each pod
             yield from pod_spec_problems({**spec, "volumes": volumes}, "spec.template.spec")
         if self.management not in (ORDERED, PARALLEL):
             yield invalid("spec.podManagementPolicy", self.management, f"must be '{ORDERED}' or '{PARALLEL}'")

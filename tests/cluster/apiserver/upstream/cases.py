@@ -67,8 +67,8 @@ def variants(value: Any, path: str) -> Iterator[tuple[str, Any]]:
 
 
 def merge_patch(old: Any, new: Any) -> Any:
-    """Return the smallest JSON merge patch from `old` to `new`. Unchanged lists must be left out, or the patch
-    would remove what admission has added to them."""
+    """Return the smallest JSON merge patch from `old` to `new`. Unchanged lists must be left out, or the
+    patch would remove what admission has added to them."""
     if not isinstance(old, dict) or not isinstance(new, dict):
         return new
     changed = {key: merge_patch(old.get(key), value) for key, value in new.items() if old.get(key) != value}

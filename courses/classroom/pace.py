@@ -23,10 +23,14 @@ from courses.classroom import presence
 from courses.classroom.recording import events, sessions
 from courses.errors import Refused
 from courses.models import Classroom, Membership, Pace
+from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox import api as sandboxes
 
 CONSOLE_LIVE = ("head_pace",)
 HOLDS = Q(pace=Pace.LOCKED) | Q(is_paused=True)
+HOLDING = Prepared(
+    lambda owner: Classroom.objects.filter(HOLDS, memberships__learner=owner).exclude(lesson="")
+)
 FIELDS = ("lesson", "pace", "is_paused", "called")
 """The fields that this module writes. Another instructor may have changed them since the row was read."""
 
@@ -141,7 +145,7 @@ def apply_to_learner(owner: str) -> None:
     """Apply the pace of all classes to one learner's clusters. Call this when the learner opens a lesson or
     leaves a class.
     """
-    for classroom in Classroom.objects.filter(HOLDS, memberships__learner=owner).exclude(lesson=""):
+    for classroom in HOLDING.objects(owner=owner):
         hold_clocks(classroom, [owner])
     release_free_clocks([owner])
 

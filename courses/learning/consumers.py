@@ -60,6 +60,7 @@ class LessonConsumer(SandboxConsumer):
     scored: Mapping[str, Any] = MappingProxyType({})  # the last measured result that was saved
     is_passed = False  # saved by this socket
     has_chain = False  # the cards of the causal chain were saved by this socket
+    saved: progress.Saved | None = None  # before this socket was opened
     attention: Attention | None = None
     writing: asyncio.Task[None] | None = None  # saves `attention`
 
@@ -84,7 +85,9 @@ class LessonConsumer(SandboxConsumer):
             raise RequestError(
                 _("The cluster of this lesson cannot be built: {error}").format(error=error)
             ) from error
-        progress.open_lesson(owner=self.owner, lesson=self.lesson)
+        self.saved = progress.saved_results(owner=self.owner, lesson=self.lesson)
+        if self.saved is None:
+            progress.open_lesson(owner=self.owner, lesson=self.lesson)
         pace.apply_to_learner(self.owner)
         class_events.include(owner=self.owner, lesson=self.lesson)
         return record.id
@@ -124,7 +127,16 @@ class LessonConsumer(SandboxConsumer):
         assert self.sandbox_id is not None, "a sandbox greeted us"
         verdict = sandboxes.watch_task(self.sandbox_id, self.connection, asked, self.on_verdict)
         if verdict is not None:  # include what happened while this page was closed, or in the full sandbox
+            self.skip_saved(verdict)
             await self.on_verdict(verdict)
+
+    def skip_saved(self, verdict: dict[str, Any]) -> None:
+        """Do not save again what an earlier socket has saved. After a failover, a whole class would."""
+        saved, self.saved = self.saved, None
+        if saved is not None and verdict["measured"].keys() <= saved.scored:
+            self.scored = verdict["measured"]
+        if saved is not None and verdict["passed"]:
+            self.is_passed, self.has_chain = saved.is_passed, saved.has_chain
 
     def asked(self) -> Asked | None:
         """What to watch in this sandbox, or None."""
@@ -161,8 +173,13 @@ class LessonConsumer(SandboxConsumer):
         is_act = isinstance(request, Act) and not sandboxes.is_read_only(request.command.line())
         if not self.has_acted and (is_act or isinstance(request, AddWorker)):
             with suppress(DatabaseError):  # the command itself is saved, and the next one tries again
-                await sync_to_async(progress.note_act)(owner=self.owner, lesson=self.lesson)
+                await sync_to_async(self.note_act)()
                 self.has_acted = True
+
+    def note_act(self) -> None:
+        saved = progress.saved_results(owner=self.owner, lesson=self.lesson)
+        if saved is None or not saved.has_acted:
+            progress.note_act(owner=self.owner, lesson=self.lesson)
 
     def note(self, request: Request) -> None:
         """Record the request for the learner's instructors. Dragging the playhead counts once."""

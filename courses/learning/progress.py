@@ -18,14 +18,15 @@ Marks are independent of each other and never removed:
   solution is not enough, but the learner can put the cards in order afterwards.
 """
 
+import json
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass
 from datetime import timedelta
 from fnmatch import fnmatchcase
-from typing import Any
+from typing import Any, NamedTuple
 
 from django.db import transaction
-from django.db.models import F
+from django.db.models import Exists, F, OuterRef, Subquery
 from django.utils import timezone
 
 from courses import notices
@@ -45,6 +46,7 @@ from courses.models import (
     Step,
     TaskPass,
 )
+from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import Position
 
@@ -61,6 +63,39 @@ class Recorded:
 
     row: Prediction | QuizAnswer | TaskPass | ChainAttempt
     is_new: bool
+
+
+OF_PROGRESS = {"learner": OuterRef("learner"), "lesson": OuterRef("lesson")}
+SAVED = Prepared(
+    lambda owner, lesson, task: LessonProgress.objects.filter(learner=owner, lesson=lesson).values_list(
+        Exists(TaskPass.objects.filter(**OF_PROGRESS, task=task)),
+        Exists(ChainAttempt.objects.filter(**OF_PROGRESS)),
+        "acted",
+        "closed",
+        Subquery(Prediction.objects.filter(**OF_PROGRESS).values("measured")),
+    )
+)
+
+
+class Saved(NamedTuple):
+    """Which results of a lesson's cluster are saved. `scored`: the kinds of questions that have a result.
+    `has_acted`: `note_act` would change nothing."""
+
+    is_passed: bool
+    has_chain: bool
+    has_acted: bool
+    scored: frozenset[str]
+
+
+def saved_results(*, owner: str, lesson: Lesson) -> Saved | None:
+    """Return None if this browser has not opened the lesson yet."""
+    task = lesson.task.name if lesson.task else ""
+    for is_passed, has_chain, acted, closed, measured in SAVED.rows(
+        owner=owner, lesson=lesson.number, task=task
+    ):
+        has_acted = bool(acted and (closed or measured is not None))
+        return Saved(bool(is_passed), bool(has_chain), has_acted, frozenset(json.loads(measured or "{}")))
+    return None
 
 
 @transaction.atomic

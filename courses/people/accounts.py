@@ -16,18 +16,22 @@ from django.utils.http import urlsafe_base64_encode
 
 from courses.models import Learner
 from courses.people import merging
+from k8sarch.database.prepared import Prepared
 
 CREATE_CLASSES = "courses.add_classroom"
 DEMO_INSTRUCTOR = "instructor"
 """The account that the first start creates."""
 
 
+IS_MEMBER = Q(user__isnull=False) | Q(memberships__isnull=False)
+MEMBER = Prepared(lambda owner: Learner.objects.filter(IS_MEMBER, pk=owner).values_list("pk")[:1])
+
+
 def is_member(*, owner: str | None) -> bool:
     """Whether that learner has an account or is in a class. `settings.SANDBOX_IS_MEMBER` names this
     function.
     """
-    known = Q(user__isnull=False) | Q(memberships__isnull=False)
-    return owner is not None and Learner.objects.filter(known, pk=owner).exists()
+    return owner is not None and bool(MEMBER.rows(owner=owner))
 
 
 @transaction.atomic

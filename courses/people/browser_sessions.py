@@ -13,19 +13,28 @@ from typing import Any, TypeGuard
 from asgiref.sync import sync_to_async
 from django.conf import settings
 from django.contrib.sessions.backends import db
+from django.contrib.sessions.models import Session
 from django.core.signing import BadSignature, TimestampSigner
+from django.utils import timezone
 
 from courses.people.accounts import is_member
 from courses.people.personal_codes import current_owner
+from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.web.identity import OWNER
 
 SIGNER = TimestampSigner(salt="courses.people.browser_sessions")
+SESSION_DATA = Prepared(
+    lambda key, now: Session.objects.filter(pk=key, expire_date__gt=now).values_list("session_data")
+)
 
 
 class SessionStore(db.SessionStore):
     def load(self) -> dict[str, Any]:
         if not is_signed(self.session_key):
-            return follow_merge(super().load())
+            for (data,) in SESSION_DATA.rows(key=self.session_key, now=timezone.now()):
+                return follow_merge(self.decode(data))
+            self._session_key = None
+            return {}
         try:
             owner = current_owner(SIGNER.unsign(self.session_key, max_age=settings.SESSION_COOKIE_AGE))
         except BadSignature:

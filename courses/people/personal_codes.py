@@ -15,6 +15,7 @@ from courses.classroom.classes import ALPHABET, normalize_code
 from courses.errors import Refused
 from courses.models import Learner, MergedLearner
 from courses.people import merging
+from k8sarch.database.prepared import Prepared
 
 DIGITS = str.maketrans(ALPHABET, "0123456789abcdefghijklmnopqrstuv")
 """Maps the symbols of a code to the digits that `int(text, 32)` expects."""
@@ -80,9 +81,12 @@ def find_learner(code: str) -> Learner | None:
     return None
 
 
+MERGED_INTO = Prepared(lambda owner: MergedLearner.objects.filter(pk=owner).values_list("into"))
+
+
 def current_owner(owner: str) -> str:
     """The learner that `owner` was merged into, or `owner` itself."""
-    return MergedLearner.objects.filter(pk=owner).values_list("into", flat=True).first() or owner
+    return next((into for (into,) in MERGED_INTO.rows(owner=owner)), owner)
 
 
 @transaction.atomic

@@ -34,6 +34,7 @@ ON_POSTGRESQL = [
     "tests/courses",
     "tests/gateway",
     "tests/test_access.py",
+    "tests/database",
     "tests/postgresql",
 ]
 STORY = "tests/test_stories.py::test_a_story_happens_as_it_is_told"

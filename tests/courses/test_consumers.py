@@ -7,14 +7,16 @@ from uuid import UUID
 import pytest
 from asgiref.sync import sync_to_async
 from channels.testing import WebsocketCommunicator
+from django.db import connection
 from django.test import Client
+from django.test.utils import CaptureQueriesContext
 
 from courses.classroom import classes
 from courses.learning import progress
 from courses.models import LessonProgress, Prediction, Step, TaskPass
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.models import SandboxRecord
-from tests.courses.sockets import close_code, open_socket, receive_kind
+from tests.courses.sockets import close_code, open_lesson, open_socket, receive_kind
 from tests.patience import PATIENCE
 from tests.refusals import allow_rows, refuse_rows
 
@@ -103,6 +105,27 @@ async def test_what_a_page_asks_waits_for_nothing_that_is_written(choice_lesson)
 
     assert answer["of"] == "machines/worker-1"
     await socket.disconnect()
+
+
+async def test_a_page_that_connects_again_writes_nothing_that_is_saved(choice_lesson):
+    """After a failover, a whole class connects at once."""
+    client, socket, _projection = await lesson_looked_at()
+    await socket.send_json_to({"do": "predict", "choice": "The pods move."})
+    await socket.send_json_to({"do": "inject", "fault": "power_off", "machine": "worker-1"})
+    while not (await receive_kind(socket, "frame")).get("verdict", {}).get("passed"):
+        pass
+    await socket.disconnect()
+    queries = CaptureQueriesContext(connection)  # of the thread that coroutines share
+
+    await sync_to_async(queries.__enter__)()
+    again, projection = await open_lesson(client, choice_lesson)
+    statements = await sync_to_async(lambda: [each["sql"] for each in queries])()
+    await sync_to_async(queries.__exit__)(None, None, None)
+
+    assert projection["verdict"]["passed"]
+    assert [sql for sql in statements if not sql.startswith("SELECT")] == []
+    assert len(statements) <= 8
+    await again.disconnect()
 
 
 async def test_a_verdict_is_shown_when_it_is_written_down_and_nothing_else_waits_for_that(choice_lesson):

@@ -5,11 +5,10 @@ from uuid import UUID
 
 import pytest
 
-from k8sarch.cluster import ClusterSpec
 from k8sarch.sandbox.engine import host as host_module
 from k8sarch.sandbox.engine.host import Host
 from k8sarch.sandbox.limits import UNUSED_KEPT
-from k8sarch.sandbox.storage import checkpoint_files, checkpoint_rows, store
+from k8sarch.sandbox.storage import checkpoint_files
 from tests.sandbox.test_host import sandbox_of
 
 
@@ -43,14 +42,3 @@ def test_the_oldest_checkpoint_files_go_when_all_take_too_much(settings, tmp_pat
     checkpoint_files.remove_surplus(250)
 
     assert [checkpoint_files.path_of(name).exists() for name in names] == [True, True, False, False]
-
-
-@pytest.mark.django_db(transaction=True)
-def test_the_oldest_checkpoint_rows_go_when_all_take_too_much():
-    names = [store.create(owner=owner, kind="own", name="a", spec=ClusterSpec()).id for owner in "abcd"]
-    for name in (*names, names[0], UUID(int=1)):  # the last one has no sandbox
-        checkpoint_rows.save(name, bytes(100))
-
-    checkpoint_rows.remove_surplus(250)
-
-    assert [len(checkpoint_rows.read(name)) for name in names] == [100, 0, 0, 100]

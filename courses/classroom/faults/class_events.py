@@ -11,6 +11,7 @@ from uuid import UUID
 
 from asgiref.sync import async_to_sync
 from django.contrib.auth.models import AnonymousUser, User
+from django.db.models import Exists, OuterRef
 from django.utils.translation import gettext as _
 
 from courses import notices
@@ -22,6 +23,7 @@ from courses.classroom.predictions.boards import lesson_of
 from courses.classroom.recording import sessions
 from courses.errors import Refused
 from courses.models import ClassFault, Classroom, FaultOutcome, Membership, Pace
+from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox import api as sandboxes
 
 CONSOLE_LIVE = ("head_event",)
@@ -78,12 +80,20 @@ def send(sandbox_ids: list[UUID], lesson: Lesson, class_fault: ClassFault | None
     )
 
 
+MEMBERS_WITH_FAULTS = Prepared(
+    lambda owner, lesson: Membership.objects.filter(
+        Exists(ClassFault.objects.filter(classroom=OuterRef("classroom"))),
+        learner=owner,
+        classroom__lesson=lesson,
+    )
+)
+
+
 def include(*, owner: str, lesson: Lesson) -> None:
     """Let a learner who comes late have the fault of the class too, at the same instant, and catch up.
     Nothing happens if their cluster has passed that instant.
     """
-    members = Membership.objects.filter(learner=owner, classroom__lesson=lesson.number)
-    for member in members.select_related("classroom"):
+    for member in MEMBERS_WITH_FAULTS.objects(owner=owner, lesson=lesson.number):
         class_fault = current_fault(member.classroom)
         session = sessions.running(member.classroom_id)
         if class_fault is None or session is None or class_fault.made < session.begun:

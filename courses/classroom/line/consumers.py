@@ -5,6 +5,7 @@ so a slow page gets only the latest state.
 """
 
 import asyncio
+import time
 from contextlib import suppress
 from typing import Any
 from urllib.parse import parse_qs
@@ -89,8 +90,10 @@ class ClassLineConsumer(PromptConsumer):
                 await self.close(code=GONE)
                 return
             await asyncio.sleep(LINE_PERIOD_SECONDS)
+            # The lines of a class look at the same time, so that they share what is read.
+            wait = LINE_LOOK_SECONDS - (time.monotonic() + self.class_id) % LINE_LOOK_SECONDS
             with suppress(TimeoutError):
-                await asyncio.wait_for(self.announced.wait(), LINE_LOOK_SECONDS)
+                await asyncio.wait_for(self.announced.wait(), wait)
 
     def is_at_home(self, membership: Membership) -> bool:
         """Whether this socket came to the process of that class. Another process would not see its

@@ -7,7 +7,6 @@ are hidden. At most one slot asks for something at a time: `LineState.asks` is i
 from dataclasses import dataclass
 from functools import cache
 
-from django.db.models import QuerySet
 from django.http import HttpRequest
 from django.template.loader import render_to_string
 from django.urls import reverse
@@ -35,6 +34,7 @@ from courses.models import (
     Pace,
     Spotlight,
 )
+from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.web.identity import known_owner
 
 SLOTS = ("spotlight", "offer", "fork", "said", "board", "fault", "pace", "hand")
@@ -42,6 +42,9 @@ SLOTS = ("spotlight", "offer", "fork", "said", "board", "fault", "pace", "hand")
 
 STAYS = (OfferKind.FORK, OfferKind.POINTER, OfferKind.SCENARIO)
 """Offers that lead to another page. Their sentence stays visible there until the learner closes it."""
+
+MEMBERSHIPS = Prepared(lambda owner: Membership.objects.filter(learner=owner).order_by("-joined")[:20])
+REMOVED_FROM = Prepared(lambda owner: Learner.objects.filter(pk=owner).values_list("removed_from"))
 
 
 @dataclass(frozen=True, slots=True)
@@ -168,16 +171,8 @@ class LineState:
 
 
 def membership_of(owner: str | None) -> Membership | None:
-    """The membership that the line is about, with its class: in the class that is being taught now, or else
-    the latest.
-    """
-    return _current_membership(owner, Membership.objects.select_related("classroom"))
-
-
-def _current_membership(owner: str | None, rows: QuerySet[Membership]) -> Membership | None:
-    if not owner:
-        return None
-    memberships = list(rows.filter(learner_id=owner).order_by("-joined")[:20])
+    """The membership that the line is about: in the class that is being taught now, or else the latest."""
+    memberships = MEMBERSHIPS.objects(owner=owner) if owner else []
     if len(memberships) < 2:
         return memberships[0] if memberships else None
     running = set(
@@ -192,7 +187,7 @@ def line_of(owner: str | None, page_lesson: str = "", since: int | None = None) 
     """The class line of this browser, or None without a class. It is current, or at least as new as notice
     number `since`.
     """
-    membership = _current_membership(owner, Membership.objects.all())
+    membership = membership_of(owner)
     if membership is None:
         return None
     state = STATES.of(membership.classroom_id, since)
@@ -283,8 +278,7 @@ def empty_part(name: str) -> str:
 
 def removed_from(owner: str | None) -> str:
     """The class from which an instructor removed this browser's learner, or ""."""
-    found = Learner.objects.filter(pk=owner).values_list("removed_from", flat=True) if owner else ()
-    return next(iter(found), "")
+    return next((name for (name,) in REMOVED_FROM.rows(owner=owner)), "") if owner else ""
 
 
 def removal_notice(owner: str | None) -> str:

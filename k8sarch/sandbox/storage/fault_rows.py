@@ -5,6 +5,7 @@ from uuid import UUID
 from django.db import transaction
 from django.db.models import Q
 
+from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.models import BranchRecord, SandboxRecord, ScheduledFaultRecord, TapeLine
 from k8sarch.sandbox.projection.turning_points import Named
 from k8sarch.sandbox.storage import store
@@ -29,8 +30,11 @@ def schedule(sandbox_ids: list[UUID], fault: ScheduledFault) -> None:
         )
 
 
+FAULT = Prepared(lambda sandbox: ScheduledFaultRecord.objects.filter(sandbox=sandbox))
+
+
 def fault_of(sandbox_id: UUID) -> ScheduledFault | None:
-    row = ScheduledFaultRecord.objects.filter(sandbox=sandbox_id).first()
+    row = FAULT.first(sandbox=sandbox_id)
     if row is None:
         return None
     named = tuple(Named(*each) for each in row.turning_points)

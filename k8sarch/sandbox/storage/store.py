@@ -1,4 +1,4 @@
-"""Reads and writes the rows of sandboxes. All functions are synchronous, and each is one transaction."""
+"""Reads and writes the rows of sandboxes. All functions are synchronous; each writes in one transaction."""
 
 from dataclasses import dataclass
 from typing import Any
@@ -6,13 +6,14 @@ from uuid import UUID
 
 from django.conf import settings
 from django.db import connection, transaction
-from django.db.models import Exists, Model, OuterRef, Sum
+from django.db.models import Count, Exists, Model, OuterRef, Sum
 from django.db.models.functions import Length
 from django.utils import timezone
 from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
 
 from k8sarch.cluster import ClusterSpec, Tape, release, spec_from
+from k8sarch.database.prepared import Prepared
 from k8sarch.homes.process import reload_elsewhere
 from k8sarch.sandbox.limits import (
     BRANCHES_PER_ATTEMPT,
@@ -31,6 +32,25 @@ from k8sarch.sandbox.watchdog import Place as StepPlace
 
 # Another process may have saved an instructor's speed that the sandbox in memory does not have yet.
 SPEED_UNLESS_HELD = "CASE WHEN held THEN speed ELSE %s END"
+
+RECORD = Prepared(lambda id: SandboxRecord.objects.filter(id=id))
+RECORD_OF = Prepared(
+    lambda owner, kind, lesson: SandboxRecord.objects.filter(owner=owner, kind=kind, lesson=lesson)
+)
+BRANCHES = Prepared(lambda sandbox, attempt: BranchRecord.objects.filter(sandbox=sandbox, attempt=attempt))
+BRANCH = Prepared(
+    lambda sandbox, attempt, letter: BranchRecord.objects.filter(
+        sandbox=sandbox, attempt=attempt, letter=letter, dropped=False
+    )
+)
+LINES = Prepared(lambda branch: TapeLine.objects.filter(branch=branch).values_list("at", "line"))
+COMMAND_COUNT = Prepared(
+    lambda owner: (
+        SandboxRecord.objects.filter(owner=owner).values("owner").annotate(count=Count("branches__lines"))
+    )
+)
+STUCK = Prepared(lambda sandbox: StuckStep.objects.filter(sandbox=sandbox))
+HELD = Prepared(lambda owner: SandboxRecord.objects.filter(owner=owner, held=True).values_list("lesson"))
 
 
 def sandbox_limit_text() -> str:
@@ -86,7 +106,7 @@ class SavedSandbox:
 
 def load(sandbox_id: UUID) -> SavedSandbox | None:
     """Load a sandbox; None if it does not exist."""
-    record = SandboxRecord.objects.filter(id=sandbox_id).first()
+    record = RECORD.first(id=sandbox_id)
     if record is None:
         return None
     spec = spec_from(record.spec)
@@ -124,13 +144,11 @@ def load(sandbox_id: UUID) -> SavedSandbox | None:
 def histories(record: SandboxRecord, attempt: int) -> list[tuple[BranchRecord, tuple[tuple[int, str], ...]]]:
     """Return the branches of an attempt, the oldest first and including dropped ones. Each comes with its
     commands, from the start of the cluster."""
-    lines: dict[int, tuple[tuple[int, str], ...]] = {}
-    found = []
-    for branch in BranchRecord.objects.filter(sandbox=record, attempt=attempt).select_related("parent"):
-        shared = lines[branch.parent_id][: branch.shared] if branch.parent_id else ()
-        lines[branch.id] = (*shared, *branch.lines.values_list("at", "line"))
-        found.append((branch, lines[branch.id]))
-    return found
+    found: dict[int, tuple[BranchRecord, tuple[tuple[int, str], ...]]] = {}
+    for branch in BRANCHES.objects(sandbox=record.id, attempt=attempt):
+        branch.parent, lines = found[branch.parent_id] if branch.parent_id else (None, ())
+        found[branch.id] = branch, (*lines[: branch.shared], *LINES.rows(branch=branch.id))
+    return list(found.values())
 
 
 def tape_of(sandbox_id: UUID, attempt: int, letter: str) -> Tape | None:
@@ -196,6 +214,8 @@ def has_room(owner: str | None) -> bool:
 
 def get_or_create(*, owner: str, kind: str, name: str, spec: ClusterSpec, lesson: str = "") -> SandboxRecord:
     """Return this person's sandbox for the home page or a lesson; create it if there is none."""
+    if (record := RECORD_OF.first(owner=owner, kind=kind, lesson=lesson)) is not None:
+        return record
     with transaction.atomic():
         record, is_new = SandboxRecord.objects.get_or_create(
             owner=owner,
@@ -209,8 +229,11 @@ def get_or_create(*, owner: str, kind: str, name: str, spec: ClusterSpec, lesson
 
 
 def branch_of(record: SandboxRecord, letter: str) -> BranchRecord:
-    """Return the branch with that letter in the current attempt."""
-    return BranchRecord.objects.get(sandbox=record, attempt=record.attempt, letter=letter, dropped=False)
+    """Return the branch with that letter in the current attempt. Raises DoesNotExist."""
+    branch = BRANCH.first(sandbox=record.id, attempt=record.attempt, letter=letter)
+    if branch is None:
+        raise BranchRecord.DoesNotExist
+    return branch
 
 
 def is_of_visitor(record: SandboxRecord) -> bool:
@@ -226,10 +249,9 @@ def commands_max(record: SandboxRecord) -> int:
 
 def has_all_commands(record: SandboxRecord) -> bool:
     """Whether the owner's clusters have as many commands as they may have."""
-    lines = TapeLine.objects.filter(branch__sandbox__owner=record.owner).order_by()
-    # Most owners have few sandboxes. For them, the limit is not queried.
-    has_many = lines[min(VISITOR_COMMANDS_MAX, MEMBER_COMMANDS_MAX) - 1 :].exists()
-    return has_many and lines[commands_max(record) - 1 :].exists()
+    ((_owner, count),) = COMMAND_COUNT.rows(owner=record.owner)
+    # Most owners have few commands. For them, the limit is not queried.
+    return count >= min(VISITOR_COMMANDS_MAX, MEMBER_COMMANDS_MAX) and count >= commands_max(record)
 
 
 def manifest_letters(record: SandboxRecord) -> int:
@@ -241,19 +263,13 @@ def manifest_letters(record: SandboxRecord) -> int:
 def append(sandbox_id: UUID, branch: Branch, at: int, line: str, *, is_new: bool = False) -> None:
     """Save one command at the end of `branch`. `is_new`: the branch starts with this command. When this
     returns, the command is on disk. Raises TooMany."""
-    with transaction.atomic():
-        record = SandboxRecord.objects.get(id=sandbox_id)
-        if has_all_commands(record):
-            raise TooMany(command_limit_text(commands_max(record)))
-        if len(line) > LINE_LETTERS_MAX and manifest_letters(record) + len(line) > MANIFESTS_LETTERS_MAX:
-            raise TooMany(manifest_limit_text())
+    record = RECORD.first(id=sandbox_id)
+    if record is None:
+        raise SandboxRecord.DoesNotExist
+    check_limits(record, line, is_new)
+    with transaction.atomic(savepoint=False):  # writer.py has one for each write
         if is_new:
             assert branch.parent is not None, "a new branch forks from another"
-            if (
-                BranchRecord.objects.filter(sandbox=record, attempt=record.attempt).count()
-                >= BRANCHES_PER_ATTEMPT
-            ):
-                raise TooMany(branch_limit_text())
             BranchRecord.objects.create(
                 sandbox=record,
                 attempt=record.attempt,
@@ -264,13 +280,23 @@ def append(sandbox_id: UUID, branch: Branch, at: int, line: str, *, is_new: bool
             )
         row = branch_of(record, branch.letter)
         TapeLine.objects.create(branch=row, place=len(branch.tape.lines), at=at, line=line)
-        row.end, row.digest = max(row.end, at), ""
-        row.save(update_fields=["end", "digest"])
-        record.position, record.branch = at, branch.letter
-        record.save(update_fields=["position", "branch", "used"])
+        end = {"end": max(row.end, at), "digest": "", "id": row.id}
+        update_each(BranchRecord, ("end", "digest"), ("id",), [end])
+        place = {"position": at, "branch": branch.letter, "used": timezone.now(), "id": sandbox_id}
+        update_each(SandboxRecord, ("position", "branch", "used"), ("id",), [place])
         if record.undone:  # the clock was stopped only because of that command
             record.undone, record.paused = "", False
             record.save(update_fields=["undone", "paused"])
+
+
+def check_limits(record: SandboxRecord, line: str, opens_branch: bool) -> None:
+    """Raise TooMany if the sandbox may not have this command."""
+    if has_all_commands(record):
+        raise TooMany(command_limit_text(commands_max(record)))
+    if len(line) > LINE_LETTERS_MAX and manifest_letters(record) + len(line) > MANIFESTS_LETTERS_MAX:
+        raise TooMany(manifest_limit_text())
+    if opens_branch and record.branches.filter(attempt=record.attempt).count() >= BRANCHES_PER_ATTEMPT:
+        raise TooMany(branch_limit_text())
 
 
 def undo_command(place: StepPlace) -> bool:
@@ -315,7 +341,7 @@ def has_gone_past(place: StepPlace) -> bool:
 def undo_stuck_command(sandbox_id: UUID) -> bool:
     """If the sandbox's previous process hung in a command, undo that command. Returns whether it did. The
     caller must hold the sandbox's lock."""
-    stuck = StuckStep.objects.filter(sandbox=sandbox_id).select_related("sandbox").first()
+    stuck = STUCK.first(sandbox=sandbox_id)
     if stuck is None:
         return False
     place = StepPlace(sandbox_id, stuck.branch, stuck.commands, stuck.at)
@@ -424,7 +450,11 @@ def update_each(
     wanted, where = ", ".join(columns[: len(values)]), " AND ".join(columns[len(values) :])
     prepared = [[field.get_db_prep_save(row[field.name], connection) for field in fields] for row in rows]
     with connection.cursor() as cursor:
-        cursor.executemany(f"UPDATE {quoted(model._meta.db_table)} SET {wanted} WHERE {where}", prepared)
+        statement = f"UPDATE {quoted(model._meta.db_table)} SET {wanted} WHERE {where}"
+        if len(prepared) == 1:  # psycopg would open a pipeline for it
+            cursor.execute(statement, prepared[0])
+        else:
+            cursor.executemany(statement, prepared)
 
 
 def drop_branch(sandbox_id: UUID, letter: str) -> None:
@@ -470,6 +500,8 @@ def _set_held(owners: list[str], lessons: list[str], **clock: bool | float) -> l
 
 def held_clocks(owners: list[str]) -> list[tuple[str, str]]:
     """Return (owner, lesson) for each of these people's sandboxes whose clock an instructor holds."""
+    if len(owners) == 1:  # for each socket of a lesson
+        return sorted((owners[0], lesson) for (lesson,) in HELD.rows(owner=owners[0]))
     rows = SandboxRecord.objects.filter(owner__in=owners, held=True)
     return list(rows.values_list("owner", "lesson").order_by("owner", "lesson"))
 

@@ -82,6 +82,8 @@ def resolve(then: asyncio.Future[None], refusal: Refusal | None) -> None:
 
 def write_together(writes: list[Write]) -> list[Refusal | None]:
     """Carry out all writes in one transaction. Returns for each why it was refused, or None."""
+    if len(writes) == 1:  # it needs no savepoint
+        return [writes[0].said_in.run(write_one, writes[0])]
     try:
         with transaction.atomic():
             refusals = [write.said_in.run(write_one, write) for write in writes]
@@ -93,7 +95,7 @@ def write_together(writes: list[Write]) -> list[Refusal | None]:
 
 
 def write_one(write: Write) -> Refusal | None:
-    """Carry out one write in a savepoint. Returns why it was refused, or None."""
+    """Carry out one write, completely or not at all. Returns why it was refused, or None."""
     try:
         with transaction.atomic():
             write.verb()

@@ -101,6 +101,12 @@ def say_ready() -> None:
         print(says, flush=True)
 
 
+def exit_at_once() -> None:
+    """Python would take seconds to free the clusters one by one, while other processes open them."""
+    logging.shutdown()
+    os._exit(0)
+
+
 def exit_after_error(task: asyncio.Task[None]) -> None:
     """Without these tasks a process would keep its lease but not do its work. So let others take over."""
     if not task.cancelled() and task.exception() is not None:

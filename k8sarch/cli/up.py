@@ -145,6 +145,8 @@ def run(arguments: list[str]) -> int:
     server.run()
     settings.ADDRESS_FILE.unlink(missing_ok=True)
     lock.close()
+    if door is not None and server.listening_addresses:
+        shared_site.exit_at_once()
     return 0 if server.listening_addresses else 1
 
 

@@ -17,7 +17,7 @@ from prometheus_client import Counter, Gauge
 
 from k8sarch.homes import leases, pipe
 from k8sarch.homes.leases import Look
-from k8sarch.homes.limits import DATABASE_THREADS, HOPS_MAX, LOOK_PERIOD, RETRY_PERIOD, TAKEOVER_WAIT_MAX
+from k8sarch.homes.limits import HOPS_MAX, LOOK_PERIOD, LOOKUPS_AT_ONCE, RETRY_PERIOD, TAKEOVER_WAIT_MAX
 from k8sarch.homes.models import Process
 from k8sarch.homes.own_homes import OwnHomes, Visitor
 from k8sarch.homes.pipe import Message, Pipe, Receive, Scope, Send
@@ -43,7 +43,7 @@ class Door:
         self.application, self.is_static = application, is_static
         self.identify: Callable[[Scope], Visitor] = import_string(settings.HOMES_IDENTIFY)
         self.own_homes = OwnHomes(self.identify)
-        self.turns = Turns(DATABASE_THREADS)
+        self.turns = Turns(LOOKUPS_AT_ONCE)
         self.pipes: dict[asyncio.Timeout, tuple[Process, float, str]] = {}  # → owner, since, type of scope
         process.on_look.append(self.break_dead_pipes)
         process.counts = self.count_sockets

@@ -13,11 +13,12 @@ from datetime import timedelta
 from typing import Any
 from uuid import UUID
 
-from django.db import IntegrityError, OperationalError, transaction
+from django.db import IntegrityError, OperationalError, connection, transaction
 from django.db.models import Count, Q, QuerySet
 from django.db.models.functions import Now
 
-from k8sarch.homes.limits import CLASS_LOAD, LEASE, LEASE_IF_REFUSING
+from k8sarch.database.prepared import Prepared
+from k8sarch.homes.limits import CLASS_LOAD, CLASS_OPENS_WITHIN, LEASE, LEASE_IF_REFUSING
 from k8sarch.homes.models import CLASS, Home, Process, SandboxLock
 
 # FOR KEY SHARE blocks a DELETE of the row, but not the UPDATE of a heartbeat. The timeout ends a transaction
@@ -26,15 +27,25 @@ FENCE = (
     "SELECT set_config('idle_in_transaction_session_timeout', %s, true) "
     "FROM homes_process WHERE id = %s FOR KEY SHARE"
 )
+# Takes a free lock, or else marks it as wanted if another process has it. Returns the holder.
+LOCK = (
+    "INSERT INTO homes_sandboxlock AS held (sandbox, process_id, is_wanted) VALUES (%s, %s, false) "
+    "ON CONFLICT (sandbox) DO UPDATE "
+    "SET is_wanted = held.is_wanted OR held.process_id <> excluded.process_id RETURNING process_id"
+)
+OWNER = Prepared(lambda key: Process.objects.filter(homes__key=key))
+RELEASES = Prepared(lambda: Process.objects.values_list("id", "release"))
+HOMES = Prepared(lambda me: Home.objects.filter(process=me).values_list("key"))
+LOCKS = Prepared(lambda me: SandboxLock.objects.filter(process=me).values_list("sandbox", "is_wanted"))
 
 
 class LeaseLost(OperationalError):
     """Another process has declared this one dead."""
 
 
-def fence(connection: Any, me: UUID) -> None:
+def fence(database: Any, me: UUID) -> None:
     """Lock the row of this process until the transaction ends. Raises LeaseLost if there is none."""
-    with connection.cursor() as cursor:
+    with database.cursor() as cursor:
         cursor.execute(FENCE, [f"{LEASE:.0f}s", me])
         if cursor.fetchone() is None:
             raise LeaseLost("another process has taken over from this one")
@@ -60,6 +71,11 @@ def register(name: str, address: str, release: str) -> UUID:
 def renew(me: UUID, **state: Any) -> None:
     """Extend the lease of a process, and save other fields of its row. Raises LeaseLost through the fence."""
     Process.objects.filter(id=me).update(until=from_now(LEASE), **state)
+
+
+def is_anybody_late() -> bool:
+    """Whether a process has missed a heartbeat, so that its lease may soon end."""
+    return Process.objects.filter(until__lt=from_now(LEASE - LEASE_IF_REFUSING)).exists()
 
 
 def take_over_expired(refusing: Iterable[UUID] = ()) -> list[str]:
@@ -97,9 +113,7 @@ class Look:
 
 def look(me: UUID) -> Look:
     return Look(
-        dict(Process.objects.values_list("id", "release")),
-        frozenset(Home.objects.filter(process=me).values_list("key", flat=True)),
-        dict(SandboxLock.objects.filter(process=me).values_list("sandbox", "is_wanted")),
+        dict(RELEASES.rows()), frozenset(key for (key,) in HOMES.rows(me=me)), dict(LOCKS.rows(me=me))
     )
 
 
@@ -109,8 +123,7 @@ def look(me: UUID) -> Look:
 def owner_of(key: str, me: UUID) -> Process | None:
     """Return the process that owns a home. A home without an owner gets one. Returns None if that is not
     possible right now."""
-    owners = Process.objects.filter(homes__key=key)
-    if (owner := owners.first()) is not None:
+    if (owner := OWNER.first(key=key)) is not None:
         return owner
     chosen = emptiest(me)
     if chosen is None:
@@ -119,7 +132,7 @@ def owner_of(key: str, me: UUID) -> Process | None:
         claim(chosen.id, key)
     except IntegrityError:  # the chosen process was taken over just now
         return None
-    return owners.first()
+    return OWNER.first(key=key)
 
 
 def claim(process_id: UUID, key: str) -> None:
@@ -134,14 +147,18 @@ def available() -> QuerySet[Process]:
 
 def emptiest(me: UUID) -> Process | None:
     """Choose the process for a new home. That is `me`, which saves a pipe, unless another one has a whole
-    class less to do."""
+    class less to do. A class that has just come counts three times, because its clusters are being opened. So
+    all processes share the classes of a dead one."""
+    is_class = Q(homes__key__startswith=CLASS)
+    is_new = is_class & Q(homes__claimed__gt=from_now(-CLASS_OPENS_WITHIN))
     candidates = available().annotate(
-        load=Count("homes") + (CLASS_LOAD - 1) * Count("homes", filter=Q(homes__key__startswith=CLASS))
+        load=Count("homes")
+        + (CLASS_LOAD - 1) * Count("homes", filter=is_class)
+        + 2 * CLASS_LOAD * Count("homes", filter=is_new)
     )
     return min(candidates, key=lambda each: each.load - (CLASS_LOAD - 1) * (each.id == me), default=None)
 
 
-@transaction.atomic
 def pass_on(me: UUID, key: str, sockets_max: int) -> str:
     """Give a home to the process with the fewest sockets. It must run the same release and have at most
     `sockets_max` sockets. Returns its name, or "" if there is no such process."""
@@ -165,11 +182,9 @@ def release(me: UUID, keys: Iterable[str]) -> None:
 def lock_sandbox(me: UUID, sandbox_id: UUID) -> bool:
     """Lock a sandbox for this process. If another process has it, ask that one to close it, and return
     False."""
-    SandboxLock.objects.bulk_create([SandboxLock(sandbox=sandbox_id, process_id=me)], ignore_conflicts=True)
-    if SandboxLock.objects.filter(sandbox=sandbox_id, process=me).exists():
-        return True
-    ask_to_close([sandbox_id], me)
-    return False
+    with connection.cursor() as cursor:
+        cursor.execute(LOCK, [sandbox_id, me])
+        return cursor.fetchone() == (me,)
 
 
 def unlock_sandbox(me: UUID, sandbox_id: UUID) -> None:

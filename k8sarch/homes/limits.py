@@ -16,11 +16,15 @@ TAKEOVER_WAIT_MAX = 20.0  # how long a request waits for a dead owner to be repl
 CONNECT_SECONDS_MAX = 2.0  # to another process or to Redis
 HOPS_MAX = 3  # a home can move while a request is on its way
 DATABASE_THREADS = 2  # that look up homes
+# Requests that wait for these threads. With fewer, the threads would be idle while the event loop is busy.
+LOOKUPS_AT_ONCE = 16
 
 CLASS_LOAD = 30  # a class counts as this many people when a new home is placed
-# Each learner has two sockets, so a process with this many is half full. With more, it passes a class on.
-SOCKETS_A_PROCESS = CLUSTERS_MAX
-PASS_ON_PERIOD = 10.0  # a process waits this long after it gets a class or passes one on
+CLASS_OPENS_WITHIN = 10.0
+# With more sockets a process passes a class on, because its death would keep too many people waiting. Each
+# learner has two, so by default these are 120 learners and their instructors.
+SOCKETS_A_PROCESS = CLUSTERS_MAX * 5 // 6
+PASS_ON_PERIOD = 10.0  # a process waits this long after it gets a class or passes some on
 # Without a request or a socket until a home is released. The recorded session of a class ends before that.
 HOME_IDLE_MAX = 1_000.0
 HOME_IDLE_MAX_LEAVING = 5.0  # the same in a process that is leaving; enough to go from one page to the next

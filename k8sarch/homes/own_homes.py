@@ -132,17 +132,21 @@ class OwnHomes:
             await process.ask(leases.release, process.me, idle)
 
     async def pass_on(self) -> None:
-        """If this process is more than half full, give its smallest class to one that has much less to do.
+        """If this process is busy, give its smallest classes to one that has much less to do.
         After some failures, one process could otherwise keep all classes while the others are idle."""
-        if time.monotonic() - self.moved < PASS_ON_PERIOD:
+        if time.monotonic() - self.moved < PASS_ON_PERIOD or process.is_taking_over():
             return
         sizes = Counter(visit.visitor.home for visit in self.sockets if visit.visitor.home.startswith(CLASS))
         count = sizes.total()  # visitors' sockets do not count, so visitors cannot make a class move
-        if count > SOCKETS_A_PROCESS:
-            self.moved = time.monotonic()
-            home, size = sizes.most_common()[-1]
-            if name := await process.ask(leases.pass_on, process.me, home, count - 2 * size):
-                log.info("The classes here have %d sockets, so %s now serves %s.", count, name, home)
+        given = 0  # sockets that the other processes have not counted yet
+        for home, size in reversed(sizes.most_common()):
+            if count <= SOCKETS_A_PROCESS:
+                return
+            name = await process.ask(leases.pass_on, process.me, home, count - 2 * size - given)
+            if not name:
+                return
+            log.info("The classes here have %d sockets, so %s now serves %s.", count, name, home)
+            self.moved, count, given = time.monotonic(), count - size, given + size
 
     async def recheck(self) -> None:
         """Close the sockets whose user has signed out, lost a right, or changed homes."""

@@ -44,7 +44,8 @@ HOMES = Gauge("k8sarch_homes", "Classes and people that this process owns")
 
 class ThisProcess:
     """`look` is what the database said last. `on_look` is called in the event loop with each new one, and
-    with the monotonic time at which its reading began. `counts` returns fields for its row."""
+    with the monotonic time at which its reading began. `counts` returns fields for its row.
+    `is_taking_over` says whether people wait for their clusters."""
 
     loop: asyncio.AbstractEventLoop
 
@@ -54,6 +55,7 @@ class ThisProcess:
         self.look = Look({}, frozenset(), {})
         self.on_look: list[Callable[[Look, float], None]] = []
         self.counts: Callable[[], dict[str, int]] = dict
+        self.is_taking_over: Callable[[], bool] = bool
         self.threads = ThreadPoolExecutor(DATABASE_THREADS, "homes")
         self.has_ended = threading.Event()
         self.loop_turned = 0.0  # monotonic
@@ -93,15 +95,16 @@ class ThisProcess:
             raise
 
     def beat(self) -> None:
-        """Renew the lease each second, and take over from processes that do not.
+        """Renew the lease each second, and take over from processes that do not. While one of them is late,
+        it looks more often.
 
         After a restart of the database all leases have ended. So a process judges others only when its own
         heartbeat has worked for a whole lease: by then, theirs could have, too.
         """
         connections["default"].takes_turns = False  # type: ignore[attr-defined]
         works_since = last = time.monotonic()
-        used = time.process_time()
-        while not self.has_ended.wait(HEARTBEAT_PERIOD):
+        used, is_late = time.process_time(), False
+        while not self.has_ended.wait(RETRY_PERIOD if is_late or self.refusing() else HEARTBEAT_PERIOD):
             self.loop.call_soon_threadsafe(self.note_turn)
             if time.monotonic() - self.loop_turned > LOOP_STANDS_MAX:
                 continue
@@ -112,11 +115,12 @@ class ThisProcess:
                 if now - last > LEASE / 2:
                     works_since = now
                 last, used = now, time.process_time()
-                refusing = [other for other, at in self.refusals.items() if now - at < LEASE]
-                for name in leases.take_over_expired(refusing) if now - works_since > LEASE else ():
+                is_late = now - works_since > LEASE and leases.is_anybody_late()
+                for name in leases.take_over_expired(self.refusing()) if is_late else ():
                     TAKEOVERS.inc()
                     log.warning("The lease of %s has ended. Its homes are free.", name)
             except DatabaseError as error:
+                is_late = False
                 HEARTBEAT_FAILURES.inc()
                 log.warning("The lease could not be renewed: %s", str(error).partition("\n")[0])
 
@@ -124,6 +128,11 @@ class ThisProcess:
         """Nothing listens at the address of that process, so it has probably ended."""
         living = {each: at for each, at in self.refusals.items() if each in self.look.releases}
         self.refusals = living | {other: time.monotonic()}
+
+    def refusing(self) -> list[UUID]:
+        """The other processes that have just refused a connection."""
+        since = time.monotonic() - LEASE
+        return [other for other, at in self.refusals.items() if at > since and other in self.look.releases]
 
     def note_turn(self) -> None:
         self.loop_turned = time.monotonic()
@@ -155,10 +164,6 @@ class ThisProcess:
             await asyncio.sleep(wait)
             wait = min(2 * wait, LOCK_RETRY_MAX)
         return True
-
-    async def unlock_sandbox(self, sandbox_id: UUID) -> None:
-        """Raises DatabaseError."""
-        await self.ask(leases.unlock_sandbox, self.me, sandbox_id)
 
 
 def exit_as_dead() -> None:

@@ -19,8 +19,10 @@ TICK_BUDGET_IN_TAKEOVER = 0.008
 # could always claim that its cluster is urgent.
 TAKEOVER_WITHIN = 30.0
 TAKEOVER_LASTS = 1.0  # a takeover continues while three pages have returned within this many real seconds
-DEFERRED_MAX = 10.0  # real seconds for which less urgent work waits for the end of a takeover
-OPENING_TURN = 0.25  # real seconds for which a sandbox is opened in a takeover before the next one has a turn
+DEFERRED_MAX = 20.0  # real seconds for which less urgent work waits for the end of a takeover
+# In a takeover, so many sandboxes are opened at once, each for so many real seconds without a break. With
+# ordinary slices, opening would get only a fifth of the time of a busy event loop.
+URGENT_OPENINGS, URGENT_SLICE = 4, 0.025
 LONG_SLICE = 0.05  # CPU seconds of a slice after which its sandbox rests: a single event can take that long
 RESTS = 4  # times the length of that slice: so one sandbox never takes more than a fifth of a core
 # A sandbox is busy for BUSY_KEPT real seconds after a long slice. All busy sandboxes also rest together, for
@@ -34,11 +36,13 @@ REPORT_AFTER = 10.0  # real seconds in one step after which the process counts a
 # Clusters that run in every tick; if there are more, the quiet ones take turns. A turn costs as much as a
 # third of a second of a quiet cluster, because the processor's caches have none of its data.
 CROWD = 10
-QUIET_TURN_MAX = 10  # in a crowd, a quiet cluster runs at least every tenth tick (half a second)
+QUIET_TURN_MAX = (
+    20  # in a crowd or a takeover, a quiet cluster runs at least once in so many ticks (a second)
+)
 FAST_FRAME_MAX = 4  # in a crowd, a fast cluster gets a frame at least every fourth tick
 QUIET_AFTER = 1.0  # real seconds after its last command until a cluster counts as quiet
 # In a crowd, turns get rarer after a command: the wait is this fraction of the time since the command.
-WAITS_AFTER_COMMAND = 1 / 3
+WAITS_AFTER_COMMAND = 1 / 2
 QUIET_LOOKS = 4  # in a crowd, the timers and the task of a quiet cluster are checked every fourth turn
 SOON_PERIOD = 1.0  # real seconds that minor changes may wait for others on the map
 ROUTINE_PERIOD = 2.0  # the same for rates and lease renewals; between them the page runs the clock by itself
@@ -164,9 +168,11 @@ CHECKPOINT_PERIOD = 30.0  # real seconds between two checkpoints of a sandbox, a
 # Work (branches.work_of) between them, which is done again after a crash: a minute of a quiet cluster. A
 # checkpoint is also a snapshot, so with this spacing a crowd needs no others.
 CHECKPOINT_WORK = SNAPSHOT_SPACING * 3 // 4
+# With more sandboxes than this, each gets its checkpoints sooner, because a takeover replays all of them.
+CHECKPOINTS_SOONER_FROM = 50
 CHECKPOINTS_A_SECOND = 4  # each takes 30 ms of computing
-# The newest changes, which a checkpoint has even if they are routine: five minutes of a quiet cluster.
-CHECKPOINT_ROUTINE_KEPT = 1_000
+# The newest changes, which a checkpoint has even if they are routine: a minute of a quiet cluster.
+CHECKPOINT_ROUTINE_KEPT = 250
 # all checkpoint files together: about 4,000 sandboxes; the oldest are deleted first
 CHECKPOINTS_BYTES_MAX = 2 * 1024 * 1024 * 1024
 # after a restart: microseconds to run at most, up to the last change that a page has shown

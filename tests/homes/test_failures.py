@@ -195,6 +195,8 @@ async def test_the_next_owner_starts_from_a_checkpoint(site):
     async with taught(site, owner=owner, door=door) as room:
         learner = await room.join()
         assert await learner.click()
+        await learner.stage.say({"do": "pace", "speed": 60})
+        await learner.stage.until(lambda: learner.stage.at > 180_000_000)  # less would be replayed
         owner.process.send_signal(signal.SIGINT)
         assert await ended(owner) == 0
         saved = site.postgresql.rows(SAVED, learner.sandbox)

@@ -172,3 +172,14 @@ def test_a_connection_that_the_database_has_ended_is_replaced_before_its_next_qu
     elsewhere(lambda: connection.cursor().execute("select pg_terminate_backend(%s, 60000)", [backend]))
 
     assert Process.objects.count() == 0
+
+
+def test_the_classes_of_a_dead_process_are_shared_by_a_busy_and_an_idle_one():
+    busy, idle = living("busy"), living("idle")
+    for number, owner in enumerate([busy] * 4 + [idle] * 2):
+        leases.claim(owner, f"class/{number}")
+    Home.objects.update(claimed=leases.from_now(-3600))
+
+    owners = [leases.owner_of(f"class/{number}", idle).name for number in range(10, 14)]
+
+    assert sorted(owners) == ["busy", "busy", "idle", "idle"]

@@ -516,6 +516,19 @@ async def test_a_checkpoint_can_be_opened_at_once_and_is_a_snapshot_too():
     assert (await SandboxRecord.objects.aget(id=record.id)).used == used  # a console follows that column
 
 
+@pytest.mark.parametrize(("seconds", "has_checkpoint"), [(10, False), (120, True)])
+async def test_a_sandbox_is_handed_over_without_a_checkpoint_if_replaying_is_quicker(seconds, has_checkpoint):
+    sandbox = await host.open((await sandbox_of("a")).id)
+    host.worker.run_folding(sandbox, sandbox.cluster.now + seconds * 1_000_000)
+    left = sandbox.cluster.now, sandbox.cluster.digest
+
+    await host.unload(sandbox.id, is_wanted=True)
+    again = await host.open(sandbox.id)
+
+    assert bool(await sync_to_async(checkpoints.shelf().read)(sandbox.id)) == has_checkpoint
+    assert (again.cluster.now, again.cluster.digest) == left
+
+
 async def test_a_sandbox_that_has_stopped_gets_no_checkpoint():
     sandbox = await host.open((await sandbox_of("a")).id)
     sandbox.stopped = "in the middle of an event"
@@ -548,6 +561,7 @@ async def test_other_work_waits_while_the_clusters_of_a_dead_server_are_opened()
     host.takeover_ends = 0.0
     assert not host.is_awaited(records[0].id, since=1)  # any page can say that
     host.expect_takeover()
+    host.urgent_slices = host.one_slice
     async with host.one_slice:  # so neither can be finished
         opening = asyncio.gather(*(host.open(record.id, since=1) for record in records))
         while len(host.opening) < 2:

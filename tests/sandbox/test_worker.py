@@ -488,7 +488,35 @@ def test_in_a_crowd_a_cluster_has_fewer_and_fewer_turns_after_its_command():
             crowd[0].waited = 0.0
             ticks.append(tick)
 
-    assert ticks == [1, 2, 3, 5, 8, 10, 15, 20, 30, 40]
+    assert ticks == [1, 2, 4, 8, 10, 20, 30, 40]
+
+
+def test_in_a_takeover_a_quiet_cluster_has_one_turn_a_second_and_takes_no_snapshot():
+    worker, sandbox = opened()
+    sandbox.viewers, worker.is_taking_over = 1, True
+    worker.run_folding(sandbox, sandbox.cluster.now + seconds(120))
+    sandbox.playback.target = sandbox.cluster.now + seconds(1)  # it is behind
+
+    assert sum(len(worker.whose_turn(0.05, time.perf_counter())) for _ in range(40)) == 2
+    assert not worker.wants_snapshot(sandbox)
+    worker.is_taking_over = False
+    assert worker.wants_snapshot(sandbox)
+
+
+def test_routine_messages_are_left_out_unless_a_viewer_gets_them():
+    frames, recorded, digests = {}, {}, set()
+    for has_chatter in (True, False):
+        worker, sandbox = opened()
+        sandbox.viewers, sandbox.output.has_chatter = 1, has_chatter
+        frame_of(sandbox, 0.0)
+        act(worker, sandbox, "kubectl scale deployment web --replicas=4 -n shop")
+        worker.run_folding(sandbox, sandbox.cluster.now + seconds(2))
+        recorded[has_chatter] = len(sandbox.cluster.world.wire)
+        frames[has_chatter] = frame_of(sandbox, 1.0)
+        digests.add(sandbox.cluster.digest)
+
+    assert frames[False]["messages"] == frames[True]["messages"] != []
+    assert recorded[False] < recorded[True] and len(digests) == 1
 
 
 def test_in_a_crowd_every_fast_cluster_gets_frames_and_a_quiet_one_makes_up_for_a_missed_turn():

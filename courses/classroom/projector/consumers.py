@@ -74,6 +74,7 @@ def render_content(
 class SpotlightConsumer(SandboxConsumer):
     """Shows the cluster in the spotlight, read-only, until the spotlight ends."""
 
+    channel_layer_alias = "default"
     shown: int | None = None  # the spotlight that this socket shows
 
     async def sandbox_and_right(self) -> tuple[UUID, str]:

@@ -93,6 +93,10 @@ class Calm:
         self.catch_up()
         self.show()
 
+    @property
+    def is_recorded(self) -> bool:
+        return self.world.wire is not None and self.world.records_calm
+
     # Called by the world
 
     def catch_up(self) -> None:
@@ -102,7 +106,7 @@ class Calm:
             timer.since = now - (now - self.began) % raft.HEARTBEAT_PERIOD
             timer.due = self.next_beat = timer.since + raft.HEARTBEAT_PERIOD
             self.last_sent = max(self.last_sent, (timer.since, timer.because))
-            if self.world.wire is not None:
+            if self.is_recorded:
                 self.record_heartbeats(timer.since, timer.because)
         sent, because = self.last_sent
         for follower in self.followers.values():
@@ -114,7 +118,7 @@ class Calm:
 
     def show(self) -> None:
         """While messages are recorded, catch up at every heartbeat, so that each gets its place."""
-        if self.world.wire is not None and not self.is_shown:
+        if self.is_recorded and not self.is_shown:
             self.is_shown = True
             self.world.agenda.enter_for_viewer(self.next_beat, self, self.beat_due)
 
@@ -153,7 +157,7 @@ class Calm:
                 return False
         raft.begin_round(state, asked_by, number)
         self.last_sent = max(self.last_sent, (world.now, world.because))
-        if world.wire is not None:
+        if self.is_recorded:
             self.record_heartbeats(world.now, world.because)
         world.enter(self.round_trip, leader, leader.round_answered, (state.term, state.round), world.because)
         return True
@@ -164,7 +168,7 @@ class Calm:
         follower, world = self.followers[sender], self.world
         if not reply.accepted or reply.index > follower.progress.match:
             return False
-        if world.wire is not None:
+        if self.is_recorded:
             arrival = world.now + follower.latency
             world.wire.append((world.now, arrival, sender, self.state.me, reply, "done", world.because))
         return True

@@ -75,6 +75,7 @@ class World:
         "rounds",
         "revisions",
         "wire",
+        "records_calm",
         "routes",
         "held",
         "calm",
@@ -102,6 +103,7 @@ class World:
         # Messages that arrived or were lost, recorded only while a viewer needs them: (sent, arrived, sender,
         # to, message, done | refused | lost, because)
         self.wire: list[tuple] | None = None
+        self.records_calm = True  # `wire` also gets the messages of `calm`, which cost events
         self.routes: dict[tuple, Route] = {}  # (sender, to, via) → route, cached
         # (sender, to) → messages that an open connection retransmits when its route works again
         self.held: dict[tuple[str, str], list[tuple]] = {}
@@ -379,7 +381,7 @@ class World:
     # Pickling: without recorded messages and cached routes
 
     def __getstate__(self) -> tuple[None, dict]:
-        return None, attributes_of(self) | {"wire": None, "routes": {}}
+        return None, attributes_of(self) | {"wire": None, "records_calm": True, "routes": {}}
 
 
 __all__ = ["DEAD", "FROZEN", "RUNNING", "World"]

@@ -138,7 +138,7 @@ class ComponentViews:
             output.messages = None
         elif output.messages is None or output.messages.cluster is not sandbox.cluster:
             output.messages = Ring(sandbox.cluster, sandbox.branch)
-            sandbox.cluster.world.wire = []
+            sandbox.cluster.world.wire, sandbox.cluster.world.records_calm = [], True
 
 
 def needs_messages(look: Look) -> bool:

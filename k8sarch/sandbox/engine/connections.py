@@ -79,8 +79,14 @@ class Connections:
 
     def add_frame(self, sandbox_id: UUID, frame: Message, now: float) -> None:
         """Put a frame into the stream. `send_frames` sends it when it is due."""
-        levels = {connection.level for connection in self.of(sandbox_id)}
-        self.streams[sandbox_id].add(frame, now, levels)
+        self.streams[sandbox_id].add(frame, now, self.levels_of(sandbox_id))
+
+    def levels_of(self, sandbox_id: UUID) -> set[str]:
+        return {connection.level for connection in self.of(sandbox_id)}
+
+    def with_due_frames(self, now: float) -> list[UUID]:
+        """The sandboxes for which `send_frames` has something to do."""
+        return [sandbox_id for sandbox_id, streams in self.streams.items() if streams.due_at <= now]
 
     async def send_frames(self, sandbox_id: UUID, now: float) -> None:
         """Send what is due to the connections of each level."""

@@ -1,6 +1,6 @@
 """Closes the sandboxes that another process wants, and unlocks those that are no longer in memory.
 
-The other process then opens them from their checkpoints. See `SandboxLock`.
+The other process then opens them from their checkpoints and tapes. See `SandboxLock`.
 """
 
 from contextlib import suppress
@@ -8,9 +8,10 @@ from uuid import UUID
 
 from django.db import DatabaseError
 
-from k8sarch.homes.leases import Look
+from k8sarch.homes.leases import Look, unlock_sandbox
 from k8sarch.homes.process import process
 from k8sarch.sandbox.engine.host import Host
+from k8sarch.sandbox.storage.writer import writing
 
 under_way: set[UUID] = set()
 
@@ -24,6 +25,7 @@ def on_look(host: Host, look: Look, _begun: float) -> None:
 
 async def hand_over(host: Host, sandbox_id: UUID, is_wanted: bool) -> None:
     """After a failure of the database, the next look tries again."""
+    host.wanted += is_wanted
     try:
         with suppress(DatabaseError):
             async with host.first_opening:  # which may lock a sandbox to undo its last command
@@ -31,8 +33,9 @@ async def hand_over(host: Host, sandbox_id: UUID, is_wanted: bool) -> None:
             async with host.lock_of(sandbox_id):
                 if is_wanted and sandbox_id in host.worker.sandboxes:
                     await host.disconnect_all(sandbox_id)
-                    await host.unload(sandbox_id)
+                    await host.unload(sandbox_id, is_wanted=True)
                 if sandbox_id not in host.worker.sandboxes and sandbox_id not in host.unloading:
-                    await process.unlock_sandbox(sandbox_id)
+                    await writing.written(unlock_sandbox, process.me, sandbox_id)
     finally:
+        host.wanted -= is_wanted
         under_way.discard(sandbox_id)

@@ -27,7 +27,7 @@ from k8sarch.homes.process import process
 from k8sarch.sandbox.engine import collector, travel_requests
 from k8sarch.sandbox.engine.collector import Collector
 from k8sarch.sandbox.engine.component_views import ComponentViews
-from k8sarch.sandbox.engine.connection import Connection
+from k8sarch.sandbox.engine.connection import CLOSER, Connection
 from k8sarch.sandbox.engine.connections import Connections
 from k8sarch.sandbox.engine.frames import branches_of, comparison_of, projection_of
 from k8sarch.sandbox.engine.guard import STOPPED, Broken, guarded
@@ -45,7 +45,6 @@ from k8sarch.sandbox.limits import (
     DISMANTLED_AFTER,
     FRAME_PERIOD,
     IDLE_MAX,
-    OPENING_TURN,
     PLACE_KEPT,
     SANDBOXES_ALIVE_MAX,
     SLICE,
@@ -57,6 +56,8 @@ from k8sarch.sandbox.limits import (
     TICK_BUDGET_IN_TAKEOVER,
     UNUSED_KEPT,
     UNUSED_MAX,
+    URGENT_OPENINGS,
+    URGENT_SLICE,
 )
 from k8sarch.sandbox.meter import COMMANDS, LATENESS, meter
 from k8sarch.sandbox.requests import DropBranch, Go, Live, Look, RequestError, Travel, encoded
@@ -99,6 +100,7 @@ class Host:
         self.opening: set[UUID] = set()  # sandboxes that are being opened, which takes a while
         self.awaited = 0  # how many of them were in use until their server ended
         self.awaited_at: deque[float] = deque([float("-inf")] * 3, 3)  # when the last ones began (real clock)
+        self.wanted = 0  # sandboxes that another process waits for
         self.unloading: set[UUID] = set()  # sandboxes that are closed, but not saved yet
         self.aside: set[asyncio.Task] = set()  # see run_aside()
         self.on_tick: list[Callable[[], None]] = []  # called after each tick of the clock
@@ -121,6 +123,7 @@ class Host:
         self.first_opening, self.one_fault = asyncio.Lock(), asyncio.Lock()
         self.one_moment = Turns(1)
         self.one_slice = asyncio.Lock()  # see in_slices()
+        self.urgent_slices = asyncio.Semaphore(URGENT_OPENINGS)
         self.opening, self.queue, self.aside = set(), Queue(), set()
         self.visitors: dict[Connection, tuple[UUID, str]] = {}  # those in no class -> sandbox, network
         self.verdicts.forget_loop()
@@ -269,9 +272,11 @@ class Host:
 
     @property
     def is_taking_over(self) -> bool:
-        """Whether several members wait for their clusters. Then other work should wait, if it can."""
+        """Whether several members wait for their clusters, here or in the process that gets them from here.
+        Then other work should wait, if it can."""
         now = time.monotonic()
-        return now < self.takeover_ends and (self.awaited > 1 or now - self.awaited_at[0] < TAKEOVER_LASTS)
+        are_coming = self.awaited > 1 or now - self.awaited_at[0] < TAKEOVER_LASTS
+        return (now < self.takeover_ends and are_coming) or self.wanted > 2
 
     async def after_takeover(self) -> None:
         """Wait until `is_taking_over` is false, for DEFERRED_MAX seconds at most."""
@@ -281,22 +286,19 @@ class Host:
 
     async def in_slices(self, steps: Generator[None, None, Result], *, is_urgent: bool = False) -> Result:
         """Run `steps` in slices, and return the result. If several sandboxes are opened at once, they take
-        turns, so other work waits for one slice at most. An urgent turn has many slices: otherwise a whole
-        class would wait until its last cluster is open."""
+        turns, so other work waits for one slice at most. In a takeover, urgent ones get more and longer
+        slices."""
         while True:
-            async with self.one_slice:
-                turn_ends = time.perf_counter() + (OPENING_TURN if is_urgent and self.is_taking_over else 0)
-                while True:
-                    ends = time.perf_counter() + SLICE
-                    try:
+            hurries = is_urgent and self.is_taking_over
+            async with self.urgent_slices if hurries else self.one_slice:
+                ends = time.perf_counter() + (URGENT_SLICE if hurries else SLICE)
+                try:
+                    next(steps)
+                    while time.perf_counter() < ends:
                         next(steps)
-                        while time.perf_counter() < ends:
-                            next(steps)
-                    except StopIteration as end:
-                        return end.value
-                    await asyncio.sleep(0 if is_urgent else SLICE)  # time for other work
-                    if time.perf_counter() >= turn_ends:
-                        break
+                except StopIteration as end:
+                    return end.value
+                await asyncio.sleep(0 if is_urgent else SLICE)  # time for other work
 
     async def start_watchdog(self) -> None:
         """Start the watchdog before the first sandbox is opened. If the last process died while it carried
@@ -357,18 +359,20 @@ class Host:
             if sandbox_id in self.left:  # nobody joined while another one was being saved
                 await self.unload(sandbox_id)
 
-    async def unload(self, sandbox_id: UUID) -> None:
-        """Save the position of the sandbox and a checkpoint, and free its memory."""
-        sandbox = self.worker.close(sandbox_id)
+    async def unload(self, sandbox_id: UUID, *, is_wanted: bool = False) -> None:
+        """Save the position of the sandbox and a checkpoint, and free its memory. `is_wanted`: another
+        process waits for it, and the caller holds its lock."""
+        sandbox, last = self.worker.close(sandbox_id), self.saver.checkpoints.get(sandbox_id)
         self.forget_parts(sandbox_id)
         if sandbox is not None and not sandbox.stopped:
             self.unloading.add(sandbox_id)
             try:
-                await self.saver.save_places([sandbox])
-                await self.saver.write_checkpoint(sandbox)
+                await (
+                    self.saver.save_wanted(sandbox, last) if is_wanted else self.saver.save_closed(sandbox)
+                )
             finally:
                 self.unloading.discard(sandbox_id)
-            if not sandbox.is_moving:
+            if not sandbox.is_moving and not process.is_leaving:
                 self.dismantle(sandbox)
 
     async def forget(self, sandbox_id: UUID) -> None:
@@ -446,6 +450,12 @@ class Host:
         with reasoning(sandbox):
             text = self.views.open(sandbox, connection, look)
         await connection.send(text)
+
+    async def attend(self, sandbox_id: UUID, connection: Connection, level: str) -> None:
+        """Change the level of detail of a connection."""
+        if level == CLOSER and sandbox_id in self.worker.sandboxes:
+            self.worker.sandboxes[sandbox_id].output.has_chatter = True  # a paused cluster has no next frame
+        await self.connections.attend(sandbox_id, connection, level)
 
     async def because(self, sandbox_id: UUID, of: str) -> dict[str, Any]:
         """Explain the state of something. Raises RequestError."""
@@ -675,6 +685,7 @@ class Host:
         sandbox = self.worker.sandboxes.get(sandbox_id)
         if sandbox is None:  # deleted in the meantime
             return
+        sandbox.output.has_chatter = CLOSER in self.connections.levels_of(sandbox_id)
         notices, sandbox.output.notices = sandbox.output.notices, []
         await self.connections.send_notices(sandbox_id, notices, now)
         if judged is not None:
@@ -738,7 +749,8 @@ class Host:
             now = time.monotonic()
             meter.note("late", now - due)
             LATENESS.observe(now - due)
-            budget = TICK_BUDGET_IN_TAKEOVER if self.is_taking_over else TICK_BUDGET - self.views.spent
+            self.worker.is_taking_over = self.is_taking_over
+            budget = TICK_BUDGET_IN_TAKEOVER if self.worker.is_taking_over else TICK_BUDGET - self.views.spent
             for sent in self.worker.ticking(now - last, budget):
                 if sent is not None:
                     await self.show(*sent, now)
@@ -750,20 +762,25 @@ class Host:
                 listener()
             last = now
             meter.note("tick", time.monotonic() - now)
-            for sandbox_id in list(self.connections.streams):
+            for sandbox_id in self.connections.with_due_frames(now):
                 await self.connections.send_frames(sandbox_id, now)
             await self.show_views()
             if now - last_second >= CLOCK_PERIOD:
                 last_second = now
                 await self.each_second(now)
+        self.worker.is_taking_over = False
         await self.saver.finish()
         await self.saver.save_clocks()
         await self.unload_idle()
-        self.collector.collect(self.worker.closed, is_calm=True)
+        if not process.is_leaving:
+            self.collector.collect(self.worker.closed, is_calm=True)
 
     async def each_second(self, now: float) -> None:
         meter.say()
-        self.collector.collect(self.worker.closed, is_calm=False)
+        if self.is_taking_over or process.is_leaving:  # a full collection would take seconds
+            collector.freeze()
+        else:
+            self.collector.collect(self.worker.closed, is_calm=False)
         await self.connections.close_silent(now)
         await self.call_waiting()
         await self.saver.begin(self.unload_idle)

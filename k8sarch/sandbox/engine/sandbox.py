@@ -37,6 +37,7 @@ class Output:
     turning_points_from: tuple = ()  # the recorded ones, the newest of them, and those that the lesson names
     next_turning_point: float = 0.0  # the instant of the next one that only needs time to pass
     failures: list[Change] = field(default_factory=list)  # failed requests since the last frame
+    has_chatter: bool = True  # a viewer gets the routine messages, too
     messages: Ring | None = None  # between components, while a view shows them
     # running commands: number of the change -> request ID
     kubectl: dict[int, str] = field(default_factory=dict)

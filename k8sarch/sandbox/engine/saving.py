@@ -19,12 +19,14 @@ from k8sarch.sandbox.limits import (
     CHECKPOINT_PERIOD,
     CHECKPOINT_WORK,
     CHECKPOINTS_A_SECOND,
+    CHECKPOINTS_SOONER_FROM,
     CLOCKS_SAVED,
     CLOCKS_WAIT_MAX,
     SNAPSHOTS_PACKED,
 )
 from k8sarch.sandbox.meter import meter
 from k8sarch.sandbox.storage import checkpoints, store
+from k8sarch.sandbox.storage.writer import writing
 from k8sarch.sandbox.timeline.branches import work_of
 from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, World
 
@@ -51,12 +53,12 @@ def checkpointed(sandbox: Sandbox) -> Checkpointed:
     )
 
 
-def is_outdated(last: Checkpointed, sandbox: Sandbox) -> bool:
-    """Whether a new checkpoint is worth its computing: much has happened since the last one, or that one does
+def is_outdated(last: Checkpointed, sandbox: Sandbox, work: float = CHECKPOINT_WORK) -> bool:
+    """Whether a new checkpoint is worth its computing: `work` was done since the last one, or that one does
     not lead to the position of the sandbox."""
     here = checkpointed(sandbox)
     is_on_the_way = last[1:3] == here[1:3] and last.at <= here.at
-    return last.at != here.at and (not is_on_the_way or here.work - last.work >= CHECKPOINT_WORK)
+    return last.at != here.at and (not is_on_the_way or here.work - last.work >= work)
 
 
 class Saver:
@@ -88,6 +90,19 @@ class Saver:
 
     def closed(self, sandbox_id: UUID) -> None:
         self.checkpoints.pop(sandbox_id, None)
+
+    async def save_closed(self, sandbox: Sandbox) -> None:
+        await self.save_places([sandbox])
+        await self.write_checkpoint(sandbox)
+
+    async def save_wanted(self, sandbox: Sandbox, last: Checkpointed | None) -> None:
+        """Save a closed sandbox that another process waits for, usually with a whole class. Their positions
+        share a transaction. If the `last` checkpoint is recent, replaying is quicker than writing another."""
+        async with self.one_write:  # an earlier position must not be written after this one
+            pass
+        await writing.written(store.remember_places, {sandbox.id: place_of(sandbox)})
+        if last is None or is_outdated(last, sandbox):
+            await self.write_checkpoint(sandbox)
 
     async def begin(self, unload_idle: Callable[[], Awaitable[None]]) -> None:
         """Save everything in a separate task, unless the last one still runs. It ends with `unload_idle`."""
@@ -156,12 +171,14 @@ class Saver:
     async def save_checkpoints(self) -> None:
         """Write checkpoints for the sandboxes that have waited longest, if any are due."""
         now, sandboxes = time.monotonic(), self.worker.sandboxes
+        crowding = max(1, len(sandboxes) / CHECKPOINTS_SOONER_FROM) if settings.HAS_HOMES else 1
+        work = CHECKPOINT_WORK / crowding
         waiting = [
             (last.clock, sandbox_id)
             for sandbox_id, last in self.checkpoints.items()
             if now - last.clock >= CHECKPOINT_PERIOD
             and sandbox_id in sandboxes
-            and is_outdated(last, sandboxes[sandbox_id])
+            and is_outdated(last, sandboxes[sandbox_id], work)
             and not (sandboxes[sandbox_id].stopped or self.worker.rests(sandboxes[sandbox_id]))
         ]
         for _clock, sandbox_id in sorted(waiting)[:CHECKPOINTS_A_SECOND]:

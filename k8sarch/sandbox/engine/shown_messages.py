@@ -36,6 +36,7 @@ def messages_shown(sandbox) -> tuple[list[list], list[list]]:
         world.wire = None
         return [], []
     wire, world.wire = world.wire or [], []
+    world.records_calm = sandbox.output.has_chatter or sandbox.output.messages is not None
     if sandbox.output.messages is not None:
         sandbox.output.messages.take(wire)
     if is_fast:
@@ -44,9 +45,11 @@ def messages_shown(sandbox) -> tuple[list[list], list[list]]:
     failed = [found for each in failures if (found := failed_request(each, sandbox.projection.tables))]
     shown: list[list] = []
     chatter: list[list] = []
-    raft = 0
+    raft, has_chatter = 0, sandbox.output.has_chatter
     for sent, arrives, sender, to, message, outcome, _ in wire:
         shape = SHAPES.get(type(message).__name__)
+        if not has_chatter and outcome == "done" and is_routine(shape or "raft", message):
+            continue
         if shape is None and raft >= RAFT_MAX and outcome == "done":
             continue  # probably another Raft message, and there are enough of them
         if not all(each in components or each.startswith(WORKSTATION) for each in (sender, to)):

@@ -12,6 +12,7 @@ import time
 from collections import deque
 from collections.abc import Collection
 from dataclasses import dataclass, field
+from math import inf
 from typing import Any, NamedTuple
 
 import orjson
@@ -126,6 +127,7 @@ class Streams:
         """Start a new stream: later frames do not build on earlier ones."""
         self.id = secrets.token_urlsafe(6)
         self.pending = {level: Pending() for level in LEVELS}
+        self.due_at = inf  # real clock; no frame is due before it
         self.kept: deque[Kept] = deque()
         self.kept_rows = 0
         self.state: dict[str, Any] = {}
@@ -163,19 +165,27 @@ class Streams:
             self.pending[MAP].add(frame, 0.0 if is_other else waiting_time(frame, quiet))
         if HIDDEN in levels:
             self.pending[HIDDEN].add({**frame, "messages": []}, HIDDEN_PERIOD)
+        self.note_due()
+
+    def note_due(self) -> None:
+        waiting = [each.sent_at + each.wait for each in self.pending.values() if each.frame is not None]
+        self.due_at = min(waiting, default=inf)
 
     def hurry(self) -> None:
         """Make the pending frames due now, because a notice follows that must not overtake them."""
         for pending in self.pending.values():
             pending.wait = 0.0
+        self.note_due()
 
     def due(self, now: float) -> list[tuple[str, Frame]]:
         """Return the levels whose frame is due, with the frame."""
-        return [
+        frames = [
             (level, self.stamped(pending.take(now), now))
             for level, pending in self.pending.items()
             if pending.frame is not None and now - pending.sent_at >= pending.wait
         ]
+        self.note_due()
+        return frames
 
     def keep(self, frame: Frame, now: float) -> None:
         """Keep the frame for pages that reconnect, for KEPT_SECONDS and up to KEPT_ROWS_MAX rows. These pages

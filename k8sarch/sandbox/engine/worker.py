@@ -68,6 +68,7 @@ class Worker:
         self.turn = self.ticks = 0
         self.closed = 0  # closed sandboxes that are still in memory
         self.moving = 0  # sandboxes whose clocks may run
+        self.is_taking_over = False  # people wait for their clusters, so the running ones do the least
         self.shares = 1  # every quiet sandbox has a turn once in so many ticks
         self.busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes rest
         self.replayed: dict[UUID, float] = {}  # real clock at which older history was last replayed
@@ -381,13 +382,15 @@ class Worker:
         self.ticks += 1
         self.moving = sum(sandbox.is_moving for sandbox in self.sandboxes.values())
         self.shares = min(QUIET_TURN_MAX, -(-self.moving // CROWD)) or 1
+        if self.is_taking_over:
+            self.shares = QUIET_TURN_MAX
         turns = []
         for place, sandbox in enumerate(self.sandboxes.values()):
             sandbox.waited += real_seconds
             age = now - sandbox.acted_at
             is_in_use = age <= QUIET_AFTER and sandbox.waited >= WAITS_AFTER_COMMAND * age
             is_due = (place + self.ticks) % self.shares == 0
-            if is_due or is_in_use or not sandbox.is_calm or sandbox.is_behind:
+            if is_due or is_in_use or not sandbox.is_calm or (sandbox.is_behind and not self.is_taking_over):
                 turns.append(sandbox)
         return turns
 
@@ -523,10 +526,14 @@ class Worker:
             self.run_guarded(sandbox, self.look_ahead, sandbox, ends)
         elif self.is_late(sandbox):
             self.run_guarded(sandbox, self.catch_up_with_class, sandbox, ends)
-        elif timeline.branch.snapshots.wants(timeline.cluster, self.moving <= SNAPSHOTS_DENSE_UP_TO):
+        elif self.wants_snapshot(sandbox):
             self.run_guarded(sandbox, self.take_snapshot, sandbox)
         else:
             self.run_guarded(sandbox, self.advance, sandbox, ends)
+
+    def wants_snapshot(self, sandbox: Sandbox) -> bool:
+        is_dense = self.moving <= SNAPSHOTS_DENSE_UP_TO
+        return not self.is_taking_over and sandbox.branch.snapshots.wants(sandbox.cluster, is_dense)
 
     def travel(self, sandbox: Sandbox, ends: float) -> None:
         journey = sandbox.timeline.journey

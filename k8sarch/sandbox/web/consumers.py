@@ -101,6 +101,7 @@ def is_seen(text: str | None) -> bool:
 class SandboxConsumer(PromptConsumer):
     """One page of a sandbox. `right` says whether it may control the sandbox or only watch."""
 
+    channel_layer_alias = ""  # no layer: frames are sent directly, and each channel slows the others down
     right = WATCH
     is_copy = False  # a helper's copy of somebody's cluster
     sandbox_id: UUID | None = None
@@ -244,7 +245,7 @@ class SandboxConsumer(PromptConsumer):
                 if self.connection.acknowledge(number):
                     await self.show_afresh()
             case Attend(level):
-                await host.connections.attend(self.sandbox_id, self.connection, level)
+                await host.attend(self.sandbox_id, self.connection, level)
             case Act(command, request_id):
                 await host.act(self.sandbox_id, self.signed(command), request_id)
             case AddWorker(zone):

@@ -119,12 +119,13 @@ class SharedSite:
         ended = [server for server in self.servers if not server.is_running]
         await asyncio.gather(*(asyncio.to_thread(server.start) for server in ended))
 
-    async def keep_running(self) -> None:
-        """Restart each server that ends, for ever, as Kubernetes would."""
+    async def keep_running(self, back_off: float = 0.0) -> None:
+        """Restart each server that ends, for ever, after `back_off` real seconds."""
 
         async def keep(server: SiteServer) -> None:
             while True:
                 if not server.is_running:
+                    await asyncio.sleep(back_off)
                     with suppress(RuntimeError):  # a service is down
                         await asyncio.to_thread(server.start)
                 await asyncio.sleep(1)

@@ -72,7 +72,8 @@ class Stage:
         try:
             while True:
                 try:
-                    text = await asyncio.wait_for(self.wire.recv(), SEEN_AFTER)
+                    async with asyncio.timeout(SEEN_AFTER):
+                        text = await self.wire.recv()
                 except TimeoutError:
                     await self.acknowledge()
                     continue

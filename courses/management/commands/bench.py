@@ -56,13 +56,16 @@ class Command(BaseCommand):
         )
         parser.add_argument("--failures", type=int, default=10, help="for failover (default: 10)")
         parser.add_argument(
+            "--overlap", action="store_true", help="for failover: a server may fail while another one is down"
+        )
+        parser.add_argument(
             "--only-class", action="store_true", help="in a load test: stop before more learners join"
         )
 
     def handle(self, *args: Any, **options: Any) -> None:
         signal.signal(signal.SIGTERM, signal.default_int_handler)  # the servers end with this process
         if options["what"] == "failover":
-            FailoverRun(options["learners"], options["failures"], self.line).run()
+            FailoverRun(options["learners"], options["failures"], options["overlap"], self.line).run()
             return
         if options["what"] == "class" and options["processes"] > 0:
             ProcessesRun(options["processes"], self.line).run()

@@ -1,7 +1,8 @@
 """`manage.py bench failover`: classes work on three servers while these, PostgreSQL and Valkey fail.
 
-Each failure comes when all learners are back from the last one. At the end, everything that the learners saw
-is checked against the tapes in the database.
+Each failure comes when all learners are back from the last one, and a server fails only while all three work.
+With `overlap`, the last two may lose one more, and each is started again at once. At the end, everything that
+the learners saw is checked against the tapes in the database.
 """
 
 import asyncio
@@ -16,6 +17,7 @@ from pathlib import Path
 from typing import Any
 
 from courses.rehearsal.htmx_sockets import HtmxSocket
+from courses.rehearsal.stage import Stage
 from tests.bench.classroom.class_run import Row, load, percentile, under
 from tests.bench.classroom.learners import LESSON, LESSON_NUMBER, Failures, Instructor
 from tests.bench.classroom.processes_run import cores, used
@@ -25,30 +27,35 @@ from tests.shared_site import Balancer, SharedSite, SiteServer
 SERVERS, CLASS_SIZE = 3, 30
 # All times are real seconds.
 FROZEN, LEAVES_WITHIN, SERVICE_DOWN = 60.0, 2, 2.0
+BACK_OFF = (
+    10.0  # until a server is started again: the kubelet's shortest wait for a container that keeps ending
+)
 CALM = 3.0  # between two failures, after everybody is back
 CLICK_EACH = 15.0
 GOES_ON_WITHIN = 15.0
 # as a page does it: static/js/sandbox/heartbeat.js and socket.js
 SILENCE_MAX, FIRST_WAIT, LONGEST_WAIT = 8.0, 0.5, 10.0
-FAILURES = {"kill": 5, "terminate": 2, "freeze": 1, "restart PostgreSQL": 1, "restart Valkey": 1}  # weights
+FAILURES = {"kill": 8, "terminate": 4, "freeze": 1, "restart PostgreSQL": 3, "restart Valkey": 3}  # weights
 
 
-async def until_silent(socket: Any, is_closed: Callable[[], object]) -> None:
-    """Return when a socket is closed, or has been silent for as long as a page waits."""
-    while not is_closed() and time.monotonic() - socket.heard_at < SILENCE_MAX:
-        await asyncio.sleep(0.2)
+async def until_silent(stage: Stage, task: asyncio.Task | None) -> None:
+    """Return when the task is done, or the stage has been silent for as long as a page waits."""
+    while task and not task.done() and (left := stage.heard_at + SILENCE_MAX - time.monotonic()) > 0:
+        await asyncio.wait([task], timeout=left)
 
 
 class FailoverRun:
     """`gaps` has, for each kind of failure, how long each page that lost its socket was without one."""
 
-    def __init__(self, learners: int, failures: int, say: Callable[[str], None]) -> None:
+    def __init__(self, learners: int, failures: int, overlap: bool, say: Callable[[str], None]) -> None:
+        self.overlap = overlap
         self.count, self.failures, self.say = learners, failures, say
         self.dice = random.Random(15)
         self.learners: list[Witness] = []
         self.away: set[Witness] = set()
         self.gaps: dict[str, list[float]] = {kind: [] for kind in ("none", *FAILURES)}
         self.latest = "none", 0.0  # the kind of the last failure, and when it began
+        self.unrest_at = 0.0  # when a server or a learner was last missing
         self.frozen: SiteServer | None = None
         self.tasks: list[asyncio.Task] = []
 
@@ -70,7 +77,7 @@ class FailoverRun:
         self.say(f"load of this machine before: {load()}")
         async with Balancer([server.port for server in self.site.servers]) as self.balancer:
             try:
-                self.begin(self.site.keep_running())
+                self.begin(self.site.keep_running(0.0 if self.overlap else BACK_OFF))
                 await self.open_classes()
                 await self.say_cores()
                 done: Counter[str] = Counter()
@@ -144,7 +151,7 @@ class FailoverRun:
     async def stay_connected(self, learner: Witness) -> None:
         while True:
             stage = learner.stage
-            await until_silent(stage, lambda: learner.stage.closed)
+            await until_silent(stage, stage.reading)
             self.away.add(learner)
             (kind, failed_at), wait = self.latest, FIRST_WAIT
             while True:
@@ -161,19 +168,32 @@ class FailoverRun:
         """Try once. Heartbeats keep a page waiting for its projection."""
         connecting = asyncio.create_task(learner.connect())
         await asyncio.sleep(0)
-        await until_silent(learner.stage, connecting.done)
+        await until_silent(learner.stage, connecting)
         connecting.cancel()
         return await asyncio.gather(connecting, return_exceptions=True) == [None]
 
     # Failures
 
+    def working(self) -> list[SiteServer]:
+        ready = self.balancer.ready
+        return [each for each in self.site.servers if ready[each.port] and each is not self.frozen]
+
+    async def until_calm(self, servers: int) -> None:
+        """Wait until so many servers work, and nobody has been away for CALM. A server that is back
+        may be given classes."""
+        while len(self.working()) < servers or self.away or time.monotonic() - self.unrest_at < CALM:
+            if len(self.working()) < servers or self.away:
+                self.unrest_at = time.monotonic()
+            await asyncio.sleep(0.2)
+
     async def fail(self, number: int) -> str:
         """Let something fail, and wait until everybody is back. Returns the kind of failure."""
-        site, ready = self.site, self.balancer.ready
-        while len(up := [each for each in site.servers if ready[each.port] and each is not self.frozen]) < 2:
-            await asyncio.sleep(0.2)
-        kinds = {kind: weight for kind, weight in FAILURES.items() if kind != "freeze" or not self.frozen}
-        (kind,), server = self.dice.choices(list(kinds), list(kinds.values())), self.dice.choice(up)
+        may_freeze = not (self.frozen and self.overlap)
+        kinds = {kind: weight for kind, weight in FAILURES.items() if kind != "freeze" or may_freeze}
+        (kind,) = self.dice.choices(list(kinds), list(kinds.values()))
+        may_be_down = self.overlap or (self.frozen is not None and kind.startswith("restart"))
+        await self.until_calm(SERVERS - may_be_down)
+        site, server = self.site, self.dice.choice(self.working())
         begun, known = time.monotonic(), len(self.gaps[kind])
         self.latest = kind, begun
         if kind == "freeze":
@@ -188,9 +208,8 @@ class FailoverRun:
             await asyncio.to_thread(service.stop)
             await asyncio.sleep(SERVICE_DOWN)
             await asyncio.to_thread(service.start)
-        await asyncio.sleep(CALM)
-        while self.away:
-            await asyncio.sleep(0.2)
+        self.unrest_at = time.monotonic()
+        await self.until_calm(0)
         gaps, what = self.gaps[kind][known:], kind if " " in kind else f"{kind} {server.name}"
         self.say(
             f"{number:>4}. {what}: {len(gaps)} learners connected again within {max(gaps, default=0):.1f} s"
@@ -202,7 +221,7 @@ class FailoverRun:
         server.freeze()
         await asyncio.sleep(FROZEN)
         server.thaw()
-        await asyncio.sleep(CALM)
+        await asyncio.sleep(CALM)  # it exits
         self.frozen = None
 
     # Afterwards

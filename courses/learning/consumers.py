@@ -58,8 +58,8 @@ class LessonConsumer(SandboxConsumer):
     seen: Mapping[type, str] = MappingProxyType({})
     has_acted = False  # saved by this socket
     scored: Mapping[str, Any] = MappingProxyType({})  # the last measured result that was saved
-    is_passed = False  # saved by this socket
-    has_chain = False  # the cards of the causal chain were saved by this socket
+    is_passed = False  # that is saved
+    has_chain = False  # the cards of the causal chain are saved
     saved: progress.Saved | None = None  # before this socket was opened
     attention: Attention | None = None
     writing: asyncio.Task[None] | None = None  # saves `attention`

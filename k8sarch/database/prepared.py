@@ -30,7 +30,8 @@ class Argument(Expression):
 
 class Prepared:
     """The queryset that `build` returns. It is called once, with placeholders, so it may only pass its
-    arguments to `filter`. The methods take the values by name: texts, numbers, UUIDs or datetimes."""
+    arguments to `filter`. The methods take the values by name: texts, numbers, UUIDs or datetimes. Each must
+    have the type of its field: no text is converted to a UUID, and None matches nothing."""
 
     def __init__(self, build: Callable[..., QuerySet]) -> None:
         self.build = build

@@ -165,7 +165,7 @@ def pass_on(me: UUID, key: str, sockets_max: int) -> str:
     release = Process.objects.filter(id=me).values("release")
     others = available().filter(release__in=release, sockets__lte=sockets_max).exclude(id=me)
     chosen = others.order_by("sockets").first()
-    if chosen is None or not Home.objects.filter(key=key, process=me).update(process=chosen):
+    if chosen is None or not Home.objects.filter(key=key, process=me).update(process=chosen, claimed=Now()):
         return ""
     return chosen.name
 

@@ -165,6 +165,7 @@ class OwnHomes:
             await process.ask(lambda: leases.renew(process.me, is_leaving=True))
         while self.used and time.monotonic() < self.deadline:
             await asyncio.sleep(LOOK_PERIOD)
+        process.is_handing_over = True
         with suppress(DatabaseError):  # every acknowledged command is saved; only checkpoints are lost
             await self.hand_over()
         for visit in list(self.sockets):

@@ -52,6 +52,7 @@ class ThisProcess:
     def __init__(self) -> None:
         self.id: UUID | None = None
         self.is_leaving = False
+        self.is_handing_over = False  # the last seconds of leaving, in which freeing memory is wasted work
         self.look = Look({}, frozenset(), {})
         self.on_look: list[Callable[[Look, float], None]] = []
         self.counts: Callable[[], dict[str, int]] = dict

@@ -36,9 +36,8 @@ REPORT_AFTER = 10.0  # real seconds in one step after which the process counts a
 # Clusters that run in every tick; if there are more, the quiet ones take turns. A turn costs as much as a
 # third of a second of a quiet cluster, because the processor's caches have none of its data.
 CROWD = 10
-QUIET_TURN_MAX = (
-    20  # in a crowd or a takeover, a quiet cluster runs at least once in so many ticks (a second)
-)
+# In a crowd or a takeover, a quiet cluster runs at least once in so many ticks: usually a second.
+QUIET_TURN_MAX = 20
 FAST_FRAME_MAX = 4  # in a crowd, a fast cluster gets a frame at least every fourth tick
 QUIET_AFTER = 1.0  # real seconds after its last command until a cluster counts as quiet
 # In a crowd, turns get rarer after a command: the wait is this fraction of the time since the command.

@@ -18,7 +18,6 @@ from courses import notices
 from courses.classroom.console import needs
 from courses.limits import DEED_CHARACTERS_MAX, DEEDS_KEPT, DEEDS_PERIOD_SECONDS, DEEDS_WAITING_MAX
 from courses.models import Deed, Learner, LessonProgress, Membership
-from k8sarch.sandbox import api as sandboxes
 
 log = logging.getLogger(__name__)
 
@@ -52,7 +51,6 @@ class ActionQueue:
         """Write until nothing waits."""
         while self.noted:
             await asyncio.sleep(DEEDS_PERIOD_SECONDS)
-            await sandboxes.after_takeover()
             noted, self.noted = self.noted, []
             try:
                 await sync_to_async(write)(noted)

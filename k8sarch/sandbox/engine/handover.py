@@ -11,7 +11,6 @@ from django.db import DatabaseError
 from k8sarch.homes.leases import Look, unlock_sandbox
 from k8sarch.homes.process import process
 from k8sarch.sandbox.engine.host import Host
-from k8sarch.sandbox.storage.writer import writing
 
 under_way: set[UUID] = set()
 
@@ -35,7 +34,7 @@ async def hand_over(host: Host, sandbox_id: UUID, is_wanted: bool) -> None:
                     await host.disconnect_all(sandbox_id)
                     await host.unload(sandbox_id, is_wanted=True)
                 if sandbox_id not in host.worker.sandboxes and sandbox_id not in host.unloading:
-                    await writing.written(unlock_sandbox, process.me, sandbox_id)
+                    await process.ask(unlock_sandbox, process.me, sandbox_id)
     finally:
         host.wanted -= is_wanted
         under_way.discard(sandbox_id)

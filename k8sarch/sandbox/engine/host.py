@@ -286,8 +286,8 @@ class Host:
 
     async def in_slices(self, steps: Generator[None, None, Result], *, is_urgent: bool = False) -> Result:
         """Run `steps` in slices, and return the result. If several sandboxes are opened at once, they take
-        turns, so other work waits for one slice at most. In a takeover, urgent ones get more and longer
-        slices."""
+        turns, so other work waits for one slice at most. In a takeover, it also waits for some longer
+        slices of urgent ones."""
         while True:
             hurries = is_urgent and self.is_taking_over
             async with self.urgent_slices if hurries else self.one_slice:
@@ -372,7 +372,7 @@ class Host:
                 )
             finally:
                 self.unloading.discard(sandbox_id)
-            if not sandbox.is_moving and not process.is_leaving:
+            if not sandbox.is_moving and not process.is_handing_over:
                 self.dismantle(sandbox)
 
     async def forget(self, sandbox_id: UUID) -> None:
@@ -772,12 +772,12 @@ class Host:
         await self.saver.finish()
         await self.saver.save_clocks()
         await self.unload_idle()
-        if not process.is_leaving:
+        if not process.is_handing_over:
             self.collector.collect(self.worker.closed, is_calm=True)
 
     async def each_second(self, now: float) -> None:
         meter.say()
-        if self.is_taking_over or process.is_leaving:  # a full collection would take seconds
+        if self.is_taking_over or process.is_handing_over:  # a full collection would take seconds
             collector.freeze()
         else:
             self.collector.collect(self.worker.closed, is_calm=False)

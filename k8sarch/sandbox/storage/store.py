@@ -249,7 +249,7 @@ def commands_max(record: SandboxRecord) -> int:
 
 def has_all_commands(record: SandboxRecord) -> bool:
     """Whether the owner's clusters have as many commands as they may have."""
-    ((_owner, count),) = COMMAND_COUNT.rows(owner=record.owner)
+    count = sum(count for _owner, count in COMMAND_COUNT.rows(owner=record.owner))
     # Most owners have few commands. For them, the limit is not queried.
     return count >= min(VISITOR_COMMANDS_MAX, MEMBER_COMMANDS_MAX) and count >= commands_max(record)
 
@@ -262,12 +262,12 @@ def manifest_letters(record: SandboxRecord) -> int:
 
 def append(sandbox_id: UUID, branch: Branch, at: int, line: str, *, is_new: bool = False) -> None:
     """Save one command at the end of `branch`. `is_new`: the branch starts with this command. When this
-    returns, the command is on disk. Raises TooMany."""
+    returns, the command is on disk. Call it in a transaction, as `writer.py` does. Raises TooMany."""
     record = RECORD.first(id=sandbox_id)
     if record is None:
         raise SandboxRecord.DoesNotExist
     check_limits(record, line, is_new)
-    with transaction.atomic(savepoint=False):  # writer.py has one for each write
+    with transaction.atomic(savepoint=False):
         if is_new:
             assert branch.parent is not None, "a new branch forks from another"
             BranchRecord.objects.create(

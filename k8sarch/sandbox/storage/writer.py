@@ -1,8 +1,8 @@
 """Writes the commands of learners in a thread of its own, and groups those that wait into one transaction.
 
 `written` returns when the command is on disk. When a class acts at once, its commands share one sync of the
-disk instead of waiting for a hundred. Each command has its own savepoint, so a refused one does not affect
-the others. Nothing else runs in the thread, so commands never wait for pages.
+disk instead of waiting for a hundred. Each command in a group has its own savepoint, so a refused one does
+not affect the others. The thread serves no pages, so commands never wait for them.
 """
 
 import asyncio

@@ -25,11 +25,11 @@ from tests.bench.classroom.witness import Witness
 from tests.shared_site import Balancer, SharedSite, SiteServer
 
 SERVERS, CLASS_SIZE = 3, 30
+LINE = "/ws/class/"
 # All times are real seconds.
 FROZEN, LEAVES_WITHIN, SERVICE_DOWN = 60.0, 2, 2.0
-BACK_OFF = (
-    10.0  # until a server is started again: the kubelet's shortest wait for a container that keeps ending
-)
+# Until a server is started again: the kubelet's shortest wait for a container that keeps ending.
+BACK_OFF = 10.0
 CALM = 3.0  # between two failures, after everybody is back
 CLICK_EACH = 15.0
 GOES_ON_WITHIN = 15.0
@@ -54,6 +54,7 @@ class FailoverRun:
         self.learners: list[Witness] = []
         self.away: set[Witness] = set()
         self.gaps: dict[str, list[float]] = {kind: [] for kind in ("none", *FAILURES)}
+        self.side_gaps: list[float] = []  # the same for consoles and class lines, after any failure
         self.latest = "none", 0.0  # the kind of the last failure, and when it began
         self.unrest_at = 0.0  # when a server or a learner was last missing
         self.frozen: SiteServer | None = None
@@ -96,6 +97,14 @@ class FailoverRun:
                 self.say(
                     str(under(f"the longest ({late} are late)", max(gaps, default=0), "s", GOES_ON_WITHIN))
                 )
+        waits = [wait for learner in self.learners for wait in learner.waits]
+        self.say("-- over the whole run")
+        for name, spans in (
+            ("a command to its frame", waits),
+            ("a closed console or class line is back", self.side_gaps),
+        ):
+            for label, share in (("p50", 0.5), ("p99", 0.99), ("the longest", 1.0)):
+                self.say(str(Row(f"{name}, {label}", percentile(spans, share), "s")))
 
     # People
 
@@ -129,16 +138,21 @@ class FailoverRun:
             self.learners.append(learner)
             self.begin(self.stay_connected(learner))
             self.begin(self.act(learner))
-            self.begin(self.watch(learner.browser, "/ws/class/"))
+            self.begin(self.watch(learner.browser, LINE))
 
     async def watch(self, browser: Any, path: str) -> None:
         """Keep a console or a class line open."""
+        lost_at = None
         while True:
             socket = HtmxSocket()
             with suppress(*Failures):
                 await socket.open(browser, path)
                 assert socket.wire is not None, "it is open"
                 await socket.wire.wait_closed()
+            # A console says at once which server it has. Its wall is the second message.
+            for shown_at, _size in socket.heard[path != LINE :][:1]:
+                self.side_gaps += [shown_at - lost_at] if lost_at else []
+                lost_at = time.monotonic()
             await asyncio.sleep(self.dice.uniform(1, 2))
 
     async def act(self, learner: Witness) -> None:

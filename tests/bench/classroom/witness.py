@@ -3,6 +3,7 @@
 import asyncio
 import json
 import re
+import time
 from collections.abc import Callable
 from contextlib import suppress
 from functools import partial
@@ -24,7 +25,7 @@ TAPE = """select at, line from sandbox_tapeline join sandbox_branchrecord branch
 
 class Witness(Person):
     """`acknowledged` maps the number of each command that a page has shown to its instant. `shown` is the
-    number of the last change that it has shown."""
+    number of the last change that it has shown. `waits`: the real seconds from each command to that frame."""
 
     def __init__(self, address: str, nickname: str, seed: int = 0) -> None:
         lesson = catalogue.current().numbered(LESSON_NUMBER)
@@ -34,12 +35,14 @@ class Witness(Person):
         self.shown: int | None = None
         self.sandbox = ""
         self.acknowledged: dict[int, int] = {}
+        self.sent_at: dict[int, float] = {}  # of the commands on this socket that are not shown yet
+        self.waits: list[float] = []
         self.seen: list[Seen] = []
         self.taken_back: list[tuple[int, int]] = []  # a page went from the first change back to the second
 
     async def connect(self) -> None:
         """Open the lesson's cluster on a new socket, as a page does when it has lost one."""
-        self.stage = Stage(self.hear)
+        self.stage, self.sent_at = Stage(self.hear), {}
         await self.stage.open(self.browser, f"{SOCKET}?beat=1", self.shown)
 
     async def disconnect(self) -> None:
@@ -64,10 +67,13 @@ class Witness(Person):
         for event in events:
             if event.get("kind") == "act" and (found := CLICK.search(event["text"])):
                 self.acknowledged.setdefault(int(found[1]), event["at"])
+                if (sent_at := self.sent_at.pop(int(found[1]), None)) is not None:
+                    self.waits.append(time.monotonic() - sent_at)
 
     async def send_click(self) -> int:
         """Send a command that no other equals, and return its number. Raises Ended."""
         self.clicks += 1
+        self.sent_at[self.clicks] = time.monotonic()
         await self.act(f"kubectl annotate namespace shop click={self.clicks} --overwrite")
         return self.clicks
 

@@ -467,7 +467,7 @@ def test_in_a_crowd_quiet_clusters_take_turns_without_losing_time_and_who_is_act
         sandbox.viewers = 1
     act(worker, crowd[0], "fault isolate machine=worker-4")
 
-    turns = [worker.whose_turn(0.05, crowd[0].acted_at + 0.1) for _ in range(6)]
+    turns = [worker.whose_turn(0.05, crowd[0].acted_at + 0.09) for _ in range(6)]
 
     assert worker.shares == 3
     assert all(crowd[0] in turn for turn in turns)

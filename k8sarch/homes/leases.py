@@ -8,6 +8,7 @@ Sources: PostgreSQL manual, "Explicit Locking"; Kleppmann, "How to do distribute
 """
 
 from collections.abc import Iterable
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
@@ -33,6 +34,8 @@ LOCK = (
     "ON CONFLICT (sandbox) DO UPDATE "
     "SET is_wanted = held.is_wanted OR held.process_id <> excluded.process_id RETURNING process_id"
 )
+# Otherwise several doors would see the same emptiest process, and give it all classes of a dead one.
+ONE_CLASS_AT_A_TIME = "SELECT pg_advisory_xact_lock(hashtext('k8sarch.homes'))"
 OWNER = Prepared(lambda key: Process.objects.filter(homes__key=key))
 RELEASES = Prepared(lambda: Process.objects.values_list("id", "release"))
 HOMES = Prepared(lambda me: Home.objects.filter(process=me).values_list("key"))
@@ -125,13 +128,13 @@ def owner_of(key: str, me: UUID) -> Process | None:
     possible right now."""
     if (owner := OWNER.first(key=key)) is not None:
         return owner
-    chosen = emptiest(me)
-    if chosen is None:
-        return None
-    try:
-        claim(chosen.id, key)
-    except IntegrityError:  # the chosen process was taken over just now
-        return None
+    # IntegrityError: the chosen process was taken over just now
+    with suppress(IntegrityError), transaction.atomic():
+        if key.startswith(CLASS):
+            with connection.cursor() as cursor:
+                cursor.execute(ONE_CLASS_AT_A_TIME)
+        if (chosen := emptiest(me)) is not None:
+            claim(chosen.id, key)
     return OWNER.first(key=key)
 
 

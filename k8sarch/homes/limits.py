@@ -22,8 +22,8 @@ LOOKUPS_AT_ONCE = 16
 CLASS_LOAD = 30  # a class counts as this many people when a new home is placed
 CLASS_OPENS_WITHIN = 10.0  # for so long after it has come, a class keeps its process busy
 # With more sockets a process passes a class on, because its death would keep too many people waiting. Each
-# learner has two, so by default these are about 120 learners and their instructors.
-SOCKETS_A_PROCESS = CLUSTERS_MAX * 5 // 6
+# learner has two, so by default these are about 130 learners.
+SOCKETS_A_PROCESS = CLUSTERS_MAX * 9 // 10
 PASS_ON_PERIOD = 10.0  # a process waits this long after it gets a class or passes some on
 # Without a request or a socket until a home is released. The recorded session of a class ends before that.
 HOME_IDLE_MAX = 1_000.0

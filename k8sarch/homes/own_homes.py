@@ -142,7 +142,8 @@ class OwnHomes:
         for home, size in reversed(sizes.most_common()):
             if count <= SOCKETS_A_PROCESS:
                 return
-            name = await process.ask(leases.pass_on, process.me, home, count - 2 * size - given)
+            sockets_max = min(count // 2, count - 2 * size) - given
+            name = await process.ask(leases.pass_on, process.me, home, sockets_max)
             if not name:
                 return
             log.info("The classes here have %d sockets, so %s now serves %s.", count, name, home)

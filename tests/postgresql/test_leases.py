@@ -3,6 +3,7 @@
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from functools import partial
 from threading import Barrier
 from uuid import UUID, uuid4
 
@@ -183,3 +184,16 @@ def test_the_classes_of_a_dead_process_are_shared_by_a_busy_and_an_idle_one():
     owners = [leases.owner_of(f"class/{number}", idle).name for number in range(10, 14)]
 
     assert sorted(owners) == ["busy", "busy", "idle", "idle"]
+
+
+def test_classes_that_are_claimed_at_once_go_to_different_processes():
+    doors = [living(name) for name in "abc"]
+    together = Barrier(len(doors))
+
+    def claim(number: int) -> UUID:
+        together.wait()
+        return leases.owner_of(f"class/{number}", doors[0]).id
+
+    for first in range(0, 30, 3):
+        Home.objects.all().delete()
+        assert set(elsewhere(*(partial(claim, first + place) for place in range(3)))) == set(doors)

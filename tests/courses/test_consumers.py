@@ -121,11 +121,11 @@ async def test_a_page_that_connects_again_writes_nothing_that_is_saved(choice_le
     again, projection = await open_lesson(client, choice_lesson)
     statements = await sync_to_async(lambda: [each["sql"] for each in queries])()
     await sync_to_async(queries.__exit__)(None, None, None)
+    await again.disconnect()
 
     assert projection["verdict"]["passed"]
     assert [sql for sql in statements if not sql.startswith("SELECT")] == []
     assert len(statements) <= 8
-    await again.disconnect()
 
 
 async def test_a_verdict_is_shown_when_it_is_written_down_and_nothing_else_waits_for_that(choice_lesson):

@@ -58,9 +58,9 @@ class LessonConsumer(SandboxConsumer):
     seen: Mapping[type, str] = MappingProxyType({})
     has_acted = False  # saved by this socket
     scored: Mapping[str, Any] = MappingProxyType({})  # the last measured result that was saved
-    is_passed = False  # that is saved
+    is_passed = False  # the passed task is saved
     has_chain = False  # the cards of the causal chain are saved
-    saved: progress.Saved | None = None  # before this socket was opened
+    saved: progress.Saved | None = None  # the results that were saved before this socket opened
     attention: Attention | None = None
     writing: asyncio.Task[None] | None = None  # saves `attention`
 
@@ -131,7 +131,7 @@ class LessonConsumer(SandboxConsumer):
             await self.on_verdict(verdict)
 
     def skip_saved(self, verdict: dict[str, Any]) -> None:
-        """Do not save again what an earlier socket has saved. After a failover, a whole class would."""
+        """Mark the results that an earlier socket has saved, so that a reconnect does not write them."""
         saved, self.saved = self.saved, None
         if saved is not None and verdict["measured"].keys() <= saved.scored:
             self.scored = verdict["measured"]

@@ -88,7 +88,7 @@ class Saved(NamedTuple):
 
 
 def saved_results(*, owner: str, lesson: Lesson) -> Saved | None:
-    """Return None if this browser has not opened the lesson yet."""
+    """Return the saved results of a learner, or None if the learner has not opened the lesson."""
     task = lesson.task.name if lesson.task else ""
     for is_passed, has_chain, acted, closed, measured in SAVED.rows(
         owner=owner, lesson=lesson.number, task=task

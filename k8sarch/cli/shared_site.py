@@ -102,7 +102,7 @@ def say_ready() -> None:
 
 
 def exit_at_once() -> None:
-    """Python would take seconds to free the clusters one by one, while other processes open them."""
+    """Exit without freeing the clusters, which leaves the CPU to the processes that open them."""
     logging.shutdown()
     os._exit(0)
 

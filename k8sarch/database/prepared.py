@@ -1,7 +1,7 @@
 """Queries whose SQL is built once.
 
-Django needs longer to build the SQL of a small query than the database needs to answer it. Use `Prepared`
-only for queries that run for each socket or command, where a whole class multiplies that time.
+Django builds the SQL of a queryset every time it runs. That time adds up when a whole class connects. Use
+`Prepared` only for queries that run for each socket or command.
 """
 
 from collections.abc import Callable
@@ -29,9 +29,12 @@ class Argument(Expression):
 
 
 class Prepared:
-    """The queryset that `build` returns. It is called once, with placeholders, so it may only pass its
-    arguments to `filter`. The methods take the values by name: texts, numbers, UUIDs or datetimes. Each must
-    have the type of its field: no text is converted to a UUID, and None matches nothing."""
+    """A reusable query. `build` returns its queryset. It is called once, with placeholders, so it must
+    use its arguments only in filters.
+
+    The methods take the values as keyword arguments: strings, numbers, UUIDs or datetimes. Each value must
+    have the type of its field. A string is not converted to a UUID, and None matches nothing.
+    """
 
     def __init__(self, build: Callable[..., QuerySet]) -> None:
         self.build = build
@@ -58,8 +61,8 @@ class Prepared:
         return next(iter(self.objects(**arguments)), None)
 
     def rows(self, **arguments: Any) -> list[tuple[Any, ...]]:
-        """Return the rows of a `values_list`. Django does not convert them: JSON is a text, and on SQLite so
-        are UUIDs and times."""
+        """Return the rows of a `values_list`. The values are not converted, so JSON is a string. On SQLite,
+        UUIDs are strings too."""
         with connection.cursor() as cursor:
             cursor.execute(*self.bound(arguments))
             return cursor.fetchall()

@@ -34,7 +34,7 @@ LOCK = (
     "ON CONFLICT (sandbox) DO UPDATE "
     "SET is_wanted = held.is_wanted OR held.process_id <> excluded.process_id RETURNING process_id"
 )
-# Otherwise several doors would see the same emptiest process, and give it all classes of a dead one.
+# Classes are placed one at a time. Otherwise several doors could choose the same process for all of them.
 ONE_CLASS_AT_A_TIME = "SELECT pg_advisory_xact_lock(hashtext('k8sarch.homes'))"
 OWNER = Prepared(lambda key: Process.objects.filter(homes__key=key))
 RELEASES = Prepared(lambda: Process.objects.values_list("id", "release"))
@@ -150,8 +150,8 @@ def available() -> QuerySet[Process]:
 
 def emptiest(me: UUID) -> Process | None:
     """Choose the process for a new home. That is `me`, which saves a pipe, unless another one has a whole
-    class less to do. A class that has just come counts three times, because its clusters are being opened. So
-    all processes share the classes of a dead one."""
+    class less to do. A new class counts three times while its clusters are being opened. This spreads the
+    classes of a dead process over the others."""
     is_class = Q(homes__key__startswith=CLASS)
     is_new = is_class & Q(homes__claimed__gt=from_now(-CLASS_OPENS_WITHIN))
     candidates = available().annotate(

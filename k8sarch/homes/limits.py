@@ -16,13 +16,13 @@ TAKEOVER_WAIT_MAX = 20.0  # how long a request waits for a dead owner to be repl
 CONNECT_SECONDS_MAX = 2.0  # to another process or to Redis
 HOPS_MAX = 3  # a home can move while a request is on its way
 DATABASE_THREADS = 2  # that look up homes
-# Requests that wait for these threads. With fewer, the threads would be idle while the event loop is busy.
+# How many lookups can be queued for these threads. A short queue runs empty while the event loop is busy.
 LOOKUPS_AT_ONCE = 16
 
 CLASS_LOAD = 30  # a class counts as this many people when a new home is placed
-CLASS_OPENS_WITHIN = 10.0  # for so long after it has come, a class keeps its process busy
-# With more sockets a process passes a class on, because its death would keep too many people waiting. Each
-# learner has two, so by default these are about 130 learners.
+CLASS_OPENS_WITHIN = 10.0  # how long a new class keeps its process busy
+# A process with more sockets passes classes on, so that a failure affects fewer people. Each learner has two
+# sockets, so the default is about 130 learners.
 SOCKETS_A_PROCESS = CLUSTERS_MAX * 9 // 10
 PASS_ON_PERIOD = 10.0  # a process waits this long after it gets a class or passes some on
 # Without a request or a socket until a home is released. The recorded session of a class ends before that.

@@ -52,11 +52,11 @@ class ThisProcess:
     def __init__(self) -> None:
         self.id: UUID | None = None
         self.is_leaving = False
-        self.is_handing_over = False  # the last seconds of leaving, in which freeing memory is wasted work
+        self.is_handing_over = False  # it is about to exit, so it need not free memory
         self.look = Look({}, frozenset(), {})
         self.on_look: list[Callable[[Look, float], None]] = []
         self.counts: Callable[[], dict[str, int]] = dict
-        self.is_taking_over: Callable[[], bool] = bool
+        self.is_taking_over: Callable[[], bool] = lambda: False
         self.threads = ThreadPoolExecutor(DATABASE_THREADS, "homes")
         self.has_ended = threading.Event()
         self.loop_turned = 0.0  # monotonic
@@ -96,8 +96,8 @@ class ThisProcess:
             raise
 
     def beat(self) -> None:
-        """Renew the lease each second, and take over from processes that do not. While one of them is late,
-        it looks more often.
+        """Renew the lease each second, and take over from processes that do not. Check more often while
+        one of them is late.
 
         After a restart of the database all leases have ended. So a process judges others only when its own
         heartbeat has worked for a whole lease: by then, theirs could have, too.

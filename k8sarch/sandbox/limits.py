@@ -20,9 +20,8 @@ TICK_BUDGET_IN_TAKEOVER = 0.008
 TAKEOVER_WITHIN = 30.0
 TAKEOVER_LASTS = 1.0  # a takeover continues while three pages have returned within this many real seconds
 DEFERRED_MAX = 20.0  # real seconds for which less urgent work waits for the end of a takeover
-# In a takeover, so many sandboxes are opened at once, each for so many real seconds without a break. With
-# ordinary slices, opening would get only a fifth of the time of a busy event loop.
-URGENT_OPENINGS, URGENT_SLICE = 4, 0.025
+URGENT_OPENINGS = 4  # sandboxes that are opened at the same time during a takeover
+URGENT_SLICE = 0.025  # real seconds that each of them computes; ordinary slices make a class wait too long
 LONG_SLICE = 0.05  # CPU seconds of a slice after which its sandbox rests: a single event can take that long
 RESTS = 4  # times the length of that slice: so one sandbox never takes more than a fifth of a core
 # A sandbox is busy for BUSY_KEPT real seconds after a long slice. All busy sandboxes also rest together, for
@@ -36,7 +35,7 @@ REPORT_AFTER = 10.0  # real seconds in one step after which the process counts a
 # Clusters that run in every tick; if there are more, the quiet ones take turns. A turn costs as much as a
 # third of a second of a quiet cluster, because the processor's caches have none of its data.
 CROWD = 10
-# In a crowd or a takeover, a quiet cluster runs at least once in so many ticks: usually a second.
+# The most ticks between two turns of a quiet cluster in a crowd or a takeover. This is usually one second.
 QUIET_TURN_MAX = 20
 FAST_FRAME_MAX = 4  # in a crowd, a fast cluster gets a frame at least every fourth tick
 QUIET_AFTER = 1.0  # real seconds after its last command until a cluster counts as quiet

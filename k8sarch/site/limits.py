@@ -32,8 +32,8 @@ REFUSED_SECONDS_MAX = 10
 # Clusters in one process. Each takes a megabyte or more, and a slice of one core. `manage.py bench class`
 # measures it.
 CLUSTERS_MAX = variables.number("K8SARCH_CLUSTERS", 300)
-# At the same time. The database has one thread for them, which other messages need, too. With fewer, that
-# thread would be idle while the event loop is busy.
+# How many sockets can connect at once. They share one database thread with open sockets, so a higher limit
+# delays those. A lower limit leaves the thread idle while the event loop is busy.
 SOCKETS_CONNECTING = 16
 IDLE_CONNECTIONS_MAX = 2_000  # without a complete request; a class of 120 has about 700 open
 BODIES_AT_ONCE_MAX = 100  # request bodies that are still arriving: about 100 MiB at most

@@ -128,6 +128,17 @@ async def test_a_page_that_connects_again_writes_nothing_that_is_saved(choice_le
     assert len(statements) <= 8
 
 
+def test_an_act_counts_as_saved_only_when_the_prediction_is_settled(choice_lesson):
+    learner = {"owner": "a" * 32, "lesson": choice_lesson}
+    assert progress.saved_results(**learner) is None
+
+    progress.note_act(**learner, by_learner=False)  # a fault for the class leaves the prediction open
+    assert not progress.saved_results(**learner).has_acted
+
+    progress.note_act(**learner)
+    assert progress.saved_results(**learner).has_acted
+
+
 async def test_a_verdict_is_shown_when_it_is_written_down_and_nothing_else_waits_for_that(choice_lesson):
     _client, socket, projection = await lesson_looked_at()
     begun, written = asyncio.Event(), asyncio.Event()

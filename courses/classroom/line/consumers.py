@@ -90,7 +90,7 @@ class ClassLineConsumer(PromptConsumer):
                 await self.close(code=GONE)
                 return
             await asyncio.sleep(LINE_PERIOD_SECONDS)
-            # The lines of a class look at the same time, so that they share what is read.
+            # All lines of a class refresh at the same time, so they can share one cached state.
             wait = LINE_LOOK_SECONDS - (time.monotonic() + self.class_id) % LINE_LOOK_SECONDS
             with suppress(TimeoutError):
                 await asyncio.wait_for(self.announced.wait(), wait)

@@ -137,7 +137,7 @@ class Watches(Part):
 
     def send_bookmarks(self, _) -> None:
         """Every minute: send bookmarks to the watchers that requested them, and end watches whose
-        time is up. A watcher that is ahead of this server gets none: it would lower its version."""
+        time is up. Skip watchers that are ahead of this server, or their version would go back."""
         now, revision = self.server.world.now, self.server.cache.revision
         self.server.drop_half_open()
         for watcher in self.server.cache.all_watchers():

@@ -47,11 +47,6 @@ class Fact:
         """The fact as one sentence for people."""
         raise NotImplementedError(f"{type(self).__name__} does not say anything")
 
-    def __reduce__(self) -> tuple[type, tuple]:
-        """Pickle it as the arguments of its constructor. The default of frozen dataclasses is three times as
-        slow."""
-        return type(self), tuple([getattr(self, name) for name in self.__match_args__])  # type: ignore[attr-defined]
-
 
 class Change(NamedTuple):
     """One recorded event with its causes."""

@@ -103,7 +103,7 @@ class World:
         # Messages that arrived or were lost, recorded only while a viewer needs them: (sent, arrived, sender,
         # to, message, done | refused | lost, because)
         self.wire: list[tuple] | None = None
-        self.records_calm = True  # `wire` also gets the messages of `calm`, which cost events
+        self.records_calm = True  # whether `wire` includes the messages of `calm`; they need extra events
         self.routes: dict[tuple, Route] = {}  # (sender, to, via) → route, cached
         # (sender, to) → messages that an open connection retransmits when its route works again
         self.held: dict[tuple[str, str], list[tuple]] = {}

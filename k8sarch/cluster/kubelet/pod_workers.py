@@ -114,7 +114,7 @@ class PodWorkers:
         """Handle a pod event from the informer."""
         if not self.is_open:
             return
-        # A restarted API server can forget the causes of old changes. Then name what restored the connection.
+        # A restarted API server can lose the causes of old changes. In that case, use the reconnect's cause.
         because = event.because or self.kubelet.client.path_change(0)
         if event.new is not None:
             self.update_pod(event.new, because)

@@ -272,8 +272,8 @@ class Host:
 
     @property
     def is_taking_over(self) -> bool:
-        """Whether several members wait for their clusters, here or in the process that gets them from here.
-        Then other work should wait, if it can."""
+        """Whether several members wait for their clusters to be opened here, or handed over to another
+        process. If so, other work should wait."""
         now = time.monotonic()
         are_coming = self.awaited > 1 or now - self.awaited_at[0] < TAKEOVER_LASTS
         return (now < self.takeover_ends and are_coming) or self.wanted > 2
@@ -286,8 +286,8 @@ class Host:
 
     async def in_slices(self, steps: Generator[None, None, Result], *, is_urgent: bool = False) -> Result:
         """Run `steps` in slices, and return the result. If several sandboxes are opened at once, they take
-        turns, so other work waits for one slice at most. In a takeover, it also waits for some longer
-        slices of urgent ones."""
+        turns, so other work waits for one slice at most. During a takeover, urgent sandboxes get longer
+        slices, and several run in a row."""
         while True:
             hurries = is_urgent and self.is_taking_over
             async with self.urgent_slices if hurries else self.one_slice:
@@ -367,9 +367,11 @@ class Host:
         if sandbox is not None and not sandbox.stopped:
             self.unloading.add(sandbox_id)
             try:
-                await (
-                    self.saver.save_wanted(sandbox, last) if is_wanted else self.saver.save_closed(sandbox)
-                )
+                if is_wanted:
+                    await self.saver.save_wanted(sandbox, last)
+                else:
+                    await self.saver.save_places([sandbox])
+                    await self.saver.write_checkpoint(sandbox)
             finally:
                 self.unloading.discard(sandbox_id)
             if not sandbox.is_moving and not process.is_handing_over:

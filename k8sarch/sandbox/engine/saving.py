@@ -91,14 +91,10 @@ class Saver:
     def closed(self, sandbox_id: UUID) -> None:
         self.checkpoints.pop(sandbox_id, None)
 
-    async def save_closed(self, sandbox: Sandbox) -> None:
-        await self.save_places([sandbox])
-        await self.write_checkpoint(sandbox)
-
     async def save_wanted(self, sandbox: Sandbox, last: Checkpointed | None) -> None:
-        """Save a closed sandbox that another process waits for, usually with a whole class. Their positions
-        share a transaction. If the `last` checkpoint is recent, replaying is quicker than writing another."""
-        async with self.one_write:  # an earlier position must not be written after this one
+        """Save a closed sandbox that another process waits for. The positions of a class are written in
+        one transaction. No checkpoint is written if the `last` one is recent."""
+        async with self.one_write:  # wait for pending writes, which could overwrite this position
             pass
         await writing.written(store.remember_places, {sandbox.id: place_of(sandbox)})
         if last is None or is_outdated(last, sandbox):

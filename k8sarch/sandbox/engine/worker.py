@@ -68,7 +68,7 @@ class Worker:
         self.turn = self.ticks = 0
         self.closed = 0  # closed sandboxes that are still in memory
         self.moving = 0  # sandboxes whose clocks may run
-        self.is_taking_over = False  # people wait for their clusters, so the running ones do the least
+        self.is_taking_over = False  # if so, running clusters get less time
         self.shares = 1  # every quiet sandbox has a turn once in so many ticks
         self.busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes rest
         self.replayed: dict[UUID, float] = {}  # real clock at which older history was last replayed

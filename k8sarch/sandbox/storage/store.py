@@ -50,7 +50,6 @@ COMMAND_COUNT = Prepared(
     )
 )
 STUCK = Prepared(lambda sandbox: StuckStep.objects.filter(sandbox=sandbox))
-HELD = Prepared(lambda owner: SandboxRecord.objects.filter(owner=owner, held=True).values_list("lesson"))
 
 
 def sandbox_limit_text() -> str:
@@ -450,11 +449,7 @@ def update_each(
     wanted, where = ", ".join(columns[: len(values)]), " AND ".join(columns[len(values) :])
     prepared = [[field.get_db_prep_save(row[field.name], connection) for field in fields] for row in rows]
     with connection.cursor() as cursor:
-        statement = f"UPDATE {quoted(model._meta.db_table)} SET {wanted} WHERE {where}"
-        if len(prepared) == 1:  # psycopg would open a pipeline for it
-            cursor.execute(statement, prepared[0])
-        else:
-            cursor.executemany(statement, prepared)
+        cursor.executemany(f"UPDATE {quoted(model._meta.db_table)} SET {wanted} WHERE {where}", prepared)
 
 
 def drop_branch(sandbox_id: UUID, letter: str) -> None:
@@ -500,8 +495,6 @@ def _set_held(owners: list[str], lessons: list[str], **clock: bool | float) -> l
 
 def held_clocks(owners: list[str]) -> list[tuple[str, str]]:
     """Return (owner, lesson) for each of these people's sandboxes whose clock an instructor holds."""
-    if len(owners) == 1:  # for each socket of a lesson
-        return sorted((owners[0], lesson) for (lesson,) in HELD.rows(owner=owners[0]))
     rows = SandboxRecord.objects.filter(owner__in=owners, held=True)
     return list(rows.values_list("owner", "lesson").order_by("owner", "lesson"))
 

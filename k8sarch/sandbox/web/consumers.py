@@ -101,7 +101,7 @@ def is_seen(text: str | None) -> bool:
 class SandboxConsumer(PromptConsumer):
     """One page of a sandbox. `right` says whether it may control the sandbox or only watch."""
 
-    channel_layer_alias = ""  # no layer: frames are sent directly, and each channel slows the others down
+    channel_layer_alias = ""  # frames are sent directly, so these sockets need no channel layer
     right = WATCH
     is_copy = False  # a helper's copy of somebody's cluster
     sandbox_id: UUID | None = None

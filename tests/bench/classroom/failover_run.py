@@ -1,7 +1,7 @@
 """`manage.py bench failover`: classes work on three servers while these, PostgreSQL and Valkey fail.
 
 Each failure comes when all learners are back from the last one, and a server fails only while all three work.
-With `overlap`, the last two may lose one more, and each is started again at once. At the end, everything that
+With `overlap`, a server can fail while another is down, and restarts at once. At the end, everything that
 the learners saw is checked against the tapes in the database.
 """
 
@@ -28,7 +28,7 @@ SERVERS, CLASS_SIZE = 3, 30
 LINE = "/ws/class/"
 # All times are real seconds.
 FROZEN, LEAVES_WITHIN, SERVICE_DOWN = 60.0, 2, 2.0
-# Until a server is started again: the kubelet's shortest wait for a container that keeps ending.
+# The delay before a server restarts. It is the kubelet's first back-off for a crashing container.
 BACK_OFF = 10.0
 CALM = 3.0  # between two failures, after everybody is back
 CLICK_EACH = 15.0
@@ -54,7 +54,7 @@ class FailoverRun:
         self.learners: list[Witness] = []
         self.away: set[Witness] = set()
         self.gaps: dict[str, list[float]] = {kind: [] for kind in ("none", *FAILURES)}
-        self.side_gaps: list[float] = []  # the same for consoles and class lines, after any failure
+        self.side_gaps: list[float] = []  # how long each console or class line was disconnected
         self.latest = "none", 0.0  # the kind of the last failure, and when it began
         self.unrest_at = 0.0  # when a server or a learner was last missing
         self.frozen: SiteServer | None = None
@@ -149,9 +149,10 @@ class FailoverRun:
                 await socket.open(browser, path)
                 assert socket.wire is not None, "it is open"
                 await socket.wire.wait_closed()
-            # A console says at once which server it has. Its wall is the second message.
-            for shown_at, _size in socket.heard[path != LINE :][:1]:
-                self.side_gaps += [shown_at - lost_at] if lost_at else []
+            updates = socket.heard if path == LINE else socket.heard[1:]  # a console first gets a name
+            if updates:
+                if lost_at is not None:
+                    self.side_gaps.append(updates[0][0] - lost_at)
                 lost_at = time.monotonic()
             await asyncio.sleep(self.dice.uniform(1, 2))
 
@@ -193,8 +194,8 @@ class FailoverRun:
         return [each for each in self.site.servers if ready[each.port] and each is not self.frozen]
 
     async def until_calm(self, servers: int) -> None:
-        """Wait until so many servers work, and nobody has been away for CALM. A server that is back
-        may be given classes."""
+        """Wait until this many servers work and all learners have been connected for CALM seconds. This
+        includes the time in which classes move to a restarted server."""
         while len(self.working()) < servers or self.away or time.monotonic() - self.unrest_at < CALM:
             if len(self.working()) < servers or self.away:
                 self.unrest_at = time.monotonic()
@@ -235,7 +236,7 @@ class FailoverRun:
         server.freeze()
         await asyncio.sleep(FROZEN)
         server.thaw()
-        await asyncio.sleep(CALM)  # it exits
+        await asyncio.sleep(CALM)  # give it time to notice its lost lease and exit
         self.frozen = None
 
     # Afterwards

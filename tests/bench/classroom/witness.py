@@ -25,7 +25,7 @@ TAPE = """select at, line from sandbox_tapeline join sandbox_branchrecord branch
 
 class Witness(Person):
     """`acknowledged` maps the number of each command that a page has shown to its instant. `shown` is the
-    number of the last change that it has shown. `waits`: the real seconds from each command to that frame."""
+    number of the last change that it has shown. `waits`: how long each acknowledgement took, in seconds."""
 
     def __init__(self, address: str, nickname: str, seed: int = 0) -> None:
         lesson = catalogue.current().numbered(LESSON_NUMBER)
@@ -35,7 +35,7 @@ class Witness(Person):
         self.shown: int | None = None
         self.sandbox = ""
         self.acknowledged: dict[int, int] = {}
-        self.sent_at: dict[int, float] = {}  # of the commands on this socket that are not shown yet
+        self.sent_at: dict[int, float] = {}  # when each unacknowledged command was sent
         self.waits: list[float] = []
         self.seen: list[Seen] = []
         self.taken_back: list[tuple[int, int]] = []  # a page went from the first change back to the second

@@ -272,7 +272,7 @@ def schedulable(template: Document, may_move: bool) -> Document:
 
 
 def defaulted_failure_rule(rule: Document) -> Document:
-    """Return the rule with the status True in each pod condition that has none."""
+    """Return the rule with defaults. The status of a pod condition defaults to True."""
     if "onPodConditions" not in rule:
         return rule
     return {**rule, "onPodConditions": [{"status": "True", **each} for each in rule["onPodConditions"]]}

@@ -129,9 +129,10 @@ class EtcdReflector(Part):
                 continue
             causes = (number,) if number else because
             if event.kind == DELETE:
-                happening = cache.removed(plural, key, revision, document, causes)
+                happening = cache.removed(plural, key, revision, document, causes, world.now)
             else:
-                happening = cache.stored(plural, key, revision, document, causes, event.key_value.value)
+                value = event.key_value.value
+                happening = cache.stored(plural, key, revision, document, causes, value, world.now)
             server.watches.notify(plural, happening)
         if not is_known:
             cache.revision = revision

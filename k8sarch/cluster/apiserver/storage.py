@@ -58,7 +58,7 @@ def place_of(key: str) -> tuple[str, str] | None:
 
 def encoded(document: Document, user: str, before: Cached | None = None) -> Document:
     """The value to store in etcd. It shares unchanged metadata with the value of `before`, because etcd keeps
-    a thousand revisions, and most of them only renew a Lease or change a status."""
+    hundreds of revisions, and most of them only renew a Lease or change a status."""
     metadata = document["metadata"]
     if before is not None and before.value is not None and metadata is before.document["metadata"]:
         metadata = before.value["metadata"]

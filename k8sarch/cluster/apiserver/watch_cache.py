@@ -3,8 +3,8 @@
 It only keeps data; `server.py` sends the messages. A watch gets its events in the order of revisions, each
 once. Documents are shared by all.
 Source: apiserver `pkg/storage/cacher` (cacher.go, watch_cache.go).
-Simplified: the history has a fixed size of HISTORY_MAX events per kind instead of growing with use, and one
-watch of etcd serves all kinds.
+Simplified: the history of a kind grows to HISTORY_MAX events at most instead of 102,400, and one watch of
+etcd serves all kinds.
 """
 
 from collections.abc import Iterable, Mapping
@@ -16,11 +16,13 @@ from ..api.errors import Expired
 from ..api.resource import Resource
 from ..api.resources import BY_PLURAL, Pod
 from ..api.selectors import FieldSelector, Selector, selects, selects_fields
-from ..kernel.clock import Instant
+from ..kernel.clock import Instant, seconds
 from ..kernel.journal import Causes, merge
 from ..kernel.structs import struct
 from .change_descriptions import is_routine
 
+HISTORY_MIN = 100  # events of a kind: defaultLowerBoundCapacity
+EVENT_FRESH = seconds(75)  # the history grows to keep younger events: DefaultEventFreshDuration
 HISTORY_MAX = 256
 NEVER = 2**63  # a revision that no store reaches
 DEFINITIONS = "customresourcedefinitions"
@@ -49,6 +51,7 @@ class Happening:
     document: Document
     old: Document | None
     because: Causes
+    at: Instant
 
 
 class Selection(NamedTuple):
@@ -225,7 +228,14 @@ class WatchCache:
         self.is_filled = True
 
     def stored(
-        self, plural: str, key: str, revision: int, document: Document, because: Causes, value: Document
+        self,
+        plural: str,
+        key: str,
+        revision: int,
+        document: Document,
+        because: Causes,
+        value: Document,
+        now: Instant,
     ) -> Happening:
         """Add an object that was created or changed."""
         if plural == DEFINITIONS:
@@ -240,24 +250,26 @@ class WatchCache:
             because = merge(because, was.because[1:] or was.because)
         objects[key] = Cached(document, because, value)
         return self.remember(
-            plural, Happening(revision, ADDED if old is None else MODIFIED, document, old, because)
+            plural, Happening(revision, ADDED if old is None else MODIFIED, document, old, because, now)
         )
 
-    def removed(self, plural: str, key: str, revision: int, document: Document, because: Causes) -> Happening:
+    def removed(
+        self, plural: str, key: str, revision: int, document: Document, because: Causes, now: Instant
+    ) -> Happening:
         """Remove a deleted object. `document` is its last state, at the revision of the deletion."""
         was = self.objects.get(plural, {}).pop(key, None)
         if plural == DEFINITIONS:
             for table in (self.objects, self.history, self.horizon):
                 table.pop(key, None)
         old = document if was is None else was.document
-        return self.remember(plural, Happening(revision, DELETED, document, old, because))
+        return self.remember(plural, Happening(revision, DELETED, document, old, because, now))
 
     def remember(self, plural: str, happening: Happening) -> Happening:
         """Add a change to the history, for later watchers."""
         self.revision = happening.revision
         history = self.history.setdefault(plural, [])
         history.append(happening)
-        if len(history) > HISTORY_MAX:
+        while len(history) > (HISTORY_MAX if happening.at - history[0].at < EVENT_FRESH else HISTORY_MIN):
             self.horizon[plural] = history.pop(0).revision
         return happening
 

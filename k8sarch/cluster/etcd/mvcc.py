@@ -43,7 +43,9 @@ REQUEST_BYTES_MAX = 1_572_864  # --max-request-bytes: 1.5 MiB
 RECORD_BYTES = 256  # kvOverhead: etcd's estimate for the metadata of a key
 SPACE_MAX = 16 * 1024 * 1024  # our own limit, for the memory of the server
 LARGE = 64 * 1024  # bytes; SPACE_MAX applies only to larger writes, so that the cluster keeps working
-HISTORY_MAX = 1_000  # revisions kept for watches and old reads; our own limit, see Simplified
+# Revisions kept for watches and old reads; our own limit, see Simplified. In a quiet cluster that is six
+# minutes. Upstream keeps five to ten.
+HISTORY_MAX = 500
 HISTORY_CUT = 100  # how many are removed at a time
 
 COMPARED = {"mod": "mod_revision", "create": "create_revision", "version": "version"}  # target → field

@@ -68,8 +68,8 @@ ELECTION_TIMEOUT = ELECTION_TICKS * HEARTBEAT_PERIOD
 ENTRIES_PER_MESSAGE_MAX = 256  # our own limit; etcd limits a message to 1 MiB
 # etcd maxInflightMsgs; ours counts entries that were sent and not yet confirmed.
 INFLIGHT_MAX = 512
-# Entries. etcd --snapshot-count is 10,000; ours is smaller so that a lesson can show a snapshot.
-SNAPSHOT_PERIOD = 1_000
+# Entries. etcd --snapshot-count is 10,000; ours is smaller so that a sandbox stays small.
+SNAPSHOT_PERIOD = 200
 DROPPED_KEPT = 16
 SNAPSHOT_KEPT_BEHIND = 500  # entries kept before a snapshot for slow followers; etcd keeps 5,000
 

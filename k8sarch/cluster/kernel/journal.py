@@ -4,8 +4,8 @@ A Change is the only thing that leaves a cluster. Changes are numbered from 1. `
 the changes that caused this one, the most important first, four at most. The digest is chained over all
 changes, so 16 bytes identify the whole history. Unlike a hash object, it can be pickled at any time.
 
-Routine changes (renewals, probes, quick answers) are dropped early, decisions are kept longer. Dropped
-changes can be reproduced by replaying the tape.
+Routine changes (renewals, probes, quick answers) are dropped early, unless they led to a decision. Decisions
+are kept longer. Dropped changes can be reproduced by replaying the tape.
 """
 
 from bisect import bisect_right
@@ -23,12 +23,13 @@ from .clock import Instant
 Causes = tuple[int, ...]  # numbers of the changes that led to a change, the most important first
 
 BECAUSE_MAX = 4
-ROUTINE_KEPT = 4_000
+ROUTINE_KEPT = 1_000  # about four minutes of a quiet cluster
 DECISIONS_KEPT = 20_000
 # Characters of the changes as serialized for the digest. In memory they take about half of that, because
 # documents share most of their content. The limit covers about three hours of a cluster in which something
 # fails every few minutes. A limit on the count alone would not bound memory: one object may have 1.5 MB.
-ROUTINE_SIZE_MAX = 4 * 1024 * 1024
+ROUTINE_SIZE_MAX = 2 * 1024 * 1024
+CITED_SIZE_MAX = 2 * 1024 * 1024
 DECISIONS_SIZE_MAX = 8 * 1024 * 1024
 
 
@@ -46,6 +47,10 @@ class Fact:
     def says(self) -> str:
         """The fact as one sentence for people."""
         raise NotImplementedError(f"{type(self).__name__} does not say anything")
+
+    def __reduce__(self: Any) -> tuple:
+        """Pickle the arguments of the constructor. The default for frozen dataclasses is much slower."""
+        return type(self), tuple([getattr(self, name) for name in self.__match_args__])
 
 
 class Change(NamedTuple):
@@ -93,14 +98,16 @@ class Journal:
     kept: dict[int, Change] = None  # type: ignore[assignment]
     routine: deque[int] = None  # type: ignore[assignment]
     decisions: deque[int] = None  # type: ignore[assignment]
+    cited: dict[int, Change] = None  # type: ignore[assignment]  # routine changes that led to decisions
     fresh: list[Change] = None  # type: ignore[assignment]
     routine_size: int = 0
+    cited_size: int = 0
     decisions_size: int = 0
 
     def forget(self) -> None:
         """Drop the changes. The count and the digest stay."""
-        self.kept, self.routine, self.decisions, self.fresh = {}, deque(), deque(), []
-        self.routine_size = self.decisions_size = 0
+        self.kept, self.routine, self.decisions, self.cited, self.fresh = {}, deque(), deque(), {}, []
+        self.routine_size = self.decisions_size = self.cited_size = 0
 
     def enter(self, at: Instant, because: Causes, fact: Fact) -> int:
         self.count = number = self.count + 1
@@ -125,12 +132,29 @@ class Journal:
             self.routine.append(change.number)
             self.routine_size += change.size
             while len(self.routine) > ROUTINE_KEPT or self.routine_size > ROUTINE_SIZE_MAX:
-                self.routine_size -= kept.pop(self.routine.popleft()).size
+                number = self.routine.popleft()
+                self.routine_size -= (self.cited.get(number) or kept.pop(number)).size
         else:
+            self.cite(change.because)
             self.decisions.append(change.number)
             self.decisions_size += change.size
             while len(self.decisions) > DECISIONS_KEPT or self.decisions_size > DECISIONS_SIZE_MAX:
                 self.decisions_size -= kept.pop(self.decisions.popleft()).size
+
+    def cite(self, causes: Causes) -> None:
+        """Keep the routine changes among these causes and their own causes, up to CITED_SIZE_MAX."""
+        kept, cited, waiting = self.kept, self.cited, list(causes)
+        while waiting:
+            change = kept.get(waiting.pop())
+            if change is not None and change.fact.routine and change.number not in cited:
+                cited[change.number] = change
+                self.cited_size += change.size
+                waiting += change.because
+        while self.cited_size > CITED_SIZE_MAX:
+            number = next(iter(cited))
+            self.cited_size -= cited.pop(number).size
+            if not self.routine or number < self.routine[0]:
+                del kept[number]
 
     def take_fresh(self) -> list[Change]:
         """The changes since the last call, oldest first."""

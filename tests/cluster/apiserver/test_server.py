@@ -411,6 +411,25 @@ def test_a_watch_from_a_forgotten_version_is_told_to_begin_anew(ground):
     assert body["message"].startswith("too old resource version: 7 (")
 
 
+def test_the_watch_cache_keeps_a_hundred_events_and_those_of_the_last_75_seconds(ground):
+    _, first = ground.ask("create", "configmaps", "shop", body={"metadata": {"name": "a"}})
+    version = int(first["metadata"]["resourceVersion"])
+
+    def is_expired(since: int) -> bool:
+        watch = ground.send("watch", "configmaps", "shop", resourceVersion=str(since))
+        ground.run(ms(20))
+        return not ground.events(watch)
+
+    for number in range(150):
+        ground.send("patch", "configmaps", "shop", "a", {"data": {"k": str(number)}}, patchType="merge")
+        ground.run(ms(20))
+    assert not is_expired(version)
+
+    ground.run(seconds(75))
+    ground.ask("patch", "configmaps", "shop", "a", {"data": {"k": "last"}}, patchType="merge")
+    assert is_expired(version + 50) and not is_expired(version + 51)
+
+
 def test_bookmarks_come_each_minute_to_those_who_asked(ground):
     watch = ground.send("watch", "pods", resourceVersion="0", allowWatchBookmarks=True)
     ground.run(minutes(2))

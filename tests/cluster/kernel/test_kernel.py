@@ -11,6 +11,7 @@ from k8sarch.cluster.kernel.component import Component, ConnectionClosed, Connec
 from k8sarch.cluster.kernel.disk import SYNC_LATENCY
 from k8sarch.cluster.kernel.journal import (
     BECAUSE_MAX,
+    CITED_SIZE_MAX,
     DECISIONS_KEPT,
     DECISIONS_SIZE_MAX,
     ROUTINE_KEPT,
@@ -28,6 +29,11 @@ class Heard(Fact):
 
     def says(self) -> str:
         return self.text
+
+
+@dataclass(frozen=True, slots=True)
+class Measured(Heard):
+    routine = True
 
 
 @dataclass(frozen=True, slots=True)
@@ -382,6 +388,32 @@ def test_routine_changes_leave_early_and_decisions_stay():
     assert journal.find(first) is not None
     assert journal.find(first + 1) is None
     assert len(journal.kept) == ROUTINE_KEPT + 1 < DECISIONS_KEPT
+
+
+def test_routine_changes_stay_if_they_led_to_a_decision():
+    journal = Journal()
+    origin, idle = journal.enter(0, (), Ticked()), journal.enter(0, (), Ticked())
+    cause = journal.enter(0, (origin,), Ticked())
+    decision = journal.enter(0, (cause,), Heard("decision"))
+    for _ in range(ROUTINE_KEPT):
+        journal.enter(0, (idle,), Ticked())
+    recalled = Journal()
+    recalled.recall(journal.recent())
+
+    assert list(journal.kept)[:4] == [origin, cause, decision, decision + 1]
+    assert recalled.kept == journal.kept
+
+
+@pytest.mark.parametrize("size", [500, 100_000])
+def test_the_routine_causes_of_decisions_are_limited(size):
+    journal, reading = Journal(), Measured("x" * size)
+    first = journal.count + 1
+    for _ in range(3 * CITED_SIZE_MAX // size):
+        journal.enter(0, (journal.enter(0, (), reading),), Heard(""))
+
+    assert journal.find(first) is None
+    assert sum(change.size for change in journal.recent() if change.fact.routine) <= 2 * CITED_SIZE_MAX
+    assert journal.kept.keys() == {*journal.routine, *journal.cited, *journal.decisions}
 
 
 def test_large_changes_push_out_older_ones_of_their_sort():

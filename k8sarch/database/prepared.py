@@ -47,14 +47,35 @@ class Prepared:
     def statement(self) -> tuple[str, tuple[Any, ...]]:
         return self.queryset.all().query.sql_with_params()
 
+    @cached_property
+    def columns(self) -> list[tuple[Any, list[Callable[..., Any]]]]:
+        """Each selected column or annotation, with the functions that turn its values into Python's."""
+        query = self.queryset.query
+        selected = [field.cached_col for field in query.get_meta().concrete_fields]
+        selected += query.annotation_select.values()
+        return [
+            (each, connection.ops.get_db_converters(each) + each.get_db_converters(connection))
+            for each in selected
+        ]
+
     def bound(self, arguments: dict[str, Any]) -> tuple[str, list[Any]]:
         sql, parameters = self.statement
         values = [arguments[each.name] if isinstance(each, Argument) else each for each in parameters]
         return sql, [for_database(value) for value in values]
 
     def objects(self, **arguments: Any) -> list[Any]:
-        """Return model instances with their annotations. `select_related` is not supported."""
-        return list(self.queryset.model._base_manager.raw(*self.bound(arguments)))
+        """Return model instances with their annotations. `select_related` and `only` are not supported."""
+        return [self.instance(list(row)) for row in self.rows(**arguments)]
+
+    def instance(self, values: list[Any]) -> Any:
+        for place, (column, converters) in enumerate(self.columns):
+            for convert in converters:
+                values[place] = convert(values[place], column, connection)
+        model, annotations = self.queryset.model, self.queryset.query.annotation_select
+        names = [field.attname for field in model._meta.concrete_fields]
+        made = model.from_db(connection.alias, names, values[: len(names)])
+        vars(made).update(zip(annotations, values[len(names) :], strict=True))
+        return made
 
     def first(self, **arguments: Any) -> Any:
         """Return the first of `objects`, or None."""

@@ -4,6 +4,7 @@ from datetime import timedelta
 from uuid import uuid4
 
 import pytest
+from django.db.models import F
 from django.utils import timezone
 
 from k8sarch.cluster import ClusterSpec
@@ -26,6 +27,13 @@ def test_objects_have_the_same_fields_as_those_of_a_queryset(records):
         found, expected = by_id.first(id=record.id), SandboxRecord.objects.get(id=record.id)
         assert vars(found) | {"_state": None} == vars(expected) | {"_state": None}
     assert by_id.first(id=uuid4()) is None
+
+
+def test_annotations_are_converted_like_fields(records):
+    with_time = SandboxRecord.objects.annotate(begun=F("created"), key=F("id"))
+    found = Prepared(lambda owner: with_time.filter(owner=owner)).first(owner="a")
+
+    assert (found.begun, found.key) == (records[0].created, records[0].id)
 
 
 def test_arguments_are_values_and_can_stand_between_constants(records):

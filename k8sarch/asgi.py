@@ -32,6 +32,7 @@ from k8sarch.site.turns import connect_in_turns  # noqa: E402
 
 NOBODY_HERE = 4404
 CLIENTS = "/clusters/"  # the Kubernetes API of the sandboxes
+CLASS_LINE = "/ws/class/"
 
 # The content type and text of the answer to a body over the limit, which web_server.py sends.
 BODY_REFUSAL = (
@@ -110,5 +111,5 @@ async def serve_here(scope, receive, send) -> None:
 # Only a server has an address. Tests and other commands that use PostgreSQL need no door.
 door = Door(serve_here, static_files.has) if settings.HAS_HOMES and settings.PROCESS_ADDRESS else None
 application = with_monitoring(
-    with_early_heartbeat(door or serve_here), is_ready=lambda: not process.is_leaving
+    with_early_heartbeat(door or serve_here, deferred={CLASS_LINE}), is_ready=lambda: not process.is_leaving
 )

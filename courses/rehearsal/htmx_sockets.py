@@ -12,6 +12,7 @@ from websockets.asyncio.client import ClientConnection
 from websockets.exceptions import ConnectionClosed
 
 from courses.rehearsal.browser import Browser, Page
+from k8sarch.sandbox.web.heartbeat import BEAT
 
 ACKNOWLEDGED = "/ws/classes/"  # these acknowledge messages
 CONNECTS = re.compile(r'ws-connect="(/ws/[^"]+)"')
@@ -41,6 +42,8 @@ class HtmxSocket:
         assert self.wire is not None, "open() has connected"
         try:
             async for text in self.wire:
+                if text == BEAT:
+                    continue
                 self.heard.append((time.monotonic(), len(text)))
                 self.last = text if isinstance(text, str) else ""
                 if self.acknowledges:

@@ -119,6 +119,7 @@ class Door:
         for breaker, (owner, since, _type) in self.pipes.items():
             if owner.id not in look.releases and since < begun and not breaker.expired():
                 breaker.reschedule(0)
+                process.note_failure(owner.id)
 
     def count_sockets(self) -> dict[str, int]:
         """Called in the thread of the heartbeat."""

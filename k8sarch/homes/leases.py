@@ -15,7 +15,7 @@ from typing import Any
 from uuid import UUID
 
 from django.db import IntegrityError, OperationalError, connection, transaction
-from django.db.models import Count, Q, QuerySet
+from django.db.models import Count, F, Q, QuerySet
 from django.db.models.functions import Now
 
 from k8sarch.database.prepared import Prepared
@@ -131,11 +131,16 @@ def owner_of(key: str, me: UUID) -> Process | None:
     # IntegrityError: the chosen process was taken over just now
     with suppress(IntegrityError), transaction.atomic():
         if key.startswith(CLASS):
-            with connection.cursor() as cursor:
-                cursor.execute(ONE_CLASS_AT_A_TIME)
+            wait_for_other_classes()
         if (chosen := emptiest(me)) is not None:
             claim(chosen.id, key)
     return OWNER.first(key=key)
+
+
+def wait_for_other_classes() -> None:
+    """Wait until no other transaction places a class. The next one waits for this transaction."""
+    with connection.cursor() as cursor:
+        cursor.execute(ONE_CLASS_AT_A_TIME)
 
 
 def claim(process_id: UUID, key: str) -> None:
@@ -148,29 +153,39 @@ def available() -> QuerySet[Process]:
     return Process.objects.filter(is_leaving=False, until__gt=from_now(LEASE / 2))
 
 
-def emptiest(me: UUID) -> Process | None:
-    """Choose the process for a new home. That is `me`, which saves a pipe, unless another one has a whole
-    class less to do. A new class counts three times while its clusters are being opened. This spreads the
-    classes of a dead process over the others."""
+def with_load(processes: QuerySet[Process]) -> QuerySet[Any]:
+    """Add the number of `new_classes`, whose clusters are being opened, and the `load` in people. A new class
+    counts three times. This spreads the classes of a dead process over the others."""
     is_class = Q(homes__key__startswith=CLASS)
     is_new = is_class & Q(homes__claimed__gt=from_now(-CLASS_OPENS_WITHIN))
-    candidates = available().annotate(
+    return processes.annotate(
+        new_classes=Count("homes", filter=is_new),
         load=Count("homes")
         + (CLASS_LOAD - 1) * Count("homes", filter=is_class)
-        + 2 * CLASS_LOAD * Count("homes", filter=is_new)
+        + 2 * CLASS_LOAD * F("new_classes"),
     )
+
+
+def emptiest(me: UUID) -> Process | None:
+    """Choose the process for a new home. That is `me`, which saves a pipe, unless another one has a whole
+    class less to do."""
+    candidates = with_load(available())
     return min(candidates, key=lambda each: each.load - (CLASS_LOAD - 1) * (each.id == me), default=None)
 
 
 def pass_on(me: UUID, key: str, sockets_max: int) -> str:
-    """Give a home to the process with the fewest sockets. It must run the same release and have at most
-    `sockets_max` sockets. Returns its name, or "" if there is no such process."""
+    """Give a class to the process with the fewest sockets. It must run the same release, have at most
+    `sockets_max` sockets, and not be opening another class. Returns its name, or "" if there is none."""
     release = Process.objects.filter(id=me).values("release")
     others = available().filter(release__in=release, sockets__lte=sockets_max).exclude(id=me)
-    chosen = others.order_by("sockets").first()
-    if chosen is None or not Home.objects.filter(key=key, process=me).update(process=chosen, claimed=Now()):
+    if not others.exists():  # the usual case needs no lock
         return ""
-    return chosen.name
+    with transaction.atomic():
+        wait_for_other_classes()
+        chosen = with_load(others).filter(new_classes=0).order_by("sockets").first()
+        if chosen and Home.objects.filter(key=key, process=me).update(process=chosen, claimed=Now()):
+            return chosen.name
+    return ""
 
 
 def release(me: UUID, keys: Iterable[str]) -> None:

@@ -10,6 +10,9 @@ LEASE_IF_REFUSING = 1.5  # the lease of a process whose address refuses connecti
 LOOP_STANDS_MAX = 20.0
 LOOK_PERIOD = 0.5  # between two readings of who lives and what this process owns
 RETRY_PERIOD = 0.25
+PAGES_RETURN_WITHIN = (
+    3.0  # from the first sign that a process has failed until its pages ask for their clusters
+)
 LOCK_RETRY_MAX = 1.0  # between two tries to lock a sandbox; a whole class may be waiting
 
 TAKEOVER_WAIT_MAX = 20.0  # how long a request waits for a dead owner to be replaced, or for the database
@@ -20,11 +23,10 @@ DATABASE_THREADS = 2  # that look up homes
 LOOKUPS_AT_ONCE = 16
 
 CLASS_LOAD = 30  # a class counts as this many people when a new home is placed
-CLASS_OPENS_WITHIN = 10.0  # how long a new class keeps its process busy
+CLASS_OPENS_WITHIN = 5.0  # how long a new class keeps its process busy; no other class moves there meanwhile
 # A process with more sockets passes classes on, so that a failure affects fewer people. Each learner has two
-# sockets, so the default is about 130 learners.
-SOCKETS_A_PROCESS = CLUSTERS_MAX * 9 // 10
-PASS_ON_PERIOD = 10.0  # a process waits this long after it gets a class or passes some on
+# sockets, so the default is 100 learners.
+SOCKETS_A_PROCESS = CLUSTERS_MAX * 2 // 3
 # Without a request or a socket until a home is released. The recorded session of a class ends before that.
 HOME_IDLE_MAX = 1_000.0
 HOME_IDLE_MAX_LEAVING = 5.0  # the same in a process that is leaving; enough to go from one page to the next

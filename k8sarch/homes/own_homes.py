@@ -15,12 +15,12 @@ from django.dispatch import Signal
 from k8sarch.homes import leases
 from k8sarch.homes.leases import Look
 from k8sarch.homes.limits import (
+    CLASS_OPENS_WITHIN,
     CLOSING_SECONDS_MAX,
     HOME_IDLE_MAX,
     HOME_IDLE_MAX_LEAVING,
     HOMES_RELEASED_A_SECOND,
     LOOK_PERIOD,
-    PASS_ON_PERIOD,
     RECHECK_PERIOD,
     SOCKETS_A_PROCESS,
 )
@@ -132,22 +132,18 @@ class OwnHomes:
             await process.ask(leases.release, process.me, idle)
 
     async def pass_on(self) -> None:
-        """If this process is busy, give its smallest classes to one that has much less to do.
+        """If this process is busy, give its smallest class to one that has much less to do.
         After some failures, one process could otherwise keep all classes while the others are idle."""
-        if time.monotonic() - self.moved < PASS_ON_PERIOD or process.is_taking_over():
+        if time.monotonic() - self.moved < CLASS_OPENS_WITHIN or process.is_taking_over():
             return
         sizes = Counter(visit.visitor.home for visit in self.sockets if visit.visitor.home.startswith(CLASS))
         count = sizes.total()  # visitors' sockets do not count, so visitors cannot make a class move
-        given = 0  # sockets that the other processes have not counted yet
-        for home, size in reversed(sizes.most_common()):
-            if count <= SOCKETS_A_PROCESS:
-                return
-            sockets_max = min(count // 2, count - 2 * size) - given
-            name = await process.ask(leases.pass_on, process.me, home, sockets_max)
-            if not name:
-                return
+        if count <= SOCKETS_A_PROCESS:
+            return
+        home, size = sizes.most_common()[-1]
+        if name := await process.ask(leases.pass_on, process.me, home, min(count // 2, count - 2 * size)):
             log.info("The classes here have %d sockets, so %s now serves %s.", count, name, home)
-            self.moved, count, given = time.monotonic(), count - size, given + size
+            self.moved = time.monotonic()
 
     async def recheck(self) -> None:
         """Close the sockets whose user has signed out, lost a right, or changed homes."""

@@ -30,6 +30,7 @@ from k8sarch.homes.limits import (
     LOCK_RETRY_MAX,
     LOOK_PERIOD,
     LOOP_STANDS_MAX,
+    PAGES_RETURN_WITHIN,
     RETRY_PERIOD,
     TAKEOVER_WAIT_MAX,
 )
@@ -61,6 +62,8 @@ class ThisProcess:
         self.has_ended = threading.Event()
         self.loop_turned = 0.0  # monotonic
         self.refusals: dict[UUID, float] = {}  # process → when it last refused a connection (monotonic)
+        self.failed: UUID | None = None  # the last process that this one has seen fail
+        self.failed_at = float("-inf")  # monotonic
 
     @property
     def me(self) -> UUID:
@@ -129,6 +132,17 @@ class ThisProcess:
         """Nothing listens at the address of that process, so it has probably ended."""
         living = {each: at for each, at in self.refusals.items() if each in self.look.releases}
         self.refusals = living | {other: time.monotonic()}
+        self.note_failure(other)
+
+    def note_failure(self, other: UUID) -> None:
+        """Only the first sign counts, so that a wrong address cannot slow this process for ever."""
+        if other != self.failed:
+            self.failed, self.failed_at = other, time.monotonic()
+
+    @property
+    def expects_pages(self) -> bool:
+        """Whether another process has just failed, so that its pages are about to come."""
+        return time.monotonic() - self.failed_at < PAGES_RETURN_WITHIN
 
     def refusing(self) -> list[UUID]:
         """The other processes that have just refused a connection."""

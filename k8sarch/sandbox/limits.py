@@ -18,7 +18,7 @@ TICK_BUDGET_IN_TAKEOVER = 0.008
 # A takeover ends at most this many real seconds after the process starts or gets a class. Otherwise a page
 # could always claim that its cluster is urgent.
 TAKEOVER_WITHIN = 30.0
-TAKEOVER_LASTS = 1.0  # a takeover continues while three pages have returned within this many real seconds
+TAKEOVER_LASTS = 2.0  # a takeover continues while three pages have returned within this many real seconds
 DEFERRED_MAX = 20.0  # real seconds for which less urgent work waits for the end of a takeover
 URGENT_OPENINGS = 4  # sandboxes that are opened at the same time during a takeover
 URGENT_SLICE = 0.025  # real seconds that each of them computes; ordinary slices make a class wait too long

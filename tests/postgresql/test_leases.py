@@ -13,7 +13,7 @@ from django.db import connection, connections, transaction
 from courses.models import Learner
 from k8sarch.database.transactions import transaction_begun
 from k8sarch.homes import leases
-from k8sarch.homes.limits import CLASS_LOAD
+from k8sarch.homes.limits import CLASS_LOAD, CLASS_OPENS_WITHIN
 from k8sarch.homes.models import Home, Process, SandboxLock
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -129,6 +129,17 @@ def test_a_home_is_passed_on_only_to_a_process_with_room_and_the_same_release():
     assert leases.pass_on(me, "class/1", sockets_max=99) == ""
     assert leases.pass_on(me, "class/1", sockets_max=100) == "busy"
     assert leases.owner_of("class/1", me).id == busy
+
+
+def test_a_process_that_is_opening_a_class_gets_no_other_one():
+    me, idle = living("me"), living("idle")
+    for key in ("class/1", "class/2"):
+        leases.claim(me, key)
+
+    assert leases.pass_on(me, "class/1", sockets_max=100) == "idle"
+    assert leases.pass_on(me, "class/2", sockets_max=100) == ""
+    Home.objects.filter(process=idle).update(claimed=leases.from_now(-CLASS_OPENS_WITHIN))
+    assert leases.pass_on(me, "class/2", sockets_max=100) == "idle"
 
 
 def test_a_process_is_not_taken_over_while_it_has_a_transaction_open():

@@ -1,10 +1,13 @@
 """The heartbeat of quiet sockets, and the sockets that a page gave up."""
 
 import asyncio
+from uuid import uuid4
 
 import pytest
 from channels.testing import WebsocketCommunicator
 
+from k8sarch.homes.limits import PAGES_RETURN_WITHIN
+from k8sarch.homes.process import ThisProcess, process
 from k8sarch.sandbox.limits import EARLY_BYTES_MAX, SOCKETS_A_PERSON
 from k8sarch.sandbox.web import heartbeat
 from k8sarch.site.limits import TRY_AGAIN
@@ -46,6 +49,37 @@ async def test_a_socket_has_a_heartbeat_while_it_waits_for_an_answer(monkeypatch
         pass
 
     assert message == {"type": "websocket.close", "code": TRY_AGAIN if "close" in answer else 1000}
+
+
+async def test_a_deferred_socket_is_accepted_at_once_and_served_after_a_takeover(monkeypatch):
+    monkeypatch.setattr(heartbeat, "BEAT_PERIOD", 2 * PATIENCE)
+    monkeypatch.setattr(process, "failed_at", float("inf"))
+    served = []
+
+    async def serve(scope, receive, send) -> None:
+        served.append(scope["path"])
+        await send({"type": "websocket.accept"})
+        await send({"type": "websocket.close", "code": 1000})
+
+    application = heartbeat.with_early_heartbeat(serve, deferred={"/line/"})
+    line, cluster = (WebsocketCommunicator(application, f"{path}?beat=1") for path in ("/line/", "/cluster/"))
+    assert (await line.connect(PATIENCE))[0] and (await cluster.connect(PATIENCE))[0]
+    assert served == ["/cluster/"]
+
+    process.failed_at = float("-inf")
+    assert await line.receive_from(PATIENCE) == heartbeat.BEAT
+    assert (await line.receive_output(PATIENCE))["code"] == 1000
+
+
+async def test_only_the_first_refusal_of_a_process_announces_a_takeover():
+    here, other = ThisProcess(), uuid4()
+    assert not here.expects_pages
+    here.note_refusal(other)
+    assert here.expects_pages
+
+    here.failed_at -= PAGES_RETURN_WITHIN
+    here.note_refusal(other)
+    assert not here.expects_pages
 
 
 async def test_a_waiting_socket_may_say_hello_but_not_much_more(monkeypatch):

@@ -273,16 +273,16 @@ class Host:
     @property
     def is_taking_over(self) -> bool:
         """Whether several members wait for their clusters to be opened here, or handed over to another
-        process. If so, other work should wait."""
+        process, or are about to. If so, other work should wait."""
         now = time.monotonic()
         are_coming = self.awaited > 1 or now - self.awaited_at[0] < TAKEOVER_LASTS
-        return (now < self.takeover_ends and are_coming) or self.wanted > 2
+        return (now < self.takeover_ends and are_coming) or self.wanted > 2 or process.expects_pages
 
     async def after_takeover(self) -> None:
         """Wait until `is_taking_over` is false, for DEFERRED_MAX seconds at most."""
         ends = time.monotonic() + DEFERRED_MAX
         while self.is_taking_over and time.monotonic() < ends:
-            await asyncio.sleep(TAKEOVER_LASTS / 2)
+            await asyncio.sleep(TAKEOVER_LASTS / 4)
 
     async def in_slices(self, steps: Generator[None, None, Result], *, is_urgent: bool = False) -> Result:
         """Run `steps` in slices, and return the result. If several sandboxes are opened at once, they take

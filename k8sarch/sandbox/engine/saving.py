@@ -179,9 +179,12 @@ class Saver:
         ]
         for _clock, sandbox_id in sorted(waiting)[:CHECKPOINTS_A_SECOND]:
             sandbox = sandboxes.get(sandbox_id)
-            if sandbox is not None and not self.is_needed_elsewhere():
-                self.checkpoints[sandbox_id] = checkpointed(sandbox)
+            if sandbox is not None and sandbox_id in self.checkpoints and not self.is_needed_elsewhere():
+                last, here = self.checkpoints[sandbox_id], checkpointed(sandbox)
+                self.checkpoints[sandbox_id] = tried = last._replace(clock=here.clock)
                 await self.write_checkpoint(sandbox)
+                if self.checkpoints.get(sandbox_id) is tried:  # it was not closed meanwhile
+                    self.checkpoints[sandbox_id] = here
 
     async def write_checkpoint(self, sandbox: Sandbox) -> None:
         """Save a checkpoint and the position. The checkpoint is also a snapshot of the branch, because

@@ -145,7 +145,7 @@ class Worker:
         last = cluster.now + CATCH_UP_MAX
         while cluster.world.journal.count < since and cluster.now < last and time.perf_counter() < ends:
             cluster.run(last, events_max=1)
-            sandbox.absorb()
+        sandbox.absorb()
 
     def template(self, spec: ClusterSpec) -> Template:
         """Return the template of that spec. It may not be ready yet; see `warming_up`."""

@@ -35,7 +35,9 @@ CLICK_EACH = 15.0
 GOES_ON_WITHIN = 15.0
 # as a page does it: static/js/sandbox/heartbeat.js and socket.js
 SILENCE_MAX, FIRST_WAIT, LONGEST_WAIT = 8.0, 0.5, 10.0
-FAILURES = {"kill": 8, "terminate": 4, "freeze": 1, "restart PostgreSQL": 3, "restart Valkey": 3}  # weights
+# Weights. Only the failures of servers count; the restarts of services come in between.
+OF_SERVERS = {"kill": 8, "terminate": 4, "freeze": 1}
+FAILURES = {**OF_SERVERS, "restart PostgreSQL": 1, "restart Valkey": 1}
 
 
 async def until_silent(stage: Stage, task: asyncio.Task | None) -> None:
@@ -82,8 +84,8 @@ class FailoverRun:
                 await self.open_classes()
                 await self.say_cores()
                 done: Counter[str] = Counter()
-                for number in range(self.failures):
-                    done[await self.fail(number + 1)] += 1
+                while sum(done[kind] for kind in OF_SERVERS) < self.failures:
+                    done[await self.fail(done.total() + 1)] += 1
             finally:
                 for task in self.tasks:
                     task.cancel()
@@ -146,7 +148,7 @@ class FailoverRun:
         while True:
             socket = HtmxSocket()
             with suppress(*Failures):
-                await socket.open(browser, path)
+                await socket.open(browser, f"{path}?beat=1")
                 assert socket.wire is not None, "it is open"
                 await socket.wire.wait_closed()
             updates = socket.heard if path == LINE else socket.heard[1:]  # a console first gets a name

@@ -10,9 +10,7 @@ LEASE_IF_REFUSING = 1.5  # the lease of a process whose address refuses connecti
 LOOP_STANDS_MAX = 20.0
 LOOK_PERIOD = 0.5  # between two readings of who lives and what this process owns
 RETRY_PERIOD = 0.25
-PAGES_RETURN_WITHIN = (
-    3.0  # from the first sign that a process has failed until its pages ask for their clusters
-)
+PAGES_RETURN_WITHIN = 3.0  # after a process has refused a connection or lost its lease
 LOCK_RETRY_MAX = 1.0  # between two tries to lock a sandbox; a whole class may be waiting
 
 TAKEOVER_WAIT_MAX = 20.0  # how long a request waits for a dead owner to be replaced, or for the database

@@ -62,8 +62,8 @@ class ThisProcess:
         self.has_ended = threading.Event()
         self.loop_turned = 0.0  # monotonic
         self.refusals: dict[UUID, float] = {}  # process → when it last refused a connection (monotonic)
-        self.failed: UUID | None = None  # the last process that this one has seen fail
-        self.failed_at = float("-inf")  # monotonic
+        self.failed: set[UUID] = set()  # processes that this one has seen fail
+        self.failed_at = float("-inf")  # when the last of them did (monotonic)
 
     @property
     def me(self) -> UUID:
@@ -135,13 +135,14 @@ class ThisProcess:
         self.note_failure(other)
 
     def note_failure(self, other: UUID) -> None:
-        """Only the first sign counts, so that a wrong address cannot slow this process for ever."""
-        if other != self.failed:
-            self.failed, self.failed_at = other, time.monotonic()
+        """Each process counts only once. Otherwise a wrong address would slow this one for ever."""
+        if other not in self.failed:
+            self.failed = {other, *(self.failed & self.look.releases.keys())}
+            self.failed_at = time.monotonic()
 
     @property
     def expects_pages(self) -> bool:
-        """Whether another process has just failed, so that its pages are about to come."""
+        """Whether another process has just failed, so that its pages are about to reconnect."""
         return time.monotonic() - self.failed_at < PAGES_RETURN_WITHIN
 
     def refusing(self) -> list[UUID]:

@@ -6,6 +6,7 @@ from uuid import uuid4
 import pytest
 from channels.testing import WebsocketCommunicator
 
+from k8sarch.homes.leases import Look
 from k8sarch.homes.limits import PAGES_RETURN_WITHIN
 from k8sarch.homes.process import ThisProcess, process
 from k8sarch.sandbox.limits import EARLY_BYTES_MAX, SOCKETS_A_PERSON
@@ -64,6 +65,9 @@ async def test_a_deferred_socket_is_accepted_at_once_and_served_after_a_takeover
     application = heartbeat.with_early_heartbeat(serve, deferred={"/line/"})
     line, cluster = (WebsocketCommunicator(application, f"{path}?beat=1") for path in ("/line/", "/cluster/"))
     assert (await line.connect(PATIENCE))[0] and (await cluster.connect(PATIENCE))[0]
+    gone = WebsocketCommunicator(application, "/line/?beat=1")
+    await gone.connect(PATIENCE)
+    await gone.disconnect(timeout=PATIENCE)
     assert served == ["/cluster/"]
 
     process.failed_at = float("-inf")
@@ -72,13 +76,16 @@ async def test_a_deferred_socket_is_accepted_at_once_and_served_after_a_takeover
 
 
 async def test_only_the_first_refusal_of_a_process_announces_a_takeover():
-    here, other = ThisProcess(), uuid4()
+    here, others = ThisProcess(), (uuid4(), uuid4())
+    here.look = Look(dict.fromkeys(others, "release"), frozenset(), {})
     assert not here.expects_pages
-    here.note_refusal(other)
-    assert here.expects_pages
+    for other in others:
+        here.note_refusal(other)
+    assert here.failed_at > 0
 
     here.failed_at -= PAGES_RETURN_WITHIN
-    here.note_refusal(other)
+    for other in others:
+        here.note_refusal(other)
     assert not here.expects_pages
 
 

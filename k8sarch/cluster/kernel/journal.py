@@ -23,12 +23,12 @@ from .clock import Instant
 Causes = tuple[int, ...]  # numbers of the changes that led to a change, the most important first
 
 BECAUSE_MAX = 4
-ROUTINE_KEPT = 1_000  # about four minutes of a quiet cluster
+ROUTINE_KEPT = 2_000  # about eight minutes of a quiet cluster: longer than etcd keeps its revisions
 DECISIONS_KEPT = 20_000
 # Characters of the changes as serialized for the digest. In memory they take about half of that, because
 # documents share most of their content. The limit covers about three hours of a cluster in which something
 # fails every few minutes. A limit on the count alone would not bound memory: one object may have 1.5 MB.
-ROUTINE_SIZE_MAX = 2 * 1024 * 1024
+ROUTINE_SIZE_MAX = 4 * 1024 * 1024
 CITED_SIZE_MAX = 2 * 1024 * 1024
 DECISIONS_SIZE_MAX = 8 * 1024 * 1024
 
@@ -144,12 +144,15 @@ class Journal:
     def cite(self, causes: Causes) -> None:
         """Keep the routine changes among these causes and their own causes, up to CITED_SIZE_MAX."""
         kept, cited, waiting = self.kept, self.cited, list(causes)
+        found: dict[int, Change] = {}
         while waiting:
-            change = kept.get(waiting.pop())
-            if change is not None and change.fact.routine and change.number not in cited:
-                cited[change.number] = change
-                self.cited_size += change.size
+            change = kept.get(number := waiting.pop())
+            if change is not None and change.fact.routine and number not in cited and number not in found:
+                found[number] = change
                 waiting += change.because
+        for number in sorted(found):  # so that the direct causes are dropped last
+            cited[number] = found[number]
+            self.cited_size += found[number].size
         while self.cited_size > CITED_SIZE_MAX:
             number = next(iter(cited))
             self.cited_size -= cited.pop(number).size

@@ -13,6 +13,7 @@ from collections.abc import Awaitable, Callable, Container
 from contextlib import suppress
 from typing import Any
 
+from k8sarch.homes.pipe import first_of
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.limits import ACCEPT_WAIT_MAX, BEAT_PERIOD, EARLY_BYTES_MAX
 from k8sarch.site.limits import TRY_AGAIN
@@ -41,7 +42,9 @@ def with_early_heartbeat(application: Application, deferred: Container[str] = ()
         lobby = Lobby(await receive(), receive, send, 0 if is_deferred else BEAT_PERIOD)
         try:
             if is_deferred:
-                await host.after_takeover()
+                await first_of(host.after_takeover(), asyncio.shield(lobby.task))
+                if lobby.task.done():  # the socket has closed
+                    return
             await application(scope, lobby.receive, lobby.send)
         finally:
             lobby.task.cancel()

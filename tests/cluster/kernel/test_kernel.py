@@ -15,6 +15,7 @@ from k8sarch.cluster.kernel.journal import (
     DECISIONS_KEPT,
     DECISIONS_SIZE_MAX,
     ROUTINE_KEPT,
+    ROUTINE_SIZE_MAX,
     Fact,
     Journal,
     merge,
@@ -408,11 +409,13 @@ def test_routine_changes_stay_if_they_led_to_a_decision():
 def test_the_routine_causes_of_decisions_are_limited(size):
     journal, reading = Journal(), Measured("x" * size)
     first = journal.count + 1
-    for _ in range(3 * CITED_SIZE_MAX // size):
+    for _ in range(4 * CITED_SIZE_MAX // size):
         journal.enter(0, (journal.enter(0, (), reading),), Heard(""))
 
     assert journal.find(first) is None
-    assert sum(change.size for change in journal.recent() if change.fact.routine) <= 2 * CITED_SIZE_MAX
+    assert sum(change.size for change in journal.recent() if change.fact.routine) <= (
+        ROUTINE_SIZE_MAX + CITED_SIZE_MAX
+    )
     assert journal.kept.keys() == {*journal.routine, *journal.cited, *journal.decisions}
 
 

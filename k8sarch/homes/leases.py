@@ -177,7 +177,7 @@ def pass_on(me: UUID, key: str, sockets_max: int) -> str:
     """Give a class to the process with the fewest sockets. It must run the same release, have at most
     `sockets_max` sockets, and not be opening another class. Returns its name, or "" if there is none."""
     release = Process.objects.filter(id=me).values("release")
-    others = available().filter(release__in=release, sockets__lte=sockets_max).exclude(id=me)
+    others = available().filter(release__in=release, sockets__lte=sockets_max, awaited=0).exclude(id=me)
     if not others.exists():  # the usual case needs no lock
         return ""
     with transaction.atomic():

@@ -46,7 +46,8 @@ HOMES = Gauge("k8sarch_homes", "Classes and people that this process owns")
 class ThisProcess:
     """`look` is what the database said last. `on_look` is called in the event loop with each new one, and
     with the monotonic time at which its reading began. `counts` returns fields for its row.
-    `is_taking_over` says whether people wait for their clusters."""
+    `is_taking_over` says whether people wait for their clusters, and `awaited` how many of these are being
+    opened here."""
 
     loop: asyncio.AbstractEventLoop
 
@@ -58,6 +59,7 @@ class ThisProcess:
         self.on_look: list[Callable[[Look, float], None]] = []
         self.counts: Callable[[], dict[str, int]] = dict
         self.is_taking_over: Callable[[], bool] = lambda: False
+        self.awaited: Callable[[], int] = int
         self.threads = ThreadPoolExecutor(DATABASE_THREADS, "homes")
         self.has_ended = threading.Event()
         self.loop_turned = 0.0  # monotonic
@@ -114,7 +116,8 @@ class ThisProcess:
                 continue
             cpu = (time.process_time() - used) / (time.monotonic() - last)
             try:
-                leases.renew(self.me, is_leaving=self.is_leaving, cpu=cpu, **self.counts())
+                counts = {**self.counts(), "awaited": self.awaited()}
+                leases.renew(self.me, is_leaving=self.is_leaving, cpu=cpu, **counts)
                 now = time.monotonic()
                 if now - last > LEASE / 2:
                     works_since = now

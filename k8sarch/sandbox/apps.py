@@ -23,6 +23,7 @@ class SandboxConfig(AppConfig):
         host.on_tick.append(partial(scheduled_faults.on_tick, host))
         process.on_look.append(partial(handover.on_look, host))
         process.is_taking_over = lambda: host.is_taking_over
+        process.awaited = lambda: host.awaited
         CLUSTERS.set_function(lambda: len(host.worker.sandboxes))
         WATCHED.set_function(lambda: len(host.connections.by_sandbox))
         if settings.METER_FILE:

@@ -139,6 +139,9 @@ def test_a_process_that_is_opening_a_class_gets_no_other_one():
     assert leases.pass_on(me, "class/1", sockets_max=100) == "idle"
     assert leases.pass_on(me, "class/2", sockets_max=100) == ""
     Home.objects.filter(process=idle).update(claimed=leases.from_now(-CLASS_OPENS_WITHIN))
+    leases.renew(idle, awaited=1)
+    assert leases.pass_on(me, "class/2", sockets_max=100) == ""
+    leases.renew(idle, awaited=0)
     assert leases.pass_on(me, "class/2", sockets_max=100) == "idle"
 
 

@@ -35,9 +35,7 @@ CLICK_EACH = 15.0
 GOES_ON_WITHIN = 15.0
 # as a page does it: static/js/sandbox/heartbeat.js and socket.js
 SILENCE_MAX, FIRST_WAIT, LONGEST_WAIT = 8.0, 0.5, 10.0
-# Weights. Only the failures of servers count; the restarts of services come in between.
-OF_SERVERS = {"kill": 8, "terminate": 4, "freeze": 1}
-FAILURES = {**OF_SERVERS, "restart PostgreSQL": 1, "restart Valkey": 1}
+FAILURES = {"kill": 8, "terminate": 4, "freeze": 1, "restart PostgreSQL": 3, "restart Valkey": 3}  # weights
 
 
 async def until_silent(stage: Stage, task: asyncio.Task | None) -> None:
@@ -84,8 +82,8 @@ class FailoverRun:
                 await self.open_classes()
                 await self.say_cores()
                 done: Counter[str] = Counter()
-                while sum(done[kind] for kind in OF_SERVERS) < self.failures:
-                    done[await self.fail(done.total() + 1)] += 1
+                for number in range(self.failures):
+                    done[await self.fail(number + 1)] += 1
             finally:
                 for task in self.tasks:
                     task.cancel()

@@ -125,18 +125,21 @@ def load(sandbox_id: UUID) -> SavedSandbox | None:
                 digest=branch.digest if record.release == release() else "",
                 is_sent=branch.is_sent,
             )
-    tape = branches[record.branch].tape
+    tape, position = branches[record.branch].tape, record.position
+    # Positions and commands are saved in different threads. An older position may have been written last.
+    if tape.lines and position == branches[record.branch].end < tape.lines[-1][0]:
+        position = tape.lines[-1][0]
     return SavedSandbox(
         record.attempt,
         branches,
         record.branch,
-        record.position,
+        position,
         record.speed,
         record.paused,
         record.held,
         record.halted,
         record.undone,
-        checkpoints.load(sandbox_id, tape, record.position),
+        checkpoints.load(sandbox_id, tape, position),
     )
 
 

@@ -138,7 +138,7 @@ class ThisProcess:
         self.note_failure(other)
 
     def note_failure(self, other: UUID) -> None:
-        """Each process counts only once. Otherwise a wrong address would slow this one for ever."""
+        """Record that a process has failed. Ignore repeats, which would keep a takeover from ending."""
         if other not in self.failed:
             self.failed = {other, *(self.failed & self.look.releases.keys())}
             self.failed_at = time.monotonic()

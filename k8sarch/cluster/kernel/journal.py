@@ -48,10 +48,6 @@ class Fact:
         """The fact as one sentence for people."""
         raise NotImplementedError(f"{type(self).__name__} does not say anything")
 
-    def __reduce__(self: Any) -> tuple:
-        """Pickle the arguments of the constructor. The default for frozen dataclasses is much slower."""
-        return type(self), tuple([getattr(self, name) for name in self.__match_args__])
-
 
 class Change(NamedTuple):
     """One recorded event with its causes."""
@@ -142,7 +138,7 @@ class Journal:
                 self.decisions_size -= kept.pop(self.decisions.popleft()).size
 
     def cite(self, causes: Causes) -> None:
-        """Keep the routine changes among these causes and their own causes, up to CITED_SIZE_MAX."""
+        """Keep the routine changes that led to a decision. Drop the oldest beyond CITED_SIZE_MAX."""
         kept, cited, waiting = self.kept, self.cited, list(causes)
         found: dict[int, Change] = {}
         while waiting:

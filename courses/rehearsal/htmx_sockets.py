@@ -20,11 +20,12 @@ CONNECTS = re.compile(r'ws-connect="(/ws/[^"]+)"')
 
 class HtmxSocket:
     """One socket. `heard` has the real time (monotonic) and size in bytes of each message, `last` the latest
-    text.
+    text. `heard_at` is the time of the last message or heartbeat.
     """
 
     def __init__(self) -> None:
         self.heard: list[tuple[float, int]] = []
+        self.heard_at = time.monotonic()
         self.last = ""
         self.closed = ""
         self.acknowledges = False
@@ -42,6 +43,7 @@ class HtmxSocket:
         assert self.wire is not None, "open() has connected"
         try:
             async for text in self.wire:
+                self.heard_at = time.monotonic()
                 if text == BEAT:
                     continue
                 self.heard.append((time.monotonic(), len(text)))

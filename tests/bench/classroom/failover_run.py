@@ -7,6 +7,8 @@ the learners saw is checked against the tapes in the database.
 
 import asyncio
 import random
+import shutil
+import subprocess
 import tempfile
 import time
 from collections import Counter
@@ -22,6 +24,7 @@ from tests.bench.classroom.class_run import Row, load, percentile, under
 from tests.bench.classroom.learners import LESSON, LESSON_NUMBER, Failures, Instructor
 from tests.bench.classroom.processes_run import cores, used
 from tests.bench.classroom.witness import Witness
+from tests.services import postgresql_program
 from tests.shared_site import Balancer, SharedSite, SiteServer
 
 SERVERS, CLASS_SIZE = 3, 30
@@ -35,17 +38,19 @@ CLICK_EACH = 15.0
 GOES_ON_WITHIN = 15.0
 # as a page does it: static/js/sandbox/heartbeat.js and socket.js
 SILENCE_MAX, FIRST_WAIT, LONGEST_WAIT = 8.0, 0.5, 10.0
-FAILURES = {"kill": 8, "terminate": 4, "freeze": 1, "restart PostgreSQL": 3, "restart Valkey": 3}  # weights
+SERVER_FAILURES = {"kill": 8, "terminate": 4, "freeze": 1}  # weights
+FAILURES = {**SERVER_FAILURES, "restart PostgreSQL": 1, "restart Valkey": 1}
 
 
-async def until_silent(stage: Stage, task: asyncio.Task | None) -> None:
-    """Return when the task is done, or the stage has been silent for as long as a page waits."""
-    while task and not task.done() and (left := stage.heard_at + SILENCE_MAX - time.monotonic()) > 0:
+async def until_silent(socket: Stage | HtmxSocket, task: asyncio.Task | None) -> None:
+    """Return when the task is done, or the socket has been silent for as long as a page waits."""
+    while task and not task.done() and (left := socket.heard_at + SILENCE_MAX - time.monotonic()) > 0:
         await asyncio.wait([task], timeout=left)
 
 
 class FailoverRun:
-    """`gaps` has, for each kind of failure, how long each page that lost its socket was without one."""
+    """`failures` counts those of servers; restarts of the services come on top. `gaps` has, for each kind of
+    failure, how long each page that lost its socket was without one."""
 
     def __init__(self, learners: int, failures: int, overlap: bool, say: Callable[[str], None]) -> None:
         self.overlap = overlap
@@ -82,8 +87,8 @@ class FailoverRun:
                 await self.open_classes()
                 await self.say_cores()
                 done: Counter[str] = Counter()
-                for number in range(self.failures):
-                    done[await self.fail(number + 1)] += 1
+                while sum(done[kind] for kind in SERVER_FAILURES) < self.failures:
+                    done[await self.fail(done.total() + 1)] += 1
             finally:
                 for task in self.tasks:
                     task.cancel()
@@ -146,14 +151,15 @@ class FailoverRun:
         while True:
             socket = HtmxSocket()
             with suppress(*Failures):
-                await socket.open(browser, f"{path}?beat=1")
+                await asyncio.wait_for(socket.open(browser, f"{path}?beat=1"), SILENCE_MAX)
+                await until_silent(socket, socket.reading)
                 assert socket.wire is not None, "it is open"
-                await socket.wire.wait_closed()
+                socket.wire.transport.abort()
             updates = socket.heard if path == LINE else socket.heard[1:]  # a console first gets a name
             if updates:
                 if lost_at is not None:
                     self.side_gaps.append(updates[0][0] - lost_at)
-                lost_at = time.monotonic()
+                lost_at = max(socket.heard_at, self.latest[1])
             await asyncio.sleep(self.dice.uniform(1, 2))
 
     async def act(self, learner: Witness) -> None:
@@ -244,11 +250,12 @@ class FailoverRun:
     def audit(self) -> None:
         database, learners = self.site.postgresql, self.learners
         lost = sum(len(each.lost(database)) for each in learners)
-        wrong: list[object] = [found for each in learners for found in each.taken_back]
+        wrong: list[object] = [(each.sandbox, found) for each in learners for found in each.taken_back]
         with ProcessPoolExecutor() as pool:
-            for replay in [pool.submit(each.replay(database)) for each in learners]:
-                wrong += replay.result()
+            for learner, replay in [(each, pool.submit(each.replay(database))) for each in learners]:
+                wrong += [(learner.sandbox, found) for found in replay.result()]
         ((predictions,),) = database.rows("select count(*) from courses_prediction")
+        ((forks,),) = database.rows("select count(*) from sandbox_branchrecord where parent_id is not null")
         self.say("-- what the learners saw, against the tapes")
         for row in (
             Row("commands that were sent", sum(each.clicks for each in learners), ""),
@@ -256,6 +263,7 @@ class FailoverRun:
             Row("acknowledged and lost", lost, "", "none", not lost),
             Row("whole pictures that were checked", sum(len(each.seen) for each in learners), ""),
             Row("shown wrongly", len(wrong), "", "none", not wrong),
+            Row("branches that no learner asked for", forks, "", "none", not forks),
             Row("predictions that are saved", predictions, "", "all", predictions == len(learners)),
         ):
             self.say(str(row))
@@ -263,3 +271,14 @@ class FailoverRun:
             self.say(f"wrong: {found}")
         for error, count in self.site.errors().most_common(10):
             self.say(f"{count} x a server logged: {error}")
+        if lost or wrong or forks:
+            self.say(f"The database and the logs are in {self.keep_evidence()}.")
+
+    def keep_evidence(self) -> Path:
+        """Copy the logs and dump the database, without its checkpoints, into a new folder."""
+        folder = Path(tempfile.mkdtemp(prefix="k8sarch-failover-"))
+        for log in self.site.folder.glob("*.log"):
+            shutil.copy(log, folder)
+        options = ["--exclude-table-data=sandbox_checkpointrecord", f"--file={folder / 'database.sql'}"]
+        subprocess.run([postgresql_program("pg_dump"), *options, self.site.postgresql.url], check=True)
+        return folder

@@ -17,10 +17,11 @@ from django.http import HttpRequest, parse_cookie
 from courses.classroom import presence
 from courses.classroom.line.state import membership_of
 from courses.classroom.recording.recorder import recorder
-from courses.models import Classroom, Help
+from courses.models import Classroom, Help, Membership
 from courses.rehearsal import rehearsals
 from k8sarch.homes.models import CLASS, PERSON
 from k8sarch.homes.own_homes import Visitor, home_arrived, home_left
+from k8sarch.homes.process import class_expected, process
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.sandbox.web.rights import right_to
@@ -73,6 +74,12 @@ def home_of_person(owner: str | None) -> str:
         return ""
     membership = membership_of(owner)
     return f"{CLASS}{membership.classroom_id}" if membership else f"{PERSON}{owner}"
+
+
+@receiver(class_expected)
+def preload_class(key: str, **_signal: object) -> None:
+    members = Membership.objects.filter(classroom=int(key.removeprefix(CLASS)))
+    sandboxes.preload(members.values("learner"), lambda: process.expects(key))
 
 
 @receiver(home_arrived)

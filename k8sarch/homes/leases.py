@@ -19,7 +19,14 @@ from django.db.models import Count, F, Q, QuerySet
 from django.db.models.functions import Now
 
 from k8sarch.database.prepared import Prepared
-from k8sarch.homes.limits import CLASS_LOAD, CLASS_OPENS_WITHIN, LEASE, LEASE_IF_REFUSING
+from k8sarch.homes.limits import (
+    CLASS_LOAD,
+    CLASS_OPENS_WITHIN,
+    LEASE,
+    LEASE_IF_REFUSING,
+    NEW_CLASS_WEIGHT,
+    SUSPECTED_AFTER,
+)
 from k8sarch.homes.models import CLASS, Home, Process, SandboxLock
 
 # FOR KEY SHARE blocks a DELETE of the row, but not the UPDATE of a heartbeat. The timeout ends a transaction
@@ -82,8 +89,8 @@ def is_anybody_late() -> bool:
 
 
 def take_over_expired(refusing: Iterable[UUID] = ()) -> list[str]:
-    """Delete the processes whose lease has ended, and return their names. One that has an open transaction is
-    left for the next call.
+    """Delete the processes whose lease has ended, give their classes to their `heirs`, and return their
+    names. One that has an open transaction is left for the next call.
 
     Those in `refusing` have refused a connection. They need to miss only one heartbeat. If one of them is
     alive after all, the fence makes that mistake safe.
@@ -94,8 +101,36 @@ def take_over_expired(refusing: Iterable[UUID] = ()) -> list[str]:
         return []
     with transaction.atomic():
         dead = list(expired.select_for_update(skip_locked=True))
-        Process.objects.filter(id__in=[each.id for each in dead]).delete()
+        ids = [each.id for each in dead]
+        give_to_heirs(ids)
+        Process.objects.filter(id__in=ids).delete()
     return [each.name for each in dead]
+
+
+@transaction.atomic
+def give_to_heirs(owners: list[UUID]) -> None:
+    for key, heir in heirs(owners).items():
+        Home.objects.filter(key=key, process__in=owners).update(process=heir, claimed=Now())
+
+
+def heirs(owners: list[UUID]) -> dict[str, UUID]:
+    """Map each class of these processes to the process that gets it when they end: the one with the fewest
+    classes so far. The others usually compute the same in advance, so each can get ready."""
+    count = Count("homes", filter=Q(homes__key__startswith=CLASS))
+    loads = dict(available().exclude(id__in=owners).annotate(count=count).values_list("id", "count"))
+    classes = Home.objects.filter(process__in=owners, key__startswith=CLASS).order_by("key")
+    chosen = {}
+    for key in classes.values_list("key", flat=True) if loads else ():
+        chosen[key] = min(sorted(loads), key=loads.__getitem__)
+        loads[chosen[key]] += NEW_CLASS_WEIGHT
+    return chosen
+
+
+def expected_classes(me: UUID, refusing: Iterable[UUID] = ()) -> list[str]:
+    """The classes that `me` gets if the processes that seem to have failed are taken over."""
+    is_suspect = Q(id__in=list(refusing)) | Q(until__lt=from_now(LEASE - SUSPECTED_AFTER))
+    suspects = list(Process.objects.filter(is_suspect).values_list("id", flat=True))
+    return [key for key, heir in heirs(suspects).items() if heir == me] if suspects else []
 
 
 def unregister(me: UUID) -> None:
@@ -154,15 +189,14 @@ def available() -> QuerySet[Process]:
 
 
 def with_load(processes: QuerySet[Process]) -> QuerySet[Any]:
-    """Add the number of `new_classes`, whose clusters are being opened, and the `load` in people. A new class
-    counts three times. This spreads the classes of a dead process over the others."""
+    """Add the number of `new_classes`, whose clusters are being opened, and the `load` in people."""
     is_class = Q(homes__key__startswith=CLASS)
     is_new = is_class & Q(homes__claimed__gt=from_now(-CLASS_OPENS_WITHIN))
     return processes.annotate(
         new_classes=Count("homes", filter=is_new),
         load=Count("homes")
         + (CLASS_LOAD - 1) * Count("homes", filter=is_class)
-        + 2 * CLASS_LOAD * F("new_classes"),
+        + (NEW_CLASS_WEIGHT - 1) * CLASS_LOAD * F("new_classes"),
     )
 
 
@@ -213,3 +247,8 @@ def ask_to_close(sandbox_ids: Iterable[UUID], me: UUID | None) -> None:
     """Ask the processes other than `me` to close these sandboxes."""
     locks = SandboxLock.objects.filter(sandbox__in=list(sandbox_ids), is_wanted=False)
     locks.exclude(process=me).update(is_wanted=True)
+
+
+def close_all(me: UUID) -> None:
+    """Mark all sandboxes of this process as wanted, so that it closes them."""
+    SandboxLock.objects.filter(process=me).update(is_wanted=True)

@@ -5,12 +5,16 @@ from k8sarch.site.limits import CLUSTERS_MAX
 LEASE = 5.0  # without a heartbeat for this long, a process counts as dead
 HEARTBEAT_PERIOD = 1.0
 LEASE_IF_REFUSING = 1.5  # the lease of a process whose address refuses connections
+SUSPECTED_AFTER = 2.0  # without a heartbeat for this long, others get ready to take a process's classes
+EXPECTED_FOR = (
+    1.5  # a class stays expected this long after a takeover, so preloading goes on until pages come
+)
 # A command may block the event loop for 5 s (sandbox/limits.py). A process whose loop stands for much longer
 # stops renewing its lease.
 LOOP_STANDS_MAX = 20.0
 LOOK_PERIOD = 0.5  # between two readings of who lives and what this process owns
 RETRY_PERIOD = 0.25
-PAGES_RETURN_WITHIN = 3.0  # after a process has refused a connection or lost its lease
+PAGES_RETURN_WITHIN = 3.0  # after a process has failed, or has given a class to this one
 LOCK_RETRY_MAX = 1.0  # between two tries to lock a sandbox; a whole class may be waiting
 
 TAKEOVER_WAIT_MAX = 20.0  # how long a request waits for a dead owner to be replaced, or for the database
@@ -21,6 +25,7 @@ DATABASE_THREADS = 2  # that look up homes
 LOOKUPS_AT_ONCE = 16
 
 CLASS_LOAD = 30  # a class counts as this many people when a new home is placed
+NEW_CLASS_WEIGHT = 3  # a class that is being opened counts as this many, so that a takeover is shared
 CLASS_OPENS_WITHIN = 5.0  # how long a new class keeps its process busy; no other class moves there meanwhile
 # A process with more sockets passes classes on, so that a failure affects fewer people. Each learner has two
 # sockets, so the default is 100 learners.
@@ -28,7 +33,6 @@ SOCKETS_A_PROCESS = CLUSTERS_MAX * 2 // 3
 # Without a request or a socket until a home is released. The recorded session of a class ends before that.
 HOME_IDLE_MAX = 1_000.0
 HOME_IDLE_MAX_LEAVING = 5.0  # the same in a process that is leaving; enough to go from one page to the next
-HOMES_RELEASED_A_SECOND = 4  # at the deadline, because other processes must open their clusters
 CLOSING_SECONDS_MAX = 30.0  # for the last checkpoints
 
 RECHECK_PERIOD = 30.0  # an open socket is identified again, because Redis may lose a sign-out

@@ -9,7 +9,7 @@ from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from typing import Any, NamedTuple
 
-from django.db import DatabaseError
+from django.db import DatabaseError, IntegrityError
 from django.dispatch import Signal
 
 from k8sarch.homes import leases
@@ -19,7 +19,6 @@ from k8sarch.homes.limits import (
     CLOSING_SECONDS_MAX,
     HOME_IDLE_MAX,
     HOME_IDLE_MAX_LEAVING,
-    HOMES_RELEASED_A_SECOND,
     LOOK_PERIOD,
     RECHECK_PERIOD,
     SOCKETS_A_PROCESS,
@@ -106,8 +105,8 @@ class OwnHomes:
         self.used[home] = time.monotonic()
 
     def follow(self, look: Look, begun: float) -> None:
-        """Forget the homes that this process no longer owns. Add those that a door gave it, but never sent a
-        request for, so that they are released, too."""
+        """Forget the homes that this process no longer owns. Add those that it got without a request. If
+        such a home is a class, another process has given it up, and its pages are about to come."""
         self.looked = begun
         for home in [home for home, used in self.used.items() if home not in look.homes and used < begun]:
             del self.used[home]
@@ -116,6 +115,8 @@ class OwnHomes:
             home_left.send(type(self), key=home)
         for home in look.homes - self.used.keys():
             self.use(home)
+            if home.startswith(CLASS):
+                process.expect_pages()
 
     async def run(self) -> None:
         await asyncio.gather(every_look(self.tidy), every_look(self.recheck), every_look(self.pass_on))
@@ -170,17 +171,16 @@ class OwnHomes:
         await process.unregister()
 
     async def hand_over(self) -> None:
-        """Release the classes one by one, then the other homes, and close all sandboxes with a checkpoint."""
-        for home in [home for home in self.used if home.startswith(CLASS)]:
-            await process.ask(leases.release, process.me, [home])
-            await asyncio.sleep(1 / HOMES_RELEASED_A_SECOND)
+        """Give the classes to other processes, release the other homes, and save and close all sandboxes."""
+        with suppress(IntegrityError):  # an heir has just ended; then the classes are released, too
+            await process.ask(leases.give_to_heirs, [process.me])
         ends = time.monotonic() + CLOSING_SECONDS_MAX
         while time.monotonic() < ends:
             look = await process.ask(leases.look, process.me)
             if not look.homes and not look.sandboxes:
                 return
             await process.ask(leases.release, process.me, look.homes)
-            await process.ask(leases.ask_to_close, look.sandboxes, None)
+            await process.ask(leases.close_all, process.me)
             await asyncio.sleep(LOOK_PERIOD)
 
 

@@ -18,6 +18,7 @@ from uuid import UUID
 from asgiref.sync import sync_to_async
 from django.conf import settings
 from django.db import DatabaseError, connections
+from django.dispatch import Signal
 from prometheus_client import Counter, Gauge
 
 from k8sarch.database.transactions import transaction_begun
@@ -25,8 +26,10 @@ from k8sarch.homes import leases
 from k8sarch.homes.leases import LeaseLost, Look
 from k8sarch.homes.limits import (
     DATABASE_THREADS,
+    EXPECTED_FOR,
     HEARTBEAT_PERIOD,
     LEASE,
+    LEASE_IF_REFUSING,
     LOCK_RETRY_MAX,
     LOOK_PERIOD,
     LOOP_STANDS_MAX,
@@ -41,6 +44,10 @@ Result = TypeVar("Result")
 TAKEOVERS = Counter("k8sarch_takeovers", "Dead processes that this one has removed")
 HEARTBEAT_FAILURES = Counter("k8sarch_heartbeat_failures", "Heartbeats that did not reach the database")
 HOMES = Gauge("k8sarch_homes", "Classes and people that this process owns")
+
+class_expected = Signal()
+"""Sent in the event loop, with `key`, when the owner of a class seems to have failed and this process would
+get the class."""
 
 
 class ThisProcess:
@@ -65,7 +72,9 @@ class ThisProcess:
         self.loop_turned = 0.0  # monotonic
         self.refusals: dict[UUID, float] = {}  # process → when it last refused a connection (monotonic)
         self.failed: set[UUID] = set()  # processes that this one has seen fail
-        self.failed_at = float("-inf")  # when the last of them did (monotonic)
+        # when a process last failed, or gave a class to this one (monotonic)
+        self.pages_lost_at = float("-inf")
+        self.expected: dict[str, float] = {}  # class → until when it is expected here (monotonic)
 
     @property
     def me(self) -> UUID:
@@ -121,11 +130,16 @@ class ThisProcess:
                 now = time.monotonic()
                 if now - last > LEASE / 2:
                     works_since = now
+                was_late = now - last > LEASE_IF_REFUSING  # if the database was slow, all seem late
                 last, used = now, time.process_time()
-                is_late = now - works_since > LEASE and leases.is_anybody_late()
+                may_judge = now - works_since > LEASE
+                is_late = may_judge and leases.is_anybody_late()
                 for name in leases.take_over_expired(self.refusing()) if is_late else ():
                     TAKEOVERS.inc()
-                    log.warning("The lease of %s has ended. Its homes are free.", name)
+                    log.warning("The lease of %s has ended. Others now serve its homes.", name)
+                if may_judge and not was_late and (is_late or self.refusing()):
+                    classes = leases.expected_classes(self.me, self.refusing())
+                    self.loop.call_soon_threadsafe(self.expect, classes)
             except DatabaseError as error:
                 is_late = False
                 HEARTBEAT_FAILURES.inc()
@@ -141,12 +155,26 @@ class ThisProcess:
         """Record that a process has failed. Ignore repeats, which would keep a takeover from ending."""
         if other not in self.failed:
             self.failed = {other, *(self.failed & self.look.releases.keys())}
-            self.failed_at = time.monotonic()
+            self.expect_pages()
+
+    def expect_pages(self) -> None:
+        self.pages_lost_at = time.monotonic()
 
     @property
     def expects_pages(self) -> bool:
-        """Whether another process has just failed, so that its pages are about to reconnect."""
-        return time.monotonic() - self.failed_at < PAGES_RETURN_WITHIN
+        """Whether pages have just lost their process, and are about to connect again."""
+        return time.monotonic() - self.pages_lost_at < PAGES_RETURN_WITHIN
+
+    def expect(self, classes: list[str]) -> None:
+        """Note the classes that this process will probably get, and announce the new ones."""
+        earlier = {key: until for key, until in self.expected.items() if self.expects(key)}
+        self.expected = earlier | dict.fromkeys(classes, time.monotonic() + EXPECTED_FOR)
+        for key in self.expected.keys() - earlier.keys():
+            class_expected.send(type(self), key=key)
+
+    def expects(self, key: str) -> bool:
+        """Whether this class will probably come here, or has just come."""
+        return time.monotonic() < self.expected.get(key, 0.0)
 
     def refusing(self) -> list[UUID]:
         """The other processes that have just refused a connection."""

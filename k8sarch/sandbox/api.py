@@ -16,7 +16,7 @@ from k8sarch.homes.models import SandboxLock
 from k8sarch.homes.process import reload_elsewhere
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.checks import Incident
-from k8sarch.sandbox.engine import clocks, copies, scheduled_faults, undo
+from k8sarch.sandbox.engine import clocks, copies, preloading, scheduled_faults, undo
 from k8sarch.sandbox.engine.connection import Connection
 from k8sarch.sandbox.engine.copies import CannotSend as CannotSend
 from k8sarch.sandbox.engine.copies import Sent as Sent
@@ -535,6 +535,12 @@ def remove_all_unloaded(of_owners: Iterable[str]) -> None:
 def expect_takeover() -> None:
     """Open the clusters of returning pages before other work, for a short time."""
     host.expect_takeover()
+
+
+def preload(of_owners: QuerySet, is_expected: Callable[[], bool]) -> None:
+    """Start to load the sandboxes that these people use in a process that seems to have failed, and continue
+    while `is_expected()`. `of_owners` is a query for the owners. Call this in the event loop."""
+    host.run_aside(preloading.preload(host, of_owners, is_expected))
 
 
 async def after_takeover() -> None:

@@ -6,7 +6,7 @@ from pathlib import Path
 from django.apps import AppConfig
 from django.conf import settings
 
-from k8sarch.sandbox.meter import CLUSTERS, WATCHED, meter
+from k8sarch.sandbox.meter import CLUSTERS, PRELOADED, WATCHED, meter
 
 
 class SandboxConfig(AppConfig):
@@ -25,6 +25,7 @@ class SandboxConfig(AppConfig):
         process.is_taking_over = lambda: host.is_taking_over
         process.awaited = lambda: host.awaited
         CLUSTERS.set_function(lambda: len(host.worker.sandboxes))
+        PRELOADED.set_function(lambda: len(host.preloaded))
         WATCHED.set_function(lambda: len(host.connections.by_sandbox))
         if settings.METER_FILE:
             meter.begin(Path(settings.METER_FILE))

@@ -42,6 +42,7 @@ pytestmark = [pytest.mark.server, pytest.mark.skipif(not services.are_installed(
 KILLS = 2
 MOVED, TRY_AGAIN, GONE = "4012", "4013", "4404"
 NUMBERS = count(1)
+LOCKED = "select 1 from homes_sandboxlock where sandbox = %s"
 SAVED = "select 1 from sandbox_checkpointrecord where sandbox_id = %s"
 
 
@@ -256,6 +257,37 @@ async def test_a_frozen_owner_is_taken_over_and_writes_nothing_when_it_wakes(sit
         owner.thaw()
         assert await ended(owner) == 1
         assert late not in direct.saved(site.postgresql) and late not in direct.acknowledged
+
+
+async def test_the_clusters_of_a_silent_owner_are_loaded_before_its_lease_ends(site):
+    owner, heir = site.servers
+    for server in site.servers:  # they forget the clusters of other tests
+        server.stop(signal.SIGINT)
+    await site.revive()
+    async with taught(site, owner=owner, door=heir) as room:
+        learner = await room.join()
+        # This lock keeps the owner from being taken over.
+        with psycopg.connect(site.postgresql.url) as database:
+            database.execute("select from homes_process where name = %s for key share", [owner.name])
+            owner.freeze()
+            await until(lambda: heir.metric("k8sarch_clusters_preloaded") == 1)
+            assert site.owner_of(room.home) is owner
+
+        assert MOVED in await learner.until_closed()
+        await reconnect(learner, heir)
+        assert heir.metric("k8sarch_clusters_preloaded") == 0
+        assert await learner.click()
+        owner.stop()
+
+
+async def test_a_cluster_is_unlocked_as_soon_as_its_class_has_moved(site):
+    owner, door = site.servers
+    async with taught(site, owner=owner, door=door) as room:
+        learner = await room.join()
+        site.place(room.home, door)
+
+        assert MOVED in await learner.until_closed()
+        await until(lambda: not site.postgresql.rows(LOCKED, learner.sandbox))
 
 
 async def test_an_owner_that_freezes_inside_a_transaction_is_taken_over(site):

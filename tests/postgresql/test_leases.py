@@ -111,6 +111,36 @@ def test_a_takeover_frees_homes_and_sandboxes():
     assert leases.owner_of("class/1", b).id == b and leases.lock_sandbox(b, sandbox)
 
 
+def test_each_process_gets_the_classes_that_it_has_expected():
+    late, busy, idle, leaving = (living(name) for name in ("late", "busy", "idle", "leaving"))
+    for key in ("class/1", "class/2", "class/3", "person/1"):
+        leases.claim(late, key)
+    leases.claim(busy, "class/4")
+    Process.objects.filter(id=leaving).update(is_leaving=True)
+    assert leases.expected_classes(idle) == []
+    assert leases.expected_classes(busy, refusing=[late]) == ["class/2"]
+
+    expire(late)
+    expected = [leases.expected_classes(each) for each in (idle, busy, leaving)]
+    leases.take_over_expired()
+
+    assert expected == [["class/1", "class/3"], ["class/2"], []]
+    assert [leases.look(each).homes for each in (idle, busy)] == [
+        {"class/1", "class/3"},
+        {"class/2", "class/4"},
+    ]
+    assert not Home.objects.filter(key="person/1").exists()
+
+
+def test_a_leaving_process_does_not_close_a_sandbox_that_has_already_moved():
+    a, b, kept, moved = living("a"), living("b"), uuid4(), uuid4()
+    assert leases.lock_sandbox(a, kept) and leases.lock_sandbox(b, moved)
+
+    leases.close_all(a)
+
+    assert (leases.look(a).sandboxes, leases.look(b).sandboxes) == ({kept: True}, {moved: False})
+
+
 def test_a_process_that_refuses_connections_is_taken_over_only_if_it_has_missed_a_heartbeat():
     beating, silent, late = living("beating"), living("silent"), living("late")
     with transaction.atomic():

@@ -1,11 +1,14 @@
 """The heartbeat of quiet sockets, and the sockets that a page gave up."""
 
 import asyncio
+import time
 from uuid import uuid4
 
 import pytest
 from channels.testing import WebsocketCommunicator
+from django.dispatch import Signal
 
+from k8sarch.homes import own_homes
 from k8sarch.homes.leases import Look
 from k8sarch.homes.limits import PAGES_RETURN_WITHIN
 from k8sarch.homes.process import ThisProcess, process
@@ -54,7 +57,7 @@ async def test_a_socket_has_a_heartbeat_while_it_waits_for_an_answer(monkeypatch
 
 async def test_a_deferred_socket_is_accepted_at_once_and_served_after_a_takeover(monkeypatch):
     monkeypatch.setattr(heartbeat, "BEAT_PERIOD", 2 * PATIENCE)
-    monkeypatch.setattr(process, "failed_at", float("inf"))
+    monkeypatch.setattr(process, "pages_lost_at", float("inf"))
     served = []
 
     async def serve(scope, receive, send) -> None:
@@ -70,7 +73,7 @@ async def test_a_deferred_socket_is_accepted_at_once_and_served_after_a_takeover
     await gone.disconnect(timeout=PATIENCE)
     assert served == ["/cluster/"]
 
-    process.failed_at = float("-inf")
+    process.pages_lost_at = float("-inf")
     assert await line.receive_from(PATIENCE) == heartbeat.BEAT
     assert (await line.receive_output(PATIENCE))["code"] == 1000
 
@@ -81,12 +84,25 @@ async def test_only_the_first_refusal_of_a_process_announces_a_takeover():
     assert not here.expects_pages
     for other in others:
         here.note_refusal(other)
-    assert here.failed_at > 0
+    assert here.pages_lost_at > 0
 
-    here.failed_at -= PAGES_RETURN_WITHIN
+    here.pages_lost_at -= PAGES_RETURN_WITHIN
     for other in others:
         here.note_refusal(other)
     assert not here.expects_pages
+
+
+async def test_a_class_that_comes_without_a_request_announces_its_pages(monkeypatch):
+    monkeypatch.setattr(process, "pages_lost_at", float("-inf"))
+    monkeypatch.setattr(process, "on_look", [])
+    monkeypatch.setattr(own_homes, "home_arrived", Signal())  # its receivers would affect later tests
+    homes = own_homes.OwnHomes(lambda scope: own_homes.Visitor())
+    homes.used["class/1"] = time.monotonic()
+
+    homes.follow(Look({}, frozenset({"class/1", "person/a"}), {}), 0.0)
+    assert not process.expects_pages
+    homes.follow(Look({}, frozenset({"class/1", "class/2"}), {}), 0.0)
+    assert process.pages_lost_at > 0
 
 
 async def test_a_waiting_socket_may_say_hello_but_not_much_more(monkeypatch):

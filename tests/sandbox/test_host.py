@@ -10,11 +10,13 @@ import orjson
 import pytest
 from asgiref.sync import sync_to_async
 from channels.testing import WebsocketCommunicator
+from django.utils import timezone
 
 from k8sarch.asgi import application
 from k8sarch.cluster import ClusterSpec, Tape, WorldSnapshot, command_from, spec_from
+from k8sarch.homes.models import Process, SandboxLock
 from k8sarch.sandbox.engine import host as host_module
-from k8sarch.sandbox.engine import saving, worker
+from k8sarch.sandbox.engine import preloading, saving, worker
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.saving import place_of
 from k8sarch.sandbox.engine.worker import Worker
@@ -572,6 +574,50 @@ async def test_other_work_waits_while_the_clusters_of_a_dead_server_are_opened()
         assert host.saver.is_needed_elsewhere() and not waiting.done()
     await asyncio.gather(opening, waiting)
     assert not host.is_taking_over
+
+
+async def preloaded(*, is_expected: bool = True, seconds_later: int = 1) -> SandboxRecord:
+    """A sandbox with one command that another process has open, after this one has tried to preload it."""
+    record = await sandbox_of("a")
+    await host.act(record.id, command_from("kubectl annotate namespace default click=1"))
+    sandbox = host.worker.sandboxes[record.id]
+    host.worker.run_folding(sandbox, sandbox.cluster.now + seconds_later * 1_000_000)
+    await host.unload(record.id)
+    other = await Process.objects.acreate(name="other", until=timezone.now())
+    await SandboxLock.objects.acreate(sandbox=record.id, process=other)
+    await preloading.preload(host, SandboxRecord.objects.values("owner"), lambda: is_expected)
+    return record
+
+
+async def test_a_preloaded_sandbox_runs_only_when_it_is_opened():
+    record = await preloaded()
+    sandbox = host.preloaded[record.id].sandbox
+    assert record.id not in host.worker.sandboxes
+
+    assert await host.open(record.id) is sandbox
+    assert record.id not in host.preloaded and len(sandbox.tape.lines) == 1
+
+
+@pytest.mark.parametrize("change", ["command", "pause"])
+async def test_a_preloaded_sandbox_is_not_used_if_its_owner_has_saved_anything_since(change):
+    record = await preloaded()
+    rows, stale, _expiry = host.preloaded[record.id]
+    if change == "command":  # at the same instant, so only the tape differs
+        line = "kubectl annotate namespace default click=2 --overwrite"
+        await sync_to_async(store.append)(record.id, rows.branches["A"], rows.position, line)
+    else:
+        await sync_to_async(store.remember_pace)(record.id, rows.speed, not rows.paused)
+
+    assert await host.open(record.id) is not stale
+    assert record.id not in host.preloaded
+
+
+async def test_nothing_is_preloaded_after_a_false_alarm_has_ended():
+    assert (await preloaded(is_expected=False)).id not in host.preloaded
+
+
+async def test_a_command_that_its_process_may_not_have_finished_is_not_replayed_in_advance():
+    assert (await preloaded(seconds_later=0)).id not in host.preloaded
 
 
 async def test_a_clock_that_stopped_at_a_turning_point_stands_there_when_the_sandbox_is_opened_again():

@@ -415,25 +415,31 @@ def test_a_frame_that_breaks_stops_its_sandbox_alone_and_says_so_once():
     assert broken.id not in second and not other.stopped
 
 
+def step_by_step(steps):
+    """Return the number of steps of a generator, and its result."""
+    taken = 0
+    while True:
+        try:
+            next(steps)
+            taken += 1
+        except StopIteration as end:
+            return taken, end.value
+
+
 @pytest.mark.slow
 def test_a_long_tape_is_taken_in_in_steps_and_comes_out_the_same():
     tape = Tape(SPEC, ((seconds(40), "fault power_off machine=worker-2"),))
-    whole, worker = Worker().open(ID, tape, seconds(300)), Worker()
+    whole = Worker().open(ID, tape, seconds(300))
 
-    steps, taken = worker.opening(ID, tape, seconds(300)), 0
-    while ID not in worker.sandboxes:
-        taken += next(steps, 1) is None
+    taken, sandbox = step_by_step(Worker().opening(ID, tape, seconds(300)))
 
     assert taken > 20
-    assert worker.sandboxes[ID].cluster.digest == whole.cluster.digest
+    assert sandbox.cluster.digest == whole.cluster.digest
 
 
 def test_a_cluster_of_a_new_kind_is_warmed_up_in_steps():
     """Anybody can upload a tape whose first half minute takes a minute to compute."""
-    worker = Worker()
-    steps, taken = worker.opening(ID, Tape(SPEC), 0), 0
-    while ID not in worker.sandboxes:
-        taken += next(steps, 1) is None
+    taken, _sandbox = step_by_step(Worker().opening(ID, Tape(SPEC), 0))
 
     assert taken > 20
 

@@ -17,9 +17,22 @@ under_way: set[UUID] = set()
 
 def on_look(host: Host, look: Look, _begun: float) -> None:
     for sandbox_id, is_wanted in look.sandboxes.items():
-        if sandbox_id not in under_way and (is_wanted or sandbox_id not in host.worker.sandboxes):
-            under_way.add(sandbox_id)
-            host.run_aside(hand_over(host, sandbox_id, is_wanted))
+        if is_wanted or sandbox_id not in host.worker.sandboxes:
+            begin(host, sandbox_id, is_wanted)
+
+
+def on_leave(host: Host, sandbox_id: UUID, home: str) -> None:
+    """A page has left. If it was the last one and its home has moved, the new owner will want the sandbox.
+    Closing it now spares that process the wait."""
+    has_moved = home and home not in process.look.homes and sandbox_id in process.look.sandboxes
+    if has_moved and not host.connections.of(sandbox_id):
+        begin(host, sandbox_id, is_wanted=True)
+
+
+def begin(host: Host, sandbox_id: UUID, is_wanted: bool) -> None:
+    if sandbox_id not in under_way:
+        under_way.add(sandbox_id)
+        host.run_aside(hand_over(host, sandbox_id, is_wanted))
 
 
 async def hand_over(host: Host, sandbox_id: UUID, is_wanted: bool) -> None:

@@ -11,7 +11,7 @@ import time
 from collections import Counter, deque
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Generator, Iterator
 from contextlib import ExitStack, asynccontextmanager, contextmanager, nullcontext, suppress
-from typing import Any, TypeVar
+from typing import Any, NamedTuple, TypeVar
 from uuid import UUID
 from weakref import WeakValueDictionary
 
@@ -85,6 +85,14 @@ class ServerFull(RequestError):
         super().__init__(says.format(sandboxes_alive=SANDBOXES_ALIVE_MAX))
 
 
+class Preloaded(NamedTuple):
+    """A sandbox from `preloading.py`, the rows that it was loaded from, and the timer that drops it."""
+
+    rows: store.SavedSandbox
+    sandbox: Sandbox
+    expiry: asyncio.TimerHandle
+
+
 class Host:
     """The sandboxes in memory, their connections, and the task that runs their clocks."""
 
@@ -100,6 +108,7 @@ class Host:
         self.opening: set[UUID] = set()  # sandboxes that are being opened, which takes a while
         self.awaited = 0  # how many of them were in use until their server ended
         self.awaited_at: deque[float] = deque([float("-inf")] * 3, 3)  # when the last ones began (real clock)
+        self.preloading = 0  # sandboxes that are being preloaded
         self.wanted = 0  # sandboxes that another process waits for
         self.unloading: set[UUID] = set()  # sandboxes that are closed, but not saved yet
         self.aside: set[asyncio.Task] = set()  # see run_aside()
@@ -124,6 +133,8 @@ class Host:
         self.one_moment = Turns(1)
         self.one_slice = asyncio.Lock()  # see in_slices()
         self.urgent_slices = asyncio.Semaphore(URGENT_OPENINGS)
+        self.preloading_turns = asyncio.Semaphore(URGENT_OPENINGS)
+        self.preloaded: dict[UUID, Preloaded] = {}
         self.opening, self.queue, self.aside = set(), Queue(), set()
         self.visitors: dict[Connection, tuple[UUID, str]] = {}  # those in no class -> sandbox, network
         self.verdicts.forget_loop()
@@ -235,31 +246,46 @@ class Host:
         is now undone. Raises RequestError."""
         if settings.HAS_HOMES and await sync_to_async(store.undo_stuck_command)(sandbox_id):
             log.error("a process hung in a command of sandbox %s; it is undone", sandbox_id)
-        kept = await sync_to_async(load_and_freeze)(sandbox_id)
-        if kept is None:
+        if sandbox_id in self.preloaded:
+            rows = await sync_to_async(store.load_rows)(sandbox_id)
+            if sandbox_id in self.preloaded and self.preloaded[sandbox_id].rows == rows:
+                _rows, sandbox, expiry = self.preloaded.pop(sandbox_id)
+                expiry.cancel()
+                return self.worker.add(sandbox, since)
+            self.drop_preloaded(sandbox_id)
+        saved = await sync_to_async(load_and_freeze)(sandbox_id)
+        if saved is None:
             raise RequestError(_(GONE_SAYS))
-        steps = self.worker.opening(
-            sandbox_id,
-            kept.tape,
-            kept.position,
-            kept.checkpoint,
-            kept.speed,
-            kept.paused,
-            since,
-            kept.branches,
-            kept.letter,
-            kept.held,
-            kept.halted,
-        )
         try:
             with meter.span("open"):
-                sandbox = await self.in_slices(steps, is_urgent=is_awaited)
+                return self.worker.add(await self.replay(sandbox_id, saved, is_urgent=is_awaited), since)
         except TooMuchWork as error:
             if not await sync_to_async(store.undo_command)(error.place):
                 raise RequestError(_(STOPPED)) from error
             return None
-        sandbox.attempt, sandbox.undone = kept.attempt, kept.undone
+
+    async def replay(self, sandbox_id: UUID, saved: store.SavedSandbox, *, is_urgent: bool) -> Sandbox:
+        """Play a saved sandbox up to its position. Raises TooMuchWork."""
+        steps = self.worker.opening(
+            sandbox_id,
+            saved.tape,
+            saved.position,
+            saved.checkpoint,
+            saved.speed,
+            saved.paused,
+            saved.branches,
+            saved.letter,
+            saved.held,
+            saved.halted,
+        )
+        sandbox = await self.in_slices(steps, is_urgent=is_urgent)
+        sandbox.attempt, sandbox.undone = saved.attempt, saved.undone
         return sandbox
+
+    def drop_preloaded(self, sandbox_id: UUID) -> None:
+        if preloaded := self.preloaded.pop(sandbox_id, None):
+            preloaded.expiry.cancel()
+            preloaded.sandbox.timeline.dismantle()
 
     def is_awaited(self, sandbox_id: UUID, since: int | None) -> bool:
         """Whether a member's page returns to this sandbox while a takeover is expected."""
@@ -276,7 +302,8 @@ class Host:
         process, or are about to. If so, other work should wait."""
         now = time.monotonic()
         are_coming = self.awaited > 1 or now - self.awaited_at[0] < TAKEOVER_LASTS
-        return (now < self.takeover_ends and are_coming) or self.wanted > 2 or process.expects_pages
+        are_expected = process.expects_pages or self.preloading > 0
+        return (now < self.takeover_ends and are_coming) or self.wanted > 2 or are_expected
 
     async def after_takeover(self) -> None:
         """Wait until `is_taking_over` is false, for DEFERRED_MAX seconds at most."""

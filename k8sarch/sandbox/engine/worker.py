@@ -78,14 +78,14 @@ class Worker:
 
     # Opening and closing
 
-    def open(self, *arguments: Any, **named: Any) -> Sandbox:
-        """Open a sandbox without a pause; see `opening`."""
+    def open(self, *arguments: Any, since: int | None = None, **named: Any) -> Sandbox:
+        """Open a sandbox without a pause; see `opening` and `add`."""
         steps = self.opening(*arguments, **named)
         while True:
             try:
                 next(steps)
             except StopIteration as end:
-                return end.value
+                return self.add(end.value, since)
 
     def opening(
         self,
@@ -95,16 +95,14 @@ class Worker:
         checkpoint: tuple[Cluster, Projection, World] | None = None,
         speed: float = 1,
         is_paused: bool = False,
-        since: int | None = None,
         branches: dict[str, Branch] | None = None,
         letter: str = FIRST,
         is_held: bool = False,
         is_halted: bool = False,
     ) -> Generator[None, None, Sandbox]:
-        """Open a sandbox in steps of some milliseconds, and return it. It starts from the checkpoint, or from
-        the beginning of its tape, and is played up to `position`; then up to the change `since`, which a page
-        has shown already. `branches` are all its branches, and `letter` the one that is shown; without them
-        `tape` is the only one."""
+        """Replay a sandbox in steps of some milliseconds, and return it. It starts from the checkpoint, or
+        from the beginning of its tape, and is played up to `position`. `branches` are all its branches, and
+        `letter` the one that is shown; without them `tape` is the only one."""
         branches = branches or {FIRST: Branch(FIRST, tape)}
         branch = branches[letter]
         spec = branch.tape.spec
@@ -131,19 +129,24 @@ class Worker:
             with watchdog.step(sandbox_id, branch.letter, cluster.given, cluster.now):
                 is_there = next(steps, True)
             yield
-        if since is not None and not is_past:
+        return sandbox
+
+    def add(self, sandbox: Sandbox, since: int | None = None) -> Sandbox:
+        """Let a sandbox from `opening` run. It is first played up to the change `since`, which a page has
+        shown already."""
+        if since is not None and not sandbox.is_past:
             self.catch_up(sandbox, since)
-        playback.jump(cluster.now)
-        projection.take_patch()
-        self.sandboxes[sandbox_id] = sandbox
+        sandbox.playback.jump(sandbox.cluster.now)
+        sandbox.projection.take_patch()
+        self.sandboxes[sandbox.id] = sandbox
         return sandbox
 
     @staticmethod
     def catch_up(sandbox: Sandbox, since: int) -> None:
         """Run up to the change `since`, within limits, because any page can send that number."""
-        cluster, ends = sandbox.cluster, time.perf_counter() + CATCH_UP_SPENT
+        cluster, ends = sandbox.cluster, time.thread_time() + CATCH_UP_SPENT
         last = cluster.now + CATCH_UP_MAX
-        while cluster.world.journal.count < since and cluster.now < last and time.perf_counter() < ends:
+        while cluster.world.journal.count < since and cluster.now < last and time.thread_time() < ends:
             cluster.run(last, events_max=1)
         sandbox.absorb()
 

@@ -136,7 +136,7 @@ class Branch:
     is_saved: bool = True  # whether the digest and bands here are in the database
     digest: str = ""  # of the history up to the end, if known
     is_sent: bool = False  # an instructor made it in a copy of the sandbox
-    snapshots: Snapshots = field(default_factory=Snapshots)
+    snapshots: Snapshots = field(default_factory=Snapshots, compare=False)
 
     def fork(self, letter: str, cluster: Cluster) -> "Branch":
         """Return a new branch that starts at the position of `cluster`, which is in this branch's past."""

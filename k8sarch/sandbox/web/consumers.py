@@ -15,8 +15,8 @@ from django.utils.translation import gettext_noop
 from k8sarch.cluster import AddMachine, ByInstructor, ClusterSpec, Command
 from k8sarch.explain.completion import completions
 from k8sarch.explain.manifest_fields import fields_at
+from k8sarch.sandbox.engine import handover, undo
 from k8sarch.sandbox.engine import moments as engine_moments
-from k8sarch.sandbox.engine import undo
 from k8sarch.sandbox.engine.connection import Connection
 from k8sarch.sandbox.engine.frames import branches_of, comparison_of, projection_of
 from k8sarch.sandbox.engine.host import ServerFull, host
@@ -116,6 +116,7 @@ class SandboxConsumer(PromptConsumer):
         finally:
             if self.sandbox_id is not None:
                 host.leave(self.sandbox_id, self.connection)
+                handover.on_leave(host, self.sandbox_id, self.scope.get("home", ""))
 
     async def connect(self) -> None:
         self.connection = Connection(self.tell, self.close_for_now)

@@ -5,10 +5,8 @@ from k8sarch.site.limits import CLUSTERS_MAX
 LEASE = 5.0  # without a heartbeat for this long, a process counts as dead
 HEARTBEAT_PERIOD = 1.0
 LEASE_IF_REFUSING = 1.5  # the lease of a process whose address refuses connections
-SUSPECTED_AFTER = 2.0  # without a heartbeat for this long, others get ready to take a process's classes
-EXPECTED_FOR = (
-    1.5  # a class stays expected this long after a takeover, so preloading goes on until pages come
-)
+SUSPECTED_AFTER = 2.0  # without a heartbeat for this long, the heirs of a process preload its sandboxes
+EXPECTED_FOR = 1.5  # preloading continues for this long after a takeover, while the pages connect again
 # A command may block the event loop for 5 s (sandbox/limits.py). A process whose loop stands for much longer
 # stops renewing its lease.
 LOOP_STANDS_MAX = 20.0

@@ -54,7 +54,7 @@ class Command(BaseCommand):
         parser.add_argument(
             "--processes", type=int, default=0, help="in a load test: so many servers with PostgreSQL"
         )
-        parser.add_argument("--failures", type=int, default=10, help="for failover (default: 10)")
+        parser.add_argument("--failures", type=int, default=10, help="of servers, for failover (default: 10)")
         parser.add_argument(
             "--overlap", action="store_true", help="for failover: a server may fail while another one is down"
         )

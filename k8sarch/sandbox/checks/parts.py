@@ -65,7 +65,7 @@ class Part:
     def state(self, evidence: Evidence, since: int) -> PartState:
         """Return where the part stands. `since`: when the part before it was done."""
         state = CHECKS[self.check](evidence, since, **self.arguments)
-        if state.name not in (DONE, MISSED):
+        if self.instead and state.name not in (DONE, MISSED):
             state = self.detour(evidence, since) or state
         return replace(state, says=self.says[state.name]) if state.name in self.says else state
 

@@ -149,8 +149,8 @@ const figures = ({ cpu, clusters, sockets, piped }) =>
   ].filter(Boolean);
 
 function leaseWords({ state, ended, lease_left: left }) {
-  if (ended) return [t('It has no lease. Its classes are free.'), ''];
-  return [state === 'late' ? t('Its classes are free when its lease ends') : t('Lease'), inSeconds(left * 1e6)];
+  if (ended) return [t('It has no lease. Its classes have moved.'), ''];
+  return [state === 'late' ? t('Its classes move when its lease ends') : t('Lease'), inSeconds(left * 1e6)];
 }
 
 function roughly(seconds) {

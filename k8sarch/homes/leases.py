@@ -114,8 +114,8 @@ def give_to_heirs(owners: list[UUID]) -> None:
 
 
 def heirs(owners: list[UUID]) -> dict[str, UUID]:
-    """Map each class of these processes to the process that gets it when they end: the one with the fewest
-    classes so far. The others usually compute the same in advance, so each can get ready."""
+    """Choose the next owner for each class of these processes. Processes with fewer classes come first.
+    The result depends only on the database, so each heir can compute it in advance."""
     count = Count("homes", filter=Q(homes__key__startswith=CLASS))
     loads = dict(available().exclude(id__in=owners).annotate(count=count).values_list("id", "count"))
     classes = Home.objects.filter(process__in=owners, key__startswith=CLASS).order_by("key")

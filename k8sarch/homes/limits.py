@@ -23,7 +23,7 @@ DATABASE_THREADS = 2  # that look up homes
 LOOKUPS_AT_ONCE = 16
 
 CLASS_LOAD = 30  # a class counts as this many people when a new home is placed
-NEW_CLASS_WEIGHT = 3  # a class that is being opened counts as this many, so that a takeover is shared
+NEW_CLASS_WEIGHT = 3  # a new class counts as three, which spreads a takeover over several processes
 CLASS_OPENS_WITHIN = 5.0  # how long a new class keeps its process busy; no other class moves there meanwhile
 # A process with more sockets passes classes on, so that a failure affects fewer people. Each learner has two
 # sockets, so the default is 100 learners.

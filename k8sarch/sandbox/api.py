@@ -538,8 +538,8 @@ def expect_takeover() -> None:
 
 
 def preload(of_owners: QuerySet, is_expected: Callable[[], bool]) -> None:
-    """Start to load the sandboxes that these people use in a process that seems to have failed, and continue
-    while `is_expected()`. `of_owners` is a query for the owners. Call this in the event loop."""
+    """Preload sandboxes in the background, for as long as `is_expected()` is true.
+    `of_owners` is a query for their owners. Call this in the event loop."""
     host.run_aside(preloading.preload(host, of_owners, is_expected))
 
 

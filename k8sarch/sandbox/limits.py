@@ -175,7 +175,7 @@ CHECKPOINT_ROUTINE_KEPT = 250
 CHECKPOINTS_BYTES_MAX = 2 * 1024 * 1024 * 1024
 # after a restart: microseconds to run at most, up to the last change that a page has shown
 CATCH_UP_MAX = 600_000_000
-CATCH_UP_SPENT = 0.25  # CPU seconds that this may take; real time would cut it short on a busy machine
+CATCH_UP_SPENT = 0.25  # CPU seconds that catching up may take; not real seconds, as the machine may be busy
 VISITOR_COMMANDS_MAX = 5_000  # in all clusters of a visitor who is in no class: 10 MB at most
 VISITOR_ATTEMPTS_MAX = 10  # earlier attempts that are kept for each cluster of such a visitor
 # The same for members of a class and people with an account: a hundred times what the whole course takes. A

@@ -577,7 +577,7 @@ async def test_other_work_waits_while_the_clusters_of_a_dead_server_are_opened()
 
 
 async def preloaded(*, is_expected: bool = True, seconds_later: int = 1) -> SandboxRecord:
-    """A sandbox with one command that another process has open, after this one has tried to preload it."""
+    """Create a sandbox with one command, lock it for another process, and try to preload it."""
     record = await sandbox_of("a")
     await host.act(record.id, command_from("kubectl annotate namespace default click=1"))
     sandbox = host.worker.sandboxes[record.id]

@@ -50,7 +50,7 @@ class Fact:
 
     def __reduce__(self: Any) -> tuple:
         """Pickle the arguments of the constructor. This loads twice as fast as the default for frozen
-        dataclasses, which matters for the checkpoint of a cluster with many commands."""
+        dataclasses. A checkpoint can contain thousands of facts."""
         return type(self), tuple([getattr(self, name) for name in self.__match_args__])
 
 

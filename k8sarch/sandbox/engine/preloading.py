@@ -1,7 +1,7 @@
-"""Loads and replays the sandboxes of a process that seems to have failed, before its lease has ended.
+"""Preloads the sandboxes of an unresponsive process while its lease runs out.
 
 That is half the work of a takeover, and it only reads. A preloaded sandbox does not run, and nobody sees it.
-It is used only if its rows are still the same when this process has its lock.
+After taking its lock, this process reads its rows again, and discards the sandbox if they have changed.
 """
 
 import asyncio
@@ -45,7 +45,7 @@ async def preload(host: Host, owners: QuerySet, is_expected: Callable[[], bool])
 
 
 def in_use(owners: QuerySet) -> list[UUID]:
-    """The open sandboxes of these people that a page has shown lately."""
+    """Return the IDs of these owners' sandboxes that are locked and were used recently."""
     records = SandboxRecord.objects.filter(
         owner__in=owners,
         id__in=SandboxLock.objects.values("sandbox"),

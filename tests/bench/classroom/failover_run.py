@@ -43,14 +43,14 @@ FAILURES = {**SERVER_FAILURES, "restart PostgreSQL": 1, "restart Valkey": 1}
 
 
 async def until_silent(socket: Stage | HtmxSocket, task: asyncio.Task | None) -> None:
-    """Return when the task is done, or the socket has been silent for as long as a page waits."""
+    """Wait until the task is done, or the socket has been silent for SILENCE_MAX seconds."""
     while task and not task.done() and (left := socket.heard_at + SILENCE_MAX - time.monotonic()) > 0:
         await asyncio.wait([task], timeout=left)
 
 
 class FailoverRun:
     """`failures` counts those of servers; restarts of the services come on top. `gaps` has, for each kind of
-    failure, how long each page that lost its socket was without one."""
+    failure, how long each page was disconnected."""
 
     def __init__(self, learners: int, failures: int, overlap: bool, say: Callable[[str], None]) -> None:
         self.overlap = overlap

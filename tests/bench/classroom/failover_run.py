@@ -49,7 +49,7 @@ async def until_silent(socket: Stage | HtmxSocket, task: asyncio.Task | None) ->
 
 
 class FailoverRun:
-    """`failures` counts those of servers; restarts of the services come on top. `gaps` has, for each kind of
+    """`failures` is the number of server failures, without service restarts. `gaps` has, for each kind of
     failure, how long each page was disconnected."""
 
     def __init__(self, learners: int, failures: int, overlap: bool, say: Callable[[str], None]) -> None:

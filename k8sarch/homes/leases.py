@@ -29,11 +29,15 @@ from k8sarch.homes.limits import (
 )
 from k8sarch.homes.models import CLASS, Home, Process, SandboxLock
 
-# FOR KEY SHARE blocks a DELETE of the row, but not the UPDATE of a heartbeat. The timeout ends a transaction
-# in which its process hangs; otherwise that process could never be taken over.
+# FOR KEY SHARE blocks a DELETE of the row, but not the UPDATE of a heartbeat. The timeout frees the locks of
+# a transaction that hangs between two statements. The name lets other processes find the transaction.
 FENCE = (
-    "SELECT set_config('idle_in_transaction_session_timeout', %s, true) "
-    "FROM homes_process WHERE id = %s FOR KEY SHARE"
+    "SELECT set_config('idle_in_transaction_session_timeout', %s, true), "
+    "set_config('application_name', id::text, true) FROM homes_process WHERE id = %s FOR KEY SHARE"
+)
+END_TRANSACTIONS = (
+    "SELECT pg_terminate_backend(pid, 1000) FROM pg_stat_activity "
+    "WHERE application_name = ANY(%s) AND wait_event_type = 'Client' AND pid <> pg_backend_pid()"
 )
 # Takes a free lock, or else marks it as wanted if another process has it. Returns the holder.
 LOCK = (
@@ -61,6 +65,16 @@ def fence(database: Any, me: UUID) -> None:
             raise LeaseLost("another process has taken over from this one")
 
 
+def end_transactions(processes: QuerySet[Process]) -> None:
+    """Abort the transactions in which the database waits for these processes. They would block a takeover.
+
+    PostgreSQL's timeout does not end all of them. It does not run after `executemany`, which ends with a
+    Flush message, or while the database waits to send a large result.
+    """
+    with connection.cursor() as cursor:
+        cursor.execute(END_TRANSACTIONS, [[str(each) for each in processes.values_list("id", flat=True)]])
+
+
 def from_now(seconds: float) -> Any:
     """An instant by the database's clock, as an expression."""
     return Now() + timedelta(seconds=seconds)
@@ -73,6 +87,7 @@ def from_now(seconds: float) -> Any:
 def register(name: str, address: str, release: str) -> UUID:
     """Add a process and return its ID. An earlier process at that address is taken over at once: it must have
     ended, because the caller could get its port."""
+    end_transactions(Process.objects.filter(address=address))
     for earlier in Process.objects.select_for_update().filter(address=address):
         earlier.delete()
     return Process.objects.create(name=name, address=address, release=release, until=from_now(LEASE)).id
@@ -90,7 +105,7 @@ def is_anybody_late() -> bool:
 
 def take_over_expired(refusing: Iterable[UUID] = ()) -> list[str]:
     """Delete the processes whose lease has ended, give their classes to their `heirs`, and return their
-    names. One that has an open transaction is left for the next call.
+    names. One whose statement is still running is left for the next call.
 
     Those in `refusing` have refused a connection. They need to miss only one heartbeat. If one of them is
     alive after all, the fence makes that mistake safe.
@@ -99,6 +114,7 @@ def take_over_expired(refusing: Iterable[UUID] = ()) -> list[str]:
     expired = Process.objects.filter(Q(until__lt=Now()) | is_refusing)
     if not expired.exists():
         return []
+    end_transactions(expired)
     with transaction.atomic():
         dead = list(expired.select_for_update(skip_locked=True))
         ids = [each.id for each in dead]

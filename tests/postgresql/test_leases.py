@@ -11,7 +11,7 @@ import pytest
 from django.db import connection, connections, transaction
 
 from courses.models import Learner
-from k8sarch.database.transactions import transaction_begun
+from k8sarch.database.transactions import CommitInDoubt, transaction_begun
 from k8sarch.homes import leases
 from k8sarch.homes.limits import CLASS_LOAD, CLASS_OPENS_WITHIN
 from k8sarch.homes.models import Home, Process, SandboxLock
@@ -42,6 +42,13 @@ def elsewhere(*works: Callable) -> list:
 
     with ThreadPoolExecutor(len(works)) as threads:
         return list(threads.map(run, works))
+
+
+def is_waited_for(process: UUID) -> bool:
+    """Whether the database waits for the next statement in a transaction of that process."""
+    query = "select 1 from pg_stat_activity where application_name = %s and wait_event_type = 'Client'"
+    with connection.cursor() as cursor:
+        return cursor.execute(query, [str(process)]).fetchone() is not None
 
 
 @contextmanager
@@ -175,10 +182,42 @@ def test_a_process_that_is_opening_a_class_gets_no_other_one():
     assert leases.pass_on(me, "class/2", sockets_max=100) == "idle"
 
 
-def test_a_process_is_not_taken_over_while_it_has_a_transaction_open():
+@pytest.mark.parametrize("take_over", [leases.take_over_expired, lambda: living("a")], ids=["ended", "again"])
+def test_a_takeover_aborts_the_transaction_of_a_process_that_hangs(take_over):
+    a = living("a")
+    Learner.objects.create(id="old")
+    expire(a)
+
+    def when_it_hangs() -> None:
+        connection.cursor().execute("set lock_timeout = '60s'")
+        while not is_waited_for(a):
+            pass
+        take_over()
+
+    with pytest.raises(CommitInDoubt), being(a), transaction.atomic():
+        # After `executemany`, PostgreSQL's own timeout does not run.
+        connection.cursor().executemany("UPDATE courses_learner SET nickname = %s", [["x"], ["y"]])
+        elsewhere(when_it_hangs)
+
+    assert not Process.objects.filter(id=a).exists() and Learner.objects.get().nickname == ""
+
+
+def test_a_takeover_leaves_the_transactions_of_living_processes_alone():
+    dead, alive = living("dead"), living("alive")
+    expire(dead)
+
+    with being(alive), transaction.atomic():
+        Learner.objects.create(id="new")
+        assert elsewhere(leases.take_over_expired) == [["dead"]]
+
+    assert Learner.objects.exists()
+
+
+def test_a_process_is_not_taken_over_while_its_row_is_locked():
     a = living("a")
     expire(a)
     with being(a), transaction.atomic():
+        connection.cursor().execute("set local application_name = ''")  # so nobody can abort it
         assert elsewhere(leases.take_over_expired) == [[]]
 
     assert elsewhere(leases.take_over_expired) == [["a"]]

@@ -8,6 +8,7 @@ socket, or "".
 import asyncio
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Any
 
 import orjson
@@ -34,6 +35,7 @@ class Stage:
         self.tables: dict[str, dict[str, Content]] = {}
         self.at = 0
         self.verdict: Content = {}
+        self.hello: Content = {}
         self.error = ""
         self.closed = ""
         self.number = self.told = 0
@@ -48,7 +50,8 @@ class Stage:
         Ended."""
         self.wire = await browser.socket(path)
         self.reading = asyncio.create_task(self.read())
-        await self.say({"do": "hello", "since": since})
+        self.hello = {"do": "hello", "since": since}
+        await self.say(self.hello)
         await self.until(lambda: bool(self.tables))
 
     async def say(self, content: Content) -> None:
@@ -114,6 +117,9 @@ class Stage:
                         rows[key] = {**rows.get(key, {}), **fields}
             case "error":
                 self.error = content["says"]
+            case "queue" if content["place"] == 0:  # a full server has a place now
+                with suppress(Ended):  # `read` notices it, too
+                    await self.say(self.hello)
         self.heard(content)
         async with self.news:
             self.news.notify_all()

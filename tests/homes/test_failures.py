@@ -242,6 +242,21 @@ async def test_a_full_process_passes_a_class_on_to_an_idle_one(site):
         assert all([await learner.click() for learner in (*staying, moving)])
 
 
+async def test_a_learner_waits_for_a_place_on_a_full_process(site):
+    full, door = site.servers
+    full.stop(signal.SIGINT)
+    full.environment["K8SARCH_CLUSTERS"] = "1"
+    await site.revive()
+    async with taught(site, owner=full, door=door) as room:
+        first, joining = await room.join(), asyncio.create_task(room.join())
+        await until(lambda: room.learners[-1] is not first and room.learners[-1].stage.number)
+        assert not joining.done()
+
+        await first.disconnect()
+
+        assert await (await joining).click()
+
+
 async def test_a_frozen_owner_is_taken_over_and_writes_nothing_when_it_wakes(site):
     owner, door = site.servers
     async with taught(site, owner=owner, door=door) as room:

@@ -76,6 +76,18 @@ class TestAFullServer:
 
         assert (answer["kind"], answer.get("place")) == ("queue", 1)
 
+    async def test_a_sandbox_has_exactly_one_place_while_it_is_opened(self, one_place):
+        await one_place()
+        record, seen = await sandbox_of("a"), set()
+
+        opening = asyncio.create_task(host.open(record.id))
+        while not opening.done():
+            await asyncio.sleep(0)
+            if host.opening:
+                seen.add((host.free_places(), host.has_place_for(record.id, network="")))
+
+        assert seen == {(0, True)}
+
     async def test_a_crowd_from_one_network_keeps_no_class_out(self, monkeypatch):
         monkeypatch.setattr(queue_module, "NETWORK_ALIVE_MAX", 1)
         first, second, learner = [await page_of(owner) for owner in "abc"]

@@ -365,7 +365,7 @@ class Host:
         """Unload the sandbox that has been unwatched longest if there are too many. Raises ServerFull if all
         are in use."""
         await self.unload_idle()
-        while len(self.worker.sandboxes) + len(self.opening) >= SANDBOXES_ALIVE_MAX:
+        while self.places_taken() >= SANDBOXES_ALIVE_MAX:
             unused = self.unused()
             if not unused:
                 raise ServerFull
@@ -428,11 +428,15 @@ class Host:
 
     # The queue of a full server
 
+    def places_taken(self) -> int:
+        """Count the sandboxes that are open or being opened. For a moment, a sandbox is both."""
+        return len(self.worker.sandboxes.keys() | self.opening)
+
     def free_places(self) -> int:
         """Return how many more clusters may start. A sandbox that was left a moment ago keeps its place."""
         now = time.monotonic()
         left = sum(now - self.left[name] >= PLACE_KEPT for name in self.unused())
-        return SANDBOXES_ALIVE_MAX - len(self.worker.sandboxes) - len(self.opening) + left
+        return SANDBOXES_ALIVE_MAX - self.places_taken() + left
 
     def room(self) -> Room:
         """The free places, and how many clusters the visitors of each network watch."""
@@ -443,7 +447,7 @@ class Host:
         if self.queue.is_called(sandbox_id):
             return True
         room = self.queue.without_called(self.room())
-        if sandbox_id in self.worker.sandboxes:  # it still runs
+        if sandbox_id in self.worker.sandboxes or sandbox_id in self.opening:  # it has its place
             room.free = max(room.free, 1)
         return room.is_for(network)
 

@@ -29,7 +29,7 @@ async def preload(host: Host, owners: QuerySet, is_expected: Callable[[], bool])
 
     async def take_turn(sandbox_id: UUID) -> None:
         async with host.preloading_turns:
-            count = len(host.worker.sandboxes) + len(host.opening) + len(host.preloaded) + host.preloading
+            count = host.places_taken() + len(host.preloaded) + host.preloading
             if not is_expected() or host.awaited or count >= SANDBOXES_ALIVE_MAX:
                 return
             host.preloading += 1

@@ -20,7 +20,7 @@ from k8sarch.sandbox.engine import clocks, copies, preloading, scheduled_faults,
 from k8sarch.sandbox.engine.connection import Connection
 from k8sarch.sandbox.engine.copies import CannotSend as CannotSend
 from k8sarch.sandbox.engine.copies import Sent as Sent
-from k8sarch.sandbox.engine.frames import verdict_of
+from k8sarch.sandbox.engine.frames import summary_of, verdict_of
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.incident_replays import IncidentReplay
 from k8sarch.sandbox.engine.replays import CannotPlay as CannotPlay
@@ -186,7 +186,8 @@ def summaries(owners: list[str]) -> dict[str, dict[str, Any]]:
     shows it. A cluster that is not in memory has only its position."""
     found = {}
     for owner, record in store.owners_sandboxes(owners).items():
-        glance = host.summary(record.id)
+        sandbox = host.worker.sandboxes.get(record.id)
+        glance = None if sandbox is None else summary_of(sandbox)
         found[owner] = {
             "sandbox_id": record.id,
             "name": record.name,
@@ -534,7 +535,7 @@ def remove_all_unloaded(of_owners: Iterable[str]) -> None:
 
 def expect_takeover() -> None:
     """Open the clusters of returning pages before other work, for a short time."""
-    host.expect_takeover()
+    host.takeover.expect()
 
 
 def preload(of_owners: QuerySet, is_expected: Callable[[], bool]) -> None:
@@ -545,7 +546,7 @@ def preload(of_owners: QuerySet, is_expected: Callable[[], bool]) -> None:
 
 async def after_takeover() -> None:
     """Wait until the current takeover has ended, for DEFERRED_MAX seconds at most."""
-    await host.after_takeover()
+    await host.takeover.wait_for_end()
 
 
 def count_in_memory() -> int:

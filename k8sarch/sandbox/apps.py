@@ -22,8 +22,8 @@ class SandboxConfig(AppConfig):
 
         host.on_tick.append(partial(scheduled_faults.on_tick, host))
         process.on_look.append(partial(handover.on_look, host))
-        process.is_taking_over = lambda: host.is_taking_over
-        process.awaited = lambda: host.awaited
+        process.is_taking_over = lambda: host.takeover.is_under_way
+        process.awaited = lambda: host.takeover.awaited
         CLUSTERS.set_function(lambda: len(host.worker.sandboxes))
         PRELOADED.set_function(lambda: len(host.preloaded))
         WATCHED.set_function(lambda: len(host.connections.by_sandbox))

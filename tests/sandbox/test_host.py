@@ -16,7 +16,7 @@ from k8sarch.asgi import application
 from k8sarch.cluster import ClusterSpec, Tape, WorldSnapshot, command_from, spec_from
 from k8sarch.homes.models import Process, SandboxLock
 from k8sarch.sandbox.engine import host as host_module
-from k8sarch.sandbox.engine import preloading, saving, worker
+from k8sarch.sandbox.engine import preloading, questions, saving, worker
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.saving import place_of
 from k8sarch.sandbox.engine.worker import Worker
@@ -452,9 +452,9 @@ async def test_what_the_record_no_longer_keeps_is_played_again_while_others_have
             await asyncio.sleep(0)
 
     task = asyncio.create_task(others())
-    first = await host.because(record.id, "nodes/worker-2")
+    first = await questions.because(host, record.id, "nodes/worker-2")
     task.cancel()
-    second = await host.because(record.id, "nodes/worker-2")
+    second = await questions.because(host, record.id, "nodes/worker-2")
 
     assert first["links"] == answer["links"] and first["links"][-1]["glyph"] == "you" and len(turns) > 1
     assert second["links"][-1]["glyph"] != "you"  # a moment later: not again
@@ -560,20 +560,20 @@ async def test_the_positions_of_a_crowd_are_saved_less_often(monkeypatch):
 async def test_other_work_waits_while_the_clusters_of_a_dead_server_are_opened():
     records = [await sandbox_of(owner) for owner in "ab"]
     await host.start_watchdog()
-    host.takeover_ends = 0.0
+    host.takeover.expected_until = 0.0
     assert not host.is_awaited(records[0].id, since=1)  # any page can say that
-    host.expect_takeover()
+    host.takeover.expect()
     host.urgent_slices = host.one_slice
     async with host.one_slice:  # so neither can be finished
         opening = asyncio.gather(*(host.open(record.id, since=1) for record in records))
         while len(host.opening) < 2:
             await asyncio.sleep(0)
-        waiting = asyncio.create_task(host.after_takeover())
+        waiting = asyncio.create_task(host.takeover.wait_for_end())
         await asyncio.sleep(0)
 
         assert host.saver.is_needed_elsewhere() and not waiting.done()
     await asyncio.gather(opening, waiting)
-    assert not host.is_taking_over
+    assert not host.takeover.is_under_way
 
 
 async def preloaded(*, is_expected: bool = True, seconds_later: int = 1) -> SandboxRecord:

@@ -227,6 +227,28 @@ def comparison_patch(sandbox: Sandbox) -> Message | None:
     }
 
 
+def summary_of(sandbox: Sandbox) -> Message:
+    """Summarize a sandbox for the console of a class."""
+    tables = sandbox.projection.tables
+    machines = dict(tables["machines"])  # the console reads it in another thread
+    price = tables["price"].get("shop", {})
+
+    def are_up(role: str) -> list[bool]:
+        return [row["power"] and row["cable"] for row in machines.values() if row["role"] == role]
+
+    return {
+        "is_open": sandbox.viewers > 0,
+        "attempt": sandbox.attempt,
+        "branch": sandbox.branch.letter,
+        "control_planes": are_up("control-plane"),
+        "workers": are_up("worker"),
+        "success": price.get("success"),
+        "ready": price.get("ready", 0),
+        "desired": price.get("desired", 0),
+        "at": sandbox.cluster.now,
+    }
+
+
 def fault_menu(hides: bool = False) -> list[Message]:
     """The faults for the menus. `needs`: the settings of each; one without `machine` affects all. `hidden`:
     the menu must not tell whether a machine has the fault."""

@@ -8,9 +8,9 @@ import asyncio
 import contextvars
 import logging
 import time
-from collections import Counter, deque
-from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Generator, Iterator
-from contextlib import ExitStack, asynccontextmanager, contextmanager, nullcontext, suppress
+from collections import Counter
+from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Generator
+from contextlib import ExitStack, asynccontextmanager, nullcontext, suppress
 from typing import Any, NamedTuple, TypeVar
 from uuid import UUID
 from weakref import WeakValueDictionary
@@ -21,7 +21,7 @@ from django.db import DatabaseError, IntegrityError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
-from k8sarch.cluster import ApiCall, ByInstructor, Change, Command, CommandError, HangUp, Tape, release
+from k8sarch.cluster import ApiCall, ByInstructor, Command, CommandError, HangUp, Tape, release
 from k8sarch.database.transactions import CommitInDoubt
 from k8sarch.homes.process import process
 from k8sarch.sandbox.engine import collector, travel_requests
@@ -35,13 +35,13 @@ from k8sarch.sandbox.engine.queue import Queue, Room
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.saving import Saver
 from k8sarch.sandbox.engine.streams import Streams
+from k8sarch.sandbox.engine.takeover import Takeover
 from k8sarch.sandbox.engine.verdicts import Verdicts
 from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import (
     ARRIVAL_MAX,
     BEGIN_AGAIN,
     CLOCK_PERIOD,
-    DEFERRED_MAX,
     DISMANTLED_AFTER,
     FRAME_PERIOD,
     IDLE_MAX,
@@ -49,8 +49,6 @@ from k8sarch.sandbox.limits import (
     SANDBOXES_ALIVE_MAX,
     SLICE,
     START_OVER_PERIOD,
-    TAKEOVER_LASTS,
-    TAKEOVER_WITHIN,
     TAPE_LINES_MAX,
     TICK_BUDGET,
     TICK_BUDGET_IN_TAKEOVER,
@@ -60,7 +58,7 @@ from k8sarch.sandbox.limits import (
     URGENT_SLICE,
 )
 from k8sarch.sandbox.meter import COMMANDS, LATENESS, meter
-from k8sarch.sandbox.requests import DropBranch, Go, Live, Look, RequestError, Travel, encoded
+from k8sarch.sandbox.requests import DropBranch, Go, Live, RequestError, Travel, encoded
 from k8sarch.sandbox.storage import fault_rows, store
 from k8sarch.sandbox.storage.writer import NOT_WRITTEN, writing
 from k8sarch.sandbox.watchdog import TooMuchWork, watchdog
@@ -101,22 +99,18 @@ class Host:
         self.connections = Connections(self.leave)
         self.verdicts = Verdicts(self.worker)
         self.views = ComponentViews()
-        self.saver = Saver(self.worker, lambda: self.is_taking_over)
+        self.takeover = Takeover()
+        self.saver = Saver(self.worker, lambda: self.takeover.is_under_way)
         self.collector = Collector()
         self.queue = Queue()  # sandboxes that wait for a place on a full server
         self.left: dict[UUID, float] = {}  # sandbox -> when its last connection closed (real clock)
         self.opening: set[UUID] = set()  # sandboxes that are being opened, which takes a while
-        self.awaited = 0  # how many of them were in use until their server ended
-        self.awaited_at: deque[float] = deque([float("-inf")] * 3, 3)  # when the last ones began (real clock)
-        self.preloading = 0  # sandboxes that are being preloaded
-        self.wanted = 0  # sandboxes that another process waits for
         self.unloading: set[UUID] = set()  # sandboxes that are closed, but not saved yet
         self.aside: set[asyncio.Task] = set()  # see run_aside()
         self.on_tick: list[Callable[[], None]] = []  # called after each tick of the clock
         self.is_watched = False  # the watchdog runs
         self.loop: asyncio.AbstractEventLoop | None = None
         self.task: asyncio.Task | None = None
-        self.expect_takeover()
         self.forget_loop()
 
     def know_loop(self) -> None:
@@ -177,6 +171,12 @@ class Host:
             if not others:
                 self.left[sandbox_id] = time.monotonic()
 
+    async def attend(self, sandbox_id: UUID, connection: Connection, level: str) -> None:
+        """Change the level of detail of a connection."""
+        if level == CLOSER and sandbox_id in self.worker.sandboxes:
+            self.worker.sandboxes[sandbox_id].output.has_chatter = True  # a paused cluster has no next frame
+        await self.connections.attend(sandbox_id, connection, level)
+
     # Opening and closing
 
     @asynccontextmanager
@@ -218,8 +218,8 @@ class Host:
             is_awaited = self.is_awaited(sandbox_id, since)
             self.opening.add(sandbox_id)
             if is_awaited:
-                self.awaited += 1
-                self.awaited_at.append(time.monotonic())
+                self.takeover.awaited += 1
+                self.takeover.awaited_at.append(time.monotonic())
             try:
                 if not await process.lock_sandbox(sandbox_id):
                     raise RequestError(
@@ -233,7 +233,7 @@ class Host:
                     undo.pop_all()
             finally:
                 self.opening.discard(sandbox_id)
-                self.awaited -= is_awaited
+                self.takeover.awaited -= is_awaited
             sandbox.schedule(fault)
             self.saver.opened(sandbox)
             self.connections.streams[sandbox_id] = Streams()
@@ -290,33 +290,14 @@ class Host:
     def is_awaited(self, sandbox_id: UUID, since: int | None) -> bool:
         """Whether a member's page returns to this sandbox while a takeover is expected."""
         is_of_member = all(visited != sandbox_id for visited, _ in self.visitors.values())
-        return since is not None and is_of_member and time.monotonic() < self.takeover_ends
-
-    def expect_takeover(self) -> None:
-        """Give priority to returning pages for the next TAKEOVER_WITHIN seconds."""
-        self.takeover_ends = time.monotonic() + TAKEOVER_WITHIN
-
-    @property
-    def is_taking_over(self) -> bool:
-        """Whether several members wait for their clusters to be opened here, or handed over to another
-        process, or are about to. If so, other work should wait."""
-        now = time.monotonic()
-        are_coming = self.awaited > 1 or now - self.awaited_at[0] < TAKEOVER_LASTS
-        are_expected = process.expects_pages or self.preloading > 0
-        return (now < self.takeover_ends and are_coming) or self.wanted > 2 or are_expected
-
-    async def after_takeover(self) -> None:
-        """Wait until `is_taking_over` is false, for DEFERRED_MAX seconds at most."""
-        ends = time.monotonic() + DEFERRED_MAX
-        while self.is_taking_over and time.monotonic() < ends:
-            await asyncio.sleep(TAKEOVER_LASTS / 4)
+        return since is not None and is_of_member and self.takeover.is_expected
 
     async def in_slices(self, steps: Generator[None, None, Result], *, is_urgent: bool = False) -> Result:
         """Run `steps` in slices, and return the result. If several sandboxes are opened at once, they take
         turns, so other work waits for one slice at most. During a takeover, urgent sandboxes get longer
         slices, and several run in a row."""
         while True:
-            hurries = is_urgent and self.is_taking_over
+            hurries = is_urgent and self.takeover.is_under_way
             async with self.urgent_slices if hurries else self.one_slice:
                 ends = time.perf_counter() + (URGENT_SLICE if hurries else SLICE)
                 try:
@@ -468,61 +449,6 @@ class Host:
         for tell, place in self.queue.due(self.room(), time.monotonic()):
             with suppress(RuntimeError):  # the socket closed in the meantime
                 await tell(place)
-
-    # Questions
-
-    async def look(self, sandbox_id: UUID, connection: Connection, look: Look) -> None:
-        """Open the inside of a component for a connection that has joined, or return it to the map. Raises
-        RequestError."""
-        if connection not in self.connections.of(sandbox_id):
-            raise RequestError(_("Send hello first: it asks for the projection of the cluster."))
-        sandbox = await self.open(sandbox_id)
-        if look.level == "map":
-            self.views.close(sandbox, connection)
-            return
-        with reasoning(sandbox):
-            text = self.views.open(sandbox, connection, look)
-        await connection.send(text)
-
-    async def attend(self, sandbox_id: UUID, connection: Connection, level: str) -> None:
-        """Change the level of detail of a connection."""
-        if level == CLOSER and sandbox_id in self.worker.sandboxes:
-            self.worker.sandboxes[sandbox_id].output.has_chatter = True  # a paused cluster has no next frame
-        await self.connections.attend(sandbox_id, connection, level)
-
-    async def because(self, sandbox_id: UUID, of: str) -> dict[str, Any]:
-        """Explain the state of something. Raises RequestError."""
-        return await self.explain(await self.open(sandbox_id), of)
-
-    async def explain(self, sandbox: Sandbox, of: str) -> dict[str, Any]:
-        """Explain the state of something in an open sandbox. If the journal no longer has the causes, history
-        is replayed in slices, so that other work continues. Raises RequestError."""
-        cluster, asked = sandbox.cluster, []
-
-        def none(first: int, last: int) -> list[Change]:
-            asked.append((first, last))
-            return []
-
-        with reasoning(sandbox):
-            answer = self.worker.because(sandbox, of, none)
-        if not asked or not self.worker.may_replay(sandbox):
-            return answer
-        older: list[Change] = []
-        ends = time.perf_counter() + SLICE
-        for changes in self.worker.replay(sandbox, *asked[0]):
-            older += changes
-            if time.perf_counter() >= ends:
-                await asyncio.sleep(SLICE)
-                ends = time.perf_counter() + SLICE
-        # the sandbox may show another instant or branch by now, or be closed
-        is_shown = sandbox.cluster is cluster and self.worker.has(sandbox)
-        return self.worker.because(sandbox, of, lambda *_: older) if is_shown else answer
-
-    async def caused(self, sandbox_id: UUID, of: str) -> dict[str, Any]:
-        """Return what a change has caused so far. Raises RequestError."""
-        sandbox = await self.open(sandbox_id)
-        with reasoning(sandbox):
-            return self.worker.caused(sandbox, of)
 
     # Commands
 
@@ -782,7 +708,7 @@ class Host:
             now = time.monotonic()
             meter.note("late", now - due)
             LATENESS.observe(now - due)
-            self.worker.is_taking_over = self.is_taking_over
+            self.worker.is_taking_over = self.takeover.is_under_way
             budget = TICK_BUDGET_IN_TAKEOVER if self.worker.is_taking_over else TICK_BUDGET - self.views.spent
             for sent in self.worker.ticking(now - last, budget):
                 if sent is not None:
@@ -810,37 +736,13 @@ class Host:
 
     async def each_second(self, now: float) -> None:
         meter.say()
-        if self.is_taking_over or process.is_handing_over:  # a full collection would take seconds
+        if self.takeover.is_under_way or process.is_handing_over:  # a full collection would take seconds
             collector.freeze()
         else:
             self.collector.collect(self.worker.closed, is_calm=False)
         await self.connections.close_silent(now)
         await self.call_waiting()
         await self.saver.begin(self.unload_idle)
-
-    def summary(self, sandbox_id: UUID) -> dict[str, Any] | None:
-        """Summarize a sandbox for the console of a class; None if it is not in memory."""
-        sandbox = self.worker.sandboxes.get(sandbox_id)
-        if sandbox is None:
-            return None
-        tables = sandbox.projection.tables
-        machines = dict(tables["machines"])  # the console reads it in another thread
-        price = tables["price"].get("shop", {})
-
-        def are_up(role: str) -> list[bool]:
-            return [row["power"] and row["cable"] for row in machines.values() if row["role"] == role]
-
-        return {
-            "is_open": sandbox.viewers > 0,
-            "attempt": sandbox.attempt,
-            "branch": sandbox.branch.letter,
-            "control_planes": are_up("control-plane"),
-            "workers": are_up("worker"),
-            "success": price.get("success"),
-            "ready": price.get("ready", 0),
-            "desired": price.get("desired", 0),
-            "at": sandbox.cluster.now,
-        }
 
 
 def load_and_freeze(sandbox_id: UUID) -> store.SavedSandbox | None:
@@ -865,19 +767,6 @@ def check_client(sandbox: Sandbox) -> None:
 def log_failure(task: asyncio.Task) -> None:
     if not task.cancelled() and (error := task.exception()) is not None:
         log.error("a task beside the clock failed", exc_info=error)
-
-
-@contextmanager
-def reasoning(sandbox: Sandbox) -> Iterator[None]:
-    """Count the time of a question against the budget of its sandbox. Raises RequestError if nothing is
-    left."""
-    if not sandbox.reasons.has_room(time.monotonic()):
-        raise RequestError(_("Too many questions at once for one cluster. Ask again in a moment."))
-    begun = time.perf_counter()
-    try:
-        yield
-    finally:
-        sandbox.reasons.spend(time.perf_counter() - begun)
 
 
 host = Host()

@@ -14,6 +14,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
 from k8sarch.cluster import Change, Tape, release
+from k8sarch.sandbox.engine import questions
 from k8sarch.sandbox.engine.frames import projection_of
 from k8sarch.sandbox.engine.host import Host
 from k8sarch.sandbox.engine.sandbox import Sandbox
@@ -120,7 +121,7 @@ async def collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[s
         "digest": tape.digest,
         "changes": cluster.world.journal.count,
     }
-    selected = await host.explain(sandbox, of) if of else None
+    selected = await questions.explain(host, sandbox, of) if of else None
     answered, spent = {}, 0.0
 
     def ask(reference: str) -> dict[str, Any]:

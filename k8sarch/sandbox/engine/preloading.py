@@ -29,15 +29,15 @@ async def preload(host: Host, owners: QuerySet, is_expected: Callable[[], bool])
 
     async def take_turn(sandbox_id: UUID) -> None:
         async with host.preloading_turns:
-            count = host.places_taken() + len(host.preloaded) + host.preloading
-            if not is_expected() or host.awaited or count >= SANDBOXES_ALIVE_MAX:
+            count = host.places_taken() + len(host.preloaded) + host.takeover.preloading
+            if not is_expected() or host.takeover.awaited or count >= SANDBOXES_ALIVE_MAX:
                 return
-            host.preloading += 1
+            host.takeover.preloading += 1
             try:
                 with suppress(DatabaseError, TooMuchWork):  # the page that opens it gets the error
                     await preload_one(host, sandbox_id)
             finally:
-                host.preloading -= 1
+                host.takeover.preloading -= 1
 
     with suppress(DatabaseError):
         await host.start_watchdog()

@@ -15,7 +15,7 @@ from django.utils.translation import gettext_noop
 from k8sarch.cluster import AddMachine, ByInstructor, ClusterSpec, Command
 from k8sarch.explain.completion import completions
 from k8sarch.explain.manifest_fields import fields_at
-from k8sarch.sandbox.engine import handover, undo
+from k8sarch.sandbox.engine import handover, questions, undo
 from k8sarch.sandbox.engine import moments as engine_moments
 from k8sarch.sandbox.engine.connection import Connection
 from k8sarch.sandbox.engine.frames import branches_of, comparison_of, projection_of
@@ -259,11 +259,13 @@ class SandboxConsumer(PromptConsumer):
             case Undo(at):
                 await undo.undo_own(host, self.sandbox_id, at)
             case Why(of):
-                await self.send(text_data=protocol.encoded(await host.because(self.sandbox_id, of)))
+                causes = await questions.because(host, self.sandbox_id, of)
+                await self.send(text_data=protocol.encoded(causes))
             case Caused(of):
-                await self.send(text_data=protocol.encoded(await host.caused(self.sandbox_id, of)))
+                effects = await questions.caused(host, self.sandbox_id, of)
+                await self.send(text_data=protocol.encoded(effects))
             case Look():
-                await host.look(self.sandbox_id, self.connection, request)
+                await questions.look(host, self.sandbox_id, self.connection, request)
             case KeepMoment(of):
                 await self.keep_moment(of)
             case Read():

@@ -38,11 +38,11 @@ def with_early_heartbeat(application: Application, deferred: Container[str] = ()
         if not wants_heartbeat(scope):
             await application(scope, receive, send)
             return
-        is_deferred = scope["path"] in deferred and host.is_taking_over
+        is_deferred = scope["path"] in deferred and host.takeover.is_under_way
         lobby = Lobby(await receive(), receive, send, 0 if is_deferred else BEAT_PERIOD)
         try:
             if is_deferred:
-                await first_of(host.after_takeover(), asyncio.shield(lobby.task))
+                await first_of(host.takeover.wait_for_end(), asyncio.shield(lobby.task))
                 if lobby.task.done():  # the socket has closed
                     return
             await application(scope, lobby.receive, lobby.send)

@@ -1,0 +1,82 @@
+"""Answers the questions of a page: why something is so, what a change has caused, and what a component does
+inside. Each sandbox has a budget of computing time for them."""
+
+import asyncio
+import time
+from collections.abc import Iterator
+from contextlib import contextmanager
+from typing import Any
+from uuid import UUID
+
+from django.utils.translation import gettext as _
+
+from k8sarch.cluster import Change
+from k8sarch.sandbox.engine.connection import Connection
+from k8sarch.sandbox.engine.host import Host
+from k8sarch.sandbox.engine.sandbox import Sandbox
+from k8sarch.sandbox.limits import SLICE
+from k8sarch.sandbox.requests import Look, RequestError
+
+
+async def look(host: Host, sandbox_id: UUID, connection: Connection, look: Look) -> None:
+    """Open the inside of a component for a connection that has joined, or return it to the map. Raises
+    RequestError."""
+    if connection not in host.connections.of(sandbox_id):
+        raise RequestError(_("Send hello first: it asks for the projection of the cluster."))
+    sandbox = await host.open(sandbox_id)
+    if look.level == "map":
+        host.views.close(sandbox, connection)
+        return
+    with reasoning(sandbox):
+        text = host.views.open(sandbox, connection, look)
+    await connection.send(text)
+
+
+async def because(host: Host, sandbox_id: UUID, of: str) -> dict[str, Any]:
+    """Explain the state of something. Raises RequestError."""
+    return await explain(host, await host.open(sandbox_id), of)
+
+
+async def explain(host: Host, sandbox: Sandbox, of: str) -> dict[str, Any]:
+    """Explain the state of something in an open sandbox. If the journal no longer has the causes, history
+    is replayed in slices, so that other work continues. Raises RequestError."""
+    cluster, asked = sandbox.cluster, []
+
+    def none(first: int, last: int) -> list[Change]:
+        asked.append((first, last))
+        return []
+
+    with reasoning(sandbox):
+        answer = host.worker.because(sandbox, of, none)
+    if not asked or not host.worker.may_replay(sandbox):
+        return answer
+    older: list[Change] = []
+    ends = time.perf_counter() + SLICE
+    for changes in host.worker.replay(sandbox, *asked[0]):
+        older += changes
+        if time.perf_counter() >= ends:
+            await asyncio.sleep(SLICE)
+            ends = time.perf_counter() + SLICE
+    # the sandbox may show another instant or branch by now, or be closed
+    is_shown = sandbox.cluster is cluster and host.worker.has(sandbox)
+    return host.worker.because(sandbox, of, lambda *_: older) if is_shown else answer
+
+
+async def caused(host: Host, sandbox_id: UUID, of: str) -> dict[str, Any]:
+    """Return what a change has caused so far. Raises RequestError."""
+    sandbox = await host.open(sandbox_id)
+    with reasoning(sandbox):
+        return host.worker.caused(sandbox, of)
+
+
+@contextmanager
+def reasoning(sandbox: Sandbox) -> Iterator[None]:
+    """Count the time of a question against the budget of its sandbox. Raises RequestError if nothing is
+    left."""
+    if not sandbox.reasons.has_room(time.monotonic()):
+        raise RequestError(_("Too many questions at once for one cluster. Ask again in a moment."))
+    begun = time.perf_counter()
+    try:
+        yield
+    finally:
+        sandbox.reasons.spend(time.perf_counter() - begun)

@@ -81,7 +81,7 @@ def join(door: Door, loop: asyncio.AbstractEventLoop, stop: Callable[[], None]) 
 
     def on_signal(seconds: float) -> None:
         if process.is_leaving:
-            door.own_homes.deadline = 0
+            door.own_homes.hurry()
         else:
             process.is_leaving = True
             begin(leave(seconds))

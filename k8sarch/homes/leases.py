@@ -223,11 +223,14 @@ def emptiest(me: UUID) -> Process | None:
     return min(candidates, key=lambda each: each.load - (CLASS_LOAD - 1) * (each.id == me), default=None)
 
 
-def pass_on(me: UUID, key: str, sockets_max: int) -> str:
-    """Give a class to the process with the fewest sockets. It must run the same release, have at most
-    `sockets_max` sockets, and not be opening another class. Returns its name, or "" if there is none."""
-    release = Process.objects.filter(id=me).values("release")
-    others = available().filter(release__in=release, sockets__lte=sockets_max, awaited=0).exclude(id=me)
+def pass_on(me: UUID, key: str, sockets_max: int | None = None) -> str:
+    """Give a class to the process with the fewest sockets that is not opening another class. With
+    `sockets_max`, it must have at most so many, and run the same release. Returns its name, or "" if there is
+    none."""
+    others = available().filter(awaited=0).exclude(id=me)
+    if sockets_max is not None:
+        release = Process.objects.filter(id=me).values("release")
+        others = others.filter(release__in=release, sockets__lte=sockets_max)
     if not others.exists():  # the usual case needs no lock
         return ""
     with transaction.atomic():

@@ -31,6 +31,7 @@ SOCKETS_A_PROCESS = CLUSTERS_MAX * 2 // 3
 # Without a request or a socket until a home is released. The recorded session of a class ends before that.
 HOME_IDLE_MAX = 1_000.0
 HOME_IDLE_MAX_LEAVING = 5.0  # the same in a process that is leaving; enough to go from one page to the next
+PASSING_SECONDS_MAX = 20.0  # for passing the classes on one at a time; the rest then move together
 CLOSING_SECONDS_MAX = 30.0  # for the last checkpoints
 
 RECHECK_PERIOD = 30.0  # an open socket is identified again, because Redis may lose a sign-out

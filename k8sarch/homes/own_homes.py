@@ -20,6 +20,7 @@ from k8sarch.homes.limits import (
     HOME_IDLE_MAX,
     HOME_IDLE_MAX_LEAVING,
     LOOK_PERIOD,
+    PASSING_SECONDS_MAX,
     RECHECK_PERIOD,
     SOCKETS_A_PROCESS,
 )
@@ -132,12 +133,16 @@ class OwnHomes:
         if idle:
             await process.ask(leases.release, process.me, idle)
 
+    def class_sizes(self) -> Counter[str]:
+        """Count the open sockets of each class."""
+        return Counter(visit.visitor.home for visit in self.sockets if visit.visitor.home.startswith(CLASS))
+
     async def pass_on(self) -> None:
         """If this process is busy, give its smallest class to one that has much less to do.
         After some failures, one process could otherwise keep all classes while the others are idle."""
         if time.monotonic() - self.moved < CLASS_OPENS_WITHIN or process.is_taking_over():
             return
-        sizes = Counter(visit.visitor.home for visit in self.sockets if visit.visitor.home.startswith(CLASS))
+        sizes = self.class_sizes()
         count = sizes.total()  # visitors' sockets do not count, so visitors cannot make a class move
         if count <= SOCKETS_A_PROCESS:
             return
@@ -155,8 +160,9 @@ class OwnHomes:
                 visit.checked = time.monotonic()
 
     async def leave(self, seconds: float) -> None:
-        """Take no new homes, and wait until the others are no longer used. After `seconds`, or at an earlier
-        `deadline`, hand them over. Returns when every sandbox is saved and the lease is given up."""
+        """Take no new homes, and wait until the others are no longer used. After `seconds`, hand them over.
+        With 0 seconds, or after `hurry`, all move at once. Returns when every sandbox is saved and the lease
+        is given up."""
         process.is_leaving, self.deadline = True, time.monotonic() + seconds
         log.info("Leaving within %d s. This process still serves %d homes.", seconds, len(self.used))
         with suppress(DatabaseError):  # the next heartbeat says it, too
@@ -165,10 +171,26 @@ class OwnHomes:
             await asyncio.sleep(LOOK_PERIOD)
         process.is_handing_over = True
         with suppress(DatabaseError):  # every acknowledged command is saved; only checkpoints are lost
+            if seconds:
+                await self.pass_all_on()
             await self.hand_over()
         for visit in list(self.sockets):
             await visit.close()
         await process.unregister()
+
+    def hurry(self) -> None:
+        """Stop waiting in `leave`."""
+        self.deadline = float("-inf")
+
+    async def pass_all_on(self) -> None:
+        """Give each class that is at work to a process that has time to open it. The others continue here
+        meanwhile. If all moved at once, the last one would wait for all clusters to be opened."""
+        while time.monotonic() < self.deadline + PASSING_SECONDS_MAX:
+            classes = self.class_sizes().keys() & process.look.homes
+            if not classes or not await process.ask(leases.available().exists):
+                return
+            await process.ask(leases.pass_on, process.me, min(classes))
+            await asyncio.sleep(LOOK_PERIOD)
 
     async def hand_over(self) -> None:
         """Give the classes to other processes, release the other homes, and save and close all sandboxes."""

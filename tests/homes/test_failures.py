@@ -13,6 +13,7 @@ import subprocess
 import sys
 from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import asynccontextmanager
+from datetime import timedelta
 from functools import partial
 from inspect import iscoroutinefunction
 from itertools import count
@@ -28,7 +29,7 @@ from courses.notices import learners_group_of
 from courses.rehearsal.browser import Browser, Refused
 from courses.rehearsal.htmx_sockets import HtmxSocket
 from courses.rehearsal.stage import Ended, Stage
-from k8sarch.homes.limits import LEASE
+from k8sarch.homes.limits import CLASS_OPENS_WITHIN, LEASE
 from tests import services
 from tests.bench.classroom.learners import LESSON, LESSON_NUMBER, Instructor
 from tests.bench.classroom.witness import Witness
@@ -484,6 +485,25 @@ async def test_a_class_fault_reaches_everybody_although_its_owner_is_terminated(
     instants = """select at from sandbox_tapeline join sandbox_branchrecord branch on branch.id = branch_id
         where sandbox_id = any(%s::uuid[])"""
     assert site.postgresql.rows(instants, [each.sandbox for each in learners]) == [(600_000_000,)] * 3
+
+
+async def test_a_leaving_process_passes_its_classes_on_one_at_a_time(site):
+    owner, heir = site.servers
+    owner.stop(signal.SIGINT)
+    owner.environment["K8SARCH_LEAVES_WITHIN"] = "1"
+    await site.revive()
+    async with taught(site, owner=owner, door=heir) as one, taught(site, owner=owner, door=heir) as other:
+        learners = [await one.join(), await other.join()]
+
+        owner.process.terminate()
+
+        assert await ended(owner) == 0
+        for learner in learners:
+            await reconnect(learner, heir)
+            assert await learner.click()
+    moved = "select claimed from homes_home where key = any(%s) order by claimed"
+    (first,), (second,) = site.postgresql.rows(moved, [one.home, other.home])
+    assert second - first >= timedelta(seconds=CLASS_OPENS_WITHIN)  # instants of the protocol
 
 
 async def test_a_cluster_moves_with_a_learner_who_joins_a_class_while_acting(site):

@@ -168,6 +168,14 @@ def test_a_home_is_passed_on_only_to_a_process_with_room_and_the_same_release():
     assert leases.owner_of("class/1", me).id == busy
 
 
+def test_without_a_limit_a_class_is_also_passed_on_to_another_release():
+    me, newer = living("me"), living("newer")
+    leases.claim(me, "class/1")
+    Process.objects.filter(id=newer).update(release="newer", sockets=1_000)
+
+    assert leases.pass_on(me, "class/1") == "newer"
+
+
 def test_a_process_that_is_opening_a_class_gets_no_other_one():
     me, idle = living("me"), living("idle")
     for key in ("class/1", "class/2"):

@@ -34,6 +34,7 @@ FROZEN, LEAVES_WITHIN, SERVICE_DOWN = 60.0, 2, 2.0
 # The delay before a server restarts. It is the kubelet's first back-off for a crashing container.
 BACK_OFF = 10.0
 CALM = 3.0  # between two failures, after everybody is back
+CALM_WITHIN = 180.0  # otherwise the run ends
 CLICK_EACH = 15.0
 GOES_ON_WITHIN = 15.0
 # as a page does it: static/js/sandbox/heartbeat.js and socket.js
@@ -201,10 +202,17 @@ class FailoverRun:
 
     async def until_calm(self, servers: int) -> None:
         """Wait until this many servers work and all learners have been connected for CALM seconds. This
-        includes the time in which classes move to a restarted server."""
+        includes the time in which classes move to a restarted server. Raises RuntimeError if that takes
+        longer than CALM_WITHIN."""
+        ends = time.monotonic() + CALM_WITHIN
         while len(self.working()) < servers or self.away or time.monotonic() - self.unrest_at < CALM:
             if len(self.working()) < servers or self.away:
                 self.unrest_at = time.monotonic()
+            if time.monotonic() > ends:
+                raise RuntimeError(
+                    f"The site does not settle: {len(self.working())} servers work, and {len(self.away)} "
+                    f"learners are away. The database and the logs are in {self.keep_evidence()}."
+                )
             await asyncio.sleep(0.2)
 
     async def fail(self, number: int) -> str:

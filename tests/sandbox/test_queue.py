@@ -255,3 +255,12 @@ def test_visitors_of_another_network_do_not_wait_for_those_over_their_limit():
     queue.due(Room(10, Counter({HOSTILE: limits.NETWORK_ALIVE_MAX - 1})), 100.0)
 
     assert called(queue) == ["a", "other"]
+
+
+def test_a_called_sandbox_that_is_being_opened_does_not_take_a_second_place():
+    queue = waiting("a", "b")
+    queue.due(Room(1), 100.0)
+
+    queue.due(Room(1, opening={"a"}), 100.0)
+
+    assert called(queue) == ["a", "b"]

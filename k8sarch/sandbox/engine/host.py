@@ -421,7 +421,8 @@ class Host:
 
     def room(self) -> Room:
         """The free places, and how many clusters the visitors of each network watch."""
-        return Room(self.free_places(), Counter(network for _, network in set(self.visitors.values())))
+        visitors = Counter(network for _, network in set(self.visitors.values()))
+        return Room(self.free_places(), visitors, self.opening)
 
     def has_place_for(self, sandbox_id: UUID, network: str) -> bool:
         """Whether somebody of that network may open the sandbox now."""

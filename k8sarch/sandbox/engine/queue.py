@@ -11,7 +11,7 @@ else.
 """
 
 from collections import Counter
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Container
 from dataclasses import dataclass, field
 from uuid import UUID
 
@@ -29,10 +29,11 @@ Tell = Callable[[int], Awaitable[None]]  # called with the place in the queue; 0
 @dataclass(slots=True)
 class Room:
     """The number of clusters that may still start, and the number of running ones for each network of
-    visitors."""
+    visitors. Both already count the sandboxes that are `opening`."""
 
     free: int
     visitors: Counter[str] = field(default_factory=Counter)
+    opening: Container[UUID] = ()
 
     def is_for(self, network: str) -> bool:
         """Whether one more cluster may start for a visitor of that network ("": not a visitor)."""
@@ -94,8 +95,8 @@ class Queue:
 
     def without_called(self, room: Room) -> Room:
         """Return what is left of `room` once all called sandboxes have joined."""
-        for ticket in self.tickets.values():
-            if ticket.called_at is not None:
+        for sandbox_id, ticket in self.tickets.items():
+            if ticket.called_at is not None and sandbox_id not in room.opening:
                 room.take(ticket.network)
         return room
 

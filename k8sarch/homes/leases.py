@@ -7,14 +7,15 @@ database's clock decides whether a lease has ended.
 Sources: PostgreSQL manual, "Explicit Locking"; Kleppmann, "How to do distributed locking".
 """
 
-from collections.abc import Iterable
+import logging
+from collections.abc import Container, Iterable
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 from uuid import UUID
 
-from django.db import IntegrityError, OperationalError, connection, transaction
+from django.db import IntegrityError, OperationalError, ProgrammingError, connection, transaction
 from django.db.models import Count, F, Q, QuerySet
 from django.db.models.functions import Now
 
@@ -29,15 +30,19 @@ from k8sarch.homes.limits import (
 )
 from k8sarch.homes.models import CLASS, Home, Process, SandboxLock
 
-# FOR KEY SHARE blocks a DELETE of the row, but not the UPDATE of a heartbeat. The timeout frees the locks of
-# a transaction that hangs between two statements. The name lets other processes find the transaction.
+log = logging.getLogger(__name__)
+
+# Frees the locks of a transaction that hangs between two statements.
+TIMEOUT = f"SELECT set_config('idle_in_transaction_session_timeout', '{LEASE:.0f}s', true)"
+# FOR KEY SHARE blocks a DELETE of the row, but not the UPDATE of a heartbeat. The name lets other processes
+# find the transaction.
 FENCE = (
-    "SELECT set_config('idle_in_transaction_session_timeout', %s, true), "
-    "set_config('application_name', id::text, true) FROM homes_process WHERE id = %s FOR KEY SHARE"
+    f"{TIMEOUT}, set_config('application_name', id::text, true) "
+    "FROM homes_process WHERE id = %s FOR KEY SHARE"
 )
 END_TRANSACTIONS = (
-    "SELECT pg_terminate_backend(pid, 1000) FROM pg_stat_activity "
-    "WHERE application_name = ANY(%s) AND wait_event_type = 'Client' AND pid <> pg_backend_pid()"
+    "SELECT pg_terminate_backend(pid, 1000) FROM pg_stat_activity WHERE datname = current_database() "
+    "AND application_name = ANY(%s) AND wait_event_type = 'Client' AND pid <> pg_backend_pid()"
 )
 # Takes a free lock, or else marks it as wanted if another process has it. Returns the holder.
 LOCK = (
@@ -60,7 +65,7 @@ class LeaseLost(OperationalError):
 def fence(database: Any, me: UUID) -> None:
     """Lock the row of this process until the transaction ends. Raises LeaseLost if there is none."""
     with database.cursor() as cursor:
-        cursor.execute(FENCE, [f"{LEASE:.0f}s", me])
+        cursor.execute(FENCE, [me])
         if cursor.fetchone() is None:
             raise LeaseLost("another process has taken over from this one")
 
@@ -87,6 +92,8 @@ def from_now(seconds: float) -> Any:
 def register(name: str, address: str, release: str) -> UUID:
     """Add a process and return its ID. An earlier process at that address is taken over at once: it must have
     ended, because the caller could get its port."""
+    with connection.cursor() as cursor:
+        cursor.execute(TIMEOUT)  # this transaction has no fence yet
     end_transactions(Process.objects.filter(address=address))
     for earlier in Process.objects.select_for_update().filter(address=address):
         earlier.delete()
@@ -114,7 +121,10 @@ def take_over_expired(refusing: Iterable[UUID] = ()) -> list[str]:
     expired = Process.objects.filter(Q(until__lt=Now()) | is_refusing)
     if not expired.exists():
         return []
-    end_transactions(expired)
+    try:
+        end_transactions(expired)
+    except ProgrammingError as error:  # the others can still be taken over
+        log.warning("Cannot abort the transactions of a dead process: %s", str(error).partition("\n")[0])
     with transaction.atomic():
         dead = list(expired.select_for_update(skip_locked=True))
         ids = [each.id for each in dead]
@@ -223,14 +233,11 @@ def emptiest(me: UUID) -> Process | None:
     return min(candidates, key=lambda each: each.load - (CLASS_LOAD - 1) * (each.id == me), default=None)
 
 
-def pass_on(me: UUID, key: str, sockets_max: int | None = None) -> str:
-    """Give a class to the process with the fewest sockets that is not opening another class. With
-    `sockets_max`, it must have at most so many, and run the same release. Returns its name, or "" if there is
-    none."""
-    others = available().filter(awaited=0).exclude(id=me)
-    if sockets_max is not None:
-        release = Process.objects.filter(id=me).values("release")
-        others = others.filter(release__in=release, sockets__lte=sockets_max)
+def pass_on(me: UUID, key: str, sockets_max: int) -> str:
+    """Give a class to the process with the fewest sockets. It must run the same release, have at most
+    `sockets_max` sockets, and not be opening another class. Returns its name, or "" if there is none."""
+    release = Process.objects.filter(id=me).values("release")
+    others = available().filter(release__in=release, sockets__lte=sockets_max, awaited=0).exclude(id=me)
     if not others.exists():  # the usual case needs no lock
         return ""
     with transaction.atomic():
@@ -239,6 +246,22 @@ def pass_on(me: UUID, key: str, sockets_max: int | None = None) -> str:
         if chosen and Home.objects.filter(key=key, process=me).update(process=chosen, claimed=Now()):
             return chosen.name
     return ""
+
+
+@transaction.atomic
+def pass_to_heir(me: UUID, keys: Container[str]) -> None:
+    """Give one of these classes to its heir. Heirs that are opening another class get none."""
+    wait_for_other_classes()
+    ready = set(with_load(available()).filter(awaited=0, new_classes=0).values_list("id", flat=True))
+    for key, heir in heirs([me]).items():
+        if key in keys and heir in ready:
+            Home.objects.filter(key=key, process=me).update(process=heir, claimed=Now())
+            return
+
+
+def is_anybody_staying() -> bool:
+    """Whether a process is alive and not leaving."""
+    return Process.objects.filter(is_leaving=False, until__gt=Now()).exists()
 
 
 def release(me: UUID, keys: Iterable[str]) -> None:

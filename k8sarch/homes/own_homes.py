@@ -170,9 +170,10 @@ class OwnHomes:
         while self.used and time.monotonic() < self.deadline:
             await asyncio.sleep(LOOK_PERIOD)
         process.is_handing_over = True
-        with suppress(DatabaseError):  # every acknowledged command is saved; only checkpoints are lost
-            if seconds:
+        if seconds:
+            with suppress(DatabaseError):  # the rest then move together
                 await self.pass_all_on()
+        with suppress(DatabaseError):  # every acknowledged command is saved; only checkpoints are lost
             await self.hand_over()
         for visit in list(self.sockets):
             await visit.close()
@@ -183,13 +184,13 @@ class OwnHomes:
         self.deadline = float("-inf")
 
     async def pass_all_on(self) -> None:
-        """Give each class that is at work to a process that has time to open it. The others continue here
-        meanwhile. If all moved at once, the last one would wait for all clusters to be opened."""
+        """Give each class with open sockets to its heir, as soon as the heir has time for it. Until then, the
+        class continues here. If all moved at once, the last page would wait for all clusters to be opened."""
         while time.monotonic() < self.deadline + PASSING_SECONDS_MAX:
             classes = self.class_sizes().keys() & process.look.homes
-            if not classes or not await process.ask(leases.available().exists):
+            if not classes or not await process.ask(leases.is_anybody_staying):
                 return
-            await process.ask(leases.pass_on, process.me, min(classes))
+            await process.ask(leases.pass_to_heir, process.me, classes)
             await asyncio.sleep(LOOK_PERIOD)
 
     async def hand_over(self) -> None:

@@ -168,12 +168,20 @@ def test_a_home_is_passed_on_only_to_a_process_with_room_and_the_same_release():
     assert leases.owner_of("class/1", me).id == busy
 
 
-def test_without_a_limit_a_class_is_also_passed_on_to_another_release():
-    me, newer = living("me"), living("newer")
-    leases.claim(me, "class/1")
-    Process.objects.filter(id=newer).update(release="newer", sockets=1_000)
+def test_a_class_waits_for_its_heir_instead_of_going_to_a_full_process():
+    me, idle, full = living("me"), living("idle"), living("full")
+    keys = ["class/1", "class/2"]
+    for key, owner in [*((key, me) for key in keys), *((f"class/{n}", full) for n in range(3, 9))]:
+        leases.claim(owner, key)
+    Home.objects.update(claimed=leases.from_now(-CLASS_OPENS_WITHIN))
 
-    assert leases.pass_on(me, "class/1") == "newer"
+    for _ in keys:
+        leases.pass_to_heir(me, keys)
+    assert [leases.owner_of(key, me).name for key in keys] == ["idle", "me"]
+
+    Home.objects.update(claimed=leases.from_now(-CLASS_OPENS_WITHIN))
+    leases.pass_to_heir(me, keys)
+    assert leases.look(idle).homes == set(keys)
 
 
 def test_a_process_that_is_opening_a_class_gets_no_other_one():
@@ -198,8 +206,7 @@ def test_a_takeover_aborts_the_transaction_of_a_process_that_hangs(take_over):
 
     def when_it_hangs() -> None:
         connection.cursor().execute("set lock_timeout = '60s'")
-        while not is_waited_for(a):
-            pass
+        assert any(is_waited_for(a) for _ in range(100_000))
         take_over()
 
     with pytest.raises(CommitInDoubt), being(a), transaction.atomic():
@@ -219,6 +226,25 @@ def test_a_takeover_leaves_the_transactions_of_living_processes_alone():
         assert elsewhere(leases.take_over_expired) == [["dead"]]
 
     assert Learner.objects.exists()
+
+
+def test_a_process_that_may_not_abort_a_transaction_still_takes_over_from_others(caplog):
+    hanging, dead = living("hanging"), living("dead")
+    expire(hanging)
+    expire(dead)
+
+    def with_another_role() -> list[str]:
+        assert any(is_waited_for(hanging) for _ in range(100_000))
+        role = f"role_{uuid4().hex}"
+        connection.cursor().execute(
+            f"create role {role} in role pg_monitor, pg_read_all_data, pg_write_all_data; set role {role}"
+        )
+        return leases.take_over_expired()
+
+    with being(hanging), transaction.atomic():
+        assert elsewhere(with_another_role) == [["dead"]]
+
+    assert "Cannot abort the transactions" in caplog.text
 
 
 def test_a_process_is_not_taken_over_while_its_row_is_locked():

@@ -477,6 +477,18 @@ async def test_old_snapshots_move_to_the_disk_beside_the_frames(monkeypatch, tmp
     assert isinstance(first.world, WorldSnapshot) and isinstance(newest.world, WorldSnapshot)
 
 
+async def test_the_sandbox_that_takes_longest_to_replay_gets_its_checkpoint_first(monkeypatch):
+    monkeypatch.setattr(saving, "CHECKPOINT_PERIOD", 0)
+    monkeypatch.setattr(saving, "CHECKPOINT_WORK", 1)
+    sandboxes = [await host.open((await sandbox_of(owner)).id) for owner in "abc"]
+    first, second, third = sorted(sandboxes, key=lambda each: each.id)
+    for sandbox, seconds in ((first, 10), (second, 30), (third, 20)):
+        host.worker.run_folding(sandbox, sandbox.cluster.now + seconds * 1_000_000)
+        sandbox.rests_until = 0.0
+
+    assert [each for each in host.saver.due_checkpoints() if each in sandboxes] == [second, third, first]
+
+
 async def test_a_checkpoint_is_written_when_it_saves_more_computing_than_it_takes(monkeypatch):
     record = await sandbox_of("a")
     sandbox = await host.open(record.id)
@@ -514,7 +526,7 @@ async def test_a_checkpoint_can_be_opened_at_once_and_is_a_snapshot_too():
     assert isinstance(sandbox.branch.snapshots.kept[-1].world, StoredSnapshot)
     assert again.branch.snapshots.kept[-1].at == again.cluster.now == sandbox.cluster.now
     assert again.projection.tables["nodes"]["worker-2"]["ready"] == "Unknown"
-    assert not saving.is_outdated(host.saver.checkpoints[record.id], again)
+    assert saving.work_since(host.saver.checkpoints[record.id], again) < saving.CHECKPOINT_WORK
     assert (await SandboxRecord.objects.aget(id=record.id)).used == used  # a console follows that column
 
 

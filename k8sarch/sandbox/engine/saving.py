@@ -2,6 +2,7 @@
 
 import asyncio
 import logging
+import math
 import time
 from collections.abc import Awaitable, Callable
 from concurrent.futures import ThreadPoolExecutor
@@ -53,12 +54,14 @@ def checkpointed(sandbox: Sandbox) -> Checkpointed:
     )
 
 
-def is_outdated(last: Checkpointed, sandbox: Sandbox, work: float = CHECKPOINT_WORK) -> bool:
-    """Whether a new checkpoint is worth its computing: `work` was done since the last one, or that one does
-    not lead to the position of the sandbox."""
+def work_since(last: Checkpointed, sandbox: Sandbox) -> float:
+    """Return how much work a new checkpoint would save. It is infinite if the `last` one does not lead to the
+    position of the sandbox."""
     here = checkpointed(sandbox)
-    is_on_the_way = last[1:3] == here[1:3] and last.at <= here.at
-    return last.at != here.at and (not is_on_the_way or here.work - last.work >= work)
+    if last.at == here.at:
+        return 0
+    is_on_the_way = last[1:3] == here[1:3] and last.at < here.at
+    return here.work - last.work if is_on_the_way else math.inf
 
 
 class Saver:
@@ -97,7 +100,7 @@ class Saver:
         async with self.one_write:  # wait for pending writes, which could overwrite this position
             pass
         await writing.written(store.remember_places, {sandbox.id: place_of(sandbox)})
-        if last is None or is_outdated(last, sandbox):
+        if last is None or work_since(last, sandbox) >= CHECKPOINT_WORK:
             await self.write_checkpoint(sandbox)
 
     async def begin(self, unload_idle: Callable[[], Awaitable[None]]) -> None:
@@ -164,27 +167,28 @@ class Saver:
                 places = {sandbox.id: place_of(sandbox) for sandbox in sandboxes}
                 await sync_to_async(store.remember_places)(places, are_used=are_used)
 
-    async def save_checkpoints(self) -> None:
-        """Write checkpoints for the sandboxes that have waited longest, if any are due."""
+    def due_checkpoints(self) -> list[Sandbox]:
+        """Return the sandboxes that need a checkpoint, starting with the one that takes longest to replay."""
         now, sandboxes = time.monotonic(), self.worker.sandboxes
         crowding = max(1, len(sandboxes) / CHECKPOINTS_SOONER_FROM) if settings.HAS_HOMES else 1
-        work = CHECKPOINT_WORK / crowding
-        waiting = [
-            (last.clock, sandbox_id)
+        works = {
+            sandbox_id: work_since(last, sandboxes[sandbox_id])
             for sandbox_id, last in self.checkpoints.items()
-            if now - last.clock >= CHECKPOINT_PERIOD
-            and sandbox_id in sandboxes
-            and is_outdated(last, sandboxes[sandbox_id], work)
-            and not (sandboxes[sandbox_id].stopped or self.worker.rests(sandboxes[sandbox_id]))
-        ]
-        for _clock, sandbox_id in sorted(waiting)[:CHECKPOINTS_A_SECOND]:
-            sandbox = sandboxes.get(sandbox_id)
-            if sandbox is not None and sandbox_id in self.checkpoints and not self.is_needed_elsewhere():
-                last, here = self.checkpoints[sandbox_id], checkpointed(sandbox)
-                self.checkpoints[sandbox_id] = tried = last._replace(clock=here.clock)
+            if now - last.clock >= CHECKPOINT_PERIOD and sandbox_id in sandboxes
+        }
+        due = [sandboxes[name] for name, work in works.items() if work >= CHECKPOINT_WORK / crowding]
+        due.sort(key=lambda each: works[each.id], reverse=True)
+        return [each for each in due if not (each.stopped or self.worker.rests(each))]
+
+    async def save_checkpoints(self) -> None:
+        """Write the most urgent checkpoints, if any are due."""
+        for sandbox in self.due_checkpoints()[:CHECKPOINTS_A_SECOND]:
+            if self.worker.has(sandbox) and sandbox.id in self.checkpoints and not self.is_needed_elsewhere():
+                last, here = self.checkpoints[sandbox.id], checkpointed(sandbox)
+                self.checkpoints[sandbox.id] = tried = last._replace(clock=here.clock)
                 await self.write_checkpoint(sandbox)
-                if self.checkpoints.get(sandbox_id) is tried:  # it was not closed meanwhile
-                    self.checkpoints[sandbox_id] = here
+                if self.checkpoints.get(sandbox.id) is tried:  # it was not closed meanwhile
+                    self.checkpoints[sandbox.id] = here
 
     async def write_checkpoint(self, sandbox: Sandbox) -> None:
         """Save a checkpoint and the position. The checkpoint is also a snapshot of the branch, because

@@ -32,7 +32,7 @@ from k8sarch.homes.models import CLASS, Home, Process, SandboxLock
 
 log = logging.getLogger(__name__)
 
-# Frees the locks of a transaction that hangs between two statements.
+# Makes PostgreSQL abort a transaction that stays idle for longer than a lease.
 TIMEOUT = f"SELECT set_config('idle_in_transaction_session_timeout', '{LEASE:.0f}s', true)"
 # FOR KEY SHARE blocks a DELETE of the row, but not the UPDATE of a heartbeat. The name lets other processes
 # find the transaction.
@@ -71,10 +71,9 @@ def fence(database: Any, me: UUID) -> None:
 
 
 def end_transactions(processes: QuerySet[Process]) -> None:
-    """Abort the transactions in which the database waits for these processes. They would block a takeover.
+    """Abort the stalled transactions of these processes, so that their locks cannot block a takeover.
 
-    PostgreSQL's timeout does not end all of them. It does not run after `executemany`, which ends with a
-    Flush message, or while the database waits to send a large result.
+    PostgreSQL's idle timeout is not enough. It does not fire if a process freezes after `executemany`.
     """
     with connection.cursor() as cursor:
         cursor.execute(END_TRANSACTIONS, [[str(each) for each in processes.values_list("id", flat=True)]])

@@ -184,8 +184,8 @@ class OwnHomes:
         self.deadline = float("-inf")
 
     async def pass_all_on(self) -> None:
-        """Give each class with open sockets to its heir, as soon as the heir has time for it. Until then, the
-        class continues here. If all moved at once, the last page would wait for all clusters to be opened."""
+        """Hand over the classes that have open sockets, one at a time for each heir. This process keeps
+        serving a class until its heir is ready."""
         while time.monotonic() < self.deadline + PASSING_SECONDS_MAX:
             classes = self.class_sizes().keys() & process.look.homes
             if not classes or not await process.ask(leases.is_anybody_staying):

@@ -9,7 +9,7 @@ from k8sarch.sandbox.limits import DEFERRED_MAX, TAKEOVER_LASTS, TAKEOVER_WITHIN
 
 
 class Takeover:
-    """Counts the sandboxes that are on their way from one process to another. Instants are monotonic."""
+    """Counts the sandboxes that are moving between processes. Times come from `time.monotonic()`."""
 
     def __init__(self) -> None:
         self.awaited = 0  # sandboxes that are being opened for a page that has lost its server
@@ -28,8 +28,7 @@ class Takeover:
 
     @property
     def is_under_way(self) -> bool:
-        """Whether several members wait for their clusters to be opened here, or handed over to another
-        process, or are about to."""
+        """Whether several sandboxes are moving to or from this process, or are expected soon."""
         are_here = self.awaited > 1 or time.monotonic() - self.awaited_at[0] < TAKEOVER_LASTS
         are_coming = process.expects_pages or self.preloading > 0
         return (self.is_expected and are_here) or are_coming or self.wanted > 2

@@ -57,7 +57,7 @@ async def explain(host: Host, sandbox: Sandbox, of: str) -> dict[str, Any]:
         if time.perf_counter() >= ends:
             await asyncio.sleep(SLICE)
             ends = time.perf_counter() + SLICE
-    # the sandbox may show another instant or branch by now, or be closed
+    # During the replay, the sandbox may have been closed, or moved to another instant or branch.
     is_shown = sandbox.cluster is cluster and host.worker.has(sandbox)
     return host.worker.because(sandbox, of, lambda *_: older) if is_shown else answer
 

@@ -11,7 +11,7 @@ from django.db import connection
 from django.test import TransactionTestCase
 from django.utils import translation
 
-from tests.servers import Server
+from tests.support.servers import Server
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:

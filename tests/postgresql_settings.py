@@ -9,7 +9,7 @@ import sys
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from tests import services
+from tests.support import services
 
 if "TESTS_POSTGRESQL" not in os.environ:
     if not services.are_installed():

@@ -1,4 +1,4 @@
-"""The access matrix is complete, and the product does what it says: see tests/access.py."""
+"""The access matrix is complete, and the product does what it says: see tests/support/access.py."""
 
 import ast
 import asyncio
@@ -34,9 +34,20 @@ from k8sarch.sandbox.models import Moment, SandboxRecord
 from k8sarch.sandbox.storage import moments
 from k8sarch.sandbox.web import protocol
 from k8sarch.sandbox.web.consumers import SandboxConsumer
-from tests import access
-from tests.access import CLOSED, DRIVE, FILLINGS, MESSAGES, PAGES, PERSONS, SHOWN, SOCKETS, WATCH, Page
-from tests.patience import PATIENCE
+from tests.support import access
+from tests.support.access import (
+    CLOSED,
+    DRIVE,
+    FILLINGS,
+    MESSAGES,
+    PAGES,
+    PERSONS,
+    SHOWN,
+    SOCKETS,
+    WATCH,
+    Page,
+)
+from tests.support.patience import PATIENCE
 
 pytestmark = pytest.mark.slow
 
@@ -171,18 +182,18 @@ def actions() -> set[str]:
 def test_every_address_is_in_the_matrix_and_no_other():
     there = {name for name, _route in addresses(get_resolver()) if not name.startswith(access.STAFF_ONLY)}
 
-    assert sorted(there - PAGES.keys()) == [], "enter these in tests/access.py: PAGES"
+    assert sorted(there - PAGES.keys()) == [], "enter these in tests/support/access.py: PAGES"
     assert sorted(name for name in PAGES.keys() - there if not name.startswith(access.STAFF_ONLY)) == [], (
         "gone"
     )
 
 
 def test_every_socket_is_in_the_matrix_and_no_other():
-    assert routes_of_sockets().keys() == SOCKETS.keys(), "enter it in tests/access.py: SOCKETS"
+    assert routes_of_sockets().keys() == SOCKETS.keys(), "enter it in tests/support/access.py: SOCKETS"
 
 
 def test_every_message_is_in_the_matrix_and_no_other():
-    assert actions() == MESSAGES.keys(), "enter it in tests/access.py: MESSAGES"
+    assert actions() == MESSAGES.keys(), "enter it in tests/support/access.py: MESSAGES"
 
 
 # What each gets

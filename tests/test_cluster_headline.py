@@ -10,7 +10,7 @@ from k8sarch.cluster.kernel.journal import Change
 from k8sarch.cluster.spec import ClusterSpec
 from k8sarch.explain.story import PLACEHOLDER
 from k8sarch.explain.view import ClusterView
-from tests.invariants.cluster import Invariants
+from tests.support.invariants.cluster import Invariants
 
 pytestmark = pytest.mark.slow
 

@@ -6,7 +6,7 @@ from functools import cache
 
 import pytest
 
-from tests.servers import ROOT
+from tests.support.servers import ROOT
 
 # where names begin
 FOLDERS = ("", "k8sarch/", "k8sarch/sandbox/", "k8sarch/cluster/", "k8sarch/homes/", "static/js/sandbox/")

@@ -17,7 +17,7 @@ from courses.people.views import sign_in
 from k8sarch.asgi import application
 from k8sarch.database import transactions
 from k8sarch.site.front import PAGES_AT_ONCE, Pages, StaticFiles
-from tests.patience import PATIENCE
+from tests.support.patience import PATIENCE
 
 
 def which_thread(request):

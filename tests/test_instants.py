@@ -2,7 +2,7 @@
 
 import re
 
-from tests.servers import ROOT
+from tests.support.servers import ROOT
 
 INSTANT = r"(\{(instant|at)\}|%\((instant|at)\)s|\{\{ ?(instant|at) ?\}\}|\{seconds_of\([^}]*\.at\)\})"
 LIKE_A_DURATION = re.compile(

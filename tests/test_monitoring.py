@@ -6,8 +6,8 @@ import pytest
 from channels.testing import HttpCommunicator
 
 from k8sarch.asgi import application
-from tests.patience import PATIENCE
-from tests.test_hosting import manage
+from tests.support.patience import PATIENCE
+from tests.system.test_hosting import manage
 
 
 async def get(path: str, token: str = "") -> tuple[int, str]:

@@ -3,8 +3,8 @@ nothing is found."""
 
 import pytest
 
-from tests.planted import BUGS
-from tests.swarm import run
+from tests.support.planted import BUGS
+from tests.support.swarm import run
 
 pytestmark = pytest.mark.slow
 

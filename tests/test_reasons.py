@@ -3,7 +3,7 @@ command behind it, and without that command it does not come or go then.
 
 A few seeds and draws by default. `--seeds 24` is the whole measurement: 500 happenings, drawn by seed, each
 played without its command, and each once more without another line of its tape, for comparison. What a
-happening is, and when it stands without its command: tests/reasons.py.
+happening is, and when it stands without its command: tests/support/reasons.py.
 """
 
 from concurrent.futures import ProcessPoolExecutor
@@ -13,7 +13,7 @@ from os import cpu_count
 import pytest
 
 from k8sarch.cluster.tape import Tape
-from tests.reasons import Happening, another_line, drawn, happenings_of, outcome, storm_of
+from tests.support.reasons import Happening, another_line, drawn, happenings_of, outcome, storm_of
 
 pytestmark = pytest.mark.slow
 

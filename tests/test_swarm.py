@@ -13,8 +13,8 @@ from os import cpu_count
 import pytest
 
 from k8sarch.cluster.kernel.clock import minutes
-from tests.guests import KINDS
-from tests.swarm import CALM, STORM, run
+from tests.support.swarm import CALM, STORM, run
+from tests.support.workloads import KINDS
 
 pytestmark = pytest.mark.slow
 

@@ -7,7 +7,7 @@ import pytest
 from django.test import Client
 
 from k8sarch.site.socket_language import language_of
-from tests.servers import ROOT
+from tests.support.servers import ROOT
 
 CATALOGUE = '<script src="/catalogue/"></script>'
 NO_LITERAL = re.compile(r"""(?<![\w.$])t\(\s*(?!['"])[^\n]*""")

@@ -7,7 +7,7 @@ from channels.testing import WebsocketCommunicator
 
 from k8sarch.site.limits import SOCKETS_CONNECTING
 from k8sarch.site.turns import Turns, connect_in_turns
-from tests.patience import PATIENCE
+from tests.support.patience import PATIENCE
 
 pytestmark = pytest.mark.asyncio
 

@@ -8,7 +8,7 @@ import sys
 from contextlib import ExitStack
 
 from k8sarch.site.limits import UNSENT_BYTES_MAX
-from tests.servers import ROOT
+from tests.support.servers import ROOT
 
 MESSAGE = 1024 * 1024
 # An application that sends each WebSocket more than the server may keep.

@@ -13,8 +13,8 @@ from urllib.parse import urljoin, urlsplit
 import pytest
 
 from k8sarch.site.static_files import smaller_module
-from tests.patience import PATIENCE
-from tests.servers import Server
+from tests.support.patience import PATIENCE
+from tests.support.servers import Server
 
 pytest.importorskip("brotli")
 import brotli  # noqa: E402

@@ -31,7 +31,7 @@ COMMANDS = {
         "restore", (environment.RUNTIME,), "FILE: restore such a backup while the site is stopped"
     ),
     "test": Command(
-        "check",
+        "test",
         (environment.RUNTIME, environment.TESTS),
         "run lint and all tests; --fast, or the tests of a PATH",
     ),

@@ -1,7 +1,7 @@
 """Decodes protobuf, in which Go clients send objects, to the documents that they would send as JSON.
 
 `protobuf_fields.txt` lists every message with its fields: number, name, form and type.
-`tests/protobuf_fields.py` writes it.
+`tests/support/protobuf_fields.py` writes it.
 Source: apimachinery `pkg/runtime/serializer/protobuf`; the field numbers are those of k8s.io/api v0.37.0.
 """
 

@@ -25,9 +25,9 @@ from playwright.sync_api import (
     sync_playwright,
 )
 
-from tests.browsers import start_chromium
-from tests.patience import PATIENCE
-from tests.servers import Server
+from tests.support.browsers import start_chromium
+from tests.support.patience import PATIENCE
+from tests.support.servers import Server
 
 ROOT = Path(__file__).parents[2]
 DESKTOP = {"width": 1440, "height": 900}

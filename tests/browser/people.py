@@ -2,7 +2,7 @@
 
 from playwright.sync_api import Page, expect
 
-from tests.servers import Server
+from tests.support.servers import Server
 
 
 def join(page: Page, site: Server, nickname: str) -> None:

@@ -9,7 +9,7 @@ from contextlib import suppress
 
 from playwright.sync_api import Locator, Page, expect
 
-from tests.patience import PATIENCE
+from tests.support.patience import PATIENCE
 
 LESSON = "/lessons/a-worker-dies/the-long-wait/"
 # How a new pod came about there: words of each card, in order

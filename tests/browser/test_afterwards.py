@@ -11,7 +11,7 @@ from pathlib import Path
 from openpyxl import load_workbook
 from playwright.sync_api import Page, expect
 
-from tests.servers import Server
+from tests.support.servers import Server
 
 from .conftest import PHONE
 from .people import join, sign_in

@@ -14,7 +14,7 @@ from openpyxl import load_workbook
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.stage import WITHOUT_POWER
-from tests.servers import Server
+from tests.support.servers import Server
 
 from .conftest import PHONE, SCREENSHOTS
 from .people import join, sign_in

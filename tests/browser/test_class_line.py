@@ -10,7 +10,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import PHONE, Late
 from tests.browser.people import join, sign_in
 from tests.browser.stage import LESSON, Stage
-from tests.servers import Server
+from tests.support.servers import Server
 
 HELD = "Your instructor controls the clock."
 

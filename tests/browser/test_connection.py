@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.people import join, sign_in
 from tests.browser.stage import LESSON, Stage
-from tests.servers import Server
+from tests.support.servers import Server
 
 
 @pytest.fixture

@@ -9,7 +9,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.stage import Stage
 from tests.browser.test_sandbox import open_new
-from tests.servers import Server
+from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
 

@@ -10,7 +10,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.people import join, sign_in
 from tests.browser.stage import LESSON, Stage
 from tests.browser.test_pages_whole import troubles
-from tests.servers import Server
+from tests.support.servers import Server
 
 
 def opened_console(page: Page, site: Server, nickname: str) -> str:

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.stage import WITHOUT_POWER, Stage
-from tests.servers import Server
+from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
 

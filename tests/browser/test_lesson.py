@@ -9,7 +9,7 @@ from urllib.parse import urljoin
 import pytest
 from playwright.sync_api import Browser, Locator, Page, Route, expect
 
-from tests.servers import Server
+from tests.support.servers import Server
 
 from .conftest import PHONE, Late
 from .stage import CAUSES, LESSON, Stage, explain, put_in_order

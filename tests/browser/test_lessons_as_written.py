@@ -16,7 +16,7 @@ from courses.catalogue.lesson import Lesson as Written
 from courses.learning.consumers import questions_of
 from k8sarch.cluster import parse_duration, typed_in
 from k8sarch.sandbox.web.trial import Trial
-from tests.servers import Server
+from tests.support.servers import Server
 
 from .stage import explain as explain_cards
 from .test_axe import troubles

@@ -12,7 +12,7 @@ from tests.browser.conftest import PHONE
 from tests.browser.people import join, sign_in
 from tests.browser.stage import LESSON, Stage
 from tests.browser.test_axe import troubles
-from tests.servers import Server
+from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
 

@@ -15,7 +15,7 @@ from tests.browser.conftest import PHONE, ROOT
 from tests.browser.people import join, sign_in
 from tests.browser.stage import LESSON, Stage
 from tests.browser.test_pages_whole import troubles
-from tests.servers import Server
+from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
 PASSWORD = "seven green nodes"

@@ -11,8 +11,8 @@ import pytest
 from playwright.sync_api import expect
 
 from courses.catalogue import CONTENT
-from tests.patience import PATIENCE
-from tests.servers import ROOT
+from tests.support.patience import PATIENCE
+from tests.support.servers import ROOT
 
 pytestmark = pytest.mark.browser
 

@@ -5,7 +5,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.stage import WITHOUT_POWER, Stage
 from tests.browser.test_sandbox import open_new
-from tests.servers import Server
+from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
 

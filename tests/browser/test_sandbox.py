@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import PHONE
 from tests.browser.people import join, sign_in
 from tests.browser.stage import LESSON, WITHOUT_POWER, Stage
-from tests.servers import Server
+from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
 

@@ -10,7 +10,7 @@ from k8sarch.sandbox.limits import LINE_LETTERS_MAX
 from tests.browser.conftest import DESKTOP, PHONE
 from tests.browser.stage import LESSON, Stage
 from tests.browser.test_sandbox import open_new
-from tests.servers import Server
+from tests.support.servers import Server
 
 # Each thing that something else lies on, in the middle, where a click goes.
 COVERED = """things => things.flatMap(thing => {

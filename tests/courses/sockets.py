@@ -11,7 +11,7 @@ from courses import notices
 from courses.models import Membership
 from courses.notices import learners_group_of, member_group_of
 from k8sarch.asgi import application
-from tests.patience import PATIENCE
+from tests.support.patience import PATIENCE
 
 
 async def open_socket(path: str, client: Client) -> WebsocketCommunicator:

@@ -17,8 +17,8 @@ from courses.models import LessonProgress, Prediction, Step, TaskPass
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.models import SandboxRecord
 from tests.courses.sockets import close_code, open_lesson, open_socket, receive_kind
-from tests.patience import PATIENCE
-from tests.refusals import allow_rows, refuse_rows
+from tests.support.patience import PATIENCE
+from tests.support.refusals import allow_rows, refuse_rows
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -26,9 +26,9 @@ from k8sarch.sandbox.limits import (
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import store
-from tests.patience import PATIENCE
 from tests.sandbox.test_host import Viewer, cookie_of, sandbox_of
 from tests.sandbox.test_moments import told_client
+from tests.support.patience import PATIENCE
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 NAMESPACES = "/api/v1/namespaces"

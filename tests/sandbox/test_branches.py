@@ -20,7 +20,7 @@ from k8sarch.sandbox.timeline import branches
 from k8sarch.sandbox.timeline.branches import LETTERS, Snapshots
 from k8sarch.sandbox.timeline.playing import play_through
 from k8sarch.sandbox.web.protocol import request_from
-from tests.workers import new_worker
+from tests.support.workers import new_worker
 
 pytestmark = pytest.mark.slow
 

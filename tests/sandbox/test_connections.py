@@ -23,10 +23,10 @@ from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.web.consumers import is_seen
 from k8sarch.sandbox.web.protocol import request_from
 from k8sarch.site.limits import TRY_AGAIN
-from tests.patience import PATIENCE
 from tests.sandbox.test_host import Viewer as Page
 from tests.sandbox.test_host import cookie_of, sandbox_of
-from tests.servers import Server
+from tests.support.patience import PATIENCE
+from tests.support.servers import Server
 
 
 async def nowhere(*_: object) -> None:

@@ -15,8 +15,8 @@ from k8sarch.homes.process import ThisProcess, process
 from k8sarch.sandbox.limits import EARLY_BYTES_MAX, SOCKETS_A_PERSON
 from k8sarch.sandbox.web import heartbeat
 from k8sarch.site.limits import TRY_AGAIN
-from tests.patience import PATIENCE
 from tests.sandbox.test_host import Viewer, cookie_of, sandbox_of
+from tests.support.patience import PATIENCE
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 

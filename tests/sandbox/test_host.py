@@ -27,8 +27,8 @@ from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.timeline import snapshot_file
 from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, StoredSnapshot
 from k8sarch.sandbox.web.consumers import GONE
-from tests.patience import PATIENCE
-from tests.refusals import allow_rows, refuse_rows
+from tests.support.patience import PATIENCE
+from tests.support.refusals import allow_rows, refuse_rows
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 ORIGIN = [(b"origin", b"http://testserver"), (b"host", b"testserver")]

@@ -13,7 +13,7 @@ from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.tasks import Asked
 from k8sarch.sandbox.requests import Go, RequestError
 from tests.sandbox.test_copies import SECOND, lived
-from tests.workers import new_worker
+from tests.support.workers import new_worker
 
 CUT, HEAL = "fault power_off machine=worker-2", "heal power_off machine=worker-2"
 DRAIN = "kubectl drain worker-2 --ignore-daemonsets"

@@ -17,9 +17,9 @@ from k8sarch.sandbox.web.consumers import MAY
 from k8sarch.sandbox.web.messages import ANSWERS, LESSON_REQUESTS, REQUESTS
 from k8sarch.sandbox.web.protocol import encoded, request_from
 from k8sarch.sandbox.web.rights import DRIVE, TRAVEL, WATCH
-from tests.access import MESSAGES
 from tests.sandbox.test_host import Viewer, cookie_of
-from tests.servers import ROOT
+from tests.support.access import MESSAGES
+from tests.support.servers import ROOT
 
 PAGE = ROOT / "docs" / "protocol.md"
 WITHOUT_CAUSE = {"queue", "stopped", "beat"}  # a full server, a deleted sandbox, a silent one

@@ -18,8 +18,8 @@ from k8sarch.sandbox.projection.recovery import EVICTED, SILENT, Recovery, affec
 from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import fault_rows, store
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
-from tests.patience import PATIENCE
 from tests.sandbox.test_branches import played
+from tests.support.patience import PATIENCE
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 SPEC = ClusterSpec(control_planes=1, workers=2, zones=2, seed=5)

@@ -16,8 +16,8 @@ from k8sarch.sandbox.models import SandboxRecord, StuckStep
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.stuck_step import BEGUN
 from k8sarch.sandbox.watchdog import Place, TooMuchWork, Watchdog, watchdog
-from tests.patience import PATIENCE
 from tests.sandbox.test_host import Viewer, cookie_of, sandbox_of
+from tests.support.patience import PATIENCE
 
 ID = UUID(int=7)
 IN_A_STEP = """

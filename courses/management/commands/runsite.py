@@ -14,7 +14,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
-from tests.shared_site import Balancer, SharedSite
+from tests.support.shared_site import Balancer, SharedSite
 
 
 class Command(BaseCommand):

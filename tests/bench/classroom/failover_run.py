@@ -24,8 +24,8 @@ from tests.bench.classroom.class_run import Row, load, percentile, under
 from tests.bench.classroom.learners import LESSON, LESSON_NUMBER, Failures, Instructor
 from tests.bench.classroom.processes_run import cores, used
 from tests.bench.classroom.witness import Witness
-from tests.services import postgresql_program
-from tests.shared_site import Balancer, SharedSite, SiteServer
+from tests.support.services import postgresql_program
+from tests.support.shared_site import Balancer, SharedSite, SiteServer
 
 SERVERS, CLASS_SIZE = 3, 30
 LINE = "/ws/class/"

@@ -23,7 +23,7 @@ from tests.bench.classroom.class_run import (
     taken,
 )
 from tests.bench.classroom.learners import LESSON_NUMBER, Instructor, Learner, Seen
-from tests.shared_site import SharedSite
+from tests.support.shared_site import SharedSite
 
 LEARNERS_MAX = 2_000
 COMES_EACH = 0.1  # real seconds between two learners

@@ -13,10 +13,10 @@ from courses import catalogue
 from courses.rehearsal.person import Failures, Person
 from courses.rehearsal.stage import Stage
 from k8sarch.cluster import spec_from
-from tests.audit import Seen, not_from_tape
 from tests.bench.classroom.learners import LESSON_NUMBER, SOCKET
-from tests.patience import PATIENCE
-from tests.services import PostgreSQL
+from tests.support.audit import Seen, not_from_tape
+from tests.support.patience import PATIENCE
+from tests.support.services import PostgreSQL
 
 CLICK = re.compile(r"click=(\d+)")
 TAPE = """select at, line from sandbox_tapeline join sandbox_branchrecord branch on branch.id = branch_id

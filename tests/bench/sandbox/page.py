@@ -80,7 +80,7 @@ def page_figures() -> Iterator[Figure]:
     try:
         from playwright.sync_api import sync_playwright
 
-        from tests.browsers import start_chromium
+        from tests.support.browsers import start_chromium
     except ImportError:
         return
     server = ThreadingHTTPServer(("127.0.0.1", 0), partial(Quiet, directory=str(ROOT)))

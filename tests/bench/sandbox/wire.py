@@ -147,7 +147,7 @@ def click_figures() -> Iterator[Figure]:
     try:
         from playwright.sync_api import sync_playwright
 
-        from tests.browsers import start_chromium
+        from tests.support.browsers import start_chromium
     except ImportError:
         return
     with sync_playwright() as playwright, echo_server() as echo, site() as port:

@@ -30,7 +30,7 @@ from k8sarch.cluster.etcd.raft_log import RaftLog
 from k8sarch.cluster.etcd.watch import Watchers
 from k8sarch.cluster.kernel.chance import Chance
 from k8sarch.cluster.kernel.clock import ms, seconds
-from tests.invariants.etcd import replayed
+from tests.support.invariants.etcd import replayed
 
 from .worlds import cluster, leader_of, members_of, run_checked, run_until
 

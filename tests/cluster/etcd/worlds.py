@@ -16,7 +16,7 @@ from k8sarch.cluster.etcd.raft import FOLLOWER, LEADER, Progress, RaftState
 from k8sarch.cluster.kernel.clock import ms
 from k8sarch.cluster.kernel.component import Component
 from k8sarch.cluster.kernel.world import World
-from tests.invariants.etcd import Operation, Watched, broken
+from tests.support.invariants.etcd import Operation, Watched, broken
 
 THREE = ("etcd-1", "etcd-2", "etcd-3")
 

@@ -16,7 +16,7 @@ from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
 from tests.courses.sockets import open_lesson, open_socket, receive_kind
-from tests.patience import PATIENCE
+from tests.support.patience import PATIENCE
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

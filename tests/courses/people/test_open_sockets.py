@@ -19,7 +19,7 @@ from k8sarch.sandbox.web import open_sockets
 from k8sarch.site.limits import TRY_AGAIN
 from tests.courses.conftest import PASSWORD
 from tests.courses.sockets import close_code, open_socket, receive_kind
-from tests.patience import PATIENCE
+from tests.support.patience import PATIENCE
 
 pytestmark = pytest.mark.django_db(transaction=True)
 SPEC = {"control_planes": 1, "workers": 2}

@@ -14,7 +14,7 @@ from courses.rehearsal.person import Person
 from courses.rehearsal.rehearsals import NAMES, Rehearsal, Target
 from courses.rehearsal.temperaments import TEMPERAMENTS
 from courses.templatetags.lessons import inline_code
-from tests.servers import ROOT, Server
+from tests.support.servers import ROOT, Server
 
 PATIENCE = 0.02  # of a person's thinking time
 

@@ -16,7 +16,7 @@ from courses.learning import progress
 from courses.limits import NOTES_MAX, WALL_UNSEEN_MAX
 from courses.models import Hand, Note
 from tests.courses.sockets import open_socket
-from tests.patience import PATIENCE
+from tests.support.patience import PATIENCE
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -29,7 +29,7 @@ from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import fault_rows
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 from tests.courses.sockets import count_notices, open_lesson
-from tests.patience import PATIENCE
+from tests.support.patience import PATIENCE
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SECOND = 1_000_000

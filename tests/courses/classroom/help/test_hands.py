@@ -11,7 +11,7 @@ from courses.models import Hand, Membership
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import SandboxRecord
 from tests.courses.sockets import open_lesson, open_socket
-from tests.patience import PATIENCE
+from tests.support.patience import PATIENCE
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -26,8 +26,8 @@ from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.storage import moments
 from k8sarch.sandbox.web.consumers import GONE
-from tests.patience import PATIENCE
-from tests.refusals import allow_rows, refuse_rows
+from tests.support.patience import PATIENCE
+from tests.support.refusals import allow_rows, refuse_rows
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
 SECOND = 1_000_000

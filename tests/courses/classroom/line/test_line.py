@@ -20,7 +20,7 @@ from courses.notices import refresh_class
 from k8sarch.sandbox.api import Sent
 from k8sarch.sandbox.web.consumers import FULL
 from tests.courses.sockets import close_code, count_notices, open_socket
-from tests.patience import PATIENCE
+from tests.support.patience import PATIENCE
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

@@ -11,7 +11,7 @@ from courses.classroom.recording.frames import current_frame, pack
 from courses.classroom.recording.recorder import AttendedClass, Recorder, recorder
 from courses.models import ClassSession
 from tests.courses.sockets import open_socket
-from tests.patience import PATIENCE
+from tests.support.patience import PATIENCE
 
 pytestmark = pytest.mark.django_db(transaction=True)
 

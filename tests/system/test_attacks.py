@@ -39,8 +39,8 @@ from k8sarch.site.limits import (
     WEB_BODY_BYTES_MAX,
 )
 from k8sarch.site.open_files import allow_open_files
-from tests.patience import PATIENCE
-from tests.servers import Server, answer_to
+from tests.support.patience import PATIENCE
+from tests.support.servers import Server, answer_to
 
 LESSON = "a-worker-dies/the-long-wait"
 DEEP = 50_000

@@ -18,8 +18,8 @@ from websockets.sync.client import ClientConnection, connect
 from k8sarch import settings as site_settings
 from k8sarch.asgi import NOBODY_HERE, application
 from k8sarch.cli import COMMANDS, addresses, environment
-from tests.patience import PATIENCE
-from tests.servers import ROOT, Server
+from tests.support.patience import PATIENCE
+from tests.support.servers import ROOT, Server
 
 
 def python(source: str, *arguments: str, **variables: str) -> subprocess.CompletedProcess[str]:

@@ -1,5 +1,5 @@
 """The swarm: random clusters under random faults, with every invariant asked on the way; a ledger of how
-often each rare thing happened. Workloads of all kinds come and go if the run names them (see `guests.py`).
+often each rare thing happened. Workloads of all kinds come and go if the run names them (see `workloads.py`).
 
 A seed decides everything, so a failure is its seed; the tape that it prints plays the failure again.
 """
@@ -14,8 +14,8 @@ from k8sarch.cluster.kernel.clock import format_instant, minutes, ms, seconds
 from k8sarch.cluster.spec import ClusterSpec
 from k8sarch.cluster.tape import Tape
 from k8sarch.explain.story import PLACEHOLDER
-from tests.guests import Guests
-from tests.invariants.cluster import Invariants
+from tests.support.invariants.cluster import Invariants
+from tests.support.workloads import Guests
 
 STORM = minutes(15)
 CALM = minutes(6)  # after the last fault is healed, everything must be as it should be

@@ -19,11 +19,11 @@ from urllib.request import Request, urlopen
 
 from prometheus_client.parser import text_string_to_metric_families
 
-from tests import services
-from tests.patience import PATIENCE
-from tests.services import PostgreSQL, Service, Valkey
+from tests.support import services
+from tests.support.patience import PATIENCE
+from tests.support.services import PostgreSQL, Service, Valkey
 
-ROOT = Path(__file__).resolve().parent.parent
+ROOT = Path(__file__).resolve().parents[2]
 METRICS_TOKEN = "metrics"
 COLLECTS = "import django; django.setup(); from k8sarch.cli import up; up.collect_static_files()"
 PROBE_PERIOD, PROBE_SECONDS_MAX = 0.5, 2.0  # real seconds, of the balancer

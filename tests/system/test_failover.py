@@ -30,13 +30,13 @@ from courses.rehearsal.browser import Browser, Refused
 from courses.rehearsal.htmx_sockets import HtmxSocket
 from courses.rehearsal.stage import Ended, Stage
 from k8sarch.homes.limits import CLASS_OPENS_WITHIN, LEASE
-from tests import services
 from tests.bench.classroom.learners import LESSON, LESSON_NUMBER, Instructor
 from tests.bench.classroom.witness import Witness
-from tests.patience import PATIENCE
 from tests.sandbox.test_watchdog import NEVER_ENDS
-from tests.servers import answer_to, fill
-from tests.shared_site import ROOT, Balancer, SharedSite, SiteServer
+from tests.support import services
+from tests.support.patience import PATIENCE
+from tests.support.servers import answer_to, fill
+from tests.support.shared_site import ROOT, Balancer, SharedSite, SiteServer
 
 pytestmark = [pytest.mark.server, pytest.mark.skipif(not services.are_installed(), reason=services.MISSING)]
 

@@ -13,9 +13,9 @@ import sys
 from pathlib import Path
 
 from k8sarch.cli import backup
-from tests.patience import PATIENCE
+from tests.support.patience import PATIENCE
 
-ROOT = Path(__file__).resolve().parent.parent
+ROOT = Path(__file__).resolve().parents[2]
 
 
 def answer_to(port: int, head: str, body: bytes = b"") -> bytes:

@@ -5,9 +5,9 @@ import sqlite3
 import time
 from contextlib import closing, suppress
 
-from tests.patience import PATIENCE
-from tests.servers import Server
-from tests.test_attacks import Visitor
+from tests.support.patience import PATIENCE
+from tests.support.servers import Server
+from tests.system.test_attacks import Visitor
 
 LEARNERS = ("Amara", "Birk", "Chidi")
 SECONDS = 600  # of cluster time that each has to run first: long enough for the server to be killed meanwhile

@@ -2,33 +2,33 @@
 
 import pytest
 
-from k8sarch.cli import check
+from k8sarch.cli import test
 
 
 @pytest.mark.parametrize(
-    "source, test",
+    "source, expected",
     [
         ("k8sarch/cluster/etcd/raft.py", "tests/cluster/etcd/test_raft.py"),
         ("k8sarch/cluster/etcd", "tests/cluster/etcd"),
-        ("k8sarch/cluster/faults/power_off.py", f"{check.STORY}[power_off]"),
+        ("k8sarch/cluster/faults/power_off.py", f"{test.STORY}[power_off]"),
         ("courses/gradebook/views.py", "tests/courses/gradebook"),
     ],
 )
-def test_a_source_file_has_its_tests(source, test):
-    assert test in check.with_tests_of(source)
+def test_a_source_file_has_its_tests(source, expected):
+    assert expected in test.with_tests_of(source)
 
 
 @pytest.mark.parametrize("argument", ["-x", "k8sarch", "tests/cluster", "tests/test_stories.py::test_x"])
 def test_other_arguments_go_to_pytest_as_they_are(argument):
-    assert check.with_tests_of(argument) == [argument]
+    assert test.with_tests_of(argument) == [argument]
 
 
 def test_a_file_without_tests_is_named():
     with pytest.raises(SystemExit, match="templates/base.html"):
-        check.with_tests_of("templates/base.html")
+        test.with_tests_of("templates/base.html")
 
 
 def test_the_test_of_the_stories_has_the_name_that_is_used_for_one_of_them():
-    path, _, name = check.STORY.partition("::")
+    path, _, name = test.STORY.partition("::")
 
-    assert f"def {name}(" in (check.ROOT / path).read_text()
+    assert f"def {name}(" in (test.ROOT / path).read_text()

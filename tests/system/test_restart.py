@@ -17,10 +17,10 @@ from websockets.sync.client import connect
 
 from k8sarch.cluster import Cluster, ClusterSpec, command_from
 from k8sarch.cluster.kernel.chance import Chance
-from tests.audit import Seen, not_from_tape
-from tests.patience import PATIENCE
 from tests.sandbox.test_watchdog import NEVER_ENDS, die_in_a_step
-from tests.servers import Server
+from tests.support.audit import Seen, not_from_tape
+from tests.support.patience import PATIENCE
+from tests.support.servers import Server
 
 LINES = (
     "fault power_off machine=worker-2",

@@ -20,7 +20,7 @@ from django.http import HttpRequest, HttpResponse
 from k8sarch.cli import restore, running, up
 from k8sarch.site import variables
 from k8sarch.site.proxies import TrustedProxies
-from tests.servers import ROOT
+from tests.support.servers import ROOT
 
 pytestmark = pytest.mark.server
 

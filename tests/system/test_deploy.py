@@ -13,8 +13,8 @@ import yaml
 from kubernetes_validate import utils as schemas
 
 from courses import catalogue
-from tests.patience import PATIENCE
-from tests.servers import ROOT
+from tests.support.patience import PATIENCE
+from tests.support.servers import ROOT
 
 DEPLOY = ROOT / "deploy"
 BASE, DEMO = DEPLOY / "kubernetes" / "base", DEPLOY / "kubernetes" / "overlays" / "demo"

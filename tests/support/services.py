@@ -14,7 +14,7 @@ from typing import Self
 
 import psycopg
 
-from tests.patience import PATIENCE
+from tests.support.patience import PATIENCE
 
 MISSING = "PostgreSQL and Valkey or Redis are not installed; type: sudo apt install postgresql redis-server"
 # PostgreSQL refuses to run as root.

@@ -25,7 +25,7 @@ from k8sarch.cluster.tape import Tape
 from k8sarch.explain.causes import Records, chain
 from k8sarch.explain.story import PLACEHOLDER
 from k8sarch.explain.view import ClusterView
-from tests.swarm import CALM, STORM, Storm, spec_of
+from tests.support.swarm import CALM, STORM, Storm, spec_of
 
 NEAR = seconds(1)
 EVENTS_A_SLICE = 20_000

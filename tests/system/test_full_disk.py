@@ -13,8 +13,8 @@ import orjson
 import pytest
 from websockets.sync.client import connect
 
-from tests.patience import PATIENCE
-from tests.servers import Server
+from tests.support.patience import PATIENCE
+from tests.support.servers import Server
 
 LESSON = "/lessons/a-worker-dies/the-long-wait/"
 

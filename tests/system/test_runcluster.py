@@ -19,8 +19,8 @@ from kubernetes import client, config, watch
 from k8sarch.sandbox.limits import API_BODY_BYTES_MAX, API_DEPTH_MAX
 from k8sarch.site.limits import IDLE_CONNECTIONS_MAX, OPEN_FILES, UNSENT_BYTES_MAX
 from k8sarch.site.open_files import allow_open_files
-from tests.patience import PATIENCE
-from tests.servers import ROOT, answer_to
+from tests.support.patience import PATIENCE
+from tests.support.servers import ROOT, answer_to
 
 pytestmark = pytest.mark.server
 STARTED = datetime.now(UTC).replace(microsecond=0) - timedelta(minutes=1)

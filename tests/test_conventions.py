@@ -19,7 +19,7 @@ from k8sarch.cluster.controllers import CONTROLLERS
 from k8sarch.cluster.faults import FAULTS
 from k8sarch.cluster.kubectl.verbs import VERBS
 from k8sarch.cluster.scheduler.plugins import PLUGINS as SCHEDULER_PLUGINS
-from tests.servers import ROOT
+from tests.support.servers import ROOT
 
 SHAPES = ROOT / "static" / "js" / "sandbox" / "shapes"
 
@@ -247,7 +247,7 @@ def test_no_project_file_names_a_machines_path():
     broken = [
         name
         for name in kept
-        if Path(name).suffix in text and (ROOT / name).is_file() and name != "tests/test_house.py"
+        if Path(name).suffix in text and (ROOT / name).is_file() and name != "tests/test_conventions.py"
         if homes.search((ROOT / name).read_text(encoding="utf-8"))
     ]
 

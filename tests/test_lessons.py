@@ -6,7 +6,7 @@ recorded link by link, what its words and hints name is there, and the times in 
 import re
 from dataclasses import replace
 from fnmatch import fnmatchcase
-from functools import cache
+from functools import lru_cache
 
 import pytest
 
@@ -29,11 +29,16 @@ pytestmark = pytest.mark.slow
 
 LESSONS = catalogue.current().lessons
 IDS = [lesson.number for lesson in LESSONS]
-each_lesson = pytest.mark.parametrize("lesson", LESSONS, ids=IDS)
 SEED = "a" * 32
 
 
-@cache
+@pytest.fixture(scope="module", params=LESSONS, ids=IDS)
+def lesson(request):
+    """Each lesson in turn. The scope makes pytest run all tests of one lesson together."""
+    return request.param
+
+
+@lru_cache(maxsize=12)  # the trials of one lesson
 def trial_after(lesson, lines):
     spec = catalogue.current().clusters[lesson.cluster]
     return Trial(spec, questions_of(lesson), lines, lesson.files)
@@ -109,7 +114,6 @@ def test_only_a_binding_for_the_pipelines_own_account_counts(subjects, is_done):
     assert (parts[2]["state"] == "done") == is_done
 
 
-@each_lesson
 def test_the_answer_passes(lesson):
     verdict = played(lesson, lesson.task.answer)
 
@@ -118,14 +122,12 @@ def test_the_answer_passes(lesson):
     assert instants == sorted(instants) and len(instants) == len(lesson.task.parts)
 
 
-@each_lesson
 def test_doing_nothing_completes_no_part(lesson):
     [first] = played(lesson, nothing())["parts"]
 
     assert first["state"] == "todo" and first["says"]
 
 
-@each_lesson
 def test_the_wrong_way_does_not_pass_and_is_told_why(lesson):
     verdict = played(lesson, lesson.task.wrong)
 
@@ -142,14 +144,12 @@ def test_the_answer_to_an_incident_earns_every_mark(lesson):
     assert [mark.says for mark in marks if not mark.is_earned] == []
 
 
-@each_lesson
 def test_half_the_answer_does_not_pass(lesson):
     acts = [place for place, line in enumerate(lesson.task.answer) if not line.startswith("run ")]
 
     assert not played(lesson, lesson.task.answer[: acts[-1]])["passed"]
 
 
-@each_lesson
 def test_what_is_predicted_is_measured_by_the_answer_and_by_nothing_else(lesson):
     measured = played(lesson, lesson.task.answer)["measured"]
 
@@ -161,7 +161,6 @@ def test_what_is_predicted_is_measured_by_the_answer_and_by_nothing_else(lesson)
         assert not re.search(r"-[0-9a-z]{5}\b", without_real_names(found["says"])), found
 
 
-@each_lesson
 def test_the_lessons_own_answer_to_its_prediction_is_right(lesson):
     measured = played(lesson, lesson.task.answer)["measured"]
     spec = catalogue.current().clusters[lesson.cluster]
@@ -179,12 +178,10 @@ def test_the_lessons_own_answer_to_its_prediction_is_right(lesson):
             assert grade(question, value, value) == (True, "")
 
 
-@each_lesson
 def test_each_duration_in_the_text_has_a_source_or_passed_in_the_run(lesson):
     assert unproven(lesson, trial_after(lesson, lesson.task.answer).durations()) == []
 
 
-@each_lesson
 def test_the_wrong_way_scores_no_number_as_the_lesson_would(lesson):
     measured = played(lesson, lesson.task.wrong)["measured"]
 
@@ -254,7 +251,6 @@ def ways(lesson):
     return tuple(filter(None, (lesson.task.answer, lesson.task.another)))
 
 
-@each_lesson
 def test_the_recorded_chain_has_every_link_of_the_lesson_however_the_task_is_done(lesson):
     asked = lesson.explain.asked
     for way in ways(lesson):
@@ -269,12 +265,10 @@ def test_the_recorded_chain_has_every_link_of_the_lesson_however_the_task_is_don
         assert all(link.at <= effect.at for link in chain.values())
 
 
-@each_lesson
 def test_the_handout_has_the_recorded_chain(lesson):
     assert lesson.chain == told(cards_of(lesson, lesson.task.answer)), "run: manage.py lesson chain FILE"
 
 
-@each_lesson
 def test_a_record_without_one_of_the_links_asks_for_no_chain(lesson):
     sandbox = sandbox_after(lesson, lesson.task.answer)
     find, evidence = sandbox.cluster.world.journal.find, sandbox.task.evidence
@@ -294,7 +288,6 @@ def test_a_record_without_one_of_the_links_asks_for_no_chain(lesson):
         assert gone not in [link.change.number for link in found.values()]
 
 
-@each_lesson
 def test_the_cards_are_right_in_the_recorded_order_and_each_wrong_one_is_named(lesson):
     for way in ways(lesson):
         cards = cards_of(lesson, way)
@@ -316,7 +309,6 @@ def test_the_cards_are_right_in_the_recorded_order_and_each_wrong_one_is_named(l
                 assert first_mistake(cards, mistaken) == cards.index(card)
 
 
-@each_lesson
 def test_an_effect_does_not_come_before_its_act(lesson):
     cards = cards_of(lesson, lesson.task.answer)
     right = list(map(cards.index, solution(cards)))
@@ -327,7 +319,6 @@ def test_an_effect_does_not_come_before_its_act(lesson):
     assert first_mistake(cards, [right[-1], *right[:-1]]) == right[-1]
 
 
-@each_lesson
 def test_a_part_that_takes_time_has_a_turning_point_ahead(lesson):
     """Without one, the clock stops as soon as the server has found none, perhaps before the part is done."""
     trial = trial_after(lesson, lesson.task.answer)
@@ -350,7 +341,6 @@ def test_links_that_do_not_depend_on_each_other_may_change_places():
     assert first_mistake(cards, [fault, removed, command, kept, stopped, failed]) == removed
 
 
-@each_lesson
 def test_a_pod_has_its_nickname_on_a_card(lesson):
     nicknamed = sandbox_after(lesson, lesson.task.answer).projection.nicknames
 
@@ -359,7 +349,6 @@ def test_a_pod_has_its_nickname_on_a_card(lesson):
             assert not any(key.partition("/")[2] in card["says"] for key in nicknamed), card
 
 
-@each_lesson
 def test_the_cards_are_the_same_for_the_same_learner_and_need_an_experiment(lesson):
     assert cards_of(lesson, lesson.task.answer) == cards_of(lesson, lesson.task.answer)
     if lesson.module_slug != "on-call":  # there the fault is older than the learner
@@ -394,7 +383,6 @@ def test_a_card_quotes_what_the_learner_typed():
     assert typed.startswith("kubectl delete pod web-") and first == f"You typed: {typed}."
 
 
-@each_lesson
 def test_everything_that_a_lesson_names_exists(lesson):
     questions = lesson.predict.questions
 
@@ -409,7 +397,6 @@ def test_everything_that_a_lesson_names_exists(lesson):
     )
 
 
-@each_lesson
 def test_each_misconception_has_a_correction(lesson):
     questions = lesson.predict.questions
     choices = [choice for each in (*lesson.quizzes, *questions) for choice in each.choices]
@@ -420,7 +407,6 @@ def test_each_misconception_has_a_correction(lesson):
     assert tags and tags <= set(catalogue.current().corrections)
 
 
-@each_lesson
 def test_every_word_that_lights_a_shape_has_its_shape_on_the_stage(lesson):
     sandbox = sandbox_after(lesson, ())
     tables = sandbox.projection.tables
@@ -437,7 +423,6 @@ def test_every_word_that_lights_a_shape_has_its_shape_on_the_stage(lesson):
         assert any(fnmatchcase(each, key) for each in tables[table]), f"{shape} is not in the picture"
 
 
-@each_lesson
 def test_hints_ask_for_evidence_that_there_is(lesson):
     hints = lesson.task.hints
     sandbox = sandbox_after(lesson, lesson.task.answer)

@@ -12,8 +12,8 @@ from k8sarch.sandbox.web.trial import Trial
 
 pytestmark = pytest.mark.slow
 
-LESSONS = [lesson for lesson in catalogue.current().lessons if lesson.task]
-each_lesson = pytest.mark.parametrize("lesson", LESSONS, ids=lambda lesson: lesson.number)
+# Sorted by cluster, because a process keeps the warmed-up clusters of only a few specs and seeds.
+LESSONS = sorted((each for each in catalogue.current().lessons if each.task), key=lambda each: each.cluster)
 
 
 def passes(lesson, seed: int, lines) -> bool:
@@ -22,15 +22,12 @@ def passes(lesson, seed: int, lines) -> bool:
     return Trial(spec, questions_of(lesson), lines, lesson.files).verdict["passed"]
 
 
-@each_lesson
-def test_its_answer_passes_under_every_seed(lesson):
+@pytest.mark.parametrize("lesson", LESSONS, ids=lambda lesson: lesson.number)
+def test_answer_passes_under_every_seed_and_doing_nothing_does_not(lesson):
     seeds = lesson.task.seeds or SEEDS
+
     assert [seed for seed in seeds if not passes(lesson, seed, lesson.task.answer)] == []
-
-
-@each_lesson
-def test_doing_nothing_does_not(lesson):
-    assert not passes(lesson, (lesson.task.seeds or SEEDS)[0], ["run 60s"])
+    assert not passes(lesson, seeds[0], ["run 60s"])
 
 
 def test_no_seed_is_a_lessons_own():

@@ -9,14 +9,15 @@ import re
 from collections.abc import Iterator
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
 from django.urls import URLPattern, URLResolver, get_resolver
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Browser, Cookie, Page, expect
 
+from tests.browser.axe import find_violations
 from tests.browser.conftest import DESKTOP, PHONE
 from tests.browser.people import join, sign_in
 from tests.browser.stage import LESSON, Stage
 from tests.browser.test_sandbox import open_new
+from tests.support.patience import PATIENCE
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
@@ -42,9 +43,6 @@ def addresses(resolver: URLResolver | None = None, before: str = "") -> Iterator
             yield from addresses(pattern, address)
 
 
-# axe describes only what is wrong, not the thousands of elements that are right
-VIOLATIONS = {"resultTypes": ["violations"]}
-
 PLAIN = [address for address in addresses() if "<" not in address and not address.startswith(FOREIGN)]
 NAMED = [address for address in addresses() if "<" in address and not address.startswith(FOREIGN)]
 
@@ -58,7 +56,7 @@ def troubles(page: Page) -> list[str]:
     found = []
     for scheme, rules in (("light", {}), ("dark", COLOURS)):
         page.emulate_media(color_scheme=scheme)
-        for each in Axe().run(page, options={**VIOLATIONS, **rules}).response["violations"]:
+        for each in find_violations(page, rules):
             first = each["nodes"][0]
             found.append(
                 f"{page.url} {scheme} {each['impact']} {each['id']} on {len(each['nodes'])}: "
@@ -83,10 +81,19 @@ def judged(page: Page, address: str) -> list[str]:
     return troubles(page)
 
 
+@pytest.fixture(scope="module")
+def instructor_cookies(chromium: Browser, site: Server) -> list[Cookie]:
+    with chromium.new_context() as context:
+        context.set_default_timeout(1000 * PATIENCE)
+        sign_in(context.new_page(), site)
+        return context.cookies()
+
+
 @pytest.mark.parametrize("address", PLAIN)
-def test_a_page_that_everybody_reaches(address: str, site: Server, page: Page):
+def test_a_page_that_everybody_reaches(address: str, site: Server, page: Page, instructor_cookies):
     if not is_page(page, f"{site.address}/{address}"):
-        sign_in(page, site)
+        page.context.add_cookies(instructor_cookies)
+        assert is_page(page, f"{site.address}/teach/")
     if is_page(page, f"{site.address}/{address}"):
         found = judged(page, f"{site.address}/{address}")
         assert not found, "\n".join(found)

@@ -16,7 +16,7 @@ from playwright.sync_api import Locator, Page, expect
 from tests.browser.stage import WITHOUT_POWER
 from tests.support.servers import Server
 
-from .conftest import PHONE, SCREENSHOTS
+from .conftest import PHONE
 from .people import join, sign_in
 from .stage import LESSON, Stage
 
@@ -120,15 +120,9 @@ class Console:
         expect(state).to_contain_text("4 of 4 clusters have arrived")
 
 
-def pictures(page: Page, name: str) -> None:
-    """What is to be looked at beside the design; not committed."""
-    SCREENSHOTS.mkdir(exist_ok=True)
-    for scheme in ("light", "dark"):
-        page.emulate_media(color_scheme=scheme)
-        page.screenshot(path=SCREENSHOTS / f"class-{name}-{scheme}.png")
-
-
-def test_a_class_from_joining_to_the_gradebook(school: Server, new_page: Callable[..., Page], tmp_path):
+def test_a_class_from_joining_to_the_gradebook(
+    school: Server, new_page: Callable[..., Page], tmp_path, take_pictures
+):
     console = Console(new_page(color_scheme="dark"), school)
     projector = new_page(
         viewport={"width": 1920, "height": 1080}, storage_state=console.page.context.storage_state()
@@ -188,8 +182,8 @@ def test_a_class_from_joining_to_the_gradebook(school: Server, new_page: Callabl
         expect(learners[name].page.locator("[data-happened]")).to_contain_text(waits)
     console.next_event("Visitors come in through other workers now")
     console.next_event("worker-2 is now Unknown")
-    pictures(projector, "projector-event")
-    pictures(learners["Amara"].page, "learner-event")
+    take_pictures(projector, "class-projector-event", at_own_size=True)
+    take_pictures(learners["Amara"].page, "class-learner-event", at_own_size=True)
 
     # A hand goes up, tied to its moment.
     amara = learners["Amara"]
@@ -226,8 +220,8 @@ def test_a_class_from_joining_to_the_gradebook(school: Server, new_page: Callabl
     expect(curves).to_contain_text(re.compile(r"3 of 4, recovered after"))
     expect(curves).to_contain_text(re.compile(r"1 of 4, (not )?recovered after"))
     expect(projector.locator("body")).not_to_contain_text(re.compile("|".join(GUESSES)))
-    pictures(projector, "projector-curves")
-    pictures(console.page, "console")
+    take_pictures(projector, "class-projector-curves", at_own_size=True)
+    take_pictures(console.page, "class-console", at_own_size=True)
 
     # History decides; then the instructor pauses all, opens the hand's moment, works in a fork, and sends
     # that back.
@@ -255,7 +249,7 @@ def test_a_class_from_joining_to_the_gradebook(school: Server, new_page: Callabl
     amara.line.get_by_role("button", name="Open the fork").click()
     amara.stage.wait_until_live()
     expect(amara.stage.thing("machines/worker-1")).to_have_accessible_name(WITHOUT_POWER)
-    pictures(amara.page, "fork-sent-back")
+    take_pictures(amara.page, "class-fork-sent-back", at_own_size=True)
 
     # The board is revealed on all screens.
     console.page.locator("#board-state").get_by_role("button", name="Reveal on all screens").click()
@@ -263,13 +257,13 @@ def test_a_class_from_joining_to_the_gradebook(school: Server, new_page: Callabl
         expect(learner.line).to_contain_text("What your class predicted in 6.1.")
         expect(learner.line).to_contain_text("The clusters showed")
     expect(projector.locator("body")).to_contain_text("What did the clusters show?")
-    pictures(projector, "projector-board")
+    take_pictures(projector, "class-projector-board", at_own_size=True)
 
     # The gradebook says what each of them earned, and leaves as two files.
     console.page.get_by_role("link", name="Gradebook").click()
     for name in GUESSES:
         expect(console.page.get_by_role("row", name=re.compile(name))).to_be_visible()
-    pictures(console.page, "gradebook")
+    take_pictures(console.page, "class-gradebook", at_own_size=True)
     with console.page.expect_download() as taken:
         console.page.get_by_role("link", name="CSV").first.click()
     rows = list(csv.reader(io.StringIO(taken.value.path().read_text(encoding="utf-8-sig"))))

@@ -87,16 +87,19 @@ class Lesson:
         return self.strip.locator(".card").all_inner_texts()
 
 
-@pytest.mark.parametrize("width", [360, 390])
-def test_no_lesson_is_wider_than_a_phone(new_page, site, width):
-    page = new_page(viewport={"width": width, "height": 780})
+def test_no_lesson_is_wider_than_a_phone(new_page, site):
+    page = new_page(viewport=PHONE)
     page.goto(f"{site.address}/lessons/")
     paths = [link.get_attribute("href") for link in page.locator(".lesson-list a").all()]
 
     assert paths
     for path in paths:
-        lesson = Lesson(page, site, path).wait_until_live()
-        assert lesson.page.evaluate("document.documentElement.scrollWidth") <= width, path
+        page.set_viewport_size({"width": 360, "height": 780})
+        Lesson(page, site, path).wait_until_live()
+        assert page.evaluate("document.documentElement.scrollWidth") <= 360, path
+        page.set_viewport_size(PHONE)
+        page.evaluate("new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))")
+        assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"], path
 
 
 @pytest.fixture

@@ -322,6 +322,15 @@ def predict(reader: Reader, lesson: Written) -> None:
         expect(reader.stage.root.locator("[data-act='details']")).to_have_attribute("aria-expanded", "true")
 
 
+# Exchanges the cards with click events. Real clicks take much longer, and test_lesson.py has those.
+PUT_IN_ORDER = """(strip, sentences) => sentences.forEach((sentence, index) => {
+  const cards = [...strip.querySelectorAll('.card')];
+  if (cards[index].innerText.includes(sentence)) return;
+  cards.find((card) => card.innerText.includes(sentence)).click();
+  cards[index].click();
+})"""
+
+
 def explain(reader: Reader, lesson: Written) -> None:
     """Have the solution of the cards shown after two tries, put them in that order, and answer the questions
     as the lesson does."""
@@ -336,7 +345,8 @@ def explain(reader: Reader, lesson: Written) -> None:
     expect(strip.locator(".solution")).to_be_visible()
     steps = tuple(strip.locator(".solution li > span").all_inner_texts())
     strip.locator("summary", has_text="Put the cards in order yourself").click()
-    explain_cards(strip, steps)
+    strip.evaluate(PUT_IN_ORDER, steps)
+    explain_cards(strip, ())
     for quiz in lesson.quizzes:
         right = next(choice.text for choice in quiz.choices if choice.is_right).replace("`", "")
         reader.strip.locator(".quiz .choice", has_text=right).click()
@@ -349,13 +359,16 @@ def follow(reader: Reader, lesson: Written) -> None:
     each turning point until the parts are done that should be."""
     answer = lesson.task.answer
     written = " ".join(part.how for part in lesson.task.parts)
+    # The same answer without a browser tells how many parts must be done after each line.
+    trial = Trial(catalogue.current().clusters[lesson.cluster], questions_of(lesson), (), lesson.files)
     for place, command in enumerate(answer):
+        trial.play([command])
         line = re.sub(r"\{node-of:(\w+)\}", lambda found: reader.node_of(found[1]), command)
         if line.startswith("run "):
             until = reader.stage.now + parse_duration(line.removeprefix("run ")) / 1e6
             if place == 0:  # no command has started the way to the next turning point
                 reader.stage.press("next")
-            reader.wait_for_parts(parts_done(lesson, answer[: place + 1]))
+            reader.wait_for_parts(sum(part["state"] == "done" for part in trial.verdict["parts"]))
             if place + 1 < len(answer) and reader.stage.now < until:  # the next command may need more
                 reader.stage.stand_at(until)
         elif not line.startswith(("fault ", "heal ")):
@@ -377,13 +390,6 @@ def follow(reader: Reader, lesson: Written) -> None:
 def pod_name(reader: Reader, placeholder: re.Match[str]) -> str:
     """The name that stands for {pod:web} or {unready-pod:web}."""
     return reader.pods_of(placeholder[2], "0/" if placeholder[1] else "")[0]
-
-
-def parts_done(lesson: Written, lines: tuple[str, ...]) -> int:
-    """How many parts of the task are done after these lines."""
-    spec = catalogue.current().clusters[lesson.cluster]
-    parts = Trial(spec, questions_of(lesson), lines, lesson.files).verdict["parts"]
-    return sum(part["state"] == "done" for part in parts)
 
 
 @pytest.mark.parametrize("number", [lesson.number for lesson in catalogue.current().lessons])

@@ -6,9 +6,9 @@ page (see conftest.py).
 """
 
 import pytest
-from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import Page, expect
 
+from tests.browser.axe import find_violations
 from tests.browser.conftest import PHONE
 from tests.browser.people import sign_in
 from tests.browser.stage import LESSON, Stage
@@ -36,10 +36,9 @@ COLOURS_ONLY = {"runOnly": ["color-contrast"]}
 
 def troubles(page: Page, options: dict | None = None) -> list[str]:
     """What axe calls serious or worse on the page as it stands: rule and the first element."""
-    found = Axe().run(page, options={"resultTypes": ["violations"], **(options or {})}).response["violations"]
     return [
         f"{each['id']} on {len(each['nodes'])}: {each['nodes'][0]['html'][:160]} ({each['nodes'][0]['failureSummary'][:300]})"
-        for each in found
+        for each in find_violations(page, options)
         if each["impact"] in SERIOUS
     ]
 
@@ -50,8 +49,15 @@ def judge(page: Page) -> None:
     found = [f"light: {trouble}" for trouble in troubles(page)]
     page.emulate_media(color_scheme="dark")
     found += [f"dark: {trouble}" for trouble in troubles(page, COLOURS_ONLY)]
+    assert not found, "\n".join(found)
+    judge_on_phone(page)
+
+
+def judge_on_phone(page: Page) -> None:
+    """The second half of `judge`, for a page that test_axe.py checks at 1440x900."""
+    page.emulate_media(color_scheme="dark")
     page.set_viewport_size(PHONE)
-    found += [f"phone: {trouble}" for trouble in troubles(page)]
+    found = [f"phone: {trouble}" for trouble in troubles(page)]
     width = page.evaluate("document.documentElement.scrollWidth")
     assert not found, "\n".join(found)
     assert width <= PHONE["width"]
@@ -66,7 +72,10 @@ def test_an_open_page_is_whole(name, site, page, take_pictures):
         Stage(page).wait_until_live()
     else:
         take_pictures(page, name)
-    judge(page)
+    if name == "missing":
+        judge(page)
+    else:
+        judge_on_phone(page)
 
 
 def test_a_sandbox_with_everything_open_is_whole(site, page, take_pictures):
@@ -83,7 +92,7 @@ def test_a_sandbox_with_everything_open_is_whole(site, page, take_pictures):
 def test_the_instructors_pages_are_whole(site, page, take_pictures):
     sign_in(page, site)
     address = page.url
-    judge(page)
+    judge_on_phone(page)
     notes = f"{site.address}/lessons/api-server/who-are-you-and-may-you/notes/"
     for path in (
         f"{address}projector/",
@@ -94,7 +103,10 @@ def test_the_instructors_pages_are_whole(site, page, take_pictures):
         page.set_viewport_size({"width": 1440, "height": 900})
         page.goto(path)
         take_pictures(page, path.rstrip("/").rsplit("/", 1)[1])
-        judge(page)
+        if path == notes:
+            judge(page)
+        else:
+            judge_on_phone(page)
 
 
 def test_without_javascript_every_lesson_can_be_read_and_predicted(site, new_page):

@@ -21,7 +21,7 @@ from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 from tests.sandbox.test_branches import played
 from tests.support.patience import PATIENCE
 
-pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
+pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.slow]
 SPEC = ClusterSpec(control_planes=1, workers=2, zones=2, seed=5)
 CUT = ["fault power_off machine=worker-2"]
 GIVEN = f"instructor {CUT[0]}"  # as it stands on a tape

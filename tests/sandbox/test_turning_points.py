@@ -17,6 +17,8 @@ from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.turning_points import EVENTS, TIME, USUAL, Named, stop_at
 from k8sarch.sandbox.requests import Approach, Go
 
+pytestmark = pytest.mark.slow
+
 CUT = "fault power_off machine=worker-2"
 AFTER_A_CUT = [
     "request_failed",

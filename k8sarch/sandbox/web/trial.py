@@ -45,11 +45,15 @@ class Trial:
     def __init__(
         self, spec: Mapping[str, Any], asked: Asked | None, lines: Iterable[str], files: Mapping[str, str]
     ) -> None:
-        worker = Worker()
-        worker.templates = templates
-        self.sandbox = worker.open(UUID(int=1), Tape(spec_from(dict(spec))), 0)
+        self._worker, self._files = Worker(), files
+        self._worker.templates = templates
+        self.sandbox = self._worker.open(UUID(int=1), Tape(spec_from(dict(spec))), 0)
         if asked is not None:
-            worker.watch_task(self.sandbox, asked)
+            self._worker.watch_task(self.sandbox, asked)
+        self.play(lines)
+
+    def play(self, lines: Iterable[str]) -> None:
+        """Continue with more lines."""
         cluster = self.sandbox.cluster
         view = ClusterView(cluster)
 
@@ -58,10 +62,10 @@ class Trial:
 
         for line in lines:
             if line.startswith(RUN):
-                worker.run_folding(self.sandbox, cluster.now + parse_duration(line.removeprefix(RUN)))
+                self._worker.run_folding(self.sandbox, cluster.now + parse_duration(line.removeprefix(RUN)))
             else:
                 filled = PLACEHOLDER.sub(word, line)
-                worker.give(self.sandbox, command_from(with_documents(filled, files)))
+                self._worker.give(self.sandbox, command_from(with_documents(filled, self._files)))
 
     def right_cause(self) -> str:
         """The value of the placeholder {cause}: what a part of the task wants to hear now."""

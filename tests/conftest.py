@@ -1,8 +1,8 @@
-"""What holds for all tests: their options, the rule that in CI a skip is a failure, and that none leaves its
-language to the next."""
+"""Options, markers, order and fixtures of all tests. See also `support/plugin.py`."""
 
-import os
+import gc
 import sys
+from collections.abc import Generator
 from pathlib import Path
 
 import pytest
@@ -11,7 +11,12 @@ from django.db import connection
 from django.test import TransactionTestCase
 from django.utils import translation
 
+from k8sarch.sandbox.limits import GC_THRESHOLDS
 from tests.support.servers import Server
+
+pytest_plugins = ["tests.support.plugin"]
+
+TESTS = Path(__file__).parent
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -37,47 +42,38 @@ def pytest_ignore_collect(collection_path: Path) -> bool | None:
     return True if collection_path.name == "postgresql" and not settings.HAS_HOMES else None
 
 
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """Mark the tests that need a browser or a server. `manage.py test --fast` leaves them out.
-
-    They come first, so that no long file is left for a single process at the end.
-    """
+@pytest.hookimpl(wrapper=True)  # around the hooks that select by marker and reorder
+def pytest_collection_modifyitems(items: list[pytest.Item]) -> Generator[None, None, None]:
+    """Mark the tests that need a browser, a server or the database. Put the longest files first, so that no
+    worker is still busy with one when the others have finished."""
     for item in items:
-        if "browser" in item.path.parts:
+        folder = item.path.relative_to(TESTS).parts[0]
+        if folder == "browser":
             item.add_marker(pytest.mark.browser)
-        elif Server in vars(item.module).values():
+            item.add_marker(pytest.mark.needs("Chromium", "Graphviz"))
+        elif folder == "system" or Server in vars(item.module).values():
             item.add_marker(pytest.mark.server)
-    items.sort(key=place_of)
+        has_fixture = not {"db", "transactional_db"}.isdisjoint(item.fixturenames)
+        if folder == "postgresql" or has_fixture or item.get_closest_marker("django_db"):
+            item.add_marker(pytest.mark.database)
+    yield
+    items.sort(key=rank)
 
 
-def place_of(item: pytest.Item) -> int:
-    """Whether a test runs early (0), later (1) or last (2)."""
-    if item.get_closest_marker("browser"):
-        return 1  # these share a server as long as they follow one another
-    return 0 if item.get_closest_marker("server") or item.get_closest_marker("slow") else 2
+def rank(item: pytest.Item) -> int:
+    """A lower rank runs earlier. Browser tests share a server as long as they follow one another."""
+    if item.path.name == "test_lessons_as_written.py":  # a quarter of the whole suite
+        return 0
+    markers = ("browser", "server", "slow")
+    return next(
+        (rank for rank, name in enumerate(markers, 1) if item.get_closest_marker(name)), len(markers) + 1
+    )
 
 
-def as_failure(report: pytest.TestReport | pytest.CollectReport) -> None:
-    """Turn a skipped report into a failed one where CI runs; an expected failure (xfail) stays what it is."""
-    if os.environ.get("CI") != "true" or not report.skipped or hasattr(report, "wasxfail"):
-        return
-    reason = report.longrepr[2] if isinstance(report.longrepr, tuple) else report.longrepr
-    report.outcome = "failed"
-    report.longrepr = f"{report.nodeid}: {reason} (in CI a skip is a failure)"
-
-
-@pytest.hookimpl(wrapper=True)
-def pytest_runtest_makereport(item, call):
-    report = yield
-    as_failure(report)
-    return report
-
-
-@pytest.hookimpl(wrapper=True)
-def pytest_make_collect_report(collector):
-    report = yield
-    as_failure(report)
-    return report
+def pytest_collection_finish() -> None:
+    """Tune the garbage collector as the server does. Otherwise each full collection visits every test."""
+    gc.freeze()
+    gc.set_threshold(*GC_THRESHOLDS)
 
 
 FILLED_BY_DJANGO = {"django_content_type", "auth_permission"}

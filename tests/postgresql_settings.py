@@ -5,15 +5,14 @@
 
 import atexit
 import os
-import sys
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+from k8sarch.cli import programs
 from tests.support import services
 
 if "TESTS_POSTGRESQL" not in os.environ:
-    if not services.are_installed():
-        sys.exit(services.MISSING)
+    services.require(programs.POSTGRESQL)
     logs = TemporaryDirectory()
     server = services.PostgreSQL(Path(logs.name) / "log")
     atexit.register(server.remove)

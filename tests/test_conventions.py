@@ -5,7 +5,6 @@ Each test walks whatever there is now, and names the file and line of what break
 
 import ast
 import re
-import subprocess
 import sys
 from collections.abc import Iterator
 from functools import cache
@@ -239,16 +238,14 @@ def test_only_the_guard_catches_everything():
 
 def test_no_project_file_names_a_machines_path():
     homes = re.compile(r"""(^|["'\s=(])/(root|home|work|Users)/\w""", re.MULTILINE)
-    kept = subprocess.run(
-        ["git", "ls-files", "--cached", "--others", "--exclude-standard"],
-        cwd=ROOT, capture_output=True, text=True, check=True,
-    ).stdout.split()  # fmt: skip
+    folders = (".ci", "courses", "deploy", "docs", "k8sarch", "static", "templates", "tests")
+    paths = [*ROOT.glob("[!.]*"), *(path for folder in folders for path in (ROOT / folder).rglob("*"))]
     text = {".py", ".md", ".toml", ".txt", ".in", ".html", ".js", ".css", ".yaml", ".story", ""}
     broken = [
-        name
-        for name in kept
-        if Path(name).suffix in text and (ROOT / name).is_file() and name != "tests/test_conventions.py"
-        if homes.search((ROOT / name).read_text(encoding="utf-8"))
+        str(path.relative_to(ROOT))
+        for path in paths
+        if path.suffix in text and path.is_file() and path != Path(__file__)
+        if homes.search(path.read_text(encoding="utf-8", errors="replace"))
     ]
 
     assert not broken, "\n".join(broken)

@@ -10,14 +10,12 @@ from collections.abc import Iterator
 from pathlib import Path
 from urllib.parse import urljoin, urlsplit
 
+import brotli
 import pytest
 
 from k8sarch.site.static_files import smaller_module
 from tests.support.patience import PATIENCE
 from tests.support.servers import Server
-
-pytest.importorskip("brotli")
-import brotli  # noqa: E402
 
 ROOT = Path(__file__).resolve().parent.parent
 SCRIPTS_AND_STYLES_MAX = 60_000  # bytes; a guard: the whole page may have 140_000

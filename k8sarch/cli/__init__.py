@@ -17,25 +17,27 @@ class Command(NamedTuple):
 
     module: str
     packages: tuple[Path, ...]
-    says: str
+    description: str
 
     def load(self) -> Callable[[list[str]], int]:
         """Import the module and return its `run`."""
-        return importlib.import_module(f"k8sarch.cli.{self.module}").run
+        return importlib.import_module(self.module).run
 
 
+RUNTIME_ONLY = (environment.RUNTIME,)
+WITH_TESTS = (environment.RUNTIME, environment.TESTS)
 COMMANDS = {
-    "up": Command("up", (environment.RUNTIME,), "serve the site; --port N, --classroom"),
-    "backup": Command("backup", (environment.RUNTIME,), "FILE: save all data while the site runs"),
+    "up": Command("k8sarch.cli.up", RUNTIME_ONLY, "serve the site; --port N, --classroom"),
+    "backup": Command("k8sarch.cli.backup", RUNTIME_ONLY, "FILE: save all data while the site runs"),
     "restore": Command(
-        "restore", (environment.RUNTIME,), "FILE: restore such a backup while the site is stopped"
+        "k8sarch.cli.restore", RUNTIME_ONLY, "FILE: restore such a backup while the site is stopped"
     ),
-    "test": Command(
-        "test",
-        (environment.RUNTIME, environment.TESTS),
-        "run lint and all tests; --fast, or the tests of a PATH",
+    "test": Command("k8sarch.cli.test", WITH_TESTS, "run lint and all tests; --fast, or the tests of a PATH"),
+    "lint": Command("k8sarch.cli.lint", WITH_TESTS, "style, imports, templates, types"),
+    "bench": Command("tests.bench.command", RUNTIME_ONLY, "measure this installation; class, failover"),
+    "runsite": Command(
+        "tests.support.runsite", RUNTIME_ONLY, "run several servers with PostgreSQL and Valkey"
     ),
-    "lint": Command("lint", (environment.RUNTIME, environment.TESTS), "style, imports, templates, types"),
-    "fresh": Command("fresh", (), "clone HEAD elsewhere and run `up` and `test` there"),
-    "lock": Command("lock", (), "update requirements.txt from requirements.in (needs uv)"),
+    "fresh": Command("k8sarch.cli.fresh", (), "clone HEAD elsewhere and run `up` and `test` there"),
+    "lock": Command("k8sarch.cli.lock", (), "update requirements.txt from requirements.in (needs uv)"),
 }

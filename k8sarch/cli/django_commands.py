@@ -1,4 +1,4 @@
-"""Runs Django's own commands, and those of our apps (`simulate`, `runcluster`, `bench`, `seed_demo`, …)."""
+"""Runs Django's own commands, and those of our apps (`simulate`, `runcluster`, `seed_demo`, …)."""
 
 import os
 import sys
@@ -16,7 +16,7 @@ def run(arguments: list[str]) -> int:
 
     if arguments in ([], ["help"], ["--help"]):
         print(
-            "\n".join(f"{name:10} {command.says}" for name, command in COMMANDS.items()),
+            "\n".join(f"{name:10} {command.description}" for name, command in COMMANDS.items()),
             end="\n\n",
             flush=True,
         )

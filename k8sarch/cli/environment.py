@@ -14,10 +14,15 @@ import sys
 from pathlib import Path
 from typing import NoReturn
 
+from k8sarch.cli import debian
+
 ROOT = Path(__file__).resolve().parent.parent.parent
 RUNTIME = ROOT / "requirements.txt"
 TESTS = ROOT / "tests" / "requirements.txt"
 VENV = ROOT / ".venv"
+UNPACKED = VENV / "debian"  # Debian packages that were unpacked instead of installed
+VENV_PACKAGE = f"python{sys.version_info.major}.{sys.version_info.minor}-venv"
+SYSTEM_CERTIFICATES = Path("/etc/ssl/certs/ca-certificates.crt")
 
 # One package of each list. If it is missing, the versions of the others need not be checked.
 SENTINELS = {RUNTIME: "django", TESTS: "pytest"}
@@ -46,7 +51,7 @@ def is_inside(folder: Path) -> bool:
 
 def has_packages(packages: Path) -> bool:
     """Whether the running Python has each package of the source list in the locked version."""
-    if importlib.util.find_spec(SENTINELS[packages]) is None:
+    if not has_module(SENTINELS[packages]):
         return False
     from importlib import metadata
 
@@ -95,19 +100,51 @@ def make(folder: Path) -> None:
     """Create an environment in `folder`. One for another version of Python is replaced."""
     if is_inside(folder) or is_usable(folder):
         return
-    print(f"Making {folder.name} …", flush=True)
     shutil.rmtree(folder, ignore_errors=True)
-    if importlib.util.find_spec("venv") is None:
-        stop_for_venv()
-    with_pip = importlib.util.find_spec("ensurepip") is not None
-    if not with_pip and importlib.util.find_spec("pip") is None:
-        stop_for_venv()
-    options = [] if with_pip else ["--without-pip"]
-    if subprocess.run(
-        [sys.executable, "-m", "venv", *options, str(folder)], stdout=subprocess.DEVNULL
-    ).returncode:
-        shutil.rmtree(folder, ignore_errors=True)
-        stop_for_venv()
+    if not has_module("ensurepip"):
+        debian.install([VENV_PACKAGE])
+    print(f"Making {folder.name} …", flush=True)
+    is_complete = False
+    try:
+        is_complete = make_with_pip(folder)
+    finally:
+        if not is_complete:  # also after Ctrl-C, because the next start would take it for a complete one
+            shutil.rmtree(folder, ignore_errors=True)
+    if not is_complete:
+        advice = f"type: {debian.install_command([VENV_PACKAGE])}" if debian.has_apt() else "install them"
+        sys.exit(f"This Python lacks the modules venv and ensurepip; {advice}")
+
+
+def make_with_pip(folder: Path) -> bool:
+    """Create an environment in which packages can be installed, and return whether that succeeded."""
+    has_ensurepip = has_module("ensurepip")
+    command = [sys.executable, "-m", "venv", *([] if has_ensurepip else ["--without-pip"]), str(folder)]
+    if not has_module("venv") or subprocess.run(command, stdout=subprocess.DEVNULL).returncode:
+        return False
+    return has_ensurepip or has_module("pip") or add_debian_pip(folder)
+
+
+def has_module(name: str) -> bool:
+    """Whether the running Python can import the module, which may have been installed a moment ago."""
+    importlib.invalidate_caches()
+    return importlib.util.find_spec(name) is not None
+
+
+def add_debian_pip(folder: Path) -> bool:
+    """Install pip into the environment in `folder` without root, and return whether that succeeded.
+
+    Debian's `python3` comes without pip, and a minimal system has no CA certificates either.
+    """
+    unpacked = folder / UNPACKED.name
+    if not debian.unpack(["python3-pip-whl", "ca-certificates"], unpacked):
+        return False
+    if not SYSTEM_CERTIFICATES.exists():
+        bundle = unpacked / SYSTEM_CERTIFICATES.name
+        bundle.write_bytes(b"\n".join(path.read_bytes() for path in unpacked.glob("usr/share/**/*.crt")))
+        (folder / "pip.conf").write_text(f"[global]\ncert = {bundle}\n", encoding="utf-8")
+    wheel = next(unpacked.rglob("pip-*.whl"))
+    command = [str(python_of(folder)), str(wheel / "pip"), "install", "--quiet", "--no-index", str(wheel)]
+    return subprocess.run(command).returncode == 0
 
 
 def is_usable(folder: Path) -> bool:
@@ -118,15 +155,6 @@ def is_usable(folder: Path) -> bool:
     except OSError:
         return False
     return answer.stdout.strip() == f"{sys.version_info[:2]}"
-
-
-def stop_for_venv() -> NoReturn:
-    """Exit, because this Python cannot create an environment."""
-    release = f"{sys.version_info[0]}.{sys.version_info[1]}"
-    sys.exit(
-        f"This Python cannot create a virtual environment (its venv module is incomplete); type: "
-        f"sudo apt install python{release}-venv"
-    )
 
 
 def install(packages: Path) -> None:

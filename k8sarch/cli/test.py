@@ -1,11 +1,12 @@
 """`test`: everything that CI runs, its fast part, or the tests of some files.
 
-    python3 manage.py test                               lint, then all tests on all cores
+    python3 manage.py test                               lint and all tests, on all cores
     python3 manage.py test --fast                        no browser, no server process, no long simulation
-    python3 manage.py test --postgresql                  the tests that use the database, on PostgreSQL
+    python3 manage.py test --postgresql                  the tests that depend on the database, on PostgreSQL
     python3 manage.py test k8sarch/cluster/etcd/raft.py  the tests of a source file or folder
 
-All other arguments go to pytest.
+All other arguments go to pytest. Without arguments, missing programs are installed first, as far as this user
+may. Tests that need a program which is still missing are skipped, and the last line says how to install it.
 """
 
 import ast
@@ -14,52 +15,108 @@ import subprocess
 import sys
 from functools import cache
 from pathlib import Path
+from tempfile import TemporaryFile
 
-from k8sarch.cli import lint
+import pytest
+
+from k8sarch.cli import programs
 from k8sarch.cli.environment import ROOT
 
-SLOWEST_SHOWN = 15  # the slowest tests to list at the end
+MISSING = "not installed: "  # the reason for a skip starts with this, and lists the programs
 # Tests of servers and pages often wait, so one more process than cores keeps all cores busy.
 ALL_CORES = [
-    "-n",
-    str((os.cpu_count() or 1) + 1),
+    f"--numprocesses={(os.cpu_count() or 1) + 1}",
     "--dist=loadfile",
     "--no-loadscope-reorder",  # tests/conftest.py puts the longest files first
+    "--quiet",
 ]
-FAST = ["-m", "not (browser or server or slow)", "--nomigrations"]
-# It has its own list of what failed last.
-POSTGRESQL = ["--ds=tests.postgresql_settings", "-o", "cache_dir=.pytest_cache/postgresql"]
-ON_POSTGRESQL = [
-    "tests/sandbox",
-    "tests/courses",
-    "tests/gateway",
-    "tests/test_access.py",
-    "tests/database",
-    "tests/postgresql",
+FAST = ["-m", "not (server or slow)", "--ignore=tests/browser", "--ignore=tests/system", "--nomigrations"]
+POSTGRESQL_OPTIONS = [
+    "--ds=tests.postgresql_settings",
+    "--reuse-db",  # the whole server is removed at the end
+    "--override-ini=cache_dir=.pytest_cache/postgresql",  # it has its own list of what failed last
+]
+POSTGRESQL_TESTS = [
+    *("tests/test_access.py", "tests/courses", "tests/database", "tests/gateway", "tests/postgresql"),
+    *("tests/sandbox", "-m", "database and not server"),
+    # These run long simulations, and other files reach the same queries.
+    "--ignore=tests/sandbox/test_copies.py",
+    "--ignore=tests/sandbox/test_moments.py",
+    "--ignore=tests/sandbox/test_scheduled_faults.py",
 ]
 STORY = "tests/test_stories.py::test_a_story_happens_as_it_is_told"
 
 
-def run(arguments: list[str]) -> int:
-    """Return the exit code of pytest, or 1 if only lint fails."""
-    import pytest
+class NotRun:
+    """A pytest plugin that counts the tests which are skipped because a program is missing."""
 
+    def __init__(self) -> None:
+        self.count = 0
+        self.names: set[str] = set()
+        self.other_skips: list[str] = []
+
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+        # In CI the report is a failure by now, and its text ends with a remark in parentheses.
+        text = report.longrepr[2] if isinstance(report.longrepr, tuple) else report.longrepr
+        if report.when == "setup" and isinstance(text, str) and MISSING in text:
+            self.count += 1
+            self.names.update(text.partition(MISSING)[2].partition(" (")[0].split(", "))
+        elif report.skipped and not hasattr(report, "wasxfail"):
+            self.other_skips.append(f"{report.nodeid}: {text}")
+
+    def print_summary(self, also: str = "") -> None:
+        """Print the other skips, and then one line with the missing programs and how to install them."""
+        for skip in self.other_skips:
+            print(skip)
+        missing = [program for name, program in programs.PROGRAMS.items() if name in self.names]
+        if missing:
+            tests = "1 test" if self.count == 1 else f"{self.count} tests"
+            names = ", ".join(program.name for program in missing)
+            print(f"Not run: {tests}{also} (missing: {names}); {programs.describe_installation(missing)}")
+
+
+def run(arguments: list[str]) -> int:
+    """Return the exit code."""
     os.chdir(ROOT)
     # Tests start dozens of processes. Without compiled files, each of them would compile the project again.
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
     if not arguments:
-        is_clean = lint.run([]) == 0
-        code = int(pytest.main([*ALL_CORES, f"--durations={SLOWEST_SHOWN}"]))
-        # A process can read only one module of settings.
-        again = subprocess.run([sys.executable, str(ROOT / "manage.py"), "test", "--postgresql"]).returncode
-        return code or again or int(not is_clean)
+        return run_everything()
     if "--postgresql" in arguments:
         others = [each for each in arguments if each != "--postgresql"]
-        paths = [] if any("/" in each for each in others) else ON_POSTGRESQL
-        arguments = [*POSTGRESQL, *paths, *(others or ALL_CORES)]
+        has_paths = any("/" in each for each in others)
+        arguments = [*POSTGRESQL_OPTIONS, *([] if has_paths else [*POSTGRESQL_TESTS, *ALL_CORES]), *others]
     if "--fast" in arguments:
         arguments = [*FAST, *ALL_CORES, *(each for each in arguments if each != "--fast")]
-    return int(pytest.main([found for each in arguments for found in with_tests_of(each)]))
+    not_run = NotRun()
+    code = pytest.main([found for each in arguments for found in with_tests_of(each)], plugins=[not_run])
+    not_run.print_summary()
+    return int(code)
+
+
+def run_everything() -> int:
+    """Run the tests on SQLite, and then lint beside the tests on PostgreSQL. Returns the exit code."""
+    has_postgresql = programs.POSTGRESQL not in programs.install(programs.PROGRAMS.values())
+    environment = dict(os.environ)  # before the settings of the tests change it
+    not_run = NotRun()
+    code = pytest.main([*ALL_CORES, "--durations=10"], plugins=[not_run])
+    if code == pytest.ExitCode.INTERRUPTED:
+        return int(code)
+    codes = {"the tests on SQLite": int(code)}
+    with TemporaryFile("w+", encoding="utf-8") as output:
+        lint = subprocess.Popen([sys.executable, "manage.py", "lint"], env=environment, stdout=output)
+        if has_postgresql:
+            print("── Tests on PostgreSQL", flush=True)
+            # A process can load only one settings module.
+            command = [sys.executable, "-m", "pytest", *POSTGRESQL_OPTIONS, *POSTGRESQL_TESTS, *ALL_CORES]
+            codes["the tests on PostgreSQL"] = subprocess.run(command, env=environment).returncode
+        codes["lint"] = lint.wait()
+        output.seek(0)
+        print(output.read(), end="")
+    failed = [name for name, each in codes.items() if each]
+    print(f"Failed: {', '.join(failed)}." if failed else "Passed.")
+    not_run.print_summary("" if has_postgresql else " and the second run on PostgreSQL")
+    return int(bool(failed))
 
 
 def with_tests_of(argument: str) -> list[str]:

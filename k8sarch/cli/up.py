@@ -1,5 +1,5 @@
-"""`up`: prepares the database, the demo class and the static files, then starts Daphne. With PostgreSQL it
-changes nothing in the database, because other processes are using it (`shared_site.py`).
+"""`up`: prepares Graphviz, the database, the demo class and the static files, then starts Daphne. With
+PostgreSQL it changes nothing in the database, because other processes are using it (`shared_site.py`).
 
 Steps that are already done are skipped, so that a warm start takes about a second. `Ready` and the addresses
 are printed only when the server listens.
@@ -19,7 +19,7 @@ from ipaddress import IPv4Address
 from pathlib import Path
 from typing import Any
 
-from k8sarch.cli import addresses, backup, running
+from k8sarch.cli import addresses, backup, programs, running
 from k8sarch.site import variables
 
 # Real seconds after which a computing thread (a page, a wall) yields to the event loop of the clusters. With
@@ -63,6 +63,8 @@ def run(arguments: list[str]) -> int:
             "(Ctrl-C where it runs, or systemctl stop)."
         )
     check_port(interface, options.port)
+    if missing := programs.install([programs.GRAPHVIZ]):
+        print(f"Figures need Graphviz; {programs.describe_installation(missing)}", file=sys.stderr)
     if settings.HAS_HOMES:
         shared_site.check_services()
     else:
@@ -122,7 +124,8 @@ def run(arguments: list[str]) -> int:
                 preview.LOOKS_EVERY
             )
         server.http_factory.reactor.callInThread(release)  # now, so that the first learners do not wait
-        warms.start(WARMS_EVERY, now=False)
+        if options.warm_up:
+            warms.start(WARMS_EVERY, now=False)
         for remove in (remove_idle_visitors, remove_surplus_visitors, remove_surplus_failures):
             LoopingCall(server.http_factory.reactor.callInThread, remove).start(
                 VISITOR_CHECK_SECONDS, now=False
@@ -161,6 +164,12 @@ def parsed(arguments: list[str]) -> argparse.Namespace:
         "--bind", type=IPv4Address, metavar="ADDRESS", help=f"listen there; {EVERYWHERE}: on all addresses"
     )
     parser.add_argument("--name", action="append", default=[], help="another host name for --classroom")
+    parser.add_argument(
+        "--no-warm-up",
+        action="store_false",
+        dest="warm_up",
+        help="prepare each lesson when it is first opened, instead of all lessons after the start",
+    )
     options = parser.parse_args(arguments)
     options.name = [name.lower() for name in options.name]
     refused = [name for name in options.name if not addresses.HOST_NAME.fullmatch(name)]

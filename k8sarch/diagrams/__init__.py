@@ -10,10 +10,16 @@ from collections.abc import Mapping
 
 from k8sarch.diagrams.dot import Box, Drawing, Line, as_dot
 from k8sarch.diagrams.figures import FIGURES
-from k8sarch.diagrams.layout import lay_out
+from k8sarch.diagrams.layout import NoGraphviz, lay_out
 from k8sarch.diagrams.theme import as_file, themed
 
 __all__ = ["FIGURES", "Box", "Drawing", "Line", "UnknownFigure", "as_file", "drawing_svg", "figure_svg"]
+
+PLACEHOLDER = (
+    '<svg xmlns="http://www.w3.org/2000/svg" width="300" height="40" font-size="14" fill="currentColor">'
+    '<text y="15">This figure cannot be drawn, because</text>'
+    '<text y="35">Graphviz is not installed on the server.</text></svg>'
+)
 
 
 class UnknownFigure(LookupError):
@@ -36,5 +42,9 @@ def figure_svg(
 
 
 def drawing_svg(drawing: Drawing, name: str, links: Mapping[str, str] | None = None) -> str:
-    """Return a drawing as one `<svg>` element. `name` makes its IDs unique on the page."""
-    return themed(lay_out(as_dot(drawing, links or {}), drawing.engine), drawing, name)
+    """Return a drawing as one `<svg>` element. `name` makes its IDs unique on the page. Without
+    Graphviz, the element contains only a notice."""
+    try:
+        return themed(lay_out(as_dot(drawing, links or {}), drawing.engine), drawing, name)
+    except NoGraphviz:
+        return PLACEHOLDER

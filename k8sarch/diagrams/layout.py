@@ -21,7 +21,7 @@ _drawing = threading.Lock()
 
 
 class NoGraphviz(RuntimeError):
-    """Neither pygraphviz nor `dot` is installed. The message names both solutions."""
+    """Neither pygraphviz nor `dot` can be used."""
 
 
 def lay_out(dot: str, engine: str = "dot") -> str:
@@ -77,10 +77,7 @@ def lay_out_by_program(dot: str, engine: str) -> str:
     """Lay out a drawing with the `dot` program from PATH."""
     program = shutil.which("dot")
     if program is None:
-        raise NoGraphviz(
-            "Figures need Graphviz. Install the Python package (pip install pygraphviz), "
-            "or the program dot (on Debian: apt install graphviz)."
-        )
+        raise NoGraphviz
     answer = subprocess.run(
         [program, f"-K{engine}", "-Tsvg"],
         input=dot,

@@ -48,11 +48,8 @@ def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
 
 @pytest.fixture(scope="package")
 def chromium() -> Iterator[Browser]:
-    """A running Chromium; skips with the reason where there is none."""
     with sync_playwright() as playwright:
         browser = start_chromium(playwright)
-        if browser is None:
-            pytest.skip("no Chromium: type `apt install chromium`, or set K8SARCH_CHROMIUM to one")
         yield browser
         browser.close()
 
@@ -168,22 +165,23 @@ def take_pictures(request: pytest.FixtureRequest) -> Callable[..., None]:
     """`take_pictures(page, "home")`: at both sizes, light and dark, to be looked at; not committed.
 
     Nothing is taken without `--screenshots`. `phone_at` is what a phone is scrolled to, where the page is
-    longer than its screen.
+    longer than its screen. With `at_own_size`, the page keeps its size.
     """
     is_asked = request.config.getoption("--screenshots")
 
-    def taken(page: Page, name: str, phone_at: str = "body") -> None:
+    def taken(page: Page, name: str, phone_at: str = "body", *, at_own_size: bool = False) -> None:
         if not is_asked:
             return
         SCREENSHOTS.mkdir(exist_ok=True)
-        for size, viewport in (("1440", DESKTOP), ("390", PHONE)):
+        viewports = [page.viewport_size] if at_own_size else [DESKTOP, PHONE]
+        for viewport in viewports:
             page.set_viewport_size(viewport)
             if viewport is PHONE:
                 page.locator(phone_at).evaluate("element => element.scrollIntoView()")
             for scheme in ("light", "dark"):
                 page.emulate_media(color_scheme=scheme)
-                page.screenshot(path=SCREENSHOTS / f"{name}-{size}-{scheme}.png")
-        page.set_viewport_size(DESKTOP)
+                page.screenshot(path=SCREENSHOTS / f"{name}-{viewport['width']}-{scheme}.png")
+        page.set_viewport_size(viewports[0])
         page.emulate_media(color_scheme="light")
 
     return taken

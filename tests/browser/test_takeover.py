@@ -9,11 +9,10 @@ from playwright.sync_api import Page, expect
 from tests.browser.people import join, sign_in
 from tests.browser.stage import LESSON, WITHOUT_POWER, Stage
 from tests.browser.test_sandbox import open_new
-from tests.support import services
 from tests.support.servers import fill
 from tests.support.shared_site import SharedSite
 
-pytestmark = pytest.mark.skipif(not services.are_installed(), reason=services.MISSING)
+pytestmark = pytest.mark.needs("PostgreSQL", "Redis")
 
 
 @pytest.fixture

@@ -32,3 +32,9 @@ def test_the_test_of_the_stories_has_the_name_that_is_used_for_one_of_them():
     path, _, name = test.STORY.partition("::")
 
     assert f"def {name}(" in (test.ROOT / path).read_text()
+
+
+def test_postgresql_list_names_existing_files():
+    paths = [each.removeprefix("--ignore=") for each in test.POSTGRESQL_TESTS if "/" in each]
+
+    assert [path for path in paths if not (test.ROOT / path).exists()] == []

@@ -18,6 +18,7 @@ LINKS = {
     for path in LESSONS
 }
 
+pytestmark = pytest.mark.needs("Graphviz")
 each_figure = pytest.mark.parametrize("name", FIGURES)
 
 

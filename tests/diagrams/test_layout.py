@@ -6,35 +6,32 @@ from pathlib import Path
 
 import pytest
 
+from k8sarch.diagrams import Box, Drawing, as_file, drawing_svg
 from k8sarch.diagrams.layout import lay_out
 
 ROOT = Path(__file__).parents[2]
 
 
+@pytest.mark.needs("Graphviz")
 def test_the_same_dot_is_laid_out_once():
     dot = 'digraph { once [label="once"] }'
 
     assert lay_out(dot) is lay_out(dot)
 
 
+@pytest.mark.needs("Graphviz")
 def test_what_is_no_dot_is_a_value_error():
     with pytest.raises(ValueError, match="Graphviz cannot read this figure"):
         lay_out("digraph {")
 
 
-def test_without_graphviz_both_remedies_are_named():
-    script = (
-        "import sys; sys.modules['pygraphviz'] = None\n"
-        "from k8sarch.diagrams.layout import NoGraphviz, lay_out\n"
-        "try: lay_out('digraph {}')\n"
-        "except NoGraphviz as error: print(error)"
-    )
-    ended = subprocess.run(
-        [sys.executable, "-c", script], capture_output=True, text=True, check=True, cwd=ROOT, env={"PATH": ""}
-    )
+def test_a_figure_is_replaced_by_a_notice_without_graphviz(monkeypatch):
+    monkeypatch.setitem(sys.modules, "pygraphviz", None)
+    monkeypatch.setenv("PATH", "")
 
-    assert "pip install pygraphviz" in ended.stdout
-    assert "apt install graphviz" in ended.stdout
+    svg = drawing_svg(Drawing("Without Graphviz", "One box.", (Box("one", "Never drawn"),)), "notice")
+
+    assert "Graphviz is not installed" in as_file(svg)
 
 
 DRAWS_AT_ONCE = """
@@ -53,6 +50,7 @@ print(sum(each != lay_out_uncached(figure, "dot") for each, figure in zip(togeth
 """
 
 
+@pytest.mark.needs("Graphviz")
 def test_what_threads_draw_at_once_is_what_one_draws_after_the_other():
     """In a process of its own, for the library ends it when two figures get at each other."""
     ended = subprocess.run(

@@ -1,4 +1,4 @@
-"""The gateway of `runcluster`, called as a server calls it. tests/system/test_runcluster.py asks over HTTP."""
+"""The gateway of `runcluster`, called as a server calls it. test_runcluster.py uses HTTP."""
 
 import asyncio
 

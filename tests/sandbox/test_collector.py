@@ -11,6 +11,7 @@ from k8sarch.cluster import ClusterSpec
 from k8sarch.sandbox.engine import collector
 from k8sarch.sandbox.engine.collector import Collector
 from k8sarch.sandbox.engine.host import Host
+from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import CLOSED_MAX, GC_THRESHOLDS, LOOKS_CALM, LOOKS_MAX
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
@@ -72,4 +73,12 @@ async def test_a_sandbox_that_was_opened_is_looked_at_no_more_until_nobody_looks
     assert host.worker.close(record.id) is sandbox and host.worker.closed == 1
     async with asyncio.timeout(20):
         await host.run()
-    assert gone() is None and gc.get_threshold() == GC_THRESHOLDS
+    assert gone() is None
+
+
+def test_worker_sets_the_thresholds():
+    gc.set_threshold(700, 10, 10)  # Python's defaults, which conftest.py has replaced
+
+    Worker()
+
+    assert gc.get_threshold() == GC_THRESHOLDS

@@ -97,6 +97,7 @@ def test_the_printed_moment_of_a_cluster_without_the_shop_counts_no_shop_pods():
     assert says.startswith("The control plane is writable.")
 
 
+@pytest.mark.needs("Graphviz")
 def test_the_printed_moment_says_all_that_the_stage_says():
     cluster, projection = at(112, (60, "fault power_off machine=worker-2"))
     drawing = moment_drawing(projection.tables, cluster.now, "Shop")
@@ -127,6 +128,7 @@ def test_many_pods_stand_together_as_numbers(shop):
     assert len(drawing.boxes) < 80
 
 
+@pytest.mark.needs("Graphviz")
 def test_a_drawing_alone_has_colours_a_typeface_and_no_name_of_a_colour(shop):
     cluster, projection = shop
     svg = as_file(drawing_svg(moment_drawing(projection.tables, cluster.now, "<Shop> & co"), "moment"))
@@ -179,6 +181,7 @@ def test_the_pages_are_for_whoever_may_watch(opened):
 
 
 @pytest.mark.django_db(transaction=True)
+@pytest.mark.needs("Graphviz")
 def test_the_moment_is_a_page_and_a_file(opened):
     client, record = opened
     page = client.get(f"/sandboxes/{record.id}/print/").content.decode()
@@ -192,6 +195,7 @@ def test_the_moment_is_a_page_and_a_file(opened):
 
 
 @pytest.mark.django_db(transaction=True)
+@pytest.mark.needs("Graphviz")
 def test_a_graph_links_back_to_the_stage_and_refuses_nonsense(opened):
     client, record = opened
     address = f"/sandboxes/{record.id}/graph/"
@@ -205,6 +209,7 @@ def test_a_graph_links_back_to_the_stage_and_refuses_nonsense(opened):
         assert answer.status_code == 404 and answer["Content-Type"].startswith("text/plain")
 
 
+@pytest.mark.needs("Graphviz")
 def test_names_that_mean_something_to_graphviz_are_only_names():
     from k8sarch.diagrams import Box, Drawing
 
@@ -214,6 +219,7 @@ def test_names_that_mean_something_to_graphviz_are_only_names():
     assert len(ElementTree.fromstring(svg).findall(f".//{SVG}rect")) == 1
 
 
+@pytest.mark.needs("Graphviz")
 def test_what_goes_away_is_hatched_on_paper_too(shop):
     cluster, projection = shop
     pods = {key: {**row, "deleting": cluster.now} for key, row in projection.tables["pods"].items()}

@@ -1,12 +1,8 @@
 """The Chromium of the browser tests and benchmarks."""
 
-import os
-import shutil
-
 from playwright.sync_api import Browser, Playwright
 
-# The headless shell takes about a third less computing than a Chromium that can have windows.
-ON_PATH = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
+from k8sarch.cli.programs import find_chromium
 
 OPTIONS = (
     "--font-render-hinting=none",  # letters as wide as in a browser with windows
@@ -20,14 +16,6 @@ OPTIONS = (
 )
 
 
-def start_chromium(playwright: Playwright) -> Browser | None:
-    """Start the Chromium that K8SARCH_CHROMIUM names, one on PATH, or Playwright's own. Returns None if there
-    is none."""
-    named = os.environ.get("K8SARCH_CHROMIUM") or next(filter(None, map(shutil.which, ON_PATH)), None)
-    path = named or playwright.chromium.executable_path
-    if not os.path.exists(path):
-        return None
-    is_root = hasattr(os, "geteuid") and os.geteuid() == 0
-    return playwright.chromium.launch(
-        executable_path=path, args=[*OPTIONS, *(["--no-sandbox"] if is_root else [])]
-    )
+def start_chromium(playwright: Playwright) -> Browser:
+    """Start the Chromium that K8SARCH_CHROMIUM names, one on the PATH, or Playwright's own."""
+    return playwright.chromium.launch(executable_path=find_chromium(), args=OPTIONS)

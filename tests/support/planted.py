@@ -2,7 +2,7 @@
 must find it.
 
 A bug is a function that takes pytest's `monkeypatch`. `found_by` are the names of the questions of
-`tests/support/invariants/cluster.py` (or of etcd's) of which one must be the first to object; "assertion" is the
+`invariants/cluster.py` (or of etcd's) of which one must be the first to object; "assertion" is the
 program's own.
 """
 

@@ -1,4 +1,6 @@
-"""Writes the table of protobuf fields that the gateway reads: `python -m tests.support.protobuf_fields FOLDER...`.
+"""Writes the table of protobuf fields that the gateway reads.
+
+    python -m tests.support.protobuf_fields FOLDER...
 
 Each FOLDER is an unpacked Go module of Kubernetes: k8s.io/api and k8s.io/apimachinery of the release that the
 cluster serves. Needed only for a new release.

@@ -45,9 +45,10 @@ def fill(data: Path) -> None:
 class Server:
     """`manage.py up`, from `start` to `stop`; `said` holds the lines that it printed until it was ready."""
 
-    def __init__(self, data: Path, *options: str) -> None:
+    def __init__(self, data: Path, *options: str, warm_up: bool = False) -> None:
         self.data = data
-        self.options = options
+        # The warm-up takes three times as much CPU time as the start, for lessons that most tests never open.
+        self.options = options if warm_up else (*options, "--no-warm-up")
         self.port = 0
         self.said: list[str] = []
         self.process: subprocess.Popen[str] | None = None

@@ -1,38 +1,29 @@
-"""PostgreSQL and Valkey (or Redis) as child processes, on free ports of the loopback address.
-
-On Debian: `sudo apt install postgresql redis-server`.
-"""
+"""PostgreSQL and Valkey (or Redis) as child processes, on free ports of the loopback address."""
 
 import os
 import shutil
 import signal
 import socket
 import subprocess
+import sys
 import tempfile
 from pathlib import Path
 from typing import Self
 
 import psycopg
 
+from k8sarch.cli import programs
 from tests.support.patience import PATIENCE
 
-MISSING = "PostgreSQL and Valkey or Redis are not installed; type: sudo apt install postgresql redis-server"
 # PostgreSQL refuses to run as root.
 AS_USER: dict = {"user": "nobody"} if hasattr(os, "geteuid") and os.geteuid() == 0 else {}
 
 
-def postgresql_program(name: str) -> str:
-    """Return the path, or "". Debian keeps the programs of the server out of the PATH."""
-    debian = sorted(Path("/usr/lib/postgresql").glob(f"*/bin/{name}"))
-    return shutil.which(name) or (str(debian[-1]) if debian else "")
-
-
-def valkey_program() -> str | None:
-    return shutil.which("valkey-server") or shutil.which("redis-server")
-
-
-def are_installed() -> bool:
-    return bool(postgresql_program("initdb") and valkey_program())
+def require(*needed: programs.Program) -> None:
+    """Install these programs if they are missing, or else exit with what to type."""
+    if missing := programs.install(needed):
+        names = " and ".join(program.name for program in missing)
+        sys.exit(f"This needs {names}; {programs.describe_installation(missing)}")
 
 
 def free_port() -> int:
@@ -106,7 +97,7 @@ class PostgreSQL(Service):
         if AS_USER:
             shutil.chown(self.folder, AS_USER["user"])
         options = ["--no-sync", "--auth=trust", "--username=k8sarch", "--encoding=UTF8", "--locale=C.UTF-8"]
-        initdb = [postgresql_program("initdb"), *options, self.folder]
+        initdb = [programs.find_postgresql("initdb"), *options, self.folder]
         subprocess.run(initdb, check=True, stdout=subprocess.DEVNULL, cwd=self.folder, **AS_USER)
 
     @property
@@ -125,7 +116,7 @@ class PostgreSQL(Service):
             "synchronous_commit": "local",
         }
         options = [f"--{name}={value}" for name, value in settings.items()]
-        command = [postgresql_program("postgres"), "-D", self.folder, *options]
+        command = [programs.find_postgresql("postgres"), "-D", self.folder, *options]
         return self.launch(command, "ready to accept connections", cwd=self.folder, **AS_USER)
 
     def stop(self, how: int = signal.SIGQUIT) -> None:
@@ -151,4 +142,6 @@ class Valkey(Service):
 
     def start(self) -> Self:
         options = ["--bind", "127.0.0.1", "--port", self.port, "--save", ""]
-        return self.launch([valkey_program(), *options], "Ready to accept connections", cwd=self.log.parent)
+        return self.launch(
+            [programs.find_valkey(), *options], "Ready to accept connections", cwd=self.log.parent
+        )

@@ -19,6 +19,7 @@ from urllib.request import Request, urlopen
 
 from prometheus_client.parser import text_string_to_metric_families
 
+from k8sarch.cli import programs
 from tests.support import services
 from tests.support.patience import PATIENCE
 from tests.support.services import PostgreSQL, Service, Valkey
@@ -69,8 +70,7 @@ class SharedSite:
     `static`: a data folder whose collected static files can be copied."""
 
     def __init__(self, folder: Path, count: int, *, static: Path | None = None, fsync: bool = False) -> None:
-        if not services.are_installed():
-            sys.exit(services.MISSING)
+        services.require(programs.POSTGRESQL, programs.REDIS)
         self.folder, self.static = folder, static
         self.valkey = Valkey(folder / "valkey.log")
         self.postgresql = PostgreSQL(folder / "postgresql.log", fsync=fsync)

@@ -13,12 +13,13 @@ import yaml
 from kubernetes_validate import utils as schemas
 
 from courses import catalogue
+from k8sarch.cli.programs import find_kubectl
 from tests.support.patience import PATIENCE
 from tests.support.servers import ROOT
 
 DEPLOY = ROOT / "deploy"
 BASE, DEMO = DEPLOY / "kubernetes" / "base", DEPLOY / "kubernetes" / "overlays" / "demo"
-needs_kubectl = pytest.mark.skipif(not shutil.which("kubectl"), reason="needs kubectl")
+needs_kubectl = pytest.mark.needs("kubectl")
 
 
 def loaded(path):
@@ -31,7 +32,9 @@ def base_settings():
 
 
 def rendered(folder):
-    done = subprocess.run(["kubectl", "kustomize", folder], capture_output=True, text=True, timeout=PATIENCE)
+    done = subprocess.run(
+        [find_kubectl(), "kustomize", folder], capture_output=True, text=True, timeout=PATIENCE
+    )
     assert (done.returncode, done.stderr) == (0, "")
     return list(yaml.safe_load_all(done.stdout))
 
@@ -50,7 +53,7 @@ def overlay_of_the_readme(folder):
 @pytest.fixture
 def kubectl(tmp_path):
     """A function that runs the real kubectl against a new simulated cluster, and returns its output."""
-    kubeconfig = tmp_path / "kubeconfig"
+    program, kubeconfig = find_kubectl(), tmp_path / "kubeconfig"
     # Not at full speed: the finished Job must still be there when the test asks for it.
     command = [sys.executable, ROOT / "manage.py", "runcluster", "--speed", "5", "--kubeconfig", kubeconfig]
     environment = {**os.environ, "K8SARCH_NO_VENV": "1"}
@@ -58,7 +61,7 @@ def kubectl(tmp_path):
     def run(*arguments):
         options = ["--kubeconfig", kubeconfig, "--cache-dir", tmp_path / "cache", "-n", "k8sarch-demo"]
         done = subprocess.run(
-            ["kubectl", *options, *arguments], capture_output=True, text=True, timeout=2 * PATIENCE
+            [program, *options, *arguments], capture_output=True, text=True, timeout=2 * PATIENCE
         )
         # Pod Security prints its warnings there.
         assert (done.returncode, done.stderr) == (0, "")

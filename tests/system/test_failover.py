@@ -33,12 +33,11 @@ from k8sarch.homes.limits import CLASS_OPENS_WITHIN, LEASE
 from tests.bench.classroom.learners import LESSON, LESSON_NUMBER, Instructor
 from tests.bench.classroom.witness import Witness
 from tests.sandbox.test_watchdog import NEVER_ENDS
-from tests.support import services
 from tests.support.patience import PATIENCE
 from tests.support.servers import answer_to, fill
 from tests.support.shared_site import ROOT, Balancer, SharedSite, SiteServer
 
-pytestmark = [pytest.mark.server, pytest.mark.skipif(not services.are_installed(), reason=services.MISSING)]
+pytestmark = [pytest.mark.server, pytest.mark.needs("PostgreSQL", "Redis")]
 
 KILLS = 2
 MOVED, TRY_AGAIN, GONE = "4012", "4013", "4404"
@@ -56,19 +55,27 @@ def shared_site(tmp_path_factory) -> Iterator[SharedSite]:
 
 
 @pytest.fixture
-async def site(shared_site) -> AsyncIterator[SharedSite]:
-    """The site with everything running. A server whose settings a test has changed is stopped afterwards."""
+def site_to_reconfigure(shared_site) -> Iterator[SharedSite]:
+    """The site for a test that changes the settings of a server, and then starts the servers itself. That
+    server is stopped afterwards."""
     for service in (shared_site.postgresql, shared_site.valkey):
         if not service.is_running:
             service.start()
-    await shared_site.revive()
     usual = [(server, dict(server.environment)) for server in shared_site.servers]
     yield shared_site
     for server, environment in usual:
-        server.thaw()
+        if server.is_running:
+            server.thaw()
         if (server.environment, server.source) != (environment, ROOT):
             server.stop(signal.SIGINT)
             server.environment, server.source = environment, ROOT
+
+
+@pytest.fixture
+async def site(site_to_reconfigure) -> SharedSite:
+    """The site with everything running."""
+    await site_to_reconfigure.revive()
+    return site_to_reconfigure
 
 
 async def until(is_so: Callable[[], object]) -> None:
@@ -226,7 +233,8 @@ async def test_an_owner_that_refuses_connections_is_taken_over_before_its_lease_
         assert await learner.click()
 
 
-async def test_a_full_process_passes_a_class_on_to_an_idle_one(site):
+async def test_a_full_process_passes_a_class_on_to_an_idle_one(site_to_reconfigure):
+    site = site_to_reconfigure
     full, idle = site.servers
     full.stop(signal.SIGINT)
     full.environment["K8SARCH_CLUSTERS"] = "4"
@@ -243,7 +251,8 @@ async def test_a_full_process_passes_a_class_on_to_an_idle_one(site):
         assert all([await learner.click() for learner in (*staying, moving)])
 
 
-async def test_a_learner_waits_for_a_place_on_a_full_process(site):
+async def test_a_learner_waits_for_a_place_on_a_full_process(site_to_reconfigure):
+    site = site_to_reconfigure
     full, door = site.servers
     full.stop(signal.SIGINT)
     full.environment["K8SARCH_CLUSTERS"] = "1"
@@ -275,7 +284,8 @@ async def test_a_frozen_owner_is_taken_over_and_writes_nothing_when_it_wakes(sit
         assert late not in direct.saved(site.postgresql) and late not in direct.acknowledged
 
 
-async def test_the_clusters_of_a_silent_owner_are_loaded_before_its_lease_ends(site):
+async def test_the_clusters_of_a_silent_owner_are_loaded_before_its_lease_ends(site_to_reconfigure):
+    site = site_to_reconfigure
     owner, heir = site.servers
     for server in site.servers:  # they forget the clusters of other tests
         server.stop(signal.SIGINT)
@@ -441,7 +451,8 @@ async def test_wrong_codes_count_together_at_all_doors(site):
     assert refusals == ["400"] * JOIN_TRIES_MAX + ["429"] and JOIN_TRIES_MAX < JOIN_NETWORK_TRIES_MAX
 
 
-async def test_a_pipe_that_is_cut_loses_nothing(site):
+async def test_a_pipe_that_is_cut_loses_nothing(site_to_reconfigure):
+    site = site_to_reconfigure
     owner, door = site.servers
     async with Balancer([owner.port]) as cable:
         owner.stop(signal.SIGINT)
@@ -462,7 +473,8 @@ async def test_a_pipe_that_is_cut_loses_nothing(site):
             assert site.owner_of(room.home) is owner
 
 
-async def test_a_class_fault_reaches_everybody_although_its_owner_is_terminated(site):
+async def test_a_class_fault_reaches_everybody_although_its_owner_is_terminated(site_to_reconfigure):
+    site = site_to_reconfigure
     owner, door = site.servers
     owner.stop(signal.SIGINT)
     owner.environment["K8SARCH_LEAVES_WITHIN"] = "0"
@@ -487,7 +499,8 @@ async def test_a_class_fault_reaches_everybody_although_its_owner_is_terminated(
     assert site.postgresql.rows(instants, [each.sandbox for each in learners]) == [(600_000_000,)] * 3
 
 
-async def test_a_leaving_process_passes_its_classes_on_one_at_a_time(site):
+async def test_a_leaving_process_passes_its_classes_on_one_at_a_time(site_to_reconfigure):
+    site = site_to_reconfigure
     owner, heir = site.servers
     owner.stop(signal.SIGINT)
     owner.environment["K8SARCH_LEAVES_WITHIN"] = "1"
@@ -596,7 +609,8 @@ runpy.run_path({str(ROOT / "manage.py")!r}, run_name="__main__")
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="needs /proc")
-async def test_the_next_owner_undoes_a_command_in_which_the_last_one_hung(site, tmp_path):
+async def test_the_next_owner_undoes_a_command_in_which_the_last_one_hung(site_to_reconfigure, tmp_path):
+    site = site_to_reconfigure
     owner, door = site.servers
     owner.stop(signal.SIGINT)
     (tmp_path / "manage.py").write_text(WITH_A_BUG)
@@ -641,7 +655,10 @@ def release_next(server: SiteServer, folder: Path) -> None:
     server.source, server.environment["K8SARCH_DATA"] = folder, str(folder / "data")
 
 
-async def test_an_update_waits_for_a_class_and_then_hands_it_to_the_next_release(site, tmp_path):
+async def test_an_update_waits_for_a_class_and_then_hands_it_to_the_next_release(
+    site_to_reconfigure, tmp_path
+):
+    site = site_to_reconfigure
     old, new = site.servers
     new.stop(signal.SIGINT)
     release_next(new, tmp_path)

@@ -4,7 +4,6 @@ everything goes on."""
 import json
 import os
 import select
-import shutil
 import socket
 import subprocess
 import sys
@@ -16,6 +15,7 @@ from urllib.request import Request, urlopen
 import pytest
 from kubernetes import client, config, watch
 
+from k8sarch.cli.programs import find_kubectl
 from k8sarch.sandbox.limits import API_BODY_BYTES_MAX, API_DEPTH_MAX
 from k8sarch.site.limits import IDLE_CONNECTIONS_MAX, OPEN_FILES, UNSENT_BYTES_MAX
 from k8sarch.site.open_files import allow_open_files
@@ -327,14 +327,16 @@ def test_a_web_page_cannot_change_the_cluster(cluster, headers, code):
     assert ask(address, f"{DEPLOYMENTS}/from-a-page")[0] == 404
 
 
-@pytest.mark.skipif(not shutil.which("kubectl"), reason="needs kubectl")
+@pytest.mark.needs("kubectl")
 def test_a_real_kubectl_changes_the_cluster(cluster, tmp_path):
     _, kubeconfig = cluster
     (tmp_path / "web.json").write_text(json.dumps(deployment("by-kubectl", 1)))
 
+    program = find_kubectl()
+
     def kubectl(*arguments):
         return subprocess.run(
-            ["kubectl", "--kubeconfig", str(kubeconfig), "--cache-dir", str(tmp_path / "cache"), *arguments],
+            [program, "--kubeconfig", str(kubeconfig), "--cache-dir", str(tmp_path / "cache"), *arguments],
             capture_output=True,
             text=True,
             timeout=PATIENCE,

@@ -73,7 +73,14 @@ class Command(BaseCommand):
                 "K8SARCH_DATA": data,
                 "K8SARCH_DEBUG": "1",  # no template is cached
             }
-            command = [sys.executable, str(settings.BASE_DIR / "manage.py"), "up", "--port", port]
+            command = [
+                sys.executable,
+                str(settings.BASE_DIR / "manage.py"),
+                "up",
+                "--no-warm-up",
+                "--port",
+                port,
+            ]
             process = subprocess.Popen(command, env={**os.environ, **variables})
             while True:
                 try:

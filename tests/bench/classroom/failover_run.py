@@ -20,11 +20,11 @@ from typing import Any
 
 from courses.rehearsal.htmx_sockets import HtmxSocket
 from courses.rehearsal.stage import Stage
+from k8sarch.cli.programs import find_postgresql
 from tests.bench.classroom.class_run import Row, load, percentile, under
 from tests.bench.classroom.learners import LESSON, LESSON_NUMBER, Failures, Instructor
 from tests.bench.classroom.processes_run import cores, used
 from tests.bench.classroom.witness import Witness
-from tests.support.services import postgresql_program
 from tests.support.shared_site import Balancer, SharedSite, SiteServer
 
 SERVERS, CLASS_SIZE = 3, 30
@@ -288,5 +288,5 @@ class FailoverRun:
         for log in self.site.folder.glob("*.log"):
             shutil.copy(log, folder)
         options = ["--exclude-table-data=sandbox_checkpointrecord", f"--file={folder / 'database.sql'}"]
-        subprocess.run([postgresql_program("pg_dump"), *options, self.site.postgresql.url], check=True)
+        subprocess.run([find_postgresql("pg_dump"), *options, self.site.postgresql.url], check=True)
         return folder

@@ -19,6 +19,8 @@ from django.conf import settings
 from django.template.loader import render_to_string
 from django.test import override_settings
 
+from k8sarch.cli.environment import has_module
+from k8sarch.cli.programs import CHROMIUM
 from tests.bench.sandbox.server import Figure
 
 ROOT = Path(__file__).resolve().parents[3]
@@ -77,19 +79,17 @@ MEASURE = """
 
 def page_figures() -> Iterator[Figure]:
     """Frames a second, the longest frame, main-thread time, what moves at once; nothing without a browser."""
-    try:
-        from playwright.sync_api import sync_playwright
-
-        from tests.support.browsers import start_chromium
-    except ImportError:
+    if not has_module("playwright") or not CHROMIUM.is_installed():
         return
+    from playwright.sync_api import sync_playwright
+
+    from tests.support.browsers import start_chromium
+
     server = ThreadingHTTPServer(("127.0.0.1", 0), partial(Quiet, directory=str(ROOT)))
     threading.Thread(target=server.serve_forever, daemon=True).start()
     try:
         with sync_playwright() as playwright:
             browser = start_chromium(playwright)
-            if browser is None:
-                return
             bare = measured(browser, server.server_port, "<!doctype html><title>bare</title><p>bare", None)
             full = measured(browser, server.server_port, stage_page(), story())
             calm = {is_paused: rested(browser, server.server_port, is_paused) for is_paused in (False, True)}

@@ -23,6 +23,8 @@ from pathlib import Path
 from statistics import median
 from typing import Any
 
+from k8sarch.cli.environment import has_module
+from k8sarch.cli.programs import CHROMIUM
 from k8sarch.sandbox.engine.connection import CLOSER, HIDDEN, MAP
 from tests.bench.sandbox.server import Figure
 
@@ -144,16 +146,14 @@ async def counted_at(port: int, level: str, act: dict | None) -> tuple[float, fl
 
 def click_figures() -> Iterator[Figure]:
     """p50 and p99 of a click, alone and among others, over those of a bare echo."""
-    try:
-        from playwright.sync_api import sync_playwright
-
-        from tests.support.browsers import start_chromium
-    except ImportError:
+    if not has_module("playwright") or not CHROMIUM.is_installed():
         return
+    from playwright.sync_api import sync_playwright
+
+    from tests.support.browsers import start_chromium
+
     with sync_playwright() as playwright, echo_server() as echo, site() as port:
         browser = start_chromium(playwright)
-        if browser is None:
-            return
         bare = echoed(browser, echo)
         alone = clicked(browser, port)
         with others(port):

@@ -90,7 +90,7 @@ STATEMENTS = (
     f"a request needs 60 ms of CPU time in api, and {ms(DB.serves)} in the database",  # 60: incident-cpu.yaml
     f"search needs {s(SLOW_START.starts)} to start",
     f"the probes of web ask every {WEB_PROBE['periodSeconds']} s",
-    "a server waits up to 2 hours for its classes, and its grace period is 7260 s",  # tests/system/test_deploy.py
+    "a server waits up to 2 hours for its classes, and its grace period is 7260 s",  # test_deploy.py
     # not simulated
     "Its lease in PostgreSQL lasts 5 s",
     "the class of the story lasts 90 minutes",

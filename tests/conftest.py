@@ -7,12 +7,11 @@ from pathlib import Path
 
 import pytest
 from django.conf import settings
-from django.db import connection
-from django.test import TransactionTestCase
 from django.utils import translation
 
 from k8sarch.sandbox.limits import GC_THRESHOLDS
 from tests.support.servers import Server
+from tests.support.teardown import database_teardown
 
 pytest_plugins = ["tests.support.plugin"]
 
@@ -76,22 +75,10 @@ def pytest_collection_finish() -> None:
     gc.set_threshold(*GC_THRESHOLDS)
 
 
-FILLED_BY_DJANGO = {"django_content_type", "auth_permission"}
-
-
-def empty_tables(_test_case: TransactionTestCase) -> None:
-    names = connection.introspection.django_table_names(only_existing=True)
-    tables = [name for name in names if name not in FILLED_BY_DJANGO]
-    # Django would use TRUNCATE on PostgreSQL, which makes new files for every table and index.
-    connection.ops.execute_sql_flush([f"DELETE FROM {connection.ops.quote_name(name)}" for name in tables])
-
-
 @pytest.fixture(scope="session")
 def django_db_setup(django_db_setup):
-    """Keep content types and permissions. Django fills them again after each test with transactions, which
-    takes 75 ms."""
-    with pytest.MonkeyPatch.context() as patched:
-        patched.setattr(TransactionTestCase, "_fixture_teardown", empty_tables)
+    """Replace Django's clean-up after each test with transactions."""
+    with database_teardown():
         yield
 
 

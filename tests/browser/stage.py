@@ -109,10 +109,12 @@ class Stage:
         )
 
     def stand_at(self, at: float) -> None:
-        """Run to that instant as fast as the server can, and stop there."""
+        """Run to that instant as fast as the server can, and stop there. Prefer this to pausing a running
+        clock, which overshoots on a busy machine."""
         self.send(do="pause")  # it may have stopped at a turning point by now
         self.send(do="run_until", what="instant", at=round(at * 1e6))
         self.wait_for_time(at)
+        self.root.locator("[data-act='play']").first.wait_for(state="attached")
 
     def arrive(self, or_until: str = "false") -> str:
         """Wait until the clock stops at the next turning point, and return its sentence. Returns "" as soon

@@ -19,10 +19,7 @@ def lost(page: Page, site: Server) -> Stage:
     """A cluster that noticed that worker-2 has no power, standing still."""
     stage = open_new(page, site)
     stage.inject("power_off", "worker-2")
-    cut = stage.now
-    stage.run_at(60)
-    stage.wait_for_time(cut + NOTICED)
-    stage.pause()
+    stage.stand_at(stage.now + NOTICED)
     return stage
 
 

@@ -9,6 +9,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.stage import Stage
 from tests.browser.test_sandbox import open_new
+from tests.support.patience import PATIENCE
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
@@ -20,12 +21,6 @@ class Depths(Stage):
     @property
     def depth(self) -> Locator:
         return self.root.locator("[data-part='depth']")
-
-    def send(self, action: dict) -> None:
-        """Say an action to the server, as a part of the page does."""
-        self.root.evaluate(
-            "(root, detail) => root.dispatchEvent(new CustomEvent('sandbox:send', {detail}))", action
-        )
 
     @property
     def focused(self) -> str:
@@ -53,6 +48,8 @@ def opened(site: Server, page: Page) -> Callable[..., Depths]:
 def test_a_partition_of_the_leader_shows_the_entry_that_never_had_a_majority(opened, take_pictures):
     stage = opened(seed=7)
     depth = stage.depth
+    start = 30 + PATIENCE  # the clock runs from 30 s while the page loads
+    stage.stand_at(start)
     leader = stage.thing("components/cp-1/etcd").or_(stage.thing("components/cp-2/etcd"))
     leader = leader.or_(stage.thing("components/cp-3/etcd")).filter(has_text="leader")
     machine = leader.get_attribute("data-see").split("/")[1]
@@ -60,14 +57,13 @@ def test_a_partition_of_the_leader_shows_the_entry_that_never_had_a_majority(ope
     expect(depth.locator(".log-row.here")).to_contain_text(f"etcd on {machine}")
     expect(depth.locator(".log-row .entry.held")).to_have_count(30)
 
-    stage.send({"do": "inject", "fault": "slow_link", "machine": machine})
-    stage.wait_for_time(stage.now + 1.5)
-    stage.send({"do": "pace", "speed": 0.1})
-    given = stage.now
-    stage.send({"do": "kubectl", "line": "create deployment fern --image=nginx"})
-    stage.wait_for_time(given + 0.55)
-    stage.send({"do": "inject", "fault": "isolate", "machine": machine})
-    stage.send({"do": "pace", "speed": 1})
+    # The cable must be pulled while the entry is on its way, so the clock moves only in exact steps.
+    stage.send(do="inject", fault="slow_link", machine=machine)
+    stage.stand_at(start + 1.5)
+    stage.send(do="kubectl", line="create deployment fern --image=nginx")
+    stage.stand_at(start + 2.05)
+    stage.send(do="inject", fault="isolate", machine=machine)
+    stage.stand_at(start + 5)
 
     here = depth.locator(".log-row.here")
     expect(here).to_contain_text("cable unplugged")
@@ -83,11 +79,11 @@ def test_a_partition_of_the_leader_shows_the_entry_that_never_had_a_majority(ope
     for words in ("you pull its cable", "leads term 2", "create fern", "heard no majority, steps down"):
         expect(sequence).to_contain_text(words)
 
-    stage.send({"do": "heal", "fault": "isolate", "machine": machine})
+    stage.send(do="heal", fault="isolate", machine=machine)
+    stage.stand_at(start + 6.3)
     expect(here).to_contain_text("on their way from")
-    stage.send({"do": "pause"})
     take_pictures(stage.page, "depth-etcd")
-    stage.send({"do": "play"})
+    stage.stand_at(start + 8)
     expect(here).to_contain_text("Dropped at")
     fern.click()
     expect(stage.because.first).to_contain_text("drops entr")
@@ -99,7 +95,7 @@ def test_the_keyboard_walks_from_the_map_to_the_bytes_and_back(opened, take_pict
     stage.look("components/cp-2/etcd")
     expect(depth.locator(".logs")).to_be_visible()
     assert page.evaluate("document.activeElement.dataset.part") == "depth"
-    stage.send({"do": "pause"})  # else an entry may leave the log while it has the focus
+    stage.send(do="pause")  # else an entry may leave the log while it has the focus
     page.locator("[data-act='play']").first.wait_for(state="attached")
     page.keyboard.press("ArrowDown")
     assert "etcd on" in stage.focused
@@ -196,7 +192,7 @@ def test_a_depth_goes_back_in_time_with_the_cluster_and_shows_the_messages_of_th
     stage.wait_for_time(36)
     newest = int(depth.locator(".index").last.inner_text())
 
-    stage.send({"do": "go", "at": 32_000_000})
+    stage.send(do="go", at=32_000_000)
     expect(depth.locator(".nowwords")).to_have_text("now, 32.00 s")
     then = int(depth.locator(".index").last.inner_text())
     assert then < newest
@@ -204,8 +200,8 @@ def test_a_depth_goes_back_in_time_with_the_cluster_and_shows_the_messages_of_th
 
     depth.locator(".sequence .when").first.click()
     expect(depth.locator(".nowwords")).not_to_have_text("now, 32.00 s")
-    stage.send({"do": "live"})
-    stage.until("at => Number(document.querySelector('[data-clock]').dataset.at) >= at", 36e6)
+    stage.send(do="live")
+    stage.wait_for_time(36)
     expect(depth.locator(".index").last).not_to_have_text(str(then))
 
 
@@ -225,7 +221,7 @@ def test_two_viewers_look_into_different_things_at_once(opened):
     expect(stage.depth.locator(".logs")).to_be_visible()
     expect(other.depth.locator(".facets.cable")).to_be_visible()
     expect(other.depth).to_contain_text("Open connections")
-    stage.send({"do": "inject", "fault": "isolate", "machine": "worker-2"})
+    stage.send(do="inject", fault="isolate", machine="worker-2")
     expect(other.depth.locator(".believes .differs").first).to_be_visible()
     expect(stage.depth.locator(".logs")).to_be_visible()
 
@@ -235,9 +231,9 @@ def test_what_does_not_run_says_why_and_comes_back(opened):
     stage.look("components/cp-1/api-server")
     expect(stage.depth.locator(".pipeline")).to_be_visible()
 
-    stage.send({"do": "inject", "fault": "power_off", "machine": "cp-1"})
+    stage.send(do="inject", fault="power_off", machine="cp-1")
     expect(stage.depth.locator(".absent")).to_contain_text("no power")
-    stage.send({"do": "heal", "fault": "power_off", "machine": "cp-1"})
+    stage.send(do="heal", fault="power_off", machine="cp-1")
     expect(stage.depth.locator(".pipeline")).to_be_visible()
 
 

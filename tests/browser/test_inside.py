@@ -112,10 +112,9 @@ def test_the_ribbon_tells_waits_and_unfolds_to_the_turns_of_the_wheels(site, pag
         "Then, with no news, worker-2 becomes Unknown."
     )
     stage.inject("power_off", "worker-2")
-    stage.run_at(60)
+    stage.stand_at(stage.now + 90)
     eviction = timers.locator(".tied", has_text="Then taint eviction deletes").first
     expect(eviction).to_be_visible()
-    stage.pause()
     stage.press("unfold-timers")
     wheels = timers.locator(".wheels [data-timer]")
     expect(wheels.first).to_be_visible()

@@ -56,13 +56,11 @@ class Dock:
 def lost(site, page) -> tuple[Stage, Dock, float]:
     """A cluster that lost worker-2 some two minutes ago; it stands still."""
     stage = open_new(page, site)
+    cut_at = stage.pause()
     stage.inject("power_off", "worker-2")
     expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
-    cut_at = stage.now
-    stage.run_at(60)
-    stage.wait_for_time(cut_at + 100)
+    stage.stand_at(cut_at + 100)
     expect(stage.belief("worker-2")).to_contain_text("Unknown")
-    stage.pause()
     page.keyboard.press("Escape")
     return stage, Dock(stage), cut_at
 
@@ -103,7 +101,7 @@ def test_keys_on_the_dock_walk_through_time(lost):
     stage.until("() => document.querySelector('[data-clock]').dataset.at === '0'")
     expect(stage.root.locator("[data-see^='pods/']")).to_have_count(0)
     stage.page.keyboard.press("End")
-    stage.until("end => Number(document.querySelector('[data-clock]').dataset.at) >= end", end * 1e6)
+    stage.wait_for_time(end)
     expect(dock.live).not_to_have_attribute("data-live", "past")
 
 
@@ -115,9 +113,11 @@ def test_causes_and_events_are_stepped_to_both_ways(lost):
     expect(stage.belief("worker-2")).to_contain_text("Unknown")
     unknown_at = stage.now
     stage.page.keyboard.press("Alt+ArrowLeft")
-    stage.until("at => Number(document.querySelector('[data-clock]').dataset.at) < at", unknown_at * 1e6)
+    stage.until(
+        "at => Number(document.querySelector('[data-clock]').dataset.at) < at", round(unknown_at * 1e6)
+    )
     stage.page.keyboard.press("Alt+ArrowRight")
-    stage.until("at => Number(document.querySelector('[data-clock]').dataset.at) >= at", unknown_at * 1e6)
+    stage.wait_for_time(unknown_at)
 
     stage.thing("machines/worker-2").locator(".frame").click(position={"x": 20, "y": 10})
     expect(stage.because.last).to_contain_text("You cut the power of worker-2")
@@ -169,9 +169,8 @@ def test_who_watches_sees_the_moment_and_cannot_move_it(site, new_page):
     instructor.get_by_role("link", name="Ada").click()
     instructor.get_by_role("link", name="Watch the cluster").click()
     watcher = Stage(instructor).wait_until_live()
-    driver.run_at(60)
-    driver.wait_for_time(60)
-    dock, end = Dock(driver), driver.pause()  # a running axis would move under the pointer
+    driver.stand_at(driver.now + 60)  # a running axis would move under the pointer
+    dock, end = Dock(driver), driver.now
     at = end - 20
     dock.drag(end, at + 5, at)
     dock.expect_past(at)
@@ -192,9 +191,8 @@ SEND = """detail => document.querySelector('[data-stage]').dispatchEvent(
 def test_on_a_phone_the_past_is_under_a_finger(site, new_page: Callable[..., Page], take_pictures):
     page = new_page(viewport=PHONE, has_touch=True)
     stage = open_new(page, site)
-    stage.press("speed:60")
-    stage.wait_for_time(60)
-    dock, end = Dock(stage), stage.pause()
+    stage.stand_at(stage.now + 60)
+    dock, end = Dock(stage), stage.now
     dock.drag(end, end - 15, end - 20)
     dock.expect_past(end - 20)
     assert dock.timeline.bounding_box()["y"] + dock.timeline.bounding_box()["height"] <= PHONE["height"] + 1

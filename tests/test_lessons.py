@@ -34,7 +34,7 @@ SEED = "a" * 32
 
 @pytest.fixture(scope="module", params=LESSONS, ids=IDS)
 def lesson(request):
-    """Each lesson in turn. The scope makes pytest run all tests of one lesson together."""
+    """Return each lesson in turn. Module scope makes pytest group the tests by lesson."""
     return request.param
 
 

@@ -108,7 +108,7 @@ def make(folder: Path) -> None:
     try:
         is_complete = make_with_pip(folder)
     finally:
-        if not is_complete:  # also after Ctrl-C, because the next start would take it for a complete one
+        if not is_complete:  # also after Ctrl-C, so that the next start does not use a partial environment
             shutil.rmtree(folder, ignore_errors=True)
     if not is_complete:
         advice = f"type: {debian.install_command([VENV_PACKAGE])}" if debian.has_apt() else "install them"

@@ -1,4 +1,4 @@
-"""`manage.py bench` measures this installation and prints each figure as a ratio to a yardstick of the same
+"""`manage.py bench` measures this installation and prints each figure as a ratio to a baseline from the same
 run. `manage.py bench class` puts it under load with whole classes, and `manage.py bench failover` lets
 the servers of these classes fail.
 """

@@ -359,7 +359,7 @@ def follow(reader: Reader, lesson: Written) -> None:
     each turning point until the parts are done that should be."""
     answer = lesson.task.answer
     written = " ".join(part.how for part in lesson.task.parts)
-    # The same answer without a browser tells how many parts must be done after each line.
+    # Play the answer without a browser too, to learn how many parts each line completes.
     trial = Trial(catalogue.current().clusters[lesson.cluster], questions_of(lesson), (), lesson.files)
     for place, command in enumerate(answer):
         trial.play([command])

@@ -54,7 +54,7 @@ def judge(page: Page) -> None:
 
 
 def judge_on_phone(page: Page) -> None:
-    """The second half of `judge`, for a page that test_axe.py checks at 1440x900."""
+    """Check the page at phone size. Use this alone if test_axe.py checks the page at 1440x900."""
     page.emulate_media(color_scheme="dark")
     page.set_viewport_size(PHONE)
     found = [f"phone: {trouble}" for trouble in troubles(page)]

@@ -56,8 +56,8 @@ def shared_site(tmp_path_factory) -> Iterator[SharedSite]:
 
 @pytest.fixture
 def site_to_reconfigure(shared_site) -> Iterator[SharedSite]:
-    """The site for a test that changes the settings of a server, and then starts the servers itself. That
-    server is stopped afterwards."""
+    """The site, without starting its servers. A server whose settings the test has changed is stopped
+    afterwards."""
     for service in (shared_site.postgresql, shared_site.valkey):
         if not service.is_running:
             service.start()

@@ -18,9 +18,9 @@ from collections.abc import Iterable
 
 from channels.layers import BaseChannelLayer, get_channel_layer
 
-from k8sarch.homes import broadcast
-from k8sarch.homes.models import CLASS
-from k8sarch.homes.process import process
+from k8sarch.sharding import broadcast
+from k8sarch.sharding.models import CLASS
+from k8sarch.sharding.process import process
 
 lock = threading.Lock()
 latest = 0  # number of the last notice about any class
@@ -84,7 +84,7 @@ def refresh_members(classroom_id: int, *membership_ids: int) -> None:
 def _refresh(classroom_id: int, learner_groups: list[str] | None) -> None:
     """`learner_groups` is None if nothing has changed that learners see."""
     _refresh_here(classroom_id, learner_groups)
-    if f"{CLASS}{classroom_id}" not in process.look.homes:
+    if f"{CLASS}{classroom_id}" not in process.ownership.shards:
         broadcast.send("notice", classroom_id, learner_groups)
 
 

@@ -20,15 +20,15 @@ from channels.security.websocket import AllowedHostsOriginValidator, WebsocketDe
 import courses.routing  # noqa: E402
 import k8sarch.sandbox.routing  # noqa: E402
 from k8sarch.gateway.sandbox_clients import serve_client  # noqa: E402
-from k8sarch.homes.door import Door  # noqa: E402
-from k8sarch.homes.process import process  # noqa: E402
 from k8sarch.sandbox.web.heartbeat import with_early_heartbeat, with_heartbeat  # noqa: E402
 from k8sarch.sandbox.web.open_sockets import track_sockets  # noqa: E402
-from k8sarch.site.front import Pages, StaticFiles  # noqa: E402
+from k8sarch.sharding.process import process  # noqa: E402
+from k8sarch.sharding.router import Router  # noqa: E402
+from k8sarch.site.fair_queue import limit_connecting_sockets  # noqa: E402
+from k8sarch.site.handlers import Pages, StaticFiles  # noqa: E402
 from k8sarch.site.limits import WEB_BODY_BYTES_MAX  # noqa: E402
 from k8sarch.site.monitoring import with_monitoring  # noqa: E402
 from k8sarch.site.socket_language import with_language  # noqa: E402
-from k8sarch.site.turns import connect_in_turns  # noqa: E402
 
 NOBODY_HERE = 4404
 CLIENTS = "/clusters/"  # the Kubernetes API of the sandboxes
@@ -91,7 +91,7 @@ websocket_routes = [
 websocket_application = AllowedHostsOriginValidator(
     only_known_paths(
         websocket_routes,
-        connect_in_turns(AuthMiddlewareStack(track_sockets(URLRouter(websocket_routes)))),
+        limit_connecting_sockets(AuthMiddlewareStack(track_sockets(URLRouter(websocket_routes)))),
     )
 )
 
@@ -108,8 +108,8 @@ async def serve_here(scope, receive, send) -> None:
     await (serve_client if scope.get("path", "").startswith(CLIENTS) else site)(scope, receive, send)
 
 
-# Only a server has an address. Tests and other commands that use PostgreSQL need no door.
-door = Door(serve_here, static_files.has) if settings.HAS_HOMES and settings.PROCESS_ADDRESS else None
+# Only a server has an address. Tests and other commands that use PostgreSQL need no router.
+router = Router(serve_here, static_files.has) if settings.IS_SHARDED and settings.PROCESS_ADDRESS else None
 application = with_monitoring(
-    with_early_heartbeat(door or serve_here, deferred={CLASS_LINE}), is_ready=lambda: not process.is_leaving
+    with_early_heartbeat(router or serve_here, deferred={CLASS_LINE}), is_ready=lambda: not process.is_leaving
 )

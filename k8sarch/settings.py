@@ -27,10 +27,10 @@ from typing import Any
 
 from csp.constants import NONE, SELF
 
-from k8sarch.site import variables
+from k8sarch.site import env
 
 BASE_DIR = Path(__file__).resolve().parent.parent
-DATA_DIR = variables.folder("K8SARCH_DATA", BASE_DIR / "var")
+DATA_DIR = env.folder("K8SARCH_DATA", BASE_DIR / "var")
 
 
 def kept_secret(path: Path) -> str:
@@ -51,39 +51,39 @@ def kept_secret(path: Path) -> str:
             pass
         finally:
             os.unlink(aside)
-    variables.check_access(path, os.R_OK)
+    env.check_access(path, os.R_OK)
     return path.read_text()
 
 
 # `up` writes its address here, for commands that visit the running site.
 ADDRESS_FILE = DATA_DIR / "address.txt"
 
-# With PostgreSQL, any number of processes serve the site. Each owns some homes (k8sarch/homes/).
-POSTGRESQL = variables.database("DATABASE_URL")
-HAS_HOMES = POSTGRESQL is not None
-PROCESS_NAME = variables.text("K8SARCH_NAME", socket.gethostname())[:253]
+# With PostgreSQL, any number of processes serve the site. Each owns some homes (k8sarch/sharding/).
+POSTGRESQL = env.database("DATABASE_URL")
+IS_SHARDED = POSTGRESQL is not None
+PROCESS_NAME = env.text("K8SARCH_NAME", socket.gethostname())[:253]
 
-SECRET_KEY = variables.secret("K8SARCH_SECRET_KEY") if HAS_HOMES else kept_secret(DATA_DIR / "secret-key")
-METRICS_TOKEN = variables.text("K8SARCH_METRICS_TOKEN")
-DEBUG = variables.is_on("K8SARCH_DEBUG")
-if variables.text("K8SARCH_LESSONS"):
-    LESSON_CONTENT = variables.text("K8SARCH_LESSONS")  # see courses/catalogue
+SECRET_KEY = env.secret("K8SARCH_SECRET_KEY") if IS_SHARDED else kept_secret(DATA_DIR / "secret-key")
+METRICS_TOKEN = env.text("K8SARCH_METRICS_TOKEN")
+DEBUG = env.is_on("K8SARCH_DEBUG")
+if env.text("K8SARCH_LESSONS"):
+    LESSON_CONTENT = env.text("K8SARCH_LESSONS")  # see courses/catalogue
 # The file of the lesson that its author edits (courses/preview.py); "" on an ordinary site.
-PREVIEWED_LESSON = variables.text("K8SARCH_PREVIEW")
+PREVIEWED_LESSON = env.text("K8SARCH_PREVIEW")
 # A file for measurements: each second the server writes what its event loop spends its time on.
-METER_FILE = variables.text("K8SARCH_METER")
+METER_FILE = env.text("K8SARCH_METER")
 
 # `up --classroom` sets the names that it prints, besides the loopback names. This list applies to pages,
 # forms (Django compares a form's origin with the host) and WebSocket origins (asgi.py).
-CLASSROOM_HOSTS = variables.hosts("K8SARCH_HOSTS")
+CLASSROOM_HOSTS = env.hosts("K8SARCH_HOSTS")
 ALLOWED_HOSTS = ["127.0.0.1", "localhost", *CLASSROOM_HOSTS]
 
 # All users come by https, through a proxy in front of this server (HOSTING.md).
-IS_TLS = variables.is_on("K8SARCH_TLS")
+IS_TLS = env.is_on("K8SARCH_TLS")
 # The networks of the proxies whose X-Forwarded-For and X-Forwarded-Proto are trusted.
-TRUSTED_PROXIES = variables.networks("K8SARCH_PROXIES")
+TRUSTED_PROXIES = env.networks("K8SARCH_PROXIES")
 if IS_TLS and not TRUSTED_PROXIES:  # every https request would be redirected to https forever
-    variables.refuse("K8SARCH_PROXIES", "", "the address of the proxy that speaks https: K8SARCH_TLS is on")
+    env.refuse("K8SARCH_PROXIES", "", "the address of the proxy that speaks https: K8SARCH_TLS is on")
 # The public address behind that proxy; "" without one.
 PUBLIC_ADDRESS = f"https://{CLASSROOM_HOSTS[0]}" if IS_TLS and CLASSROOM_HOSTS else ""
 
@@ -97,7 +97,7 @@ INSTALLED_APPS = [
     "axes",
     "csp",
     "django_htmx",
-    "k8sarch.homes",
+    "k8sarch.sharding",
     "k8sarch.sandbox",
     "k8sarch.gateway",
     "courses",
@@ -134,7 +134,7 @@ TEMPLATES = [
                 "django.contrib.auth.context_processors.auth",
                 "django.contrib.messages.context_processors.messages",
                 "courses.classroom.line.state.class_line",
-                "k8sarch.homes.context_processors.served_by",
+                "k8sarch.sharding.context_processors.served_by",
             ],
         },
     },
@@ -179,9 +179,9 @@ CACHES: dict[str, Any] = {
 CHANNEL_LAYERS: dict[str, Any] = {"default": {"BACKEND": "channels.layers.InMemoryChannelLayer"}}
 
 if POSTGRESQL is not None:
-    PROCESS_ADDRESS = variables.address("K8SARCH_ADDRESS")
-    LEAVES_WITHIN = variables.number("K8SARCH_LEAVES_WITHIN", 60)
-    CHANNELS_URL = variables.text("K8SARCH_CHANNELS")
+    PROCESS_ADDRESS = env.address("K8SARCH_ADDRESS")
+    LEAVES_WITHIN = env.number("K8SARCH_LEAVES_WITHIN", 60)
+    CHANNELS_URL = env.text("K8SARCH_CHANNELS")
     DATABASES["default"] = {
         **POSTGRESQL,
         "ENGINE": "k8sarch.database.postgresql",
@@ -199,7 +199,7 @@ if POSTGRESQL is not None:
     if CHANNELS_URL:
         REDIS_WAITS = {"socket_connect_timeout": 1, "socket_timeout": 1}
         CACHES["default"] = {
-            "BACKEND": "k8sarch.homes.cache.CountsCache",
+            "BACKEND": "k8sarch.sharding.cache.CountsCache",
             "LOCATION": CHANNELS_URL,
             "OPTIONS": REDIS_WAITS,
         }
@@ -228,8 +228,8 @@ SANDBOX_RIGHT_IN_COPY = "courses.classroom.help.copies.right_in_copy"
 SANDBOX_IS_MEMBER = "courses.people.accounts.is_member"
 # The page that a sandbox belongs to, if any. Its owner's commands go to the WebSocket of that page.
 SANDBOX_PAGE = "courses.learning.reports.lesson_url_of"
-# The home of a request, and who sends it.
-HOMES_IDENTIFY = "courses.homes.identify"
+# The shard of a request, and who sends it.
+SHARD_RESOLVER = "courses.shards.identify"
 
 # User name and address together, because a class behind one router must not lock out its instructor.
 AXES_LOCKOUT_PARAMETERS = [["username", "ip_address"]]
@@ -263,20 +263,20 @@ if not IS_TLS:  # these checks ask for HTTPS, which a classroom without certific
 
 # People who forget their password get a link. Without a mail server it is printed in the terminal of the
 # server.
-EMAIL_HOST = variables.text("K8SARCH_MAIL_HOST")
+EMAIL_HOST = env.text("K8SARCH_MAIL_HOST")
 EMAIL_BACKEND = f"django.core.mail.backends.{'smtp' if EMAIL_HOST else 'console'}.EmailBackend"
-EMAIL_PORT = variables.number("K8SARCH_MAIL_PORT", 587)
-EMAIL_HOST_USER = variables.text("K8SARCH_MAIL_USER")
-EMAIL_HOST_PASSWORD = variables.text("K8SARCH_MAIL_PASSWORD")
+EMAIL_PORT = env.number("K8SARCH_MAIL_PORT", 587)
+EMAIL_HOST_USER = env.text("K8SARCH_MAIL_USER")
+EMAIL_HOST_PASSWORD = env.text("K8SARCH_MAIL_PASSWORD")
 EMAIL_USE_SSL = EMAIL_PORT == 465
-EMAIL_USE_TLS = not EMAIL_USE_SSL and not variables.is_on("K8SARCH_MAIL_PLAIN")
+EMAIL_USE_TLS = not EMAIL_USE_SSL and not env.is_on("K8SARCH_MAIL_PLAIN")
 EMAIL_TIMEOUT = 10
-DEFAULT_FROM_EMAIL = variables.text("K8SARCH_MAIL_FROM", "k8sarch@localhost")
+DEFAULT_FROM_EMAIL = env.text("K8SARCH_MAIL_FROM", "k8sarch@localhost")
 
 # For how many days data are kept (courses/people/retention.py); 0 means forever. `manage.py remove_old`
 # applies this.
 KEPT_DAYS = {
-    name: variables.number(f"K8SARCH_KEEP_{name.upper()}", days)
+    name: env.number(f"K8SARCH_KEEP_{name.upper()}", days)
     for name, days in (
         ("sandboxes", 90),  # a cluster that was not used for a term
         ("moments", 400),  # links in lecture notes should last for more than a year
@@ -312,7 +312,7 @@ DATA_UPLOAD_MAX_MEMORY_SIZE = 64 * 1024
 LANGUAGE_CODE = "en"
 LANGUAGES = [("en", "English")]
 LOCALE_PATHS = [BASE_DIR / "locale"]
-TIME_ZONE = variables.zone("K8SARCH_TIME_ZONE")  # for the due dates of assignments; pages name it
+TIME_ZONE = env.zone("K8SARCH_TIME_ZONE")  # for the due dates of assignments; pages name it
 
 STATIC_URL = "/static/"
 STATIC_ROOT = DATA_DIR / "static"
@@ -331,7 +331,7 @@ WHITENOISE_MAX_AGE = 0
 WHITENOISE_USE_FINDERS = DEBUG
 WHITENOISE_AUTOREFRESH = DEBUG
 
-LOG_FORMAT = variables.one_of("K8SARCH_LOGS", "text", "json")
+LOG_FORMAT = env.one_of("K8SARCH_LOGS", "text", "json")
 LOGGING = {
     "version": 1,
     "disable_existing_loggers": False,
@@ -357,8 +357,8 @@ LOGGING = {
         # loop of such requests could fill the disk.
         "django.security": {"handlers": ["nowhere"], "propagate": False},
         "django.request": {"level": "ERROR"},
-        "k8sarch.homes": {"level": "INFO"},
+        "k8sarch.sharding": {"level": "INFO"},
     },
 }
 
-variables.warn_of_others()
+env.warn_of_others()

@@ -38,7 +38,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
 
 def pytest_ignore_collect(collection_path: Path) -> bool | None:
     """Some tests make sense only with `manage.py test --postgresql`."""
-    return True if collection_path.name == "postgresql" and not settings.HAS_HOMES else None
+    return True if collection_path.name == "postgresql" and not settings.IS_SHARDED else None
 
 
 @pytest.hookimpl(wrapper=True)  # around the hooks that select by marker and reorder

@@ -9,7 +9,7 @@ import pytest
 from tests.support.servers import ROOT
 
 # where names begin
-FOLDERS = ("", "k8sarch/", "k8sarch/sandbox/", "k8sarch/cluster/", "k8sarch/homes/", "static/js/sandbox/")
+FOLDERS = ("", "k8sarch/", "k8sarch/sandbox/", "k8sarch/cluster/", "k8sarch/sharding/", "static/js/sandbox/")
 MADE = {"var/"}  # by the first start
 PATH = re.compile(r"(?:[\w.-]+/)*(?:[\w-]+\.(?:py|js|md|toml|txt|in|story|yaml)|[\w.-]+/)")
 NAME = re.compile(r"[A-Za-z_]\w*(?:\.\w+)*")  # also of a package: k8sarch.cluster

@@ -24,7 +24,7 @@ def warming_up() -> Iterator[None]:
         for part in ("opening", "explanation", "lesson_end"):
             render_part(lesson, part)
             yield
-    for spec in () if settings.HAS_HOMES else found.clusters.values():
+    for spec in () if settings.IS_SHARDED else found.clusters.values():
         yield from sandboxes.warming_up(dict(spec))
 
 

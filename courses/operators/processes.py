@@ -11,9 +11,9 @@ from django.db.models.functions import Now, RowNumber
 from courses.limits import CLASSES_DRAWN_MAX, PROCESSES_DRAWN_MAX
 from courses.models import Classroom, Membership
 from k8sarch.cluster import release
-from k8sarch.homes.limits import HEARTBEAT_PERIOD, LEASE
-from k8sarch.homes.models import CLASS, PERSON, Home, Process, SandboxLock
 from k8sarch.sandbox import api as sandboxes
+from k8sarch.sharding.limits import HEARTBEAT_PERIOD, LEASE
+from k8sarch.sharding.models import CLASS, PERSON, Process, SandboxLock, Shard
 
 LATE = LEASE - 2 * HEARTBEAT_PERIOD  # seconds left of a lease; a busy process may miss one heartbeat
 
@@ -40,22 +40,22 @@ class Machine:
     lease_left: float | None = None
     cpu: float | None = None
     sockets: int | None = None
-    piped: int | None = None
+    proxied: int | None = None
 
 
 def registered() -> list[Machine]:
     """The processes that have a lease, by name. The number of queries is fixed."""
     rows = list(Process.objects.annotate(now=Now()).order_by("name", "address")[:PROCESSES_DRAWN_MAX])
-    homes = Home.objects.filter(process__in=rows)
+    shards = Shard.objects.filter(process__in=rows)
     of_class, of_person = Q(key__startswith=CLASS), Q(key__startswith=PERSON)
-    class_counts = dict(homes.filter(of_class).values_list("process").annotate(Count("key")))
-    people = dict(homes.filter(of_person).values_list("process").annotate(Count("key")))
+    class_counts = dict(shards.filter(of_class).values_list("process").annotate(Count("key")))
+    people = dict(shards.filter(of_person).values_list("process").annotate(Count("key")))
     clusters = dict(SandboxLock.objects.values_list("process").annotate(Count("sandbox")))
     # A full machine shows its latest classes, so that one that has just moved there can be seen.
     place = Window(RowNumber(), partition_by="process", order_by=("-claimed", "key"))
-    latest = homes.filter(of_class).annotate(place=place).filter(place__lte=CLASSES_DRAWN_MAX)
+    latest = shards.filter(of_class).annotate(place=place).filter(place__lte=CLASSES_DRAWN_MAX)
     owners: dict[int, UUID] = {
-        int(home.key.removeprefix(CLASS)): home.process_id for home in latest.order_by("claimed", "key")
+        int(shard.key.removeprefix(CLASS)): shard.process_id for shard in latest.order_by("claimed", "key")
     }
     classes = described(list(owners))
     machines = []
@@ -76,14 +76,14 @@ def registered() -> list[Machine]:
                 lease_left=left,
                 cpu=row.cpu,
                 sockets=row.sockets,
-                piped=row.piped,
+                proxied=row.proxied,
             )
         )
     return machines
 
 
 def only_process(address: str) -> Machine:
-    """The one process of a site with SQLite. It has no homes, so it shows whose clusters it has in memory."""
+    """The one process of a site with SQLite. It has no shards, so it shows whose clusters it has in memory."""
     owners = sandboxes.owners_in_memory()
     memberships = list(Membership.objects.filter(learner__in=owners).values_list("learner", "classroom"))
     class_ids = sorted({class_id for _learner, class_id in memberships})
@@ -100,7 +100,7 @@ def only_process(address: str) -> Machine:
 
 
 def described(class_ids: list[int]) -> list[dict[str, Any]]:
-    """These classes in this order, without the deleted ones: a home outlasts its class for a while."""
+    """These classes in this order, without the deleted ones: a shard outlasts its class for a while."""
     rows = (
         Classroom.objects.filter(pk__in=class_ids).values("id", "name").annotate(members=Count("memberships"))
     )

@@ -14,9 +14,9 @@ from django.views.decorators.http import require_safe
 
 from courses.limits import PROCESSES_DRAWN_MAX
 from courses.operators import processes
-from k8sarch.homes.limits import LEASE
-from k8sarch.homes.models import Process
-from k8sarch.homes.process import process
+from k8sarch.sharding.limits import LEASE
+from k8sarch.sharding.models import Process
+from k8sarch.sharding.process import process
 
 
 @never_cache
@@ -24,14 +24,14 @@ from k8sarch.homes.process import process
 @login_required
 def page(request: HttpRequest) -> HttpResponse:
     first = {**state_or_403(request), "served_by": str(process.id or "")}
-    return render(request, "courses/operators.html", {"first": first, "has_homes": settings.HAS_HOMES})
+    return render(request, "courses/operators.html", {"first": first, "is_sharded": settings.IS_SHARDED})
 
 
 @never_cache
 @require_safe
 @login_required
 def state(request: HttpRequest) -> HttpResponse:
-    """Any process answers this (courses/homes.py), so the page goes on while another one is dead."""
+    """Any process answers this (courses/shards.py), so the page goes on while another one is dead."""
     return JsonResponse(state_or_403(request))
 
 

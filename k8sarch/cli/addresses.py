@@ -2,7 +2,7 @@
 
 import socket
 
-from k8sarch.site.variables import HOST_NAME
+from k8sarch.site.env import HOST_NAME
 
 # Reserved for documentation (RFC 5737). Choosing a route to it sends no packet.
 SOMEWHERE_ELSE = ("192.0.2.1", 9)

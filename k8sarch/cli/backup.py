@@ -27,9 +27,9 @@ KEPT = (DATABASE, SECRET, DEMO)
 
 def sqlite_folder() -> Path:
     """Return the data folder. Exits if the data is in PostgreSQL instead."""
-    from k8sarch.settings import DATA_DIR, HAS_HOMES
+    from k8sarch.settings import DATA_DIR, IS_SHARDED
 
-    if HAS_HOMES:
+    if IS_SHARDED:
         sys.exit("The data is in PostgreSQL (DATABASE_URL). Use pg_dump and pg_restore; see HOSTING.md.")
     return DATA_DIR
 

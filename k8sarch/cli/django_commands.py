@@ -27,7 +27,7 @@ def run(arguments: list[str]) -> int:
             raise
         from django.conf import settings
 
-        if settings.HAS_HOMES:
+        if settings.IS_SHARDED:
             sys.exit(f"PostgreSQL (DATABASE_URL) cannot be used: {str(error).splitlines()[0]}")
         sys.exit(
             f"The database in {settings.DATA_DIR} cannot be used: {error}. Check that this is the right data "

@@ -7,7 +7,7 @@ import os
 import sqlite3
 from pathlib import Path
 
-from k8sarch.site import variables
+from k8sarch.site import env
 
 FILE = "running.sqlite3"
 
@@ -16,7 +16,7 @@ def hold(data: Path) -> sqlite3.Connection | None:
     """Take the lock; it is held as long as the returned connection exists. Returns None if another process
     has it."""
     connection = sqlite3.connect(data / FILE, timeout=0, isolation_level=None, check_same_thread=False)
-    variables.check_access(data / FILE, os.W_OK)  # otherwise a missing right would look like a taken lock
+    env.check_access(data / FILE, os.W_OK)  # otherwise a missing right would look like a taken lock
     try:
         connection.execute("BEGIN EXCLUSIVE")
     except sqlite3.OperationalError:

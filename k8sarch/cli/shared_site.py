@@ -15,11 +15,11 @@ from django.db import DatabaseError, NotSupportedError, connection
 from django.db.migrations.executor import MigrationExecutor
 
 from k8sarch.cluster import release
-from k8sarch.homes import broadcast
-from k8sarch.homes.door import Door
-from k8sarch.homes.limits import CONNECT_SECONDS_MAX
-from k8sarch.homes.process import process
-from k8sarch.site import variables
+from k8sarch.sharding import broadcast
+from k8sarch.sharding.limits import CONNECT_SECONDS_MAX
+from k8sarch.sharding.process import process
+from k8sarch.sharding.router import Router
+from k8sarch.site import env
 
 log = logging.getLogger(__name__)
 OLDEST_POSTGRESQL = 15
@@ -30,18 +30,16 @@ def check_services() -> None:
     """Exit with one sentence unless PostgreSQL and Redis can be used. A later release may have migrated the
     database: during an update, both run."""
     if not settings.CHANNELS_URL:
-        variables.refuse(
-            "K8SARCH_CHANNELS", "", "the address of Redis or Valkey, such as redis://valkey:6379"
-        )
+        env.refuse("K8SARCH_CHANNELS", "", "the address of Redis or Valkey, such as redis://valkey:6379")
     if not settings.PROCESS_ADDRESS:
-        variables.refuse("K8SARCH_ADDRESS", "", variables.ADDRESS_WANTED)
+        env.refuse("K8SARCH_ADDRESS", "", env.ADDRESS_WANTED)
     try:
         connection.ensure_connection()
         if connection.get_database_version() < (OLDEST_POSTGRESQL,):
             raise NotSupportedError(f"it is older than version {OLDEST_POSTGRESQL}")
         executor = MigrationExecutor(connection)
     except DatabaseError as error:
-        sys.exit(f"PostgreSQL (DATABASE_URL) cannot be used: {first_line(error)}. {variables.NOTHING}")
+        sys.exit(f"PostgreSQL (DATABASE_URL) cannot be used: {first_line(error)}. {env.NOTHING}")
     if executor.migration_plan(executor.loader.graph.leaf_nodes()):
         sys.exit("The database (DATABASE_URL) needs migrations; type: python3 manage.py migrate")
     waits = {"socket_connect_timeout": CONNECT_SECONDS_MAX, "socket_timeout": CONNECT_SECONDS_MAX}
@@ -49,23 +47,21 @@ def check_services() -> None:
         with redis.Redis.from_url(settings.CHANNELS_URL, **waits) as client:
             client.ping()
     except (redis.RedisError, ValueError) as error:
-        sys.exit(
-            f"Redis or Valkey (K8SARCH_CHANNELS) cannot be used: {first_line(error)}. {variables.NOTHING}"
-        )
+        sys.exit(f"Redis or Valkey (K8SARCH_CHANNELS) cannot be used: {first_line(error)}. {env.NOTHING}")
 
 
 def first_line(error: Exception) -> str:
     return str(error).partition("\n")[0].rstrip(".")
 
 
-def join(door: Door, loop: asyncio.AbstractEventLoop, stop: Callable[[], None]) -> None:
-    """Take a lease and begin to serve homes. SIGTERM makes the process leave; a second one, or Ctrl-C, makes
-    it hand over its homes at once. `stop` then ends the web server."""
+def join(router: Router, loop: asyncio.AbstractEventLoop, stop: Callable[[], None]) -> None:
+    """Take a lease and begin to serve shards. SIGTERM makes the process leave; a second one, or Ctrl-C, makes
+    it hand over its shards at once. `stop` then ends the web server."""
     static = getattr(staticfiles_storage, "manifest_hash", "")
     try:
         process.register(f"{release()[:6]}.{static[:6]}", loop)
     except DatabaseError as error:
-        sys.exit(f"PostgreSQL (DATABASE_URL) cannot be used: {first_line(error)}. {variables.NOTHING}")
+        sys.exit(f"PostgreSQL (DATABASE_URL) cannot be used: {first_line(error)}. {env.NOTHING}")
     connection.close()  # from now on, the event loop runs in this thread
 
     def begin(work: Coroutine[Any, Any, None]) -> None:
@@ -74,19 +70,19 @@ def join(door: Door, loop: asyncio.AbstractEventLoop, stop: Callable[[], None]) 
         task.add_done_callback(exit_after_error)
 
     async def leave(seconds: float) -> None:
-        await door.own_homes.leave(seconds)
+        await router.local_shards.leave(seconds)
         for task in tasks - {asyncio.current_task()}:
             task.cancel()
         stop()
 
     def on_signal(seconds: float) -> None:
         if process.is_leaving:
-            door.own_homes.hurry()
+            router.local_shards.hurry()
         else:
             process.is_leaving = True
             begin(leave(seconds))
 
-    begin(door.run())
+    begin(router.run())
     begin(broadcast.run())
     for number, seconds in ((signal.SIGTERM, settings.LEAVES_WITHIN), (signal.SIGINT, 0)):
         loop.add_signal_handler(number, on_signal, seconds)
@@ -96,7 +92,7 @@ def say_ready() -> None:
     """Log it as JSON if that is the format, because every line of a container should have the same one."""
     says = f"Ready. {settings.PROCESS_NAME} serves at {settings.PROCESS_ADDRESS}. Press Ctrl-C to stop."
     if settings.LOG_FORMAT == "json":
-        logging.getLogger("k8sarch.homes").info(says)
+        logging.getLogger("k8sarch.sharding").info(says)
     else:
         print(says, flush=True)
 

@@ -20,7 +20,7 @@ from pathlib import Path
 from typing import Any
 
 from k8sarch.cli import addresses, backup, programs, running
-from k8sarch.site import variables
+from k8sarch.site import env
 
 # Real seconds after which a computing thread (a page, a wall) yields to the event loop of the clusters. With
 # Python's default of 5 ms, each of the loop's many short system calls would wait that long for a busy thread.
@@ -41,7 +41,7 @@ def run(arguments: list[str]) -> int:
     interface = str(options.bind or (EVERYWHERE if options.classroom else LOOPBACK))
     others = []
     if options.classroom:
-        named = [*options.name, *variables.hosts("K8SARCH_HOSTS"), *addresses.of_this_machine()]
+        named = [*options.name, *env.hosts("K8SARCH_HOSTS"), *addresses.of_this_machine()]
         others = list(dict.fromkeys(named))
     # Everything that is loaded now is needed until the end, so the garbage collector never has to check it.
     gc.disable()
@@ -65,13 +65,13 @@ def run(arguments: list[str]) -> int:
     check_port(interface, options.port)
     if missing := programs.install([programs.GRAPHVIZ]):
         print(f"Figures need Graphviz; {programs.describe_installation(missing)}", file=sys.stderr)
-    if settings.HAS_HOMES:
+    if settings.IS_SHARDED:
         shared_site.check_services()
     else:
         check_database(settings.DATA_DIR)
         migrate()
     collect_static_files()
-    demo = None if settings.HAS_HOMES else seed_demo_class()
+    demo = None if settings.IS_SHARDED else seed_demo_class()
 
     from twisted.internet.task import LoopingCall
 
@@ -83,14 +83,14 @@ def run(arguments: list[str]) -> int:
         remove_surplus_failures,
         remove_surplus_visitors,
     )
-    from k8sarch.asgi import BODY_REFUSAL, application, door
+    from k8sarch.asgi import BODY_REFUSAL, application, router
     from k8sarch.cluster import release
     from k8sarch.sandbox.engine.host import host
     from k8sarch.site.limits import CONNECTIONS_QUEUED_MAX, OPEN_FILES, WEB_BODY_BYTES_MAX
     from k8sarch.site.open_files import allow_open_files
     from k8sarch.site.web_server import Server
 
-    if settings.HAS_HOMES:
+    if settings.IS_SHARDED:
         catalogue.current()  # load it now, so that the first class does not wait
     steps = warming.warming_up()
 
@@ -111,8 +111,8 @@ def run(arguments: list[str]) -> int:
         server.http_factory.logFile = None
         port = server.listening_addresses[0][1]
         settings.ADDRESS_FILE.write_text(f"http://{LOOPBACK}:{port}")
-        if door is not None:
-            shared_site.join(door, asyncio.get_event_loop(), server.stop)
+        if router is not None:
+            shared_site.join(router, asyncio.get_event_loop(), server.stop)
         if demo is None:
             shared_site.say_ready()
         elif preview.preview is None:
@@ -140,7 +140,7 @@ def run(arguments: list[str]) -> int:
         body_refusal=BODY_REFUSAL,
         endpoints=[f"tcp:port={options.port}:interface={interface}:backlog={CONNECTIONS_QUEUED_MAX}"],
         ready_callable=ready,
-        signal_handlers=door is None,
+        signal_handlers=router is None,
         server_name="k8sarch",
         websocket_connect_timeout=CONNECTS_WITHIN,
         websocket_handshake_timeout=CONNECTS_WITHIN,
@@ -148,7 +148,7 @@ def run(arguments: list[str]) -> int:
     server.run()
     settings.ADDRESS_FILE.unlink(missing_ok=True)
     lock.close()
-    if door is not None and server.listening_addresses:
+    if router is not None and server.listening_addresses:
         shared_site.exit_at_once()
     return 0 if server.listening_addresses else 1
 

@@ -12,8 +12,6 @@ from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.utils.translation import gettext as _
 
 from k8sarch.cluster import ByInstructor, CommandError, command_from, spec_from
-from k8sarch.homes.models import SandboxLock
-from k8sarch.homes.process import reload_elsewhere
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.checks import Incident
 from k8sarch.sandbox.engine import clocks, copies, preloading, scheduled_faults, undo
@@ -41,6 +39,8 @@ from k8sarch.sandbox.storage import fault_rows, moments, owners, store
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 from k8sarch.sandbox.web import open_sockets
 from k8sarch.sandbox.web.trial import answer_tape
+from k8sarch.sharding.models import SandboxLock
+from k8sarch.sharding.process import reload_elsewhere
 
 
 def get_or_create_for_lesson(owner: str, lesson: str, name: str, spec: dict[str, Any]) -> SandboxRecord:

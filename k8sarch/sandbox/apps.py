@@ -16,12 +16,12 @@ class SandboxConfig(AppConfig):
     label = "sandbox"
 
     def ready(self) -> None:
-        from k8sarch.homes.process import process  # these need the models
         from k8sarch.sandbox.engine import handover, scheduled_faults
         from k8sarch.sandbox.engine.host import host
+        from k8sarch.sharding.process import process  # these need the models
 
         host.on_tick.append(partial(scheduled_faults.on_tick, host))
-        process.on_look.append(partial(handover.on_look, host))
+        process.on_ownership.append(partial(handover.on_ownership, host))
         process.is_taking_over = lambda: host.takeover.is_under_way
         process.awaited = lambda: host.takeover.awaited
         CLUSTERS.set_function(lambda: len(host.worker.sandboxes))

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from k8sarch.site import variables
+from k8sarch.site import env
 
 # The code that closes a WebSocket whose page should connect again. It means 1013, but the server's WebSocket
 # library accepts only 1000 and 3000 to 4999.
@@ -31,7 +31,7 @@ REFUSED_BYTES_MAX = 64 * 1024 * 1024
 REFUSED_SECONDS_MAX = 10
 # Clusters in one process. Each takes a megabyte or more, and a slice of one core. `manage.py bench class`
 # measures it.
-CLUSTERS_MAX = variables.number("K8SARCH_CLUSTERS", 300)
+CLUSTERS_MAX = env.number("K8SARCH_CLUSTERS", 300)
 # How many sockets can connect at once. They share one database thread with open sockets, so a higher limit
 # delays those. A lower limit leaves the thread idle while the event loop is busy.
 SOCKETS_CONNECTING = 16

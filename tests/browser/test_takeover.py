@@ -28,11 +28,11 @@ def two_servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[SharedSite
 def test_pages_go_on_without_a_reload_when_their_server_is_killed(
     two_servers: SharedSite, new_page: Callable[..., Page], take_pictures: Callable[..., None]
 ):
-    (owner, door), demo = two_servers.servers, two_servers.demo
+    (owner, router), demo = two_servers.servers, two_servers.demo
     two_servers.postgresql.rows("update auth_user set is_staff = true")
     two_servers.place("class/1", owner)
     site = SimpleNamespace(
-        address=door.address,
+        address=router.address,
         join_code=lambda: demo["join_code"],
         login=lambda: (demo["instructor"], demo["password"]),
     )
@@ -67,6 +67,6 @@ def test_pages_go_on_without_a_reload_when_their_server_is_killed(
         expect(stage.thing(f"machines/{machine}")).to_have_accessible_name(WITHOUT_POWER)
     assert instructor.evaluate("window.isFirstLoad")
     for name, page in pages.items():
-        expect(page.locator(".served-by")).to_have_text(f"Served by {door.name}")
+        expect(page.locator(".served-by")).to_have_text(f"Served by {router.name}")
         page.locator(".served-by").scroll_into_view_if_needed()
         take_pictures(page, f"served-by-{name}", phone_at=".served-by")

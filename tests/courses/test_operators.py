@@ -8,12 +8,12 @@ from django.contrib.auth import get_user_model
 from django.test import Client
 from django.utils import timezone
 
-from courses import homes
+from courses import shards
 from courses.limits import CLASSES_DRAWN_MAX, PROCESSES_DRAWN_MAX
 from courses.models import Classroom
-from k8sarch.homes.leases import from_now
-from k8sarch.homes.models import Home, Process, SandboxLock
 from k8sarch.sandbox import api as sandboxes
+from k8sarch.sharding.leases import from_now
+from k8sarch.sharding.models import Process, SandboxLock, Shard
 
 STATE = "/operators/state/"
 
@@ -38,15 +38,15 @@ def machines(client: Client) -> dict[str, dict]:
 
 def test_a_process_shows_its_figures_and_classes_and_only_counts_people(operator, room, other_room, join):
     join(room, "Amara"), join(room, "Birk")
-    one, two = process("one", cpu=0.25, sockets=7, piped=3), process("two")
-    Home.objects.create(key=f"class/{room.pk}", process=one)
-    Home.objects.create(key=f"class/{other_room.pk}", process=two)
-    Home.objects.create(key="person/secret", process=one)
+    one, two = process("one", cpu=0.25, sockets=7, proxied=3), process("two")
+    Shard.objects.create(key=f"class/{room.pk}", process=one)
+    Shard.objects.create(key=f"class/{other_room.pk}", process=two)
+    Shard.objects.create(key="person/secret", process=one)
     SandboxLock.objects.bulk_create(SandboxLock(sandbox=uuid4(), process=one) for _ in range(4))
 
     shown = machines(operator)
 
-    figures = {"cpu": 0.25, "sockets": 7, "piped": 3, "clusters": 4, "people": 1, "class_count": 1}
+    figures = {"cpu": 0.25, "sockets": 7, "proxied": 3, "clusters": 4, "people": 1, "class_count": 1}
     assert {name: shown["one"][name] for name in figures} == figures
     assert shown["one"]["classes"] == [{"id": room.pk, "name": "Monday course", "members": 2}]
     assert shown["two"]["classes"] == [{"id": other_room.pk, "name": "Tuesday course", "members": 0}]
@@ -68,11 +68,11 @@ def test_the_lease_decides_the_state(operator):
 def test_a_large_site_costs_few_queries_and_shows_the_latest_classes(operator, django_assert_max_num_queries):
     full, *_ = [process(f"server-{number:02}") for number in range(PROCESSES_DRAWN_MAX + 2)]
     rooms = Classroom.objects.bulk_create(Classroom(name=f"{n}", join_code=f"{n}") for n in range(100))
-    Home.objects.bulk_create(
-        Home(key=f"class/{room.pk}", process=full, claimed=timezone.now() + timedelta(minutes=number))
+    Shard.objects.bulk_create(
+        Shard(key=f"class/{room.pk}", process=full, claimed=timezone.now() + timedelta(minutes=number))
         for number, room in enumerate(rooms)
     )
-    Home.objects.bulk_create(Home(key=f"person/{number}", process=full) for number in range(3000))
+    Shard.objects.bulk_create(Shard(key=f"person/{number}", process=full) for number in range(3000))
 
     with django_assert_max_num_queries(10):
         state = operator.get(STATE).json()
@@ -83,15 +83,15 @@ def test_a_large_site_costs_few_queries_and_shows_the_latest_classes(operator, d
     assert [each["id"] for each in first["classes"]] == [room.pk for room in rooms[-CLASSES_DRAWN_MAX:]]
 
 
-def test_the_home_of_a_deleted_class_is_not_drawn(operator, room):
-    Home.objects.create(key=f"class/{room.pk + 1}", process=process("one"))
+def test_the_shard_of_a_deleted_class_is_not_drawn(operator, room):
+    Shard.objects.create(key=f"class/{room.pk + 1}", process=process("one"))
 
     assert machines(operator)["one"]["classes"] == []
 
 
 def test_names_are_escaped(operator, room):
     Classroom.objects.update(name="</script><b>class")
-    Home.objects.create(key=f"class/{room.pk}", process=process("<b>server"))
+    Shard.objects.create(key=f"class/{room.pk}", process=process("<b>server"))
 
     page = operator.get("/operators/").text
 
@@ -99,7 +99,7 @@ def test_names_are_escaped(operator, room):
 
 
 def test_with_sqlite_it_shows_the_one_process_and_says_how_to_get_more(operator, settings):
-    settings.HAS_HOMES = False
+    settings.IS_SHARDED = False
 
     (only,) = machines(operator).values()
 
@@ -117,5 +117,5 @@ def test_any_process_answers_for_the_state(room, join, settings):
     session = join(room, "Amara").cookies[settings.SESSION_COOKIE_NAME]
     scope = {"type": "http", "headers": [(b"cookie", f"{session.key}={session.value}".encode())]}
 
-    assert homes.identify({**scope, "path": "/lessons/"}).home == f"class/{room.pk}"
-    assert homes.identify({**scope, "path": STATE}).home == ""
+    assert shards.identify({**scope, "path": "/lessons/"}).shard == f"class/{room.pk}"
+    assert shards.identify({**scope, "path": STATE}).shard == ""

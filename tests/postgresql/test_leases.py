@@ -12,9 +12,9 @@ from django.db import connection, connections, transaction
 
 from courses.models import Learner
 from k8sarch.database.transactions import CommitInDoubt, transaction_begun
-from k8sarch.homes import leases
-from k8sarch.homes.limits import CLASS_LOAD, CLASS_OPENS_WITHIN
-from k8sarch.homes.models import Home, Process, SandboxLock
+from k8sarch.sharding import leases
+from k8sarch.sharding.limits import CLASS_LOAD, CLASS_OPENS_WITHIN
+from k8sarch.sharding.models import Process, SandboxLock, Shard
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -67,7 +67,7 @@ def being(me: UUID) -> Iterator[None]:
         transaction_begun.disconnect(fence)
 
 
-def test_two_doors_that_claim_one_home_get_the_same_owner():
+def test_two_routers_that_claim_one_shard_get_the_same_owner():
     together, keys = Barrier(2), [f"person/{number}" for number in range(1_000)]
 
     def claim_all(me: UUID) -> list[UUID]:
@@ -81,10 +81,10 @@ def test_two_doors_that_claim_one_home_get_the_same_owner():
     first, second = elsewhere(lambda: claim_all(a), lambda: claim_all(b))
 
     assert first == second and set(first) == {a, b}
-    assert dict(Home.objects.values_list("key", "process")) == dict(zip(keys, first, strict=True))
+    assert dict(Shard.objects.values_list("key", "process")) == dict(zip(keys, first, strict=True))
 
 
-def test_a_new_home_stays_at_its_door_until_another_process_has_a_class_less():
+def test_a_new_shard_stays_at_its_router_until_another_process_has_a_class_less():
     a, b = living("a"), living("b")
 
     people = [leases.owner_of(f"person/{number}", a).id for number in range(CLASS_LOAD - 1)]
@@ -94,7 +94,7 @@ def test_a_new_home_stays_at_its_door_until_another_process_has_a_class_less():
     assert (classes.count(a), classes.count(b)) == (2, 3)
 
 
-def test_a_process_that_leaves_or_is_late_gets_no_new_home_but_keeps_its_own():
+def test_a_process_that_leaves_or_is_late_gets_no_new_shard_but_keeps_its_own():
     a, b, c = living("a"), living("b"), living("c")
     leases.owner_of("class/1", a)
     Process.objects.filter(id=a).update(is_leaving=True)
@@ -105,11 +105,11 @@ def test_a_process_that_leaves_or_is_late_gets_no_new_home_but_keeps_its_own():
     assert leases.owner_of("class/4", a) is None
 
 
-def test_a_takeover_frees_homes_and_sandboxes():
+def test_a_takeover_frees_shards_and_sandboxes():
     a, b, sandbox = living("a"), living("b"), uuid4()
     leases.owner_of("class/1", a)
     assert leases.lock_sandbox(a, sandbox) and not leases.lock_sandbox(b, sandbox)
-    assert leases.look(a).sandboxes == {sandbox: True}
+    assert leases.read_ownership(a).sandboxes == {sandbox: True}
     assert leases.take_over_expired() == []
 
     expire(a)
@@ -132,11 +132,11 @@ def test_each_process_gets_the_classes_that_it_has_expected():
     leases.take_over_expired()
 
     assert expected == [["class/1", "class/3"], ["class/2"], []]
-    assert [leases.look(each).homes for each in (idle, busy)] == [
+    assert [leases.read_ownership(each).shards for each in (idle, busy)] == [
         {"class/1", "class/3"},
         {"class/2", "class/4"},
     ]
-    assert not Home.objects.filter(key="person/1").exists()
+    assert not Shard.objects.filter(key="person/1").exists()
 
 
 def test_a_leaving_process_does_not_close_a_sandbox_that_has_already_moved():
@@ -145,7 +145,10 @@ def test_a_leaving_process_does_not_close_a_sandbox_that_has_already_moved():
 
     leases.close_all(a)
 
-    assert (leases.look(a).sandboxes, leases.look(b).sandboxes) == ({kept: True}, {moved: False})
+    assert (leases.read_ownership(a).sandboxes, leases.read_ownership(b).sandboxes) == (
+        {kept: True},
+        {moved: False},
+    )
 
 
 def test_a_process_that_refuses_connections_is_taken_over_only_if_it_has_missed_a_heartbeat():
@@ -156,7 +159,7 @@ def test_a_process_that_refuses_connections_is_taken_over_only_if_it_has_missed_
         assert leases.take_over_expired(refusing=[beating, silent]) == ["silent"]
 
 
-def test_a_home_is_passed_on_only_to_a_process_with_room_and_the_same_release():
+def test_a_shard_is_passed_on_only_to_a_process_with_room_and_the_same_release():
     me, busy, newer, leaving = (living(name) for name in ("me", "busy", "newer", "leaving"))
     leases.claim(me, "class/1")
     Process.objects.filter(id=busy).update(sockets=100)
@@ -168,20 +171,20 @@ def test_a_home_is_passed_on_only_to_a_process_with_room_and_the_same_release():
     assert leases.owner_of("class/1", me).id == busy
 
 
-def test_a_class_waits_for_its_heir_instead_of_going_to_a_full_process():
+def test_a_class_waits_for_its_successor_instead_of_going_to_a_full_process():
     me, idle, full = living("me"), living("idle"), living("full")
     keys = ["class/1", "class/2"]
     for key, owner in [*((key, me) for key in keys), *((f"class/{n}", full) for n in range(3, 9))]:
         leases.claim(owner, key)
-    Home.objects.update(claimed=leases.from_now(-CLASS_OPENS_WITHIN))
+    Shard.objects.update(claimed=leases.from_now(-CLASS_OPENS_WITHIN))
 
     for _ in keys:
-        leases.pass_to_heir(me, keys)
+        leases.pass_to_successor(me, keys)
     assert [leases.owner_of(key, me).name for key in keys] == ["idle", "me"]
 
-    Home.objects.update(claimed=leases.from_now(-CLASS_OPENS_WITHIN))
-    leases.pass_to_heir(me, keys)
-    assert leases.look(idle).homes == set(keys)
+    Shard.objects.update(claimed=leases.from_now(-CLASS_OPENS_WITHIN))
+    leases.pass_to_successor(me, keys)
+    assert leases.read_ownership(idle).shards == set(keys)
 
 
 def test_a_process_that_is_opening_a_class_gets_no_other_one():
@@ -191,7 +194,7 @@ def test_a_process_that_is_opening_a_class_gets_no_other_one():
 
     assert leases.pass_on(me, "class/1", sockets_max=100) == "idle"
     assert leases.pass_on(me, "class/2", sockets_max=100) == ""
-    Home.objects.filter(process=idle).update(claimed=leases.from_now(-CLASS_OPENS_WITHIN))
+    Shard.objects.filter(process=idle).update(claimed=leases.from_now(-CLASS_OPENS_WITHIN))
     leases.renew(idle, awaited=1)
     assert leases.pass_on(me, "class/2", sockets_max=100) == ""
     leases.renew(idle, awaited=0)
@@ -296,7 +299,7 @@ def test_the_classes_of_a_dead_process_are_shared_by_a_busy_and_an_idle_one():
     busy, idle = living("busy"), living("idle")
     for number, owner in enumerate([busy] * 4 + [idle] * 2):
         leases.claim(owner, f"class/{number}")
-    Home.objects.update(claimed=leases.from_now(-3600))
+    Shard.objects.update(claimed=leases.from_now(-3600))
 
     owners = [leases.owner_of(f"class/{number}", idle).name for number in range(10, 14)]
 
@@ -304,13 +307,13 @@ def test_the_classes_of_a_dead_process_are_shared_by_a_busy_and_an_idle_one():
 
 
 def test_classes_that_are_claimed_at_once_go_to_different_processes():
-    doors = [living(name) for name in "abc"]
-    together = Barrier(len(doors))
+    routers = [living(name) for name in "abc"]
+    together = Barrier(len(routers))
 
     def claim(number: int) -> UUID:
         together.wait()
-        return leases.owner_of(f"class/{number}", doors[0]).id
+        return leases.owner_of(f"class/{number}", routers[0]).id
 
     for first in range(0, 30, 3):
-        Home.objects.all().delete()
-        assert set(elsewhere(*(partial(claim, first + place) for place in range(3)))) == set(doors)
+        Shard.objects.all().delete()
+        assert set(elsewhere(*(partial(claim, first + place) for place in range(3)))) == set(routers)

@@ -190,7 +190,7 @@ def test_the_fifth_future_is_refused_with_what_to_do_and_a_dropped_letter_is_fre
 
 
 def test_the_checkpoint_of_another_branch_is_not_taken(fresh, settings, tmp_path):
-    settings.DATA_DIR, settings.HAS_HOMES = tmp_path, False
+    settings.DATA_DIR, settings.IS_SHARDED = tmp_path, False
     sandbox = fresh.sandbox
     end, tape = fresh.now, sandbox.tape
     checkpoints.write(ID, checkpoints.take(sandbox.cluster, sandbox.projection, tape))

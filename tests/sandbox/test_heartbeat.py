@@ -8,12 +8,12 @@ import pytest
 from channels.testing import WebsocketCommunicator
 from django.dispatch import Signal
 
-from k8sarch.homes import own_homes
-from k8sarch.homes.leases import Look
-from k8sarch.homes.limits import PAGES_RETURN_WITHIN
-from k8sarch.homes.process import ThisProcess, process
 from k8sarch.sandbox.limits import EARLY_BYTES_MAX, SOCKETS_A_PERSON
 from k8sarch.sandbox.web import heartbeat
+from k8sarch.sharding import local_shards
+from k8sarch.sharding.leases import Ownership
+from k8sarch.sharding.limits import PAGES_RETURN_WITHIN
+from k8sarch.sharding.process import ThisProcess, process
 from k8sarch.site.limits import TRY_AGAIN
 from tests.sandbox.test_host import Viewer, cookie_of, sandbox_of
 from tests.support.patience import PATIENCE
@@ -80,7 +80,7 @@ async def test_a_deferred_socket_is_accepted_at_once_and_served_after_a_takeover
 
 async def test_only_the_first_refusal_of_a_process_announces_a_takeover():
     here, others = ThisProcess(), (uuid4(), uuid4())
-    here.look = Look(dict.fromkeys(others, "release"), frozenset(), {})
+    here.ownership = Ownership(dict.fromkeys(others, "release"), frozenset(), {})
     assert not here.expects_pages
     for other in others:
         here.note_refusal(other)
@@ -94,14 +94,14 @@ async def test_only_the_first_refusal_of_a_process_announces_a_takeover():
 
 async def test_a_class_that_comes_without_a_request_announces_its_pages(monkeypatch):
     monkeypatch.setattr(process, "pages_lost_at", float("-inf"))
-    monkeypatch.setattr(process, "on_look", [])
-    monkeypatch.setattr(own_homes, "home_arrived", Signal())  # its receivers would affect later tests
-    homes = own_homes.OwnHomes(lambda scope: own_homes.Visitor())
-    homes.used["class/1"] = time.monotonic()
+    monkeypatch.setattr(process, "on_ownership", [])
+    monkeypatch.setattr(local_shards, "shard_arrived", Signal())  # its receivers would affect later tests
+    shards = local_shards.LocalShards(lambda scope: local_shards.Route())
+    shards.used["class/1"] = time.monotonic()
 
-    homes.follow(Look({}, frozenset({"class/1", "person/a"}), {}), 0.0)
+    shards.follow(Ownership({}, frozenset({"class/1", "person/a"}), {}), 0.0)
     assert not process.expects_pages
-    homes.follow(Look({}, frozenset({"class/1", "class/2"}), {}), 0.0)
+    shards.follow(Ownership({}, frozenset({"class/1", "class/2"}), {}), 0.0)
     assert process.pages_lost_at > 0
 
 

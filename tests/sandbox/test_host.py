@@ -14,7 +14,6 @@ from django.utils import timezone
 
 from k8sarch.asgi import application
 from k8sarch.cluster import ClusterSpec, Tape, WorldSnapshot, command_from, spec_from
-from k8sarch.homes.models import Process, SandboxLock
 from k8sarch.sandbox.engine import host as host_module
 from k8sarch.sandbox.engine import preloading, questions, saving, worker
 from k8sarch.sandbox.engine.host import host
@@ -27,6 +26,7 @@ from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.timeline import snapshot_file
 from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, StoredSnapshot
 from k8sarch.sandbox.web.consumers import GONE
+from k8sarch.sharding.models import Process, SandboxLock
 from tests.support.patience import PATIENCE
 from tests.support.refusals import allow_rows, refuse_rows
 

@@ -266,7 +266,7 @@ def test_a_checkpoint_drops_old_routine_changes_unless_they_are_causes():
 
 
 def test_a_checkpoint_runs_on_as_the_straight_run(settings, tmp_path):
-    settings.DATA_DIR, settings.HAS_HOMES = tmp_path, False
+    settings.DATA_DIR, settings.IS_SHARDED = tmp_path, False
     worker, sandbox = opened()
     act(worker, sandbox, "fault power_off machine=worker-2")
     worker.run_folding(sandbox, sandbox.cluster.now + seconds(30))
@@ -342,7 +342,7 @@ def test_many_answers_at_one_instant_come_in_slices(monkeypatch):
 
 
 def test_foreign_or_damaged_checkpoints_are_refused(settings, tmp_path):
-    settings.DATA_DIR, settings.HAS_HOMES = tmp_path, False
+    settings.DATA_DIR, settings.IS_SHARDED = tmp_path, False
     _, sandbox = opened()
     tape, now = sandbox.tape, sandbox.cluster.now
     content = checkpoints.take(sandbox.cluster, sandbox.projection, tape).packed()
@@ -362,7 +362,7 @@ def test_foreign_or_damaged_checkpoints_are_refused(settings, tmp_path):
 
 
 def test_a_checkpoint_without_a_table_of_this_release_is_refused(settings, tmp_path):
-    settings.DATA_DIR, settings.HAS_HOMES = tmp_path, False
+    settings.DATA_DIR, settings.IS_SHARDED = tmp_path, False
     _, sandbox = opened()
     checkpoints.write(ID, checkpoints.take(sandbox.cluster, sandbox.projection, sandbox.tape))
     assert checkpoints.load(ID, sandbox.tape, sandbox.cluster.now) is not None

@@ -137,15 +137,15 @@ class SharedSite:
         lines = [line for server in self.servers for line in server.log.read_text().splitlines()]
         return Counter(line.partition(" ERROR ")[2][:150] for line in lines if " ERROR " in line)
 
-    def place(self, home: str, server: SiteServer) -> None:
-        """Decide who owns a home."""
+    def place(self, shard: str, server: SiteServer) -> None:
+        """Decide who owns a shard."""
         insert = """insert into homes_home (key, process_id) select %s, id from homes_process where name = %s
             on conflict (key) do update set process_id = excluded.process_id"""
-        self.postgresql.rows(insert, home, server.name)
+        self.postgresql.rows(insert, shard, server.name)
 
-    def owner_of(self, home: str) -> SiteServer | None:
+    def owner_of(self, shard: str) -> SiteServer | None:
         query = "select name from homes_home join homes_process on id = process_id where key = %s"
-        names = [name for (name,) in self.postgresql.rows(query, home)]
+        names = [name for (name,) in self.postgresql.rows(query, shard)]
         return next((server for server in self.servers if server.name in names), None)
 
 

@@ -29,7 +29,7 @@ from courses.notices import learners_group_of
 from courses.rehearsal.browser import Browser, Refused
 from courses.rehearsal.htmx_sockets import HtmxSocket
 from courses.rehearsal.stage import Ended, Stage
-from k8sarch.homes.limits import CLASS_OPENS_WITHIN, LEASE
+from k8sarch.sharding.limits import CLASS_OPENS_WITHIN, LEASE
 from tests.bench.classroom.learners import LESSON, LESSON_NUMBER, Instructor
 from tests.bench.classroom.witness import Witness
 from tests.sandbox.test_watchdog import NEVER_ENDS
@@ -92,12 +92,12 @@ async def ended(server: SiteServer) -> int:
 class Class:
     """A class at the lesson of the witnesses, with its instructor."""
 
-    def __init__(self, site: SharedSite, door: SiteServer) -> None:
-        self.site, self.door, self.instructor = site, door, Instructor(door.address)
+    def __init__(self, site: SharedSite, router: SiteServer) -> None:
+        self.site, self.router, self.instructor = site, router, Instructor(router.address)
         self.learners: list[Witness] = []
 
     async def join(self) -> Witness:
-        learner = Witness(self.door.address, f"Learner {next(NUMBERS)}")
+        learner = Witness(self.router.address, f"Learner {next(NUMBERS)}")
         self.learners.append(learner)
         await learner.join(self.code)
         await learner.connect()
@@ -112,15 +112,15 @@ class Class:
 
 
 @asynccontextmanager
-async def taught(site: SharedSite, *, owner: SiteServer, door: SiteServer) -> AsyncIterator[Class]:
-    """A new class that `owner` serves and that is reached through `door`. At the end, all that its learners
+async def taught(site: SharedSite, *, owner: SiteServer, router: SiteServer) -> AsyncIterator[Class]:
+    """A new class that `owner` serves and that is reached through `router`. At the end, all that its learners
     saw is checked."""
-    room = Class(site, door)
+    room = Class(site, router)
     async with asyncio.timeout(3 * PATIENCE):
         await room.instructor.sign_in(site.demo["instructor"], site.demo["password"])
         room.id, room.code = await room.instructor.new_class(f"Class {next(NUMBERS)}")
-        room.home = f"class/{room.id}"
-        site.place(room.home, owner)
+        room.shard = f"class/{room.id}"
+        site.place(room.shard, owner)
         await room.instructor.choose(room.id, LESSON_NUMBER)
         try:
             yield room
@@ -135,20 +135,20 @@ async def taught(site: SharedSite, *, owner: SiteServer, door: SiteServer) -> As
 
 
 async def go_to(browser: Browser, server: SiteServer) -> None:
-    """The load balancer sends this browser to another door."""
+    """The load balancer sends this browser to another router."""
     await browser.close()
     browser.port = server.port
 
 
-async def reconnect(learner: Witness, door: SiteServer) -> None:
+async def reconnect(learner: Witness, router: SiteServer) -> None:
     await learner.disconnect()
-    await go_to(learner.browser, door)
+    await go_to(learner.browser, router)
     await learner.connect()
 
 
-async def test_a_class_is_served_by_its_owner_through_any_door(site):
-    owner, door = site.servers
-    async with taught(site, owner=owner, door=door) as room:
+async def test_a_class_is_served_by_its_owner_through_any_router(site):
+    owner, router = site.servers
+    async with taught(site, owner=owner, router=router) as room:
         commands = [server.metric("k8sarch_commands_total") for server in site.servers]
         learner, console = await room.join(), await room.console()
         assert await learner.click()
@@ -164,24 +164,24 @@ async def test_a_class_is_served_by_its_owner_through_any_door(site):
         )
 
 
-async def test_kubectl_reaches_a_sandbox_through_another_door(site):
-    owner, door = site.servers
-    async with taught(site, owner=owner, door=door) as room, aiohttp.ClientSession() as client:
+async def test_kubectl_reaches_a_sandbox_through_another_router(site):
+    owner, router = site.servers
+    async with taught(site, owner=owner, router=router) as room, aiohttp.ClientSession() as client:
         learner = await room.join()
         config = (await learner.browser.post(f"/sandboxes/{learner.sandbox}/connect/", {})).text
         api = next(word.strip('",') for word in config.split() if "/clusters/" in word)
         maps = f"{api}/api/v1/namespaces/shop/configmaps"
         async with client.get(f"{maps}?watch=true&fieldSelector=metadata.name%3Dpiped") as watch:
-            created = await client.post(maps, json={"metadata": {"name": "piped"}})
+            created = await client.post(maps, json={"metadata": {"name": "proxied"}})
             event = json.loads(await watch.content.readline())
 
-    assert api.startswith(door.address)
-    assert (created.status, event["type"], event["object"]["metadata"]["name"]) == (201, "ADDED", "piped")
+    assert api.startswith(router.address)
+    assert (created.status, event["type"], event["object"]["metadata"]["name"]) == (201, "ADDED", "proxied")
 
 
 async def test_a_killed_owner_takes_nothing_back(site, request):
-    owner, door = site.servers
-    async with taught(site, owner=owner, door=door) as room:
+    owner, router = site.servers
+    async with taught(site, owner=owner, router=router) as room:
         learner = await room.join()
         await learner.act("fault power_off machine=worker-2")
         for _kill in range(request.config.getoption("--kills") or KILLS):
@@ -190,18 +190,18 @@ async def test_a_killed_owner_takes_nothing_back(site, request):
             await learner.send_click()  # this one may or may not arrive
             owner.stop()
             closed = await learner.until_closed()
-            await reconnect(learner, door)
+            await reconnect(learner, router)
 
-            assert site.owner_of(room.home) is door
+            assert site.owner_of(room.shard) is router
             assert MOVED in closed
             await site.revive()
-            owner, door = door, owner
-            await reconnect(learner, door)
+            owner, router = router, owner
+            await reconnect(learner, router)
 
 
 async def test_the_next_owner_starts_from_a_checkpoint(site):
-    owner, door = site.servers
-    async with taught(site, owner=owner, door=door) as room:
+    owner, router = site.servers
+    async with taught(site, owner=owner, router=router) as room:
         learner = await room.join()
         assert await learner.click()
         await learner.stage.say({"do": "pace", "speed": 60})
@@ -210,22 +210,22 @@ async def test_the_next_owner_starts_from_a_checkpoint(site):
         assert await ended(owner) == 0
         saved = site.postgresql.rows(SAVED, learner.sandbox)
         left = site.postgresql.rows("select name from homes_process")
-        await reconnect(learner, door)
+        await reconnect(learner, router)
 
-    assert saved and left == [(door.name,)]
+    assert saved and left == [(router.name,)]
     site.postgresql.stop()  # as in a crash
     site.postgresql.start()
     assert site.postgresql.rows(SAVED, learner.sandbox)
 
 
 async def test_an_owner_that_refuses_connections_is_taken_over_before_its_lease_ends(site):
-    owner, door = site.servers
-    async with taught(site, owner=owner, door=door) as room:
+    owner, router = site.servers
+    async with taught(site, owner=owner, router=router) as room:
         learner = await room.join()
         owner.stop()
         # From now on its lease never ends, but it always lacks more than one heartbeat.
         late = "update homes_process set until = now() + interval '3 s' where name = %s"
-        reconnecting = asyncio.create_task(reconnect(learner, door))
+        reconnecting = asyncio.create_task(reconnect(learner, router))
         with psycopg.connect(site.postgresql.url, autocommit=True) as database:
             await until(lambda: not database.execute(late, [owner.name]).rowcount)
         await reconnecting
@@ -239,7 +239,7 @@ async def test_a_full_process_passes_a_class_on_to_an_idle_one(site_to_reconfigu
     full.stop(signal.SIGINT)
     full.environment["K8SARCH_CLUSTERS"] = "4"
     await site.revive()
-    async with taught(site, owner=full, door=idle) as large, taught(site, owner=full, door=idle) as small:
+    async with taught(site, owner=full, router=idle) as large, taught(site, owner=full, router=idle) as small:
         staying, moving = [await large.join() for _ in range(3)], await small.join()
         await large.console()
         assert await moving.click()
@@ -247,17 +247,17 @@ async def test_a_full_process_passes_a_class_on_to_an_idle_one(site_to_reconfigu
         assert MOVED in await moving.until_closed()
         await reconnect(moving, idle)
 
-        assert (site.owner_of(large.home), site.owner_of(small.home)) == (full, idle)
+        assert (site.owner_of(large.shard), site.owner_of(small.shard)) == (full, idle)
         assert all([await learner.click() for learner in (*staying, moving)])
 
 
 async def test_a_learner_waits_for_a_place_on_a_full_process(site_to_reconfigure):
     site = site_to_reconfigure
-    full, door = site.servers
+    full, router = site.servers
     full.stop(signal.SIGINT)
     full.environment["K8SARCH_CLUSTERS"] = "1"
     await site.revive()
-    async with taught(site, owner=full, door=door) as room:
+    async with taught(site, owner=full, router=router) as room:
         first, joining = await room.join(), asyncio.create_task(room.join())
         await until(lambda: room.learners[-1] is not first and room.learners[-1].stage.number)
         assert not joining.done()
@@ -268,16 +268,16 @@ async def test_a_learner_waits_for_a_place_on_a_full_process(site_to_reconfigure
 
 
 async def test_a_frozen_owner_is_taken_over_and_writes_nothing_when_it_wakes(site):
-    owner, door = site.servers
-    async with taught(site, owner=owner, door=door) as room:
-        piped, direct = await room.join(), await room.join()
+    owner, router = site.servers
+    async with taught(site, owner=owner, router=router) as room:
+        proxied, direct = await room.join(), await room.join()
         await reconnect(direct, owner)
         owner.freeze()
         late = await direct.send_click()
 
-        assert MOVED in await piped.until_closed()
-        await reconnect(piped, door)
-        assert await piped.click()
+        assert MOVED in await proxied.until_closed()
+        await reconnect(proxied, router)
+        assert await proxied.click()
 
         owner.thaw()
         assert await ended(owner) == 1
@@ -286,42 +286,42 @@ async def test_a_frozen_owner_is_taken_over_and_writes_nothing_when_it_wakes(sit
 
 async def test_the_clusters_of_a_silent_owner_are_loaded_before_its_lease_ends(site_to_reconfigure):
     site = site_to_reconfigure
-    owner, heir = site.servers
+    owner, successor = site.servers
     for server in site.servers:  # they forget the clusters of other tests
         server.stop(signal.SIGINT)
     await site.revive()
-    async with taught(site, owner=owner, door=heir) as room:
+    async with taught(site, owner=owner, router=successor) as room:
         learner = await room.join()
         # This lock keeps the owner from being taken over.
         with psycopg.connect(site.postgresql.url) as database:
             database.execute("select from homes_process where name = %s for key share", [owner.name])
             owner.freeze()
-            await until(lambda: heir.metric("k8sarch_clusters_preloaded") == 1)
-            assert site.owner_of(room.home) is owner
+            await until(lambda: successor.metric("k8sarch_clusters_preloaded") == 1)
+            assert site.owner_of(room.shard) is owner
 
         assert MOVED in await learner.until_closed()
-        await reconnect(learner, heir)
-        assert heir.metric("k8sarch_clusters_preloaded") == 0
+        await reconnect(learner, successor)
+        assert successor.metric("k8sarch_clusters_preloaded") == 0
         assert await learner.click()
         owner.stop()
 
 
 async def test_a_cluster_is_unlocked_as_soon_as_its_class_has_moved(site):
-    owner, door = site.servers
-    async with taught(site, owner=owner, door=door) as room:
+    owner, router = site.servers
+    async with taught(site, owner=owner, router=router) as room:
         learner = await room.join()
-        site.place(room.home, door)
+        site.place(room.shard, router)
 
         assert MOVED in await learner.until_closed()
         await until(lambda: not site.postgresql.rows(LOCKED, learner.sandbox))
 
 
 async def test_an_owner_that_freezes_inside_a_transaction_is_taken_over(site):
-    owner, door = site.servers
+    owner, router = site.servers
     waits = (
         "select 1 from pg_stat_activity where wait_event_type = 'Lock' and query like '%%sandbox_tapeline%%'"
     )
-    async with taught(site, owner=owner, door=door) as room:
+    async with taught(site, owner=owner, router=router) as room:
         learner = await room.join()
         with psycopg.connect(site.postgresql.url) as blocker:
             blocker.execute("lock table sandbox_tapeline in share mode")
@@ -330,7 +330,7 @@ async def test_an_owner_that_freezes_inside_a_transaction_is_taken_over(site):
             owner.freeze()
 
         await learner.until_closed()
-        await reconnect(learner, door)
+        await reconnect(learner, router)
         owner.thaw()
 
         assert await ended(owner) == 1
@@ -338,10 +338,10 @@ async def test_an_owner_that_freezes_inside_a_transaction_is_taken_over(site):
         assert await learner.click()
 
 
-async def test_no_home_moves_while_the_database_is_down(site):
-    owner, door = site.servers
+async def test_no_shard_moves_while_the_database_is_down(site):
+    owner, router = site.servers
     failures = "k8sarch_heartbeat_failures_total"
-    async with taught(site, owner=owner, door=door) as room:
+    async with taught(site, owner=owner, router=router) as room:
         learner, line = await room.join(), HtmxSocket()
         room.instructor.consoles.append(line)  # to be closed at the end
         await line.open(learner.browser, "/ws/class/")
@@ -370,15 +370,15 @@ async def test_no_home_moves_while_the_database_is_down(site):
         assert await learner.click()
         assert site.postgresql.rows("select id from homes_process order by id") == living
         assert not line.closed
-        assert site.owner_of(room.home) is owner
+        assert site.owner_of(room.shard) is owner
 
 
 async def test_a_command_whose_commit_was_not_confirmed_is_shown_as_the_tape_has_it(site):
     """The commit waits for a standby that does not exist, and then loses its connection. It is saved."""
-    owner, door = site.servers
+    owner, router = site.servers
     database = site.postgresql
     waiting = "select pg_terminate_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'"
-    async with taught(site, owner=owner, door=door) as room:
+    async with taught(site, owner=owner, router=router) as room:
         learner = await room.join()
         database.rows(
             """create function wait() returns trigger language plpgsql as
@@ -392,14 +392,14 @@ async def test_a_command_whose_commit_was_not_confirmed_is_shown_as_the_tape_has
             database.rows("drop function wait cascade")
 
         assert TRY_AGAIN in await learner.until_closed()
-        await reconnect(learner, door)
+        await reconnect(learner, router)
         assert doubtful in learner.acknowledged
         assert await learner.click()
 
 
 async def test_without_valkey_a_class_goes_on_and_a_sign_out_still_ends_its_sockets(site):
-    owner, door = site.servers
-    async with taught(site, owner=owner, door=door) as room:
+    owner, router = site.servers
+    async with taught(site, owner=owner, router=router) as room:
         console, browser = await room.console(), room.instructor.browser
         site.valkey.stop()
 
@@ -408,7 +408,7 @@ async def test_without_valkey_a_class_goes_on_and_a_sign_out_still_ends_its_sock
         await until(lambda: learner.nickname in console.last)
 
         ((account,),) = site.postgresql.rows("select id from courses_learner where user_id is not null")
-        site.place(f"person/{account}", door)
+        site.place(f"person/{account}", router)
         await browser.get("/lessons/")
         await browser.post("/sign-out/", {})
         await asyncio.wait([console.reading])
@@ -416,13 +416,13 @@ async def test_without_valkey_a_class_goes_on_and_a_sign_out_still_ends_its_sock
 
 
 async def test_processes_hear_each_other_again_after_valkey_restarts(site):
-    owner, door = site.servers
+    owner, router = site.servers
     site.valkey.stop()
     await asyncio.to_thread(site.valkey.start)
     layer = RedisPubSubChannelLayer(hosts=[site.valkey.url], prefix="k8sarch")
     channel = await layer.new_channel()
     await layer.group_add("processes", channel)
-    async with taught(site, owner=owner, door=door) as room:
+    async with taught(site, owner=owner, router=router) as room:
         console = await room.console()
         await room.join()
         while (told := await layer.receive(channel))["arguments"][:1] != [room.id]:
@@ -437,7 +437,7 @@ async def test_processes_hear_each_other_again_after_valkey_restarts(site):
     await layer.flush()
 
 
-async def test_wrong_codes_count_together_at_all_doors(site):
+async def test_wrong_codes_count_together_at_all_routers(site):
     browser = Browser(site.servers[0].address)
     await browser.get("/join/")
     refusals = []
@@ -451,14 +451,14 @@ async def test_wrong_codes_count_together_at_all_doors(site):
     assert refusals == ["400"] * JOIN_TRIES_MAX + ["429"] and JOIN_TRIES_MAX < JOIN_NETWORK_TRIES_MAX
 
 
-async def test_a_pipe_that_is_cut_loses_nothing(site_to_reconfigure):
+async def test_a_proxy_that_is_cut_loses_nothing(site_to_reconfigure):
     site = site_to_reconfigure
-    owner, door = site.servers
+    owner, router = site.servers
     async with Balancer([owner.port]) as cable:
         owner.stop(signal.SIGINT)
         owner.environment["K8SARCH_ADDRESS"] = f"127.0.0.1:{cable.port}"
         await site.revive()
-        async with taught(site, owner=owner, door=door) as room:
+        async with taught(site, owner=owner, router=router) as room:
             learner = await room.join()
             await learner.act("fault power_off machine=worker-2")
             for frames in range(5):
@@ -468,18 +468,18 @@ async def test_a_pipe_that_is_cut_loses_nothing(site_to_reconfigure):
                 cable.cut()
 
                 assert MOVED in await learner.until_closed()
-                await reconnect(learner, door)
+                await reconnect(learner, router)
             assert await learner.click()
-            assert site.owner_of(room.home) is owner
+            assert site.owner_of(room.shard) is owner
 
 
 async def test_a_class_fault_reaches_everybody_although_its_owner_is_terminated(site_to_reconfigure):
     site = site_to_reconfigure
-    owner, door = site.servers
+    owner, router = site.servers
     owner.stop(signal.SIGINT)
     owner.environment["K8SARCH_LEAVES_WITHIN"] = "0"
     await site.revive()
-    async with taught(site, owner=owner, door=door) as room:
+    async with taught(site, owner=owner, router=router) as room:
         learners = [await room.join() for _ in range(3)]
         for learner in learners:
             await learner.disconnect()
@@ -501,27 +501,30 @@ async def test_a_class_fault_reaches_everybody_although_its_owner_is_terminated(
 
 async def test_a_leaving_process_passes_its_classes_on_one_at_a_time(site_to_reconfigure):
     site = site_to_reconfigure
-    owner, heir = site.servers
+    owner, successor = site.servers
     owner.stop(signal.SIGINT)
     owner.environment["K8SARCH_LEAVES_WITHIN"] = "1"
     await site.revive()
-    async with taught(site, owner=owner, door=heir) as one, taught(site, owner=owner, door=heir) as other:
+    async with (
+        taught(site, owner=owner, router=successor) as one,
+        taught(site, owner=owner, router=successor) as other,
+    ):
         learners = [await one.join(), await other.join()]
 
         owner.process.terminate()
 
         assert await ended(owner) == 0
         for learner in learners:
-            await reconnect(learner, heir)
+            await reconnect(learner, successor)
             assert await learner.click()
     moved = "select claimed from homes_home where key = any(%s) order by claimed"
-    (first,), (second,) = site.postgresql.rows(moved, [one.home, other.home])
+    (first,), (second,) = site.postgresql.rows(moved, [one.shard, other.shard])
     assert second - first >= timedelta(seconds=CLASS_OPENS_WITHIN)  # instants of the protocol
 
 
 async def test_a_cluster_moves_with_a_learner_who_joins_a_class_while_acting(site):
     alone, owner = site.servers
-    async with taught(site, owner=owner, door=alone) as room:
+    async with taught(site, owner=owner, router=alone) as room:
         learner = Witness(alone.address, "Latecomer")
         room.learners.append(learner)
         await learner.browser.get(LESSON)
@@ -542,7 +545,7 @@ async def test_a_cluster_moves_with_a_learner_who_joins_a_class_while_acting(sit
 
 async def test_a_class_line_does_not_follow_its_learner_into_the_class_of_another_process(site):
     one, other = site.servers
-    async with taught(site, owner=one, door=one) as first, taught(site, owner=other, door=one) as second:
+    async with taught(site, owner=one, router=one) as first, taught(site, owner=other, router=one) as second:
         learner, line = await first.join(), HtmxSocket()
         await line.open(learner.browser, "/ws/class/")
         await until(lambda: line.heard)
@@ -559,7 +562,7 @@ async def test_a_class_line_does_not_follow_its_learner_into_the_class_of_anothe
 
 async def test_a_locked_speed_holds_for_a_cluster_that_another_process_has_open(site):
     one, other = site.servers
-    async with taught(site, owner=one, door=one) as first, taught(site, owner=other, door=one) as second:
+    async with taught(site, owner=one, router=one) as first, taught(site, owner=other, router=one) as second:
         learner = await first.join()
         clock = f"select speed, held from sandbox_sandboxrecord where id = '{learner.sandbox}'"
         await learner.stage.say({"do": "pace", "speed": 10})
@@ -582,7 +585,7 @@ async def test_a_locked_speed_holds_for_a_cluster_that_another_process_has_open(
 
 async def test_a_rehearsal_ends_when_its_class_moves(site):
     owner, other = site.servers
-    async with taught(site, owner=owner, door=other) as room:
+    async with taught(site, owner=owner, router=other) as room:
         browser, console = room.instructor.browser, f"/teach/classes/{room.id}/"
 
         async def says(text: str) -> bool:
@@ -591,9 +594,9 @@ async def test_a_rehearsal_ends_when_its_class_moves(site):
         await browser.post(f"{console}rehearsal/", {"careful": "0", "hasty": "0", "stuck": "1"})
         await until(partial(says, "1 of 1 simulated learners have joined"))
 
-        site.place(room.home, other)
-        await until(lambda: f"no longer serves {room.home}." in owner.log.read_text())
-        site.place(room.home, owner)
+        site.place(room.shard, other)
+        await until(lambda: f"no longer serves {room.shard}." in owner.log.read_text())
+        site.place(room.shard, owner)
 
         await until(partial(says, "1 simulated learner is in the class"))
 
@@ -611,12 +614,12 @@ runpy.run_path({str(ROOT / "manage.py")!r}, run_name="__main__")
 @pytest.mark.skipif(sys.platform != "linux", reason="needs /proc")
 async def test_the_next_owner_undoes_a_command_in_which_the_last_one_hung(site_to_reconfigure, tmp_path):
     site = site_to_reconfigure
-    owner, door = site.servers
+    owner, router = site.servers
     owner.stop(signal.SIGINT)
     (tmp_path / "manage.py").write_text(WITH_A_BUG)
     owner.source = tmp_path
     await site.revive()
-    async with taught(site, owner=owner, door=door) as room:
+    async with taught(site, owner=owner, router=router) as room:
         learner, neighbour = await room.join(), await room.join()
         assert await learner.click() and await neighbour.click()
         try:
@@ -625,8 +628,8 @@ async def test_the_next_owner_undoes_a_command_in_which_the_last_one_hung(site_t
             await until(lambda: site.postgresql.rows("select 1 from sandbox_stuckstep"))
         finally:
             owner.stop()
-        await reconnect(learner, door)
-        await reconnect(neighbour, door)
+        await reconnect(learner, router)
+        await reconnect(neighbour, router)
 
         undone = "select undone from sandbox_sandboxrecord where id = %s"
         assert site.postgresql.rows(undone, learner.sandbox) == [("kubectl create namespace hangs",)]
@@ -664,7 +667,7 @@ async def test_an_update_waits_for_a_class_and_then_hands_it_to_the_next_release
     release_next(new, tmp_path)
     await site.revive()
     assert len(site.postgresql.rows("select distinct release from homes_process")) == 2
-    async with taught(site, owner=old, door=new) as room:
+    async with taught(site, owner=old, router=new) as room:
         learner = await room.join()
         old.process.terminate()
         await until(lambda: site.postgresql.rows("select 1 from homes_process where is_leaving"))
@@ -685,10 +688,10 @@ async def test_an_update_waits_for_a_class_and_then_hands_it_to_the_next_release
         assert await learner.click()
 
 
-async def test_the_door_gives_no_rights(site):
-    owner, door = site.servers
-    async with taught(site, owner=owner, door=door) as room:
-        learner, stranger = await room.join(), Browser(door.address)
+async def test_the_router_gives_no_rights(site):
+    owner, router = site.servers
+    async with taught(site, owner=owner, router=router) as room:
+        learner, stranger = await room.join(), Browser(router.address)
         await stranger.get(LESSON)
 
         with pytest.raises(Ended, match=GONE):
@@ -701,16 +704,16 @@ async def test_the_door_gives_no_rights(site):
 
 async def test_the_owner_sees_the_address_of_the_client_which_cannot_be_forged(site):
     """Wrong passwords are saved with the address that they came from."""
-    owner, door = site.servers
+    owner, router = site.servers
     connector = aiohttp.TCPConnector(local_addr=("127.0.0.9", 0))
     async with aiohttp.ClientSession(
-        door.address, connector=connector, cookie_jar=aiohttp.CookieJar(unsafe=True)
+        router.address, connector=connector, cookie_jar=aiohttp.CookieJar(unsafe=True)
     ) as client:
         await client.get(LESSON)
         await client.get("/sign-in/")
         cookies = {cookie.key: cookie.value for cookie in client.cookie_jar}
         site.place(f"person/{cookies['k8sarch_session'].partition(':')[0]}", owner)
-        headers = {"X-CSRFToken": cookies["k8sarch_csrf"], "X-K8sarch-Pipe": "1 10.1.1.1:forged"}
+        headers = {"X-CSRFToken": cookies["k8sarch_csrf"], "X-K8sarch-Proxy": "1 10.1.1.1:forged"}
         answer = await client.post("/sign-in/", data={"username": "eve", "password": "x"}, headers=headers)
 
         assert f"Served by {owner.name}" in await answer.text()

@@ -18,7 +18,7 @@ from django.db.migrations.recorder import MigrationRecorder
 from django.http import HttpRequest, HttpResponse
 
 from k8sarch.cli import restore, running, up
-from k8sarch.site import variables
+from k8sarch.site import env
 from k8sarch.site.proxies import TrustedProxies
 from tests.support.servers import ROOT
 
@@ -150,12 +150,12 @@ def test_a_setting_that_cannot_be_is_refused_at_the_start(tmp_path):
 @pytest.mark.parametrize(
     "read, said, wants",
     [
-        (variables.networks, "10.0.0.0/33", "IP addresses"),
-        (variables.hosts, "https://school.example", "without https://"),
-        (variables.hosts, "school.example:443", "or a port"),
-        (variables.is_on, "yes", "1 or unset"),
-        (variables.zone, "Europe/Wien", "such as Europe/Vienna"),
-        (variables.zone, "../etc/passwd", "a time zone"),
+        (env.networks, "10.0.0.0/33", "IP addresses"),
+        (env.hosts, "https://school.example", "without https://"),
+        (env.hosts, "school.example:443", "or a port"),
+        (env.is_on, "yes", "1 or unset"),
+        (env.zone, "Europe/Wien", "such as Europe/Vienna"),
+        (env.zone, "../etc/passwd", "a time zone"),
     ],
 )
 def test_what_a_setting_wants_is_said(monkeypatch, read, said, wants):
@@ -170,7 +170,7 @@ def test_what_a_setting_wants_is_said(monkeypatch, read, said, wants):
 def test_a_setting_is_read_as_it_is_meant(monkeypatch):
     monkeypatch.setenv("K8SARCH_X", " School.example , 10.0.0.7,[::1]")
 
-    assert variables.hosts("K8SARCH_X") == ["school.example", "10.0.0.7", "[::1]"]
+    assert env.hosts("K8SARCH_X") == ["school.example", "10.0.0.7", "[::1]"]
 
 
 def test_tls_without_a_proxy_is_refused_and_a_slip_in_a_name_is_told(tmp_path):

@@ -22,7 +22,7 @@ from courses.classroom.consumers import LiveClassConsumer
 from courses.classroom.recording.recorder import recorder
 from courses.limits import WALL_MESSAGE_CHARACTERS_MAX, WALL_UNSEEN_MAX, WALL_UNSEEN_SECONDS
 from courses.models import Classroom
-from k8sarch.homes.process import process
+from k8sarch.sharding.process import process
 from k8sarch.site.limits import TRY_AGAIN
 
 

@@ -19,12 +19,12 @@ from courses.classroom.render_thread import in_render_thread, start_rendering, s
 from courses.limits import LINE_LOOK_SECONDS, LINE_PERIOD_SECONDS, LINE_RETRY_SECONDS, LINES_A_PERSON
 from courses.models import Membership
 from courses.notices import learners_group_of, listen, member_group_of, number_now, stop_listening
-from k8sarch.homes.models import CLASS
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web import open_sockets
 from k8sarch.sandbox.web.base_consumer import PromptConsumer
 from k8sarch.sandbox.web.consumers import FULL, GONE
 from k8sarch.sandbox.web.identity import known_owner
+from k8sarch.sharding.models import CLASS
 from k8sarch.site.limits import TRY_AGAIN
 
 NO_HAND = '<details id="raise-hand" hx-swap-oob="delete"></details>'
@@ -76,7 +76,7 @@ class ClassLineConsumer(PromptConsumer):
             except OperationalError:  # the database is down; the page keeps what it shows
                 await asyncio.sleep(LINE_RETRY_SECONDS)
                 continue
-            if membership is not None and not self.is_at_home(membership):
+            if membership is not None and not self.owns_shard(membership):
                 await self.close(code=TRY_AGAIN)
                 return
             await self.subscribe_to(membership)
@@ -95,11 +95,11 @@ class ClassLineConsumer(PromptConsumer):
             with suppress(TimeoutError):
                 await asyncio.wait_for(self.announced.wait(), wait)
 
-    def is_at_home(self, membership: Membership) -> bool:
+    def owns_shard(self, membership: Membership) -> bool:
         """Whether this socket came to the process of that class. Another process would not see its
         instructor, and would release its clocks."""
-        home = f"{CLASS}{membership.classroom_id}"
-        return self.scope.get("home", home) == home
+        shard = f"{CLASS}{membership.classroom_id}"
+        return self.scope.get("shard", shard) == shard
 
     def current_parts(self, since: int) -> tuple[Membership | None, dict[str, str]]:
         """The membership, or None, and every part of the line as of notice number `since`."""

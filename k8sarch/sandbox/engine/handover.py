@@ -8,23 +8,23 @@ from uuid import UUID
 
 from django.db import DatabaseError
 
-from k8sarch.homes.leases import Look, unlock_sandbox
-from k8sarch.homes.process import process
 from k8sarch.sandbox.engine.host import Host
+from k8sarch.sharding.leases import Ownership, unlock_sandbox
+from k8sarch.sharding.process import process
 
 under_way: set[UUID] = set()
 
 
-def on_look(host: Host, look: Look, _begun: float) -> None:
-    for sandbox_id, is_wanted in look.sandboxes.items():
+def on_ownership(host: Host, ownership: Ownership, _begun: float) -> None:
+    for sandbox_id, is_wanted in ownership.sandboxes.items():
         if is_wanted or sandbox_id not in host.worker.sandboxes:
             begin(host, sandbox_id, is_wanted)
 
 
-def on_leave(host: Host, sandbox_id: UUID, home: str) -> None:
-    """A page has left. If it was the last one and its home has moved, the new owner will want the sandbox.
+def on_leave(host: Host, sandbox_id: UUID, shard: str) -> None:
+    """A page has left. If it was the last one and its shard has moved, the new owner will want the sandbox.
     Closing it now spares that process the wait."""
-    has_moved = home and home not in process.look.homes and sandbox_id in process.look.sandboxes
+    has_moved = shard and shard not in process.ownership.shards and sandbox_id in process.ownership.sandboxes
     if has_moved and not host.connections.of(sandbox_id):
         begin(host, sandbox_id, is_wanted=True)
 

@@ -23,7 +23,6 @@ from django.utils.translation import gettext_noop
 
 from k8sarch.cluster import ApiCall, ByInstructor, Command, CommandError, HangUp, Tape, release
 from k8sarch.database.transactions import CommitInDoubt
-from k8sarch.homes.process import process
 from k8sarch.sandbox.engine import collector, travel_requests
 from k8sarch.sandbox.engine.collector import Collector
 from k8sarch.sandbox.engine.component_views import ComponentViews
@@ -62,8 +61,9 @@ from k8sarch.sandbox.requests import DropBranch, Go, Live, RequestError, Travel,
 from k8sarch.sandbox.storage import fault_rows, store
 from k8sarch.sandbox.storage.writer import NOT_WRITTEN, writing
 from k8sarch.sandbox.watchdog import TooMuchWork, watchdog
+from k8sarch.sharding.process import process
+from k8sarch.site.fair_queue import FairQueue
 from k8sarch.site.limits import TRY_AGAIN
-from k8sarch.site.turns import Turns
 
 log = logging.getLogger(__name__)
 Result = TypeVar("Result")
@@ -124,7 +124,7 @@ class Host:
         self.task = None
         self.locks: WeakValueDictionary[UUID, asyncio.Lock] = WeakValueDictionary()  # those in use
         self.first_opening, self.one_fault = asyncio.Lock(), asyncio.Lock()
-        self.one_moment = Turns(1)
+        self.one_moment = FairQueue(1)
         self.one_slice = asyncio.Lock()  # see in_slices()
         self.urgent_slices = asyncio.Semaphore(URGENT_OPENINGS)
         self.preloading_turns = asyncio.Semaphore(URGENT_OPENINGS)
@@ -244,7 +244,7 @@ class Host:
     async def load(self, sandbox_id: UUID, since: int | None, is_awaited: bool) -> Sandbox | None:
         """Load a sandbox from the database. Returns None if one of its commands took too long; that command
         is now undone. Raises RequestError."""
-        if settings.HAS_HOMES and await sync_to_async(store.undo_stuck_command)(sandbox_id):
+        if settings.IS_SHARDED and await sync_to_async(store.undo_stuck_command)(sandbox_id):
             log.error("a process hung in a command of sandbox %s; it is undone", sandbox_id)
         if sandbox_id in self.preloaded:
             rows = await sync_to_async(store.load_rows)(sandbox_id)
@@ -316,7 +316,7 @@ class Host:
                 return
             place = watchdog.open(settings.DATA_DIR)
             self.is_watched = True
-            if place is not None and settings.HAS_HOMES:
+            if place is not None and settings.IS_SHARDED:
                 is_ours = await process.lock_sandbox(place.sandbox_id)
                 if not is_ours or await sync_to_async(store.has_gone_past)(place):
                     return  # another process could carry it out

@@ -16,11 +16,11 @@ from django.db import DatabaseError
 from django.db.models import QuerySet
 from django.utils import timezone
 
-from k8sarch.homes.models import SandboxLock
 from k8sarch.sandbox.engine.host import Host, Preloaded, load_and_freeze
 from k8sarch.sandbox.limits import SANDBOXES_ALIVE_MAX, TAKEOVER_WITHIN
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.watchdog import TooMuchWork
+from k8sarch.sharding.models import SandboxLock
 
 
 async def preload(host: Host, owners: QuerySet, is_expected: Callable[[], bool]) -> None:

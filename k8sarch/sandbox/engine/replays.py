@@ -34,7 +34,7 @@ from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.storage.writer import NOT_WRITTEN
 from k8sarch.sandbox.timeline.branches import FIRST
 from k8sarch.sandbox.watchdog import TooMuchWork, watchdog
-from k8sarch.site.turns import Turns
+from k8sarch.site.fair_queue import FairQueue
 
 
 class CannotPlay(Exception):
@@ -162,7 +162,7 @@ class Plays:
     def __init__(self) -> None:
         self.known: dict[UUID, Play] = {}
         self.tasks: dict[UUID, asyncio.Task] = {}
-        self.members, self.visitors = Turns(PLAYS_AT_ONCE), Turns(VISITORS_PLAYS_AT_ONCE)
+        self.members, self.visitors = FairQueue(PLAYS_AT_ONCE), FairQueue(VISITORS_PLAYS_AT_ONCE)
         self.loop: asyncio.AbstractEventLoop | None = None
 
     def begin(self, play: Play, then: Callable[[Play], Awaitable[None]]) -> Play:
@@ -171,7 +171,7 @@ class Plays:
         loop = asyncio.get_running_loop()
         if self.loop is not loop:  # a new event loop (tests): nothing of the old one can be used
             self.loop, self.known, self.tasks = loop, {}, {}
-            self.members, self.visitors = Turns(PLAYS_AT_ONCE), Turns(VISITORS_PLAYS_AT_ONCE)
+            self.members, self.visitors = FairQueue(PLAYS_AT_ONCE), FairQueue(VISITORS_PLAYS_AT_ONCE)
         for old in [
             each for each in self.known.values() if each.ended and time.monotonic() - each.ended > PLAY_KEPT
         ]:

@@ -170,7 +170,7 @@ class Saver:
     def due_checkpoints(self) -> list[Sandbox]:
         """Return the sandboxes that need a checkpoint, starting with the one that takes longest to replay."""
         now, sandboxes = time.monotonic(), self.worker.sandboxes
-        crowding = max(1, len(sandboxes) / CHECKPOINTS_SOONER_FROM) if settings.HAS_HOMES else 1
+        crowding = max(1, len(sandboxes) / CHECKPOINTS_SOONER_FROM) if settings.IS_SHARDED else 1
         works = {
             sandbox_id: work_since(last, sandboxes[sandbox_id])
             for sandbox_id, last in self.checkpoints.items()

@@ -4,8 +4,8 @@ import asyncio
 import time
 from collections import deque
 
-from k8sarch.homes.process import process
 from k8sarch.sandbox.limits import DEFERRED_MAX, TAKEOVER_LASTS, TAKEOVER_WITHIN
+from k8sarch.sharding.process import process
 
 
 class Takeover:

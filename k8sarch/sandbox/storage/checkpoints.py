@@ -107,7 +107,7 @@ def name_of(tape: Tape, given: int) -> bytes:
 
 def shelf() -> ModuleType:
     """Where checkpoints are kept: in the database if other processes may need them, or else in files."""
-    return checkpoint_rows if settings.HAS_HOMES else checkpoint_files
+    return checkpoint_rows if settings.IS_SHARDED else checkpoint_files
 
 
 def write(sandbox_id: UUID, checkpoint: Checkpoint) -> None:

@@ -14,7 +14,6 @@ from django.utils.translation import gettext as _
 
 from k8sarch.cluster import ClusterSpec, Tape, release, spec_from
 from k8sarch.database.prepared import Prepared
-from k8sarch.homes.process import reload_elsewhere
 from k8sarch.sandbox.limits import (
     BRANCHES_PER_ATTEMPT,
     LINE_LETTERS_MAX,
@@ -29,6 +28,7 @@ from k8sarch.sandbox.models import BranchRecord, SandboxRecord, StuckStep, TapeL
 from k8sarch.sandbox.storage import checkpoints
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.watchdog import Place as StepPlace
+from k8sarch.sharding.process import reload_elsewhere
 
 # Another process may have saved an instructor's speed that the sandbox in memory does not have yet.
 SPEED_UNLESS_HELD = "CASE WHEN held THEN speed ELSE %s END"

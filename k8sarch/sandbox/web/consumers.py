@@ -116,7 +116,7 @@ class SandboxConsumer(PromptConsumer):
         finally:
             if self.sandbox_id is not None:
                 host.leave(self.sandbox_id, self.connection)
-                handover.on_leave(host, self.sandbox_id, self.scope.get("home", ""))
+                handover.on_leave(host, self.sandbox_id, self.scope.get("shard", ""))
 
     async def connect(self) -> None:
         self.connection = Connection(self.tell, self.close_for_now)
@@ -364,7 +364,7 @@ class SandboxConsumer(PromptConsumer):
         self.connection.shown = count
         resumed = None if since is None or since > count else {"changes": count - since, "from": since}
         more = {"rights": self.right, "resumed": resumed, "sandbox": str(self.sandbox_id)}
-        more["server"] = settings.PROCESS_NAME if settings.HAS_HOMES else ""
+        more["server"] = settings.PROCESS_NAME if settings.IS_SHARDED else ""
         streams = host.connections.streams[sandbox.id]
         place = {"stream": streams.id, "print": streams.printed_last}
         await self.send(text_data=protocol.encoded({**projection, **more, **place}))

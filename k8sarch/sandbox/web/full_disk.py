@@ -27,7 +27,7 @@ class Sessions(SessionMiddleware):
 
         super().process_request(request)
         # With PostgreSQL, a failed save more likely means that the database was restarted.
-        request.is_read_only = host.saver.is_disk_refusing and not settings.HAS_HOMES  # type: ignore[attr-defined]
+        request.is_read_only = host.saver.is_disk_refusing and not settings.IS_SHARDED  # type: ignore[attr-defined]
 
     def process_response(self, request: HttpRequest, response: HttpResponse) -> HttpResponse:
         try:

@@ -13,9 +13,9 @@ from collections.abc import Awaitable, Callable, Container
 from contextlib import suppress
 from typing import Any
 
-from k8sarch.homes.pipe import first_of
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.limits import ACCEPT_WAIT_MAX, BEAT_PERIOD, EARLY_BYTES_MAX
+from k8sarch.sharding.proxy import first_of
 from k8sarch.site.limits import TRY_AGAIN
 
 BEAT = '{"kind":"beat"}'

@@ -19,8 +19,6 @@ from django.views.decorators.http import require_GET, require_POST
 from django_htmx.http import HttpResponseClientRedirect
 
 from k8sarch.cluster import SpecError, release
-from k8sarch.homes.models import PERSON
-from k8sarch.homes.process import process
 from k8sarch.sandbox.engine import moments as engine_moments
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.moment_replays import MomentReplay, NewSandbox, describe_outcome
@@ -33,6 +31,8 @@ from k8sarch.sandbox.web.forms import TapeFileForm
 from k8sarch.sandbox.web.identity import known_owner, owner_of, visitor_network
 from k8sarch.sandbox.web.rights import right_to
 from k8sarch.sandbox.web.views import mine_page
+from k8sarch.sharding.models import PERSON
+from k8sarch.sharding.process import process
 from k8sarch.site.htmx import HtmxRequest
 from k8sarch.site.proxies import network_of
 

@@ -14,8 +14,8 @@ from typing import Any
 from urllib.parse import parse_qs
 from uuid import uuid4
 
-from k8sarch.homes import broadcast
 from k8sarch.sandbox.web.identity import known_owner
+from k8sarch.sharding import broadcast
 from k8sarch.site.limits import TRY_AGAIN
 
 SESSION = "session"  # the key for a value that no other session has, even of the same account

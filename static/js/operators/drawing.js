@@ -140,12 +140,12 @@ const people = ({ people: count }) =>
   count === 1 ? t('1 person without a class') : t('{count} people without a class', { count: whole(count) });
 
 /** Pairs of name and value. A process without heartbeats has only one. */
-const figures = ({ cpu, clusters, sockets, piped }) =>
+const figures = ({ cpu, clusters, sockets, proxied }) =>
   [
     cpu !== null && [t('CPU'), `${Math.round(100 * cpu)} %`],
     [t('clusters'), whole(clusters)],
     sockets !== null && [t('sockets served'), whole(sockets)],
-    piped !== null && [t('sockets piped'), whole(piped)],
+    proxied !== null && [t('sockets proxied'), whole(proxied)],
   ].filter(Boolean);
 
 function leaseWords({ state, ended, lease_left: left }) {

@@ -40,14 +40,14 @@ from courses.people.retention import (
     remove_surplus_visitors,
 )
 from k8sarch.cluster import ClusterSpec
-from k8sarch.homes.models import Home, Process, SandboxLock
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import Moment, SandboxRecord, TapeLine
 from k8sarch.sandbox.storage import checkpoints, store
+from k8sarch.sharding.models import Process, SandboxLock, Shard
 
 pytestmark = pytest.mark.django_db
 
-OF_NOBODY = {ContentType, Permission, Group, Process, Home, SandboxLock}  # the last three end with a process
+OF_NOBODY = {ContentType, Permission, Group, Process, Shard, SandboxLock}  # the last three end with a process
 LONG_AGO = datetime(2001, 1, 1, tzinfo=UTC)
 VALUES = {
     models.CharField: "x",

@@ -1,4 +1,4 @@
-"""Says which home a request belongs to, when several processes serve the site (`k8sarch/homes/`).
+"""Says which shard a request belongs to, when several processes serve the site (`k8sarch/sharding/`).
 
 A learner lives in the class that their class line shows, or else alone. An address that names a class or a
 sandbox belongs to that one.
@@ -19,57 +19,57 @@ from courses.classroom.line.state import membership_of
 from courses.classroom.recording.recorder import recorder
 from courses.models import Classroom, Help, Membership
 from courses.rehearsal import rehearsals
-from k8sarch.homes.models import CLASS, PERSON
-from k8sarch.homes.own_homes import Visitor, home_arrived, home_left
-from k8sarch.homes.process import class_expected, process
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.sandbox.web.rights import right_to
+from k8sarch.sharding.local_shards import Route, shard_arrived, shard_left
+from k8sarch.sharding.models import CLASS, PERSON
+from k8sarch.sharding.process import class_expected, process
 
 OF_CLASS = re.compile(r"/(?:teach|ws)/classes/([0-9]{1,18})/")
 OF_SANDBOX = re.compile(r"/(?:sandboxes|ws/sandboxes|clusters)/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})")
-# The operators' page must go on while the owner of the operator's home is dead.
-WITHOUT_HOME = "/operators/state/"
+# The operators' page must go on while the owner of the operator's shard is dead.
+WITHOUT_SHARD = "/operators/state/"
 
 
-def identify(scope: dict[str, Any]) -> Visitor:
-    """Return the home of an ASGI scope, and for a WebSocket also who asks and with which right. Named in the
+def identify(scope: dict[str, Any]) -> Route:
+    """Return the shard of an ASGI scope, and for a WebSocket also who asks and with which right. Named in the
     settings."""
-    if scope["path"] == WITHOUT_HOME:
-        return Visitor()
+    if scope["path"] == WITHOUT_SHARD:
+        return Route()
     request = HttpRequest()
     cookies = parse_cookie(dict(scope["headers"]).get(b"cookie", b"").decode("latin1"))
     store = import_module(settings.SESSION_ENGINE).SessionStore
     request.session = store(cookies.get(settings.SESSION_COOKIE_NAME))
     named = OF_SANDBOX.match(scope["path"])
     sandbox_id = UUID(named[1]) if named else None
-    home = home_of_sandbox(sandbox_id) if sandbox_id else ""
+    shard = shard_of_sandbox(sandbox_id) if sandbox_id else ""
     if SESSION_KEY in request.session:  # only instructors have business at the addresses of a class
-        home = home or home_of_class(scope["path"])
-    home = home or home_of_person(known_owner(request.session))
+        shard = shard or shard_of_class(scope["path"])
+    shard = shard or shard_of_person(known_owner(request.session))
     if scope["type"] != "websocket":
-        return Visitor(home)
+        return Route(shard)
     user, owner = get_user(request), known_owner(request.session)
-    return Visitor(home, (owner, user.pk, sandbox_id and right_to(sandbox_id, owner, user)))
+    return Route(shard, (owner, user.pk, sandbox_id and right_to(sandbox_id, owner, user)))
 
 
-def home_of_class(path: str) -> str:
+def shard_of_class(path: str) -> str:
     named = OF_CLASS.match(path)
     return f"{CLASS}{int(named[1])}" if named and Classroom.objects.filter(pk=named[1]).exists() else ""
 
 
-def home_of_sandbox(sandbox_id: UUID) -> str:
-    """The home of its owner. An instructor's copy belongs to the class of the learner who gets help."""
+def shard_of_sandbox(sandbox_id: UUID) -> str:
+    """The shard of its owner. An instructor's copy belongs to the class of the learner who gets help."""
     record = sandboxes.record_of(sandbox_id)
     if record is None:
         return ""
     if record.kind != record.HELP:
-        return home_of_person(record.owner)
+        return shard_of_person(record.owner)
     class_id = Help.objects.filter(sandbox=sandbox_id).values_list("membership__classroom", flat=True).first()
     return f"{CLASS}{class_id}" if class_id else ""
 
 
-def home_of_person(owner: str | None) -> str:
+def shard_of_person(owner: str | None) -> str:
     if owner is None:
         return ""
     membership = membership_of(owner)
@@ -82,7 +82,7 @@ def preload_class(key: str, **_signal: object) -> None:
     sandboxes.preload(members.values("learner"), lambda: process.expects(key))
 
 
-@receiver(home_arrived)
+@receiver(shard_arrived)
 def welcome_class(key: str, **_signal: object) -> None:
     """The clocks of a class stay held while its console connects to the new owner, and its clusters are
     opened first."""
@@ -91,14 +91,14 @@ def welcome_class(key: str, **_signal: object) -> None:
         presence.mark_present(int(key.removeprefix(CLASS)))
 
 
-@receiver(home_left)
+@receiver(shard_left)
 def stop_recording(key: str, **_signal: object) -> None:
     """Otherwise this process would end the session that the new owner records."""
     if key.startswith(CLASS):
         recorder.forget(int(key.removeprefix(CLASS)))
 
 
-@receiver(home_left)
+@receiver(shard_left)
 def stop_rehearsal(key: str, **_signal: object) -> None:
     """End the rehearsal of a class that has moved. The new owner could neither show nor stop it."""
     if key.startswith(CLASS) and (rehearsal := rehearsals.running(int(key.removeprefix(CLASS)))):

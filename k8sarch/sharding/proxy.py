@@ -1,6 +1,6 @@
-"""Pipes an HTTP request or a WebSocket to another process, and its answers back.
+"""Proxies an HTTP request or a WebSocket to another process, and its answers back.
 
-The other process sees the browser's own headers and authenticates the request itself. The pipe adds one
+The other process sees the browser's own headers and authenticates the request itself. The proxy adds one
 signed header with the address of the client.
 """
 
@@ -13,7 +13,7 @@ import aiohttp
 from django.core.signing import BadSignature, Signer
 from yarl import URL
 
-from k8sarch.homes.limits import CONNECT_SECONDS_MAX
+from k8sarch.sharding.limits import CONNECT_SECONDS_MAX
 from k8sarch.site.limits import MOVED
 
 Scope = dict[str, Any]
@@ -21,8 +21,8 @@ Message = dict[str, Any]
 Receive = Callable[[], Awaitable[Message]]
 Send = Callable[[Message], Awaitable[None]]
 
-HEADER = b"x-k8sarch-pipe"
-SIGNER = Signer(salt="k8sarch.homes.pipe")
+HEADER = b"x-k8sarch-proxy"
+SIGNER = Signer(salt="k8sarch.sharding.proxy")
 # These describe one connection (RFC 9110, section 7.6.1), or each server sets them itself.
 NOT_PASSED = (b"connection", b"keep-alive", b"te", b"transfer-encoding", b"upgrade", b"expect", b"server")
 CONTROL = re.compile(rb"[\x00-\x08\x0a-\x1f\x7f]")
@@ -30,7 +30,7 @@ BROKEN = (aiohttp.ClientError, ConnectionError)
 
 
 def arrived(scope: Scope) -> tuple[Scope, int]:
-    """Return the scope with the address of the original client, and how often it has been piped. A header
+    """Return the scope with the address of the original client, and how often it has been proxied. A header
     that none of our processes signed is dropped."""
     signed = dict(scope["headers"]).get(HEADER)
     if signed is None:
@@ -61,7 +61,7 @@ def new_client() -> aiohttp.ClientSession:
     )
 
 
-class Pipe:
+class Proxy:
     """One try to pass a request on. `has_answered`: the client has got the beginning of an answer.
     `may_repeat`: trying again cannot do anything twice. `is_refused`: nothing listens at that address."""
 
@@ -77,7 +77,7 @@ class Pipe:
         ]
 
     async def run(self, address: str, body: bytes) -> bool:
-        """Pipe to the process at `address`. Returns False if that process failed."""
+        """Proxy to the process at `address`. Returns False if that process failed."""
         path, query = self.scope["raw_path"].decode("latin1"), self.scope["query_string"].decode("latin1")
         url = URL.build(scheme="http", authority=address, path=path, query_string=query, encoded=True)
         try:

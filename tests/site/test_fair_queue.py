@@ -5,14 +5,14 @@ import asyncio
 import pytest
 from channels.testing import WebsocketCommunicator
 
+from k8sarch.site.fair_queue import FairQueue, limit_connecting_sockets
 from k8sarch.site.limits import SOCKETS_CONNECTING
-from k8sarch.site.turns import Turns, connect_in_turns
 from tests.support.patience import PATIENCE
 
 pytestmark = pytest.mark.asyncio
 
 
-async def begin(turns: Turns, networks: str, served: list[str]) -> list[asyncio.Task]:
+async def begin(turns: FairQueue, networks: str, served: list[str]) -> list[asyncio.Task]:
     """Let a client of each network wait for its turn, in that order."""
 
     async def take(network: str) -> None:
@@ -26,7 +26,7 @@ async def begin(turns: Turns, networks: str, served: list[str]) -> list[asyncio.
 
 
 async def test_a_network_with_many_requests_does_not_keep_others_waiting():
-    turns, served = Turns(1), []
+    turns, served = FairQueue(1), []
     tasks = await begin(turns, "aaaaaabbc", served)
 
     await asyncio.gather(*tasks)
@@ -36,7 +36,7 @@ async def test_a_network_with_many_requests_does_not_keep_others_waiting():
 
 
 async def test_who_leaves_the_line_gives_the_turn_to_the_next():
-    turns, served = Turns(1), []
+    turns, served = FairQueue(1), []
     async with turns.turn("a"):
         tasks = await begin(turns, "abc", served)
         tasks[0].cancel()
@@ -58,7 +58,7 @@ async def test_a_socket_has_its_turn_until_it_is_connected():
         await send({"type": "websocket.accept"})
         await receive()
 
-    application = connect_in_turns(application)
+    application = limit_connecting_sockets(application)
     sockets = [WebsocketCommunicator(application, f"/{number}") for number in range(2 * SOCKETS_CONNECTING)]
     connected = [asyncio.create_task(socket.connect(timeout=PATIENCE)) for socket in sockets]
     while len(connecting) < SOCKETS_CONNECTING:

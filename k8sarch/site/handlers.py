@@ -22,8 +22,8 @@ from django.http.response import HttpResponseBase
 from django.urls import Resolver404, resolve
 from whitenoise.middleware import WhiteNoiseMiddleware
 
+from k8sarch.site.fair_queue import FairQueue
 from k8sarch.site.proxies import network_in
-from k8sarch.site.turns import Turns
 
 PAGES_AT_ONCE = 4  # threads; more would only wait for Python's interpreter lock and for each other's writes
 # Forms that check a password or send a mail have their own threads, so that many of them do not delay other
@@ -47,7 +47,7 @@ class Threads:
 
     def __init__(self, name: str, count: int) -> None:
         self.free = [ThreadPoolExecutor(1, f"{name}-{number}") for number in reversed(range(count))]
-        self.turns = Turns(count)
+        self.turns = FairQueue(count)
 
     @asynccontextmanager
     async def use(self, scope: dict[str, Any]) -> AsyncIterator[None]:

@@ -20,7 +20,7 @@ from django.db.models import Count, F, Q, QuerySet
 from django.db.models.functions import Now
 
 from k8sarch.database.prepared import Prepared
-from k8sarch.homes.limits import (
+from k8sarch.sharding.limits import (
     CLASS_LOAD,
     CLASS_OPENS_WITHIN,
     LEASE,
@@ -28,7 +28,7 @@ from k8sarch.homes.limits import (
     NEW_CLASS_WEIGHT,
     SUSPECTED_AFTER,
 )
-from k8sarch.homes.models import CLASS, Home, Process, SandboxLock
+from k8sarch.sharding.models import CLASS, Process, SandboxLock, Shard
 
 log = logging.getLogger(__name__)
 
@@ -50,11 +50,11 @@ LOCK = (
     "ON CONFLICT (sandbox) DO UPDATE "
     "SET is_wanted = held.is_wanted OR held.process_id <> excluded.process_id RETURNING process_id"
 )
-# Classes are placed one at a time. Otherwise several doors could choose the same process for all of them.
-ONE_CLASS_AT_A_TIME = "SELECT pg_advisory_xact_lock(hashtext('k8sarch.homes'))"
-OWNER = Prepared(lambda key: Process.objects.filter(homes__key=key))
+# Classes are placed one at a time. Otherwise several routers could choose the same process for all of them.
+ONE_CLASS_AT_A_TIME = "SELECT pg_advisory_xact_lock(hashtext('k8sarch.sharding'))"
+OWNER = Prepared(lambda key: Process.objects.filter(shards__key=key))
 RELEASES = Prepared(lambda: Process.objects.values_list("id", "release"))
-HOMES = Prepared(lambda me: Home.objects.filter(process=me).values_list("key"))
+SHARDS = Prepared(lambda me: Shard.objects.filter(process=me).values_list("key"))
 LOCKS = Prepared(lambda me: SandboxLock.objects.filter(process=me).values_list("sandbox", "is_wanted"))
 
 
@@ -110,7 +110,7 @@ def is_anybody_late() -> bool:
 
 
 def take_over_expired(refusing: Iterable[UUID] = ()) -> list[str]:
-    """Delete the processes whose lease has ended, give their classes to their `heirs`, and return their
+    """Delete the processes whose lease has ended, give their classes to their `successors`, and return their
     names. One whose statement is still running is left for the next call.
 
     Those in `refusing` have refused a connection. They need to miss only one heartbeat. If one of them is
@@ -127,23 +127,23 @@ def take_over_expired(refusing: Iterable[UUID] = ()) -> list[str]:
     with transaction.atomic():
         dead = list(expired.select_for_update(skip_locked=True))
         ids = [each.id for each in dead]
-        give_to_heirs(ids)
+        give_to_successors(ids)
         Process.objects.filter(id__in=ids).delete()
     return [each.name for each in dead]
 
 
 @transaction.atomic
-def give_to_heirs(owners: list[UUID]) -> None:
-    for key, heir in heirs(owners).items():
-        Home.objects.filter(key=key, process__in=owners).update(process=heir, claimed=Now())
+def give_to_successors(owners: list[UUID]) -> None:
+    for key, successor in successors(owners).items():
+        Shard.objects.filter(key=key, process__in=owners).update(process=successor, claimed=Now())
 
 
-def heirs(owners: list[UUID]) -> dict[str, UUID]:
+def successors(owners: list[UUID]) -> dict[str, UUID]:
     """Choose the next owner for each class of these processes. Processes with fewer classes come first.
-    The result depends only on the database, so each heir can compute it in advance."""
-    count = Count("homes", filter=Q(homes__key__startswith=CLASS))
+    The result depends only on the database, so each successor can compute it in advance."""
+    count = Count("shards", filter=Q(shards__key__startswith=CLASS))
     loads = dict(available().exclude(id__in=owners).annotate(count=count).values_list("id", "count"))
-    classes = Home.objects.filter(process__in=owners, key__startswith=CLASS).order_by("key")
+    classes = Shard.objects.filter(process__in=owners, key__startswith=CLASS).order_by("key")
     chosen = {}
     for key in classes.values_list("key", flat=True) if loads else ():
         chosen[key] = min(sorted(loads), key=loads.__getitem__)
@@ -155,7 +155,7 @@ def expected_classes(me: UUID, refusing: Iterable[UUID] = ()) -> list[str]:
     """The classes that `me` gets if the processes that seem to have failed are taken over."""
     is_suspect = Q(id__in=list(refusing)) | Q(until__lt=from_now(LEASE - SUSPECTED_AFTER))
     suspects = list(Process.objects.filter(is_suspect).values_list("id", flat=True))
-    return [key for key, heir in heirs(suspects).items() if heir == me] if suspects else []
+    return [key for key, successor in successors(suspects).items() if successor == me] if suspects else []
 
 
 def unregister(me: UUID) -> None:
@@ -165,26 +165,26 @@ def unregister(me: UUID) -> None:
 
 
 @dataclass(frozen=True, slots=True)
-class Look:
-    """What a process needs to know. `releases`: that of each living process. `homes`: its own. `sandboxes`:
+class Ownership:
+    """What a process needs to know. `releases`: that of each living process. `shards`: its own. `sandboxes`:
     those that it has locked, each with whether another process wants it."""
 
     releases: dict[UUID, str]
-    homes: frozenset[str]
+    shards: frozenset[str]
     sandboxes: dict[UUID, bool]
 
 
-def look(me: UUID) -> Look:
-    return Look(
-        dict(RELEASES.rows()), frozenset(key for (key,) in HOMES.rows(me=me)), dict(LOCKS.rows(me=me))
+def read_ownership(me: UUID) -> Ownership:
+    return Ownership(
+        dict(RELEASES.rows()), frozenset(key for (key,) in SHARDS.rows(me=me)), dict(LOCKS.rows(me=me))
     )
 
 
-# Homes
+# Shards
 
 
 def owner_of(key: str, me: UUID) -> Process | None:
-    """Return the process that owns a home. A home without an owner gets one. Returns None if that is not
+    """Return the process that owns a shard. A shard without an owner gets one. Returns None if that is not
     possible right now."""
     if (owner := OWNER.first(key=key)) is not None:
         return owner
@@ -204,29 +204,29 @@ def wait_for_other_classes() -> None:
 
 
 def claim(process_id: UUID, key: str) -> None:
-    """Give a home to a process, unless it has an owner."""
-    Home.objects.bulk_create([Home(key=key, process_id=process_id)], ignore_conflicts=True)
+    """Give a shard to a process, unless it has an owner."""
+    Shard.objects.bulk_create([Shard(key=key, process_id=process_id)], ignore_conflicts=True)
 
 
 def available() -> QuerySet[Process]:
-    """The processes that can take a home: they are not leaving, and have not missed heartbeats."""
+    """The processes that can take a shard: they are not leaving, and have not missed heartbeats."""
     return Process.objects.filter(is_leaving=False, until__gt=from_now(LEASE / 2))
 
 
 def with_load(processes: QuerySet[Process]) -> QuerySet[Any]:
     """Add the number of `new_classes`, whose clusters are being opened, and the `load` in people."""
-    is_class = Q(homes__key__startswith=CLASS)
-    is_new = is_class & Q(homes__claimed__gt=from_now(-CLASS_OPENS_WITHIN))
+    is_class = Q(shards__key__startswith=CLASS)
+    is_new = is_class & Q(shards__claimed__gt=from_now(-CLASS_OPENS_WITHIN))
     return processes.annotate(
-        new_classes=Count("homes", filter=is_new),
-        load=Count("homes")
-        + (CLASS_LOAD - 1) * Count("homes", filter=is_class)
+        new_classes=Count("shards", filter=is_new),
+        load=Count("shards")
+        + (CLASS_LOAD - 1) * Count("shards", filter=is_class)
         + (NEW_CLASS_WEIGHT - 1) * CLASS_LOAD * F("new_classes"),
     )
 
 
 def emptiest(me: UUID) -> Process | None:
-    """Choose the process for a new home. That is `me`, which saves a pipe, unless another one has a whole
+    """Choose the process for a new shard. That is `me`, which saves a proxy, unless another one has a whole
     class less to do."""
     candidates = with_load(available())
     return min(candidates, key=lambda each: each.load - (CLASS_LOAD - 1) * (each.id == me), default=None)
@@ -242,19 +242,19 @@ def pass_on(me: UUID, key: str, sockets_max: int) -> str:
     with transaction.atomic():
         wait_for_other_classes()
         chosen = with_load(others).filter(new_classes=0).order_by("sockets").first()
-        if chosen and Home.objects.filter(key=key, process=me).update(process=chosen, claimed=Now()):
+        if chosen and Shard.objects.filter(key=key, process=me).update(process=chosen, claimed=Now()):
             return chosen.name
     return ""
 
 
 @transaction.atomic
-def pass_to_heir(me: UUID, keys: Container[str]) -> None:
-    """Give one of these classes to its heir. Heirs that are opening another class get none."""
+def pass_to_successor(me: UUID, keys: Container[str]) -> None:
+    """Give one of these classes to its successor. Heirs that are opening another class get none."""
     wait_for_other_classes()
     ready = set(with_load(available()).filter(awaited=0, new_classes=0).values_list("id", flat=True))
-    for key, heir in heirs([me]).items():
-        if key in keys and heir in ready:
-            Home.objects.filter(key=key, process=me).update(process=heir, claimed=Now())
+    for key, successor in successors([me]).items():
+        if key in keys and successor in ready:
+            Shard.objects.filter(key=key, process=me).update(process=successor, claimed=Now())
             return
 
 
@@ -264,8 +264,8 @@ def is_anybody_staying() -> bool:
 
 
 def release(me: UUID, keys: Iterable[str]) -> None:
-    """Give up homes. The next request for one of them finds a new owner."""
-    Home.objects.filter(process=me, key__in=list(keys)).delete()
+    """Give up shards. The next request for one of them finds a new owner."""
+    Shard.objects.filter(process=me, key__in=list(keys)).delete()
 
 
 # Sandboxes

@@ -16,7 +16,7 @@ from courses.limits import PASSWORD_CHECKS_AT_ONCE
 from courses.people.views import sign_in
 from k8sarch.asgi import application
 from k8sarch.database import transactions
-from k8sarch.site.front import PAGES_AT_ONCE, Pages, StaticFiles
+from k8sarch.site.handlers import PAGES_AT_ONCE, Pages, StaticFiles
 from tests.support.patience import PATIENCE
 
 

@@ -13,8 +13,8 @@ from typing import Any
 from channels.layers import get_channel_layer
 from redis import RedisError
 
-from k8sarch.homes.limits import BROADCASTS_WAITING_MAX, LOOK_PERIOD
-from k8sarch.homes.process import process
+from k8sarch.sharding.limits import BROADCASTS_WAITING_MAX, POLL_PERIOD
+from k8sarch.sharding.process import process
 
 log = logging.getLogger(__name__)
 LAYER = GROUP = "processes"
@@ -68,7 +68,7 @@ async def keep_receiving(layer: Any) -> None:
             await layer.group_add(GROUP, channel)
             break
         except (RedisError, OSError):
-            await asyncio.sleep(LOOK_PERIOD)
+            await asyncio.sleep(POLL_PERIOD)
     while True:
         message = await layer.receive(channel)
         if message["from"] != process.me.hex and message["type"] in handlers:  # else of a later release

@@ -1,4 +1,4 @@
-"""Which home a request belongs to, and what makes an open socket another one."""
+"""Which shard a request belongs to, and what makes an open socket another one."""
 
 import pytest
 from django.conf import settings
@@ -7,12 +7,12 @@ from django.test import Client
 
 from courses.classroom import classes
 from courses.classroom.recording import sessions
-from courses.homes import identify
 from courses.limits import SESSION_IDLE_SECONDS
 from courses.models import Help
+from courses.shards import identify
 from k8sarch.cluster import ClusterSpec
-from k8sarch.homes.limits import HOME_IDLE_MAX
 from k8sarch.sandbox.storage import store
+from k8sarch.sharding.limits import SHARD_IDLE_MAX
 
 pytestmark = pytest.mark.django_db
 BACKEND = "django.contrib.auth.backends.ModelBackend"
@@ -38,28 +38,28 @@ def joined(client: Client, instructor: User):
 def test_a_request_without_a_person_or_a_class_is_served_anywhere(client):
     nowhere = ("/", "/teach/classes/999/", "/ws/sandboxes/00000000-0000-0000-0000-000000000000/")
 
-    assert [asks(client, path).home for path in nowhere] == [""] * 3
+    assert [asks(client, path).shard for path in nowhere] == [""] * 3
 
 
 def test_a_learner_lives_alone_until_they_join_a_class(client, ines):
     client.get("/")
-    alone = asks(client, "/lessons/").home
+    alone = asks(client, "/lessons/").shard
 
     room, member = joined(client, ines)
 
-    assert (alone, asks(client, "/lessons/").home) == (f"person/{member.learner_id}", f"class/{room.pk}")
+    assert (alone, asks(client, "/lessons/").shard) == (f"person/{member.learner_id}", f"class/{room.pk}")
 
 
 def test_a_learner_of_two_classes_lives_in_the_one_that_is_being_taught(client, ines):
     (first, _), (second, _) = joined(client, ines), joined(client, ines)
-    before = asks(client, "/").home
+    before = asks(client, "/").shard
 
     sessions.begin(classroom=first)
 
-    assert (before, asks(client, "/").home) == (f"class/{second.pk}", f"class/{first.pk}")
+    assert (before, asks(client, "/").shard) == (f"class/{second.pk}", f"class/{first.pk}")
 
 
-def test_a_class_its_sandboxes_and_their_copies_have_one_home(client, ines):
+def test_a_class_its_sandboxes_and_their_copies_have_one_shard(client, ines):
     room, member = joined(client, ines)
     own = store.create(owner=member.learner_id, kind="own", name="Own", spec=ClusterSpec())
     copy = store.create(owner=f"user-{ines.pk}", kind="help", name="Copy", spec=ClusterSpec())
@@ -69,12 +69,12 @@ def test_a_class_its_sandboxes_and_their_copies_have_one_home(client, ines):
     instructor = Client()
     instructor.force_login(ines, BACKEND)
 
-    assert {asks(instructor, path).home for path in paths} == {f"class/{room.pk}"}
-    assert [asks(Client(), path).home for path in paths[:2]] == ["", f"class/{room.pk}"]
+    assert {asks(instructor, path).shard for path in paths} == {f"class/{room.pk}"}
+    assert [asks(Client(), path).shard for path in paths[:2]] == ["", f"class/{room.pk}"]
 
 
 def test_a_session_ends_before_its_idle_class_is_released():
-    assert SESSION_IDLE_SECONDS < HOME_IDLE_MAX
+    assert SESSION_IDLE_SECONDS < SHARD_IDLE_MAX
 
 
 @pytest.mark.parametrize("change", ["sign out", "new password", "no longer teaches"])

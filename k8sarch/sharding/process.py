@@ -22,18 +22,18 @@ from django.dispatch import Signal
 from prometheus_client import Counter, Gauge
 
 from k8sarch.database.transactions import transaction_begun
-from k8sarch.homes import leases
-from k8sarch.homes.leases import LeaseLost, Look
-from k8sarch.homes.limits import (
+from k8sarch.sharding import leases
+from k8sarch.sharding.leases import LeaseLost, Ownership
+from k8sarch.sharding.limits import (
     DATABASE_THREADS,
     EXPECTED_FOR,
     HEARTBEAT_PERIOD,
     LEASE,
     LEASE_IF_REFUSING,
     LOCK_RETRY_MAX,
-    LOOK_PERIOD,
     LOOP_STANDS_MAX,
     PAGES_RETURN_WITHIN,
+    POLL_PERIOD,
     RETRY_PERIOD,
     TAKEOVER_WAIT_MAX,
 )
@@ -43,7 +43,7 @@ Result = TypeVar("Result")
 
 TAKEOVERS = Counter("k8sarch_takeovers", "Dead processes that this one has removed")
 HEARTBEAT_FAILURES = Counter("k8sarch_heartbeat_failures", "Heartbeats that did not reach the database")
-HOMES = Gauge("k8sarch_homes", "Classes and people that this process owns")
+SHARDS = Gauge("k8sarch_shards", "Classes and people that this process owns")
 
 class_expected = Signal()
 """Sent in the event loop, with `key`, when the owner of a class seems to have failed and this process would
@@ -51,7 +51,7 @@ get the class."""
 
 
 class ThisProcess:
-    """`look` is what the database said last. `on_look` is called in the event loop with each new one, and
+    """`ownership` is what the database said last. `on_ownership` is called in the event loop with each new one, and
     with the monotonic time at which its reading began. `counts` returns fields for its row.
     `is_taking_over` says whether people wait for their clusters, and `awaited` how many of these are being
     opened here."""
@@ -62,12 +62,12 @@ class ThisProcess:
         self.id: UUID | None = None
         self.is_leaving = False
         self.is_handing_over = False  # it is about to exit, so it need not free memory
-        self.look = Look({}, frozenset(), {})
-        self.on_look: list[Callable[[Look, float], None]] = []
+        self.ownership = Ownership({}, frozenset(), {})
+        self.on_ownership: list[Callable[[Ownership, float], None]] = []
         self.counts: Callable[[], dict[str, int]] = dict
         self.is_taking_over: Callable[[], bool] = lambda: False
         self.awaited: Callable[[], int] = int
-        self.threads = ThreadPoolExecutor(DATABASE_THREADS, "homes")
+        self.threads = ThreadPoolExecutor(DATABASE_THREADS, "shards")
         self.has_ended = threading.Event()
         self.loop_turned = 0.0  # monotonic
         self.refusals: dict[UUID, float] = {}  # process → when it last refused a connection (monotonic)
@@ -136,7 +136,7 @@ class ThisProcess:
                 is_late = may_judge and leases.is_anybody_late()
                 for name in leases.take_over_expired(self.refusing()) if is_late else ():
                     TAKEOVERS.inc()
-                    log.warning("The lease of %s has ended. Others now serve its homes.", name)
+                    log.warning("The lease of %s has ended. Others now serve its shards.", name)
                 if may_judge and not was_late and (is_late or self.refusing()):
                     classes = leases.expected_classes(self.me, self.refusing())
                     self.loop.call_soon_threadsafe(self.expect, classes)
@@ -147,14 +147,14 @@ class ThisProcess:
 
     def note_refusal(self, other: UUID) -> None:
         """Nothing listens at the address of that process, so it has probably ended."""
-        living = {each: at for each, at in self.refusals.items() if each in self.look.releases}
+        living = {each: at for each, at in self.refusals.items() if each in self.ownership.releases}
         self.refusals = living | {other: time.monotonic()}
         self.note_failure(other)
 
     def note_failure(self, other: UUID) -> None:
         """Record that a process has failed. Ignore repeats, which would keep a takeover from ending."""
         if other not in self.failed:
-            self.failed = {other, *(self.failed & self.look.releases.keys())}
+            self.failed = {other, *(self.failed & self.ownership.releases.keys())}
             self.expect_pages()
 
     def expect_pages(self) -> None:
@@ -179,25 +179,27 @@ class ThisProcess:
     def refusing(self) -> list[UUID]:
         """The other processes that have just refused a connection."""
         since = time.monotonic() - LEASE
-        return [other for other, at in self.refusals.items() if at > since and other in self.look.releases]
+        return [
+            other for other, at in self.refusals.items() if at > since and other in self.ownership.releases
+        ]
 
     def note_turn(self) -> None:
         self.loop_turned = time.monotonic()
 
     # What it owns
 
-    async def keep_looking(self) -> None:
+    async def poll_ownership(self) -> None:
         while True:
             begun = time.monotonic()
             with suppress(DatabaseError):  # the heartbeat logs it
-                self.look = await self.ask(leases.look, self.me)
-                HOMES.set(len(self.look.homes))
-                for listener in self.on_look:
-                    listener(self.look, begun)
-            await asyncio.sleep(LOOK_PERIOD)
+                self.ownership = await self.ask(leases.read_ownership, self.me)
+                SHARDS.set(len(self.ownership.shards))
+                for listener in self.on_ownership:
+                    listener(self.ownership, begun)
+            await asyncio.sleep(POLL_PERIOD)
 
     async def claim(self, key: str) -> None:
-        """Own this home, unless another process does. Raises DatabaseError."""
+        """Own this shard, unless another process does. Raises DatabaseError."""
         if self.id is not None:
             await self.ask(leases.claim, self.id, key)
 
@@ -222,7 +224,7 @@ def exit_as_dead() -> None:
 def reload_elsewhere(sandbox_ids: Iterable[UUID]) -> None:
     """Call this after changing the rows of sandboxes. Another process that has one of them in memory closes
     it, and its pages open it again."""
-    if settings.HAS_HOMES:
+    if settings.IS_SHARDED:
         leases.ask_to_close(sandbox_ids, process.id)
 
 

@@ -5,14 +5,14 @@ from uuid import uuid4
 from django.db import models
 from django.db.models.functions import Now
 
-CLASS, PERSON = "class/", "person/"  # the keys of homes begin with one of these
+CLASS, PERSON = "class/", "person/"  # the keys of shards begin with one of these
 
 
 class Process(models.Model):
     """A running server. An ID is used once: a server that starts again gets a new row.
 
     `address`: host and port for the other processes. `until`: the end of its lease, by the database's clock.
-    `sockets` and `piped` count the open WebSockets that it serves and that it pipes to others. `cpu` is the
+    `sockets` and `proxied` count the open WebSockets that it serves and that it proxies to others. `cpu` is the
     share of one core that it used between its last two heartbeats. `awaited` counts the clusters that it is
     opening for pages that have come from another process.
     """
@@ -25,7 +25,7 @@ class Process(models.Model):
     until = models.DateTimeField()
     is_leaving = models.BooleanField(default=False)
     sockets = models.PositiveIntegerField(default=0)
-    piped = models.PositiveIntegerField(default=0)
+    proxied = models.PositiveIntegerField(default=0, db_column="piped")
     cpu = models.FloatField(default=0)
     awaited = models.PositiveIntegerField(db_default=0)
 
@@ -36,12 +36,15 @@ class Process(models.Model):
         return f"{self.name} at {self.address}"
 
 
-class Home(models.Model):
+class Shard(models.Model):
     """A class or a person that is being served, such as "class/12". Its requests go to `process`."""
 
     key = models.CharField(primary_key=True, max_length=80)
-    process = models.ForeignKey(Process, on_delete=models.CASCADE, related_name="homes")
+    process = models.ForeignKey(Process, on_delete=models.CASCADE, related_name="shards")
     claimed = models.DateTimeField(db_default=Now())
+
+    class Meta:
+        db_table = "homes_home"
 
     def __str__(self) -> str:
         return self.key
@@ -50,7 +53,7 @@ class Home(models.Model):
 class SandboxLock(models.Model):
     """Only `process` may have this sandbox in memory. `is_wanted` asks it to close the sandbox.
 
-    Homes decide where requests go. This lock keeps a sandbox from running twice when its owner changes homes,
+    Shards decide where requests go. This lock keeps a sandbox from running twice when its owner changes shards,
     or is in two classes.
     """
 

@@ -6,4 +6,4 @@ from django.http import HttpRequest
 
 def served_by(request: HttpRequest) -> dict[str, str]:
     """The name of this process for the footer, if there can be others."""
-    return {"served_by": settings.PROCESS_NAME if settings.HAS_HOMES else ""}
+    return {"served_by": settings.PROCESS_NAME if settings.IS_SHARDED else ""}

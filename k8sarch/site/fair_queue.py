@@ -13,7 +13,7 @@ from k8sarch.site.limits import SOCKETS_CONNECTING
 from k8sarch.site.proxies import network_in
 
 
-class Turns:
+class FairQueue:
     """At most `at_once` blocks run at the same time. The networks that wait take turns, and the blocks of one
     network run in order of arrival."""
 
@@ -57,13 +57,13 @@ class Turns:
 Application = Callable[[dict[str, Any], Callable, Callable], Awaitable[None]]
 
 
-def connect_in_turns(application: Application) -> Application:
+def limit_connecting_sockets(application: Application) -> Application:
     """Wrap `application` so that only some WebSockets connect at the same time.
 
     To identify their users and find their clusters, all sockets use one thread for the database. The messages
     of open sockets would wait there for everybody who connects.
     """
-    turns = Turns(SOCKETS_CONNECTING)
+    turns = FairQueue(SOCKETS_CONNECTING)
 
     async def connecting(scope: dict[str, Any], receive: Callable, send: Callable) -> None:
         received = 0

@@ -1,0 +1,219 @@
+"""The shards that this process serves: who uses them, when they are released, and how the process leaves."""
+
+import asyncio
+import logging
+import time
+from collections import Counter
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager, suppress
+from dataclasses import dataclass
+from typing import Any, NamedTuple
+
+from django.db import DatabaseError, IntegrityError
+from django.dispatch import Signal
+
+from k8sarch.sharding import leases
+from k8sarch.sharding.leases import Ownership
+from k8sarch.sharding.limits import (
+    CLASS_OPENS_WITHIN,
+    CLOSING_SECONDS_MAX,
+    PASSING_SECONDS_MAX,
+    POLL_PERIOD,
+    RECHECK_PERIOD,
+    SHARD_IDLE_MAX,
+    SHARD_IDLE_MAX_LEAVING,
+    SOCKETS_A_PROCESS,
+)
+from k8sarch.sharding.models import CLASS
+from k8sarch.sharding.process import process
+from k8sarch.site.limits import MOVED, TRY_AGAIN
+
+log = logging.getLogger(__name__)
+
+shard_arrived, shard_left = Signal(), Signal()
+"""Sent in the event loop, with `key`, when this process begins to serve a shard, and when it has lost it."""
+
+
+class Route(NamedTuple):
+    """Whose request this is. `shard` is "" if any process can serve it. If `identity` changes while a
+    WebSocket is open, that socket is closed."""
+
+    shard: str = ""
+    identity: tuple[Any, ...] = ()
+
+
+@dataclass(eq=False, slots=True)
+class Visit:
+    """A request or a socket that this process serves. Times are monotonic."""
+
+    route: Route
+    scope: dict[str, Any]
+    send_on: Callable[[dict[str, Any]], Any]
+    begun: float
+    checked: float
+    is_closed: bool = False
+
+    async def send(self, message: dict[str, Any]) -> None:
+        if not self.is_closed:
+            self.is_closed = message["type"] == "websocket.close"
+            await self.send_on(message)
+
+    async def close(self, code: int = MOVED) -> None:
+        """Close the socket. Its page connects again, through a router."""
+        await self.send({"type": "websocket.close", "code": code})
+
+
+class LocalShards:
+    """`used` has the monotonic time of the last use of each shard, and `users` counts its open visits."""
+
+    def __init__(self, identify: Callable[[dict[str, Any]], Route]) -> None:
+        self.identify = identify
+        self.used: dict[str, float] = {}
+        self.users: Counter[str] = Counter()
+        self.sockets: set[Visit] = set()
+        self.polled_at = 0.0  # when the reading of `process.ownership` began
+        self.deadline = 0.0  # of leaving
+        self.moved = 0.0  # when a class last came or was passed on
+        process.on_ownership.append(self.follow)
+
+    @contextmanager
+    def visit(self, route: Route, scope: dict[str, Any], send: Any) -> Iterator[Visit]:
+        """Count a request or a socket as a use of its shard."""
+        now, shard = time.monotonic(), route.shard
+        visit = Visit(route, scope, send, now, now)
+        self.use(shard)
+        self.users[shard] += 1
+        if scope["type"] == "websocket":
+            self.sockets.add(visit)
+        try:
+            yield visit
+        finally:
+            self.sockets.discard(visit)
+            self.users[shard] -= 1
+            if not self.users[shard]:
+                del self.users[shard]
+            if shard in self.used:
+                self.used[shard] = time.monotonic()
+
+    def use(self, shard: str) -> None:
+        if not shard:
+            return
+        if shard not in self.used:
+            if shard.startswith(CLASS):
+                log.info("This process now serves %s.", shard)
+                self.moved = time.monotonic()
+            shard_arrived.send(type(self), key=shard)
+        self.used[shard] = time.monotonic()
+
+    def follow(self, ownership: Ownership, begun: float) -> None:
+        """Forget the shards that this process no longer owns. Add those that it got without a request. If
+        such a shard is a class, another process has given it up, and its pages are about to come."""
+        self.polled_at = begun
+        for shard in [
+            shard for shard, used in self.used.items() if shard not in ownership.shards and used < begun
+        ]:
+            del self.used[shard]
+            if shard.startswith(CLASS):
+                log.info("This process no longer serves %s.", shard)
+            shard_left.send(type(self), key=shard)
+        for shard in ownership.shards - self.used.keys():
+            self.use(shard)
+            if shard.startswith(CLASS):
+                process.expect_pages()
+
+    async def run(self) -> None:
+        await asyncio.gather(
+            repeat_forever(self.tidy), repeat_forever(self.recheck), repeat_forever(self.pass_on)
+        )
+
+    async def tidy(self) -> None:
+        """Close the sockets of shards that have moved, and release the shards that nobody uses."""
+        for visit in list(self.sockets):
+            shard = visit.route.shard
+            if shard and shard not in process.ownership.shards and visit.begun < self.polled_at:
+                await visit.close()
+        since = time.monotonic() - (SHARD_IDLE_MAX_LEAVING if process.is_leaving else SHARD_IDLE_MAX)
+        idle = [shard for shard, used in self.used.items() if used < since and shard not in self.users]
+        if idle:
+            await process.ask(leases.release, process.me, idle)
+
+    def class_sizes(self) -> Counter[str]:
+        """Count the open sockets of each class."""
+        return Counter(visit.route.shard for visit in self.sockets if visit.route.shard.startswith(CLASS))
+
+    async def pass_on(self) -> None:
+        """If this process is busy, give its smallest class to one that has much less to do.
+        After some failures, one process could otherwise keep all classes while the others are idle."""
+        if time.monotonic() - self.moved < CLASS_OPENS_WITHIN or process.is_taking_over():
+            return
+        sizes = self.class_sizes()
+        count = sizes.total()  # visitors' sockets do not count, so visitors cannot make a class move
+        if count <= SOCKETS_A_PROCESS:
+            return
+        shard, size = sizes.most_common()[-1]
+        if name := await process.ask(leases.pass_on, process.me, shard, min(count // 2, count - 2 * size)):
+            log.info("The classes here have %d sockets, so %s now serves %s.", count, name, shard)
+            self.moved = time.monotonic()
+
+    async def recheck(self) -> None:
+        """Close the sockets whose user has signed out, lost a right, or changed shards."""
+        for visit in list(self.sockets):
+            if time.monotonic() - visit.checked > RECHECK_PERIOD and visit in self.sockets:
+                if await process.ask(self.identify, visit.scope) != visit.route:
+                    await visit.close(TRY_AGAIN)
+                visit.checked = time.monotonic()
+
+    async def leave(self, seconds: float) -> None:
+        """Take no new shards, and wait until the others are no longer used. After `seconds`, hand them over.
+        With 0 seconds, or after `hurry`, all move at once. Returns when every sandbox is saved and the lease
+        is given up."""
+        process.is_leaving, self.deadline = True, time.monotonic() + seconds
+        log.info("Leaving within %d s. This process still serves %d shards.", seconds, len(self.used))
+        with suppress(DatabaseError):  # the next heartbeat says it, too
+            await process.ask(lambda: leases.renew(process.me, is_leaving=True))
+        while self.used and time.monotonic() < self.deadline:
+            await asyncio.sleep(POLL_PERIOD)
+        process.is_handing_over = True
+        if seconds:
+            with suppress(DatabaseError):  # the rest then move together
+                await self.pass_all_on()
+        with suppress(DatabaseError):  # every acknowledged command is saved; only checkpoints are lost
+            await self.hand_over()
+        for visit in list(self.sockets):
+            await visit.close()
+        await process.unregister()
+
+    def hurry(self) -> None:
+        """Stop waiting in `leave`."""
+        self.deadline = float("-inf")
+
+    async def pass_all_on(self) -> None:
+        """Hand over the classes that have open sockets, one at a time for each successor. This process keeps
+        serving a class until its successor is ready."""
+        while time.monotonic() < self.deadline + PASSING_SECONDS_MAX:
+            classes = self.class_sizes().keys() & process.ownership.shards
+            if not classes or not await process.ask(leases.is_anybody_staying):
+                return
+            await process.ask(leases.pass_to_successor, process.me, classes)
+            await asyncio.sleep(POLL_PERIOD)
+
+    async def hand_over(self) -> None:
+        """Give the classes to other processes, release the other shards, and save and close all sandboxes."""
+        with suppress(IntegrityError):  # a successor has just ended; then the classes are released, too
+            await process.ask(leases.give_to_successors, [process.me])
+        ends = time.monotonic() + CLOSING_SECONDS_MAX
+        while time.monotonic() < ends:
+            ownership = await process.ask(leases.read_ownership, process.me)
+            if not ownership.shards and not ownership.sandboxes:
+                return
+            await process.ask(leases.release, process.me, ownership.shards)
+            await process.ask(leases.close_all, process.me)
+            await asyncio.sleep(POLL_PERIOD)
+
+
+async def repeat_forever(work: Callable[[], Any]) -> None:
+    """Repeat `work` for ever. While the database cannot be reached, open sockets stay as they are."""
+    while True:
+        await asyncio.sleep(POLL_PERIOD)
+        with suppress(DatabaseError):
+            await work()

@@ -18,7 +18,7 @@ JOIN_FAILURES_AN_HOUR = 100_000
 network alone stays far below, so it cannot lock out the others.
 """
 
-DOOR_HOURS = (2, 8, 24, 7 * 24)
+JOINING_HOURS = (2, 8, 24, 7 * 24)
 """For how many hours joining can be opened: a lesson, a day at school, a day and night, a week."""
 
 TEACHERS_MAX = 20
@@ -77,7 +77,7 @@ WALLS_CORE_SHARE = 0.05
 WALL_PERIOD_SECONDS_MAX = 3.0
 """Longest time between two updates of a wall, if there is news."""
 
-WALL_LOOK_SECONDS = 1.0
+WALL_REFRESH_SECONDS = 1.0
 """How often a wall reads the clusters when there was no notice."""
 
 WALL_UNSEEN_MAX = 4
@@ -117,18 +117,18 @@ STUCK_BEHIND = 1.5
 moment. While an instructor talks, nobody makes progress.
 """
 
-DEEDS_KEPT = 40
+ACTIONS_KEPT = 40
 """Latest actions kept for each learner. The rules in `classroom/console/needs.py` read them, and a console
 lists them.
 """
 
-DEEDS_PERIOD_SECONDS = 1.0
+ACTIONS_PERIOD_SECONDS = 1.0
 """How often the actions of all learners are written, in one batch."""
 
-DEEDS_WAITING_MAX = 2_000
+ACTIONS_WAITING_MAX = 2_000
 """Actions that wait to be written. If the disk stalls, the oldest are dropped, so memory stays bounded."""
 
-DEED_CHARACTERS_MAX = 160
+ACTION_CHARACTERS_MAX = 160
 """Length of an action's target or kubectl line. Longer text, such as a manifest, is cut."""
 
 TRAVEL_COUNTS_SECONDS = 3
@@ -142,23 +142,23 @@ LESSON_CHARACTERS_MAX = 200_000
 YAML_DEPTH_MAX = 16
 """Nesting in a fence or in front matter. Ours needs four levels, and PyYAML composes recursively."""
 
-LINE_PERIOD_SECONDS = 1.5
-"""Shortest time between two updates of a learner's class line. The first notice after a quiet time is shown
+CLASS_BAR_PERIOD_SECONDS = 1.5
+"""Shortest time between two updates of a learner's class bar. The first notice after a quiet time is shown
 at once. A class fault sends a dozen notices in ten seconds, and a hundred lines must not update for each.
 """
 
-LINE_LOOK_SECONDS = 30
-"""How often a class line updates without a notice. A lost notice then costs half a minute at most."""
+CLASS_BAR_REFRESH_SECONDS = 30
+"""How often a class bar updates without a notice. A lost notice then costs half a minute at most."""
 
-LINE_RETRY_SECONDS = 2
-"""While the database is down, a class line tries again this often."""
+CLASS_BAR_RETRY_SECONDS = 2
+"""While the database is down, a class bar tries again this often."""
 
 LINES_A_PERSON = 20
-"""Open pages of one browser that show the class line. Each is rendered again for every message to the class.
+"""Open pages of one browser that show the class bar. Each is rendered again for every message to the class.
 """
 
 SHARED_SECONDS = 1.0
-"""How long class lines share what was read of a class. Changes by another process appear this late."""
+"""How long class bars share what was read of a class. Changes by another process appear this late."""
 
 SHARED_CLASSES_MAX = 50
 """Classes whose last reading is cached: more are not taught at the same time."""
@@ -172,7 +172,7 @@ CLASS_OFFERS_READ_MAX = 500
 OFFER_ASKS_SECONDS = 12 * 3600
 """Older offers are no longer shown to learners: they belong to yesterday's class."""
 
-SESSION_LOOK_SECONDS = 5
+SESSION_REFRESH_SECONDS = 5
 """How often a recording session checks whether the wall changed."""
 
 SESSION_PLACE_SECONDS = 15
@@ -248,7 +248,7 @@ CURVE_SECONDS = 430
 longest default wait of Kubernetes, and what follows.
 """
 
-CURVE_LOOK_SECONDS = 1.0
+CURVE_REFRESH_SECONDS = 1.0
 """How often recovery curves are updated while somebody watches them."""
 
 REHEARSAL_LEARNERS_MAX = 12

@@ -1,6 +1,6 @@
 """Says which shard a request belongs to, when several processes serve the site (`k8sarch/sharding/`).
 
-A learner lives in the class that their class line shows, or else alone. An address that names a class or a
+A learner lives in the class that their class bar shows, or else alone. An address that names a class or a
 sandbox belongs to that one.
 """
 
@@ -15,7 +15,7 @@ from django.dispatch import receiver
 from django.http import HttpRequest, parse_cookie
 
 from courses.classroom import presence
-from courses.classroom.line.state import membership_of
+from courses.classroom.class_bar.state import membership_of
 from courses.classroom.recording.recorder import recorder
 from courses.models import Classroom, Help, Membership
 from courses.rehearsal import rehearsals

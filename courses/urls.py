@@ -4,10 +4,10 @@ from django.urls import path
 
 from courses.catalogue import views as catalogue
 from courses.classroom import views as classroom
+from courses.classroom.class_bar import views as line
 from courses.classroom.console import views as console
 from courses.classroom.faults import views as faults
 from courses.classroom.help import views as help
-from courses.classroom.line import views as line
 from courses.classroom.predictions import views as predictions
 from courses.classroom.projector import views as projector
 from courses.classroom.recording import views as recording
@@ -66,7 +66,7 @@ learners = [
 classes = [
     path("teach/", classroom.teach, name="teach"),
     path("teach/classes/new/", classroom.class_new, name="class_new"),
-    path(f"{CLASS}door/", classroom.class_door, name="class_door"),
+    path(f"{CLASS}joining/", classroom.class_joining, name="class_joining"),
     path("teach/learners/<slug:learner_id>/sandbox/", classroom.watch_learner, name="watch_learner"),
 ]
 
@@ -80,7 +80,7 @@ consoles = [
 
 projectors = [
     path(f"{CLASS}projector/", projector.projector, name="projector"),
-    path(f"{CLASS}projector/door/", projector.projector_door, name="projector_door"),
+    path(f"{CLASS}projector/join-code/", projector.projector_join_code, name="projector_join_code"),
 ]
 
 afterwards = [

@@ -41,16 +41,16 @@ def kept_secret(path: Path) -> str:
     linked, which only the first process can do.
     """
     if not path.exists():
-        aside = path.with_name(f"{path.name}.{os.getpid()}")
-        descriptor = os.open(aside, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
+        temporary = path.with_name(f"{path.name}.{os.getpid()}")
+        descriptor = os.open(temporary, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
         with os.fdopen(descriptor, "w") as file:
             file.write(secrets.token_urlsafe(50))
         try:
-            os.link(aside, path)
+            os.link(temporary, path)
         except FileExistsError:
             pass
         finally:
-            os.unlink(aside)
+            os.unlink(temporary)
     env.check_access(path, os.R_OK)
     return path.read_text()
 
@@ -133,7 +133,7 @@ TEMPLATES = [
                 "django.template.context_processors.i18n",
                 "django.contrib.auth.context_processors.auth",
                 "django.contrib.messages.context_processors.messages",
-                "courses.classroom.line.state.class_line",
+                "courses.classroom.class_bar.state.class_bar",
                 "k8sarch.sharding.context_processors.served_by",
             ],
         },
@@ -280,7 +280,8 @@ KEPT_DAYS = {
     for name, days in (
         ("sandboxes", 90),  # a cluster that was not used for a term
         ("moments", 400),  # links in lecture notes should last for more than a year
-        ("deeds", 120),  # useful only while a course is running
+        # Useful only while a course is running. K8SARCH_KEEP_DEEDS is the name from before version 1.0.
+        ("actions", env.number("K8SARCH_KEEP_DEEDS", 120)),
         ("sessions", 400),
         ("notes", 400),
         ("memberships", 400),

@@ -97,7 +97,7 @@ def own_clusters():
         host = sys.modules["k8sarch.sandbox.engine.host"].host
         for sandbox_id in list(host.worker.sandboxes):
             host.forget_parts(sandbox_id)
-            host.dismantle(host.worker.close(sandbox_id))
+            host.dispose(host.worker.close(sandbox_id))
         for sandbox_id in list(host.preloaded):
             host.drop_preloaded(sandbox_id)
 

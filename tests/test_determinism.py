@@ -258,4 +258,4 @@ def test_a_cluster_can_be_saved_and_freed_during_a_request_as_another_user():
         each.run(seconds(35))
 
     assert again.digest == cluster.digest
-    again.dismantle()
+    again.dispose()

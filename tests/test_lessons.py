@@ -401,7 +401,7 @@ def test_each_misconception_has_a_correction(lesson):
     questions = lesson.predict.questions
     choices = [choice for each in (*lesson.quizzes, *questions) for choice in each.choices]
     tags = {choice.misconception for choice in choices if not choice.is_right}
-    tags |= {tag for question in questions for _, tag in (*question.beliefs, *question.wrong)}
+    tags |= {tag for question in questions for _, tag in (*question.misconceptions, *question.wrong)}
     tags |= {tag for question in questions for tag in (question.less, question.more)} - {""}
 
     assert tags and tags <= set(catalogue.current().corrections)

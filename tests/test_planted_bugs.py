@@ -14,7 +14,8 @@ def test_a_planted_bug_is_found(bug, monkeypatch):
     bug.plant(monkeypatch)
 
     found = next(
-        (found for seed in bug.seeds if (found := run(seed, bug.storm, bug.calm, bug.kinds).violations)), None
+        (found for seed in bug.seeds if (found := run(seed, bug.storm, bug.recovery, bug.kinds).violations)),
+        None,
     )
 
     assert found, f"{bug.plant.__doc__} Nobody noticed."
@@ -24,9 +25,9 @@ def test_a_planted_bug_is_found(bug, monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("seed", "storm", "calm"),
-    sorted({(bug.seeds[0], bug.storm, bug.calm) for bug in BUGS if not bug.kinds}),
+    ("seed", "storm", "recovery"),
+    sorted({(bug.seeds[0], bug.storm, bug.recovery) for bug in BUGS if not bug.kinds}),
 )
-def test_where_nothing_is_planted_nothing_is_found(seed, storm, calm):
+def test_where_nothing_is_planted_nothing_is_found(seed, storm, recovery):
     """The runs with guests are among those of test_swarm.py."""
-    assert run(seed, storm, calm).violations == []
+    assert run(seed, storm, recovery).violations == []

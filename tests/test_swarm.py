@@ -13,7 +13,7 @@ from os import cpu_count
 import pytest
 
 from k8sarch.cluster.kernel.clock import minutes
-from tests.support.swarm import CALM, STORM, run
+from tests.support.swarm import RECOVERY, STORM, run
 from tests.support.workloads import KINDS
 
 pytestmark = pytest.mark.slow
@@ -23,7 +23,7 @@ pytestmark = pytest.mark.slow
 GATE = (8, 10, 15, 19, 21, 40)
 # Seeds of shorter storms with guests of all kinds. Together every controller has something to do.
 GUESTS, GUESTS_STORM = (12, 18), minutes(8)
-LONG_CALM = minutes(20)  # of a hunt: longer than every back-off
+LONG_RECOVERY = minutes(20)  # of a hunt: longer than every back-off
 STRIDE = 32  # of a hunt: a third faster than a check after every event, and it finds every planted bug
 # Seeds whose failure no story repeats → the minutes of storm that it needs. Each was a pod without a cause.
 FOUND = {1370: 2, 1412: 14, 1424: 7, 1481: 33, 1639: 33}
@@ -87,10 +87,10 @@ def test_nothing_breaks_and_everything_rare_happens(request, capsys):
     wished, first = request.config.getoption("--seeds"), request.config.getoption("--first-seed")
     storm = minutes(request.config.getoption("--minutes"))
     if wished:
-        runs = [(seed, storm, LONG_CALM, tuple(KINDS), STRIDE) for seed in range(first, first + wished)]
+        runs = [(seed, storm, LONG_RECOVERY, tuple(KINDS), STRIDE) for seed in range(first, first + wished)]
     else:
-        runs = [(seed, storm, CALM, ()) for seed in GATE]
-        runs += [(seed, min(storm, GUESTS_STORM), CALM, tuple(KINDS)) for seed in GUESTS]
+        runs = [(seed, storm, RECOVERY, ()) for seed in GATE]
+        runs += [(seed, min(storm, GUESTS_STORM), RECOVERY, tuple(KINDS)) for seed in GUESTS]
     ledger: Counter = Counter()
     failures = []
     with ProcessPoolExecutor(min(cpu_count() or 1, len(runs)), get_context("spawn")) as pool:
@@ -114,7 +114,7 @@ def test_nothing_breaks_and_everything_rare_happens(request, capsys):
 
 @pytest.mark.parametrize(("seed", "storm"), FOUND.items())
 def test_a_seed_that_once_failed_passes(seed, storm):
-    assert run(seed, minutes(storm), CALM, tuple(KINDS), STRIDE).violations == []
+    assert run(seed, minutes(storm), RECOVERY, tuple(KINDS), STRIDE).violations == []
 
 
 @pytest.mark.parametrize("seed", [3])

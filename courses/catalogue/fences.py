@@ -127,7 +127,7 @@ def _question(given: Mapping, name: str, path: Path | str, line: int) -> Questio
         return Question(**asked, choices=_choices(given, f"predict {name}", path, line))
     if kind == "shape":
         return Question(
-            **asked, among=_patterns(given, path, line), wrong=_beliefs(given, prose.SHAPE, path, line)
+            **asked, among=_patterns(given, path, line), wrong=_misconceptions(given, prose.SHAPE, path, line)
         )
     number, smallest, largest = (keys.number(given, key, path, line) for key in ("right", "from", "to"))
     if not smallest <= number <= largest or smallest == largest:
@@ -137,7 +137,9 @@ def _question(given: Mapping, name: str, path: Path | str, line: int) -> Questio
     return Question(
         **asked,
         nominal=number,
-        beliefs=tuple((int(text), tag) for text, tag in _beliefs(given, keys.NUMBER, path, line)),
+        misconceptions=tuple(
+            (int(text), tag) for text, tag in _misconceptions(given, keys.NUMBER, path, line)
+        ),
         less=_tag(given, "less", path, line),
         more=_tag(given, "more", path, line),
         smallest=smallest,
@@ -169,7 +171,7 @@ def _patterns(given: Mapping, path: Path | str, line: int) -> tuple[str, ...]:
     return patterns
 
 
-def _beliefs(
+def _misconceptions(
     given: Mapping, form: re.Pattern[str], path: Path | str, line: int
 ) -> tuple[tuple[str, str], ...]:
     """The wrong answers, which must match `form`, with their misconceptions."""

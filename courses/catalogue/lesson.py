@@ -67,7 +67,7 @@ class Question:
 
     - choice: `choices`, of which one is right if the measurement agrees.
     - number: on a scale from `smallest` to `largest`. `nominal` is the approximate answer, for learners
-      without a cluster. `beliefs` are (number, misconception); `less` and `more` are the misconceptions of
+      without a cluster. `misconceptions` are (number, misconception); `less` and `more` are the misconceptions of
       any other number below and above. `yet` says what has not happened while the time still runs.
     - shape: references to pick, by the patterns in `among`. `wrong` are (pattern, misconception).
     """
@@ -78,7 +78,7 @@ class Question:
     arguments: Mapping
     choices: tuple[Choice, ...] = ()
     nominal: int = 0
-    beliefs: tuple[tuple[int, str], ...] = ()
+    misconceptions: tuple[tuple[int, str], ...] = ()
     less: str = ""
     more: str = ""
     smallest: int = 0

@@ -1,4 +1,4 @@
-"""Cache what was read of a class, for all pages that show it: a hundred class lines, consoles and projectors.
+"""Cache what was read of a class, for all pages that show it: a hundred class bars, consoles and projectors.
 
 An entry is valid until a newer notice for its group, and for `seconds` at most, because notices of other
 processes may be lost. Inside a transaction nothing is cached, because its changes are announced only

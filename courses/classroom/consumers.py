@@ -19,7 +19,12 @@ from courses import rights
 from courses.classroom import presence
 from courses.classroom.faults import class_faults
 from courses.classroom.render_thread import in_render_thread, start_rendering, stop_rendering
-from courses.limits import WALL_LOOK_SECONDS, WALL_PERIOD_SECONDS, WALL_PERIOD_SECONDS_MAX, WALLS_CORE_SHARE
+from courses.limits import (
+    WALL_PERIOD_SECONDS,
+    WALL_PERIOD_SECONDS_MAX,
+    WALL_REFRESH_SECONDS,
+    WALLS_CORE_SHARE,
+)
 from courses.models import Classroom
 from courses.notices import group_of, listen, number_now, stop_listening
 from k8sarch.sandbox import api as sandboxes
@@ -87,7 +92,7 @@ class LiveClassConsumer(PromptConsumer):
                 await self.send(text_data=html)
             await asyncio.sleep(seconds_until_update(time.monotonic(), wall_period()))
             with suppress(TimeoutError):
-                await asyncio.wait_for(self.announced.wait(), WALL_LOOK_SECONDS - WALL_PERIOD_SECONDS)
+                await asyncio.wait_for(self.announced.wait(), WALL_REFRESH_SECONDS - WALL_PERIOD_SECONDS)
             self.announced.clear()
             self.since = number_now()
 

@@ -5,7 +5,7 @@ from django.utils.text import format_lazy
 from django.utils.translation import gettext_lazy as _
 
 from courses.form_fields import printable_text
-from courses.limits import DOOR_HOURS
+from courses.limits import JOINING_HOURS
 from courses.models import Pace
 
 
@@ -22,7 +22,7 @@ class ClassForm(forms.Form):
         return printable_text(self.cleaned_data["name"])
 
 
-class DoorForm(forms.Form):
+class JoiningForm(forms.Form):
     """Whether learners can join, and for how many hours. Empty means without a limit."""
 
     is_open = forms.BooleanField(required=False)
@@ -35,8 +35,8 @@ class DoorForm(forms.Form):
             ("", _("until I close it")),
             *(
                 (hours, format_lazy("{hours} {unit}", hours=hours, unit=_("hours")))
-                for hours in DOOR_HOURS[:-1]
+                for hours in JOINING_HOURS[:-1]
             ),
-            (DOOR_HOURS[-1], _("a week")),
+            (JOINING_HOURS[-1], _("a week")),
         ],
     )

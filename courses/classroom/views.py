@@ -13,7 +13,7 @@ from courses import rights
 from courses.classroom import classes, pace
 from courses.classroom.access import own_class_or_404
 from courses.classroom.console.parts import part_response
-from courses.classroom.forms import ClassForm, DoorForm, PaceForm
+from courses.classroom.forms import ClassForm, JoiningForm, PaceForm
 from courses.errors import Refused
 from courses.learning import reports
 from courses.people import accounts
@@ -51,9 +51,9 @@ def class_new(request: HtmxRequest) -> HttpResponse:
 
 @login_required
 @require_POST
-def class_door(request: HtmxRequest, class_id: int) -> HttpResponse:
+def class_joining(request: HtmxRequest, class_id: int) -> HttpResponse:
     found = own_class_or_404(request, class_id)
-    form = DoorForm(request.POST)
+    form = JoiningForm(request.POST)
     if form.is_valid():
         classes.set_open(classroom=found, **form.cleaned_data)
     back = "courses:people" if request.POST.get("back") == "people" else "courses:class"

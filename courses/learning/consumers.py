@@ -28,9 +28,9 @@ from k8sarch.sandbox.requests import (
     Act,
     AddWorker,
     Approach,
+    ComponentView,
     Go,
     Live,
-    Look,
     Read,
     Request,
     RequestError,
@@ -191,7 +191,7 @@ class LessonConsumer(SandboxConsumer):
                 self.note_action("act", f"machine add worker zone={zone}")
             case Why(unasked=False):
                 self.record_look("why", request)
-            case Look(level) if level != "map":
+            case ComponentView(level) if level != "map":
                 self.record_look("look", request)
             case Read(_what, of) if of != "all":
                 self.record_look("look", request)
@@ -200,7 +200,7 @@ class LessonConsumer(SandboxConsumer):
                     self.note_action("travel")
                 self.travelled = time.monotonic()
 
-    def record_look(self, kind: str, look: Why | Look | Read) -> None:
+    def record_look(self, kind: str, look: Why | ComponentView | Read) -> None:
         """Record a look at something new. An open panel repeats its request by itself, so the same target
         again does not count.
         """

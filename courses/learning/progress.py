@@ -387,7 +387,9 @@ def grade(question: Question, given: Any, value: Any) -> tuple[bool, str]:
         return given == value, "" if given == value else shapes.misconception(question, given)
     if _is_near(given, value, question.within_percent):
         return True, ""
-    near = (tag for believed, tag in question.beliefs if _is_near(given, believed, question.within_percent))
+    near = (
+        tag for believed, tag in question.misconceptions if _is_near(given, believed, question.within_percent)
+    )
     return False, next(near, question.less if given < value else question.more)
 
 

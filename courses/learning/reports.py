@@ -440,11 +440,11 @@ def lesson_url_of(record: SandboxRecord) -> str:
 def class_rows(classroom: Classroom) -> list[LearnerRow]:
     """One row for each learner: those without progress for longest first, finished ones last."""
     latest = _latest(classroom)
-    beliefs = _answers(classroom, latest)
+    misconceptions = _answers(classroom, latest)
     hands = _hands(classroom)
     members = classroom.memberships.values_list("pk", "learner_id", "nickname")
     rows = [
-        _row(membership_id, owner, nickname, latest.get(owner), beliefs, hands.get(membership_id))
+        _row(membership_id, owner, nickname, latest.get(owner), misconceptions, hands.get(membership_id))
         for membership_id, owner, nickname in members
     ]
     return sorted(rows, key=_by_need)
@@ -492,11 +492,11 @@ def _row(
     owner: str,
     nickname: str,
     latest: _Latest | None,
-    beliefs: _Answers,
+    misconceptions: _Answers,
     hand: RaisedHand | None,
 ) -> LearnerRow:
-    predicted, prediction = beliefs.predictions.get(owner, ("", ""))
-    misconception = beliefs.answers.get(owner, "")
+    predicted, prediction = misconceptions.predictions.get(owner, ("", ""))
+    misconception = misconceptions.answers.get(owner, "")
     if not misconception and latest and latest.step <= Step.WATCH:
         misconception = predicted
     lesson = catalogue.current().numbered(latest.number) if latest else None

@@ -87,7 +87,7 @@ def _as_quiz(predict: Predict) -> Quiz | None:
     question = predict.questions[0]
     choices = question.choices
     if question.kind == "number":
-        numbers = sorted([(question.nominal, ""), *question.beliefs])
+        numbers = sorted([(question.nominal, ""), *question.misconceptions])
         choices = tuple(Choice(f"{number} {question.unit}".strip(), not tag, tag) for number, tag in numbers)
     name = f"{predict.kind}/{predict.name}"  # no quiz has a slash in its name
     return Quiz(name, question.ask, choices, predict.because, predict.kind) if choices else None

@@ -21,8 +21,8 @@ from courses.models.classroom import (
 from courses.models.gradebook import Assignment, Certificate, Mastery
 from courses.models.learning import (
     ChainAttempt,
-    Deed,
     KnownModule,
+    LearnerAction,
     LessonProgress,
     Mark,
     MarkKind,
@@ -41,7 +41,7 @@ __all__ = [
     "ChainAttempt",
     "ClassSession",
     "Classroom",
-    "Deed",
+    "LearnerAction",
     "Hand",
     "Help",
     "KnownModule",

@@ -36,7 +36,7 @@ class Classroom(models.Model):
 
     `called` is when the instructor last brought everybody to the lesson. Each page follows a call once.
 
-    `door_shown` is when the projector was last asked to show how to join.
+    `join_code_shown` is when the projector was last asked to show how to join.
     """
 
     name = models.CharField(max_length=60)
@@ -55,7 +55,7 @@ class Classroom(models.Model):
     pace = models.CharField(max_length=8, choices=Pace, default=Pace.FREE)
     is_paused = models.BooleanField(default=False)
     called = models.DateTimeField(null=True, blank=True)
-    door_shown = models.DateTimeField(null=True, blank=True)
+    join_code_shown = models.DateTimeField(null=True, blank=True, db_column="door_shown")
     created = models.DateTimeField(auto_now_add=True)
 
     def __str__(self) -> str:

@@ -217,14 +217,14 @@ class KnownModule(models.Model):
         return f"{self.learner} knows {self.module}"
 
 
-class Deed(models.Model):
+class LearnerAction(models.Model):
     """One action of a learner in a lesson, shown to the learner's instructors.
 
     `kind` is act, kubectl, look, why, travel, predict, answer or open. `of` is its target, or the kubectl
-    line. Other typed text is never stored. Only the latest DEEDS_KEPT of a learner are kept.
+    line. Other typed text is never stored. Only the latest ACTIONS_KEPT of a learner are kept.
     """
 
-    learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="deeds")
+    learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="actions")
     lesson = models.CharField(max_length=8)
     kind = models.CharField(max_length=8)
     of = models.CharField(max_length=160, blank=True)
@@ -232,6 +232,7 @@ class Deed(models.Model):
 
     class Meta:
         indexes = [models.Index(fields=["learner", "id"], name="latest_deeds")]
+        db_table = "courses_deed"
 
     def __str__(self) -> str:
         return f"{self.learner} in {self.lesson}: {self.kind} {self.of}"

@@ -18,9 +18,9 @@ from courses.errors import Refused
 from courses.models import (
     Certificate,
     ChainAttempt,
-    Deed,
     KnownModule,
     Learner,
+    LearnerAction,
     LessonProgress,
     Mark,
     Mastery,
@@ -96,7 +96,7 @@ def merge(*, source: str, target: str) -> None:
         keep_better(model, keys, value, old, new)
     for progress in LessonProgress.objects.filter(learner=old):
         merge_progress(progress, new)
-    Deed.objects.filter(learner=old).update(learner=new)
+    LearnerAction.objects.filter(learner=old).update(learner=new)
     Certificate.objects.filter(learner=old).update(learner=new)
     for membership in Membership.objects.filter(learner=old):
         move_membership(membership, new)

@@ -101,7 +101,7 @@ def counts_of(owner: str) -> dict[str, int]:
     kept = sandboxes.counts_of(owner)
     learner = Learner.objects.filter(id=owner).first()
     kept["lessons"] = learner.progress.count() if learner else 0
-    kept["deeds"] = learner.deeds.count() if learner else 0
+    kept["actions"] = learner.actions.count() if learner else 0
     return kept
 
 

@@ -40,12 +40,12 @@ from courses.models import (
     ClassFault,
     Classroom,
     ClassSession,
-    Deed,
     FaultOutcome,
     Hand,
     Help,
     KnownModule,
     Learner,
+    LearnerAction,
     LessonProgress,
     Mark,
     Mastery,
@@ -208,9 +208,9 @@ def old_moments(before: datetime) -> Iterator[Expired]:
         yield Expired(says, partial(sandboxes.remove_moment, moment))
 
 
-def old_deeds(before: datetime) -> Iterator[Expired]:
+def old_actions(before: datetime) -> Iterator[Expired]:
     """One entry for each learner, because there are many actions."""
-    found = Deed.objects.filter(done__lt=before)
+    found = LearnerAction.objects.filter(done__lt=before)
     for learner in Learner.objects.filter(Exists(found.filter(learner=OuterRef("pk")))):
         yield Expired(f"what {learner} did, step by step", found.filter(learner=learner).delete)
 
@@ -353,7 +353,9 @@ RULES = (
         (SandboxRecord, BranchRecord, TapeLine, ScheduledFaultRecord, CheckpointRecord, StuckStep, ClientKey),
     ),
     Rule("moments", _("A link to a moment, after it was made"), old_moments, (Moment,)),
-    Rule("deeds", _("What you did step by step, as your instructors see it"), old_deeds, (Deed,)),
+    Rule(
+        "actions", _("What you did step by step, as your instructors see it"), old_actions, (LearnerAction,)
+    ),
     Rule(
         "sessions",
         _("What happened in a class: its sessions, raised hands, hints, questions and answers, help"),

@@ -1,4 +1,4 @@
-"""The WebSockets that htmx opens on a page: a console, a projector, a learner's class line. They only
+"""The WebSockets that htmx opens on a page: a console, a projector, a learner's class bar. They only
 receive.
 """
 

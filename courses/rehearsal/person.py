@@ -18,7 +18,7 @@ from courses.rehearsal.browser import Browser, Refused
 from courses.rehearsal.htmx_sockets import HtmxSocket, open_htmx_sockets
 from courses.rehearsal.stage import Ended, Stage
 
-OFFER = re.compile(r'class="line-offer is-(\w+)" action="(/class/offers/\d+/)"')
+OFFER = re.compile(r'class="class-bar-offer is-(\w+)" action="(/class/offers/\d+/)"')
 PLACEHOLDER = re.compile(r"\{([^}]+)\}")
 QUESTION = re.compile(r'name="question" value="(\d+)"')
 CARD = re.compile(r'name="card" value="(\d+)">.*?<span>(.*?)</span>', re.DOTALL)
@@ -61,7 +61,7 @@ class Person:
         await self.browser.post("/join/", {"code": code, "nickname": self.nickname})
 
     async def open(self) -> None:
-        """Open the lesson's page, its cluster and the class line."""
+        """Open the lesson's page, its cluster and the class bar."""
         async with asyncio.timeout(OPENING_MAX):
             page = await self.browser.get(self.path)
             await self.stage.open(self.browser, f"/ws{self.path}")
@@ -100,7 +100,10 @@ class Person:
                 fitting = [choice.text for choice in question.choices if choice.is_right == is_right]
                 request["choice"] = self.dice.choice(fitting)
             elif question.kind == "number":
-                wrong = [number for number, _ in question.beliefs] or [question.smallest, question.largest]
+                wrong = [number for number, _ in question.misconceptions] or [
+                    question.smallest,
+                    question.largest,
+                ]
                 near = round(question.nominal * self.dice.uniform(0.95, 1.05))
                 number = near if is_right else self.dice.choice(wrong)
                 request["number"] = max(question.smallest, min(number, question.largest))

@@ -40,7 +40,7 @@ NAMES = {
 }
 ARRIVES_AFTER = 0.7  # real seconds between two arrivals
 FAREWELL = 10.0  # real seconds for all of them to close their sockets
-IDLE_LOOK = 3.0  # real seconds between two checks for offers, after the lesson
+IDLE_CHECK_PERIOD = 3.0  # real seconds between two checks for offers, after the lesson
 
 
 @dataclass(frozen=True, slots=True)
@@ -140,7 +140,7 @@ class Rehearsal:
             self.inside += 1
             await TEMPERAMENTS[temperament](person)
             while True:
-                await asyncio.sleep(IDLE_LOOK)
+                await asyncio.sleep(IDLE_CHECK_PERIOD)
                 await person.answer_offers()
         except Failures as error:
             log.warning("a simulated learner left: %s %s", type(error).__name__, error)

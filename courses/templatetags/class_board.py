@@ -2,19 +2,19 @@
 
 from django import template
 
-from courses.classroom.line.state import LineState
+from courses.classroom.class_bar.state import ClassBarState
 from courses.classroom.predictions import boards
 
 register = template.Library()
 
 
 @register.simple_tag
-def class_board(line: LineState) -> boards.BoardView | None:
+def class_board(line: ClassBarState) -> boards.BoardView | None:
     """The open board of the learner's class, or None."""
     return boards.cached_board_view(line.classroom, line.board) if line.board else None
 
 
 @register.simple_tag
-def own_answers(line: LineState, board: boards.BoardView) -> list[str]:
+def own_answers(line: ClassBarState, board: boards.BoardView) -> list[str]:
     """What this learner predicted, in the order of the questions; empty before predicting."""
     return boards.own_answers(line.membership, board.lesson)

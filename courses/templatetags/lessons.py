@@ -141,12 +141,12 @@ def said(score: Score) -> str:
 @register.filter
 def points_against(task: Task, score: Score) -> list[str]:
     """The sentences of the turning points that disprove the chosen answer."""
-    beliefs = {choice.misconception for choice in score.question.choices if choice.text == score.last}
-    return [says for belief, says in task.disproofs if belief in beliefs]
+    misconceptions = {choice.misconception for choice in score.question.choices if choice.text == score.last}
+    return [says for misconception, says in task.disproofs if misconception in misconceptions]
 
 
 @register.filter
-def belief(tag: str) -> str:
+def misconception(tag: str) -> str:
     """The tag of a misconception in words: `pods-move` becomes "Pods move"."""
     words = tag.replace("-", " ")
     for name in PROPER_NAMES:
@@ -199,7 +199,7 @@ def offered(question: Question, spec: Mapping[str, object]) -> list[tuple[str, s
 def describe_look(look: str) -> str:
     """What a hint asks to look at, or a raised hand is about, in words."""
     parts = {
-        "part:price": _("the figures above the picture"),
+        "part:metrics": _("the figures above the picture"),
         "part:timeline": _("the timeline at the bottom"),
         "part:timers": _("the timers"),
         "part:because": _("the Because panel"),

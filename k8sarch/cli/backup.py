@@ -42,7 +42,7 @@ def run(arguments: list[str]) -> int:
     data = sqlite_folder()
     if target.exists():
         sys.exit(f"{target} already exists. Nothing was written; choose another name.")
-    aside = target.with_name(f"{target.name}.{os.getpid()}")
+    temporary = target.with_name(f"{target.name}.{os.getpid()}")
     try:
         if not (data / DATABASE).exists():
             no_database(data)
@@ -51,8 +51,8 @@ def run(arguments: list[str]) -> int:
             copy_database(data / DATABASE, copy)
             if not has_data(copy, data):
                 no_database(data)
-            pack(aside, copy, data)
-        os.replace(aside, target)
+            pack(temporary, copy, data)
+        os.replace(temporary, target)
         remember(data, target)
     except (OSError, sqlite3.OperationalError) as error:
         why = getattr(error, "strerror", None) or error
@@ -61,7 +61,7 @@ def run(arguments: list[str]) -> int:
         sys.exit(f"No backup was made. {damaged(data, error)}")
     finally:
         with suppress(OSError):
-            aside.unlink()
+            temporary.unlink()
     size = target.stat().st_size / 1024
     print(f"{target}: {size:.0f} KiB. It contains the secret key, so keep it as safe as the server.")
     return 0

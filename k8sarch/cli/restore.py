@@ -86,10 +86,10 @@ def give_to_owner(data: Path, paths: list[Path]) -> None:
             os.chown(path, data.stat().st_uid, data.stat().st_gid)
 
 
-def exchange(fresh: Path, data: Path, aside: Path) -> None:
-    """Move the old files in `data` to `aside`, including those that the backup does not have, and then the
+def exchange(fresh: Path, data: Path, previous: Path) -> None:
+    """Move the old files in `data` to `previous`, including those that the backup does not have, and then the
     files of `fresh` to `data`. Raises OSError after moving everything back."""
-    moves = [(data / name, aside / name) for name in (*KEPT, *OF_THE_OLD)]
+    moves = [(data / name, previous / name) for name in (*KEPT, *OF_THE_OLD)]
     moves += [(fresh / name, data / name) for name in KEPT]
     done = []
     try:

@@ -20,9 +20,9 @@ from .commands import ByColleague, ByInstructor, Command, CommandError, EndFault
 from .controllers.manager import ControllerManager
 from .etcd.member import EtcdMember
 from .faults import Fault
-from .kernel.agenda import Agenda
 from .kernel.clock import Instant, seconds
 from .kernel.component import Component
+from .kernel.event_queue import EventQueue
 from .kernel.facts import ClusterRacked, CommandGiven
 from .kernel.journal import Change
 from .kernel.machine import Machine
@@ -210,7 +210,7 @@ class Cluster:
         """A digest of the whole history. Equal digests mean equal histories."""
         return self.world.journal.digest.hex()
 
-    def dismantle(self) -> None:
+    def dispose(self) -> None:
         """Break the reference cycles between the objects of the world, so that its memory is freed now.
         Otherwise it waits for Python's garbage collector, which takes half a second for twenty clusters
         (measured). The cluster cannot be used any more."""
@@ -223,7 +223,7 @@ class Cluster:
         world.machines.clear()
         world.routes.clear()
         world.held.clear()
-        world.agenda, world.calm = Agenda(), None
+        world.event_queue, world.quiescence = EventQueue(), None
 
     # Checkpoints
 

@@ -9,8 +9,8 @@ from typing import Any
 
 from .commands import ByColleague, CommandError, StartFault, command_from
 from .faults import Fault
-from .kernel.chance import Chance
 from .kernel.clock import Instant, parse_duration, seconds
+from .kernel.rng import Rng
 from .outside.installer import PLURALS
 
 CONTROL_PLANES = (1, 3, 5)
@@ -178,8 +178,8 @@ def fault_in(line: str) -> Fault:
 
 def accidents_of(spec: ClusterSpec) -> tuple[Fault, ...]:
     """Return the accidents of a cluster in their order."""
-    left, chance = list(map(fault_in, spec.accidents)), Chance(spec.seed, "accidents")
-    return tuple(left.pop(chance.below(len(left))) for _ in spec.accidents)
+    left, rng = list(map(fault_in, spec.accidents)), Rng(spec.seed, "accidents")
+    return tuple(left.pop(rng.below(len(left))) for _ in spec.accidents)
 
 
 def _number(key: str, value: Any) -> int:

@@ -121,7 +121,7 @@ def as_dot(drawing: Drawing, links: Mapping[str, str]) -> str:
             line.tail,
             line.head,
             label=f"  {line.says}  " if line.says else "",
-            id=f"line-{number}",
+            id=f"class-bar-{number}",
             constraint="true" if line.pulls else "false",
             dir=line.arrow,
             **{"class": line.kind},

@@ -392,7 +392,9 @@ class Gateway:
                 if not self.answers:
                     self.wake.clear()
                     await self.wake.wait()
-                cluster.run(cluster.world.agenda.due(cluster.now) or cluster.now, events_max=EVENTS_A_TURN)
+                cluster.run(
+                    cluster.world.event_queue.due(cluster.now) or cluster.now, events_max=EVENTS_A_TURN
+                )
                 cluster.run(cluster.now + 1_000_000, events_max=EVENTS_A_TURN)
                 await asyncio.sleep(0)
             else:

@@ -205,7 +205,7 @@ class SandboxGateway(Gateway):
                 await host.act(self.sandbox.id, command)
 
         if host.worker.has(self.sandbox):
-            host.run_aside(hang_up())
+            host.run_in_background(hang_up())
 
     def disconnect(self) -> None:
         """End all watches and WebSockets."""

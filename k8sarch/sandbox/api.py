@@ -399,7 +399,7 @@ async def go_to_event(
 ) -> None:
     """Let the sandboxes go to turning point number `event` after the fault at the instant `at`. Returns at
     once. A sandbox that is further stays where it is. With `at` None, `event` counts from where each is."""
-    host.run_aside(scheduled_faults.go_to_event(host, sandbox_ids, at, event, turning_points))
+    host.run_in_background(scheduled_faults.go_to_event(host, sandbox_ids, at, event, turning_points))
 
 
 async def undo_fault(sandbox_ids: list[UUID], *, name: str, at: int) -> None:
@@ -541,7 +541,7 @@ def expect_takeover() -> None:
 def preload(of_owners: QuerySet, is_expected: Callable[[], bool]) -> None:
     """Preload sandboxes in the background, for as long as `is_expected()` is true.
     `of_owners` is a query for their owners. Call this in the event loop."""
-    host.run_aside(preloading.preload(host, of_owners, is_expected))
+    host.run_in_background(preloading.preload(host, of_owners, is_expected))
 
 
 async def after_takeover() -> None:

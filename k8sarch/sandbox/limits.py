@@ -60,7 +60,7 @@ SEEN_BURST = 60
 KEPT_ROWS_MAX = 2_000  # changes of rows kept for a page that lost its connection
 KEPT_SECONDS = 120.0  # and for how long
 PRINTED_KEPT = 40  # outputs of kubectl kept for such a page; a page shows no more
-LOOK_PERIOD = 0.25  # real seconds between two updates of a component view
+VIEW_PERIOD = 0.25  # real seconds between two updates of a component view
 MESSAGES_KEPT = 4_000  # of one cluster, while a view shows messages: 20 to 40 s of a quiet one
 MESSAGES_SHOWN = 1_500  # of those kept; a view is made from them
 RING_WINDOW = 10_000_000  # microseconds before a view was opened whose messages are replayed
@@ -68,7 +68,7 @@ RING_SPEED_MAX = 60  # cluster seconds a second; at a higher speed messages are 
 REASONS_SPENT = 0.1  # real seconds of computing a second for the questions and component views of one sandbox
 REASONS_BURST = 1.0  # real seconds of computing that may be used at once
 LIFELINES_MAX = 8
-LOOKS_BUDGET = 0.008  # real seconds of a tick's computing for all component views together
+VIEWS_BUDGET = 0.008  # real seconds of a tick's computing for all component views together
 BEHIND_MAX = 0.5  # real seconds of backlog after which the clock slows down instead of catching up
 SPEEDS = (0.1, 0.5, 1, 10, 60, 300, 1000)
 BRANCHES_MAX = 4  # branches of one sandbox: each keeps a cluster in memory, and four fit below a timeline
@@ -88,7 +88,7 @@ DISK_RESERVE = 1024 * 1024 * 1024  # free bytes that snapshots leave to the data
 SNAPSHOTS_PACKED = 2
 OLDER_PERIOD = 2.0  # real seconds between two replays of older history in a sandbox
 HISTORY_MAX = 20_000  # changes that are replayed at once for a question about older history
-ARRIVAL_MAX = 20.0  # real seconds that a command waits for a journey in time to end
+ARRIVAL_MAX = 20.0  # real seconds that a command waits for a seek to end
 UNDO_ARRIVAL_MAX = 300.0  # the same for undoing a fault in a whole class, where nobody waits for an answer
 # Turning points: the cluster runs to the next one in this many real seconds, and shows the last microseconds
 # before it at less than normal speed. With 0 it jumps there, for people who want to see little motion.
@@ -119,8 +119,8 @@ CLOSED_MAX = 50  # sandboxes closed before a full collection, even if somebody w
 # may still use it until then.
 DISMANTLED_AFTER = 5.0
 START_OVER_PERIOD = 1.0  # real seconds between two restarts of one sandbox: each leaves a cluster to free
-LOOKS_CALM = 200  # collections of new objects before a full one while nobody watches a sandbox
-LOOKS_MAX = 30_000  # the same while somebody does: an hour of a class of a hundred
+COLLECTIONS_WHEN_IDLE = 200  # collections of new objects before a full one while nobody watches a sandbox
+COLLECTIONS_MAX = 30_000  # the same while somebody does: an hour of a class of a hundred
 
 TEMPLATES_KEPT = 24  # warmed-up clusters kept for cloning, one for each spec; the course has about twenty
 # Recorded changes in all of them together: about 100 MB. Most have a few hundred, but the cluster of an

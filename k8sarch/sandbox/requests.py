@@ -143,7 +143,7 @@ class Caused:
 
 
 @dataclass(frozen=True, slots=True)
-class Look:
+class ComponentView:
     """Open a component view: one of LEVELS, and a reference to its subject. "map" closes the view."""
 
     level: str
@@ -211,7 +211,7 @@ Request = (
     | Travel
     | Why
     | Caused
-    | Look
+    | ComponentView
     | Read
     | KeepMoment
     | Complete

@@ -18,7 +18,7 @@ from k8sarch.site.bundle import bundle_files, modules_in_bundle
 
 ENTRY, BUNDLE = "js/sandbox/main.js", "js/sandbox/bundle.js"
 # Entries of the pages around the map. Nothing imports them, so each becomes its own bundle.
-AROUND = ("js/lesson/main.js", "js/site/line.js")
+AROUND = ("js/lesson/main.js", "js/site/class_bar.js")
 
 # The minifier keeps comments that may be licences or annotations, each at the start of a line. Ours are
 # neither.

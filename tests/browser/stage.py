@@ -175,9 +175,9 @@ class Stage:
         """What the cluster believes of a worker, where that is not what is so."""
         return self.root.locator(f"[data-belief='{machine}']")
 
-    def price(self, name: str) -> Locator:
-        """A figure of the price strip."""
-        return self.root.locator(f"[data-price='{name}']")
+    def metric(self, name: str) -> Locator:
+        """A figure of the metrics strip."""
+        return self.root.locator(f"[data-metric='{name}']")
 
     @property
     def pods(self) -> dict[str, str]:

@@ -104,7 +104,7 @@ def test_a_lesson_from_its_assignment_to_the_gradebook_and_a_certificate(
 
     teacher.locator(".nav").get_by_role("link", name="Gradebook").click()
     row = teacher.locator(".grades tr", has_text="=Amara()")
-    expect(row.locator("a.grade .unseen")).to_contain_text(
+    expect(row.locator("a.grade .visually-hidden")).to_contain_text(
         "predicted, experiment checked, explained, passed again in a different cluster"
     )
     row.locator("a.grade").click()

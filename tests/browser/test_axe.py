@@ -145,7 +145,7 @@ def test_every_page_that_is_about_something(site: Server, new_page):
     never_pages = (
         "delete/",
         "start-over/",
-        "door/",
+        "joining/",
         "predict/",
         "explain/",
         "hint/",

@@ -48,7 +48,7 @@ class Learner:
     @property
     def line(self) -> Locator:
         """What the class says on this page."""
-        return self.page.locator("#class-line")
+        return self.page.locator("#class-bar")
 
     def predict(self, seconds: int) -> None:
         """Submit a number, and that new pods come."""

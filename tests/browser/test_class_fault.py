@@ -43,7 +43,7 @@ def test_a_fault_for_all_reaches_projector_and_learner(new_page, site):
     for address in (names, form):  # as pages of their own
         console.goto(f"{site.address}{address}")
         assert not troubles(console)
-    expect(learner.locator("#line-fault")).to_contain_text("worker-2 lost its power")
+    expect(learner.locator("#class-bar-fault")).to_contain_text("worker-2 lost its power")
     expect(learner.locator(".notice.success")).to_be_hidden()
 
     learner.get_by_role("link", name="See the moment before").click()
@@ -52,6 +52,6 @@ def test_a_fault_for_all_reaches_projector_and_learner(new_page, site):
     console.goto(f"{site.address}/teach/")
     console.get_by_role("link", name="Demo class").first.click()
     console.get_by_role("button", name="Undo it for everybody").click()
-    expect(learner.locator("#line-fault")).to_contain_text("undid the fault")
+    expect(learner.locator("#class-bar-fault")).to_contain_text("undid the fault")
     expect(learner.locator("[data-live=past]")).to_have_count(0)
     expect(projector.locator("#projector-shown")).to_have_attribute("data-mode", before)

@@ -189,9 +189,9 @@ def test_only_one_of_two_is_shown_by_the_head_and_the_other_stays_beside(futures
     head.get_by_role("button", name="Only A").click()
     expect(futures.stage.root).not_to_have_class(re.compile("comparing"))
     expect(futures.stage.thing("machines/worker-2")).to_be_visible()
-    expect(futures.stage.price("ready")).to_have_text("5 of 7")
+    expect(futures.stage.metric("ready")).to_have_text("5 of 7")
     head.get_by_role("button", name="Only B").click()
-    expect(futures.stage.price("ready")).to_have_text("7 of 7")
+    expect(futures.stage.metric("ready")).to_have_text("7 of 7")
     head.get_by_role("button", name="Side by side").click()
     expect(futures.half("A").locator("[data-ready]")).to_have_text("5 of 7 ready")
 

@@ -64,8 +64,8 @@ def test_every_page_notices_a_silent_server_and_comes_back(
     sign_in(instructor, site)
     projector = instructor.context.new_page()
     projector.goto(f"{instructor.url.partition('?')[0]}projector/")
-    states = [page.locator("[data-line-state]") for page in (instructor, projector)]
-    banner, line = stage.root.locator("[data-part=connection]"), learner.locator("#line-lost")
+    states = [page.locator("[data-connection-state]") for page in (instructor, projector)]
+    banner, line = stage.root.locator("[data-part=connection]"), learner.locator("#class-bar-lost")
 
     stage.pause()
     for _ in range(4):  # a paused cluster is quiet for longer than a page waits for a silent server

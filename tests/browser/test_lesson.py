@@ -194,7 +194,7 @@ def test_a_step_with_two_parts_stays_in_view_until_both_are_done(at):
     expect(instruction).to_be_in_viewport()
     expect(parts.first).to_contain_text(re.compile(r"done after \d+\.\d s"))
     expect(parts.last).to_have_attribute("aria-current", "step")
-    expect(stage.price("ready")).to_have_text("9 of 9")
+    expect(stage.metric("ready")).to_have_text("9 of 9")
 
     pod = next(pod for pod in stage.pods if pod.startswith("pods/shop/web-"))
     line.fill(f"kubectl delete pod {pod.removeprefix('pods/shop/')} -n shop")

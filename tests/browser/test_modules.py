@@ -391,18 +391,18 @@ def test_no_figure_is_given_before_there_is_a_picture(ask: Ask) -> None:
 
 
 def test_visitors_are_counted_from_the_first_one_after_a_command(ask: Ask) -> None:
-    keys = """(module, price) =>
-        module.trees({ tables: { price: { shop: price } } }, 1).filter(Boolean).map((tree) => tree.key)"""
-    price = {"act": 1, "did": "You cut the power of worker-2", "failed": 0, "before": [9, 0]}
+    keys = """(module, metrics) =>
+        module.trees({ tables: { metrics: { shop: metrics } } }, 1).filter(Boolean).map((tree) => tree.key)"""
+    metrics = {"act": 1, "did": "You cut the power of worker-2", "failed": 0, "before": [9, 0]}
 
-    assert ask("panels/counter.js", keys, {**price, "answered": 9}) == ["figure", "of"]
-    assert ask("panels/counter.js", keys, {**price, "answered": 10}) == ["figure", "of", "errors"]
+    assert ask("panels/counter.js", keys, {**metrics, "answered": 9}) == ["figure", "of"]
+    assert ask("panels/counter.js", keys, {**metrics, "answered": 10}) == ["figure", "of", "errors"]
 
 
 @pytest.mark.parametrize(("servers", "full", "why"), [(0, False, "no API server"), (1, True, "etcd is full")])
 def test_the_control_plane_says_why_it_is_not_writable(ask: Ask, servers: int, full: bool, why: str) -> None:
     tables = {
-        "price": {
+        "metrics": {
             "shop": {
                 "success": 100,
                 "answered": 1,
@@ -429,7 +429,7 @@ def test_the_control_plane_says_why_it_is_not_writable(ask: Ask, servers: int, f
 def test_the_pods_of_a_shop_are_counted_only_if_it_has_some(ask: Ask) -> None:
     keys = """(module, counts) => {
         const shop = { success: null, writable: true, servers: 1, voters: 1, members: 1, ...counts };
-        return module.trees({ tables: { price: { shop } }, at: 1, number: 1 }, [], 'lesson')
+        return module.trees({ tables: { metrics: { shop } }, at: 1, number: 1 }, [], 'lesson')
             .filter(Boolean).map((tree) => tree.key ?? tree.tag);
     }"""
 
@@ -440,7 +440,7 @@ def test_the_pods_of_a_shop_are_counted_only_if_it_has_some(ask: Ask) -> None:
 def test_a_lesson_shows_the_latency_only_while_requests_are_slow(ask: Ask) -> None:
     keys = """(module, latency) => {
         const shop = { success: 100, answered: 1, writable: true, servers: 1, voters: 1, members: 1, latency };
-        return module.trees({ tables: { price: { shop } }, at: 1, number: 1 }, [], 'lesson')
+        return module.trees({ tables: { metrics: { shop } }, at: 1, number: 1 }, [], 'lesson')
             .filter(Boolean).map((tree) => tree.key);
     }"""
 

@@ -93,9 +93,9 @@ def test_a_control_plane_of_one_three_or_five_is_built_and_votes(members, opened
     stage = opened(control_plane=members, workers=8 if members == 5 else 2, zones=3 if members == 5 else 1)
 
     assert stage.root.locator("[data-see^='machines/cp-']").count() == members
-    expect(stage.price("writable")).to_have_text("yes")
-    expect(stage.root.locator("[data-price-note='writable']")).to_have_text(f"{members} of {members} vote")
-    expect(stage.price("ready")).to_have_text("7 of 7")
+    expect(stage.metric("writable")).to_have_text("yes")
+    expect(stage.root.locator("[data-metric-note='writable']")).to_have_text(f"{members} of {members} vote")
+    expect(stage.metric("ready")).to_have_text("7 of 7")
     stage.pause()
     take_pictures(stage.page, f"sandbox-{members}")
 
@@ -111,7 +111,7 @@ def test_with_the_shop_there_are_visitors_and_web_pods_to_ask_for(opened):
 def test_without_the_shop_no_request_pays(opened):
     stage = opened(shop=False)
 
-    expect(stage.root.locator("[data-part='price']")).to_contain_text("No shop runs here")
+    expect(stage.root.locator("[data-part='metrics']")).to_contain_text("No shop runs here")
     expect(stage.root.locator("[data-part='ideas'] button")).to_have_count(2)
     expect(stage.root).not_to_contain_text("Each mark is a visitor")
     expect(stage.root).not_to_contain_text("Shop traffic")
@@ -223,7 +223,7 @@ def test_kubectl_acts_and_the_events_tell(opened):
     line.fill("get no-such-thing")
     line.press("Enter")
     expect(printed).to_contain_text('the server doesn\'t have a resource type "no-such-thing"')
-    expect(stage.price("ready")).to_have_text("9 of 9")
+    expect(stage.metric("ready")).to_have_text("9 of 9")
 
     stage.press("tab:events")
     drawer = stage.root.locator("[data-part='drawer']")

@@ -71,7 +71,7 @@ def hour(new_page: Callable[..., Page], site: Server) -> Hour:
 
 def test_what_a_class_predicted_goes_to_all_screens_and_then_what_was_so(hour):
     board, shown = hour.console.locator("#board-state"), hour.projector.locator("#projector-shown")
-    line = hour.learner.locator("#line-board")
+    line = hour.learner.locator("#class-bar-board")
     stage = hour.predict()
     expect(board).to_contain_text("1 of 1 submitted")
     expect(board.locator(".histogram .count")).to_have_text(["1"])
@@ -98,7 +98,7 @@ def test_what_a_class_predicted_goes_to_all_screens_and_then_what_was_so(hour):
     expect(shown.get_by_role("heading", name="What did the clusters show?")).to_be_visible()
     expect(shown.locator(".truth-said")).to_have_text(re.compile(r"it was 3\d\d\.\d s"))
     expect(shown.locator(".projector-foot")).to_contain_text("1 of 1")
-    expect(shown.locator(".projector-beliefs")).to_contain_text("Pods move")
+    expect(shown.locator(".projector-misconceptions")).to_contain_text("Pods move")
     assert "Amara" not in shown.inner_html()
     expect(line).to_contain_text(re.compile(r"The clusters showed: 3\d\d\.\d s\. 1 of 1 within 10 %\."))
     expect(line).to_contain_text("The clusters showed: New pods replace them. 0 of 1 predicted this.")

@@ -57,7 +57,7 @@ async ([width, height]) => {
     sheet.append(drawing);
     names.push(figure.dataset.draw);
   });
-  sheet.append(document.querySelector('.specimens > .unseen')); // hatch and dots
+  sheet.append(document.querySelector('.specimens > .visually-hidden')); // hatch and dots
   document.body.replaceChildren(sheet);
   const styles = new CSSStyleSheet();
   styles.replaceSync('text { visibility: hidden } * { transition: none !important; animation: none !important }');

@@ -53,7 +53,10 @@ def test_pages_go_on_without_a_reload_when_their_server_is_killed(
     for page in pages.values():
         expect(page.locator(".served-by")).to_have_text(f"Served by {owner.name}")
     instructor.evaluate("window.isFirstLoad = true")
-    notice, banner = instructor.locator("[data-line-state]"), stage.root.locator("[data-part=connection]")
+    notice, banner = (
+        instructor.locator("[data-connection-state]"),
+        stage.root.locator("[data-part=connection]"),
+    )
 
     owner.stop()
 

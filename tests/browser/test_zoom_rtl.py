@@ -16,7 +16,7 @@ pytestmark = pytest.mark.browser
 
 BEYOND = """() => [...document.querySelectorAll('body *')].filter((one) => {
   const box = one.getBoundingClientRect();
-  if (!box.width || one.closest('svg, .unseen, .skip, [data-part="scroller"], [data-part="depth"], dialog:not([open])')) return false;
+  if (!box.width || one.closest('svg, .visually-hidden, .skip, [data-part="scroller"], [data-part="depth"], dialog:not([open])')) return false;
   let around = one.parentElement;
   while (around && !/auto|scroll|hidden|clip/.test(getComputedStyle(around).overflowX)) around = around.parentElement;
   return !around && (box.right > innerWidth + 1 || box.left < -1);
@@ -24,8 +24,8 @@ BEYOND = """() => [...document.querySelectorAll('body *')].filter((one) => {
 
 # Pairs of things with words of their own, side by side in one row, that lie on each other.
 OVERLAPS = """() => {
-  const shown = [...document.querySelectorAll('.head *, .price *, .dock .transport *, .tabs *, .because *, .timers-panel *, .strip *, .foot *, .home-text *, .legend *')]
-    .filter((one) => !one.closest('svg, .unseen, [hidden], details:not([open]) > :not(summary)') && one.offsetParent
+  const shown = [...document.querySelectorAll('.head *, .metrics *, .dock .transport *, .tabs *, .because *, .timers-panel *, .strip *, .foot *, .home-text *, .legend *')]
+    .filter((one) => !one.closest('svg, .visually-hidden, [hidden], details:not([open]) > :not(summary)') && one.offsetParent
       && [...one.childNodes].some((node) => node.nodeType === 3 && node.textContent.trim()));
   const seen = (one) => {  // the box of its words, as far as nothing around cuts them off
     const range = document.createRange();

@@ -230,7 +230,7 @@ async def test_a_prediction_after_the_act_is_refused_on_the_socket_and_by_the_fo
     await socket.disconnect()
 
 
-@pytest.mark.parametrize("of", [None, "", "x" * 500, "part: price", "<b>", ["part:price"], {"a": 1}])
+@pytest.mark.parametrize("of", [None, "", "x" * 500, "part: metrics", "<b>", ["part:metrics"], {"a": 1}])
 async def test_a_look_that_names_nothing_is_refused(choice_lesson, of):
     _client, socket, _projection = await lesson_looked_at()
 

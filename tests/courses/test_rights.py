@@ -34,7 +34,7 @@ def test_another_instructors_class_is_not_found(other_room, signed_in, join):
 
     for page in pages_of(other_room, Learner.objects.get().pk):
         assert signed_in.get(page).status_code == 404
-    assert signed_in.post(f"/teach/classes/{other_room.pk}/door/", {}).status_code == 404
+    assert signed_in.post(f"/teach/classes/{other_room.pk}/joining/", {}).status_code == 404
     assert Classroom.objects.get(pk=other_room.pk).is_open
 
 

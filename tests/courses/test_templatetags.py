@@ -3,7 +3,7 @@
 import pytest
 
 from courses import catalogue
-from courses.templatetags.lessons import belief, solution
+from courses.templatetags.lessons import misconception, solution
 
 
 @pytest.mark.parametrize(
@@ -16,7 +16,7 @@ from courses.templatetags.lessons import belief, solution
     ],
 )
 def test_a_belief_reads_as_a_sentence_with_its_names_as_they_are_written(tag, words):
-    assert belief(tag) == words
+    assert misconception(tag) == words
 
 
 def test_instructors_read_what_to_type_and_what_to_click():

@@ -8,7 +8,7 @@ from uuid import UUID
 import pytest
 
 from k8sarch.cluster import Cluster, ClusterSpec, Tape, WorldSnapshot, command_from, seconds
-from k8sarch.cluster.kernel.chance import Chance
+from k8sarch.cluster.kernel.rng import Rng
 from k8sarch.sandbox.engine import travel_requests
 from k8sarch.sandbox.engine import worker as worker_module
 from k8sarch.sandbox.engine.frames import branches_of
@@ -86,7 +86,7 @@ class Story:
 
     def arrive(self):
         sandbox = self.sandbox
-        while sandbox.timeline.journey is not None or sandbox.playback.search is not None:
+        while sandbox.timeline.seek is not None or sandbox.playback.search is not None:
             self.worker.tick(0.0)
         assert not self.sandbox.stopped, self.sandbox.stopped
         return self.sandbox
@@ -121,9 +121,9 @@ def fresh(two_acts):
 
 def test_a_world_that_is_gone_back_to_is_the_one_that_was_played(story):
     tape, end = story.sandbox.tape, story.sandbox.timeline.end
-    chance = Chance(3, "instants")
+    rng = Rng(3, "instants")
     instants = [0, 1, WARM_UP - 1, WARM_UP, end - 1, *(at for at, _ in tape.lines)]
-    instants += [chance.below(end) for _ in range(8)]
+    instants += [rng.below(end) for _ in range(8)]
     reference, cluster, projection = {}, Cluster(tape.spec), Projection()
     for at in sorted(instants):
         play_through(cluster, projection, story.sandbox.branch, at)
@@ -285,7 +285,7 @@ def test_it_runs_until_what_is_waited_for_and_stands_there(what):
         case "pod":
             assert max(row["created"] for row in tables["pods"].values()) == story.now
         case "ready" | "quiet":
-            assert tables["price"]["shop"]["ready"] == tables["price"]["shop"]["desired"]
+            assert tables["metrics"]["shop"]["ready"] == tables["metrics"]["shop"]["desired"]
             assert what == "ready" or max(row["at"] for row in tables["events"].values()) == story.now
 
 
@@ -309,7 +309,7 @@ def test_it_runs_until_an_instant_and_until_a_timer_ends():
             story.move(request)
 
 
-def test_the_newest_journey_wins_and_what_is_shown_stands_until_it_arrives(fresh):
+def test_the_newest_seek_wins_and_what_is_shown_stands_until_it_arrives(fresh):
     sandbox = fresh.sandbox
     shown = sandbox.cluster
     for at in (seconds(100), seconds(40), seconds(60), seconds(50)):
@@ -366,7 +366,7 @@ def test_a_fork_gets_no_later_snapshot_even_if_nothing_happened_in_between():
     snapshots, cluster = Snapshots(), Cluster(ClusterSpec(control_planes=1, workers=1))
     cluster.run(seconds(30))
     (earlier,) = WorldSnapshot([cluster]).restore()
-    cluster.run(cluster.world.agenda.due(cluster.now) - 1)
+    cluster.run(cluster.world.event_queue.due(cluster.now) - 1)
     snapshots.take(cluster, Projection())
 
     assert branches.work_of(earlier) == branches.work_of(cluster)
@@ -393,7 +393,7 @@ def test_a_snapshot_is_taken_in_a_slice_of_its_own_on_the_way_too(fresh, monkeyp
     sandbox.branch.snapshots.kept = sandbox.branch.snapshots.kept[:1]
     travel_requests.carry_out(fresh.worker, sandbox, Go(seconds(60)))
     fresh.worker.run_slice(sandbox, float("inf"))  # restores the first snapshot
-    travelled = slices(sandbox.timeline.journey.cluster)
+    travelled = slices(sandbox.timeline.seek.cluster)
 
     for found in (advanced, travelled):
         assert (True, False) in found and (False, True) in found
@@ -403,7 +403,7 @@ def test_a_snapshot_is_taken_in_a_slice_of_its_own_on_the_way_too(fresh, monkeyp
 def test_a_page_that_drags_the_playhead_restores_one_snapshot(fresh):
     for at in range(40, 60):
         travel_requests.carry_out(fresh.worker, fresh.sandbox, Go(seconds(at)))
-        assert fresh.sandbox.timeline.journey.cluster is None
+        assert fresh.sandbox.timeline.seek.cluster is None
 
     assert fresh.arrive().cluster.now == seconds(59)
 
@@ -592,7 +592,7 @@ def test_live_on_the_way_to_another_branch_is_that_branches_end(fresh):
     fresh.sandbox.timeline.branches["A"].head = None  # as after a restart: branch A has to be played
 
     travel_requests.carry_out(fresh.worker, fresh.sandbox, ToBranch("A"))
-    assert fresh.sandbox.timeline.journey is not None
+    assert fresh.sandbox.timeline.seek is not None
     fresh.move(Live())
 
     assert (fresh.sandbox.branch.letter, fresh.now) == ("A", end)

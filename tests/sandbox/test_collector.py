@@ -12,7 +12,7 @@ from k8sarch.sandbox.engine import collector
 from k8sarch.sandbox.engine.collector import Collector
 from k8sarch.sandbox.engine.host import Host
 from k8sarch.sandbox.engine.worker import Worker
-from k8sarch.sandbox.limits import CLOSED_MAX, GC_THRESHOLDS, LOOKS_CALM, LOOKS_MAX
+from k8sarch.sandbox.limits import CLOSED_MAX, COLLECTIONS_MAX, COLLECTIONS_WHEN_IDLE, GC_THRESHOLDS
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
 
@@ -32,29 +32,29 @@ def circle() -> weakref.ref:
 
 
 @pytest.mark.parametrize(
-    ("looks", "closed", "is_calm", "is_gone"),
+    ("collections", "closed", "is_idle", "is_gone"),
     [
-        (LOOKS_CALM - 1, 0, True, False),
-        (LOOKS_CALM, 0, True, True),
-        (LOOKS_CALM, CLOSED_MAX - 1, False, False),
+        (COLLECTIONS_WHEN_IDLE - 1, 0, True, False),
+        (COLLECTIONS_WHEN_IDLE, 0, True, True),
+        (COLLECTIONS_WHEN_IDLE, CLOSED_MAX - 1, False, False),
         (0, CLOSED_MAX, False, True),
-        (LOOKS_MAX, 0, False, True),
+        (COLLECTIONS_MAX, 0, False, True),
     ],
 )
-def test_what_was_let_go_is_found_when_it_is_time(monkeypatch, looks, closed, is_calm, is_gone):
+def test_what_was_let_go_is_found_when_it_is_time(monkeypatch, collections, closed, is_idle, is_gone):
     kept = Collector()
-    kept.looks, kept.closed = 10, 3
-    monkeypatch.setattr(collector, "collections_so_far", lambda: 10 + looks)
+    kept.collections, kept.closed = 10, 3
+    monkeypatch.setattr(collector, "collections_so_far", lambda: 10 + collections)
     gone = circle()
     gc.collect()
     assert gone() is not None, "it is looked at no more"
 
     new: list = []
-    kept.collect(3 + closed, is_calm)
+    kept.collect(3 + closed, is_idle)
     assert not any(each is new for each in gc.get_objects(generation=0)), "what came since is set aside too"
     assert (gone() is None) is is_gone
-    kept.collect(3 + closed, is_calm)
-    assert (kept.looks, kept.closed) == ((10 + looks, 3 + closed) if is_gone else (10, 3))
+    kept.collect(3 + closed, is_idle)
+    assert (kept.collections, kept.closed) == ((10 + collections, 3 + closed) if is_gone else (10, 3))
 
 
 @pytest.mark.django_db(transaction=True)
@@ -68,7 +68,7 @@ async def test_a_sandbox_that_was_opened_is_looked_at_no_more_until_nobody_looks
     young = {id(each) for place in range(3) for each in gc.get_objects(generation=place)}
     assert id(sandbox.cluster.world) not in young
     gone = circle()
-    monkeypatch.setattr(collector, "LOOKS_CALM", 0)
+    monkeypatch.setattr(collector, "COLLECTIONS_WHEN_IDLE", 0)
 
     assert host.worker.close(record.id) is sandbox and host.worker.closed == 1
     async with asyncio.timeout(20):

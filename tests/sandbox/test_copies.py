@@ -57,7 +57,7 @@ async def arrived(sandbox, *requests):
     """The sandbox after it has travelled."""
     for request in requests:
         await host.travel(sandbox.id, request)
-        while sandbox.timeline.journey is not None:
+        while sandbox.timeline.seek is not None:
             host.worker.tick(0.0)
     assert not sandbox.stopped
     return sandbox

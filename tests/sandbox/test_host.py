@@ -399,7 +399,7 @@ async def test_forks_without_end_are_refused_with_what_to_do(monkeypatch):
     for line in ("machine remove worker-1", "machine remove worker-2"):
         host.worker.run_folding(sandbox, sandbox.cluster.now + 2_000_000)
         await host.travel(record.id, Go(sandbox.cluster.now - 1_000_000))
-        while sandbox.timeline.journey is not None:
+        while sandbox.timeline.seek is not None:
             host.worker.tick(0.05)
         if sandbox.branch.letter == "A":
             await host.act(record.id, command_from(line))
@@ -507,7 +507,7 @@ async def test_a_checkpoint_is_written_when_it_saves_more_computing_than_it_take
     assert not await is_written_after(seconds=1)
 
     host.worker.go(sandbox, sandbox.cluster.now - 20_000_000)
-    while sandbox.timeline.journey is not None:
+    while sandbox.timeline.seek is not None:
         host.worker.run_slice(sandbox, float("inf"))
     assert await is_written_after(seconds=1)  # the last one is later than this
 

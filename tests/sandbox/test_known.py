@@ -15,7 +15,7 @@ from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.tasks import Asked
 from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.projection.reading import answer_to
-from k8sarch.sandbox.requests import Look, Read
+from k8sarch.sandbox.requests import ComponentView, Read
 
 pytestmark = pytest.mark.slow
 
@@ -24,7 +24,7 @@ CABLE = "fault isolate machine=worker-2"
 KUBELET = "fault kill_process machine=worker-2 process=kubelet"
 # the numbers of changes: hidden ones count, too
 NUMBERS = {"number", "after", "digest", "change", "born", "lease_change", "last_failure", "command"}
-OF_VISITORS = {"traffic", "price", "visitors", "bands", "events"}
+OF_VISITORS = {"traffic", "metrics", "visitors", "bands", "events"}
 ASKED = (
     "machines/worker-2",
     "nodes/worker-2",
@@ -68,7 +68,7 @@ def sent_after(cause: str) -> tuple[dict[str, Any], list[Any], list[Any]]:
     answers += [
         answer_to(sandbox, Read(what, "components/cp-1/etcd")) for what in ("timers", "watch", "raft")
     ]
-    answers.append(view_of(sandbox, Look("inside", "components/worker-2/kubelet")))
+    answers.append(view_of(sandbox, ComponentView("inside", "components/worker-2/kubelet")))
     tables = frames.projection_of(sandbox)["tables"]
     return (
         without_numbers(tables),
@@ -98,7 +98,7 @@ def test_the_chain_of_causes_ends_where_nobody_knows_more():
     worker.run_folding(sandbox, seconds(100))
 
     unknown = worker.because(sandbox, "nodes/worker-2")
-    failed = worker.because(sandbox, f"change/{sandbox.projection.tables['price']['shop']['last_failure']}")
+    failed = worker.because(sandbox, f"change/{sandbox.projection.tables['metrics']['shop']['last_failure']}")
 
     assert [link["fact"] for link in unknown["links"]] == ["ObjectStored", "NodeSilent", "RoutineStored"]
     assert "hidden until the task is done" in failed["missing"]

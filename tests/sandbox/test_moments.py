@@ -121,7 +121,7 @@ async def test_a_moment_of_the_past_and_of_a_fork_is_that_of_what_is_shown():
     moment = await kept()
     sandbox = host.worker.sandboxes[moment.sandbox]
     await host.travel(moment.sandbox, Go(80_000_000))
-    while sandbox.timeline.journey is not None:
+    while sandbox.timeline.seek is not None:
         host.worker.tick(0.05)
     past = await engine_moments.keep(host, moment.sandbox, "a", "nodes/worker-2")
     await host.act(moment.sandbox, command_from("heal power_off machine=worker-2"))

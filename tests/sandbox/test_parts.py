@@ -110,7 +110,7 @@ def test_in_the_past_the_parts_stay_as_they_were():
     assert task.states == ["done", "working"]
 
     travel_requests.carry_out(task.worker, task.sandbox, Go(cut - seconds(1)))
-    while task.sandbox.timeline.journey is not None:
+    while task.sandbox.timeline.seek is not None:
         task.worker.tick(0.05)
 
     assert task.sandbox.is_past and task.states == ["done", "working"]

@@ -163,7 +163,7 @@ async def test_who_has_passed_an_instant_is_left_out_where_it_stands(told):
     sandbox = await host.open(ahead.id)
     host.worker.run_folding(sandbox, WARM_UP + 300 * SECOND)
     await host.travel(ahead.id, Go(WARM_UP + 5 * SECOND))
-    while sandbox.timeline.journey is not None:
+    while sandbox.timeline.seek is not None:
         host.worker.tick(0.0)
     ids = [behind.id, ahead.id]
     spread = await sync_to_async(sandboxes.spread_in_lesson)(["a", "b", "c"], "6.1")
@@ -293,7 +293,7 @@ async def test_a_curve_is_told_of_the_branch_with_the_fault_also_when_its_learne
     at = await schedule([record], event=6)
     await until(lambda: told and not host.worker.sandboxes[record.id].is_moving)
     await host.travel(record.id, Go(at - 5 * SECOND))
-    while host.worker.sandboxes[record.id].timeline.journey is not None:
+    while host.worker.sandboxes[record.id].timeline.seek is not None:
         host.worker.tick(0.0)
     recovered = sandboxes.recovery(record.id, 1, "A", at, 10 * SECOND)
 
@@ -384,7 +384,9 @@ async def go_on(records, at: int, event: int) -> None:
     """Go to that event with the whole class, and wait until all clocks stand or run on."""
     await sandboxes.go_to_event([record.id for record in records], at=at, event=event, turning_points=())
     opened = [await host.open(record.id) for record in records]
-    await until(lambda: not host.aside and all(sandbox.playback.approach is None for sandbox in opened))
+    await until(
+        lambda: not host.background_tasks and all(sandbox.playback.approach is None for sandbox in opened)
+    )
 
 
 def events_of(sandbox, at: int) -> list[str]:
@@ -417,7 +419,7 @@ async def test_a_learner_who_works_without_the_fault_is_left_alone_unless_the_cl
     sandbox = await host.open(record.id)
     await until(lambda: told and sandbox.playback.is_paused)
     await host.travel(record.id, Go(at - SECOND))
-    while sandbox.timeline.journey is not None:
+    while sandbox.timeline.seek is not None:
         host.worker.tick(0.0)
     await host.act(record.id, command_from("fault power_off machine=worker-1"))
     was = sandbox.cluster.now
@@ -450,7 +452,7 @@ async def test_clusters_with_the_same_history_look_ahead_once(told):
     found = set()
 
     await sandboxes.go_to_event([record.id for record in records], at=at, event=5, turning_points=())
-    while any(each.playback.approach is not None for each in opened) or host.aside:
+    while any(each.playback.approach is not None for each in opened) or host.background_tasks:
         if all(each.look_ahead is not None for each in opened):
             found.add(len({id(each.look_ahead) for each in opened}))
         await asyncio.sleep(0)

@@ -69,7 +69,7 @@ def test_old_snapshots_take_no_memory_and_lead_to_the_same_history(file):
     for snapshot in reversed(old):
         at = snapshot.at + seconds(3)
         worker.go(sandbox, at)
-        while sandbox.timeline.journey is not None:
+        while sandbox.timeline.seek is not None:
             worker.run_slice(sandbox, time.perf_counter() + 60)
         assert sandbox.cluster.digest == worker.open(UUID(int=2), sandbox.tape, at).cluster.digest
 

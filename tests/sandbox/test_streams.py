@@ -32,7 +32,7 @@ NEWS = ["pods", "shop/web-x", {"ready": False}]
 
 def frame(number: int, *rows: list, **more: Any) -> dict[str, Any]:
     """A frame that leads from the number before to `number`."""
-    state = {"speed": 1, "paused": False, "seeking": False, "past": False}
+    state = {"speed": 1, "paused": False, "searching": False, "past": False}
     return {
         "kind": "frame", "rows": [list(row) for row in rows], "at": number, "number": number,
         "after": number - 1,
@@ -89,7 +89,7 @@ def test_routine_waits_on_the_map_and_comes_as_one_frame_without_chatter():
 
 def test_a_failing_shop_waits_less_and_news_take_with_them_what_waits():
     streams = started()
-    streams.add(frame(2, ["price", "shop", {"failed": 3}]), 0.1)
+    streams.add(frame(2, ["metrics", "shop", {"failed": 3}]), 0.1)
     streams.due(0.1)
     assert levels(streams.due(SOON_PERIOD)) == {MAP}
     streams.add(frame(3, RENEWAL), 1.1)

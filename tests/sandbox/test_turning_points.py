@@ -230,7 +230,7 @@ def test_the_last_second_is_seen_again_slower():
     clock.approach()
     at = clock.sandbox.cluster.now
     travel_requests.carry_out(clock.worker, clock.sandbox, Go(at - seconds(1)))
-    while clock.sandbox.timeline.journey is not None:
+    while clock.sandbox.timeline.seek is not None:
         clock.worker.tick(0.05)
 
     travel_requests.carry_out(clock.worker, clock.sandbox, Approach(4, is_slower=True))

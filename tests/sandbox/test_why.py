@@ -87,7 +87,7 @@ def test_in_the_past_the_answer_is_that_of_the_past(lost):
     worker, sandbox = lost
     end = sandbox.cluster.now
     worker.go(sandbox, end - seconds(380))
-    while sandbox.timeline.journey is not None:
+    while sandbox.timeline.seek is not None:
         list(worker.share_out([sandbox], float("inf")))
     try:
         node = why.because(sandbox.cluster, sandbox.projection, "nodes/worker-2")
@@ -97,7 +97,7 @@ def test_in_the_past_the_answer_is_that_of_the_past(lost):
         assert node["links"][-1]["says"] == "You cut the power of worker-2"
     finally:
         worker.go(sandbox, end)
-        while sandbox.timeline.journey is not None:
+        while sandbox.timeline.seek is not None:
             list(worker.share_out([sandbox], float("inf")))
 
 

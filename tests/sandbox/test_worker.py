@@ -44,7 +44,7 @@ def test_a_new_sandbox_is_shown_with_its_shop_running():
     _, sandbox = opened()
 
     assert sandbox.cluster.now == WARM_UP
-    assert sandbox.projection.tables["price"]["shop"]["ready"] == 7
+    assert sandbox.projection.tables["metrics"]["shop"]["ready"] == 7
     assert {row["ready"] for row in sandbox.projection.tables["nodes"].values()} == {"True"}
 
 
@@ -66,7 +66,7 @@ def test_the_projection_tells_what_is_so_from_what_is_believed():
 
     assert tables["machines"]["worker-2"]["power"] is False
     assert tables["nodes"]["worker-2"]["ready"] == "True"
-    assert tables["price"]["shop"]["success"] < 100
+    assert tables["metrics"]["shop"]["success"] < 100
 
 
 def test_a_failed_request_of_a_visitor_is_shown_on_its_way_to_a_pod_of_the_dead_worker():
@@ -86,7 +86,7 @@ def test_a_failed_request_of_a_visitor_is_shown_on_its_way_to_a_pod_of_the_dead_
 def test_the_list_of_events_has_the_first_request_that_fails_at_a_pod_and_not_every_one(lost_worker):
     _, sandbox = lost_worker
     listed = [row["text"] for row in sandbox.projection.tables["events"].values() if "Request" in row["text"]]
-    failed = sandbox.projection.tables["price"]["shop"]["failed"]
+    failed = sandbox.projection.tables["metrics"]["shop"]["failed"]
 
     assert any("failed between users and web" in text for text in listed)
     assert len(listed) < failed / 4
@@ -188,7 +188,7 @@ def test_each_command_comes_after_the_one_before_although_the_clock_is_paused():
     assert given == [WARM_UP, WARM_UP + 1]
 
 
-def test_seeking_stops_at_the_next_change_of_a_node_pod_or_leader():
+def test_searching_stops_at_the_next_change_of_a_node_pod_or_leader():
     worker, sandbox = opened()
     sandbox.viewers = 1
     act(worker, sandbox, "fault power_off machine=worker-2")

@@ -36,7 +36,7 @@ class Shown:
 
     @property
     def writable(self) -> bool:
-        return self.projection.tables["price"]["shop"]["writable"]
+        return self.projection.tables["metrics"]["shop"]["writable"]
 
     def can_write(self) -> bool:
         """Whether a client that starts now gets its write accepted."""
@@ -104,7 +104,7 @@ def test_the_figure_turns_at_the_instant_of_the_crash():
     shown.give(kill("api-server", 1)[0])
 
     assert not shown.writable
-    assert shown.projection.tables["price"]["shop"]["servers"] == 0
+    assert shown.projection.tables["metrics"]["shop"]["servers"] == 0
 
 
 def test_a_scheduler_that_was_frozen_for_a_moment_still_leads():

@@ -101,17 +101,17 @@ def test_who_writes_holds_the_turn_until_the_transaction_ends_however_it_ends():
 @pytest.fixture
 def static_files(settings, tmp_path):
     settings.STATIC_ROOT, settings.DEBUG = tmp_path, False
-    (tmp_path / "line.css").write_bytes(b"whole")
-    (tmp_path / "line.css.br").write_bytes(b"less")
+    (tmp_path / "class_bar.css").write_bytes(b"whole")
+    (tmp_path / "class_bar.css.br").write_bytes(b"less")
     return StaticFiles()
 
 
 def test_a_static_file_is_read_once_a_way_of_compressing_and_a_changed_one_is_not_asked_for(
     static_files, tmp_path
 ):
-    address = "/static/line.css"
+    address = "/static/class_bar.css"
     first = [static_files.answer("GET", address, {b"accept-encoding": way}) for way in (b"br, zstd", b"")]
-    (tmp_path / "line.css").write_bytes(b"another")
+    (tmp_path / "class_bar.css").write_bytes(b"another")
     again = [static_files.answer("GET", address, {b"accept-encoding": way}) for way in (b"gzip, br", b"")]
 
     assert [body["body"] for _head, body in first] == [b"less", b"whole"]
@@ -119,7 +119,7 @@ def test_a_static_file_is_read_once_a_way_of_compressing_and_a_changed_one_is_no
 
 
 def test_who_has_a_static_file_or_asks_for_its_head_is_sent_no_more(static_files):
-    address = "/static/line.css"
+    address = "/static/class_bar.css"
     head, _body = static_files.answer("GET", address, {})
     tag = dict(head["headers"])[b"etag"]
 
@@ -133,7 +133,7 @@ def test_who_has_a_static_file_or_asks_for_its_head_is_sent_no_more(static_files
 @pytest.mark.parametrize("part", [b"bytes=0-0", b"bytes=1-2", b"bytes=-1", b"bytes=9-", b"lines=1-2"])
 @pytest.mark.parametrize("method, sent", [("GET", b"whole"), ("HEAD", b"")])
 def test_who_asks_for_a_part_of_a_static_file_is_sent_all_of_it(part, method, sent, static_files):
-    head, body = static_files.answer(method, "/static/line.css", {b"range": part})
+    head, body = static_files.answer(method, "/static/class_bar.css", {b"range": part})
 
     assert (head["status"], body["body"]) == (200, sent)
 

@@ -44,7 +44,7 @@ class Bug:
     found_by: tuple[str, ...]
     seeds: tuple[int, ...]  # tried in this order; what the storm hits first may change with the program
     storm: int = minutes(4)
-    calm: int = minutes(3)
+    recovery: int = minutes(3)
     kinds: tuple[str, ...] = ()  # the guests that it needs, see guests.py
 
 

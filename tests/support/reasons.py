@@ -18,14 +18,14 @@ from typing import Any
 
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.commands import CommandError, command_from
-from k8sarch.cluster.kernel.chance import Chance
 from k8sarch.cluster.kernel.clock import seconds
 from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.kernel.rng import Rng
 from k8sarch.cluster.tape import Tape
 from k8sarch.explain.causes import Records, chain
 from k8sarch.explain.story import PLACEHOLDER
 from k8sarch.explain.view import ClusterView
-from tests.support.swarm import CALM, STORM, Storm, spec_of
+from tests.support.swarm import RECOVERY, STORM, Storm, spec_of
 
 NEAR = seconds(1)
 EVENTS_A_SLICE = 20_000
@@ -72,16 +72,16 @@ def gathered(cluster: Cluster, changes: dict[int, Change], until: int) -> None:
 
 
 def storm_of(
-    seed: int, storm: int = STORM, calm: int = CALM
+    seed: int, storm: int = STORM, recovery: int = RECOVERY
 ) -> tuple[Tape, dict[int, Change], dict[int, int]]:
     """The swarm's tape of a seed, all its changes, and the place on the tape of each command's change.
 
     As the swarm plays it, but for its questions after every event and its tidying at the end.
     """
-    chance = Chance(seed, "storm")
-    spec = spec_of(chance, seed)
+    rng = Rng(seed, "storm")
+    spec = spec_of(rng, seed)
     cluster, tape = Cluster(spec), Tape(spec)
-    view, weather = ClusterView(cluster), Storm(chance, spec)
+    view, weather = ClusterView(cluster), Storm(rng, spec)
     changes: dict[int, Change] = {}
     places: dict[int, int] = {}
 
@@ -95,7 +95,7 @@ def storm_of(
         tape = tape.with_line(cluster.now, line)
         return line
 
-    at = seconds(20) + chance.below(seconds(20))
+    at = seconds(20) + rng.below(seconds(20))
     while at < storm:
         gathered(cluster, changes, at)
         line = give(weather.next())
@@ -105,7 +105,7 @@ def storm_of(
     gathered(cluster, changes, storm)
     for fault in weather.struck:
         give("heal " + fault)
-    gathered(cluster, changes, cluster.now + calm)
+    gathered(cluster, changes, cluster.now + recovery)
     return tape, changes, places
 
 
@@ -155,9 +155,9 @@ def outcome(happening: Happening, tape: Tape, line: int) -> tuple[bool, bool]:
 
 def drawn(happenings: list[Happening], count: int, seed: int = 1) -> list[Happening]:
     """So many of those that name a line, without repetition."""
-    chance, left, found = Chance(seed, "counterfactual"), [each for each in happenings if each.line >= 0], []
+    rng, left, found = Rng(seed, "counterfactual"), [each for each in happenings if each.line >= 0], []
     while left and len(found) < count:
-        found.append(left.pop(chance.below(len(left))))
+        found.append(left.pop(rng.below(len(left))))
     return found
 
 
@@ -166,4 +166,4 @@ def another_line(happening: Happening, tape: Tape) -> int | None:
     others = [
         place for place, (at, _) in enumerate(tape.lines) if at < happening.at and place != happening.line
     ]
-    return Chance(happening.number, "another line").pick(others) if others else None
+    return Rng(happening.number, "another line").pick(others) if others else None

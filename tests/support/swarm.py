@@ -9,8 +9,8 @@ from dataclasses import dataclass, field
 
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.commands import CommandError, command_from
-from k8sarch.cluster.kernel.chance import Chance
 from k8sarch.cluster.kernel.clock import format_instant, minutes, ms, seconds
+from k8sarch.cluster.kernel.rng import Rng
 from k8sarch.cluster.spec import ClusterSpec
 from k8sarch.cluster.tape import Tape
 from k8sarch.explain.story import PLACEHOLDER
@@ -18,7 +18,7 @@ from tests.support.invariants.cluster import Invariants
 from tests.support.workloads import Guests
 
 STORM = minutes(15)
-CALM = minutes(6)  # after the last fault is healed, everything must be as it should be
+RECOVERY = minutes(6)  # after the last fault is healed, everything must be as it should be
 LEADER_WITHIN = seconds(10)  # after the last fault is healed, etcd has a leader again
 TIDY_AGAIN = seconds(40)
 STEP_LEAST, STEP_MOST = ms(200), seconds(45)
@@ -49,14 +49,14 @@ class Run:
         return "\n".join([f"seed {self.seed}:", *self.violations[:12], self.tape.text()])
 
 
-def spec_of(chance: Chance, seed: int) -> ClusterSpec:
+def spec_of(rng: Rng, seed: int) -> ClusterSpec:
     """Mostly three control planes; two to five workers."""
-    control_planes = chance.pick((1, 3, 3, 3, 5))
-    workers = 2 + chance.below(4)
+    control_planes = rng.pick((1, 3, 3, 3, 5))
+    workers = 2 + rng.below(4)
     return ClusterSpec(
         control_planes=control_planes,
         workers=workers,
-        zones=1 + chance.below(min(3, workers)),
+        zones=1 + rng.below(min(3, workers)),
         seed=seed,
         app="shop",
         rate=1,
@@ -66,8 +66,8 @@ def spec_of(chance: Chance, seed: int) -> ClusterSpec:
 class Storm:
     """Draws the next command: a fault, its healing, or something that a person would type."""
 
-    def __init__(self, chance: Chance, spec: ClusterSpec) -> None:
-        self.chance = chance
+    def __init__(self, rng: Rng, spec: ClusterSpec) -> None:
+        self.rng = rng
         self.control_planes = spec.control_plane_names()
         self.workers = spec.worker_names()
         self.struck: list[str] = []
@@ -75,49 +75,49 @@ class Storm:
         self.count = 0
         self.planned: list[str] = []  # what comes next, without a draw
         self.is_long = False  # whether now nothing is done for long
-        self.step_most = PATIENT_MOST if chance.below(100) < PATIENT else STEP_MOST
-        self.share_of_control_plane = chance.pick((0, 50, 60, 80))
+        self.step_most = PATIENT_MOST if rng.below(100) < PATIENT else STEP_MOST
+        self.share_of_control_plane = rng.pick((0, 50, 60, 80))
 
     def pause(self) -> int:
         """How long until the next command."""
-        chance = self.chance
+        rng = self.rng
         if self.planned:
             return STEP_LEAST
         if self.is_long:
             self.is_long = False
             return EVICTION_WITHIN
-        return STEP_LEAST + chance.below(chance.pick((seconds(3), STEP_MOST, self.step_most)))
+        return STEP_LEAST + rng.below(rng.pick((seconds(3), STEP_MOST, self.step_most)))
 
     def next(self) -> str:
         """One line of the command language."""
-        chance = self.chance
+        rng = self.rng
         if self.planned:
             return self.planned.pop(0)
         if not self.count:
             return self.guest()
-        self.is_long = not self.struck and chance.below(100) < 6
+        self.is_long = not self.struck and rng.below(100) < 6
         if self.is_long:
-            return f"fault {chance.pick(('power_off', 'isolate'))} machine={chance.pick(self.workers)}"
-        if self.control_planes[1:] and chance.below(100) < 4:
+            return f"fault {rng.pick(('power_off', 'isolate'))} machine={rng.pick(self.workers)}"
+        if self.control_planes[1:] and rng.below(100) < 4:
             # What a slow leader sends just before it is cut off never arrives: its followers will put others
             # in its place.
             self.planned = ["fault isolate machine={etcd-leader}"]
             return "fault slow_link machine={etcd-leader}"
-        if self.struck and chance.below(100) < 20 + 20 * len(self.struck):
-            return "heal " + self.struck.pop(chance.below(len(self.struck)))
-        if chance.below(100) < 30:
+        if self.struck and rng.below(100) < 20 + 20 * len(self.struck):
+            return "heal " + self.struck.pop(rng.below(len(self.struck)))
+        if rng.below(100) < 30:
             return self.typed()
         return "fault " + self.fault()
 
     def fault(self) -> str:
         """A fault of a machine, of the control plane or of a worker."""
-        chance = self.chance
-        if self.control_planes[1:] and chance.below(100) < 10:
-            return f"{chance.pick(('power_off', 'isolate'))} machine={{etcd-leader}}"
-        machine = chance.pick(
-            self.control_planes if chance.below(100) < self.share_of_control_plane else self.workers
+        rng = self.rng
+        if self.control_planes[1:] and rng.below(100) < 10:
+            return f"{rng.pick(('power_off', 'isolate'))} machine={{etcd-leader}}"
+        machine = rng.pick(
+            self.control_planes if rng.below(100) < self.share_of_control_plane else self.workers
         )
-        name = chance.pick(
+        name = rng.pick(
             (
                 "power_off",
                 "power_off",
@@ -130,29 +130,27 @@ class Storm:
             )
         )
         if name in ("kill_process", "freeze"):
-            process = chance.pick(PROCESSES["control-plane" if machine.startswith("cp-") else "worker"])
+            process = rng.pick(PROCESSES["control-plane" if machine.startswith("cp-") else "worker"])
             return f"{name} machine={machine} process={process}"
         return f"{name} machine={machine}"
 
     def typed(self) -> str:
         """Something ordinary."""
-        chance = self.chance
-        app = chance.pick(("web", "api", "db"))
-        match chance.below(10):
+        rng = self.rng
+        app = rng.pick(("web", "api", "db"))
+        match rng.below(10):
             case 0 | 1:
-                return (
-                    f"kubectl scale deployment {app} --replicas={chance.pick((0, 1, 2, 3, 4, 5, 12))} -n shop"
-                )
+                return f"kubectl scale deployment {app} --replicas={rng.pick((0, 1, 2, 3, 4, 5, 12))} -n shop"
             case 2:
                 return f"kubectl rollout restart deployment {app} -n shop"
             case 3:
                 return f"kubectl delete pods -l app={app} -n shop"
             case 4:
-                return f"kubectl drain {chance.pick(self.workers)}"
+                return f"kubectl drain {rng.pick(self.workers)}"
             case 5:
-                return f"kubectl {chance.pick(('cordon', 'uncordon'))} {chance.pick(self.workers)}"
+                return f"kubectl {rng.pick(('cordon', 'uncordon'))} {rng.pick(self.workers)}"
             case 6 | 7 | 8 if self.guests:
-                cascade = chance.pick(("background", "foreground"))
+                cascade = rng.pick(("background", "foreground"))
                 return f"kubectl delete deployment {self.guests.pop(0)} --cascade={cascade}"
             case _:
                 return self.guest()
@@ -162,23 +160,24 @@ class Storm:
         self.count += 1
         self.guests.append(f"guest-{self.count}")
         return (
-            f"kubectl create deployment guest-{self.count} --image=nginx "
-            f"--replicas={1 + self.chance.below(3)}"
+            f"kubectl create deployment guest-{self.count} --image=nginx --replicas={1 + self.rng.below(3)}"
         )
 
 
-def run(seed: int, storm: int = STORM, calm: int = CALM, kinds: tuple[str, ...] = (), stride: int = 1) -> Run:
-    """Play one seed: `storm` microseconds of it, then `calm`. Stops at the first violation. `kinds`: the
+def run(
+    seed: int, storm: int = STORM, recovery: int = RECOVERY, kinds: tuple[str, ...] = (), stride: int = 1
+) -> Run:
+    """Play one seed: `storm` microseconds of it, then `recovery`. Stops at the first violation. `kinds`: the
     guests that come besides the shop. `stride`: the number of events between two checks of the whole cluster;
     every change and every message is checked in any case."""
-    chance = Chance(seed, "storm")
-    spec = spec_of(chance, seed)
+    rng = Rng(seed, "storm")
+    spec = spec_of(rng, seed)
     cluster = Cluster(spec)
     result = Run(seed, Tape(spec))
     player = Player(cluster, Invariants(cluster), result, stride)
-    weather = Storm(chance, spec)
-    guests = Guests(Chance(seed, "guests"), kinds)
-    at = seconds(20) + chance.below(seconds(20))
+    weather = Storm(rng, spec)
+    guests = Guests(Rng(seed, "guests"), kinds)
+    at = seconds(20) + rng.below(seconds(20))
     visit = seconds(15) if kinds else storm
     while min(at, visit) < storm and player.advance(min(at, visit)):
         if visit < at:
@@ -192,7 +191,7 @@ def run(seed: int, storm: int = STORM, calm: int = CALM, kinds: tuple[str, ...] 
     if player.advance(storm):
         for fault in weather.struck:
             player.give("heal " + fault)
-        player.calm_down(calm, guests.completion())
+        player.recover(recovery, guests.completion())
     result.digest = cluster.digest
     return result
 
@@ -239,7 +238,7 @@ class Player:
             result.violations += [f"at {format_instant(cluster.now)}: {sentence}" for sentence in found]
         return not result.violations
 
-    def calm_down(self, calm: int, completion: list[str]) -> None:
+    def recover(self, recovery: int, completion: list[str]) -> None:
         """All faults are healed: soon there is a leader, and after a while everything is as it should be.
         `completion`: what the guests still need."""
         begun = self.cluster.now
@@ -250,7 +249,7 @@ class Player:
             )
         # Restore the workloads. The first round can fail because no API server is ready. Replacing a deleted
         # claim then takes two more rounds, for which only a long run has time.
-        for _ in range(3 if calm > CALM else 2):
+        for _ in range(3 if recovery > RECOVERY else 2):
             for worker in self.cluster.spec.worker_names():
                 self.give(f"kubectl uncordon {worker}")
             for app in ("web", "api", "db"):
@@ -258,7 +257,7 @@ class Player:
             for line in completion:
                 self.give(line)
             self.advance(self.cluster.now + TIDY_AGAIN)
-        if self.advance(begun + calm):
+        if self.advance(begun + recovery):
             self.result.violations += [
                 f"at rest ({format_instant(self.cluster.now)}): {sentence}"
                 for sentence in self.asked.at_rest()

@@ -10,8 +10,8 @@ from typing import Any
 
 import orjson
 
-from k8sarch.cluster.kernel.chance import Chance
 from k8sarch.cluster.kernel.clock import ms, seconds
+from k8sarch.cluster.kernel.rng import Rng
 
 HERE = 7  # guests at a time
 ROOM = "lab"  # the namespaces that come and go are lab-1, lab-2, …
@@ -73,20 +73,20 @@ def budget(name: str, **spec: Any) -> dict[str, Any]:
     }
 
 
-def stateful_set(chance: Chance, name: str) -> Guest:
+def stateful_set(rng: Rng, name: str) -> Guest:
     """A StatefulSet with claims, which is scaled, updated, and loses pods."""
     policy = {
-        "whenDeleted": chance.pick(("Retain", "Delete")),
-        "whenScaled": chance.pick(("Retain", "Delete")),
+        "whenDeleted": rng.pick(("Retain", "Delete")),
+        "whenScaled": rng.pick(("Retain", "Delete")),
     }
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     spec: dict[str, Any] = {
         "serviceName": name,
-        "replicas": 1 + chance.below(3),
-        "podManagementPolicy": chance.pick(("OrderedReady", "Parallel")),
+        "replicas": 1 + rng.below(3),
+        "podManagementPolicy": rng.pick(("OrderedReady", "Parallel")),
         "persistentVolumeClaimRetentionPolicy": policy,
     }
-    if chance.below(3):
+    if rng.below(3):
         spec["volumeClaimTemplates"] = [{"metadata": {"name": "data"}, "spec": claim}]
     return Guest(
         name,
@@ -101,15 +101,13 @@ def stateful_set(chance: Chance, name: str) -> Guest:
             f"kubectl delete pod {name}-0",
             f"kubectl exec {name}-0 -- sh -c 'echo here > /tmp/note; cat /tmp/note'",
         ],
-        leaves=[f"kubectl delete statefulset {name} --cascade={chance.pick(('background', 'foreground'))}"],
+        leaves=[f"kubectl delete statefulset {name} --cascade={rng.pick(('background', 'foreground'))}"],
     )
 
 
-def daemon_set(chance: Chance, name: str) -> Guest:
+def daemon_set(rng: Rng, name: str) -> Guest:
     """A DaemonSet with rolling updates."""
-    surge = (
-        {"maxSurge": 1, "maxUnavailable": 0} if chance.below(2) else {"maxUnavailable": 1 + chance.below(2)}
-    )
+    surge = {"maxSurge": 1, "maxUnavailable": 0} if rng.below(2) else {"maxUnavailable": 1 + rng.below(2)}
     strategy = {"type": "RollingUpdate", "rollingUpdate": surge}
     return Guest(
         name,
@@ -123,31 +121,31 @@ def daemon_set(chance: Chance, name: str) -> Guest:
     )
 
 
-def job(chance: Chance, name: str) -> Guest:
+def job(rng: Rng, name: str) -> Guest:
     """A Job: plain or indexed, with pods that succeed, or that fail some of the time."""
-    command = chance.pick(
+    command = rng.pick(
         ("sleep 5", "sleep 45", "sleep 20; exit 1", 'sleep 5; test "$JOB_COMPLETION_INDEX" != 1', "true")
     )
     spec: dict[str, Any] = {
-        "completions": 1 + chance.below(6),
-        "parallelism": 1 + chance.below(3),
-        "backoffLimit": chance.pick((0, 1, 3)),
+        "completions": 1 + rng.below(6),
+        "parallelism": 1 + rng.below(3),
+        "backoffLimit": rng.pick((0, 1, 3)),
         "template": {
             "spec": {
-                "restartPolicy": chance.pick(("Never", "Never", "OnFailure")),
+                "restartPolicy": rng.pick(("Never", "Never", "OnFailure")),
                 "containers": [container("busybox", command)],
             }
         },
     }
-    if chance.below(2):
+    if rng.below(2):
         spec["completionMode"] = "Indexed"
-        if chance.below(3) == 0:
+        if rng.below(3) == 0:
             spec["template"]["spec"]["restartPolicy"] = "Never"
             spec["backoffLimitPerIndex"] = 1
             del spec["backoffLimit"]
-    if chance.below(4) == 0:
+    if rng.below(4) == 0:
         spec["ttlSecondsAfterFinished"] = 30
-    if chance.below(4) == 0:
+    if rng.below(4) == 0:
         spec["podReplacementPolicy"] = "Failed"
     return Guest(
         name,
@@ -155,7 +153,7 @@ def job(chance: Chance, name: str) -> Guest:
         [
             f"""kubectl patch job {name} -p '{{"spec":{{"suspend":true}}}}'""",
             f"""kubectl patch job {name} -p '{{"spec":{{"suspend":false}}}}'""",
-            f"""kubectl patch job {name} -p '{{"spec":{{"parallelism":{1 + chance.below(4)}}}}}'""",
+            f"""kubectl patch job {name} -p '{{"spec":{{"parallelism":{1 + rng.below(4)}}}}}'""",
             f"kubectl delete pods -l job-name={name}",
         ],
         [f"""kubectl patch job {name} -p '{{"spec":{{"suspend":false}}}}'"""],
@@ -163,14 +161,14 @@ def job(chance: Chance, name: str) -> Guest:
     )
 
 
-def cron_job(chance: Chance, name: str) -> Guest:
+def cron_job(rng: Rng, name: str) -> Guest:
     """A CronJob whose Jobs last longer than its period, or shorter."""
-    command = f"sleep {chance.pick((5, 30, 100))}"
+    command = f"sleep {rng.pick((5, 30, 100))}"
     pod = {"spec": {"restartPolicy": "Never", "containers": [container("busybox", command)]}}
     spec = {
         "schedule": "*/1 * * * *",
-        "concurrencyPolicy": chance.pick(("Allow", "Forbid", "Replace")),
-        "successfulJobsHistoryLimit": chance.below(3),
+        "concurrencyPolicy": rng.pick(("Allow", "Forbid", "Replace")),
+        "successfulJobsHistoryLimit": rng.below(3),
         "jobTemplate": {"spec": {"template": pod}},
     }
     return Guest(
@@ -182,10 +180,10 @@ def cron_job(chance: Chance, name: str) -> Guest:
     )
 
 
-def replication_controller(chance: Chance, name: str) -> Guest:
+def replication_controller(rng: Rng, name: str) -> Guest:
     """A ReplicationController."""
     spec = {
-        "replicas": 1 + chance.below(3),
+        "replicas": 1 + rng.below(3),
         "selector": {"app": name},
         "template": template(name, container()),
     }
@@ -198,9 +196,9 @@ def replication_controller(chance: Chance, name: str) -> Guest:
     )
 
 
-def autoscaled(chance: Chance, name: str) -> Guest:
+def autoscaled(rng: Rng, name: str) -> Guest:
     """A Deployment with a HorizontalPodAutoscaler."""
-    busy = chance.below(2)
+    busy = rng.below(2)
     image = container("polinux/stress", cpu="100m") if busy else container(cpu="100m")
     if busy:
         image["command"] = ["stress", "--cpu", "1"]
@@ -219,9 +217,9 @@ def autoscaled(chance: Chance, name: str) -> Guest:
     )
 
 
-def budgeted(chance: Chance, name: str) -> Guest:
+def budgeted(rng: Rng, name: str) -> Guest:
     """A StatefulSet with a PodDisruptionBudget, whose pods are evicted."""
-    limit = chance.pick(({"minAvailable": 2}, {"maxUnavailable": 1}, {"minAvailable": "50%"}))
+    limit = rng.pick(({"minAvailable": 2}, {"maxUnavailable": 1}, {"minAvailable": "50%"}))
     pods = workload(
         "StatefulSet", name, template(name, container()), replicas=3, podManagementPolicy="Parallel"
     )
@@ -239,14 +237,14 @@ def evict(pod: str) -> str:
     return f'api 1000 POST {path} application/json {{"metadata": {{"name": "{pod}"}}}}'
 
 
-def disks(chance: Chance, name: str) -> Guest:
+def disks(rng: Rng, name: str) -> Guest:
     """Two volumes for three claims, of which some are given back."""
     disk = {
         "storageClassName": name,
         "capacity": {"storage": "2Gi"},
         "accessModes": ["ReadWriteOnce"],
         "hostPath": {"path": f"/tmp/{name}"},
-        "persistentVolumeReclaimPolicy": chance.pick(("Retain", "Recycle")),
+        "persistentVolumeReclaimPolicy": rng.pick(("Retain", "Recycle")),
     }
     claim = {
         "storageClassName": name,
@@ -279,7 +277,7 @@ def disks(chance: Chance, name: str) -> Guest:
     )
 
 
-def late(chance: Chance, name: str) -> Guest:
+def late(rng: Rng, name: str) -> Guest:
     """Pods whose ConfigMap, Secret and claim come after them."""
     volumes = [
         {"name": "settings", "configMap": {"name": name}},
@@ -316,10 +314,10 @@ def late(chance: Chance, name: str) -> Guest:
     )
 
 
-def equipped(chance: Chance, name: str) -> Guest:
+def equipped(rng: Rng, name: str) -> Guest:
     """A Deployment whose pods have probes, hooks, init containers, sidecars and volumes, and whose rollouts
     are broken, paused and undone."""
-    probe = chance.pick(
+    probe = rng.pick(
         ({"httpGet": {"path": "/", "port": 80}}, {"exec": {"command": ["true"]}}, {"tcpSocket": {"port": 80}})
     )
     main = container(
@@ -327,12 +325,12 @@ def equipped(chance: Chance, name: str) -> Guest:
         livenessProbe={**probe, "initialDelaySeconds": 3},
         volumeMounts=[{"name": "scratch", "mountPath": "/scratch"}],
     )
-    if chance.below(2):
+    if rng.below(2):
         main["startupProbe"] = {**probe, "periodSeconds": 1, "failureThreshold": 30}
-    if chance.below(2):
+    if rng.below(2):
         main["lifecycle"] = {"preStop": {"exec": {"command": ["sleep", "3"]}}}
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
-    scratch = chance.pick(({"emptyDir": {}}, {"ephemeral": {"volumeClaimTemplate": {"spec": claim}}}))
+    scratch = rng.pick(({"emptyDir": {}}, {"ephemeral": {"volumeClaimTemplate": {"spec": claim}}}))
     first = [{"name": "first", "image": "busybox", "command": ["sleep", "2"]}]
     beside = [{"name": "beside", "image": "busybox", "command": ["sleep", "9999"], "restartPolicy": "Always"}]
     term = {"topologyKey": "kubernetes.io/hostname", "labelSelector": {"matchLabels": {"app": name}}}
@@ -340,12 +338,12 @@ def equipped(chance: Chance, name: str) -> Guest:
     pod = template(
         name,
         main,
-        initContainers=chance.pick((first, beside, first + beside, [])),
+        initContainers=rng.pick((first, beside, first + beside, [])),
         volumes=[{"name": "scratch", **scratch}],
-        terminationGracePeriodSeconds=chance.pick((1, 10, 30)),
+        terminationGracePeriodSeconds=rng.pick((1, 10, 30)),
         affinity={"podAntiAffinity": apart},
     )
-    strategy = chance.pick(
+    strategy = rng.pick(
         (
             {"type": "Recreate"},
             {"type": "RollingUpdate", "rollingUpdate": {"maxSurge": 0, "maxUnavailable": 1}},
@@ -356,11 +354,7 @@ def equipped(chance: Chance, name: str) -> Guest:
     resumed = f"kubectl rollout resume deployment {name}"
     return Guest(
         name,
-        [
-            workload(
-                "Deployment", name, pod, replicas=3, strategy=strategy, minReadySeconds=chance.pick((0, 5))
-            )
-        ],
+        [workload("Deployment", name, pod, replicas=3, strategy=strategy, minReadySeconds=rng.pick((0, 5)))],
         [
             f"kubectl set image deployment/{name} main=nginx:no-such-tag",
             f"kubectl set image deployment/{name} main=nginx:1.27",
@@ -368,16 +362,16 @@ def equipped(chance: Chance, name: str) -> Guest:
             f"kubectl rollout pause deployment {name}",
             resumed,
             f"kubectl rollout restart deployment {name}",
-            f"kubectl scale deployment {name} --replicas={chance.below(6)}",
+            f"kubectl scale deployment {name} --replicas={rng.below(6)}",
             f"kubectl set env deployment/{name} COLOR=green",
             good,
         ],
         [resumed, good],
-        [f"kubectl delete deployment {name} --cascade={chance.pick(('background', 'foreground'))}"],
+        [f"kubectl delete deployment {name} --cascade={rng.pick(('background', 'foreground'))}"],
     )
 
 
-def urgent(chance: Chance, name: str) -> Guest:
+def urgent(rng: Rng, name: str) -> Guest:
     """Deployments of low and high priority that do not fit together."""
     low = workload("Deployment", name, template(name, container("pause", cpu="600m")), replicas=2)
     urgent_pod = template(f"{name}-urgent", container("pause", cpu="1500m"), priorityClassName="urgent")
@@ -392,8 +386,8 @@ def urgent(chance: Chance, name: str) -> Guest:
         name,
         [priority, low, high, budget(name)],
         [
-            f"kubectl scale deployment {name} --replicas={2 + chance.below(8)}",
-            f"kubectl scale deployment {name}-urgent --replicas={chance.below(4)}",
+            f"kubectl scale deployment {name} --replicas={2 + rng.below(8)}",
+            f"kubectl scale deployment {name}-urgent --replicas={rng.below(4)}",
             f"kubectl delete pods -l app={name}-urgent",
         ],
         completes=[applied(priority)],  # its creation can get lost alone
@@ -401,7 +395,7 @@ def urgent(chance: Chance, name: str) -> Guest:
     )
 
 
-def network(chance: Chance, name: str) -> Guest:
+def network(rng: Rng, name: str) -> Guest:
     """Services of all types, an Ingress and a NetworkPolicy for one Deployment."""
     path = {"path": "/", "pathType": "Prefix", "backend": {"service": {"name": name, "port": {"number": 80}}}}
     ingress = {"metadata": {"name": name}, "spec": {"rules": [{"http": {"paths": [path]}}]}}
@@ -430,7 +424,7 @@ def network(chance: Chance, name: str) -> Guest:
         ],
         [
             f"kubectl exec deploy/{name} -- curl -s http://{name}",
-            f"kubectl scale deployment {name} --replicas={chance.below(5)}",
+            f"kubectl scale deployment {name} --replicas={rng.below(5)}",
             f"""kubectl patch service {name} -p '{{"spec":{{"type":"NodePort"}}}}'""",
             f"""kubectl patch service {name}-node -p '{{"spec":{{"type":"ClusterIP"}}}}'""",
             f"kubectl delete networkpolicy {name}",
@@ -443,7 +437,7 @@ def network(chance: Chance, name: str) -> Guest:
     )
 
 
-def custom(chance: Chance, name: str) -> Guest:
+def custom(rng: Rng, name: str) -> Guest:
     """A custom kind, with objects that have a finalizer."""
     plural = f"{name.replace('-', '')}s"
     group = "example.com"
@@ -476,10 +470,10 @@ def custom(chance: Chance, name: str) -> Guest:
     )
 
 
-def room(chance: Chance, name: str) -> Guest:
+def room(rng: Rng, name: str) -> Guest:
     """A namespace with a quota and several workloads, which is deleted as a whole."""
     named = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
-    hard = {"pods": str(3 + chance.below(4)), "count/deployments.apps": "2", "requests.cpu": "1"}
+    hard = {"pods": str(3 + rng.below(4)), "count/deployments.apps": "2", "requests.cpu": "1"}
     quota = {
         "apiVersion": "v1",
         "kind": "ResourceQuota",
@@ -487,7 +481,7 @@ def room(chance: Chance, name: str) -> Guest:
         "spec": {"hard": hard},
     }
     content = [
-        workload("Deployment", "web", template("web", container(cpu="100m")), replicas=2 + chance.below(4)),
+        workload("Deployment", "web", template("web", container(cpu="100m")), replicas=2 + rng.below(4)),
         workload("StatefulSet", "db", template("db", container(cpu="100m")), replicas=2),
         workload("DaemonSet", "agent", template("agent", container(cpu="50m"))),
         service("web", "web"),
@@ -499,14 +493,14 @@ def room(chance: Chance, name: str) -> Guest:
         },
     ]
     freed = f"""kubectl patch configmap kept -n {name} -p '{{"metadata":{{"finalizers":null}}}}'"""
-    wider = orjson.dumps({"spec": {"hard": {"pods": str(3 + chance.below(6))}}}).decode()
+    wider = orjson.dumps({"spec": {"hard": {"pods": str(3 + rng.below(6))}}}).decode()
     return Guest(
         name,
         [named, quota],
         [
             applied(*content, namespace=name),
             applied(*content[:2], namespace=name),
-            f"kubectl scale deployment web -n {name} --replicas={chance.below(7)}",
+            f"kubectl scale deployment web -n {name} --replicas={rng.below(7)}",
             f"kubectl patch quota few -n {name} -p '{wider}'",
             f"kubectl delete pods --all -n {name}",
         ],
@@ -515,7 +509,7 @@ def room(chance: Chance, name: str) -> Guest:
     )
 
 
-def shared(chance: Chance, name: str) -> Guest:
+def shared(rng: Rng, name: str) -> Guest:
     """A Deployment that two managers change with server-side apply."""
     path = f"/apis/apps/v1/namespaces/default/deployments/{name}"
     mine = workload("Deployment", name, template(name, container()), replicas=2)
@@ -523,7 +517,7 @@ def shared(chance: Chance, name: str) -> Guest:
         "apiVersion": "apps/v1",
         "kind": "Deployment",
         "metadata": {"name": name, "labels": {"team": "blue"}},
-        "spec": {"replicas": 1 + chance.below(3)},
+        "spec": {"replicas": 1 + rng.below(3)},
     }
     plain = {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": {"name": name}}
 
@@ -551,10 +545,10 @@ def shared(chance: Chance, name: str) -> Guest:
     )
 
 
-def greedy(chance: Chance, name: str) -> Guest:
+def greedy(rng: Rng, name: str) -> Guest:
     """Pods that fill the disk of their node, or exceed a limit of their own."""
-    size = 20 + chance.below(60)
-    files = {"name": "files", "emptyDir": {"sizeLimit": f"{chance.pick((10, 90))}Gi"}}
+    size = 20 + rng.below(60)
+    files = {"name": "files", "emptyDir": {"sizeLimit": f"{rng.pick((10, 90))}Gi"}}
     writer = container(
         "busybox",
         f"fallocate -l {size}G /files/data; sleep 3000",
@@ -578,7 +572,7 @@ def greedy(chance: Chance, name: str) -> Guest:
     )
 
 
-def hooked(chance: Chance, name: str) -> Guest:
+def hooked(rng: Rng, name: str) -> Guest:
     """A Deployment whose pods a webhook changes, as long as its own pod answers."""
     rules = """
       - if: "!has(object.metadata.annotations)"
@@ -586,7 +580,7 @@ def hooked(chance: Chance, name: str) -> Guest:
       - {if: "object.metadata.name.endsWith('z')", deny: no name may end with z}
     """
     program = f"{name}-policy"
-    slowness = chance.pick((1, 500, 4000))
+    slowness = rng.pick((1, 500, 4000))
     server = service(program, program)
     server["spec"]["ports"] = [{"port": 443, "targetPort": 8443}]
     webhook = {
@@ -598,12 +592,12 @@ def hooked(chance: Chance, name: str) -> Guest:
             {"operations": ["CREATE"], "apiGroups": [""], "apiVersions": ["v1"], "resources": ["pods"]}
         ],
         "objectSelector": {"matchLabels": {"app": name}},
-        "failurePolicy": chance.pick(("Fail", "Ignore")),
+        "failurePolicy": rng.pick(("Fail", "Ignore")),
         "timeoutSeconds": 3,
     }
-    kind = chance.pick(("ValidatingWebhookConfiguration", "MutatingWebhookConfiguration"))
+    kind = rng.pick(("ValidatingWebhookConfiguration", "MutatingWebhookConfiguration"))
     if kind.startswith("Mutating"):
-        webhook["reinvocationPolicy"] = chance.pick(("Never", "IfNeeded"))
+        webhook["reinvocationPolicy"] = rng.pick(("Never", "IfNeeded"))
     else:
         rules = rules.replace("patch: [", "warn: [")
     configuration = {
@@ -625,7 +619,7 @@ def hooked(chance: Chance, name: str) -> Guest:
             workload("Deployment", name, template(name, container()), replicas=2),
         ],
         [
-            f"kubectl scale deployment {name} --replicas={chance.below(5)}",
+            f"kubectl scale deployment {name} --replicas={rng.below(5)}",
             f"kubectl delete pods -l app={name}",
             f"kubectl delete pods -l app={program}",
             f"kubectl set env deployment/{program} CPU_MS=1",
@@ -640,7 +634,7 @@ def hooked(chance: Chance, name: str) -> Guest:
     )
 
 
-KINDS: dict[str, Callable[[Chance, str], Guest]] = {
+KINDS: dict[str, Callable[[Rng, str], Guest]] = {
     "sts": stateful_set,
     "daemon": daemon_set,
     "job": job,
@@ -669,10 +663,10 @@ def applied(*documents: dict[str, Any], namespace: str = "default") -> str:
 class Guests:
     """Draws what people do next. `kinds`: the names of the guests that may come."""
 
-    def __init__(self, chance: Chance, kinds: tuple[str, ...]) -> None:
-        self.chance = chance
+    def __init__(self, rng: Rng, kinds: tuple[str, ...]) -> None:
+        self.rng = rng
         self.kinds = kinds
-        self.first = chance.below(100)
+        self.first = rng.below(100)
         self.count = 0
         self.here: list[Guest] = []
         self.gone: list[Guest] = []
@@ -680,26 +674,26 @@ class Guests:
 
     def pause(self) -> int:
         """How long until the next command."""
-        return ms(500) if self.planned else seconds(1) + self.chance.below(seconds(30))
+        return ms(500) if self.planned else seconds(1) + self.rng.below(seconds(30))
 
     def next(self) -> str:
         """The next command."""
-        chance = self.chance
+        rng = self.rng
         if not self.planned:
-            if not self.here or (len(self.here) < HERE and chance.below(100) < 40):
+            if not self.here or (len(self.here) < HERE and rng.below(100) < 40):
                 self.arrive()
-            elif chance.below(100) < 15:
-                self.gone.append(self.here.pop(chance.below(len(self.here))))
+            elif rng.below(100) < 15:
+                self.gone.append(self.here.pop(rng.below(len(self.here))))
                 self.planned += self.gone[-1].leaves
             else:
-                self.planned += chance.pick(chance.pick(self.here).changes).splitlines()
+                self.planned += rng.pick(rng.pick(self.here).changes).splitlines()
         return self.planned.pop(0)
 
     def arrive(self) -> None:
         """Another guest comes. The kinds take turns, so that a short run has many of them."""
         self.count += 1
         kind = self.kinds[(self.first + self.count) % len(self.kinds)]
-        guest = KINDS[kind](self.chance, f"{kind}-{self.count}")
+        guest = KINDS[kind](self.rng, f"{kind}-{self.count}")
         self.here.append(guest)
         self.planned.append(applied(*guest.arrives))
 

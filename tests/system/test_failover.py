@@ -355,7 +355,7 @@ async def test_no_shard_moves_while_the_database_is_down(site):
         site.postgresql.stop()
         layer = RedisPubSubChannelLayer(hosts=[site.valkey.url], prefix="k8sarch")
         notice = {"type": "notice", "from": "", "arguments": [room.id, [learners_group_of(room.id)]]}
-        await layer.group_send("processes", notice)  # the class line tries to read
+        await layer.group_send("processes", notice)  # the class bar tries to read
         await layer.flush()
         assert not await learner.click()
         assert "could not be saved" in learner.stage.error
@@ -543,7 +543,7 @@ async def test_a_cluster_moves_with_a_learner_who_joins_a_class_while_acting(sit
         assert await learner.click()
 
 
-async def test_a_class_line_does_not_follow_its_learner_into_the_class_of_another_process(site):
+async def test_a_class_bar_does_not_follow_its_learner_into_the_class_of_another_process(site):
     one, other = site.servers
     async with taught(site, owner=one, router=one) as first, taught(site, owner=other, router=one) as second:
         learner, line = await first.join(), HtmxSocket()

@@ -305,18 +305,18 @@ def test_what_a_restore_puts_aside_is_a_data_folder_that_the_next_one_leaves_alo
 
 
 def test_a_restore_that_cannot_go_on_leaves_everything_as_it_was(tmp_path):
-    fresh, data, aside = (tmp_path / name for name in ("fresh", "data", "aside"))
+    fresh, data, previous = (tmp_path / name for name in ("fresh", "data", "previous"))
     for folder in (fresh, data):
         folder.mkdir()
         for name in restore.KEPT:
             (folder / name).write_text(folder.name)
-    (aside / "demo-instructor.txt").mkdir(parents=True)  # the last of the old files cannot be put there
+    (previous / "demo-instructor.txt").mkdir(parents=True)  # the last of the old files cannot be put there
 
     with pytest.raises(OSError):
-        restore.exchange(fresh, data, aside)
+        restore.exchange(fresh, data, previous)
 
     assert [(data / name).read_text() for name in restore.KEPT] == ["data"] * 3
-    assert [path.name for path in aside.iterdir()] == ["demo-instructor.txt"]
+    assert [path.name for path in previous.iterdir()] == ["demo-instructor.txt"]
 
 
 def test_one_process_serves_a_data_folder(tmp_path):

@@ -16,7 +16,7 @@ import orjson
 from websockets.sync.client import connect
 
 from k8sarch.cluster import Cluster, ClusterSpec, command_from
-from k8sarch.cluster.kernel.chance import Chance
+from k8sarch.cluster.kernel.rng import Rng
 from tests.sandbox.test_watchdog import NEVER_ENDS, die_in_a_step
 from tests.support.audit import Seen, not_from_tape
 from tests.support.patience import PATIENCE
@@ -86,7 +86,7 @@ class Page:
 
 def test_a_server_that_is_killed_takes_nothing_back(tmp_path, request):
     kills = request.config.getoption("--kills") or KILLS
-    chance = Chance(20261123, "kills")
+    rng = Rng(20261123, "kills")
     server = Server(tmp_path / "data").start()
     page = Page(server)
     projections = []
@@ -94,7 +94,7 @@ def test_a_server_that_is_killed_takes_nothing_back(tmp_path, request):
         for kill in range(kills):
             with page.connect() as (socket, projection):
                 projections.append(projection)
-                kill_in_the_middle(server, page, socket, LINES[kill % len(LINES)], chance)
+                kill_in_the_middle(server, page, socket, LINES[kill % len(LINES)], rng)
             server.start()
         with page.connect() as (_, projection):
             projections.append(projection)
@@ -110,12 +110,12 @@ def test_a_server_that_is_killed_takes_nothing_back(tmp_path, request):
     assert not_from_tape(seen, ClusterSpec(seed=7), lines) == []
 
 
-def kill_in_the_middle(server: Server, page: Page, socket, line: str, chance: Chance) -> None:
+def kill_in_the_middle(server: Server, page: Page, socket, line: str, rng: Rng) -> None:
     """Act at high speed, wait for the acknowledgement and a drawn moment longer, and kill."""
     socket.send('{"do": "pace", "speed": 60}')
     act(socket, line)
     acts = len(page.seen_acts)
-    ends = time.monotonic() + 0.2 + chance.below(600) / 1000
+    ends = time.monotonic() + 0.2 + rng.below(600) / 1000
     while len(page.seen_acts) == acts or time.monotonic() < ends:
         page.until(socket, "frame")
     server.kill()
@@ -156,7 +156,7 @@ FORKS = 3
 def test_a_server_that_is_killed_keeps_every_branch(tmp_path):
     """Each time right after the acknowledgement of an act in the past, which opened a branch: that branch is
     shown, with its act, and every other one comes out as its tape says."""
-    chance = Chance(20261126, "forks")
+    rng = Rng(20261126, "forks")
     server = Server(tmp_path / "data").start()
     page = Page(server)
     try:
@@ -167,7 +167,7 @@ def test_a_server_that_is_killed_keeps_every_branch(tmp_path):
                 projection = page.until(socket, "frame")
         for fork in range(FORKS):
             with page.connect() as (socket, projection):
-                jumped = gone_to(page, socket, 31_000_000 + chance.below(projection["at"] - 32_000_000))
+                jumped = gone_to(page, socket, 31_000_000 + rng.below(projection["at"] - 32_000_000))
                 assert jumped["past"]
                 say(socket, do="inject", fault="isolate", machine=f"cp-{fork + 1}")
                 shown_branches(page, socket, "BCD"[fork])

@@ -1,4 +1,4 @@
-"""Record what learners do in lessons (Deed rows) and what help they may need (`LessonProgress.need`), for
+"""Record what learners do in lessons (LearnerAction rows) and what help they may need (`LessonProgress.need`), for
 their instructors.
 
 `QUEUE.note(...)` returns immediately. The actions of all learners are written once a second, in one
@@ -16,15 +16,15 @@ from django.db import DatabaseError, transaction
 
 from courses import notices
 from courses.classroom.console import needs
-from courses.limits import DEED_CHARACTERS_MAX, DEEDS_KEPT, DEEDS_PERIOD_SECONDS, DEEDS_WAITING_MAX
-from courses.models import Deed, Learner, LessonProgress, Membership
+from courses.limits import ACTION_CHARACTERS_MAX, ACTIONS_KEPT, ACTIONS_PERIOD_SECONDS, ACTIONS_WAITING_MAX
+from courses.models import Learner, LearnerAction, LessonProgress, Membership
 
 log = logging.getLogger(__name__)
 
 
 @dataclass(frozen=True, slots=True)
 class PendingAction:
-    """An action that is not written yet. `lesson` is a number; `kind` and `of` are as in Deed."""
+    """An action that is not written yet. `lesson` is a number; `kind` and `of` are as in LearnerAction."""
 
     owner: str
     lesson: str
@@ -41,8 +41,8 @@ class ActionQueue:
 
     def note(self, *, owner: str, lesson: str, kind: str, of: str = "") -> None:
         """Call this in the event loop. If too many wait, the oldest are dropped."""
-        self.noted.append(PendingAction(owner, lesson, kind, of[:DEED_CHARACTERS_MAX]))
-        del self.noted[:-DEEDS_WAITING_MAX]
+        self.noted.append(PendingAction(owner, lesson, kind, of[:ACTION_CHARACTERS_MAX]))
+        del self.noted[:-ACTIONS_WAITING_MAX]
         task, loop = self.task, asyncio.get_running_loop()
         if task is None or task.done() or task.get_loop() is not loop:
             self.task = asyncio.create_task(self.write_all())
@@ -50,7 +50,7 @@ class ActionQueue:
     async def write_all(self) -> None:
         """Write until nothing waits."""
         while self.noted:
-            await asyncio.sleep(DEEDS_PERIOD_SECONDS)
+            await asyncio.sleep(ACTIONS_PERIOD_SECONDS)
             noted, self.noted = self.noted, []
             try:
                 await sync_to_async(write)(noted)
@@ -62,21 +62,29 @@ QUEUE = ActionQueue()
 
 
 def add(*, learner_id: str, lesson: str, kind: str, of: str = "") -> None:
-    """Write one action now, in the current transaction, and delete the oldest beyond DEEDS_KEPT."""
-    Deed.objects.create(learner_id=learner_id, lesson=lesson, kind=kind, of=of[:DEED_CHARACTERS_MAX])
-    beyond = Deed.objects.filter(learner=learner_id).order_by("-id").values_list("pk", flat=True)[DEEDS_KEPT:]
-    Deed.objects.filter(pk__in=list(beyond)).delete()
+    """Write one action now, in the current transaction, and delete the oldest beyond ACTIONS_KEPT."""
+    LearnerAction.objects.create(
+        learner_id=learner_id, lesson=lesson, kind=kind, of=of[:ACTION_CHARACTERS_MAX]
+    )
+    beyond = (
+        LearnerAction.objects.filter(learner=learner_id)
+        .order_by("-id")
+        .values_list("pk", flat=True)[ACTIONS_KEPT:]
+    )
+    LearnerAction.objects.filter(pk__in=list(beyond)).delete()
 
 
 @transaction.atomic
 def write(noted: Iterable[PendingAction]) -> None:
-    """Write these actions, update the learners' needs, and delete the oldest beyond DEEDS_KEPT. Skips deleted
+    """Write these actions, update the learners' needs, and delete the oldest beyond ACTIONS_KEPT. Skips deleted
     learners.
     """
     noted = list(noted)
     known = set(Learner.objects.filter(id__in={each.owner for each in noted}).values_list("id", flat=True))
-    Deed.objects.bulk_create(
-        Deed(learner_id=each.owner, lesson=each.lesson, kind=each.kind, of=each.of[:DEED_CHARACTERS_MAX])
+    LearnerAction.objects.bulk_create(
+        LearnerAction(
+            learner_id=each.owner, lesson=each.lesson, kind=each.kind, of=each.of[:ACTION_CHARACTERS_MAX]
+        )
         for each in noted
         if each.owner in known
     )
@@ -85,18 +93,18 @@ def write(noted: Iterable[PendingAction]) -> None:
 
 def update_needs(owners: Iterable[str]) -> None:
     """Update the needs of these learners, each in the lesson of the latest action."""
-    kept: dict[str, list[Deed]] = defaultdict(list)
-    for deed in Deed.objects.filter(learner_id__in=owners).order_by("learner_id", "id"):
-        kept[deed.learner_id].append(deed)
-    beyond = [deed.pk for deeds in kept.values() for deed in deeds[:-DEEDS_KEPT]]
+    kept: dict[str, list[LearnerAction]] = defaultdict(list)
+    for action in LearnerAction.objects.filter(learner_id__in=owners).order_by("learner_id", "id"):
+        kept[action.learner_id].append(action)
+    beyond = [action.pk for actions in kept.values() for action in actions[:-ACTIONS_KEPT]]
     if beyond:
-        Deed.objects.filter(pk__in=beyond).delete()
+        LearnerAction.objects.filter(pk__in=beyond).delete()
     changed = []
     for progress in LessonProgress.objects.filter(learner_id__in=kept):
-        deeds = kept[progress.learner_id][-DEEDS_KEPT:]
-        if deeds[-1].lesson != progress.lesson:
+        actions = kept[progress.learner_id][-ACTIONS_KEPT:]
+        if actions[-1].lesson != progress.lesson:
             continue
-        need = _need(progress, deeds)
+        need = _need(progress, actions)
         if need != progress.need:
             progress.need = need
             progress.save(update_fields=["need"])
@@ -109,12 +117,12 @@ def update_needs(owners: Iterable[str]) -> None:
 
 def need_of(progress: LessonProgress) -> needs.Need:
     """What the learner's actions in this lesson suggest."""
-    return _need(progress, Deed.objects.filter(learner_id=progress.learner_id).order_by("id"))
+    return _need(progress, LearnerAction.objects.filter(learner_id=progress.learner_id).order_by("id"))
 
 
-def _need(progress: LessonProgress, deeds: Iterable[Deed]) -> needs.Need:
+def _need(progress: LessonProgress, actions: Iterable[LearnerAction]) -> needs.Need:
     """Actions since the learner's last progress count as new."""
-    of_lesson = [deed for deed in deeds if deed.lesson == progress.lesson]
+    of_lesson = [action for action in actions if action.lesson == progress.lesson]
     return needs.find_need(
-        [needs.Action(deed.kind, deed.of, deed.done > progress.progressed) for deed in of_lesson]
+        [needs.Action(action.kind, action.of, action.done > progress.progressed) for action in of_lesson]
     )

@@ -6,7 +6,7 @@ from django.contrib.auth.models import AnonymousUser, User
 
 from courses.models import Classroom
 
-CONSOLE_LIVE = ("side_beliefs",)
+CONSOLE_LIVE = ("side_misconceptions",)
 
 
 def console_context(classroom: Classroom, user: User | AnonymousUser) -> dict[str, Any]:

@@ -30,7 +30,7 @@ Need = dict[str, Any]
 
 @dataclass(frozen=True, slots=True)
 class Action:
-    """An action. `kind` and `of` are as in Deed. `is_new`: it happened since the last progress."""
+    """An action. `kind` and `of` are as in LearnerAction. `is_new`: it happened since the last progress."""
 
     kind: str
     of: str
@@ -62,63 +62,63 @@ def stuck(waiting: Mapping[int, Waiting]) -> set[int]:
     return {key for key, each in waiting.items() if each.is_long and each.seconds > usual * STUCK_BEHIND}
 
 
-def find_need(deeds: Sequence[Action]) -> Need:
+def find_need(actions: Sequence[Action]) -> Need:
     """The result of the first rule that applies, or {}."""
-    new = [deed for deed in deeds if deed.is_new]
+    new = [action for action in actions if action.is_new]
     for rule in RULES:
         found = rule(new)
         if found is not None:
             return found
-    return repeats_wrong_answer(deeds) or {}
+    return repeats_wrong_answer(actions) or {}
 
 
-def repeats(deeds: Sequence[Action]) -> Need | None:
+def repeats(actions: Sequence[Action]) -> Need | None:
     """The same kubectl line again and again, and what the learner did not look at."""
-    lines = Counter(deed.of for deed in deeds if deed.kind == "kubectl")
+    lines = Counter(action.of for action in actions if action.kind == "kubectl")
     line, times = lines.most_common(1)[0] if lines else ("", 0)
     if times < REPEATS:
         return None
-    return {"rule": "repeats", "line": line, "times": times, "unseen": unseen_machine(deeds)}
+    return {"rule": "repeats", "line": line, "times": times, "unseen": unseen_machine(actions)}
 
 
-def repeats_command(deeds: Sequence[Action]) -> Need | None:
+def repeats_command(actions: Sequence[Action]) -> Need | None:
     """The same command again and again."""
-    acts = Counter(deed.of for deed in deeds if deed.kind == "act")
+    acts = Counter(action.of for action in actions if action.kind == "act")
     act, times = acts.most_common(1)[0] if acts else ("", 0)
     return {"rule": "again", "act": act, "times": times} if times >= ACTS_AGAIN else None
 
 
-def hurried(deeds: Sequence[Action]) -> Need | None:
+def hurried(actions: Sequence[Action]) -> Need | None:
     """Many commands in a row, without looking at their effect."""
     count = 0
-    for deed in reversed(deeds):
-        if deed.kind != "act":
+    for action in reversed(actions):
+        if action.kind != "act":
             break
         count += 1
     return {"rule": "hurried", "times": count} if count >= ACTS_IN_A_ROW else None
 
 
-def repeats_question(deeds: Sequence[Action]) -> Need | None:
+def repeats_question(actions: Sequence[Action]) -> Need | None:
     """The same question "why?" again and again."""
-    whys = Counter(deed.of for deed in deeds if deed.kind == "why")
+    whys = Counter(action.of for action in actions if action.kind == "why")
     of, times = whys.most_common(1)[0] if whys else ("", 0)
     return {"rule": "asks_again", "of": of, "times": times} if times >= REPEATS else None
 
 
-def wanders(deeds: Sequence[Action]) -> Need | None:
+def wanders(actions: Sequence[Action]) -> Need | None:
     """Back and forth in time, without a question or a command."""
-    kinds = Counter(deed.kind for deed in deeds)
+    kinds = Counter(action.kind for action in actions)
     if kinds["travel"] >= TRAVELS and not kinds["act"] and not kinds["why"]:
         return {"rule": "wanders", "times": kinds["travel"]}
     return None
 
 
-def repeats_wrong_answer(deeds: Sequence[Action]) -> Need | None:
+def repeats_wrong_answer(actions: Sequence[Action]) -> Need | None:
     """Wrong answers to a question that was not answered correctly since."""
     wrong: Counter[str] = Counter()
-    for deed in deeds:
-        if deed.kind == "answer":
-            quiz, _blank, outcome = deed.of.rpartition(" ")
+    for action in actions:
+        if action.kind == "answer":
+            quiz, _blank, outcome = action.of.rpartition(" ")
             wrong[quiz] = wrong[quiz] + 1 if outcome == "wrong" else 0
     quiz, times = wrong.most_common(1)[0] if wrong else ("", 0)
     return {"rule": "wrong_again", "quiz": quiz, "times": times} if times >= WRONG_ANSWERS else None
@@ -133,17 +133,17 @@ RULES: tuple[Callable[[Sequence[Action]], Need | None], ...] = (
 )
 
 
-def unseen_machine(deeds: Sequence[Action]) -> str:
+def unseen_machine(actions: Sequence[Action]) -> str:
     """The machine that a command changed and the learner never looked at since; "node" if the learner looked
     at no machine at all; "" otherwise.
     """
-    looks = [deed.of for deed in deeds if deed.kind in ("look", "why")]
-    asked = [name for deed in deeds if deed.kind == "kubectl" for name in nodes_in(deed.of)]
+    looks = [action.of for action in actions if action.kind in ("look", "why")]
+    asked = [name for action in actions if action.kind == "kubectl" for name in nodes_in(action.of)]
     machines = [
         setting.removeprefix("machine=")
-        for deed in deeds
-        if deed.kind == "act"
-        for setting in deed.of.split()
+        for action in actions
+        if action.kind == "act"
+        for setting in action.of.split()
         if setting.startswith("machine=")
     ]
     if machines:

@@ -55,7 +55,7 @@ PARTS = (
     Part("side_learner", selected_learner),
     Part("side_help", copies),
     Part("side_board", boards),
-    Part("side_beliefs", misconceptions),
+    Part("side_misconceptions", misconceptions),
     Part("side_class_fault", class_faults),
     Part("side_offers", offers),
     Part("side_session", sessions),

@@ -10,7 +10,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses import formats
-from courses.models import Classroom, Deed, LessonProgress, Membership, Step
+from courses.models import Classroom, LearnerAction, LessonProgress, Membership, Step
 from k8sarch.sandbox import api as sandboxes
 
 CONSOLE_LIVE = ("side_learner",)
@@ -68,12 +68,12 @@ def actions_by_learner(learner_ids: list[str]) -> dict[str, list[RecentAction]]:
     combined.
     """
     found: dict[str, list[tuple[str, int, datetime]]] = defaultdict(list)
-    for deed in Deed.objects.filter(learner_id__in=learner_ids).order_by("-id"):
-        kept, text = found[deed.learner_id], describe_action(deed)
+    for action in LearnerAction.objects.filter(learner_id__in=learner_ids).order_by("-id"):
+        kept, text = found[action.learner_id], describe_action(action)
         if kept and kept[-1][0] == text:
             kept[-1] = (text, kept[-1][1] + 1, kept[-1][2])
         else:
-            kept.append((text, 1, deed.done))
+            kept.append((text, 1, action.done))
     return {
         learner_id: [
             RecentAction(
@@ -86,14 +86,14 @@ def actions_by_learner(learner_ids: list[str]) -> dict[str, list[RecentAction]]:
     }
 
 
-def describe_action(deed: Deed) -> str:
+def describe_action(action: LearnerAction) -> str:
     """An action in words, without a subject."""
-    name = deed.of.rpartition("/")[2]
-    match deed.kind:
+    name = action.of.rpartition("/")[2]
+    match action.kind:
         case "act":
-            return sandboxes.describe_command(deed.of)
+            return sandboxes.describe_command(action.of)
         case "kubectl":
-            return _("typed `%(line)s`") % {"line": deed.of}
+            return _("typed `%(line)s`") % {"line": action.of}
         case "look":
             return _("looked into %(name)s") % {"name": name}
         case "why":
@@ -103,8 +103,8 @@ def describe_action(deed: Deed) -> str:
         case "predict":
             return _("submitted a prediction")
         case "answer":
-            quiz, _space, outcome = deed.of.rpartition(" ")
+            quiz, _space, outcome = action.of.rpartition(" ")
             right = _("answered “%(quiz)s” correctly")
             wrong = _("answered “%(quiz)s” wrongly")
             return (right if outcome == "right" else wrong) % {"quiz": quiz.replace("-", " ")}
-    return _("opened lesson %(lesson)s") % {"lesson": deed.lesson}
+    return _("opened lesson %(lesson)s") % {"lesson": action.lesson}

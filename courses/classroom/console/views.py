@@ -22,7 +22,7 @@ from courses.classroom.console.forms import ClassLessonForm, ConsoleForm, NoteFo
 from courses.classroom.console.wall import wall_of
 from courses.errors import Refused
 from courses.learning import reports
-from courses.limits import DEEDS_KEPT
+from courses.limits import ACTIONS_KEPT
 from courses.models import Classroom, Membership, Step
 from k8sarch.site.htmx import HtmxRequest
 
@@ -69,7 +69,7 @@ class ListRow:
     step: Step | None
     need: str
     note_count: int
-    deeds: list[selected_learner.RecentAction]
+    actions: list[selected_learner.RecentAction]
 
 
 @never_cache
@@ -78,7 +78,7 @@ class ListRow:
 def class_list(request: HtmxRequest, class_id: int) -> HttpResponse:
     found = own_class_or_404(request, class_id)
     members = {member.pk: member for member in found.memberships.annotate(note_count=Count("notes"))}
-    deeds = selected_learner.actions_by_learner([member.learner_id for member in members.values()])
+    actions = selected_learner.actions_by_learner([member.learner_id for member in members.values()])
     rows = [
         ListRow(
             membership_id=row.membership_id,
@@ -89,11 +89,11 @@ def class_list(request: HtmxRequest, class_id: int) -> HttpResponse:
             step=row.step,
             need=row.need,
             note_count=members[row.membership_id].note_count,
-            deeds=deeds.get(row.learner_id, []),
+            actions=actions.get(row.learner_id, []),
         )
         for row in sorted(reports.class_rows(found), key=lambda row: row.nickname.casefold())
     ]
-    context = {"classroom": found, "rows": rows, "kept": DEEDS_KEPT, "notes": notes.notes_of(found)}
+    context = {"classroom": found, "rows": rows, "kept": ACTIONS_KEPT, "notes": notes.notes_of(found)}
     return render(request, "courses/console/list.html", context)
 
 

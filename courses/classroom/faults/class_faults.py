@@ -29,7 +29,7 @@ from courses.learning import progress
 from courses.limits import (
     CLASS_FAULTS_MAX,
     CURVE_BEFORE_SECONDS,
-    CURVE_LOOK_SECONDS,
+    CURVE_REFRESH_SECONDS,
     CURVE_SECONDS,
     LEARNERS_MAX,
     SPREAD_SECONDS,
@@ -288,7 +288,7 @@ def update_curves(*, class_id: int, is_due: bool = False) -> None:
     `is_due`.
     """
     now = time.monotonic()
-    if not is_due and now - updated.get(class_id, -CURVE_LOOK_SECONDS) < CURVE_LOOK_SECONDS:
+    if not is_due and now - updated.get(class_id, -CURVE_REFRESH_SECONDS) < CURVE_REFRESH_SECONDS:
         return
     updated[class_id] = now
     limit = CURVE_SECONDS * SECOND

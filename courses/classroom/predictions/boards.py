@@ -163,14 +163,14 @@ def board_view(classroom: Classroom, lesson: Lesson, row: Board | None) -> Board
     given = list(own.only("choice", "number", "shape", "measured", "misconception"))
     is_revealed = row is not None and row.revealed is not None
     asked = tuple(_question_result(question, given, is_revealed) for question in lesson.predict.questions)
-    beliefs = Counter(each.misconception for each in given if each.misconception and is_revealed)
+    misconceptions = Counter(each.misconception for each in given if each.misconception and is_revealed)
     return BoardView(
         lesson=lesson,
         row=row,
         asked=asked,
         committed=len(given),
         members=classroom.memberships.count(),
-        misconceptions=tuple(sorted(beliefs.items(), key=lambda pair: (-pair[1], pair[0]))),
+        misconceptions=tuple(sorted(misconceptions.items(), key=lambda pair: (-pair[1], pair[0]))),
     )
 
 

@@ -42,7 +42,7 @@ def projector(request: HtmxRequest, class_id: int) -> HttpResponse:
 
 @login_required
 @require_POST
-def projector_door(request: HtmxRequest, class_id: int) -> HttpResponse:
+def projector_join_code(request: HtmxRequest, class_id: int) -> HttpResponse:
     """Show how to join."""
     found = own_class_or_404(request, class_id)
     classes.show_join_code(classroom=found)

@@ -21,8 +21,8 @@ from courses.classroom.recording.frames import MemberState, current_frame, pack,
 from courses.classroom.render_thread import in_render_thread
 from courses.limits import (
     SESSION_IDLE_SECONDS,
-    SESSION_LOOK_SECONDS,
     SESSION_PLACE_SECONDS,
+    SESSION_REFRESH_SECONDS,
     SESSION_SECONDS_MAX,
 )
 from courses.models import Classroom
@@ -91,7 +91,7 @@ class Recorder:
                 await sandboxes.after_takeover()
                 await self.release_if_abandoned(class_id)
                 await in_render_thread(self.look)(class_id, attended)
-                await asyncio.sleep(SESSION_LOOK_SECONDS)
+                await asyncio.sleep(SESSION_REFRESH_SECONDS)
             else:
                 with suppress(TimeoutError):
                     await asyncio.wait_for(attended.came.wait(), rest)

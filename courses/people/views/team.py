@@ -11,7 +11,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from courses.classroom.access import led_class_or_403, own_class_or_404
-from courses.classroom.forms import DoorForm
+from courses.classroom.forms import JoiningForm
 from courses.errors import Refused
 from courses.models import Classroom
 from courses.people import team
@@ -34,7 +34,7 @@ def page(request: HttpRequest, found: Classroom, **more: object) -> HttpResponse
         "leads": team.leads(request.user, found),
         "form": AddInstructorForm(),
         "confirm": ConfirmForm(),
-        "door": DoorForm(),
+        "joining": JoiningForm(),
         **more,
     }
     return render(request, "courses/people/team.html", context, status=400 if more else 200)

@@ -56,7 +56,7 @@ def usage(kind: type[Resource], document: Document) -> Amounts:
     return found
 
 
-def pod_usage(spec: Document) -> Amounts:
+def replica_calculator(spec: Document) -> Amounts:
     """The requests and limits of a pod."""
     return resource_usage(pod_amounts(spec, "requests"), pod_amounts(spec, "limits"))
 
@@ -90,7 +90,7 @@ def claim_usage(spec: Document) -> Amounts:
     return found
 
 
-SPECIAL = {"pods": pod_usage, "services": service_usage, "persistentvolumeclaims": claim_usage}
+SPECIAL = {"pods": replica_calculator, "services": service_usage, "persistentvolumeclaims": claim_usage}
 
 
 def used_by(kind: type[Resource], documents: Iterable[Document], quota: Document) -> Amounts:

@@ -96,7 +96,7 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
         raise BadRequest("resourceVersion should not be set on objects to be created")
     name = asked.get("name") or request.name or ""
     if not name and asked.get("generateName"):
-        name = generated_name(asked["generateName"], context.chance)
+        name = generated_name(asked["generateName"], context.rng)
     if issubclass(kind, CustomResource) and get(
         context.objects.find(DEFINITIONS, kind.plural) or {}, "metadata.deletionTimestamp"
     ):
@@ -105,7 +105,7 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
     metadata = {**asked, "name": name}
     if kind.namespaced:
         metadata["namespace"] = request.namespace
-    metadata["uid"] = context.chance.uuid()
+    metadata["uid"] = context.rng.uuid()
     metadata["creationTimestamp"] = timestamp(context.now)
     for field in (
         "resourceVersion",

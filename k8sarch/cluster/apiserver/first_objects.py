@@ -19,7 +19,7 @@ from ..api.resources.storageclass import WAIT
 from ..api.times import timestamp
 from ..api.volumes import IS_DEFAULT, LOCAL_PATH, NETWORK_DISK
 from ..etcd.messages import KeyValue
-from ..kernel.chance import Chance
+from ..kernel.rng import Rng
 from .authentication import APISERVER
 from .default_roles import DEFAULT_ROLES
 from .etcd_reflector import SYSTEM_NAMESPACES
@@ -100,5 +100,5 @@ def stored(document: Document) -> KeyValue:
     """The entry in etcd for an object."""
     kind, metadata = BY_KIND[document["kind"]], document["metadata"]
     key = etcd_key(kind, metadata.get("namespace"), metadata["name"])
-    known = {**metadata, "uid": Chance(0, key).uuid(), "creationTimestamp": timestamp(0)}
+    known = {**metadata, "uid": Rng(0, key).uuid(), "creationTimestamp": timestamp(0)}
     return KeyValue(key, encoded(kind.defaulted({**document, "metadata": known}), APISERVER), 1, 1, 1)

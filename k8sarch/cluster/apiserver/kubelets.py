@@ -54,7 +54,7 @@ class Kubelets:
         """Read the pod to find its node. Raises StatusError."""
         request = operation.request
         if request.subresource == "proxy":
-            pod, port = backend_of(request, self.server.cache, self.server.chance)
+            pod, port = backend_of(request, self.server.cache, self.server.rng)
             key, uid, number = key_of(pod), pod["metadata"]["uid"], self.server.next_id()
             message = ForwardPort(number, key, uid, port, text_in(request.body, "request"))
             self.send(operation, pod, message, f"{get(pod, 'status.podIP', '')}:{port}")

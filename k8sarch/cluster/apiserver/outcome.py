@@ -3,8 +3,8 @@
 from ..api.document import Document
 from ..api.errors import success
 from ..api.resource import Resource
-from ..kernel.chance import Chance
 from ..kernel.clock import Instant
+from ..kernel.rng import Rng
 from ..kernel.structs import struct
 from .admission import Objects
 from .authentication import User
@@ -47,7 +47,7 @@ class Context:
     """The context in which the outcome of a write is computed, besides the request and the object."""
 
     now: Instant
-    chance: Chance
+    rng: Rng
     objects: Objects
     user: User
     taken: frozenset[str] = frozenset()  # claims that were taken in an earlier attempt

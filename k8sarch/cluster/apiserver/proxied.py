@@ -11,7 +11,7 @@ from typing import Any
 from ..api.document import Document, get
 from ..api.errors import BadRequest, NotFound, ServiceUnavailable
 from ..api.resources.endpointslice import SERVICE_NAME
-from ..kernel.chance import Chance
+from ..kernel.rng import Rng
 from .messages import Request
 from .watch_cache import WatchCache
 
@@ -20,7 +20,7 @@ USUAL_PORT = 80
 PROXY_PATH = re.compile(r"(/api/v1/namespaces/[^/]+/(?:pods|services)/[^/]+/proxy)(/.*)?")
 
 
-def backend_of(request: Request, cache: WatchCache, chance: Chance) -> tuple[Document, int]:
+def backend_of(request: Request, cache: WatchCache, rng: Rng) -> tuple[Document, int]:
     """The pod and port to which a request goes; for a Service, a random ready pod. Raises StatusError."""
     named = (request.name or "").split(":")
     scheme, name, port = named if len(named) == 3 else ("", named[0], named[1] if len(named) == 2 else "")
@@ -37,7 +37,7 @@ def backend_of(request: Request, cache: WatchCache, chance: Chance) -> tuple[Doc
         raise NotFound("services", name)
     if port_of(service, port) is None:
         raise ServiceUnavailable(f'no service port "{port}" found for service "{name}"')
-    found = pod_behind(service, port, cache, chance.below)
+    found = pod_behind(service, port, cache, rng.below)
     if found is None:
         raise ServiceUnavailable(f'no endpoints available for service "{name}"')
     return found

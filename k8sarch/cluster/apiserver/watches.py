@@ -78,7 +78,7 @@ class Watches(Part):
         request, kind = operation.request, operation.kind
         options = request.options
         life = seconds(pages.parse_number(options.get("timeoutSeconds") or 0))
-        until = self.server.world.now + (life or WATCH_LIFE + self.server.chance.below(WATCH_LIFE))
+        until = self.server.world.now + (life or WATCH_LIFE + self.server.rng.below(WATCH_LIFE))
         if life:
             self.server.after(life, self.end_watch, (operation.client, request.id), ())
         return Watcher(

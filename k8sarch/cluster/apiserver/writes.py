@@ -87,7 +87,7 @@ class Writes(Part):
         """Compute the outcome and send the transaction. If it fails because the cached object may be old,
         read the newest one and try again. `answers`: those of the webhooks."""
         request = operation.request
-        context = Context(self.server.now, self.server.chance, self.objects, operation.user, operation.taken)
+        context = Context(self.server.now, self.server.rng, self.objects, operation.user, operation.taken)
         objects = self.objects
         objects.answers, objects.waited = answers or {}, 0
         try:
@@ -342,11 +342,11 @@ class Lookup:
 
     def new_uid(self) -> str:
         """A new unique ID."""
-        return self.writes.server.chance.uuid()
+        return self.writes.server.rng.uuid()
 
     def choose(self, count: int) -> int:
         """A random number below `count`."""
-        return self.writes.server.chance.below(count)
+        return self.writes.server.rng.below(count)
 
     def post(self, pod: Document, port: int, path: str, content: str, timeout: Duration) -> Any:
         """Send a request to a program in a pod. Returns its `Reply`, or None after the timeout."""

@@ -173,7 +173,7 @@ class Client(Part):
         component = self.component
         component.arm(
             "client: dial",
-            self.redial_delay + component.chance.below(self.redial_delay),
+            self.redial_delay + component.rng.below(self.redial_delay),
             self.dial,
             then="Then it asks for a connection to an API server again.",
         )

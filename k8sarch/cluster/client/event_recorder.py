@@ -51,7 +51,7 @@ class EventRecorder:
                 "events", name, namespace, {"count": count + 1, "lastTimestamp": now}, because=because
             )
             return
-        instant = WALL_EPOCH + component.now * 1_000 + component.chance.bits() % 1_000
+        instant = WALL_EPOCH + component.now * 1_000 + component.rng.bits() % 1_000
         self.named_at = max(instant, self.named_at + 1)
         name = f"{metadata['name']}.{self.named_at:x}"
         self.recorded[fingerprint] = (name, 1)

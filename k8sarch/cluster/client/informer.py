@@ -18,10 +18,10 @@ from typing import Any
 
 from ..api.document import key_of
 from ..api.resources import BY_KIND, BY_PLURAL
-from ..kernel.chance import Chance
 from ..kernel.clock import ms, seconds
 from ..kernel.component import Part
 from ..kernel.journal import Causes
+from ..kernel.rng import Rng
 from ..kernel.structs import struct
 from .cache import Index
 from .client import Client, Reply
@@ -74,7 +74,7 @@ class Informer(Part):
         "why",
         "back_off",
         "attempt",
-        "chance",
+        "rng",
         "timer",
         "sleepers",
         "companions",
@@ -120,7 +120,7 @@ class Informer(Part):
         # responses to earlier attempts are ignored
         self.attempt = 0
         component = client.component
-        self.chance = Chance(component.world.seed, f"{component.address} watches {resource}")
+        self.rng = Rng(component.world.seed, f"{component.address} watches {resource}")
         self.timer = f"informer: {resource} {namespace or ''} {field_selector or ''} {label_selector or ''}"
         # kind → the informer that starts when the first object of this kind is created
         self.sleepers: dict[str, Informer] = {}
@@ -207,7 +207,7 @@ class Informer(Part):
                 **self.selection,
                 "resourceVersion": self.version,
                 "allowWatchBookmarks": True,
-                "timeoutSeconds": str(WATCH_SECONDS + self.chance.below(WATCH_SECONDS)),
+                "timeoutSeconds": str(WATCH_SECONDS + self.rng.below(WATCH_SECONDS)),
             }
             if self.sleepers:
                 watched["firstOf"] = tuple(sleeper.resource for sleeper in self.sleepers.values())
@@ -218,7 +218,7 @@ class Informer(Part):
     def pause(self) -> None:
         """Retry after the back-off."""
         component = self.client.component
-        delay = self.back_off + component.chance.below(self.back_off)
+        delay = self.back_off + component.rng.below(self.back_off)
         self.back_off = min(self.back_off * 2, BACK_OFF_MAX)
         self.attempt += 1
         what = "lists" if self.must_list else "watches"

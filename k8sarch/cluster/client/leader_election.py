@@ -22,10 +22,10 @@ from typing import Any
 
 from ..api.resources.lease import Lease, holder_address
 from ..api.times import micro_timestamp
-from ..kernel.chance import Chance
 from ..kernel.clock import Instant, seconds
 from ..kernel.component import Part
 from ..kernel.journal import merge
+from ..kernel.rng import Rng
 from .client import Client, Reply
 from .facts import LeadershipAcquired, LeadershipLost
 
@@ -68,7 +68,7 @@ class LeaderElection(Part):
         self.lease = lease
         component = client.component
         # a separate random stream, so that identities do not influence other decisions
-        self.dice = Chance(component.world.seed, f"{component.address}#{component.machine.starts} identity")
+        self.dice = Rng(component.world.seed, f"{component.address}#{component.machine.starts} identity")
         self.identity = self.new_identity()
         self.on_started = on_started
         self.on_stopped = on_stopped
@@ -206,7 +206,7 @@ class LeaderElection(Part):
     def try_again(self) -> None:
         """Schedule the next attempt after the retry period, with jitter for a standby."""
         component = self.client.component
-        jitter = 0 if self.leads else component.chance.below(JITTER_MAX)
+        jitter = 0 if self.leads else component.rng.below(JITTER_MAX)
         what = "tries again to renew" if self.leads else "checks whether it may take"
         component.arm(
             "lease: attempt",

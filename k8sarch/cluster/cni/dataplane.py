@@ -101,17 +101,17 @@ class Dataplane(Component):
     ) -> Endpoint | None:
         """Choose one of `endpoints` for a connection of `client`, or None if the policy allows none."""
         if policy is None:
-            return self.chance.pick(endpoints)
+            return self.rng.pick(endpoints)
         if policy.is_local_outside if is_outside else policy.is_local_inside:
             here = self.machine.name
             endpoints = tuple(endpoint for endpoint in endpoints if machine_of(endpoint.ip) == here)
             if not endpoints:
                 return None
         if not policy.keeps:
-            return self.chance.pick(endpoints)
+            return self.rng.pick(endpoints)
         endpoint, used = self.clients.pop((service, client), (None, 0))
         if endpoint not in endpoints or used + policy.keeps < self.now:
-            endpoint = self.chance.pick(endpoints)
+            endpoint = self.rng.pick(endpoints)
         if len(self.clients) >= CLIENTS_MAX:
             del self.clients[next(iter(self.clients))]
         self.clients[service, client] = endpoint, self.now

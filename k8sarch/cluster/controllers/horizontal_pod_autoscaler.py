@@ -19,7 +19,7 @@ from ..kernel.journal import merge
 from .controller import Cache, Controller, Watch, itself
 from .ownership import is_selected
 from .plan import Patch, Read, Requeue, Step, Update, Why, WriteEvent
-from .pod_usage import Proposal, Unknown, proposal_for
+from .replica_calculator import Proposal, Unknown, proposal_for
 from .scaling_rules import KEPT, READY, WITHIN, Change, Recommendation, decided
 
 PERIOD = seconds(15)  # --horizontal-pod-autoscaler-sync-period

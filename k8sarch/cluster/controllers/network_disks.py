@@ -21,8 +21,8 @@ from ..api.resources import PersistentVolumeClaim, Pod, VolumeAttachment
 from ..api.times import timestamp
 from ..api.volumes import NETWORK_DISK, storage_of
 from ..client.informer import Event
-from ..kernel.chance import Chance
 from ..kernel.clock import Instant, seconds
+from ..kernel.rng import Rng
 from .controller import Cache, Controller, Watch, claims_of, itself
 from .plan import Patch, StartTimer, Step, Why, WriteEvent
 from .provisioner import Provisioner, reached_from
@@ -67,7 +67,7 @@ class NetworkDiskProvisioner(Provisioner):
             return "a network disk", fields
         nodes = [cache.find("nodes", node)] if node else cache.all("nodes").values()
         zones = sorted({get(each or {}, ("metadata", "labels", ZONE), ""): None for each in nodes} or [""])
-        zone = Chance(0, claim.uid).pick(zones)
+        zone = Rng(0, claim.uid).pick(zones)
         return f"a network disk in zone {zone}", {**fields, "nodeAffinity": reached_from(ZONE, zone)}
 
     def delete(self, volume: Document, cache: Cache) -> Iterator[Step]:

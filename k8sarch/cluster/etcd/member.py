@@ -21,7 +21,6 @@ from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.journal import merge
 from ..kernel.structs import struct
 from . import mvcc, raft
-from .calm import ELECTION, HEARTBEAT, Calm, is_calm
 from .facts import (
     AlarmDisarmed,
     AlarmRaised,
@@ -79,6 +78,7 @@ from .plan import (
     Store,
     StoreSnapshot,
 )
+from .quiescence import ELECTION, HEARTBEAT, Quiescence, is_quiescent
 from .watch import Envelope, Watchers
 
 REQUEST_TIMEOUT = seconds(7)  # etcd ReqTimeout(): 5 s plus two election time-outs
@@ -131,7 +131,7 @@ class EtcdMember(Component):
         "asked_reads",
         "readable",
         "timeout",
-        "calm",
+        "quiescence",
     )
 
     def __init__(
@@ -172,14 +172,14 @@ class EtcdMember(Component):
         self.asked_reads: tuple[int, int] | None = None
         # (entry that must be applied, highest read that can then be served)
         self.readable: list[tuple[int, int]] = []
-        self.calm: Calm | None = None  # set while the whole group is calm
+        self.quiescence: Quiescence | None = None  # set while the whole group is quiescent
 
     def start(self) -> None:
         """Load the state from disk, and start the election timer."""
         self.connect(self.state.peers)
         self.recover()
         self.leader_since = self.world.now
-        ticks = raft.ELECTION_TICKS - BOOT_TICKS_SKIPPED + self.chance.below(raft.ELECTION_TICKS)
+        ticks = raft.ELECTION_TICKS - BOOT_TICKS_SKIPPED + self.rng.below(raft.ELECTION_TICKS)
         if not self.state.peers:
             ticks = 1
         self.timeout = self.within_a_tick(ticks)
@@ -344,7 +344,11 @@ class EtcdMember(Component):
 
     def send_step(self, step: Send) -> None:
         message, because = step.message, step.because
-        if type(message) is AppendReply and self.calm is not None and self.calm.absorb(message, self.address):
+        if (
+            type(message) is AppendReply
+            and self.quiescence is not None
+            and self.quiescence.absorb(message, self.address)
+        ):
             return
         world = self.world
         world.post(self.address, step.to, message, world.because if because is None else because, None)
@@ -410,7 +414,7 @@ class EtcdMember(Component):
 
     def listen_step(self, step: Listen) -> None:
         if step.fresh:
-            self.timeout = self.within_a_tick(raft.ELECTION_TICKS + self.chance.below(raft.ELECTION_TICKS))
+            self.timeout = self.within_a_tick(raft.ELECTION_TICKS + self.rng.below(raft.ELECTION_TICKS))
             self.disarm(HEARTBEAT)
         self.arm(
             ELECTION,
@@ -423,7 +427,7 @@ class EtcdMember(Component):
 
     def within_a_tick(self, ticks: int) -> int:
         """A time-out of `ticks` ticks, counted from the next tick."""
-        return ticks * raft.HEARTBEAT_PERIOD + self.chance.below(raft.HEARTBEAT_PERIOD)
+        return ticks * raft.HEARTBEAT_PERIOD + self.rng.below(raft.HEARTBEAT_PERIOD)
 
     def election_due(self, _) -> None:
         self.carry_out(raft.step(self.state, raft.ELECTION_DUE, self.address, self.world.now))
@@ -440,9 +444,9 @@ class EtcdMember(Component):
         )
 
     def heartbeat_due(self, _) -> None:
-        if is_calm(self):
+        if is_quiescent(self):
             self.beat(BEAT)
-            Calm(self)
+            Quiescence(self)
         else:
             self.carry_out(raft.step(self.state, raft.HEARTBEAT_DUE, self.address, self.world.now))
 
@@ -494,8 +498,8 @@ class EtcdMember(Component):
 
     def append(self, commands: tuple) -> None:
         """On the leader: append commands, each with its causes, and replicate them."""
-        if self.calm is not None:
-            self.calm.begin_write()
+        if self.quiescence is not None:
+            self.quiescence.begin_write()
         self.carry_out(raft.on_propose(self.state, raft.Propose(commands), self.address, self.world.now))
 
     def leader_known(self, _) -> None:
@@ -695,11 +699,11 @@ class EtcdMember(Component):
 
     def read_index(self, asked_by: str, number: int) -> None:
         """Find out which entry must be applied for the question `number` of a member."""
-        if self.calm is None or not self.calm.confirm_read(asked_by, number):
+        if self.quiescence is None or not self.quiescence.confirm_read(asked_by, number):
             self.carry_out(raft.step(self.state, ReadIndexRequest(number), asked_by, self.world.now))
 
     def round_answered(self, asked: tuple[int, int]) -> None:
-        """The followers of a calm group have answered the heartbeats of a term and round."""
+        """The followers of a quiescent group have answered the heartbeats of a term and round."""
         self.carry_out(raft.on_round_answered(self.state, *asked))
 
     def read_index_known(self, number: int, index: int) -> None:

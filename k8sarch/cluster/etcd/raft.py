@@ -675,7 +675,7 @@ def begin_round(state: RaftState, asked_by: str, number: int) -> None:
 
 
 def on_round_answered(state: RaftState, term: int, round_: int) -> Plan:
-    """All followers have confirmed that we led `term` in that round; see calm.py."""
+    """All followers have confirmed that we led `term` in that round; see quiescence.py."""
     if state.role != LEADER or term != state.term:
         return NOTHING
     for progress in state.progress.values():

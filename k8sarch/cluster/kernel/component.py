@@ -7,10 +7,10 @@ process ends; data that must survive belongs in a file on the machine's disk.
 
 from typing import Any, NamedTuple
 
-from .chance import Chance
 from .clock import FOREVER, Duration, Instant
 from .disk import File
 from .journal import Fact, merge
+from .rng import Rng
 
 DEAD, RUNNING, FROZEN = 0, 1, 2
 SUSPENDED: Instant = -1  # `queued` of a timer without an event
@@ -82,7 +82,7 @@ class Component:
         "backlog",
         "armed",
         "connections",
-        "chance",
+        "rng",
         "expires",
     )
 
@@ -98,7 +98,7 @@ class Component:
         self.armed: dict[str, ArmedTimer] = {}
         # peer address → the process that forwards the connection, if any
         self.connections: dict[str, str | None] = {}
-        self.chance = Chance(self.world.seed, f"{self.address}#{machine.starts}")
+        self.rng = Rng(self.world.seed, f"{self.address}#{machine.starts}")
         self.expires: Instant = FOREVER  # when the certificate expires with which it connects to API servers
 
     def start(self) -> None:
@@ -173,7 +173,7 @@ class Component:
             timer.because, timer.then = because, then
             return
         self.armed[name] = ArmedTimer(due, method, argument, because, then, now)
-        world.agenda.enter(now, due, self, self.timer_due, (name, due), because)
+        world.event_queue.enter(now, due, self, self.timer_due, (name, due), because)
 
     def disarm(self, name: str) -> None:
         """Stop the timer `name` if it is running."""
@@ -189,7 +189,7 @@ class Component:
         """Queue an event for the timer `name`, which has none."""
         timer, world = self.armed[name], self.world
         timer.queued = timer.due
-        world.agenda.enter(world.now, timer.due, self, self.timer_due, (name, timer.due), timer.because)
+        world.event_queue.enter(world.now, timer.due, self, self.timer_due, (name, timer.due), timer.because)
 
     def due(self, name: str) -> Instant | None:
         """The instant at which the timer `name` expires, or None when it is not running."""

@@ -9,9 +9,9 @@ from heapq import heappop, heappush
 from sys import intern, maxsize
 from typing import Protocol
 
-from .agenda import Agenda
 from .clock import Duration, Instant
 from .component import DEAD, FROZEN, RUNNING, Component, ConnectionClosed, ConnectionRefused, attributes_of
+from .event_queue import EventQueue
 from .facts import MachineAdded, MachineRemoved, MachineWentDown, ProcessStopped
 from .journal import Fact, Journal
 from .links import Links
@@ -39,8 +39,8 @@ class Route:
     at_hop: dict[str, Component]
 
 
-class Calm(Protocol):
-    """Periodic work that needs no events while no machine, cable or process changes; see etcd/calm.py."""
+class Quiescence(Protocol):
+    """Periodic work that needs no events while no machine, cable or process changes; see etcd/quiescence.py."""
 
     def show(self) -> None:
         """Time is about to pass. Add the messages of the work to `wire`, if they are being recorded."""
@@ -63,7 +63,7 @@ class World:
         "seed",
         "now",
         "because",
-        "agenda",
+        "event_queue",
         "journal",
         "links",
         "machines",
@@ -75,10 +75,10 @@ class World:
         "rounds",
         "revisions",
         "wire",
-        "records_calm",
+        "records_heartbeats",
         "routes",
         "held",
-        "calm",
+        "quiescence",
     )
 
     alive = RUNNING  # the world owns the messages in transit
@@ -87,7 +87,7 @@ class World:
         self.seed = seed
         self.now: Instant = 0
         self.because: tuple[int, ...] = ()  # the causes of the event that is being processed
-        self.agenda = Agenda()
+        self.event_queue = EventQueue()
         self.journal = Journal()
         self.links = Links()
         self.machines: dict[str, Machine] = {}
@@ -103,17 +103,19 @@ class World:
         # Messages that arrived or were lost, recorded only while a viewer needs them: (sent, arrived, sender,
         # to, message, done | refused | lost, because)
         self.wire: list[tuple] | None = None
-        self.records_calm = True  # whether `wire` includes the messages of `calm`; they need extra events
+        self.records_heartbeats = (
+            True  # whether `wire` includes the messages of `quiescence`; they need extra events
+        )
         self.routes: dict[tuple, Route] = {}  # (sender, to, via) → route, cached
         # (sender, to) → messages that an open connection retransmits when its route works again
         self.held: dict[tuple[str, str], list[tuple]] = {}
-        self.calm: Calm | None = None
+        self.quiescence: Quiescence | None = None
 
     # Time
 
     def enter(self, delay: Duration, owner, function, argument, because: tuple[int, ...]) -> None:
         """Call `function(argument)` after `delay`, if `owner` is still running then."""
-        self.agenda.enter(self.now, self.now + delay, owner, function, argument, because)
+        self.event_queue.enter(self.now, self.now + delay, owner, function, argument, because)
 
     def run(self, until: Instant, events_max: int = maxsize) -> int:
         """Process the events that are due up to `until`, or the first `events_max` of them. Returns how many
@@ -121,9 +123,9 @@ class World:
 
         `now` is `until` afterwards, unless the limit on events was reached first.
         """
-        at_once, soon, later = self.agenda.at_once, self.agenda.soon, self.agenda.later
-        if self.calm is not None:
-            self.calm.show()
+        at_once, soon, later = self.event_queue.at_once, self.event_queue.soon, self.event_queue.later
+        if self.quiescence is not None:
+            self.quiescence.show()
         happened = 0
         while happened < events_max:
             heap = soon if soon and (not later or soon[0] < later[0]) else later
@@ -140,8 +142,8 @@ class World:
             elif owner.alive == FROZEN:
                 owner.backlog.append((function, argument, self.because))
             happened += 1
-        if self.calm is not None:
-            self.calm.catch_up()
+        if self.quiescence is not None:
+            self.quiescence.catch_up()
         return happened
 
     def run_in(self, component: Component, function, argument) -> None:
@@ -189,8 +191,8 @@ class World:
 
     def state_changed(self, name: str, fact: Fact, routine: bool = False) -> None:
         """Record a change of state of a machine or process, and remember it as the last one of that name."""
-        if self.calm is not None:
-            self.calm.end()
+        if self.quiescence is not None:
+            self.quiescence.end()
         number = self.journal.enter(self.now, self.because, fact)
         if not routine:
             self.because = (number,)
@@ -249,9 +251,9 @@ class World:
             arrival += links.extra_latency(route.source, route.target)
             arrival = links.in_order(route.source, route.target, now, arrival)
         # Agenda.enter, inlined to save a call per message.
-        agenda = self.agenda
-        agenda.order = order = agenda.order + 1
-        heappush(agenda.soon, (arrival, order, self, self.arrive, parcel, because))
+        event_queue = self.event_queue
+        event_queue.order = order = event_queue.order + 1
+        heappush(event_queue.soon, (arrival, order, self, self.arrive, parcel, because))
 
     def route(self, sender: str, to: str, via: str | None) -> Route:
         """The route between two addresses. Cached, because almost every message takes a route that was used
@@ -372,7 +374,7 @@ class World:
         """The messages that were sent and have not arrived, in order of arrival. They have the form of the
         entries in `wire`, with the outcome "way"."""
         found = []
-        for arrival, _, owner, function, parcel, because in sorted(self.agenda.soon):
+        for arrival, _, owner, function, parcel, because in sorted(self.event_queue.soon):
             if owner is self and function == self.arrive:
                 sender, to, message, _, sent, _, _ = parcel
                 found.append((sent, arrival, sender, to, message, "way", because))
@@ -381,7 +383,7 @@ class World:
     # Pickling: without recorded messages and cached routes
 
     def __getstate__(self) -> tuple[None, dict]:
-        return None, attributes_of(self) | {"wire": None, "records_calm": True, "routes": {}}
+        return None, attributes_of(self) | {"wire": None, "records_heartbeats": True, "routes": {}}
 
 
 __all__ = ["DEAD", "FROZEN", "RUNNING", "World"]

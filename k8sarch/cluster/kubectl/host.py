@@ -45,7 +45,7 @@ class Host:
 
     def random(self) -> int:
         """Return a random number below 32768."""
-        return self.kubectl.chance.below(32_768)
+        return self.kubectl.rng.below(32_768)
 
     def allocate(self, size: int, cpu: int) -> None:
         """Do nothing: there is always enough memory and CPU."""

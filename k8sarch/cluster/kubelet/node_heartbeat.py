@@ -11,9 +11,9 @@ changed or after 5 min. After a change or a restart, the next interval is 2.5 to
 
 from typing import Any
 
-from ..kernel.chance import Chance
 from ..kernel.clock import Duration, Instant, minutes, ms, seconds
 from ..kernel.journal import merge
+from ..kernel.rng import Rng
 from .facts import NodeReadinessReported, NodeRegistered
 from .node_status import (
     conditions_of,
@@ -45,7 +45,7 @@ class NodeHeartbeat:
         self.verdict_because: tuple[int, ...] = ()
         self.reported: Instant | None = None  # when the status was last written successfully
         self.report_period = REPORT_PERIOD
-        self.chance = Chance(kubelet.world.seed, f"{kubelet.address} reports")
+        self.rng = Rng(kubelet.world.seed, f"{kubelet.address} reports")
         self.is_reporting = False
         self.written = 0  # the change that last wrote the status
         self.has_failed_write = False  # whether a write has failed since then
@@ -97,7 +97,7 @@ class NodeHeartbeat:
     def update_status(self, _) -> None:
         """Check the node's conditions periodically."""
         kubelet = self.kubelet
-        jitter = kubelet.chance.below(STATUS_PERIOD * 4 // 100)
+        jitter = kubelet.rng.below(STATUS_PERIOD * 4 // 100)
         kubelet.arm(
             "node status",
             STATUS_PERIOD + jitter,
@@ -137,7 +137,7 @@ class NodeHeartbeat:
             self.is_reporting = True
             self.report_period = REPORT_PERIOD
             if changed or self.reported is None:
-                self.report_period = REPORT_PERIOD // 2 + self.chance.below(REPORT_PERIOD)
+                self.report_period = REPORT_PERIOD // 2 + self.rng.below(REPORT_PERIOD)
             kubelet.client.patch(
                 "nodes",
                 self.name,
@@ -241,7 +241,7 @@ class NodeHeartbeat:
 
     def wait_for_next(self) -> None:
         """Schedule the next renewal."""
-        jitter = self.kubelet.chance.below(LEASE_PERIOD * 4 // 100)
+        jitter = self.kubelet.rng.below(LEASE_PERIOD * 4 // 100)
         self.kubelet.arm(
             "lease", LEASE_PERIOD + jitter, self.renew, then="Then it renews the lease of its node."
         )

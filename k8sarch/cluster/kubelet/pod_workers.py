@@ -198,7 +198,7 @@ class PodWorkers:
         if seen is not None:
             if kubelet.was_restarted:
                 # as upstream, to spread the probes of adopted pods
-                worker.accepted_at -= kubelet.chance.below(seconds(10))
+                worker.accepted_at -= kubelet.rng.below(seconds(10))
             kubelet.adoption.adopt(worker, seen)
         if not is_ended and "deletionTimestamp" not in document["metadata"]:
             self.limit_time(worker)
@@ -411,7 +411,7 @@ class PodWorkers:
         """Try again after 10 to 15 s to start a container that cannot be started now."""
         kubelet = self.kubelet
         container.reason, container.message = reason, message
-        container.retry_at = kubelet.now + RETRY_PERIOD + kubelet.chance.below(RETRY_PERIOD // 2)
+        container.retry_at = kubelet.now + RETRY_PERIOD + kubelet.rng.below(RETRY_PERIOD // 2)
         kubelet.status.write(worker)
         self.wait(worker, container, container.retry_at)
 

@@ -68,7 +68,7 @@ class Users(Component):
     def send_one(self, _) -> None:
         """Send the next request, and fail those that have waited too long."""
         self.after(
-            self.interval + self.chance.below(self.interval // 10 + 1) - self.interval // 20,
+            self.interval + self.rng.below(self.interval // 10 + 1) - self.interval // 20,
             self.send_one,
             None,
             (),

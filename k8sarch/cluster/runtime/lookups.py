@@ -76,7 +76,7 @@ def ask(containers: Any, sandbox: Any, process: Any) -> Causes | None:
     rule = rules.rules.get(DNS_SERVICE)
     if because is not None or rule is None or not rule.endpoints:
         return because  # a cluster without DNS pods has another server
-    endpoint = rules.chance.pick(rule.endpoints)
+    endpoint = rules.rng.pick(rule.endpoints)
     machine = machine_of(endpoint.ip)
     if is_silent(containers, machine):
         return cause_of_silence(containers, machine)

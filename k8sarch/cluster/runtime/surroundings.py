@@ -162,7 +162,7 @@ class Surroundings:
 
     def random(self) -> int:
         """Return a random number below 32768."""
-        return self.containers.chance.below(32_768)
+        return self.containers.rng.below(32_768)
 
     def allocate(self, size: int, cpu: int) -> None:
         """Use memory (bytes) and CPU (millicores) until the container ends."""

@@ -18,7 +18,7 @@ from itertools import chain
 from operator import add, itemgetter
 from typing import Any, NamedTuple
 
-from ..kernel.chance import Chance
+from ..kernel.rng import Rng
 from .snapshot import UNKNOWN, NodeInfo, PodInfo, Results, Snapshot
 from .volumes import Volumes
 
@@ -184,12 +184,12 @@ def score_table(
 class Framework:
     """Runs the plugins in their order."""
 
-    def __init__(self, plugins: tuple[Plugin, ...], chance: Chance) -> None:
+    def __init__(self, plugins: tuple[Plugin, ...], rng: Rng) -> None:
         self.plugins = {plugin.name: plugin for plugin in plugins}
         self.filters = tuple(plugin for plugin in plugins if type(plugin).filter is not Plugin.filter)
         self.scorers = tuple(plugin for plugin in plugins if type(plugin).score is not Plugin.score)
         self.lone_scorers = tuple(plugin for plugin in self.scorers if plugin.looks_at_one_node)
-        self.chance = chance
+        self.rng = rng
         self.start = 0  # index of the node at which the next search starts
 
     def choose(self, pod: PodInfo, cycle: Cycle) -> Choice | NoFit:
@@ -220,7 +220,7 @@ class Framework:
         # best first, and equally good ones in the order in which they were found
         best = sorted(range(len(nodes)), key=totals.__getitem__, reverse=True)
         tied = best[: totals.count(totals[best[0]])]
-        chosen = tied[0] if len(tied) == 1 else self.chance.pick(tied)
+        chosen = tied[0] if len(tied) == 1 else self.rng.pick(tied)
         table = score_table(nodes, totals, columns, best[:TABLE_MAX])
         return Choice(nodes[chosen].name, table, tuple(verdicts))
 

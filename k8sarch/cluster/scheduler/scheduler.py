@@ -59,7 +59,7 @@ class Scheduler(Component):
         super().__init__(machine, name)
         self.client = Client(self, "system:kube-scheduler", balancer)
         self.election = LeaderElection(self.client, LEASE, self.begin, self.end)
-        self.framework = Framework(tuple(plugin() for plugin in PLUGINS), self.chance)
+        self.framework = Framework(tuple(plugin() for plugin in PLUGINS), self.rng)
         self.retry_on = {plugin.name: plugin.retry_on for plugin in self.framework.filters}
         self.events = EventRecorder(self.client, NAME)
         self.informers: dict[str, Informer] = {}

@@ -8,7 +8,7 @@ how to refer to things.
 from .because import because
 from .chain import chain
 from .consequences import caused
-from .ground import UnknownReference, records_of
+from .context import UnknownReference, records_of
 from .records import Records
 from .references import OF_MAX, named_by
 from .text import as_lines, in_brief

@@ -6,7 +6,7 @@ from k8sarch.cluster.cluster import Cluster
 
 from ..knowledge import UNTIL
 from .chain import chain
-from .ground import Answer, Ground, UnknownReference
+from .context import Answer, Context, UnknownReference
 from .records import Records
 from .references import answer_question
 from .words import seconds_of
@@ -23,27 +23,27 @@ def because(cluster: Cluster, of: str, records: Records | None = None) -> dict[s
     - `forgotten`: the number of the change at which the record ends, or 0. A caller that can replay older
       history may pass it in `records`.
     """
-    ground = Ground(cluster, records)
+    context = Context(cluster, records)
     try:
-        answer = answer_question(ground, of)
+        answer = answer_question(context, of)
     except UnknownReference as error:
         answer = Answer(f"Why {of[:80]}?", missing=str(error))
-    links = chain(ground.records, answer.number) if answer.number else []
-    kept_from = ground.records.kept_from()
+    links = chain(context.records, answer.number) if answer.number else []
+    kept_from = context.records.kept_from()
     missing = None
     if not links:
-        missing = answer.missing or not_kept(ground, answer, kept_from)
-    elif any(number in ground.records.hidden for number in causes_of(ground, links[-1]["number"])):
+        missing = answer.missing or not_kept(context, answer, kept_from)
+    elif any(number in context.records.hidden for number in causes_of(context, links[-1]["number"])):
         missing = UNTIL
-    elif breaks_off(ground, links[-1]["number"]) and kept_from is not None:
+    elif breaks_off(context, links[-1]["number"]) and kept_from is not None:
         missing = f"What is behind this is no longer kept: the record begins at {seconds_of(kept_from)}."
     last = links[-1] if links else None
     forgotten = 0
     if last is not None:
-        change = ground.records.find(last["number"])
-        if change is not None and not ground.records.parents(change):
-            forgotten = next(filter(ground.records.is_forgotten, change.because), 0)
-    elif ground.records.is_forgotten(answer.number):
+        change = context.records.find(last["number"])
+        if change is not None and not context.records.parents(change):
+            forgotten = next(filter(context.records.is_forgotten, change.because), 0)
+    elif context.records.is_forgotten(answer.number):
         forgotten = answer.number
     return {
         "kind": "because",
@@ -61,19 +61,19 @@ def because(cluster: Cluster, of: str, records: Records | None = None) -> dict[s
     }
 
 
-def not_kept(ground: Ground, answer: Answer, kept_from: int | None) -> str:
+def not_kept(context: Context, answer: Answer, kept_from: int | None) -> str:
     """Return why there is no chain, if the answer itself does not say so."""
     if answer.number and kept_from is not None:
         return f"What made it so is no longer kept: the record begins at {seconds_of(kept_from)}."
     return "Nothing is recorded about this yet."
 
 
-def breaks_off(ground: Ground, number: int) -> bool:
+def breaks_off(context: Context, number: int) -> bool:
     """Whether the causes of the last link are no longer kept. Otherwise it has none."""
-    return any(map(ground.records.is_forgotten, causes_of(ground, number)))
+    return any(map(context.records.is_forgotten, causes_of(context, number)))
 
 
-def causes_of(ground: Ground, number: int) -> tuple[int, ...]:
+def causes_of(context: Context, number: int) -> tuple[int, ...]:
     """Return the numbers of the causes of a change."""
-    change = ground.records.find(number)
+    change = context.records.find(number)
     return () if change is None else change.because

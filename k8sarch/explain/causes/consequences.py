@@ -12,7 +12,7 @@ from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.journal import Change
 
 from .chain import DECISIONS, brief, plan_of
-from .ground import records_of
+from .context import records_of
 from .records import Records, is_stored, name_of
 from .sentences import siblings
 from .words import counted

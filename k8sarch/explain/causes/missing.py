@@ -7,8 +7,8 @@ from k8sarch.cluster.api.selectors import from_map, selects
 from k8sarch.cluster.kernel.journal import Change
 from k8sarch.cluster.scheduler.queue import back_off
 
+from .context import Answer, Context
 from .evidence import refusals, table
-from .ground import Answer, Ground
 from .records import name_of
 from .sentences import endpoints_of
 from .waiting import absent, because_of_absence, waits
@@ -17,7 +17,7 @@ from .words import capital, counted, listed, program, seconds_of
 OURS = "default-scheduler"
 
 
-def unschedulable(ground: Ground, key: str, document: dict | None) -> Answer:
+def unschedulable(context: Context, key: str, document: dict | None) -> Answer:
     """Explain why a pod has no node."""
     if document is None:
         return Answer(f"Why does {key} have no node?", missing=f"There is no pod {key} now.")
@@ -25,7 +25,7 @@ def unschedulable(ground: Ground, key: str, document: dict | None) -> Answer:
     if node:
         return Answer(f"Why does {key} have no node?", missing=f"It has one: {node}.")
     answer = Answer(f"Why is {key} Pending?")
-    created = ground.records.versions_of("pods", key)
+    created = context.records.versions_of("pods", key)
     answer.number = created[0].number if created else 0
     name = document["spec"].get("schedulerName", OURS)
     gates = [gate.get("name", "") for gate in document["spec"].get("schedulingGates") or ()]
@@ -38,11 +38,11 @@ def unschedulable(ground: Ground, key: str, document: dict | None) -> Answer:
     if name != OURS:
         answer.says = f"It asks for the scheduler {name}, and no scheduler of that name runs."
         return answer
-    leaders = [each for each in ground.view.processes("scheduler") if each.election.leads]
-    able = [each for each in leaders if ground.is_running(each.address)]
-    if not able and not ground.records.hides:
-        return without_scheduler(ground, key, answer)
-    verdict = last_verdict(ground, key)
+    leaders = [each for each in context.view.processes("scheduler") if each.election.leads]
+    able = [each for each in leaders if context.is_running(each.address)]
+    if not able and not context.records.hides:
+        return without_scheduler(context, key, answer)
+    verdict = last_verdict(context, key)
     if verdict is not None and name_of(verdict) == "PodUnschedulable":
         fact: Any = verdict.fact
         answer.says = f"No node can take it: {fact.message}"
@@ -51,22 +51,22 @@ def unschedulable(ground: Ground, key: str, document: dict | None) -> Answer:
     elif verdict is not None:
         answer.number = verdict.number
         answer.says = f"The scheduler chose {verdict.fact.node}, and the binding is not stored yet."
-    if not ground.records.hides:
-        answer.says = f"{answer.says} {place_in_queue(ground, able[0], key)}".strip()
-    answer.waits = waits(ground, (key,))
+    if not context.records.hides:
+        answer.says = f"{answer.says} {place_in_queue(context, able[0], key)}".strip()
+    answer.waits = waits(context, (key,))
     return answer
 
 
-def last_verdict(ground: Ground, key: str) -> Change | None:
+def last_verdict(context: Context, key: str) -> Change | None:
     """Return the last decision of a scheduler about a pod."""
-    return ground.records.last("PodUnschedulable", "PodScheduledTo", "BindingFailed", pod=key)
+    return context.records.last("PodUnschedulable", "PodScheduledTo", "BindingFailed", pod=key)
 
 
-def without_scheduler(ground: Ground, key: str, answer: Answer) -> Answer:
+def without_scheduler(context: Context, key: str, answer: Answer) -> Answer:
     """Explain that no scheduler works: which are missing, and what the cluster believes about them."""
-    answer.absent = absent(ground, ("scheduler",))
-    answer.number = because_of_absence(ground, answer.absent) or answer.number
-    running = [each for each in ground.view.processes("scheduler") if ground.is_running(each.address)]
+    answer.absent = absent(context, ("scheduler",))
+    answer.number = because_of_absence(context, answer.absent) or answer.number
+    running = [each for each in context.view.processes("scheduler") if context.is_running(each.address)]
     if not running:
         answer.says = "No scheduler runs, so nobody looks for a node."
     else:
@@ -75,18 +75,18 @@ def without_scheduler(ground: Ground, key: str, answer: Answer) -> Answer:
             f"No scheduler leads: {names} {runs if len(running) == 1 else 'run and do'} not hold the lease. "
             "A scheduler can take it when nobody has renewed it for 15 s, even if it led before its restart."
         )
-        lost = ground.records.last("LeadershipLost", lease="kube-scheduler")
+        lost = context.records.last("LeadershipLost", lease="kube-scheduler")
         if lost is not None and not answer.absent:
             answer.number = lost.number
-        answer.waits = waits(ground, ("kube-scheduler",))
+        answer.waits = waits(context, ("kube-scheduler",))
     return answer
 
 
-def place_in_queue(ground: Ground, scheduler: Any, key: str) -> str:
+def place_in_queue(context: Context, scheduler: Any, key: str) -> str:
     """Describe the position of a pod in the scheduler's queue."""
     queue = scheduler.queue
     place, pod = queue.states.get(key), queue.pods.get(key)
-    now = ground.cluster.now
+    now = context.cluster.now
     if not scheduler.is_ready():
         return f"{capital(program(scheduler.address))} leads and has not read everything yet."
     match place:
@@ -104,24 +104,24 @@ def place_in_queue(ground: Ground, scheduler: Any, key: str) -> str:
     return "The scheduler has not seen it yet."
 
 
-def missing_endpoint(ground: Ground, service: str, pod: str) -> Answer:
+def missing_endpoint(context: Context, service: str, pod: str) -> Answer:
     """Explain why a Service does not list a pod, or sends it no traffic."""
     title = f"Why is {pod} not an endpoint of Service {service.rpartition('/')[2]}?"
-    document, found = ground.object("services", service), ground.object("pods", pod)
-    slices = [each for each in ground.records.of_fact("ObjectStored") if is_slice_of(each, service)]
+    document, found = context.object("services", service), context.object("pods", pod)
+    slices = [each for each in context.records.of_fact("ObjectStored") if is_slice_of(each, service)]
     named = [each for each in slices if pod in endpoints_of(each.fact.document)]
     answer = Answer(title)
     if document is None:
         answer.missing = f"There is no Service {service}."
         return answer
     if found is not None and not named:
-        return why_never_listed(ground, document, service, found, pod, answer)
+        return why_never_listed(context, document, service, found, pod, answer)
     if not named:
         answer.missing = f"Nothing is recorded about a pod {pod} behind {service}."
         return answer
     last = slices[-1]
     now = endpoints_of(last.fact.document)
-    answer.tables.append(by_node(ground, service, pod))
+    answer.tables.append(by_node(context, service, pod))
     if now.get(pod):
         answer.says, answer.title = (
             "It is one: the slice says that it is ready.",
@@ -160,7 +160,7 @@ def start_of_readiness(slices: list[Change], pod: str, ready: bool) -> int:
 
 
 def why_never_listed(
-    ground: Ground, document: dict, service: str, found: dict, pod: str, answer: Answer
+    context: Context, document: dict, service: str, found: dict, pod: str, answer: Answer
 ) -> Answer:
     """Explain why no slice ever listed a pod."""
     selector = document["spec"].get("selector") or {}
@@ -173,30 +173,30 @@ def why_never_listed(
             table("plan", "Selector and labels", ["label", "the Service asks", "the pod has"], rows)
         )
         answer.says = f"Its labels do not match the selector of Service {service}."
-        versions = ground.records.versions_of("pods", pod)
+        versions = context.records.versions_of("pods", pod)
         answer.number = versions[0].number if versions else 0
     elif Pod(found).is_terminal:
         answer.says = f"It has ended ({found['status']['phase']}), and such a pod cannot be an endpoint."
-        versions = ground.records.versions_of("pods", pod)
+        versions = context.records.versions_of("pods", pod)
         answer.number = versions[-1].number if versions else 0
     elif not Pod(found).ip:
         answer.says = "It has no address yet, and only a pod with an address can be an endpoint."
-        versions = ground.records.versions_of("pods", pod)
+        versions = context.records.versions_of("pods", pod)
         answer.number = versions[-1].number if versions else 0
-        answer.waits = waits(ground, (pod,))
+        answer.waits = waits(context, (pod,))
     else:
-        answer.absent = absent(ground, ("controller-manager",))
+        answer.absent = absent(context, ("controller-manager",))
         answer.says = "It matches and has an address; the EndpointSlice controller has not added it yet."
-        answer.number = because_of_absence(ground, answer.absent)
+        answer.number = because_of_absence(context, answer.absent)
     return answer
 
 
-def by_node(ground: Ground, service: str, pod: str) -> dict[str, Any]:
+def by_node(context: Context, service: str, pod: str) -> dict[str, Any]:
     """Return what the rules of each node say about a pod."""
-    document = ground.object("pods", pod)
+    document = context.object("pods", pod)
     ip = Pod(document).ip if document is not None else ""
     rows = []
-    for dataplane in ground.view.processes("dataplane"):
+    for dataplane in context.view.processes("dataplane"):
         rule = dataplane.rules.get(service)
         so = (
             "no rule"
@@ -205,6 +205,6 @@ def by_node(ground: Ground, service: str, pod: str) -> dict[str, Any]:
             if any(each.pod == pod or (ip and each.ip == ip) for each in rule.endpoints)
             else "not named"
         )
-        change = ground.records.find(rule.change) if rule is not None else None
+        change = context.records.find(rule.change) if rule is not None else None
         rows.append([dataplane.machine.name, so, seconds_of(change.at) if change is not None else ""])
     return table("rules", "The rules of each node", ["node", pod, "written at"], rows)

@@ -8,9 +8,9 @@ from k8sarch.cluster.api.pod_state import FINISHED_PHASES, is_ready
 from k8sarch.cluster.api.resources import BY_PLURAL
 from k8sarch.cluster.kernel.journal import Change
 
+from .context import Answer, Context, UnknownReference
 from .evidence import table
 from .fields import MISSING, parts_of, shown, value_at
-from .ground import Answer, Ground, UnknownReference
 from .missing import missing_endpoint, unschedulable
 from .records import name_of
 from .requests import request_answer
@@ -37,9 +37,9 @@ PROGRAM_FACTS = {  # (fact, the field with the program or its machine)
 }
 
 
-def significant_version(ground: Ground, resource: str, key: str) -> Change | None:
+def significant_version(context: Context, resource: str, key: str) -> Change | None:
     """Return the newest revision of an object that changed more than a detail of its status."""
-    versions = ground.records.versions_of(resource, key)
+    versions = context.records.versions_of(resource, key)
     telling = [each for each in versions if not each.fact.routine and each.fact.what not in DULL]
     if resource == "nodes":
         telling = [each for each in telling if "Ready is " in each.fact.what] or telling
@@ -50,45 +50,45 @@ def significant_version(ground: Ground, resource: str, key: str) -> Change | Non
 # Pods
 
 
-def pod(ground: Ground, key: str) -> Answer:
+def pod(context: Context, key: str) -> Answer:
     """Explain why a pod is here, waits, or is gone."""
-    document = ground.object("pods", key)
-    change = significant_version(ground, "pods", key)
+    document = context.object("pods", key)
+    change = significant_version(context, "pods", key)
     if document is None:
-        return gone(ground, "pods", key)
+        return gone(context, "pods", key)
     node, status = document["spec"].get("nodeName", ""), document.get("status") or {}
     if document["metadata"].get("deletionTimestamp"):
-        return ending(ground, key, node)
+        return ending(context, key, node)
     if not node:
-        return unschedulable(ground, key, document)
+        return unschedulable(context, key, document)
     ready = is_ready(document)
     phase = status.get("phase", "Pending")
     if phase in FINISHED_PHASES:
-        return Answer(f"Why has {key} {phase.lower()} on {node}?", ground.change(change))
+        return Answer(f"Why has {key} {phase.lower()} on {node}?", context.change(change))
     if phase == "Pending" or not ready:
-        return starting(ground, key, node, phase, ground.change(change))
-    return Answer(f"Why is {key} ready on {node}?", ground.change(change))
+        return starting(context, key, node, phase, context.change(change))
+    return Answer(f"Why is {key} ready on {node}?", context.change(change))
 
 
-def starting(ground: Ground, key: str, node: str, phase: str, number: int) -> Answer:
+def starting(context: Context, key: str, node: str, phase: str, number: int) -> Answer:
     """Explain why a pod that has a node is not ready."""
     word = "starting" if phase == "Pending" else "not ready"
-    newest = newest_about(ground, key)
+    newest = newest_about(context, key)
     answer = Answer(f"Why is {key} {word} on {node}?", max(number, newest))
-    answer.waits = waits(ground, (key, ground.object("pods", key)["metadata"]["uid"]))  # type: ignore[index]
-    answer.absent = absent(ground, ("kubelet", "runtime"), (node,))[::-1]
+    answer.waits = waits(context, (key, context.object("pods", key)["metadata"]["uid"]))  # type: ignore[index]
+    answer.absent = absent(context, ("kubelet", "runtime"), (node,))[::-1]
     if answer.absent:
         first = answer.absent[0]
         answer.says = f"{capital(program(first['process']))} has to act next, and {first['so']}."
     elif answer.waits:
-        answer.says = first_wait(answer.waits, ground.cluster.now)
+        answer.says = first_wait(answer.waits, context.cluster.now)
     return answer
 
 
-def newest_about(ground: Ground, key: str) -> int:
+def newest_about(context: Context, key: str) -> int:
     """Return the newest change on the node about a pod: a back-off, a failed probe, a rejection."""
-    return ground.change(
-        ground.records.last(
+    return context.change(
+        context.records.last(
             "ContainerBackedOff",
             "ContainerStopped",
             "ReadinessChanged",
@@ -99,25 +99,25 @@ def newest_about(ground: Ground, key: str) -> int:
     )
 
 
-def ending(ground: Ground, key: str, node: str) -> Answer:
+def ending(context: Context, key: str, node: str) -> Answer:
     """Explain why a pod that is marked for deletion still exists."""
-    versions = ground.records.versions_of("pods", key)
+    versions = context.records.versions_of("pods", key)
     marked = [each for each in versions if each.fact.what.startswith("marked for deletion")]
-    answer = Answer(f"Why is {key} being deleted?", ground.change(marked[-1] if marked else None))
+    answer = Answer(f"Why is {key} being deleted?", context.change(marked[-1] if marked else None))
     if node:
-        answer.absent = absent(ground, ("kubelet",), (node,))
+        answer.absent = absent(context, ("kubelet",), (node,))
         if answer.absent:
             answer.says = (
                 f"It still exists because the kubelet of {node} must first stop it and report that, "
                 f"but {answer.absent[0]['so']}."
             )
-        answer.waits = waits(ground, (key,))
+        answer.waits = waits(context, (key,))
     return answer
 
 
-def gone(ground: Ground, resource: str, key: str) -> Answer:
+def gone(context: Context, resource: str, key: str) -> Answer:
     """Explain why an object does not exist, from its last recorded change."""
-    versions = ground.records.versions_of(resource, key)
+    versions = context.records.versions_of(resource, key)
     noun = BY_PLURAL[resource].kind if resource in BY_PLURAL else resource
     if not versions:
         return Answer(f"Why is there no {noun} {key}?", missing=f"Nothing is recorded about {noun} {key}.")
@@ -136,146 +136,150 @@ def gone(ground: Ground, resource: str, key: str) -> Answer:
 # Nodes, machines, programs
 
 
-def node(ground: Ground, name: str) -> Answer:
+def node(context: Context, name: str) -> Answer:
     """Explain the Ready condition of a node."""
-    document = ground.object("nodes", name)
+    document = context.object("nodes", name)
     if document is None:
-        return gone(ground, "nodes", name)
+        return gone(context, "nodes", name)
     ready = condition_status(document, "Ready") or "not said"
     answer = Answer(
         f"Why does the cluster believe {name} is Ready={ready}?",
-        ground.change(significant_version(ground, "nodes", name)),
+        context.change(significant_version(context, "nodes", name)),
     )
-    lost = absent(ground, ("kubelet",), (name,))
+    lost = absent(context, ("kubelet",), (name,))
     if lost and ready == "True":
         answer.says = f"This belief is wrong: {lost[0]['so']}. Its last heartbeat is not old enough yet."
-        answer.waits = waits(ground, (name,))
+        answer.waits = waits(context, (name,))
         answer.absent = lost
-        answer.number = because_of_absence(ground, lost) or answer.number
+        answer.number = because_of_absence(context, lost) or answer.number
     elif lost:
         answer.absent = lost
     return answer
 
 
-def machine(ground: Ground, name: str) -> Answer:
+def machine(context: Context, name: str) -> Answer:
     """Explain why a machine is running, without power, or cut off."""
-    host = ground.world.machines.get(name)
+    host = context.world.machines.get(name)
     if host is None:
-        change = ground.records.last("MachineRemoved", machine=name)
+        change = context.records.last("MachineRemoved", machine=name)
         return Answer(
             f"Why is there no machine {name}?",
-            ground.change(change),
+            context.change(change),
             missing="" if change else f"There is no machine {name[:40]} in this cluster.",
         )
-    word = "without power" if not host.power else "cut off" if name in ground.world.links.cuts else "running"
-    return Answer(f"Why is {name} {word}?", ground.world.state_changes.get(name, 0))
+    word = "without power" if not host.power else "cut off" if name in context.world.links.cuts else "running"
+    return Answer(f"Why is {name} {word}?", context.world.state_changes.get(name, 0))
 
 
-def component(ground: Ground, address: str) -> Answer:
+def component(context: Context, address: str) -> Answer:
     """Explain the state of a program: stopped, leading, following, or with new rules."""
     name, _, process = address.partition("/")
-    host = ground.world.machines.get(name)
+    host = context.world.machines.get(name)
     if host is None or process not in host.programs:
         raise UnknownReference(f"There is no program {address[:80]!r} in this cluster.")
-    changes = ground.world.state_changes
+    changes = context.world.state_changes
     state = max(changes.get(address, 0), 0 if host.power else changes.get(name, 0))
-    last = last_of_program(ground, address, name, process)
+    last = last_of_program(context, address, name, process)
     title = program(address)
-    running = ground.world.process(address) is not None
-    answer = Answer(f"Why is {title} in this state?", max(state, ground.change(last)) or changes.get(name, 0))
+    running = context.world.process(address) is not None
+    answer = Answer(
+        f"Why is {title} in this state?", max(state, context.change(last)) or changes.get(name, 0)
+    )
     if not running:
         answer.title, answer.number = f"Why does {title} not run?", state or answer.number
-    answer.absent = absent(ground, (process,), (name,))
-    answer.waits = [each for each in waits(ground) if each["owner"] == address]
+    answer.absent = absent(context, (process,), (name,))
+    answer.waits = [each for each in waits(context) if each["owner"] == address]
     return answer
 
 
-def last_of_program(ground: Ground, address: str, machine_name: str, process: str) -> Change | None:
+def last_of_program(context: Context, address: str, machine_name: str, process: str) -> Change | None:
     """Return the last decision of a program, or the last event that affected it."""
     if process == "etcd":
-        return ground.records.last(*LEADER_FACTS, member=address)
+        return context.records.last(*LEADER_FACTS, member=address)
     if process in LEASES:
-        return ground.records.last(*LEASE_FACTS, leader=address)
+        return context.records.last(*LEASE_FACTS, leader=address)
     found = []
     for name, field in PROGRAM_FACTS.get(process, ()):
         wanted: dict[str, Any] = {field: machine_name if field == "node" else address}
-        found.append(ground.records.last(name, **wanted))
+        found.append(context.records.last(name, **wanted))
     return max(
         (change for change in found if change is not None), key=lambda change: change.number, default=None
     )
 
 
-def leader(ground: Ground, of: str) -> Answer:
+def leader(context: Context, of: str) -> Answer:
     """Explain the last change of leadership, of etcd or of a lease."""
     if of == "etcd":
-        change = ground.records.last("LeaderElected")
+        change = context.records.last("LeaderElected")
         fact: Any = change.fact if change else None
         title = (
             f"Why does etcd on {fact.member.partition('/')[0]} lead term {fact.term}?"
             if fact
             else "Why does nobody lead etcd?"
         )
-        answer = Answer(title, ground.change(change))
-        leads = ground.view.etcd_leader()
+        answer = Answer(title, context.change(change))
+        leads = context.view.etcd_leader()
         if change is None or (leads is not None and leads == fact.member.partition("/")[0]):
             return answer
-        lost = ground.records.last("LeaderSteppedDown", "LeaderLost")
+        lost = context.records.last("LeaderSteppedDown", "LeaderLost")
         answer = Answer(
             "Why does nobody lead etcd?" if leads is None else f"Why does etcd on {leads} lead?",
-            ground.change(lost),
+            context.change(lost),
         )
     elif of in ("kube-scheduler", "kube-controller-manager"):
-        change = ground.records.last(*LEASE_FACTS, lease=of)
+        change = context.records.last(*LEASE_FACTS, lease=of)
         last: Any = change.fact if change else None
         if change is None or name_of(change) == "LeadershipLost":
-            answer = Answer(f"Why does nobody lead {of}?", ground.change(change))
-        elif is_leading(ground, last.leader):
-            answer = Answer(f"Why does {program(last.leader)} lead {of}?", ground.change(change))
+            answer = Answer(f"Why does nobody lead {of}?", context.change(change))
+        elif is_leading(context, last.leader):
+            answer = Answer(f"Why does {program(last.leader)} lead {of}?", context.change(change))
         else:
-            changes = ground.world.state_changes
+            changes = context.world.state_changes
             number = max(changes.get(name, 0) for name in (last.leader, last.leader.partition("/")[0]))
             answer = Answer(f"Why does nobody lead {of}?", number)
-            answer.waits = waits(ground, (of,))
+            answer.waits = waits(context, (of,))
     else:
         raise UnknownReference(
             f"Nobody leads {of[:40]!r}; ask about etcd, kube-scheduler or kube-controller-manager."
         )
     program_name = of.removeprefix("kube-")
-    answer.absent = absent(ground, (program_name,))
+    answer.absent = absent(context, (program_name,))
     return answer
 
 
-def is_leading(ground: Ground, address: str) -> bool:
+def is_leading(context: Context, address: str) -> bool:
     """Whether the process holds its Lease and acts as leader."""
-    process: Any = ground.world.process(address)
+    process: Any = context.world.process(address)
     return process is not None and process.election.leads
 
 
-def service(ground: Ground, key: str) -> Answer:
+def service(context: Context, key: str) -> Answer:
     """Explain the endpoints of a Service."""
     name = key.rpartition("/")[2]
     title = f"Why does Service {name} send traffic where it does?"
     slices = [
         each
-        for (plural, _), numbers in versions(ground)
+        for (plural, _), numbers in versions(context)
         if plural == "endpointslices"
         for each in numbers
         if service_of(each) == key
     ]
     telling = [each for each in slices if each.fact.what not in DULL]
     change = max(telling or slices, key=lambda each: each.number, default=None)
-    if ground.object("services", key) is None:
-        return gone(ground, "services", key)
-    return Answer(title, ground.change(change) or ground.change(significant_version(ground, "services", key)))
+    if context.object("services", key) is None:
+        return gone(context, "services", key)
+    return Answer(
+        title, context.change(change) or context.change(significant_version(context, "services", key))
+    )
 
 
-def versions(ground: Ground) -> list[tuple[tuple[str, str], list[Change]]]:
+def versions(context: Context) -> list[tuple[tuple[str, str], list[Change]]]:
     """Return every object with its revisions."""
-    ground.records.versions_of("", "")
-    assert ground.records.versions is not None, "they were just counted"
+    context.records.versions_of("", "")
+    assert context.records.versions is not None, "they were just counted"
     return [
-        (key, [ground.records.changes[number] for number in numbers])
-        for key, numbers in ground.records.versions.items()
+        (key, [context.records.changes[number] for number in numbers])
+        for key, numbers in context.records.versions.items()
     ]
 
 
@@ -289,38 +293,38 @@ def service_of(change: Change) -> str:
 # Changes, objects, fields
 
 
-def change_answer(ground: Ground, text: str) -> Answer:
+def change_answer(context: Context, text: str) -> Answer:
     """Explain one change."""
     if not (text.isascii() and text.isdigit() and len(text) < 16):
         return Answer("Why did this happen?", missing="That is not the number of a change.")
     number = int(text)
-    if ground.records.find(number) is None and not ground.records.is_forgotten(number):
+    if context.records.find(number) is None and not context.records.is_forgotten(number):
         return Answer("Why did this happen?", missing="There is no such change yet.")
     return Answer("Why did this happen?", number)
 
 
-def object_answer(ground: Ground, resource: str, key: str) -> Answer:
+def object_answer(context: Context, resource: str, key: str) -> Answer:
     """Explain the state of an object, or why it is gone."""
     special = {"pods": pod, "nodes": node, "services": service}.get(resource)
     if special is not None:
-        return special(ground, key)
-    document = ground.object(resource, key)
+        return special(context, key)
+    document = context.object(resource, key)
     if document is None:
-        return gone(ground, resource, key)
+        return gone(context, resource, key)
     return Answer(
         f"Why is {document['kind']} {key} in this state?",
-        ground.change(significant_version(ground, resource, key)),
+        context.change(significant_version(context, resource, key)),
     )
 
 
-def field_answer(ground: Ground, resource: str, key: str, path: str) -> Answer:
+def field_answer(context: Context, resource: str, key: str, path: str) -> Answer:
     """Explain the value of a field: which revision set it."""
     try:
         parts = parts_of(path)
     except ValueError as error:
         raise UnknownReference(str(error)) from error
     kind = BY_PLURAL[resource].kind
-    all_versions = ground.records.versions_of(resource, key)
+    all_versions = context.records.versions_of(resource, key)
     alive: list[Change] = []
     for version in all_versions:
         alive = [] if version.fact.verb == "created" else alive
@@ -379,7 +383,7 @@ def history(alive: list[Change], parts: list[str]) -> list[list[str]]:
 # Waiting
 
 
-def waiting_answer(ground: Ground, of: str) -> Answer:
+def waiting_answer(context: Context, of: str) -> Answer:
     """Explain why nothing has happened yet, to one thing or at all."""
     table_name, _, key = of.partition("/")
     about: tuple[str, ...] = (key,) if key else ()
@@ -387,7 +391,7 @@ def waiting_answer(ground: Ground, of: str) -> Answer:
     machines: tuple[str, ...] = ()
     match table_name:
         case "pods":
-            document = ground.object("pods", key)
+            document = context.object("pods", key)
             node_name = ((document or {}).get("spec") or {}).get("nodeName", "")
             uid = ((document or {}).get("metadata") or {}).get("uid", "")
             about = tuple(word for word in (key, uid) if word)
@@ -396,17 +400,17 @@ def waiting_answer(ground: Ground, of: str) -> Answer:
             machines = (key,)
         case "components":
             machines, programs = (key.partition("/")[0],), (key.partition("/")[2],)
-    found = waits(ground, about)
-    lost = absent(ground, programs, machines)
+    found = waits(context, about)
+    lost = absent(context, programs, machines)
     answer = Answer(
         f"Why has nothing happened yet to {key}?" if key else "Why has nothing happened yet?",
-        because_of_absence(ground, lost),
+        because_of_absence(context, lost),
     )
     answer.waits, answer.absent = found, lost
     if not answer.number:
         answer.number = next((each["number"] for each in found if each["yours"]), 0)
     if found:
-        answer.says = first_wait(found, ground.cluster.now)
+        answer.says = first_wait(found, context.cluster.now)
     elif lost:
         answer.says = (
             f"No timer runs for it. {capital(program(lost[0]['process']))} is missing: {lost[0]['so']}."

@@ -18,7 +18,7 @@ from k8sarch.cluster.cluster import Cluster
 
 from ..knowledge import UNTIL
 from . import questions
-from .ground import Answer, Ground, UnknownReference
+from .context import Answer, Context, UnknownReference
 from .missing import missing_endpoint, unschedulable
 from .requests import request_answer
 
@@ -42,38 +42,38 @@ TABLES = (
 STATES = ("components", "request", "leader", "missing", "waiting")  # questions about machines and processes
 
 
-def answer_question(ground: Ground, of: str) -> Answer:
+def answer_question(context: Context, of: str) -> Answer:
     """Answer the question about a reference. Raises UnknownReference."""
     table, _, rest = of.partition("/")
-    if ground.records.hides and table == "machines":
+    if context.records.hides and table == "machines":
         table = "nodes"  # what the cluster knows of a machine
-    elif ground.records.hides and table in STATES:
+    elif context.records.hides and table in STATES:
         return Answer(f"What about {rest or 'this'}?", missing=UNTIL)
     match table:
         case "pods" | "services" | "nodes":
-            return questions.object_answer(ground, table, rest)
+            return questions.object_answer(context, table, rest)
         case "workloads":
             kind, _, key = rest.rpartition("/")[0].partition("/")
             plural = "replicasets" if key else "deployments"
-            return questions.object_answer(ground, plural, rest.partition("/")[2] if key else rest)
+            return questions.object_answer(context, plural, rest.partition("/")[2] if key else rest)
         case "machines":
-            return questions.machine(ground, rest)
+            return questions.machine(context, rest)
         case "components":
-            return questions.component(ground, rest)
+            return questions.component(context, rest)
         case "change":
-            return questions.change_answer(ground, rest)
+            return questions.change_answer(context, rest)
         case "object":
-            return questions.object_answer(ground, *resource_and_key(rest)[:2])
+            return questions.object_answer(context, *resource_and_key(rest)[:2])
         case "field":
-            return questions.field_answer(ground, *resource_and_key(rest))
+            return questions.field_answer(context, *resource_and_key(rest))
         case "request" if rest.isascii() and rest.isdigit() and len(rest) < 16:
-            return request_answer(ground, int(rest))
+            return request_answer(context, int(rest))
         case "leader":
-            return questions.leader(ground, rest)
+            return questions.leader(context, rest)
         case "missing":
-            return missing(ground, rest)
+            return missing(context, rest)
         case "waiting":
-            return questions.waiting_answer(ground, rest)
+            return questions.waiting_answer(context, rest)
     raise UnknownReference(f"{of[:80]!r} names nothing that can be asked about.")
 
 
@@ -92,20 +92,20 @@ def resource_and_key(text: str) -> tuple[str, str, str]:
     return resource, "/".join(parts[:count]), parts[count] if len(parts) > count else ""
 
 
-def missing(ground: Ground, text: str) -> Answer:
+def missing(context: Context, text: str) -> Answer:
     """Answer a question about missing/… Raises UnknownReference."""
     what, _, rest = text.partition("/")
     parts = rest.split("/")
     if what == "schedule" and len(parts) == 2:
-        return unschedulable(ground, rest, ground.object("pods", rest))
+        return unschedulable(context, rest, context.object("pods", rest))
     if what == "endpoint" and len(parts) == 3:
-        return missing_endpoint(ground, f"{parts[0]}/{parts[1]}", f"{parts[0]}/{parts[2]}")
+        return missing_endpoint(context, f"{parts[0]}/{parts[1]}", f"{parts[0]}/{parts[2]}")
     if what == "object":
         resource, key, _ = resource_and_key(rest)
         return (
-            questions.gone(ground, resource, key)
-            if ground.object(resource, key) is None
-            else (questions.object_answer(ground, resource, key))
+            questions.gone(context, resource, key)
+            if context.object(resource, key) is None
+            else (questions.object_answer(context, resource, key))
         )
     raise UnknownReference(f"{text[:80]!r} names nothing that could be missing.")
 
@@ -125,10 +125,10 @@ def named_by(cluster: Cluster, word: str) -> str:
         raise UnknownReference(
             f"{word[:80]!r} names nothing that can be asked about; try pod/NAME or change/NUMBER."
         )
-    ground = Ground(cluster)
-    ground.records.versions_of(plural, "")
-    gone = [key for resource, key in ground.records.versions or () if resource == plural]
-    keys = [*ground.stored[plural], *sorted(gone)]
+    context = Context(cluster)
+    context.records.versions_of(plural, "")
+    gone = [key for resource, key in context.records.versions or () if resource == plural]
+    keys = [*context.stored[plural], *sorted(gone)]
     for fits in (str.__eq__, str.startswith):
         for key in keys:
             if fits(key, rest) or fits(key.rpartition("/")[2], rest):

@@ -9,27 +9,27 @@ from typing import Any
 
 from k8sarch.cluster.kernel.journal import Change
 
+from .context import Answer, Context
 from .evidence import table
-from .ground import Answer, Ground
 from .records import name_of
 from .sentences import pod_at
 from .words import counted, listed, seconds_of
 
 
-def request_answer(ground: Ground, number: int) -> Answer:
+def request_answer(context: Context, number: int) -> Answer:
     """Answer `request/N`."""
-    change = ground.records.last("RequestFailed", "RequestAnswered", request=number)
+    change = context.records.last("RequestFailed", "RequestAnswered", request=number)
     if change is None:
         return Answer(
             f"What became of request {number}?",
             missing=f"Nothing is recorded about request {number}, or it is too old.",
         )
     if name_of(change) == "RequestAnswered":
-        return answered(ground, change)
-    return failed(ground, change)
+        return answered(context, change)
+    return failed(context, change)
 
 
-def failed(ground: Ground, change: Change) -> Answer:
+def failed(context: Context, change: Change) -> Answer:
     """Explain a failed request."""
     fact: Any = change.fact
     source, _, target = fact.hop.partition(">")
@@ -38,7 +38,7 @@ def failed(ground: Ground, change: Change) -> Answer:
         answer.says = f"It failed on its way from {source} to {target}: {fact.why}."
         return answer
     service = f"shop/{target}"
-    rule = rules_of(ground, fact.by, service, change.number)
+    rule = rules_of(context, fact.by, service, change.number)
     rows = [
         ["leg", f"{source} to {target}"],
         ["by the rules of", fact.by],
@@ -51,13 +51,13 @@ def failed(ground: Ground, change: Change) -> Answer:
             ["rules written at", seconds_of(rule.at)],
             [
                 "they named",
-                listed([pod_at(ground.records, ip, rule.number + 1) for ip in endpoints], 12) or "nobody",
+                listed([pod_at(context.records, ip, rule.number + 1) for ip in endpoints], 12) or "nobody",
             ],
         ]
     if fact.at_pod:
         answer.says = (
             f"The rules of {fact.by} chose {fact.at_pod}: {fact.why}. "
-            f"{why_still_named(ground, fact, service, change, rule)}"
+            f"{why_still_named(context, fact, service, change, rule)}"
         )
     else:
         answer.says = f"The rules of {fact.by} named no endpoint for {service}: {fact.why}."
@@ -67,10 +67,10 @@ def failed(ground: Ground, change: Change) -> Answer:
     return answer
 
 
-def why_still_named(ground: Ground, fact: Any, service: str, change: Change, rule: Change | None) -> str:
+def why_still_named(context: Context, fact: Any, service: str, change: Change, rule: Change | None) -> str:
     """Explain why the rules still contained an endpoint that did not answer."""
-    ended = ground.records.find(change.because[0]) if change.because else None
-    dropped = dropped_at(ground, fact.by, service, fact.at_pod, change.number)
+    ended = context.records.find(change.because[0]) if change.because else None
+    dropped = dropped_at(context, fact.by, service, fact.at_pod, change.number)
     words = []
     if rule is not None:
         words.append(f"They were written at {seconds_of(rule.at)}")
@@ -86,27 +86,27 @@ def why_still_named(ground: Ground, fact: Any, service: str, change: Change, rul
     return f"{', '.join(words)}." if words else ""
 
 
-def dropped_at(ground: Ground, node: str, service: str, pod: str, number: int) -> Change | None:
+def dropped_at(context: Context, node: str, service: str, pod: str, number: int) -> Change | None:
     """Return the next rules of a node that do not contain the pod."""
-    for change in ground.records.of_fact("RulesSynced"):
+    for change in context.records.of_fact("RulesSynced"):
         fact: Any = change.fact
         if (
             change.number > number
             and fact.node == node
             and fact.service == service
-            and pod not in [pod_at(ground.records, ip, change.number) for ip in fact.endpoints]
+            and pod not in [pod_at(context.records, ip, change.number) for ip in fact.endpoints]
         ):
             return change
     return None
 
 
-def answered(ground: Ground, change: Change) -> Answer:
+def answered(context: Context, change: Change) -> Answer:
     """Explain a successful request: each hop with the rules that chose its endpoint."""
     fact: Any = change.fact
     rows, node, asker = [], fact.entry, "users"
     for pod in fact.path:
-        app = app_of(ground, pod)
-        rule = rules_of(ground, node, f"shop/{app}", change.number)
+        app = app_of(context, pod)
+        rule = rules_of(context, node, f"shop/{app}", change.number)
         named = len(rule.fact.endpoints) if rule is not None else 0
         rows.append(
             [
@@ -117,7 +117,7 @@ def answered(ground: Ground, change: Change) -> Answer:
                 seconds_of(rule.at) if rule is not None else "",
             ]
         )
-        node, asker = node_of(ground, pod), app
+        node, asker = node_of(context, pod), app
     answer = Answer(
         f"Why did request {fact.request} come through?",
         change.number,
@@ -130,31 +130,31 @@ def answered(ground: Ground, change: Change) -> Answer:
             "request", "Its way in", ["leg", "by the rules of", "chose", "endpoint", "rules written at"], rows
         )
     )
-    first = rules_of(ground, fact.entry, "shop/web", change.number)
+    first = rules_of(context, fact.entry, "shop/web", change.number)
     answer.number = first.number if first is not None else change.number
     return answer
 
 
-def rules_of(ground: Ground, node: str, service: str, number: int) -> Change | None:
+def rules_of(context: Context, node: str, service: str, number: int) -> Change | None:
     """Return the node's rules for a Service that applied at the change `number`."""
-    change = ground.records.last("RulesSynced", "RulesRemoved", before=number, node=node, service=service)
+    change = context.records.last("RulesSynced", "RulesRemoved", before=number, node=node, service=service)
     return change if change is not None and name_of(change) == "RulesSynced" else None
 
 
-def document_of(ground: Ground, pod: str) -> dict:
+def document_of(context: Context, pod: str) -> dict:
     """Return the current or last document of a pod."""
-    found = ground.object("pods", pod)
+    found = context.object("pods", pod)
     if found is None:
-        versions = ground.records.versions_of("pods", pod)
+        versions = context.records.versions_of("pods", pod)
         found = versions[-1].fact.document if versions else None
     return found or {"metadata": {}, "spec": {}}
 
 
-def app_of(ground: Ground, pod: str) -> str:
+def app_of(context: Context, pod: str) -> str:
     """Return the app that a pod belongs to."""
-    labels = document_of(ground, pod)["metadata"].get("labels") or {}
+    labels = document_of(context, pod)["metadata"].get("labels") or {}
     return labels.get("app", pod.rpartition("/")[2].rsplit("-", 2)[0])
 
 
-def node_of(ground: Ground, pod: str) -> str:
-    return document_of(ground, pod)["spec"].get("nodeName", "")
+def node_of(context: Context, pod: str) -> str:
+    return document_of(context, pod)["spec"].get("nodeName", "")

@@ -8,20 +8,20 @@ from k8sarch.cluster.api.resources.lease import holder_address
 from k8sarch.cluster.kernel.component import FROZEN
 
 from ..timers import ROUTINE, WAIT, Timer, timers_of
-from .ground import Ground
+from .context import Context
 from .words import capital, program, seconds_of, sentence_of
 
 WAITS_MAX = 40
 LEASES = {"scheduler": "kube-scheduler", "controller-manager": "kube-controller-manager"}
 
 
-def waits(ground: Ground, about: tuple[str, ...] = ()) -> list[dict[str, Any]]:
+def waits(context: Context, about: tuple[str, ...] = ()) -> list[dict[str, Any]]:
     """Return the running timers: {owner, timer, about, since, due, then, number, yours, routine}. Those
     caused by a command of the learner come first, then the soonest; routine ones are last. `about`: only
     timers that concern one of these things."""
-    if ground.records.hides:
+    if context.records.hides:
         return []
-    found = [wait(ground, timer) for timer in timers_of(ground.cluster) if timer.then and timer.owner]
+    found = [wait(context, timer) for timer in timers_of(context.cluster) if timer.then and timer.owner]
     if about:
         found = [each for each in found if any(names(each, word) for word in about)]
     found.sort(
@@ -30,10 +30,10 @@ def waits(ground: Ground, about: tuple[str, ...] = ()) -> list[dict[str, Any]]:
     return found[:WAITS_MAX]
 
 
-def wait(ground: Ground, timer: Timer) -> dict[str, Any]:
+def wait(context: Context, timer: Timer) -> dict[str, Any]:
     """Return one timer as plain data."""
-    change = next((found for found in map(ground.records.find, timer.because) if found is not None), None)
-    component = ground.world.process(timer.owner)
+    change = next((found for found in map(context.records.find, timer.because) if found is not None), None)
+    component = context.world.process(timer.owner)
     is_frozen = component is not None and component.alive == FROZEN
     then = sentence_of(timer.then)
     return {
@@ -45,7 +45,7 @@ def wait(ground: Ground, timer: Timer) -> dict[str, Any]:
         "then": f"{then} But {program(timer.owner)} is frozen." if is_frozen else then,
         "number": 0 if change is None else change.number,
         "yours": timer.is_touched
-        or (timer.kind == WAIT and change is not None and ground.records.leads_to_act(change)),
+        or (timer.kind == WAIT and change is not None and context.records.leads_to_act(change)),
         "routine": timer.kind == ROUTINE,
     }
 
@@ -69,29 +69,29 @@ def is_part(letter: str) -> bool:
 
 
 def absent(
-    ground: Ground, programs: tuple[str, ...] = (), machines: tuple[str, ...] = ()
+    context: Context, programs: tuple[str, ...] = (), machines: tuple[str, ...] = ()
 ) -> list[dict[str, Any]]:
     """Return the processes that are missing or unreachable: {process, so, believed, since, number}.
     `programs` and `machines` limit the search if they are not empty."""
     found: list[dict[str, Any]] = []
-    if ground.records.hides:
+    if context.records.hides:
         return found
-    for machine in ground.world.machines.values():
+    for machine in context.world.machines.values():
         if machines and machine.name not in machines:
             continue
         for name in machine.programs:
             if name in ("dataplane", "containers") or (programs and name not in programs):
                 continue
-            so = state_of(ground, machine.name, name)
+            so = state_of(context, machine.name, name)
             if so:
-                changes = ground.world.state_changes
+                changes = context.world.state_changes
                 number = max(changes.get(machine.name, 0), changes.get(f"{machine.name}/{name}", 0))
-                change = ground.records.find(number)
+                change = context.records.find(number)
                 found.append(
                     {
                         "process": f"{machine.name}/{name}",
                         "so": so,
-                        "believed": believed(ground, machine.name, name),
+                        "believed": believed(context, machine.name, name),
                         "since": None if change is None else change.at,
                         "number": number,
                     }
@@ -99,9 +99,9 @@ def absent(
     return found
 
 
-def state_of(ground: Ground, machine: str, name: str) -> str:
+def state_of(context: Context, machine: str, name: str) -> str:
     """Return what is wrong with a process; "" if it works."""
-    host = ground.world.machines[machine]
+    host = context.world.machines[machine]
     if not host.power:
         return "its machine has no power"
     component = host.components.get(name)
@@ -109,13 +109,13 @@ def state_of(ground: Ground, machine: str, name: str) -> str:
         return "it does not run"
     if component.alive == FROZEN:
         return "it is frozen"
-    return "its machine is cut off from the network" if machine in ground.world.links.cuts else ""
+    return "its machine is cut off from the network" if machine in context.world.links.cuts else ""
 
 
-def believed(ground: Ground, machine: str, name: str) -> str:
+def believed(context: Context, machine: str, name: str) -> str:
     """Return what the cluster believes about a process, from the stored objects."""
     if name in LEASES:
-        held = ground.object("leases", f"kube-system/{LEASES[name]}")
+        held = context.object("leases", f"kube-system/{LEASES[name]}")
         holder = "" if held is None else holder_address(held)
         if holder == f"{machine}/{name}":
             renewed = held["spec"].get("renewTime", "") if held else ""
@@ -125,14 +125,14 @@ def believed(ground: Ground, machine: str, name: str) -> str:
             if holder
             else f"nobody holds the lease {LEASES[name]}"
         )
-    node = ground.object("nodes", machine)
+    node = context.object("nodes", machine)
     if node is not None:
         ready = condition_status(node, "Ready") or "not said"
         return f"node {machine} is Ready={ready}"
     return "nothing is stored about it"
 
 
-def because_of_absence(ground: Ground, missing: list[dict[str, Any]]) -> int:
+def because_of_absence(context: Context, missing: list[dict[str, Any]]) -> int:
     """Return the newest change that stopped one of these processes."""
     return max((each["number"] for each in missing), default=0)
 

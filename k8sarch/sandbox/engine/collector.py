@@ -11,7 +11,7 @@ import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from k8sarch.sandbox.limits import CLOSED_MAX, LOOKS_CALM, LOOKS_MAX
+from k8sarch.sandbox.limits import CLOSED_MAX, COLLECTIONS_MAX, COLLECTIONS_WHEN_IDLE
 
 # One entry for each open `disabled` block of any thread. The first says whether the collector was enabled.
 BLOCKS: list[bool] = []
@@ -46,18 +46,20 @@ class Collector:
     """Decides when to run a full collection."""
 
     def __init__(self) -> None:
-        self.looks = 0  # value of collections_so_far() at the last full collection
+        self.collections = 0  # value of collections_so_far() at the last full collection
         self.closed = 0  # sandboxes that had been closed by then
 
-    def collect(self, closed: int, is_calm: bool) -> None:
-        """Run a full collection if it is worth the time, else freeze the present objects. When `is_calm`,
+    def collect(self, closed: int, is_idle: bool) -> None:
+        """Run a full collection if it is worth the time, else freeze the present objects. When `is_idle`,
         nobody waits, so it runs sooner. `closed`: how many sandboxes were closed so far."""
-        looks = collections_so_far()
-        is_long_ago = looks - self.looks >= (LOOKS_CALM if is_calm else LOOKS_MAX)
+        collections = collections_so_far()
+        is_long_ago = collections - self.collections >= (
+            COLLECTIONS_WHEN_IDLE if is_idle else COLLECTIONS_MAX
+        )
         if closed - self.closed < CLOSED_MAX and not is_long_ago:
             freeze()
             return
         gc.unfreeze()
         gc.collect()
         gc.freeze()
-        self.looks, self.closed = looks, closed
+        self.collections, self.closed = collections, closed

@@ -14,8 +14,8 @@ from k8sarch.explain import UNTIL, components
 from k8sarch.sandbox.engine.connection import Connection
 from k8sarch.sandbox.engine.guard import Broken, guarded
 from k8sarch.sandbox.engine.sandbox import Sandbox
-from k8sarch.sandbox.limits import LOOK_PERIOD, LOOKS_BUDGET, RING_SPEED_MAX
-from k8sarch.sandbox.requests import Look, RequestError, encoded
+from k8sarch.sandbox.limits import RING_SPEED_MAX, VIEW_PERIOD, VIEWS_BUDGET
+from k8sarch.sandbox.requests import ComponentView, RequestError, encoded
 from k8sarch.sandbox.timeline.messages import Ring
 
 View = dict[str, Any]
@@ -38,25 +38,25 @@ class Shown:
 
 
 class ComponentViews:
-    """The open views of all sandboxes. `looks` maps sandbox -> connection -> its view."""
+    """The open views of all sandboxes. `requests` maps sandbox -> connection -> its view."""
 
     def __init__(self) -> None:
-        self.looks: dict[UUID, dict[Connection, Look]] = {}
-        self.shown: dict[tuple[UUID, Look], Shown] = {}
+        self.requests: dict[UUID, dict[Connection, ComponentView]] = {}
+        self.shown: dict[tuple[UUID, ComponentView], Shown] = {}
         self.spent = 0.0  # real seconds that the last round took; the next tick has that much less
 
-    def open(self, sandbox: Sandbox, connection: Connection, look: Look) -> str:
-        """Open `look` for a connection, in place of its earlier view, and return the first text. Raises
+    def open(self, sandbox: Sandbox, connection: Connection, request: ComponentView) -> str:
+        """Open `request` for a connection, in place of its earlier view, and return the first text. Raises
         RequestError."""
         try:
-            components.check(sandbox.cluster, look.level, look.of, look.between)
+            components.check(sandbox.cluster, request.level, request.of, request.between)
         except components.UnknownPlace as error:
             raise RequestError(str(error)) from error
         self.forget(sandbox.id, connection)
-        self.looks.setdefault(sandbox.id, {})[connection] = look
+        self.requests.setdefault(sandbox.id, {})[connection] = request
         self.drop_messages(sandbox)
-        shown = self.shown.setdefault((sandbox.id, look), Shown())
-        self.renew(sandbox, look, shown)
+        shown = self.shown.setdefault((sandbox.id, request), Shown())
+        self.renew(sandbox, request, shown)
         return shown.text
 
     def close(self, sandbox: Sandbox, connection: Connection) -> None:
@@ -66,35 +66,35 @@ class ComponentViews:
 
     def drop_messages(self, sandbox: Sandbox) -> None:
         """Stop recording messages if no view shows them."""
-        if not any(map(needs_messages, self.looks.get(sandbox.id, {}).values())):
+        if not any(map(needs_messages, self.requests.get(sandbox.id, {}).values())):
             sandbox.output.messages = None
 
     def forget(self, sandbox_id: UUID, connection: Connection) -> None:
-        looks = self.looks.get(sandbox_id, {})
-        look = looks.pop(connection, None)
-        if look is not None and look not in looks.values():
-            self.shown.pop((sandbox_id, look), None)
-        if not looks:
-            self.looks.pop(sandbox_id, None)
+        requests = self.requests.get(sandbox_id, {})
+        request = requests.pop(connection, None)
+        if request is not None and request not in requests.values():
+            self.shown.pop((sandbox_id, request), None)
+        if not requests:
+            self.requests.pop(sandbox_id, None)
 
     def due(self, sandboxes: dict[UUID, Sandbox]) -> list[tuple[UUID, str, list[Connection]]]:
         """Return the new texts, each with its sandbox and connections. A round has a time budget; the next
         one starts with the views that did not fit."""
         began = time.perf_counter()
-        for sandbox_id in self.looks:
+        for sandbox_id in self.requests:
             sandbox = sandboxes.get(sandbox_id)
             messages = sandbox.output.messages if sandbox is not None else None
             if messages is not None and messages.is_filling:
-                self.fill(messages, began + LOOKS_BUDGET / 2)
-        waiting = [each for each in self.shown.items() if began - each[1].looked >= LOOK_PERIOD]
+                self.fill(messages, began + VIEWS_BUDGET / 2)
+        waiting = [each for each in self.shown.items() if began - each[1].looked >= VIEW_PERIOD]
         waiting.sort(key=lambda each: each[1].looked)
         news = []
-        for (sandbox_id, look), shown in waiting:
+        for (sandbox_id, request), shown in waiting:
             sandbox = sandboxes.get(sandbox_id)
-            if sandbox is not None and self.renew(sandbox, look, shown):
-                connections = [each for each, open_ in self.looks[sandbox_id].items() if open_ == look]
+            if sandbox is not None and self.renew(sandbox, request, shown):
+                connections = [each for each, open_ in self.requests[sandbox_id].items() if open_ == request]
                 news.append((sandbox_id, shown.text, connections))
-            if time.perf_counter() - began >= LOOKS_BUDGET:
+            if time.perf_counter() - began >= VIEWS_BUDGET:
                 break
         self.spent = time.perf_counter() - began
         return news
@@ -108,9 +108,9 @@ class ComponentViews:
         except Broken:
             messages.past = None
 
-    def renew(self, sandbox: Sandbox, look: Look, shown: Shown) -> bool:
+    def renew(self, sandbox: Sandbox, request: ComponentView, shown: Shown) -> bool:
         """Compute the view again unless nothing can have changed. Returns whether it is different."""
-        self.keep_messages(sandbox, look)
+        self.keep_messages(sandbox, request)
         cluster, messages = sandbox.cluster, sandbox.output.messages
         stamp = (id(cluster), cluster.now, cluster.given, messages and messages.since, sandbox.hides)
         shown.looked = time.perf_counter()
@@ -118,52 +118,58 @@ class ComponentViews:
             return False
         shown.stamp = stamp
         try:
-            view = guarded(view_of, sandbox, look)
+            view = guarded(view_of, sandbox, request)
         except Broken:
-            view = absent(look.of, BROKE)
+            view = absent(request.of, BROKE)
         if view == shown.view:
             return False
         shown.view = view
-        message = {"kind": "look", "level": look.level, "of": look.of, "at": cluster.now, "view": view}
+        message = {
+            "kind": "component_view",
+            "level": request.level,
+            "of": request.of,
+            "at": cluster.now,
+            "view": view,
+        }
         shown.text = encoded(message)
         return True
 
     @staticmethod
-    def keep_messages(sandbox: Sandbox, look: Look) -> None:
+    def keep_messages(sandbox: Sandbox, request: ComponentView) -> None:
         """Record the cluster's messages if the view shows some and the clock is slow enough."""
-        if not needs_messages(look):
+        if not needs_messages(request):
             return
         playback, output = sandbox.playback, sandbox.output
         if playback.speed > RING_SPEED_MAX and not (playback.stands and playback.search is None):
             output.messages = None
         elif output.messages is None or output.messages.cluster is not sandbox.cluster:
             output.messages = Ring(sandbox.cluster, sandbox.branch)
-            sandbox.cluster.world.wire, sandbox.cluster.world.records_calm = [], True
+            sandbox.cluster.world.wire, sandbox.cluster.world.records_heartbeats = [], True
 
 
-def needs_messages(look: Look) -> bool:
+def needs_messages(request: ComponentView) -> bool:
     """Whether the view shows messages."""
-    return look.level != "inside" or components.has_sequence(look.of)
+    return request.level != "inside" or components.has_sequence(request.of)
 
 
-def view_of(sandbox: Sandbox, look: Look) -> View:
+def view_of(sandbox: Sandbox, request: ComponentView) -> View:
     if sandbox.hides:
-        return absent(look.of, UNTIL)
+        return absent(request.of, UNTIL)
     cluster, ring = sandbox.cluster, sandbox.output.messages
     messages = [] if ring is None else ring.messages()
     try:
-        if look.level == "inside":
-            view = components.view(cluster, look.of, look.last)
+        if request.level == "inside":
+            view = components.view(cluster, request.of, request.last)
             if ring is not None:
-                view["sequence"] = components.messages_around(cluster, look.of, messages)
+                view["sequence"] = components.messages_around(cluster, request.of, messages)
         elif ring is None:
-            view = absent(look.of, TOO_FAST)
-        elif look.level == "messages":
-            view = components.between(cluster, look.of, look.between, look.kinds, messages)
+            view = absent(request.of, TOO_FAST)
+        elif request.level == "messages":
+            view = components.between(cluster, request.of, request.between, request.kinds, messages)
         else:
-            view = components.bytes_of(cluster, look.of, messages)
+            view = components.bytes_of(cluster, request.of, messages)
     except components.UnknownPlace as error:  # the machine does not exist in this branch, or not yet
-        view = absent(look.of, str(error))
+        view = absent(request.of, str(error))
     return with_nicknames(view, sandbox.projection.called)
 
 

@@ -143,7 +143,7 @@ def state_of(sandbox: Sandbox) -> Message:
     state = {
         "speed": playback.shown_speed(sandbox.cluster.now),
         "paused": playback.stands,
-        "seeking": playback.search is not None,
+        "searching": playback.search is not None,
         "approaching": playback.approach is not None and not playback.stands,
         "over": playback.is_over,
         "past": sandbox.is_past,
@@ -231,7 +231,7 @@ def summary_of(sandbox: Sandbox) -> Message:
     """Summarize a sandbox for the console of a class."""
     tables = sandbox.projection.tables
     machines = dict(tables["machines"])  # the console reads it in another thread
-    price = tables["price"].get("shop", {})
+    metrics = tables["metrics"].get("shop", {})
 
     def are_up(role: str) -> list[bool]:
         return [row["power"] and row["cable"] for row in machines.values() if row["role"] == role]
@@ -242,9 +242,9 @@ def summary_of(sandbox: Sandbox) -> Message:
         "branch": sandbox.branch.letter,
         "control_planes": are_up("control-plane"),
         "workers": are_up("worker"),
-        "success": price.get("success"),
-        "ready": price.get("ready", 0),
-        "desired": price.get("desired", 0),
+        "success": metrics.get("success"),
+        "ready": metrics.get("ready", 0),
+        "desired": metrics.get("desired", 0),
         "at": sandbox.cluster.now,
     }
 

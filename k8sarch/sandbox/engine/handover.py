@@ -32,7 +32,7 @@ def on_leave(host: Host, sandbox_id: UUID, shard: str) -> None:
 def begin(host: Host, sandbox_id: UUID, is_wanted: bool) -> None:
     if sandbox_id not in under_way:
         under_way.add(sandbox_id)
-        host.run_aside(hand_over(host, sandbox_id, is_wanted))
+        host.run_in_background(hand_over(host, sandbox_id, is_wanted))
 
 
 async def hand_over(host: Host, sandbox_id: UUID, is_wanted: bool) -> None:

@@ -106,7 +106,7 @@ class Host:
         self.left: dict[UUID, float] = {}  # sandbox -> when its last connection closed (real clock)
         self.opening: set[UUID] = set()  # sandboxes that are being opened, which takes a while
         self.unloading: set[UUID] = set()  # sandboxes that are closed, but not saved yet
-        self.aside: set[asyncio.Task] = set()  # see run_aside()
+        self.background_tasks: set[asyncio.Task] = set()  # see run_in_background()
         self.on_tick: list[Callable[[], None]] = []  # called after each tick of the clock
         self.is_watched = False  # the watchdog runs
         self.loop: asyncio.AbstractEventLoop | None = None
@@ -129,7 +129,7 @@ class Host:
         self.urgent_slices = asyncio.Semaphore(URGENT_OPENINGS)
         self.preloading_turns = asyncio.Semaphore(URGENT_OPENINGS)
         self.preloaded: dict[UUID, Preloaded] = {}
-        self.opening, self.queue, self.aside = set(), Queue(), set()
+        self.opening, self.queue, self.background_tasks = set(), Queue(), set()
         self.visitors: dict[Connection, tuple[UUID, str]] = {}  # those in no class -> sandbox, network
         self.verdicts.forget_loop()
         self.saver.forget_loop()
@@ -188,7 +188,7 @@ class Host:
             try:
                 yield
             except TAPE_MAY_DIFFER:
-                self.dismantle_later(self.worker.close(sandbox_id))
+                self.dispose_later(self.worker.close(sandbox_id))
                 await self.disconnect_all(sandbox_id)
                 self.forget_parts(sandbox_id)
                 raise
@@ -285,7 +285,7 @@ class Host:
     def drop_preloaded(self, sandbox_id: UUID) -> None:
         if preloaded := self.preloaded.pop(sandbox_id, None):
             preloaded.expiry.cancel()
-            preloaded.sandbox.timeline.dismantle()
+            preloaded.sandbox.timeline.dispose()
 
     def is_awaited(self, sandbox_id: UUID, since: int | None) -> bool:
         """Whether a member's page returns to this sandbox while a takeover is expected."""
@@ -332,7 +332,7 @@ class Host:
             place, sandbox.overworked = sandbox.overworked, None
             if not await sync_to_async(store.undo_command)(place):
                 return
-            self.dismantle_later(self.worker.close(sandbox_id))
+            self.dispose_later(self.worker.close(sandbox_id))
             fresh = await self.open_locked(sandbox_id)
             fresh.rests_until = sandbox.rests_until
             fresh.viewers = len(self.connections.of(sandbox_id))
@@ -383,23 +383,23 @@ class Host:
             finally:
                 self.unloading.discard(sandbox_id)
             if not sandbox.is_moving and not process.is_handing_over:
-                self.dismantle(sandbox)
+                self.dispose(sandbox)
 
     async def forget(self, sandbox_id: UUID) -> None:
         """Close a deleted sandbox, and tell its connections."""
-        self.dismantle_later(self.worker.close(sandbox_id))
+        self.dispose_later(self.worker.close(sandbox_id))
         await self.connections.send_all(sandbox_id, encoded({"kind": "stopped", "says": GONE_SAYS}))
         self.connections.by_sandbox.pop(sandbox_id, None)
         self.forget_parts(sandbox_id)
 
-    def dismantle_later(self, sandbox: Sandbox | None) -> None:
+    def dispose_later(self, sandbox: Sandbox | None) -> None:
         """Free the memory of a closed sandbox that requests may still use."""
         if sandbox is not None:
-            asyncio.get_running_loop().call_later(DISMANTLED_AFTER, self.dismantle, sandbox)
+            asyncio.get_running_loop().call_later(DISMANTLED_AFTER, self.dispose, sandbox)
 
-    def dismantle(self, sandbox: Sandbox) -> None:
+    def dispose(self, sandbox: Sandbox) -> None:
         """Free the memory of a closed sandbox now, so that no full collection has to."""
-        sandbox.timeline.dismantle()
+        sandbox.timeline.dispose()
         self.worker.closed -= 1
 
     def forget_parts(self, sandbox_id: UUID) -> None:
@@ -556,7 +556,7 @@ class Host:
         """Move in time or between branches. Raises RequestError."""
         sandbox = await self.open(sandbox_id)
         if not isinstance(request, Go | Live):
-            await self.wait_for_arrival(sandbox)  # a step starts where the last journey ends
+            await self.wait_for_arrival(sandbox)  # a step starts where the last seek ends
         async with self.lock_of(sandbox_id):
             sandbox = await self.open_locked(sandbox_id)
             if not isinstance(request, Go | Live):
@@ -572,15 +572,15 @@ class Host:
                 await self.saver.save_places([sandbox])
             if sandbox.playback.is_paused != was_paused:
                 await self.saver.save_pace(sandbox)
-        journey = sandbox.timeline.journey
-        if journey is not None:
-            await self.connections.send_all(sandbox_id, encoded({"kind": "journey", "at": journey.at}))
+        seek = sandbox.timeline.seek
+        if seek is not None:
+            await self.connections.send_all(sandbox_id, encoded({"kind": "seek", "at": seek.at}))
 
     async def wait_for_arrival(self, sandbox: Sandbox, seconds_max: float = ARRIVAL_MAX) -> None:
         """Wait until the sandbox shows the instant that it is on its way to. Raises RequestError if that
         takes too long."""
         ends = time.monotonic() + seconds_max
-        while sandbox.timeline.journey is not None:
+        while sandbox.timeline.seek is not None:
             if time.monotonic() > ends:
                 raise RequestError(
                     _("The cluster is still moving to another moment. Try again when it has arrived.")
@@ -607,7 +607,7 @@ class Host:
             await asyncio.sleep(max(0.0, sandbox.opened_at + START_OVER_PERIOD - time.monotonic()))
             attempt = await sync_to_async(store.start_over)(sandbox_id)
             await self.in_slices(self.worker.warming_up(sandbox_id, sandbox.tape.spec))
-            self.dismantle_later(self.worker.close(sandbox_id))
+            self.dispose_later(self.worker.close(sandbox_id))
             playback, tape = sandbox.playback, Tape(sandbox.tape.spec, (), release())
             fresh = self.worker.open(sandbox_id, tape, 0, is_held=playback.is_held)
             fresh.attempt, fresh.viewers = attempt, len(self.connections.of(sandbox_id))
@@ -653,7 +653,7 @@ class Host:
 
     async def show_now(self, sandbox: Sandbox) -> None:
         """Show the result of a command at once."""
-        if sandbox.viewers and not sandbox.timeline.has_jumped and sandbox.timeline.journey is None:
+        if sandbox.viewers and not sandbox.timeline.has_jumped and sandbox.timeline.seek is None:
             frame = self.worker.framed(sandbox, time.perf_counter())
             if frame is not None:
                 now = time.monotonic()
@@ -688,15 +688,15 @@ class Host:
     def is_needed(self) -> bool:
         """Whether the clocks have to run: somebody watches or waits, or a fault is scheduled."""
         is_moving = any(sandbox.is_moving for sandbox in self.worker.sandboxes.values())
-        return is_moving or bool(self.connections) or bool(self.queue) or bool(self.aside)
+        return is_moving or bool(self.connections) or bool(self.queue) or bool(self.background_tasks)
 
-    def run_aside(self, work: Coroutine[Any, Any, None]) -> None:
+    def run_in_background(self, work: Coroutine[Any, Any, None]) -> None:
         """Run `work` in a separate task, so that the clocks continue. It may outlive the request that started
         it."""
         self.know_loop()
         task = asyncio.get_running_loop().create_task(work, context=contextvars.Context())
-        self.aside.add(task)
-        task.add_done_callback(self.aside.discard)
+        self.background_tasks.add(task)
+        task.add_done_callback(self.background_tasks.discard)
         task.add_done_callback(log_failure)
         self.begin()
 
@@ -717,7 +717,7 @@ class Host:
                 else:
                     await asyncio.sleep(0)
             for sandbox_id in [each.id for each in self.worker.sandboxes.values() if each.overworked]:
-                self.run_aside(self.undo_command(sandbox_id))
+                self.run_in_background(self.undo_command(sandbox_id))
             for listener in self.on_tick:
                 listener()
             last = now
@@ -733,14 +733,14 @@ class Host:
         await self.saver.save_clocks()
         await self.unload_idle()
         if not process.is_handing_over:
-            self.collector.collect(self.worker.closed, is_calm=True)
+            self.collector.collect(self.worker.closed, is_idle=True)
 
     async def each_second(self, now: float) -> None:
         meter.say()
         if self.takeover.is_under_way or process.is_handing_over:  # a full collection would take seconds
             collector.freeze()
         else:
-            self.collector.collect(self.worker.closed, is_calm=False)
+            self.collector.collect(self.worker.closed, is_idle=False)
         await self.connections.close_silent(now)
         await self.call_waiting()
         await self.saver.begin(self.unload_idle)

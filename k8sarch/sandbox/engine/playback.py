@@ -115,7 +115,7 @@ class Playback:
         return self.is_paused or self.is_halted
 
     @property
-    def is_calm(self) -> bool:
+    def is_steady(self) -> bool:
         """Whether the clock runs at most in real time, without a search or a limit."""
         return self.speed <= 1 and self.search is None and self.approach is None and self.limit is None
 

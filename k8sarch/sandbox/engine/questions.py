@@ -15,20 +15,22 @@ from k8sarch.sandbox.engine.connection import Connection
 from k8sarch.sandbox.engine.host import Host
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.limits import SLICE
-from k8sarch.sandbox.requests import Look, RequestError
+from k8sarch.sandbox.requests import ComponentView, RequestError
 
 
-async def look(host: Host, sandbox_id: UUID, connection: Connection, look: Look) -> None:
+async def open_component_view(
+    host: Host, sandbox_id: UUID, connection: Connection, request: ComponentView
+) -> None:
     """Open the inside of a component for a connection that has joined, or return it to the map. Raises
     RequestError."""
     if connection not in host.connections.of(sandbox_id):
         raise RequestError(_("Send hello first: it asks for the projection of the cluster."))
     sandbox = await host.open(sandbox_id)
-    if look.level == "map":
+    if request.level == "map":
         host.views.close(sandbox, connection)
         return
     with reasoning(sandbox):
-        text = host.views.open(sandbox, connection, look)
+        text = host.views.open(sandbox, connection, request)
     await connection.send(text)
 
 

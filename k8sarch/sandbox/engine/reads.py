@@ -60,7 +60,7 @@ def reading(host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget) -> Gene
         answer = next((fact for fact in facts if getattr(fact, "call", 0) == call.call), None)
         if answer is not None or not has_time:
             show(sandbox, cluster)
-            cluster.dismantle()
+            cluster.dispose()
             return answer
         yield
         with step():

@@ -109,11 +109,11 @@ class Sandbox:
         return self.viewers > 0 or self.fault is not None or self.playback.runs_unwatched
 
     @property
-    def is_calm(self) -> bool:
-        """Whether it runs at most in real time, and nobody waits for a journey or for output."""
-        is_changing = self.timeline.journey or self.timeline.comparison or self.timeline.has_jumped
+    def is_steady(self) -> bool:
+        """Whether it runs at most in real time, and nobody waits for a seek or for output."""
+        is_changing = self.timeline.seek or self.timeline.comparison or self.timeline.has_jumped
         has_output = self.output.messages or self.output.notices
-        return self.playback.is_calm and not is_changing and not has_output
+        return self.playback.is_steady and not is_changing and not has_output
 
     @property
     def is_behind(self) -> bool:
@@ -121,8 +121,8 @@ class Sandbox:
         return self.timeline.cluster.now < self.playback.target
 
     def is_quiet(self, now: float) -> bool:
-        """Whether it is calm and has had no command shortly before the real instant `now`."""
-        return now - self.acted_at > QUIET_AFTER and self.is_calm
+        """Whether it is steady and has had no command shortly before the real instant `now`."""
+        return now - self.acted_at > QUIET_AFTER and self.is_steady
 
     def schedule(self, fault: ScheduledFault | None) -> None:
         """Carry out `fault` at its instant; see scheduled_faults.py. None changes nothing."""

@@ -72,7 +72,7 @@ class Saver:
         self.worker, self.is_needed_elsewhere = worker, is_needed_elsewhere
         self.saves = 0  # since all positions were last saved
         self.looked = 0.0  # real clock of the last save
-        self.were_calm: dict[UUID, bool] = {}  # for each sandbox that was moving then
+        self.were_steady: dict[UUID, bool] = {}  # for each sandbox that was moving then
         self.snapshot_file = SnapshotFile(settings.DATA_DIR)
         self.checkpoints: dict[UUID, Checkpointed] = {}  # the last one of each sandbox
         self.task: asyncio.Task | None = None
@@ -134,11 +134,11 @@ class Saver:
     async def save_due_places(self) -> None:
         """Save the positions. In a crowd, those of quiet sandboxes wait for some seconds: after a crash they
         are soon computed again, up to what their pages have shown."""
-        moving, earlier = self.moving(), self.were_calm
-        self.were_calm = {each.id: each.is_calm for each in moving}
+        moving, earlier = self.moving(), self.were_steady
+        self.were_steady = {each.id: each.is_steady for each in moving}
         since, self.looked = self.looked, time.perf_counter()
         self.saves += 1
-        left = [self.worker.sandboxes.get(name) for name in earlier.keys() - self.were_calm.keys()]
+        left = [self.worker.sandboxes.get(name) for name in earlier.keys() - self.were_steady.keys()]
         urgent = [each for each in left if each is not None and not each.stopped]
         if self.saves * CLOCKS_SAVED >= len(moving) or self.saves >= CLOCKS_WAIT_MAX or self.is_disk_refusing:
             await self.save_places(moving)
@@ -147,7 +147,7 @@ class Saver:
             urgent += [
                 each
                 for each in moving
-                if each.acted_at > since or not (each.is_calm and earlier.get(each.id))
+                if each.acted_at > since or not (each.is_steady and earlier.get(each.id))
             ]
         await self.save_places([each for each in urgent if self.worker.has(each)], are_used=False)
 

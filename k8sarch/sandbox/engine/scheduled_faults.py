@@ -89,9 +89,9 @@ def ends_now(host: Host, ends: dict[UUID, int]) -> list[int]:
 
 
 def end_of(sandbox: Sandbox) -> int:
-    """Return the end of the shown branch. During a journey, return the end of its destination."""
+    """Return the end of the shown branch. During a seek, return the end of its destination."""
     timeline = sandbox.timeline
-    return timeline.end if timeline.journey is None else timeline.destination.end
+    return timeline.end if timeline.seek is None else timeline.destination.end
 
 
 def reserve(host: Host, ends: dict[UUID, int], at: int | None, leaves_out: bool = False) -> int:
@@ -125,7 +125,7 @@ async def schedule(host: Host, sandbox_ids: list[UUID], fault: ScheduledFault) -
     for sandbox_id in sandbox_ids:
         if sandbox_id in host.worker.sandboxes:
             host.worker.sandboxes[sandbox_id].schedule(fault)
-    host.run_aside(open_all(host, sandbox_ids, fault.name))
+    host.run_in_background(open_all(host, sandbox_ids, fault.name))
 
 
 async def resume(host: Host, sandbox_ids: list[UUID]) -> None:
@@ -133,7 +133,7 @@ async def resume(host: Host, sandbox_ids: list[UUID]) -> None:
     unaware = [sandbox_id for sandbox_id in sandbox_ids if not knows(host, sandbox_id)]
     waiting = await sync_to_async(fault_rows.pending)(unaware) if unaware else {}
     for name in set(waiting.values()):
-        host.run_aside(open_all(host, [each for each in waiting if waiting[each] == name], name))
+        host.run_in_background(open_all(host, [each for each in waiting if waiting[each] == name], name))
 
 
 def knows(host: Host, sandbox_id: UUID) -> bool:
@@ -181,7 +181,7 @@ def on_tick(host: Host) -> None:
         else:
             move_on(host, sandbox, sandbox.fault)
     if due:
-        host.run_aside(carry_out_all(host, due))
+        host.run_in_background(carry_out_all(host, due))
 
 
 def is_due(sandbox: Sandbox, fault: ScheduledFault) -> bool:
@@ -197,7 +197,7 @@ def move_on(host: Host, sandbox: Sandbox, fault: ScheduledFault) -> None:
     if timeline.is_live:
         if sandbox.playback.search != Search(fault.at):
             sandbox.playback.run_until(fault.at)
-    elif timeline.journey is None or timeline.journey.at < timeline.destination.end:
+    elif timeline.seek is None or timeline.seek.at < timeline.destination.end:
         go_live(host.worker, sandbox)
 
 

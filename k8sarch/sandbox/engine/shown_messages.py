@@ -36,7 +36,7 @@ def messages_shown(sandbox) -> tuple[list[list], list[list]]:
         world.wire = None
         return [], []
     wire, world.wire = world.wire or [], []
-    world.records_calm = sandbox.output.has_chatter or sandbox.output.messages is not None
+    world.records_heartbeats = sandbox.output.has_chatter or sandbox.output.messages is not None
     if sandbox.output.messages is not None:
         sandbox.output.messages.take(wire)
     if is_fast:

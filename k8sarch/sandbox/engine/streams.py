@@ -32,8 +32,8 @@ from k8sarch.sandbox.requests import encoded
 
 Frame = dict[str, Any]
 # Fields of a frame that are sent only after they have changed
-STATE = ("speed", "paused", "seeking", "approaching", "over", "past", "held", "stopped", "undone")
-# Columns of the price strip whose changes are news
+STATE = ("speed", "paused", "searching", "approaching", "over", "past", "held", "stopped", "undone")
+# Columns of the metrics strip whose changes are news
 MISFORTUNE = frozenset({"failed", "success", "low", "last_failure", "writable", "servers", "voters"})
 RENEWAL = frozenset({"renewed", "lease_change"})  # columns of a node that change when its lease is renewed
 SERVED = frozenset({"end", "served"})  # columns of a run of visitors that change when one more is served
@@ -242,7 +242,7 @@ def row_waits(table: str, key: str, fields: dict | None) -> float:
         return SOON_PERIOD if fields is None or "count" not in fields else ROUTINE_PERIOD
     if fields is None:
         return 0.0
-    if table == "price":
+    if table == "metrics":
         return SOON_PERIOD if MISFORTUNE & fields.keys() else ROUTINE_PERIOD
     if table == "traffic" or (table == "nodes" and fields.keys() <= RENEWAL):
         return ROUTINE_PERIOD

@@ -312,7 +312,7 @@ class Worker:
     # Timeline
 
     def go(self, sandbox: Sandbox, at: int, letter: str | None = None) -> None:
-        """Start a journey to the instant `at` of a branch, at most to its end. It takes one or more ticks."""
+        """Start a seek to the instant `at` of a branch, at most to its end. It takes one or more ticks."""
         timeline = sandbox.timeline
         self.run_guarded(
             sandbox, self.depart, sandbox, timeline.branches[letter] if letter else timeline.destination, at
@@ -369,7 +369,7 @@ class Worker:
             begun, frame = time.perf_counter(), None
             if sandbox.timeline.has_jumped:
                 frame = frames.projection_after_jump(sandbox)
-            elif sandbox.viewers and sandbox.timeline.journey is None:
+            elif sandbox.viewers and sandbox.timeline.seek is None:
                 frame = self.framed(sandbox, now)
                 meter.note("frame", time.perf_counter() - begun)
             piece += time.perf_counter() - begun
@@ -393,7 +393,12 @@ class Worker:
             age = now - sandbox.acted_at
             is_in_use = age <= QUIET_AFTER and sandbox.waited >= WAITS_AFTER_COMMAND * age
             is_due = (place + self.ticks) % self.shares == 0
-            if is_due or is_in_use or not sandbox.is_calm or (sandbox.is_behind and not self.is_taking_over):
+            if (
+                is_due
+                or is_in_use
+                or not sandbox.is_steady
+                or (sandbox.is_behind and not self.is_taking_over)
+            ):
                 turns.append(sandbox)
         return turns
 
@@ -403,7 +408,7 @@ class Worker:
         is_changing = bool(sandbox.output.notices) or sandbox.timeline.has_jumped
         is_own = now - sandbox.acted_at <= QUIET_AFTER or is_changing
         is_due = (sandbox.id.int + self.ticks) % min(self.shares, FAST_FRAME_MAX) == 0
-        return is_own or is_due or (sandbox.is_calm and not sandbox.is_behind)
+        return is_own or is_due or (sandbox.is_steady and not sandbox.is_behind)
 
     def framed(self, sandbox: Sandbox, now: float) -> dict[str, Any] | None:
         """Return its frame. If even that fails, the sandbox stops, and its viewers get one last frame."""
@@ -457,7 +462,7 @@ class Worker:
             return False
         if self.rests(sandbox):
             return False
-        if sandbox.timeline.journey is not None or sandbox.timeline.comparison_lags:
+        if sandbox.timeline.seek is not None or sandbox.timeline.comparison_lags:
             return True
         return sandbox.playback.has_time(sandbox.cluster.now) or self.looks_ahead(sandbox)
 
@@ -516,7 +521,7 @@ class Worker:
         """Run one sandbox until the real instant `ends`. Taking a snapshot uses a slice of its own, because
         it is as much work."""
         timeline = sandbox.timeline
-        if timeline.journey is not None:
+        if timeline.seek is not None:
             self.run_guarded(sandbox, self.travel, sandbox, ends)
         elif timeline.comparison is not None and timeline.comparison_lags:
             branch = timeline.comparison.branch
@@ -539,11 +544,11 @@ class Worker:
         return not self.is_taking_over and sandbox.branch.snapshots.wants(sandbox.cluster, is_dense)
 
     def travel(self, sandbox: Sandbox, ends: float) -> None:
-        journey = sandbox.timeline.journey
-        assert journey is not None, "there is no journey"
-        is_restoring = journey.cluster is None
+        seek = sandbox.timeline.seek
+        assert seek is not None, "there is no seek"
+        is_restoring = seek.cluster is None
         with collector.disabled():
-            has_arrived = sandbox.timeline.travel(ends, lambda: self.beginning(journey.branch, journey.at))
+            has_arrived = sandbox.timeline.travel(ends, lambda: self.beginning(seek.branch, seek.at))
             if is_restoring:  # checking the new objects would take half as long as restoring them
                 collector.freeze()
         if has_arrived:
@@ -665,9 +670,9 @@ class Worker:
             self.compute(sandbox, function, *arguments)
         except TooMuchWork as error:
             log.error("sandbox %s was interrupted at %s", sandbox.id, error.place)
-            sandbox.timeline.journey = None
+            sandbox.timeline.seek = None
             sandbox.stopped, sandbox.overworked = STOPPED, error.place
         except (Broken, CommandError):
             log.error("sandbox %s stopped at %s", sandbox.id, sandbox.cluster.now)
-            sandbox.timeline.journey = None
+            sandbox.timeline.seek = None
             sandbox.stopped = STOPPED

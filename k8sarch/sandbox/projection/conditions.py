@@ -28,8 +28,8 @@ def leader(projection: Projection, change: Change) -> bool:
 
 def ready(projection: Projection, change: Change) -> bool:
     """As many pods of the shop are ready as desired."""
-    price = projection.tables["price"].get("shop", {})
-    return bool(price.get("desired")) and price.get("ready") == price["desired"]
+    metrics = projection.tables["metrics"].get("shop", {})
+    return bool(metrics.get("desired")) and metrics.get("ready") == metrics["desired"]
 
 
 def not_ready(projection: Projection, change: Change) -> bool:

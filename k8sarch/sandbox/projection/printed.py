@@ -58,18 +58,18 @@ def moment_drawing(tables: Tables, now: int, name: str) -> Drawing:
 
 def summary_of(tables: Tables) -> str:
     """Summarize the instant: how the shop fares, and which machines have a problem."""
-    price = next(iter(tables["price"].values()), None)
+    metrics = next(iter(tables["metrics"].values()), None)
     sentences = []
-    if price is not None and (price.get("desired") or "answered" in price):
+    if metrics is not None and (metrics.get("desired") or "answered" in metrics):
         sentences.append(
             _("Requests answered: {success} %. Shop pods believed ready: {ready} of {desired}.").format(
-                success=price["success"], ready=price["ready"], desired=price["desired"]
+                success=metrics["success"], ready=metrics["ready"], desired=metrics["desired"]
             )
         )
-    if price is not None:
+    if metrics is not None:
         sentences.append(
             _("The control plane is writable.")
-            if price["writable"]
+            if metrics["writable"]
             else _("The control plane is not writable.")
         )
     for name, row in in_order(tables["machines"]):

@@ -90,7 +90,7 @@ class Projection:
                 "services",
                 "proxies",
                 "traffic",
-                "price",
+                "metrics",
                 "events",
                 "bands",
                 "tally",
@@ -236,11 +236,11 @@ class Projection:
         self.mark(change.at, fact.describes, "act" if is_act else "read")
         if is_act:
             self.act_at = change.at
-            if "shop" in self.tables["price"]:
+            if "shop" in self.tables["metrics"]:
                 self.set(
-                    "price",
+                    "metrics",
                     "shop",
-                    low=self.tables["price"]["shop"]["success"],
+                    low=self.tables["metrics"]["shop"]["success"],
                     act=change.at,
                     did=fact.describes,
                     before=list(self.totals),
@@ -394,7 +394,7 @@ class Projection:
     def alarm(self, change: Change, fact: Any) -> None:
         """etcd has no space for writes, or again allows them."""
         is_full = type(fact).__name__ == "AlarmRaised"
-        self.set("price", "shop", full=is_full)
+        self.set("metrics", "shop", full=is_full)
         self.tell(change, "event", subject_of(change), warning=is_full)
         self.writable(change)
 
@@ -419,7 +419,7 @@ class Projection:
         """Compute whether clients can write: they need an API server that is in use and reaches its own etcd
         member, and an etcd leader with a majority and space. Also updates the state of the API servers."""
         components = self.tables["components"]
-        is_full = self.tables["price"].get("shop", {}).get("full", False)
+        is_full = self.tables["metrics"].get("shop", {}).get("full", False)
         members = [key for key, row in components.items() if row["program"] == "etcd"]
         voters = [key for key in members if self.responds(key)]
         has_majority = 2 * len(voters) > len(members)
@@ -440,14 +440,14 @@ class Projection:
             serving += word == "serving"
             self.set("components", key, word=word)
         self.set(
-            "price",
+            "metrics",
             "shop",
             writable=serving > 0,
             servers=len(servers),
             voters=len(voters),
             members=len(members),
         )
-        self.tables["price"]["shop"].setdefault("success", None)
+        self.tables["metrics"]["shop"].setdefault("success", None)
 
     def responds(self, key: str) -> bool:
         """Whether this process answers requests over the network."""
@@ -675,7 +675,7 @@ class Projection:
             and row["deleting"] is None
             and row["owner"].startswith("ReplicaSet ")
         )
-        self.set("price", "shop", desired=sum(wanted), ready=ready)
+        self.set("metrics", "shop", desired=sum(wanted), ready=ready)
 
     # Node side, proxies, decisions
 
@@ -726,7 +726,7 @@ class Projection:
         if not any(path == failure for _, answered, _, path in recent if not answered):
             self.tell(change, "event", f"pods/{fact.at_pod}" if fact.at_pod else "", warning=True)
         self.answers.append((change.at, False, 0, failure))
-        self.set("price", "shop", last_failure=change.number)
+        self.set("metrics", "shop", last_failure=change.number)
         self.visited(change.at, "failed")
         self.count_traffic(change)
 
@@ -753,9 +753,9 @@ class Projection:
             del self.answers[0]
         latencies = sorted([latency for _, answered, latency, _ in self.answers if answered])
         success = round(100 * len(latencies) / len(self.answers))
-        low = self.tables["price"].get("shop", {}).get("low")
+        low = self.tables["metrics"].get("shop", {}).get("low")
         self.set(
-            "price",
+            "metrics",
             "shop",
             success=success,
             answered=self.totals[0],
@@ -766,7 +766,7 @@ class Projection:
         self.recovery.rate(change.at, success)
         self.band("answered", change.at, "ok" if success == 100 else "failing")
         if success == 100 and len(self.answers) > 1 and self.answers[-2][0] // SECOND == change.at // SECOND:
-            return  # calm rates once a second: they are half of what an idle page is sent
+            return  # steady rates once a second: they are half of what an idle page is sent
         per_pod: list[dict[str, list[int]]] = [{}, {}, {}]  # for each hop: pod → [answered, failed]
         for _, answered, _, path in self.answers:
             if answered:

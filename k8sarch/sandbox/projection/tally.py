@@ -9,7 +9,7 @@ The result is the row `run` of the table `tally`:
     anew            pods created since `stood`
     refused         writes that an API server refused since `stood`
 
-The table `price` counts answered and failed requests. A pod is really up, whatever the cluster believes, if
+The table `metrics` counts answered and failed requests. A pod is really up, whatever the cluster believes, if
 its own kubelet has reported it ready, its containers run, its machine has power and network, and it is not
 marked for deletion. The track `up` of the timeline shows the same.
 """
@@ -82,7 +82,7 @@ class Tally:
         up = sum(
             1 for key, pod in tables["pods"].items() if key.startswith(SHOP) and self.is_up(key, pod, tables)
         )
-        desired = tables["price"].get("shop", {}).get("desired", 0)
+        desired = tables["metrics"].get("shop", {}).get("desired", 0)
         if self.stood is None and 0 < desired <= up:
             self.stood = at
         if self.stood is not None and up < desired and self.below_since is None:

@@ -5,7 +5,7 @@ Visitors in a row with the same outcome are one run, a row of the table `visitor
     start, end      instants of its first and its last visitor
     served, failed  how many of each; one of them is 0
 
-So a calm hour is one row, and a page is only sent what changed in the last one. A shop that fails for hours
+So a steady hour is one row, and a page is only sent what changed in the last one. A shop that fails for hours
 has many runs. Then old ones are joined, and have both numbers.
 """
 

@@ -26,9 +26,9 @@ def read(sandbox_id: UUID) -> bytes:
 def save(sandbox_id: UUID, content: bytes) -> None:
     """Replace the sandbox's file at once, so that it is never incomplete."""
     path = path_of(sandbox_id)
-    aside = path.with_suffix(".new")
-    aside.write_bytes(content)
-    aside.replace(path)
+    temporary = path.with_suffix(".new")
+    temporary.write_bytes(content)
+    temporary.replace(path)
 
 
 def remove(sandbox_ids: list[UUID]) -> None:

@@ -33,7 +33,7 @@ def free_letter(taken: Collection[str]) -> str | None:
 def work_of(cluster: Cluster) -> int:
     """Estimate the work to replay the cluster from its start. The unit is one event; a change takes as long
     as about thirty events (measured over a busy hour)."""
-    return cluster.world.agenda.order + 30 * cluster.world.journal.count
+    return cluster.world.event_queue.order + 30 * cluster.world.journal.count
 
 
 @dataclass(eq=False, slots=True)

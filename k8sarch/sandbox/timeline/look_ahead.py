@@ -74,7 +74,7 @@ class LookAhead:
             self.found, self.is_over = self.last, self.last is None
         if self.is_done:
             self.changes = self.cluster.world.journal.recent() if self.keeps_way else ()
-            self.cluster.dismantle()
+            self.cluster.dispose()
 
     def state_at(self, at: int, ends: float) -> Snapshot | None:
         """Return the cluster at the instant `at` before the turning point, or None if that takes longer than
@@ -93,7 +93,7 @@ class LookAhead:
             fold(cluster, projection)
         if has_arrived:
             self.snapshots.take(cluster, projection)
-            cluster.dismantle()
+            cluster.dispose()
             self.follower = None
         return None
 

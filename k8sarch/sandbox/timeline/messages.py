@@ -51,7 +51,7 @@ class Ring:
                 world.wire = []
             elif world.wire is not None and play(self.past, self.branch, self.until, EVENTS_A_SLICE):
                 self.put_before(components.numbered(world.wire, {}))
-                self.past.dismantle()
+                self.past.dispose()
                 self.past = None
             if self.past is not None:
                 self.past.take_changes()  # not needed

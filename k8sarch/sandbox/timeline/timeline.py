@@ -1,6 +1,6 @@
 """The history of one sandbox: its branches, and the cluster at the instant that is shown.
 
-Going to another instant starts a journey: the tape is replayed from the nearest snapshot, in slices. The old
+Going to another instant starts a seek: the tape is replayed from the nearest snapshot, in slices. The old
 instant stays visible until the new one is reached. Only the first slice restores the snapshot, so a page that
 asks for many instants in a row does not restore one for each. The result is exactly the cluster that was
 there before: if the digest of a branch's end is known, it is compared at each arrival there.
@@ -31,7 +31,7 @@ def fold(cluster: Cluster, projection: Projection) -> None:
 
 
 @dataclass(slots=True)
-class Journey:
+class Seek:
     """A replay on its way to another instant, perhaps of another branch. `cluster` is None until the first
     slice."""
 
@@ -61,7 +61,7 @@ class Timeline:
     projection: Projection
     branches: dict[str, Branch] = field(default_factory=dict)
     is_past: bool = False  # the instant that is shown is before the branch's end
-    journey: Journey | None = None
+    seek: Seek | None = None
     has_jumped: bool = False  # another instant is shown, and the viewers do not have it yet
     comparison: Comparison | None = None
 
@@ -79,30 +79,30 @@ class Timeline:
 
     @property
     def destination(self) -> Branch:
-        """The shown branch. During a journey, the branch that it leads to."""
-        return self.journey.branch if self.journey is not None else self.branch
+        """The shown branch. During a seek, the branch that it leads to."""
+        return self.seek.branch if self.seek is not None else self.branch
 
     @property
     def is_live(self) -> bool:
         """Whether the end of the branch is shown, where commands are carried out."""
-        return self.journey is None and not self.is_past
+        return self.seek is None and not self.is_past
 
-    # Journeys
+    # Seeks
 
     def depart(self, branch: Branch, at: int) -> bool:
-        """Start a journey to the instant `at` of `branch`, or to its end if that is earlier. Replaces a
-        journey that is under way. Returns whether it has already arrived."""
+        """Start a seek to the instant `at` of `branch`, or to its end if that is earlier. Replaces a
+        seek that is under way. Returns whether it has already arrived."""
         if branch is self.branch and not self.is_past and at >= self.cluster.now:
-            self.journey = None
+            self.seek = None
             return False
         self.keep_end()
         at = min(at, branch.end)
         if at == branch.end and branch.head is not None:
-            self.arrive(Journey(branch, at, *branch.head))
+            self.arrive(Seek(branch, at, *branch.head))
             return True
-        here = self.journey
+        here = self.seek
         if (here is None or here.cluster is None) and self.is_past:
-            here = Journey(self.branch, at, self.cluster, self.projection)
+            here = Seek(self.branch, at, self.cluster, self.projection)
         snapshot = branch.snapshots.best(at)
         if (
             here is not None
@@ -111,43 +111,43 @@ class Timeline:
             and here.cluster.now <= at
             and (snapshot is None or snapshot.at <= here.cluster.now)
         ):
-            self.journey = Journey(branch, at, here.cluster, here.projection)
+            self.seek = Seek(branch, at, here.cluster, here.projection)
             return False
-        self.free(self.journey.cluster if self.journey else None)
-        self.journey = Journey(branch, at)
+        self.free(self.seek.cluster if self.seek else None)
+        self.seek = Seek(branch, at)
         return False
 
     def travel(self, ends: float, beginning: Beginning) -> bool:
-        """Continue the journey until the real instant `ends`. Restoring or taking a snapshot uses up a whole
-        call. Returns whether the journey has arrived."""
-        journey = self.journey
-        assert journey is not None, "there is no journey"
-        branch, cluster = journey.branch, journey.cluster
+        """Continue the seek until the real instant `ends`. Restoring or taking a snapshot uses up a whole
+        call. Returns whether the seek has arrived."""
+        seek = self.seek
+        assert seek is not None, "there is no seek"
+        branch, cluster = seek.branch, seek.cluster
         if cluster is None:
-            snapshot = branch.snapshots.best(journey.at)
-            cluster, journey.projection = snapshot.world.restore() if snapshot is not None else beginning()
+            snapshot = branch.snapshots.best(seek.at)
+            cluster, seek.projection = snapshot.world.restore() if snapshot is not None else beginning()
             self.recall(branch, cluster)
-            journey.cluster = cluster
+            seek.cluster = cluster
             return False
         if branch.snapshots.wants(cluster):
-            fold(cluster, journey.projection)
-            branch.snapshots.take(cluster, journey.projection)
+            fold(cluster, seek.projection)
+            branch.snapshots.take(cluster, seek.projection)
             return False
         has_arrived = False
         while not has_arrived and time.perf_counter() < ends:
-            has_arrived = play(cluster, branch, journey.at, EVENTS_A_CHECK)
-        fold(cluster, journey.projection)
+            has_arrived = play(cluster, branch, seek.at, EVENTS_A_CHECK)
+        fold(cluster, seek.projection)
         if has_arrived:
-            self.arrive(journey)
+            self.arrive(seek)
         return has_arrived
 
-    def arrive(self, journey: Journey) -> None:
-        """Show the destination of the journey."""
-        branch, cluster = journey.branch, journey.cluster
-        assert cluster is not None, "a journey that arrives has begun"
-        before, under_way = self.cluster, self.journey.cluster if self.journey else None
-        self.journey = None
-        self.branch, self.cluster, self.projection = branch, cluster, journey.projection
+    def arrive(self, seek: Seek) -> None:
+        """Show the destination of the seek."""
+        branch, cluster = seek.branch, seek.cluster
+        assert cluster is not None, "a seek that arrives has begun"
+        before, under_way = self.cluster, self.seek.cluster if self.seek else None
+        self.seek = None
+        self.branch, self.cluster, self.projection = branch, cluster, seek.projection
         self.is_past = cluster.now < branch.end or cluster.given < len(branch.tape.lines)
         if not self.is_past:
             self.reach_end()
@@ -196,20 +196,20 @@ class Timeline:
         """Free the memory of a cluster, except the shown one and the ends of branches."""
         ends = [branch.head[0] for branch in self.branches.values() if branch.head is not None]
         if cluster is not None and cluster is not self.cluster and not any(cluster is end for end in ends):
-            cluster.dismantle()
+            cluster.dispose()
 
-    def dismantle(self) -> None:
+    def dispose(self) -> None:
         """Free the memory of the whole timeline."""
         clusters = [
             self.cluster,
             *(branch.head[0] for branch in self.branches.values() if branch.head is not None),
         ]
-        if self.journey is not None and self.journey.cluster is not None:
-            clusters.append(self.journey.cluster)
+        if self.seek is not None and self.seek.cluster is not None:
+            clusters.append(self.seek.cluster)
         if self.comparison is not None:
             clusters.append(self.comparison.cluster)
         for cluster in {id(each): each for each in clusters}.values():
-            cluster.dismantle()
+            cluster.dispose()
 
     # Branches
 
@@ -258,7 +258,7 @@ class Timeline:
         if other.cluster.now > other.branch.end:
             other.branch.ended(other.cluster, other.projection)
         else:
-            other.cluster.dismantle()
+            other.cluster.dispose()
 
     @property
     def comparison_lags(self) -> bool:
@@ -312,4 +312,4 @@ class Timeline:
         while cluster.world.journal.count < last and not is_over:
             is_over = play(cluster, branch, until, EVENTS_A_CHECK)
             yield [change for change in cluster.take_changes() if first <= change.number <= last]
-        cluster.dismantle()
+        cluster.dispose()

@@ -44,13 +44,13 @@ from k8sarch.sandbox.requests import (
     Clock,
     Compare,
     Complete,
+    ComponentView,
     DropBranch,
     Fields,
     Go,
     Hello,
     KeepMoment,
     Live,
-    Look,
     Other,
     Pace,
     Read,
@@ -85,7 +85,9 @@ HOME_TURNING_POINTS = (
 )
 GONE = 4404
 FULL = 4429
-WATCHES = Hello | Seen | Attend | Why | Caused | Look | Read  # the requests of a viewer who only watches
+WATCHES = (
+    Hello | Seen | Attend | Why | Caused | ComponentView | Read
+)  # the requests of a viewer who only watches
 BEFORE_HELLO = Hello | Seen | Attend | Other  # the requests that need no running cluster
 # the requests of a viewer of a copy
 TRAVELS = WATCHES | Pace | Go | Step | RunUntil | Approach | Live | ToBranch | Compare
@@ -264,8 +266,8 @@ class SandboxConsumer(PromptConsumer):
             case Caused(of):
                 effects = await questions.caused(host, self.sandbox_id, of)
                 await self.send(text_data=protocol.encoded(effects))
-            case Look():
-                await questions.look(host, self.sandbox_id, self.connection, request)
+            case ComponentView():
+                await questions.open_component_view(host, self.sandbox_id, self.connection, request)
             case KeepMoment(of):
                 await self.keep_moment(of)
             case Read():

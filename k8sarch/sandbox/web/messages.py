@@ -24,7 +24,7 @@ class Answer(NamedTuple):
 STATE = {
     "speed": "cluster seconds per real second",
     "paused": "whether the clock is paused",
-    "seeking": "whether the cluster runs as fast as possible until a condition holds",
+    "searching": "whether the cluster runs as fast as possible until a condition holds",
     "approaching": "whether it runs to the next turning point",
     "over": "whether the clock stands because no turning point follows",
     "past": "whether the instant is before the end of the branch",
@@ -131,7 +131,7 @@ REQUESTS: dict[str, tuple[Request, ...]] = {
         ),
         Request({"do": "caused", "of": "change/812"}, "Asks for everything that a change has caused."),
         Request(
-            {"do": "look", "level": "inside", "of": "components/cp-1/etcd"},
+            {"do": "component_view", "level": "inside", "of": "components/cp-1/etcd"},
             "Opens the inside of a component. The server sends the view again whenever it changes. `level` "
             "is `map`, `inside`, `messages` or `bytes`; `map` closes the view. `between` and `kinds` choose "
             "programs and kinds of messages, `last` the last index of the log that is shown.",
@@ -226,7 +226,7 @@ ANSWERS: dict[str, Answer] = {
             "number": "as in `projection`",
         },
     ),
-    "journey": Answer(
+    "seek": Answer(
         "The server has started to compute another instant. No frame follows until the `projection` of it.",
         {"at": "that instant"},
     ),
@@ -268,7 +268,7 @@ ANSWERS: dict[str, Answer] = {
             "missing": "a sentence if there is no such change, else null",
         },
     ),
-    "look": Answer(
+    "component_view": Answer(
         "The inside of a component, whole, whenever it has changed.",
         {
             "level": "as in the request",

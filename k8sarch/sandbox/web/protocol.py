@@ -39,13 +39,13 @@ from k8sarch.sandbox.requests import (
     Caused,
     Compare,
     Complete,
+    ComponentView,
     DropBranch,
     Fields,
     Go,
     Hello,
     KeepMoment,
     Live,
-    Look,
     Other,
     Pace,
     Read,
@@ -167,8 +167,8 @@ def request_from(content: dict[str, Any], files: Mapping[str, str] = NO_FILES) -
             return Why(_word(content, "of", most=OF_MAX), unasked=content.get("unasked") is True)
         case "caused":
             return Caused(_word(content, "of", most=OF_MAX))
-        case "look":
-            return _look(content)
+        case "component_view":
+            return _component_view(content)
         case "moment":
             return KeepMoment(None if content.get("of") is None else _word(content, "of", most=300))
         case "read":
@@ -245,17 +245,17 @@ def _run_until(content: dict[str, Any]) -> RunUntil:
     raise RequestError(_("It can run until: instant, timer, {names}.").format(names=", ".join(CONDITIONS)))
 
 
-def _look(content: dict[str, Any]) -> Look:
+def _component_view(content: dict[str, Any]) -> ComponentView:
     """Raises RequestError."""
     if content.get("level") not in LEVELS:
-        raise RequestError(_("The levels of a look are {names}.").format(names=", ".join(LEVELS)))
+        raise RequestError(_("The levels of a component view are {names}.").format(names=", ".join(LEVELS)))
     if content["level"] == "map":
-        return Look("map")
+        return ComponentView("map")
     last = content.get("last", 0)
     if not isinstance(last, int) or isinstance(last, bool) or not 0 <= last < 2**53:
         raise RequestError(_("The last index of a log is a number. Nothing was changed."))
     between, kinds = _words(content, "between"), _words(content, "kinds")
-    return Look(content["level"], _word(content, "of", most=300), between, kinds, last)
+    return ComponentView(content["level"], _word(content, "of", most=300), between, kinds, last)
 
 
 def _words(content: dict[str, Any], key: str) -> tuple[str, ...]:

@@ -4,7 +4,7 @@
 
 import { arrange } from "./order.js";
 
-const CALM = 1500; // milliseconds without pointer movement before tiles may move, so that nobody clicks the wrong one
+const REORDER_DELAY = 1500; // milliseconds without pointer movement before tiles may move, so that nobody clicks the wrong one
 const SHAPES = ["tiles", "compact", "table"];
 const part = /** @type {HTMLElement} */ (document.querySelector(".wall-part"));
 const links = () => /** @type {HTMLAnchorElement[]} */ ([...document.querySelectorAll("#wall [data-learner]")]);
@@ -67,7 +67,7 @@ function restoreUiState({ open, focus }) {
 }
 
 function sortTiles() {
-  const wait = moved + CALM - performance.now();
+  const wait = moved + REORDER_DELAY - performance.now();
   if (wait > 0) return void setTimeout(sortTiles, wait);
   const wall = document.getElementById("wall");
   const order = document.getElementById("wall-order")?.textContent?.trim();

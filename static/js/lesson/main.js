@@ -144,7 +144,7 @@ document.body.addEventListener('htmx:afterSettle', ({ target }) => {
   if (before.held && document.activeElement === document.body) focusOn(answerShown() ?? strip()?.querySelector('.step.is-current') ?? strip());
 });
 document.body.addEventListener('htmx:oobAfterSwap', ({ target }) => {
-  if (/** @type {Element} */ (target).id === 'line-fault') refresh(); // a fault for the whole class, or undoing it, changes the step
+  if (/** @type {Element} */ (target).id === 'class-bar-fault') refresh(); // a fault for the whole class, or undoing it, changes the step
 });
 document.body.addEventListener('htmx:responseError', (event) => {
   if (isForm(event)) showError(t('The server could not save this. Your answer is still here; send it again.'));
@@ -168,7 +168,7 @@ if (root) {
   root.dataset.invitationSays = main?.dataset.invitationSays ?? '';
   followTask = setUpPhoneView(root, goToTask, goToResult);
 }
-spoken.className = 'unseen';
+spoken.className = 'visually-hidden';
 spoken.setAttribute('role', 'status');
 story()?.append(spoken);
 

@@ -372,7 +372,7 @@ export function createActions(page, show) {
 
   /** Go to the previous or next link of the open chain. Without one, go to the previous or next event. @param {boolean} isBack */
   function stepToCause(isBack) {
-    const now = page.journey ?? page.projection.at;
+    const now = page.seek ?? page.projection.at;
     const links = (page.asked.answer?.links ?? []).map((link) => link.at).filter((at) => (isBack ? at < now : at > now));
     if (links.length) acts.go(isBack ? Math.max(...links) : Math.min(...links));
     else send({ do: 'step', what: 'cause', back: isBack });
@@ -470,9 +470,9 @@ export function createActions(page, show) {
   /** Handle a key on the dock that moves in time. Returns false for other keys. @param {KeyboardEvent} event */
   function scrub(event) {
     const end = endOf(page),
-      at = mayTravel(page) && page.hasProjection ? instantForKey(event, page.journey ?? Math.min(instantAt(page.head, performance.now()), end), end) : null;
+      at = mayTravel(page) && page.hasProjection ? instantForKey(event, page.seek ?? Math.min(instantAt(page.head, performance.now()), end), end) : null;
     if (at === null) return false;
-    page.journey = at;
+    page.seek = at;
     page.redraw();
     acts.go(at);
     return true;

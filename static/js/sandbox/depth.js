@@ -1,6 +1,6 @@
 // @ts-check
 /** The levels below the map: inside a component, messages between components, and the bytes of a message. page.depth holds the current
- * level. The server sends its content as "look" messages. The drawing code (depths/) is loaded when first needed.
+ * level. The server sends its content as "component_view" messages. The drawing code (components/) is loaded when first needed.
  *
  * Each opened depth is an entry in the browser's history, so Back returns to the previous depth.
  *
@@ -18,7 +18,7 @@ const TRAIL_MOST = 20,
 /** @type {Depth} */
 export const MAP = { level: 'map', of: '' };
 
-let drawing = /** @type {typeof import('./depths/index.js') | null} */ (null);
+let drawing = /** @type {typeof import('./components/index.js') | null} */ (null);
 
 /** Load the drawing code and its stylesheets, once. @param {import('./page.js').Page} page */
 async function load(page) {
@@ -31,7 +31,7 @@ async function load(page) {
       sheet.onload = sheet.onerror = done;
     });
   });
-  const [module] = await Promise.all([import('./depths/index.js'), ...styled]);
+  const [module] = await Promise.all([import('./components/index.js'), ...styled]);
   drawing = module;
   page.redraw();
   module.listen(page);
@@ -83,9 +83,9 @@ const remember = ({ depth }) => history.replaceState({ ...history.state, depth }
 
 function showDepth(page, wanted, trail = page.trail) {
   const wasOpen = page.depth.level !== 'map';
-  Object.assign(page, { depth: wanted, trail, look: null, litBytes: null });
+  Object.assign(page, { depth: wanted, trail, componentView: null, litBytes: null });
   page.redraw();
-  page.send(lookOf(page));
+  page.send(componentViewRequest(page));
   if (wanted.level !== 'map' && !drawing && !page.root.dataset.loadingDepths) {
     page.root.dataset.loadingDepths = '';
     load(page);
@@ -118,7 +118,7 @@ function focusOpener(page) {
 }
 
 /** The command that tells the server what to send. @param {import('./page.js').Page} page */
-export const lookOf = ({ depth }) => ({ do: 'look', ...depth });
+export const componentViewRequest = ({ depth }) => ({ do: 'component_view', ...depth });
 
 /** Show other entries of the log. 0 follows the newest ones. @param {import('./page.js').Page} page @param {number} last */
 export function moveWindow(page, last) {
@@ -130,14 +130,14 @@ const focusedMessage = () => document.activeElement?.closest('[data-act^="depth:
 
 /** Add or remove a lifeline. @param {import('./page.js').Page} page @param {string} address */
 export function toggleLine(page, address) {
-  const shown = (page.look?.view.lifelines ?? []).map((line) => line.address);
+  const shown = (page.componentView?.view.lifelines ?? []).map((line) => line.address);
   const between = shown.includes(address) ? shown.filter((other) => other !== address) : [...shown, address];
   if (between.length) updateDepth(page, { between });
 }
 
 /** Show or hide one kind of message. If all are hidden, all are shown. @param {import('./page.js').Page} page @param {string} kind */
 export function toggleKind(page, kind) {
-  const all = Object.keys(page.look?.view.kinds ?? {}),
+  const all = Object.keys(page.componentView?.view.kinds ?? {}),
     shown = page.depth.kinds?.length ? page.depth.kinds : all;
   const kinds = shown.includes(kind) ? shown.filter((other) => other !== kind) : [...shown, kind];
   updateDepth(page, { kinds: kinds.length === all.length ? [] : kinds });
@@ -146,7 +146,7 @@ export function toggleKind(page, kind) {
 function updateDepth(page, what) {
   page.depth = { ...page.depth, ...what };
   remember(page);
-  page.send(lookOf(page));
+  page.send(componentViewRequest(page));
   page.redraw();
 }
 
@@ -172,12 +172,12 @@ export function crumbsOf({ of }) {
 export function receiveView(page, message) {
   const { depth } = page;
   if (message.level !== depth.level || message.of !== depth.of) return;
-  page.look = message;
+  page.componentView = message;
   if (depth.level !== 'bytes' || depth.of.startsWith('message/') || !message.view.row) return;
   page.depth = { level: 'bytes', of: `message/${message.view.row.id}` }; // keep the newest message, otherwise it would change before anyone could read it
-  page.look = { ...message, of: page.depth.of };
+  page.componentView = { ...message, of: page.depth.of };
   remember(page);
-  page.send(lookOf(page));
+  page.send(componentViewRequest(page));
   showCrumbs(page, crumbsOf(page.depth));
 }
 
@@ -192,7 +192,7 @@ export function drawDepth(page, now) {
   const sticks = [...box.querySelectorAll('[data-stick]')].filter((part) => !part.contains(document.activeElement) && part.scrollHeight - part.scrollTop - part.clientHeight < AT_END);
   const were = new Set(box.querySelectorAll('[data-stick], [data-newest-right]'));
   const keepFocus = drawing?.focusKeeper(box);
-  render(box, drawing && page.look ? drawing.trees(page, now, box.clientWidth - SCROLLBAR, box.clientHeight) : [tag('p', { key: 'waiting', class: 'waiting' }, words)]);
+  render(box, drawing && page.componentView ? drawing.trees(page, now, box.clientWidth - SCROLLBAR, box.clientHeight) : [tag('p', { key: 'waiting', class: 'waiting' }, words)]);
   keepFocus?.();
   for (const part of box.querySelectorAll('[data-stick]')) if (sticks.includes(part) || !were.has(part)) part.scrollTop = part.scrollHeight; // the newest entry
   for (const part of box.querySelectorAll('[data-newest-right]')) if (!were.has(part)) part.scrollLeft = part.scrollWidth;

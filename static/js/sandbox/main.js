@@ -65,7 +65,7 @@ function startStage(root, linked) {
     page.redraw();
     render(part('toast'), [
       tag('span', null, says),
-      tag('button', { type: 'button', class: 'plain', 'data-act': 'close-toast' }, t('Close')),
+      tag('button', { type: 'button', class: 'link-button', 'data-act': 'close-toast' }, t('Close')),
     ]);
   }
 
@@ -239,7 +239,7 @@ function invitationOf(page) {
   const isDown = (row) => !row.power && row.role !== 'outside' && row.since > 0;
   const acted =
     page.acted ||
-    rowOf(projection, 'price', 'shop')?.act !== undefined ||
+    rowOf(projection, 'metrics', 'shop')?.act !== undefined ||
     Object.values(projection.tables.machines ?? {}).some(isDown);
   root.classList.toggle('acted', acted);
   const isLesson = variant === 'lesson';
@@ -262,7 +262,7 @@ function invitationOf(page) {
 /** What the Because panel of a new sandbox shows first: a ready pod. Empty if something was already done. @param {any} projection */
 function firstQuestion(projection) {
   const { machines = {}, pods = {} } = projection.tables;
-  const acted = rowOf(projection, 'price', 'shop')?.act !== undefined || Object.values(machines).some((row) => !row.power || !row.cable);
+  const acted = rowOf(projection, 'metrics', 'shop')?.act !== undefined || Object.values(machines).some((row) => !row.power || !row.cable);
   const ready = Object.keys(pods).filter((key) => key.startsWith('shop/') && pods[key].ready);
   return acted || !ready.length ? '' : `pods/${ready.sort().at(-1)}`;
 }

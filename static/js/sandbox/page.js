@@ -36,13 +36,13 @@ export function pageOf(root) {
     beside: /** @type {import('./comparison.js').Beside | null} */ (null),
     isSideBySide: true,
     /** The instant of a pending jump, or null. */
-    journey: /** @type {number | null} */ (null),
+    seek: /** @type {number | null} */ (null),
     /** While dragging on the timeline: the instant under the pointer and the visible span. `whole` shows the whole past. */
     scrub: /** @type {number | null} */ (null),
     held: /** @type {[number, number] | null} */ (null),
     span: /** @type {[number, number] | null} */ (null), // the span drawn last
     whole: false,
-    seeking: false,
+    searching: false,
     approaching: false, // the next turning point
     over: false, // no turning point follows
     standsAt: '', // number of the turning point at which the clock stands
@@ -80,7 +80,7 @@ export function pageOf(root) {
 
     /** The open depth, the last view from the server, and the way back. */
     depth: MAP,
-    look: /** @type {any} */ (null),
+    componentView: /** @type {any} */ (null),
     trail: /** @type {import('./depth.js').Depth[]} */ ([]),
     returning: /** @type {Promise<unknown> | null} */ (null), // pending while the browser goes back to an earlier depth
     openedFrom: '',

@@ -8,7 +8,7 @@ import { render } from './svg.js';
 import { inSeconds, tag } from './tag.js';
 import { decimal, t } from './words.js';
 import * as ideas from './panels/ideas.js';
-import * as price from './panels/metrics.js';
+import * as metrics from './panels/metrics.js';
 import * as branch from './panels/branch.js';
 import * as counter from './panels/counter.js';
 import * as because from './panels/causes.js';
@@ -46,7 +46,7 @@ export function drawPanels(page, wall, now, sizes, doing) {
   const isNew = variant === 'full' && page.mayAct && page.hasProjection && !page.root.classList.contains('acted');
   part('ideas').hidden = !isNew;
   if (isNew) render(part('ideas'), ideas.trees(hasShop(projection)));
-  render(part('price'), price.trees(projection, page.samples, isPhone ? 'phone' : variant));
+  render(part('metrics'), metrics.trees(projection, page.samples, isPhone ? 'phone' : variant));
   const room = Math.max(Math.floor((sizes.timers.height - TIMERS_MARGIN) / TIMER_HEIGHT), 2);
   if (page.unfolded && page.hasProjection && wall - page.routineTimers.asked > ROUTINE_AGAIN) {
     page.routineTimers.asked = wall;
@@ -68,7 +68,7 @@ export function drawPanels(page, wall, now, sizes, doing) {
 /** Draw the dock. While dragging or jumping, it already shows the target; the stage follows when the server answers. */
 function drawDock(page, wall, now, isPhone, { width, height }) {
   const { part, projection, variant } = page,
-    stands = page.scrub ?? page.journey ?? now;
+    stands = page.scrub ?? page.seek ?? now;
   page.root.classList.toggle('past', page.past);
   if (width > 0) {
     const past = page.past || stands < now;
@@ -99,7 +99,7 @@ function drawDock(page, wall, now, isPhone, { width, height }) {
       held: page.isHeld,
       phone: isPhone,
       asking: wall < page.sureUntil,
-      running: page.seeking || page.approaching,
+      running: page.searching || page.approaching,
       seconds: isQuiet() ? 0 : page.approachSeconds,
       detailed: variant === 'lesson' ? page.detailed : null,
       full: variant === 'home' ? page.full : '',
@@ -197,20 +197,20 @@ function drawDrawer(page, isPhone, wall, now) {
   else render(body, events.trees(page.projection, page.sought));
 }
 
-function statusLine({ stopped, hasProjection, place, link, seeking, approaching, over, isStill, past, journey }, wall, isPhone) {
+function statusLine({ stopped, hasProjection, place, link, searching, approaching, over, isStill, past, seek }, wall, isPhone) {
   if (isStill) return { kind: 'still', says: t('This is a saved moment.') };
   if (stopped) return { kind: 'away', says: t('Stopped.') };
   if (!hasProjection || (link.open && place)) return { kind: 'away', says: t('Waiting for the cluster.') };
   if (!link.open)
     return { kind: 'away', says: t('Not connected for {seconds} s.', { seconds: Math.round((wall - link.lostAt) / 1000) }) };
-  if (journey !== null) return { kind: 'journey', says: t('Going to the cluster at {instant}.', { instant: inSeconds(journey) }) };
+  if (seek !== null) return { kind: 'seek', says: t('Going to the cluster at {instant}.', { instant: inSeconds(seek) }) };
   if (over) return { kind: 'over', says: t('Nothing more will happen by itself.') };
-  if (past && !seeking && !approaching) return { kind: 'past', says: t('Past. Press L to go live.') };
+  if (past && !searching && !approaching) return { kind: 'past', says: t('Past. Press L to go live.') };
   const lag = lagText(link, wall, isPhone);
   if (lag) return { kind: 'away', says: lag };
   return {
     kind: 'live',
-    says: seeking || approaching ? t('Running to the next event.') : t('Live'),
+    says: searching || approaching ? t('Running to the next event.') : t('Live'),
   };
 }
 

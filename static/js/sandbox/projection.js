@@ -59,4 +59,4 @@ export function rowByReference(projection, reference) {
 const collator = new Intl.Collator('en', { numeric: true });
 
 /** Whether the sample shop runs in the cluster. */
-export const hasShop = (projection) => Boolean(rowOf(projection, 'price', 'shop')?.desired);
+export const hasShop = (projection) => Boolean(rowOf(projection, 'metrics', 'shop')?.desired);

@@ -2,7 +2,7 @@
 /** Applies messages from the server to the state of the page. Nothing is drawn here. */
 import { readProjection, applyFrame } from './projection.js';
 import * as playhead from './playhead.js';
-import { lookOf, receiveView } from './depth.js';
+import { componentViewRequest, receiveView } from './depth.js';
 import { addSample } from './panels/metrics.js';
 import { latest } from './panels/events.js';
 import { updateCompared, receiveCompared } from './comparison.js';
@@ -21,13 +21,13 @@ export function receive(page, message, show) {
   else if (message.kind === 'frame') receiveFrame(page, message, show.fly);
   else if (message.kind === 'because') receiveCauses(page, message);
   else if (message.kind === 'caused') receiveConsequences(page, message);
-  else if (message.kind === 'look') receiveView(page, message);
+  else if (message.kind === 'component_view') receiveView(page, message);
   else if (message.kind === 'read') receiveRecord(page, message);
   else if (message.kind === 'printed') receiveOutput(page, message);
   else if (message.kind === 'completions' || message.kind === 'fields') emit(page, `sandbox:${message.kind}`, message);
   else if (message.kind === 'branches') receiveBranches(page, message);
   else if (message.kind === 'beside') receiveCompared(page, message);
-  else if (message.kind === 'journey') page.journey = message.at;
+  else if (message.kind === 'seek') page.seek = message.at;
   else if (message.kind === 'queue') receiveQueuePlace(page, message.place);
   else if (message.kind === 'moment') import('./panels/moment.js').then((moment) => moment.open(message));
   else if (message.kind === 'stopped') {
@@ -36,7 +36,7 @@ export function receive(page, message, show) {
   } else if (message.kind === 'error' && message.id) receiveOutput(page, { id: message.id, line: '', text: message.says, print: undefined });
   else if (message.kind === 'error' && page.hasProjection) {
     page.acted = false;
-    page.journey = null;
+    page.seek = null;
     show.toast(message.says);
   }
 }
@@ -77,13 +77,13 @@ function receiveProjection(page, message) {
     readingVerbs: message.reading ?? page.readingVerbs,
     stopped: message.stopped ?? '',
     undone: message.undone ?? '',
-    seeking: message.seeking ?? false,
+    searching: message.searching ?? false,
     approaching: message.approaching ?? false,
     over: message.over ?? false,
     past: message.past ?? false,
     isHeld: message.held ?? false,
     end: message.end ?? message.at,
-    journey: null,
+    seek: null,
     branch: message.branch ?? page.branch,
   });
   if (message.jumped) {
@@ -113,7 +113,7 @@ function onNewSocket(page) {
   fillMissingAnswers(page, t('The connection was lost before the answer arrived. If it does not appear, enter the command again.'));
   page.detailLevel = 'map';
   page.link.least = Infinity;
-  if (page.depth.level !== 'map') page.send(lookOf(page));
+  if (page.depth.level !== 'map') page.send(componentViewRequest(page));
 }
 
 function showCaughtUp(page, message, shownAt) {
@@ -141,12 +141,12 @@ function receiveFrame(page, message, fly) {
   page.head = playhead.updatePlayhead(page.head, message, wall);
   page.link.least = Math.min(page.link.least, wall - message.sent);
   page.link.lag = Math.max(page.link.lag, wall - message.sent - page.link.least); // the largest lag since the last display
-  page.seeking = message.seeking ?? page.seeking; // a frame contains its state only when it changed
+  page.searching = message.searching ?? page.searching; // a frame contains its state only when it changed
   page.approaching = message.approaching ?? page.approaching;
   page.over = message.over ?? page.over;
   page.past = message.past ?? page.past;
   page.isHeld = message.held ?? page.isHeld;
-  page.journey = null;
+  page.seek = null;
   page.stopped = message.stopped ?? page.stopped;
   page.undone = message.undone ?? page.undone;
   page.samples = addSample(page.samples, page.projection);

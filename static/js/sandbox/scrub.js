@@ -47,7 +47,7 @@ export function listenForScrubbing(root, page, go) {
       timeline.removeEventListener('pointercancel', stop);
       page.scrub = ended.type === 'pointerup' ? at(ended) : page.scrub;
       ask(true);
-      page.journey = page.scrub;
+      page.seek = page.scrub;
       page.scrub = page.held = null;
       page.redraw();
     };

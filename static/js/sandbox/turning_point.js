@@ -89,7 +89,7 @@ export function show(box, point, place, { mayMove, isHeld, scroller }) {
         'p',
         { key: 'ways', class: 'ways' },
         tag('button', { type: 'button', class: 'button primary', 'data-act': point.event === 'end' ? 'story' : 'next', 'data-continue': '' }, point.event === 'end' ? t('Back to the lesson') : t('Continue')),
-        point.event !== 'end' && tag('button', { type: 'button', class: 'plain', 'data-act': 'again' }, t('See it again, slowly')),
+        point.event !== 'end' && tag('button', { type: 'button', class: 'link-button', 'data-act': 'again' }, t('See it again, slowly')),
       ),
   ]);
   if (isNew && place) bringIntoView(place, box.offsetHeight, scroller);

@@ -6,7 +6,7 @@ import { t } from "../sandbox/words.js";
 
 /** @type {any} */ (window).htmx.createWebSocket = openSocket;
 
-const noticeElement = () => document.querySelector("[data-line-state]");
+const noticeElement = () => document.querySelector("[data-connection-state]");
 
 // Close codes after which htmx does not reconnect. A new page shows what the user may see now.
 const TRY_AGAIN = 4013; // the page was silent for too long, or the user's rights changed

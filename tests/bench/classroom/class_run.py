@@ -303,7 +303,7 @@ class ClassRun:
     def looks(self, since: float) -> Iterator[Row]:
         """What walls and lines compute, in the thread that paints them."""
         took = time.monotonic() - since
-        for name in ("ConsoleConsumer", "ProjectorConsumer", "ClassLineConsumer", "Recorder"):
+        for name in ("ConsoleConsumer", "ProjectorConsumer", "ClassBarConsumer", "Recorder"):
             span = self.span(f"look of {name}", since)
             if span.count:
                 yield Row(f"{name}: computing ({span.count} looks)", 100 * span.seconds / took, "% of a core")

@@ -33,8 +33,8 @@ LINE = "/ws/class/"
 FROZEN, LEAVES_WITHIN, SERVICE_DOWN = 60.0, 2, 2.0
 # The delay before a server restarts. It is the kubelet's first back-off for a crashing container.
 BACK_OFF = 10.0
-CALM = 3.0  # between two failures, after everybody is back
-CALM_WITHIN = 180.0  # otherwise the run ends
+SETTLE = 3.0  # between two failures, after everybody is back
+SETTLES_WITHIN = 180.0  # otherwise the run ends
 CLICK_EACH = 15.0
 GOES_ON_WITHIN = 15.0
 # as a page does it: static/js/sandbox/heartbeat.js and socket.js
@@ -60,7 +60,7 @@ class FailoverRun:
         self.learners: list[Witness] = []
         self.away: set[Witness] = set()
         self.gaps: dict[str, list[float]] = {kind: [] for kind in ("none", *FAILURES)}
-        self.side_gaps: list[float] = []  # how long each console or class line was disconnected
+        self.side_gaps: list[float] = []  # how long each console or class bar was disconnected
         self.latest = "none", 0.0  # the kind of the last failure, and when it began
         self.unrest_at = 0.0  # when a server or a learner was last missing
         self.frozen: SiteServer | None = None
@@ -107,7 +107,7 @@ class FailoverRun:
         self.say("-- over the whole run")
         for name, spans in (
             ("a command to its frame", waits),
-            ("a closed console or class line is back", self.side_gaps),
+            ("a closed console or class bar is back", self.side_gaps),
         ):
             for label, share in (("p50", 0.5), ("p99", 0.99), ("the longest", 1.0)):
                 self.say(str(Row(f"{name}, {label}", percentile(spans, share), "s")))
@@ -128,7 +128,7 @@ class FailoverRun:
 
     async def say_cores(self) -> None:
         """Say what the site computes while nothing fails. The rest of the cores is left for takeovers."""
-        await asyncio.sleep(CALM)
+        await asyncio.sleep(SETTLE)
         before = used(self.site)
         await asyncio.sleep(CLICK_EACH)
         self.say(f"-- {len(self.learners)} learners are at work; {cores(self.site, before, CLICK_EACH)}")
@@ -147,7 +147,7 @@ class FailoverRun:
             self.begin(self.watch(learner.browser, LINE))
 
     async def watch(self, browser: Any, path: str) -> None:
-        """Keep a console or a class line open."""
+        """Keep a console or a class bar open."""
         lost_at = None
         while True:
             socket = HtmxSocket()
@@ -200,12 +200,12 @@ class FailoverRun:
         ready = self.balancer.ready
         return [each for each in self.site.servers if ready[each.port] and each is not self.frozen]
 
-    async def until_calm(self, servers: int) -> None:
-        """Wait until this many servers work and all learners have been connected for CALM seconds. This
+    async def until_settled(self, servers: int) -> None:
+        """Wait until this many servers work and all learners have been connected for SETTLE seconds. This
         includes the time in which classes move to a restarted server. Raises RuntimeError if that takes
-        longer than CALM_WITHIN."""
-        ends = time.monotonic() + CALM_WITHIN
-        while len(self.working()) < servers or self.away or time.monotonic() - self.unrest_at < CALM:
+        longer than SETTLES_WITHIN."""
+        ends = time.monotonic() + SETTLES_WITHIN
+        while len(self.working()) < servers or self.away or time.monotonic() - self.unrest_at < SETTLE:
             if len(self.working()) < servers or self.away:
                 self.unrest_at = time.monotonic()
             if time.monotonic() > ends:
@@ -221,7 +221,7 @@ class FailoverRun:
         kinds = {kind: weight for kind, weight in FAILURES.items() if kind != "freeze" or may_freeze}
         (kind,) = self.dice.choices(list(kinds), list(kinds.values()))
         may_be_down = self.overlap or (self.frozen is not None and kind.startswith("restart"))
-        await self.until_calm(SERVERS - may_be_down)
+        await self.until_settled(SERVERS - may_be_down)
         site, server = self.site, self.dice.choice(self.working())
         begun, known = time.monotonic(), len(self.gaps[kind])
         self.latest = kind, begun
@@ -238,7 +238,7 @@ class FailoverRun:
             await asyncio.sleep(SERVICE_DOWN)
             await asyncio.to_thread(service.start)
         self.unrest_at = time.monotonic()
-        await self.until_calm(0)
+        await self.until_settled(0)
         gaps, what = self.gaps[kind][known:], kind if " " in kind else f"{kind} {server.name}"
         self.say(
             f"{number:>4}. {what}: {len(gaps)} learners connected again within {max(gaps, default=0):.1f} s"
@@ -250,7 +250,7 @@ class FailoverRun:
         server.freeze()
         await asyncio.sleep(FROZEN)
         server.thaw()
-        await asyncio.sleep(CALM)  # give it time to notice its lost lease and exit
+        await asyncio.sleep(SETTLE)  # give it time to notice its lost lease and exit
         self.frozen = None
 
     # Afterwards

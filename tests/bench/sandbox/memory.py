@@ -73,7 +73,7 @@ def print_hours(count: int) -> None:
             snapshot = worker.snapshot_to_pack()
             if snapshot is not None:
                 snapshot.world = file.store(snapshot.world)
-        collector.collect(worker.closed, is_calm=False)
+        collector.collect(worker.closed, is_idle=False)
         if (second + 1) % 3600 == 0:
             sizes.append(resident())
     print(json.dumps(sizes))

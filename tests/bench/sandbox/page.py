@@ -27,7 +27,7 @@ ROOT = Path(__file__).resolve().parents[3]
 PODS, WORKERS = 500, 8
 USUAL_PODS, USUAL_WORKERS = 40, 5
 SECONDS = 6
-CALM_SECONDS = 4  # after 8 s without a message the page would look for its server
+IDLE_SECONDS = 4  # after 8 s without a message the page would look for its server
 FRAMES_A_SECOND = 20
 ROWS_A_FRAME = 20
 MESSAGES_A_FRAME = 12
@@ -92,7 +92,7 @@ def page_figures() -> Iterator[Figure]:
             browser = start_chromium(playwright)
             bare = measured(browser, server.server_port, "<!doctype html><title>bare</title><p>bare", None)
             full = measured(browser, server.server_port, stage_page(), story())
-            calm = {is_paused: rested(browser, server.server_port, is_paused) for is_paused in (False, True)}
+            idle = {is_paused: rested(browser, server.server_port, is_paused) for is_paused in (False, True)}
             browser.close()
     finally:
         server.shutdown()
@@ -116,7 +116,7 @@ def page_figures() -> Iterator[Figure]:
         "bare page",
         "under 500 ms a s",
     )
-    for is_paused, busy in calm.items():
+    for is_paused, busy in idle.items():
         yield Figure(
             f"page: main thread, {USUAL_PODS} pods, {'paused' if is_paused else 'nothing happens'}",
             busy,
@@ -161,10 +161,10 @@ def rested(browser: Any, port: int, is_paused: bool) -> float:
     page, session = opened(browser, port, stage_page(USUAL_WORKERS), {**told, "frames": []})
     page.wait_for_timeout(1000)
     before = busy_seconds(session)
-    page.wait_for_timeout(1000 * CALM_SECONDS)
+    page.wait_for_timeout(1000 * IDLE_SECONDS)
     busy = busy_seconds(session) - before
     page.close()
-    return 1000 * busy / CALM_SECONDS
+    return 1000 * busy / IDLE_SECONDS
 
 
 def measured(browser: Any, port: int, html: str, told: dict | None) -> dict[str, float]:
@@ -218,14 +218,14 @@ def stage_html(workers: int) -> str:
 def story(pods_count: int = PODS, workers: int = WORKERS) -> dict[str, Any]:
     """A projection of so many pods, and frames in which pods come and go, leases are renewed and worker-2
     dies."""
-    chance = random.Random(7)
+    rng = random.Random(7)
     tables = projection_tables(pods_count, workers)
     pods = sorted(tables["pods"])
     frames, at, number = [], 60_000_000, 1000
     for frame in range(SECONDS * FRAMES_A_SECOND):
         at += 1_000_000 // FRAMES_A_SECOND
         rows: list[list[Any]] = [
-            ["pods", chance.choice(pods), {"ready": chance.random() < 0.9, "word": "Running"}]
+            ["pods", rng.choice(pods), {"ready": rng.random() < 0.9, "word": "Running"}]
             for _ in range(ROWS_A_FRAME)
         ]
         rows.append(["nodes", f"worker-{frame % workers + 1}", {"renewed": at}])
@@ -245,8 +245,8 @@ def story(pods_count: int = PODS, workers: int = WORKERS) -> dict[str, Any]:
         messages = [
             [
                 "request",
-                f"worker-{chance.randrange(workers) + 1}/kubelet",
-                f"cp-{chance.randrange(3) + 1}/api-server",
+                f"worker-{rng.randrange(workers) + 1}/kubelet",
+                f"cp-{rng.randrange(3) + 1}/api-server",
                 at,
                 at + 4_000,
                 "done",

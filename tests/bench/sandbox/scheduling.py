@@ -10,7 +10,7 @@ import time
 from collections.abc import Iterator
 from statistics import median
 
-from k8sarch.cluster.kernel.chance import Chance
+from k8sarch.cluster.kernel.rng import Rng
 from k8sarch.cluster.scheduler.framework import Choice, Cycle, Framework
 from k8sarch.cluster.scheduler.plugins import PLUGINS
 from k8sarch.cluster.scheduler.queue import SchedulingQueue
@@ -41,7 +41,7 @@ def pod(number: int, replica_set: str) -> dict:
 def pods_a_second(pods: int, replica_set: str = "") -> float:
     """Pods that the scheduler places in a CPU second."""
     snapshot, queue = Snapshot(), SchedulingQueue()
-    framework = Framework(tuple(plugin() for plugin in PLUGINS), Chance(1, "scheduler"))
+    framework = Framework(tuple(plugin() for plugin in PLUGINS), Rng(1, "scheduler"))
     for number in range(NODES):
         snapshot.update(f"node-{number}", node(number))
     documents = {f"default/pod-{number}": pod(number, replica_set) for number in range(pods)}

@@ -351,6 +351,6 @@ def figures(sizes: tuple[int, ...] = (3, 30, 100, 500, 1_000)) -> Iterator[Figur
         "goal 1 MiB; peer 3.2 MiB",
     )
     yield Figure("opening it, cloned from a warmed one", cpu * 1e3, "ms CPU", cpu / heap, "heap")
-    from tests.bench.sandbox import journeys as bench_time
+    from tests.bench.sandbox import seeks as bench_time
 
     yield from bench_time.figures(heap)

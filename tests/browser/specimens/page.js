@@ -219,7 +219,7 @@ function begin() {
   const sheet = /** @type {Element} */ (document.querySelector('.specimens'));
   setLetterWidths(measureLetters(sheet));
   const patterns = document.createElement('div');
-  patterns.className = 'unseen';
+  patterns.className = 'visually-hidden';
   sheet.append(patterns);
   render(patterns, [tag('svg', { width: 0, height: 0, 'aria-hidden': 'true' }, shapes.background.patterns())]);
   for (const name of SPECIMENS) {

@@ -3,7 +3,7 @@
 import pytest
 
 from k8sarch.cluster.apiserver.first_objects import first_objects
-from tests.cluster.apiserver.worlds import Ground, pod
+from tests.cluster.apiserver.worlds import Context, pod
 
 ROBOT = "system:serviceaccount:shop:robot"
 READER = {
@@ -18,44 +18,44 @@ def binding(role, *subjects, kind="Role"):
 
 
 @pytest.fixture
-def ground():
-    ground = Ground(content=first_objects(())).open_shop()
-    ground.ask("create", "serviceaccounts", "shop", body={"metadata": {"name": "robot"}})
-    ground.ask("create", "roles", "shop", body=READER)
+def context():
+    context = Context(content=first_objects(())).open_shop()
+    context.ask("create", "serviceaccounts", "shop", body={"metadata": {"name": "robot"}})
+    context.ask("create", "roles", "shop", body=READER)
     account = {"kind": "ServiceAccount", "name": "robot", "namespace": "shop"}
-    ground.ask("create", "rolebindings", "shop", body=binding("reader", account))
-    return ground
+    context.ask("create", "rolebindings", "shop", body=binding("reader", account))
+    return context
 
 
-def test_an_extension_api_server_may_check_tokens_and_rights(ground):
+def test_an_extension_api_server_may_check_tokens_and_rights(context):
     """The manifest of metrics-server has this binding."""
     review = {"spec": {"token": "unknown"}}
-    assert ground.ask("create", "tokenreviews", None, body=review, user=ROBOT)[0] == 403
+    assert context.ask("create", "tokenreviews", None, body=review, user=ROBOT)[0] == 403
 
     account = {"kind": "ServiceAccount", "name": "robot", "namespace": "shop"}
     delegator = binding("system:auth-delegator", account, kind="ClusterRole")
-    assert ground.ask("create", "clusterrolebindings", body=delegator)[0] == 201
+    assert context.ask("create", "clusterrolebindings", body=delegator)[0] == 201
 
-    assert ground.ask("create", "tokenreviews", None, body=review, user=ROBOT)[0] == 201
+    assert context.ask("create", "tokenreviews", None, body=review, user=ROBOT)[0] == 201
 
 
-def test_a_role_holds_in_its_namespace_only(ground):
-    assert ground.ask("list", "pods", "shop", user=ROBOT)[0] == 200
+def test_a_role_holds_in_its_namespace_only(context):
+    assert context.ask("list", "pods", "shop", user=ROBOT)[0] == 200
 
-    code, body = ground.ask("list", "pods", "default", user=ROBOT)
+    code, body = context.ask("list", "pods", "default", user=ROBOT)
 
     assert (code, body["reason"]) == (403, "Forbidden")
     assert body["message"] == (
         f'pods is forbidden: User "{ROBOT}" cannot list resource "pods" in API group "" '
         'in the namespace "default"'
     )
-    assert ground.ask("create", "pods", "shop", body=pod(), user=ROBOT)[0] == 403
+    assert context.ask("create", "pods", "shop", body=pod(), user=ROBOT)[0] == 403
 
 
-def test_a_review_says_why(ground):
+def test_a_review_says_why(context):
     def may(verb, **options):
         spec = {"resourceAttributes": {"verb": verb, "resource": "pods", "namespace": "shop"}}
-        return ground.ask("create", "selfsubjectaccessreviews", body={"spec": spec}, **options)[1]["status"]
+        return context.ask("create", "selfsubjectaccessreviews", body={"spec": spec}, **options)[1]["status"]
 
     why = 'RBAC: allowed by RoleBinding "readers/shop" of Role "reader" to ServiceAccount "robot/shop"'
     assert may("list", impersonateUser=ROBOT) == {"allowed": True, "reason": why}
@@ -63,63 +63,63 @@ def test_a_review_says_why(ground):
     assert may("delete")["reason"].endswith('ClusterRole "cluster-admin" to Group "system:masters"')
 
 
-def test_impersonation_is_a_right(ground):
-    code, body = ground.ask("list", "pods", "shop", user=ROBOT, impersonateUser="ann")
+def test_impersonation_is_a_right(context):
+    code, body = context.ask("list", "pods", "shop", user=ROBOT, impersonateUser="ann")
 
     assert code == 403 and 'users "ann" is forbidden: User' in body["message"]
-    _, review = ground.ask("create", "selfsubjectreviews", body={}, impersonateUser="ann")
+    _, review = context.ask("create", "selfsubjectreviews", body={}, impersonateUser="ann")
     assert review["status"]["userInfo"] == {"username": "ann", "groups": ["system:authenticated"]}
 
 
-def test_a_token_stands_for_its_account_until_that_is_gone(ground):
+def test_a_token_stands_for_its_account_until_that_is_gone(context):
     body = {"spec": {"expirationSeconds": 1200}}
-    code, answer = ground.ask("create", "serviceaccounts", "shop", "robot", body, "token")
+    code, answer = context.ask("create", "serviceaccounts", "shop", "robot", body, "token")
     token = answer["status"]["token"]
 
     assert code == 201 and token.startswith("ey") and token.count(".") == 2
-    assert ground.ask("list", "pods", "shop", token=token)[0] == 200
-    assert ground.ask("list", "nodes", token=token)[0] == 403
-    _, review = ground.ask("create", "tokenreviews", body={"spec": {"token": token}})
+    assert context.ask("list", "pods", "shop", token=token)[0] == 200
+    assert context.ask("list", "nodes", token=token)[0] == 403
+    _, review = context.ask("create", "tokenreviews", body={"spec": {"token": token}})
     assert review["status"]["user"]["username"] == ROBOT
-    assert ground.ask("list", "pods", "shop", token=token[:-2] + "xx")[0] == 401
-    ground.ask("delete", "serviceaccounts", "shop", "robot")
-    assert ground.ask("list", "pods", "shop", token=token)[0] == 401
+    assert context.ask("list", "pods", "shop", token=token[:-2] + "xx")[0] == 401
+    context.ask("delete", "serviceaccounts", "shop", "robot")
+    assert context.ask("list", "pods", "shop", token=token)[0] == 401
 
 
-def test_a_default_role_can_be_bound_and_extended(ground):
+def test_a_default_role_can_be_bound_and_extended(context):
     ann = {"kind": "User", "name": "ann"}
-    ground.ask("create", "rolebindings", "shop", body=binding("edit", ann, kind="ClusterRole"))
-    assert ground.ask("create", "pods", "shop", body=pod(), user="ann")[0] == 201
-    assert ground.ask("list", "leases", "shop", user="ann")[0] == 200
-    assert ground.ask("list", "podtemplates", "shop", user="ann")[0] == 403
+    context.ask("create", "rolebindings", "shop", body=binding("edit", ann, kind="ClusterRole"))
+    assert context.ask("create", "pods", "shop", body=pod(), user="ann")[0] == 201
+    assert context.ask("list", "leases", "shop", user="ann")[0] == 200
+    assert context.ask("list", "podtemplates", "shop", user="ann")[0] == 403
 
     label = {"rbac.authorization.k8s.io/aggregate-to-edit": "true"}
     rules = [{"apiGroups": [""], "resources": ["podtemplates"], "verbs": ["list"]}]
-    ground.ask(
+    context.ask(
         "create",
         "clusterroles",
         body={"metadata": {"name": "more:podtemplates", "labels": label}, "rules": rules},
     )
 
-    assert ground.ask("list", "podtemplates", "shop", user="ann")[0] == 200
-    assert rules[0] in ground.ask("get", "clusterroles", None, "admin")[1]["rules"]
+    assert context.ask("list", "podtemplates", "shop", user="ann")[0] == 200
+    assert rules[0] in context.ask("get", "clusterroles", None, "admin")[1]["rules"]
 
 
-def test_the_components_beside_the_server_are_asked_how_they_are(ground):
-    _, body = ground.ask("list", "componentstatuses")
+def test_the_components_beside_the_server_are_asked_how_they_are(context):
+    _, body = context.ask("list", "componentstatuses")
     said = {each["metadata"]["name"]: each["conditions"][0]["status"] for each in body["items"]}
 
     assert said == {"controller-manager": "False", "etcd-0": "True", "scheduler": "False"}
-    assert ground.ask("get", "componentstatuses", None, "etcd-0", **{"as": "Table"})[1]["rows"][0]["cells"][
+    assert context.ask("get", "componentstatuses", None, "etcd-0", **{"as": "Table"})[1]["rows"][0]["cells"][
         1
     ] == ("Healthy")
-    assert ground.ask("get", "componentstatuses", None, "dns")[0] == 404
+    assert context.ask("get", "componentstatuses", None, "dns")[0] == 404
 
 
-def test_a_binding_can_be_sent_to_its_older_path(ground):
-    ground.ask("create", "pods", "shop", body=pod())
+def test_a_binding_can_be_sent_to_its_older_path(context):
+    context.ask("create", "pods", "shop", body=pod())
     body = {"metadata": {"name": "web-1"}, "target": {"kind": "Node", "name": "worker-1"}}
 
-    assert ground.ask("create", "bindings", "shop", body=body)[0] == 201
-    assert ground.ask("get", "pods", "shop", "web-1")[1]["spec"]["nodeName"] == "worker-1"
-    assert ground.ask("create", "bindings", "shop", body=5)[0] == 405
+    assert context.ask("create", "bindings", "shop", body=body)[0] == 201
+    assert context.ask("get", "pods", "shop", "web-1")[1]["spec"]["nodeName"] == "worker-1"
+    assert context.ask("create", "bindings", "shop", body=5)[0] == 405

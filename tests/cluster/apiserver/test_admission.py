@@ -3,20 +3,20 @@
 import pytest
 
 from k8sarch.cluster.apiserver.first_objects import first_objects
-from tests.cluster.apiserver.worlds import Ground, pod
+from tests.cluster.apiserver.worlds import Context, pod
 
 
 @pytest.fixture
-def ground():
-    return Ground(content=first_objects(())).open_shop()
+def context():
+    return Context(content=first_objects(())).open_shop()
 
 
-def test_a_claim_gets_the_default_storage_class(ground):
+def test_a_claim_gets_the_default_storage_class(context):
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
 
     def chosen(name, **more):
         body = {"metadata": {"name": name}, "spec": {**spec, **more}}
-        return ground.ask("create", "persistentvolumeclaims", "shop", body=body)[1]["spec"][
+        return context.ask("create", "persistentvolumeclaims", "shop", body=body)[1]["spec"][
             "storageClassName"
         ]
 
@@ -24,34 +24,34 @@ def test_a_claim_gets_the_default_storage_class(ground):
     assert chosen("none", storageClassName="") == ""
 
 
-def test_a_pod_takes_over_the_pull_secrets_of_its_account(ground):
+def test_a_pod_takes_over_the_pull_secrets_of_its_account(context):
     account = {"metadata": {"name": "robot"}, "imagePullSecrets": [{"name": "registry"}]}
-    ground.ask("create", "serviceaccounts", "shop", body=account)
+    context.ask("create", "serviceaccounts", "shop", body=account)
     body = pod()
     body = {**body, "spec": {**body["spec"], "serviceAccountName": "robot"}}
 
-    assert ground.ask("create", "pods", "shop", body=body)[1]["spec"]["imagePullSecrets"] == [
+    assert context.ask("create", "pods", "shop", body=body)[1]["spec"]["imagePullSecrets"] == [
         {"name": "registry"}
     ]
 
 
-def test_only_one_priority_class_can_be_the_default(ground):
+def test_only_one_priority_class_can_be_the_default(context):
     def create(name):
         body = {"metadata": {"name": name}, "value": 1, "globalDefault": True}
-        return ground.ask("create", "priorityclasses", body=body)
+        return context.ask("create", "priorityclasses", body=body)
 
     assert create("first")[0] == 201
     code, body = create("second")
     assert code == 403 and "PriorityClass first is already marked as default" in body["message"]
 
 
-def test_the_nodes_of_a_pod_can_be_narrowed_only_while_it_has_scheduling_gates(ground):
+def test_the_nodes_of_a_pod_can_be_narrowed_only_while_it_has_scheduling_gates(context):
     body = pod()
     body = {**body, "spec": {**body["spec"], "schedulingGates": [{"name": "example.com/wait"}]}}
-    ground.ask("create", "pods", "shop", body=body)
+    context.ask("create", "pods", "shop", body=body)
 
     def patch(**spec):
-        return ground.ask("patch", "pods", "shop", "web-1", {"spec": spec}, patchType="merge")[0]
+        return context.ask("patch", "pods", "shop", "web-1", {"spec": spec}, patchType="merge")[0]
 
     assert patch(nodeSelector={"disk": "ssd"}) == 200
     assert patch(nodeSelector={"disk": "hdd"}) == 422
@@ -59,17 +59,17 @@ def test_the_nodes_of_a_pod_can_be_narrowed_only_while_it_has_scheduling_gates(g
     assert patch(nodeSelector={"disk": "ssd", "zone": "a"}) == 422
 
 
-def test_a_limit_range_bounds_containers_and_claims(ground):
+def test_a_limit_range_bounds_containers_and_claims(context):
     limits = [
         {"type": "Container", "max": {"cpu": "800m"}},
         {"type": "PersistentVolumeClaim", "max": {"storage": "1Gi"}},
     ]
-    ground.ask("create", "limitranges", "shop", body={"metadata": {"name": "a"}, "spec": {"limits": limits}})
+    context.ask("create", "limitranges", "shop", body={"metadata": {"name": "a"}, "spec": {"limits": limits}})
 
-    _, created = ground.ask("create", "pods", "shop", body=pod())
+    _, created = context.ask("create", "pods", "shop", body=pod())
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "2Gi"}}}
     body = {"metadata": {"name": "large"}, "spec": spec}
-    code, refusal = ground.ask("create", "persistentvolumeclaims", "shop", body=body)
+    code, refusal = context.ask("create", "persistentvolumeclaims", "shop", body=body)
 
     resources = created["spec"]["containers"][0]["resources"]
     assert (resources["limits"]["cpu"], resources["requests"]["cpu"]) == ("800m", "800m")

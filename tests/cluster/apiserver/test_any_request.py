@@ -11,7 +11,7 @@ from k8sarch.cluster.api.errors import StatusError
 from k8sarch.cluster.apiserver.first_objects import first_objects
 from k8sarch.cluster.apiserver.routes import PATCH_TYPES, parse
 from tests.cluster.apiserver.test_definitions import DEFINITION, LAMPS, lamp
-from tests.cluster.apiserver.worlds import Ground, deployment, pod, service
+from tests.cluster.apiserver.worlds import Context, deployment, pod, service
 
 WORDS = [
     "metadata",
@@ -67,16 +67,16 @@ OPTIONS = any_.dictionaries(
 @cache
 def world():
     """A cluster with an object at each place, and these objects."""
-    ground = Ground(content=first_objects(())).open_shop()
-    ground.ask("create", "customresourcedefinitions", body=DEFINITION)
+    context = Context(content=first_objects(())).open_shop()
+    context.ask("create", "customresourcedefinitions", body=DEFINITION)
     bodies = {"pods": pod(), "deployments": deployment(), "services": service(), LAMPS: lamp()}
     for resource, body in bodies.items():
-        assert ground.ask("create", resource, "shop", body=body)[0] == 201
+        assert context.ask("create", resource, "shop", body=body)[0] == 201
     objects = {
-        resource: without(ground.ask("get", resource, *PLACES[resource])[1], "metadata.resourceVersion")
+        resource: without(context.ask("get", resource, *PLACES[resource])[1], "metadata.resourceVersion")
         for resource in (*bodies, "customresourcedefinitions", "clusterroles")
     }
-    return ground, objects
+    return context, objects
 
 
 def changed(document, turns, value):
@@ -104,15 +104,15 @@ def test_every_request_is_answered_and_a_refused_one_changes_nothing(
 ):
     resource, part = target
     namespace, name = PLACES[resource]
-    ground, objects = world()
-    server = ground.world.process("cp-1/api-server")
+    context, objects = world()
+    server = context.world.process("cp-1/api-server")
     before = server.cache.find(resource, f"{namespace}/{name}" if namespace else name or "")
     if turns and verb in ("create", "update", "patch"):
         body = changed(objects.get(resource, {}), turns, body)
     asked = {"patchType": patch_type, "fieldManager": "any", "dryRun": "All", "tracksFields": True, **options}
 
     named = name if verb not in ("create", "list") or part else None
-    code, answer = ground.ask(verb, resource, namespace, named, body, part, **asked)
+    code, answer = context.ask(verb, resource, namespace, named, body, part, **asked)
 
     assert code < 500 or answer["reason"] == "Timeout", answer
     assert server.cache.find(resource, f"{namespace}/{name}" if namespace else name or "") is before
@@ -128,7 +128,7 @@ def test_any_path_is_a_request_or_refused(text, method):
 
 
 def test_a_bad_value_in_an_update_is_refused_and_not_a_crash():
-    ground, _ = world()
+    context, _ = world()
     claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
     labels = {"matchLabels": {"a": "b"}}
     template = {"metadata": {"labels": {"a": "b"}}, "spec": {"containers": [{"name": "c", "image": "x"}]}}
@@ -143,5 +143,5 @@ def test_a_bad_value_in_an_update_is_refused_and_not_a_crash():
         ),
     }
     for resource, (body, patch) in bodies.items():
-        assert ground.ask("create", resource, "shop", body={"metadata": {"name": "bad"}, **body})[0] == 201
-        assert ground.ask("patch", resource, "shop", "bad", patch, patchType="merge")[0] in (400, 422)
+        assert context.ask("create", resource, "shop", body={"metadata": {"name": "bad"}, **body})[0] == 201
+        assert context.ask("patch", resource, "shop", "bad", patch, patchType="merge")[0] in (400, 422)

@@ -15,7 +15,7 @@ from k8sarch.cluster.api.structural import (
 from k8sarch.cluster.apiserver.discovery import discovered
 from k8sarch.cluster.apiserver.openapi import openapi
 from k8sarch.cluster.kernel.clock import seconds
-from tests.cluster.apiserver.worlds import Ground
+from tests.cluster.apiserver.worlds import Context
 
 LAMPS = "lamps.home.example.com"
 SPEC = {
@@ -62,23 +62,23 @@ def lamp(name="desk", **spec):
 
 
 @pytest.fixture
-def ground():
-    ground = Ground().open_shop()
-    assert ground.ask("create", "customresourcedefinitions", body=DEFINITION)[0] == 201
-    return ground
+def context():
+    context = Context().open_shop()
+    assert context.ask("create", "customresourcedefinitions", body=DEFINITION)[0] == 201
+    return context
 
 
-def test_an_object_gets_its_defaults_and_loses_unknown_fields(ground):
-    code, body = ground.ask("create", LAMPS, "shop", body=lamp(size=3))
+def test_an_object_gets_its_defaults_and_loses_unknown_fields(context):
+    code, body = context.ask("create", LAMPS, "shop", body=lamp(size=3))
 
     assert (code, body["apiVersion"], body["kind"]) == (201, "home.example.com/v1", "Lamp")
     assert body["spec"] == {"colour": "red", "bulbs": 2} and body["metadata"]["generation"] == 1
-    code, body = ground.ask("create", LAMPS, "shop", body=lamp(size=3), fieldValidation="Strict")
+    code, body = context.ask("create", LAMPS, "shop", body=lamp(size=3), fieldValidation="Strict")
     assert code == 400 and 'strict decoding error: unknown field "spec.size"' in body["message"]
 
 
-def test_an_invalid_object_is_refused_in_the_words_of_upstream(ground):
-    code, body = ground.ask("create", LAMPS, "shop", body=lamp(colour="green", bulbs="many"))
+def test_an_invalid_object_is_refused_in_the_words_of_upstream(context):
+    code, body = context.ask("create", LAMPS, "shop", body=lamp(colour="green", bulbs="many"))
 
     assert (code, body["reason"]) == (422, "Invalid")
     assert 'spec.colour: Unsupported value: "green": supported values: "red", "blue"' in body["message"]
@@ -88,31 +88,33 @@ def test_an_invalid_object_is_refused_in_the_words_of_upstream(ground):
     )
 
 
-def test_each_version_is_served_and_one_is_stored(ground):
-    ground.ask("create", LAMPS, "shop", body=lamp(), apiVersion="v1beta1")
+def test_each_version_is_served_and_one_is_stored(context):
+    context.ask("create", LAMPS, "shop", body=lamp(), apiVersion="v1beta1")
 
-    assert ground.ask("get", LAMPS, "shop", "desk", apiVersion="v1beta1")[1]["apiVersion"].endswith("v1beta1")
-    assert ground.ask("list", LAMPS)[1]["items"][0]["apiVersion"] == "home.example.com/v1"
-    assert ground.ask("get", LAMPS, "shop", "desk", apiVersion="v2")[0] == 404
+    assert context.ask("get", LAMPS, "shop", "desk", apiVersion="v1beta1")[1]["apiVersion"].endswith(
+        "v1beta1"
+    )
+    assert context.ask("list", LAMPS)[1]["items"][0]["apiVersion"] == "home.example.com/v1"
+    assert context.ask("get", LAMPS, "shop", "desk", apiVersion="v2")[0] == 404
 
 
-def test_the_subresources_write_only_their_part(ground):
-    ground.ask("create", LAMPS, "shop", body=lamp())
-    ground.ask("patch", LAMPS, "shop", "desk", {"status": {}, "spec": {}}, "status", patchType="merge")
-    _, scale = ground.ask(
+def test_the_subresources_write_only_their_part(context):
+    context.ask("create", LAMPS, "shop", body=lamp())
+    context.ask("patch", LAMPS, "shop", "desk", {"status": {}, "spec": {}}, "status", patchType="merge")
+    _, scale = context.ask(
         "patch", LAMPS, "shop", "desk", {"spec": {"replicas": 5}}, "scale", patchType="merge"
     )
 
     assert scale["spec"] == {"replicas": 5}
-    assert ground.ask("get", LAMPS, "shop", "desk")[1]["spec"] == {"colour": "red", "bulbs": 5}
-    assert ground.ask("patch", LAMPS, "shop", "desk", {}, patchType="strategic")[0] == 415
+    assert context.ask("get", LAMPS, "shop", "desk")[1]["spec"] == {"colour": "red", "bulbs": 5}
+    assert context.ask("patch", LAMPS, "shop", "desk", {}, patchType="strategic")[0] == 415
 
 
-def test_a_wrong_status_is_refused(ground):
-    ground.ask("create", LAMPS, "shop", body=lamp())
+def test_a_wrong_status_is_refused(context):
+    context.ask("create", LAMPS, "shop", body=lamp())
 
     def written(status):
-        return ground.ask("patch", LAMPS, "shop", "desk", {"status": status}, "status", patchType="merge")
+        return context.ask("patch", LAMPS, "shop", "desk", {"status": status}, "status", patchType="merge")
 
     assert written({"lit": "yes"})[1]["message"].endswith(
         'status.lit in body must be of type integer: "string"'
@@ -132,31 +134,31 @@ def test_a_column_shows_dates_as_ages():
     assert (cell(lit="2026-01-01T00:00:00Z"), cell(lit="today"), cell()) == ("60s", "<invalid>", None)
 
 
-def test_the_objects_go_before_their_definition(ground):
+def test_the_objects_go_before_their_definition(context):
     for name in ("desk", "wall"):
-        ground.ask("create", LAMPS, "shop", body=lamp(name))
-    watch = ground.send("watch", LAMPS)
-    ground.ask("delete", "customresourcedefinitions", None, LAMPS)
+        context.ask("create", LAMPS, "shop", body=lamp(name))
+    watch = context.send("watch", LAMPS)
+    context.ask("delete", "customresourcedefinitions", None, LAMPS)
 
-    assert [event[0] for event in ground.events(watch)] == ["ADDED", "ADDED", "DELETED", "DELETED"]
-    assert ground.ask("get", "customresourcedefinitions", None, LAMPS)[0] == 404
-    assert ground.ask("list", LAMPS)[0] == 404
+    assert [event[0] for event in context.events(watch)] == ["ADDED", "ADDED", "DELETED", "DELETED"]
+    assert context.ask("get", "customresourcedefinitions", None, LAMPS)[0] == 404
+    assert context.ask("list", LAMPS)[0] == 404
 
 
-def test_a_finalizer_of_an_object_keeps_the_definition(ground):
+def test_a_finalizer_of_an_object_keeps_the_definition(context):
     held = lamp()
     held["metadata"]["finalizers"] = ["example.com/hold"]
-    ground.ask("create", LAMPS, "shop", body=held)
-    ground.ask("delete", "customresourcedefinitions", None, LAMPS)
-    assert ground.ask("get", "customresourcedefinitions", None, LAMPS)[0] == 200
+    context.ask("create", LAMPS, "shop", body=held)
+    context.ask("delete", "customresourcedefinitions", None, LAMPS)
+    assert context.ask("get", "customresourcedefinitions", None, LAMPS)[0] == 200
 
-    ground.ask("patch", LAMPS, "shop", "desk", {"metadata": {"finalizers": None}}, patchType="merge")
+    context.ask("patch", LAMPS, "shop", "desk", {"metadata": {"finalizers": None}}, patchType="merge")
 
-    assert ground.ask("get", "customresourcedefinitions", None, LAMPS)[0] == 404
+    assert context.ask("get", "customresourcedefinitions", None, LAMPS)[0] == 404
 
 
-def test_a_definition_is_discovered_and_explained(ground):
-    cache = ground.world.process("cp-1/api-server").cache
+def test_a_definition_is_discovered_and_explained(context):
+    cache = context.world.process("cp-1/api-server").cache
     kinds = tuple(
         custom_kind(cache.find("customresourcedefinitions", LAMPS), name) for name in ("v1beta1", "v1")
     )
@@ -169,10 +171,10 @@ def test_a_definition_is_discovered_and_explained(ground):
     assert b"home.example.com" not in openapi("/openapi/v3")
 
 
-def test_a_definition_must_be_sound(ground):
+def test_a_definition_must_be_sound(context):
     def refused(**spec):
         body = {"metadata": {"name": "b.example.com"}, "spec": {**DEFINITION["spec"], **spec}}
-        code, answer = ground.ask("create", "customresourcedefinitions", body=body)
+        code, answer = context.ask("create", "customresourcedefinitions", body=body)
         assert code == 422
         return answer["message"]
 
@@ -187,18 +189,18 @@ def test_a_definition_must_be_sound(ground):
     assert "specReplicasPath: Invalid value" in refused(versions=[version("v1", True, subresources=scale)])
 
 
-def test_a_column_needs_a_path_that_can_be_read(ground):
+def test_a_column_needs_a_path_that_can_be_read(context):
     def answer(path):
         column = {"name": "Size", "type": "string", "jsonPath": path}
         spec = {**DEFINITION["spec"], "versions": [version("v1", True, additionalPrinterColumns=[column])]}
-        return ground.ask("update", "customresourcedefinitions", None, LAMPS, {**DEFINITION, "spec": spec})
+        return context.ask("update", "customresourcedefinitions", None, LAMPS, {**DEFINITION, "spec": spec})
 
     assert answer(".spec.sizes[0:2]")[0] == 200
     for path in ("{.spec.colour}", ".spec.sizes[x]"):
         code, body = answer(path)
         assert code == 422 and "additionalPrinterColumns[0].jsonPath: Invalid value" in body["message"]
-    ground.ask("create", LAMPS, "shop", body=lamp())
-    assert ground.ask("list", LAMPS, "shop", **{"as": "Table"})[1]["rows"][0]["cells"] == ["desk", None]
+    context.ask("create", LAMPS, "shop", body=lamp())
+    assert context.ask("list", LAMPS, "shop", **{"as": "Table"})[1]["rows"][0]["cells"] == ["desk", None]
 
 
 @pytest.mark.parametrize(

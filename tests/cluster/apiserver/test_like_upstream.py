@@ -9,7 +9,7 @@ from k8sarch.cluster.api.resources import BY_KIND, RESOURCES
 from k8sarch.cluster.api.schema import UNSET_IF_ZERO, Shape, shapes
 from k8sarch.cluster.apiserver.first_objects import first_objects
 from tests.cluster.apiserver.upstream.cases import FOLDER, MANIFESTS, MISTAKES, accepted, defaults, errors
-from tests.cluster.apiserver.worlds import Ground
+from tests.cluster.apiserver.worlds import Context
 
 REAL = {path.stem: json.loads(path.read_text()) for path in (FOLDER / "answers").glob("*.json")}
 # Upstream accepts these in a dry run, and we refuse them.
@@ -23,15 +23,15 @@ STRICTER = {
 
 def sender(title):
     """Return a `Send` for a manifest, in a new cluster."""
-    ground, manifest = Ground(content=first_objects(())), MANIFESTS[title]
+    context, manifest = Context(content=first_objects(())), MANIFESTS[title]
     kind = BY_KIND[manifest["kind"]]
     namespace = "default" if kind.namespaced else None
 
     def send(verb, body, is_dry):
         options = {"patchType": "merge", **({"dryRun": "All"} if is_dry else {})}
         name = None if verb == "create" else manifest["metadata"]["name"]
-        ground.asker.got.clear()
-        code, answer = ground.ask(verb, kind.plural, namespace, name, body, **options)
+        context.asker.got.clear()
+        code, answer = context.ask(verb, kind.plural, namespace, name, body, **options)
         assert code < 500, answer
         return answer
 

@@ -10,16 +10,16 @@ from k8sarch.cluster.apiserver.messages import Ping, Pong
 from k8sarch.cluster.apiserver.quota import Quota
 from k8sarch.cluster.kernel.clock import minutes, ms, seconds
 from k8sarch.cluster.kernel.component import ConnectionClosed
-from tests.cluster.apiserver.worlds import MOMENT, Ground, deployment, pod, service
+from tests.cluster.apiserver.worlds import MOMENT, Context, deployment, pod, service
 
 
 @pytest.fixture
-def ground():
-    return Ground().open_shop()
+def context():
+    return Context().open_shop()
 
 
-def test_a_created_pod_has_all_that_the_api_fills_in(ground):
-    code, body = ground.ask("create", "pods", "shop", body=pod())
+def test_a_created_pod_has_all_that_the_api_fills_in(context):
+    code, body = context.ask("create", "pods", "shop", body=pod())
 
     assert code == 201
     assert body["spec"]["restartPolicy"] == "Always" and body["spec"]["priority"] == 0
@@ -30,218 +30,220 @@ def test_a_created_pod_has_all_that_the_api_fills_in(ground):
     assert body["metadata"]["uid"][14] == "4"
 
 
-def test_a_create_answers_under_the_number_of_the_change_that_stored_it(ground):
-    number = ground.send("create", "pods", "shop", body=pod(), because=(3,))
-    ground.run(ms(50))
+def test_a_create_answers_under_the_number_of_the_change_that_stored_it(context):
+    number = context.send("create", "pods", "shop", body=pod(), because=(3,))
+    context.run(ms(50))
 
-    (stored,) = [change for change in ground.facts("ObjectStored") if change.fact.resource == "pods"]
-    assert ground.answer(number)[1] == (stored.number,)
+    (stored,) = [change for change in context.facts("ObjectStored") if change.fact.resource == "pods"]
+    assert context.answer(number)[1] == (stored.number,)
     assert stored.because == (3,)
     assert stored.fact.by == "kubernetes-admin"
     assert stored.fact.says() == f"The API server stored pod shop/web-1: created, rev {stored.fact.revision}"
 
 
-def test_a_name_can_be_taken_once(ground):
-    ground.ask("create", "pods", "shop", body=pod())
+def test_a_name_can_be_taken_once(context):
+    context.ask("create", "pods", "shop", body=pod())
 
-    code, body = ground.ask("create", "pods", "shop", body=pod())
+    code, body = context.ask("create", "pods", "shop", body=pod())
 
     assert (code, body["reason"], body["message"]) == (409, "AlreadyExists", 'pods "web-1" already exists')
 
 
-def test_generated_names_differ(ground):
+def test_generated_names_differ(context):
     body = {"metadata": {"generateName": "web-"}, "spec": pod()["spec"]}
 
-    names = [ground.ask("create", "pods", "shop", body=body)[1]["metadata"]["name"] for _ in range(5)]
+    names = [context.ask("create", "pods", "shop", body=body)[1]["metadata"]["name"] for _ in range(5)]
 
     assert len(set(names)) == 5
     assert all(name.startswith("web-") and len(name) == 9 for name in names)
 
 
-def test_a_write_from_an_older_version_is_a_conflict(ground):
-    _, first = ground.ask(
+def test_a_write_from_an_older_version_is_a_conflict(context):
+    _, first = context.ask(
         "create", "configmaps", "shop", body={"metadata": {"name": "a"}, "data": {"k": "1"}}
     )
-    ground.ask("update", "configmaps", "shop", "a", {**first, "data": {"k": "2"}})
+    context.ask("update", "configmaps", "shop", "a", {**first, "data": {"k": "2"}})
 
-    code, body = ground.ask("update", "configmaps", "shop", "a", {**first, "data": {"k": "3"}})
+    code, body = context.ask("update", "configmaps", "shop", "a", {**first, "data": {"k": "3"}})
 
     assert (code, body["reason"]) == (409, "Conflict")
-    assert ground.ask("get", "configmaps", "shop", "a")[1]["data"] == {"k": "2"}
+    assert context.ask("get", "configmaps", "shop", "a")[1]["data"] == {"k": "2"}
 
 
 def test_of_two_writes_at_once_from_the_same_version_one_wins():
-    ground = Ground(control_planes=3).open_shop()
-    _, first = ground.ask("create", "configmaps", "shop", body={"metadata": {"name": "a"}})
+    context = Context(control_planes=3).open_shop()
+    _, first = context.ask("create", "configmaps", "shop", body={"metadata": {"name": "a"}})
     numbers = [
-        ground.send("update", "configmaps", "shop", "a", {**first, "data": {"k": server}}, server=server)
+        context.send("update", "configmaps", "shop", "a", {**first, "data": {"k": server}}, server=server)
         for server in ("cp-1", "cp-2", "cp-3")
     ]
-    ground.run(ms(100))
+    context.run(ms(100))
 
-    assert sorted(ground.answer(number)[0].code for number in numbers) == [200, 409, 409]
+    assert sorted(context.answer(number)[0].code for number in numbers) == [200, 409, 409]
 
 
 def test_patches_at_once_all_succeed():
-    ground = Ground(control_planes=3).open_shop()
-    ground.ask("create", "configmaps", "shop", body={"metadata": {"name": "a"}})
+    context = Context(control_planes=3).open_shop()
+    context.ask("create", "configmaps", "shop", body={"metadata": {"name": "a"}})
     numbers = [
-        ground.send(
+        context.send(
             "patch", "configmaps", "shop", "a", {"data": {server: "1"}}, server=server, patchType="merge"
         )
         for server in ("cp-1", "cp-2", "cp-3")
     ]
-    ground.run(ms(100))
+    context.run(ms(100))
 
-    assert [ground.answer(number)[0].code for number in numbers] == [200, 200, 200]
-    assert ground.ask("get", "configmaps", "shop", "a")[1]["data"] == {"cp-1": "1", "cp-2": "1", "cp-3": "1"}
+    assert [context.answer(number)[0].code for number in numbers] == [200, 200, 200]
+    assert context.ask("get", "configmaps", "shop", "a")[1]["data"] == {"cp-1": "1", "cp-2": "1", "cp-3": "1"}
 
 
-def test_a_write_that_changes_nothing_makes_no_revision(ground):
-    _, made = ground.ask("create", "configmaps", "shop", body={"metadata": {"name": "a"}, "data": {"k": "1"}})
+def test_a_write_that_changes_nothing_makes_no_revision(context):
+    _, made = context.ask(
+        "create", "configmaps", "shop", body={"metadata": {"name": "a"}, "data": {"k": "1"}}
+    )
 
-    code, body = ground.ask("patch", "configmaps", "shop", "a", {"data": {"k": "1"}}, patchType="merge")
+    code, body = context.ask("patch", "configmaps", "shop", "a", {"data": {"k": "1"}}, patchType="merge")
 
     assert code == 200 and body == made
 
 
-def test_a_pod_is_bound_once(ground):
-    ground.ask("create", "pods", "shop", body=pod())
+def test_a_pod_is_bound_once(context):
+    context.ask("create", "pods", "shop", body=pod())
     binding = {"target": {"name": "worker-1"}}
 
     assert (
-        ground.ask("create", "pods", "shop", "web-1", binding, "binding", "system:kube-scheduler")[0] == 201
+        context.ask("create", "pods", "shop", "web-1", binding, "binding", "system:kube-scheduler")[0] == 201
     )
-    code, body = ground.ask("create", "pods", "shop", "web-1", binding, "binding")
+    code, body = context.ask("create", "pods", "shop", "web-1", binding, "binding")
 
     assert code == 409
     assert body["message"].endswith('pod web-1 is already assigned to node "worker-1"')
-    assert ground.facts("ObjectStored")[-1].fact.what == "bound to worker-1"
+    assert context.facts("ObjectStored")[-1].fact.what == "bound to worker-1"
 
 
-def test_status_and_spec_are_written_on_their_own_paths(ground):
-    _, made = ground.ask("create", "deployments", "shop", body=deployment())
+def test_status_and_spec_are_written_on_their_own_paths(context):
+    _, made = context.ask("create", "deployments", "shop", body=deployment())
     both = {**made, "spec": {**made["spec"], "replicas": 7}, "status": {"replicas": 2}}
 
-    _, body = ground.ask("update", "deployments", "shop", "web", both, "status")
+    _, body = context.ask("update", "deployments", "shop", "web", both, "status")
     assert (body["spec"]["replicas"], body["status"]["replicas"], body["metadata"]["generation"]) == (3, 2, 1)
 
     again = {**both, "metadata": {**both["metadata"], "resourceVersion": ""}, "status": {"replicas": 9}}
-    _, body = ground.ask("update", "deployments", "shop", "web", again)
+    _, body = context.ask("update", "deployments", "shop", "web", again)
     assert (body["spec"]["replicas"], body["status"]["replicas"], body["metadata"]["generation"]) == (7, 2, 2)
 
 
-def test_scale_changes_replicas_and_nothing_else(ground):
-    ground.ask("create", "deployments", "shop", body=deployment())
+def test_scale_changes_replicas_and_nothing_else(context):
+    context.ask("create", "deployments", "shop", body=deployment())
 
-    code, body = ground.ask(
+    code, body = context.ask(
         "patch", "deployments", "shop", "web", {"spec": {"replicas": 5}}, "scale", patchType="merge"
     )
 
     assert (code, body["kind"], body["spec"]) == (200, "Scale", {"replicas": 5})
-    assert ground.facts("ObjectStored")[-1].fact.what == "scaled from 3 to 5"
+    assert context.facts("ObjectStored")[-1].fact.what == "scaled from 3 to 5"
 
 
-def test_a_pod_that_runs_gets_its_grace_and_one_that_does_not_goes_at_once(ground):
-    ground.ask("create", "pods", "shop", body=pod("waits"))
-    ground.ask("create", "pods", "shop", body=pod("runs", nodeName="worker-1"))
+def test_a_pod_that_runs_gets_its_grace_and_one_that_does_not_goes_at_once(context):
+    context.ask("create", "pods", "shop", body=pod("waits"))
+    context.ask("create", "pods", "shop", body=pod("runs", nodeName="worker-1"))
 
-    ground.ask("delete", "pods", "shop", "waits")
-    _, body = ground.ask("delete", "pods", "shop", "runs")
+    context.ask("delete", "pods", "shop", "waits")
+    _, body = context.ask("delete", "pods", "shop", "runs")
 
-    assert ground.ask("get", "pods", "shop", "waits")[0] == 404
+    assert context.ask("get", "pods", "shop", "waits")[0] == 404
     assert body["metadata"]["deletionGracePeriodSeconds"] == 30
-    assert ground.ask("delete", "pods", "shop", "runs", gracePeriodSeconds=0)[0] == 200
-    assert ground.ask("get", "pods", "shop", "runs")[0] == 404
+    assert context.ask("delete", "pods", "shop", "runs", gracePeriodSeconds=0)[0] == 200
+    assert context.ask("get", "pods", "shop", "runs")[0] == 404
 
 
-def test_a_later_deletion_can_shorten_the_grace_but_not_lengthen_it(ground):
-    ground.ask("create", "pods", "shop", body=pod(nodeName="worker-1"))
-    ground.ask("delete", "pods", "shop", "web-1")
+def test_a_later_deletion_can_shorten_the_grace_but_not_lengthen_it(context):
+    context.ask("create", "pods", "shop", body=pod(nodeName="worker-1"))
+    context.ask("delete", "pods", "shop", "web-1")
 
-    _, longer = ground.ask("delete", "pods", "shop", "web-1", gracePeriodSeconds=90)
-    _, shorter = ground.ask("delete", "pods", "shop", "web-1", gracePeriodSeconds=5)
+    _, longer = context.ask("delete", "pods", "shop", "web-1", gracePeriodSeconds=90)
+    _, shorter = context.ask("delete", "pods", "shop", "web-1", gracePeriodSeconds=5)
 
     assert longer["metadata"]["deletionGracePeriodSeconds"] == 30
     assert shorter["metadata"]["deletionGracePeriodSeconds"] == 5
 
 
-def test_a_grace_period_has_31_bits(ground):
-    ground.ask("create", "pods", "shop", body=pod(nodeName="worker-1"))
+def test_a_grace_period_has_31_bits(context):
+    context.ask("create", "pods", "shop", body=pod(nodeName="worker-1"))
 
-    assert ground.ask("delete", "pods", "shop", "web-1", gracePeriodSeconds=2**31)[0] == 400
-    assert ground.ask("delete", "pods", "shop", "web-1", gracePeriodSeconds=2**31 - 1)[0] == 200
+    assert context.ask("delete", "pods", "shop", "web-1", gracePeriodSeconds=2**31)[0] == 400
+    assert context.ask("delete", "pods", "shop", "web-1", gracePeriodSeconds=2**31 - 1)[0] == 200
 
 
-def test_finalizers_keep_an_object_until_the_last_is_gone(ground):
-    ground.ask(
+def test_finalizers_keep_an_object_until_the_last_is_gone(context):
+    context.ask(
         "create", "configmaps", "shop", body={"metadata": {"name": "a", "finalizers": ["k8sarch/kept"]}}
     )
 
-    _, marked = ground.ask("delete", "configmaps", "shop", "a")
+    _, marked = context.ask("delete", "configmaps", "shop", "a")
     assert "deletionTimestamp" in marked["metadata"]
-    ground.ask("patch", "configmaps", "shop", "a", {"metadata": {"finalizers": None}}, patchType="merge")
+    context.ask("patch", "configmaps", "shop", "a", {"metadata": {"finalizers": None}}, patchType="merge")
 
-    assert ground.ask("get", "configmaps", "shop", "a")[0] == 404
+    assert context.ask("get", "configmaps", "shop", "a")[0] == 404
 
 
-def test_foreground_and_orphan_leave_their_finalizer(ground):
+def test_foreground_and_orphan_leave_their_finalizer(context):
     for name, policy, finalizer in (("a", "Foreground", "foregroundDeletion"), ("b", "Orphan", "orphan")):
-        ground.ask("create", "deployments", "shop", body=deployment(name))
-        _, body = ground.ask("delete", "deployments", "shop", name, propagationPolicy=policy)
+        context.ask("create", "deployments", "shop", body=deployment(name))
+        _, body = context.ask("delete", "deployments", "shop", name, propagationPolicy=policy)
         assert body["metadata"]["finalizers"] == [finalizer]
 
 
-def test_a_deletion_means_the_object_that_its_uid_names(ground):
-    ground.ask("create", "pods", "shop", body=pod())
+def test_a_deletion_means_the_object_that_its_uid_names(context):
+    context.ask("create", "pods", "shop", body=pod())
 
-    code, body = ground.ask("delete", "pods", "shop", "web-1", preconditions={"uid": "another"})
+    code, body = context.ask("delete", "pods", "shop", "web-1", preconditions={"uid": "another"})
 
     assert code == 409 and "Precondition failed: UID in precondition: another" in body["message"]
 
 
-def test_a_namespace_takes_nothing_new_while_it_goes(ground):
-    ground.ask("delete", "namespaces", None, "shop")
+def test_a_namespace_takes_nothing_new_while_it_goes(context):
+    context.ask("delete", "namespaces", None, "shop")
 
-    code, body = ground.ask("create", "pods", "shop", body=pod())
+    code, body = context.ask("create", "pods", "shop", body=pod())
 
     assert code == 403 and body["details"]["causes"][0]["reason"] == "NamespaceTerminating"
     empty = {"metadata": {"name": "shop"}, "spec": {"finalizers": []}}
-    assert ground.ask("update", "namespaces", None, "shop", empty, "finalize")[0] == 200
-    assert ground.ask("get", "namespaces", None, "shop")[0] == 404
-    assert ground.ask("delete", "namespaces", None, "default")[0] == 403
+    assert context.ask("update", "namespaces", None, "shop", empty, "finalize")[0] == 200
+    assert context.ask("get", "namespaces", None, "shop")[0] == 404
+    assert context.ask("delete", "namespaces", None, "default")[0] == 403
 
 
 def test_services_get_addresses_that_differ_even_from_different_servers_at_once():
-    ground = Ground(control_planes=3).open_shop()
+    context = Context(control_planes=3).open_shop()
     numbers = [
-        ground.send("create", "services", "shop", body=service(f"s-{server}"), server=server)
+        context.send("create", "services", "shop", body=service(f"s-{server}"), server=server)
         for server in ("cp-1", "cp-2", "cp-3")
     ]
-    ground.run(ms(200))
+    context.run(ms(200))
 
-    addresses = [ground.answer(number)[0].body["spec"]["clusterIP"] for number in numbers]
+    addresses = [context.answer(number)[0].body["spec"]["clusterIP"] for number in numbers]
     assert sorted(addresses) == ["10.96.1.1", "10.96.1.2", "10.96.1.3"]
 
 
-def test_a_deleted_service_gives_its_address_back(ground):
-    ground.ask("create", "services", "shop", body=service())
-    ground.ask("delete", "services", "shop", "web")
+def test_a_deleted_service_gives_its_address_back(context):
+    context.ask("create", "services", "shop", body=service())
+    context.ask("delete", "services", "shop", "web")
 
     assert (
-        ground.ask("create", "services", "shop", body=service("api"))[1]["spec"]["clusterIP"] == "10.96.1.1"
+        context.ask("create", "services", "shop", body=service("api"))[1]["spec"]["clusterIP"] == "10.96.1.1"
     )
-    code, body = ground.ask("create", "services", "shop", body=service("db", clusterIP="10.96.1.1"))
+    code, body = context.ask("create", "services", "shop", body=service("db", clusterIP="10.96.1.1"))
     assert code == 422 and "provided IP is already allocated" in body["message"]
 
 
-def test_deletecollection_deletes_what_is_selected(ground):
+def test_deletecollection_deletes_what_is_selected(context):
     for name in ("a", "b"):
-        ground.ask("create", "configmaps", "shop", body={"metadata": {"name": name, "labels": {"x": name}}})
+        context.ask("create", "configmaps", "shop", body={"metadata": {"name": name, "labels": {"x": name}}})
 
-    assert ground.ask("deletecollection", "configmaps", "shop", labelSelector="x=a")[0] == 200
+    assert context.ask("deletecollection", "configmaps", "shop", labelSelector="x=a")[0] == 200
 
-    assert [item["metadata"]["name"] for item in ground.ask("list", "configmaps", "shop")[1]["items"]] == [
+    assert [item["metadata"]["name"] for item in context.ask("list", "configmaps", "shop")[1]["items"]] == [
         "b"
     ]
 
@@ -293,48 +295,48 @@ def test_deletecollection_deletes_what_is_selected(ground):
         ),
     ],
 )
-def test_bad_requests_are_refused_in_kubernetes_words(ground, request_, code, message):
-    found, body = ground.ask(*request_)
+def test_bad_requests_are_refused_in_kubernetes_words(context, request_, code, message):
+    found, body = context.ask(*request_)
 
     assert (found, body["kind"], body["status"], body["code"]) == (code, "Status", "Failure", code)
     assert message in body["message"]
-    assert ground.facts("RequestRefused")[-1].fact.code == code
+    assert context.facts("RequestRefused")[-1].fact.code == code
 
 
-def test_unknown_fields_are_refused_named_or_dropped(ground):
+def test_unknown_fields_are_refused_named_or_dropped(context):
     wrong = pod(bogus=1)
 
-    code, body = ground.ask("create", "pods", "shop", body=wrong, fieldValidation="Strict")
+    code, body = context.ask("create", "pods", "shop", body=wrong, fieldValidation="Strict")
     assert code == 400 and 'strict decoding error: unknown field "spec.bogus"' in body["message"]
 
-    number = ground.send("create", "pods", "shop", body=wrong)
-    ground.run(ms(50))
-    message, _ = ground.answer(number)
+    number = context.send("create", "pods", "shop", body=wrong)
+    context.run(ms(50))
+    message, _ = context.answer(number)
     assert message.code == 201 and "bogus" not in message.body["spec"]
     assert message.warnings == ('unknown field "spec.bogus"',)
 
 
-def test_dry_run_stores_nothing(ground):
-    code, body = ground.ask("create", "pods", "shop", body=pod(), dryRun="All")
+def test_dry_run_stores_nothing(context):
+    code, body = context.ask("create", "pods", "shop", body=pod(), dryRun="All")
 
     assert code == 201 and "resourceVersion" not in body["metadata"]
-    assert ground.ask("get", "pods", "shop", "web-1")[0] == 404
+    assert context.ask("get", "pods", "shop", "web-1")[0] == 404
 
 
-def test_a_node_may_write_what_is_its_own(ground):
+def test_a_node_may_write_what_is_its_own(context):
     me, other = "system:node:worker-1", "system:node:worker-2"
-    assert ground.ask("create", "nodes", body={"metadata": {"name": "worker-1"}}, user=me)[0] == 201
-    ground.ask("create", "pods", "shop", body=pod(nodeName="worker-1"))
+    assert context.ask("create", "nodes", body={"metadata": {"name": "worker-1"}}, user=me)[0] == 201
+    context.ask("create", "pods", "shop", body=pod(nodeName="worker-1"))
 
-    code, body = ground.ask("patch", "nodes", None, "worker-1", {"status": {"phase": "x"}}, "status", other)
+    code, body = context.ask("patch", "nodes", None, "worker-1", {"status": {"phase": "x"}}, "status", other)
     assert (code, body["message"]) == (
         403,
         'nodes "worker-1" is forbidden: node "worker-2" is not allowed to modify node "worker-1"',
     )
     running = {"status": {"phase": "Running"}}
-    assert ground.ask("patch", "pods", "shop", "web-1", running, "status", me)[0] == 200
-    assert ground.ask("patch", "pods", "shop", "web-1", running, "status", other)[0] == 403
-    code, body = ground.ask("create", "deployments", "shop", body=deployment(), user=me)
+    assert context.ask("patch", "pods", "shop", "web-1", running, "status", me)[0] == 200
+    assert context.ask("patch", "pods", "shop", "web-1", running, "status", other)[0] == 403
+    code, body = context.ask("create", "deployments", "shop", body=deployment(), user=me)
     assert (
         code == 403
         and 'User "system:node:worker-1" cannot create resource "deployments" in API group "apps"'
@@ -342,10 +344,10 @@ def test_a_node_may_write_what_is_its_own(ground):
     )
 
 
-def test_who_may_not_is_told_so_even_of_what_is_not_there(ground):
+def test_who_may_not_is_told_so_even_of_what_is_not_there(context):
     """Authorization comes before routing."""
-    assert ground.ask("create", "gadgets", "shop", body={}, user="system:node:worker-1")[0] == 403
-    assert ground.ask("create", "gadgets", "shop", body={})[0] == 404
+    assert context.ask("create", "gadgets", "shop", body={}, user="system:node:worker-1")[0] == 403
+    assert context.ask("create", "gadgets", "shop", body={})[0] == 404
 
 
 def test_admission_plugins_bear_their_upstream_names():
@@ -353,100 +355,100 @@ def test_admission_plugins_bear_their_upstream_names():
     assert "TaintNodesByCondition" in plugin_names("create", "nodes", None)
 
 
-def test_a_new_node_takes_no_pods_before_it_was_ready(ground):
-    _, body = ground.ask("create", "nodes", body={"metadata": {"name": "worker-1"}})
+def test_a_new_node_takes_no_pods_before_it_was_ready(context):
+    _, body = context.ask("create", "nodes", body={"metadata": {"name": "worker-1"}})
 
     assert body["spec"]["taints"] == [{"key": "node.kubernetes.io/not-ready", "effect": "NoSchedule"}]
 
 
-def test_a_watch_tells_each_change_once_in_order(ground):
-    _, listed = ground.ask("list", "pods", "shop")
-    watch = ground.send("watch", "pods", "shop", resourceVersion=listed["metadata"]["resourceVersion"])
-    ground.ask("create", "pods", "shop", body=pod())
-    ground.ask("patch", "pods", "shop", "web-1", {"metadata": {"labels": {"a": "b"}}})
-    ground.ask("delete", "pods", "shop", "web-1")
+def test_a_watch_tells_each_change_once_in_order(context):
+    _, listed = context.ask("list", "pods", "shop")
+    watch = context.send("watch", "pods", "shop", resourceVersion=listed["metadata"]["resourceVersion"])
+    context.ask("create", "pods", "shop", body=pod())
+    context.ask("patch", "pods", "shop", "web-1", {"metadata": {"labels": {"a": "b"}}})
+    context.ask("delete", "pods", "shop", "web-1")
 
-    events = ground.events(watch)
+    events = context.events(watch)
 
     assert [type_ for type_, _, _ in events] == ["ADDED", "MODIFIED", "DELETED"]
     revisions = [int(document["metadata"]["resourceVersion"]) for _, document, _ in events]
     assert revisions == sorted(dict.fromkeys(revisions, 0))
-    changes = [change.number for change in ground.facts("ObjectStored") if change.fact.resource == "pods"]
+    changes = [change.number for change in context.facts("ObjectStored") if change.fact.resource == "pods"]
     assert [because for _, _, because in events] == [(number,) for number in changes]
 
 
-def test_a_watch_resumes_where_it_stood(ground):
-    _, made = ground.ask("create", "pods", "shop", body=pod("a"))
-    ground.ask("create", "pods", "shop", body=pod("b"))
+def test_a_watch_resumes_where_it_stood(context):
+    _, made = context.ask("create", "pods", "shop", body=pod("a"))
+    context.ask("create", "pods", "shop", body=pod("b"))
 
-    watch = ground.send("watch", "pods", resourceVersion=made["metadata"]["resourceVersion"])
-    ground.run(ms(50))
+    watch = context.send("watch", "pods", resourceVersion=made["metadata"]["resourceVersion"])
+    context.run(ms(50))
 
-    assert [(type_, document["metadata"]["name"]) for type_, document, _ in ground.events(watch)] == [
+    assert [(type_, document["metadata"]["name"]) for type_, document, _ in context.events(watch)] == [
         ("ADDED", "b")
     ]
 
 
-def test_a_selector_turns_changes_into_arrivals_and_departures(ground):
-    ground.ask("create", "pods", "shop", body=pod())
-    watch = ground.send("watch", "pods", "shop", fieldSelector="spec.nodeName=worker-1", resourceVersion="0")
-    ground.run(ms(50))
-    assert ground.events(watch) == []
+def test_a_selector_turns_changes_into_arrivals_and_departures(context):
+    context.ask("create", "pods", "shop", body=pod())
+    watch = context.send("watch", "pods", "shop", fieldSelector="spec.nodeName=worker-1", resourceVersion="0")
+    context.run(ms(50))
+    assert context.events(watch) == []
 
-    ground.ask("create", "pods", "shop", "web-1", {"target": {"name": "worker-1"}}, "binding")
-    ground.ask("delete", "pods", "shop", "web-1", gracePeriodSeconds=0)
+    context.ask("create", "pods", "shop", "web-1", {"target": {"name": "worker-1"}}, "binding")
+    context.ask("delete", "pods", "shop", "web-1", gracePeriodSeconds=0)
 
-    assert [type_ for type_, _, _ in ground.events(watch)] == ["ADDED", "DELETED"]
+    assert [type_ for type_, _, _ in context.events(watch)] == ["ADDED", "DELETED"]
 
 
-def test_a_watch_from_a_forgotten_version_is_told_to_begin_anew(ground):
-    ground.ask("create", "configmaps", "shop", body={"metadata": {"name": "a"}})
+def test_a_watch_from_a_forgotten_version_is_told_to_begin_anew(context):
+    context.ask("create", "configmaps", "shop", body={"metadata": {"name": "a"}})
     for number in range(300):
-        ground.send("patch", "configmaps", "shop", "a", {"data": {"k": str(number)}}, patchType="merge")
-        ground.run(ms(20))
+        context.send("patch", "configmaps", "shop", "a", {"data": {"k": str(number)}}, patchType="merge")
+        context.run(ms(20))
 
-    code, body = ground.ask("watch", "configmaps", "shop", resourceVersion="7")
+    code, body = context.ask("watch", "configmaps", "shop", resourceVersion="7")
 
     assert (code, body["reason"]) == (410, "Expired")
     assert body["message"].startswith("too old resource version: 7 (")
 
 
-def test_the_watch_cache_keeps_a_hundred_events_and_those_of_the_last_75_seconds(ground):
-    _, first = ground.ask("create", "configmaps", "shop", body={"metadata": {"name": "a"}})
+def test_the_watch_cache_keeps_a_hundred_events_and_those_of_the_last_75_seconds(context):
+    _, first = context.ask("create", "configmaps", "shop", body={"metadata": {"name": "a"}})
     version = int(first["metadata"]["resourceVersion"])
 
     def is_expired(since: int) -> bool:
-        watch = ground.send("watch", "configmaps", "shop", resourceVersion=str(since))
-        ground.run(ms(20))
-        return not ground.events(watch)
+        watch = context.send("watch", "configmaps", "shop", resourceVersion=str(since))
+        context.run(ms(20))
+        return not context.events(watch)
 
     for number in range(150):
-        ground.send("patch", "configmaps", "shop", "a", {"data": {"k": str(number)}}, patchType="merge")
-        ground.run(ms(20))
+        context.send("patch", "configmaps", "shop", "a", {"data": {"k": str(number)}}, patchType="merge")
+        context.run(ms(20))
     assert not is_expired(version)
 
-    ground.run(seconds(75))
-    ground.ask("patch", "configmaps", "shop", "a", {"data": {"k": "last"}}, patchType="merge")
+    context.run(seconds(75))
+    context.ask("patch", "configmaps", "shop", "a", {"data": {"k": "last"}}, patchType="merge")
     assert is_expired(version + 50) and not is_expired(version + 51)
 
 
-def test_bookmarks_come_each_minute_to_those_who_asked(ground):
-    watch = ground.send("watch", "pods", resourceVersion="0", allowWatchBookmarks=True)
-    ground.run(minutes(2))
+def test_bookmarks_come_each_minute_to_those_who_asked(context):
+    watch = context.send("watch", "pods", resourceVersion="0", allowWatchBookmarks=True)
+    context.run(minutes(2))
 
-    events = ground.events(watch)
+    events = context.events(watch)
 
     assert [type_ for type_, _, _ in events] == ["BOOKMARK", "BOOKMARK"]
     assert list(events[0][1]) == ["kind", "apiVersion", "metadata"]
 
 
-def test_lists_come_in_pages_of_one_revision(ground):
+def test_lists_come_in_pages_of_one_revision(context):
     for name in "abc":
-        ground.ask("create", "configmaps", "shop", body={"metadata": {"name": name}})
-    _, first = ground.ask("list", "configmaps", "shop", limit="2")
-    ground.ask("delete", "configmaps", "shop", "c")
+        context.ask("create", "configmaps", "shop", body={"metadata": {"name": name}})
+    _, first = context.ask("list", "configmaps", "shop", limit="2")
+    context.ask("delete", "configmaps", "shop", "c")
 
-    _, rest = ground.ask(
+    _, rest = context.ask(
         "list", "configmaps", "shop", limit="2", **{"continue": first["metadata"]["continue"]}
     )
 
@@ -455,242 +457,244 @@ def test_lists_come_in_pages_of_one_revision(ground):
     assert rest["metadata"]["resourceVersion"] == first["metadata"]["resourceVersion"]
 
 
-def test_a_list_of_a_version_that_is_not_there_yet_times_out(ground):
-    code, body = ground.ask("list", "pods", resourceVersion="9999", wait=seconds(4))
+def test_a_list_of_a_version_that_is_not_there_yet_times_out(context):
+    code, body = context.ask("list", "pods", resourceVersion="9999", wait=seconds(4))
 
     assert (code, body["reason"]) == (504, "Timeout")
     assert "Too large resource version: 9999" in body["message"]
 
 
-def test_a_lease_is_renewed_without_ceremony(ground):
+def test_a_lease_is_renewed_without_ceremony(context):
     spec = {
         "holderIdentity": "worker-1",
         "leaseDurationSeconds": 40,
         "renewTime": "2026-01-01T00:00:05.000000Z",
     }
-    ground.ask("create", "namespaces", body={"metadata": {"name": "kube-node-lease"}})
-    _, lease = ground.ask(
+    context.ask("create", "namespaces", body={"metadata": {"name": "kube-node-lease"}})
+    _, lease = context.ask(
         "create", "leases", "kube-node-lease", body={"metadata": {"name": "worker-1"}, "spec": spec}
     )
 
     later = {**lease, "spec": {**lease["spec"], "renewTime": "2026-01-01T00:00:15.000000Z"}}
-    code, body = ground.ask("update", "leases", "kube-node-lease", "worker-1", later)
+    code, body = context.ask("update", "leases", "kube-node-lease", "worker-1", later)
 
     assert code == 200 and body["spec"]["renewTime"] == "2026-01-01T00:00:15.000000Z"
-    assert ground.facts("RoutineStored")[-1].fact.what == "renewed by worker-1"
+    assert context.facts("RoutineStored")[-1].fact.what == "renewed by worker-1"
 
 
 def test_without_a_majority_writes_fail_and_old_lists_are_served():
-    ground = Ground(control_planes=3).open_shop()
-    ground.ask("create", "pods", "shop", body=pod())
+    context = Context(control_planes=3).open_shop()
+    context.ask("create", "pods", "shop", body=pod())
     for name in ("cp-2", "cp-3"):
-        ground.world.machine(name).power_off()
-    ground.run(seconds(3))
+        context.world.machine(name).power_off()
+    context.run(seconds(3))
 
-    code, body = ground.ask("create", "pods", "shop", body=pod("late"), wait=seconds(10))
+    code, body = context.ask("create", "pods", "shop", body=pod("late"), wait=seconds(10))
 
     assert (code, body["message"]) == (500, "etcdserver: request timed out")
-    assert ground.ask("list", "pods", "shop", wait=seconds(10))[0] == 500
-    code, body = ground.ask("list", "pods", "shop", resourceVersion="0")
+    assert context.ask("list", "pods", "shop", wait=seconds(10))[0] == 500
+    code, body = context.ask("list", "pods", "shop", resourceVersion="0")
     assert [item["metadata"]["name"] for item in body["items"]] == ["web-1"]
 
 
 def test_a_server_that_starts_again_knows_everything_again():
-    ground = Ground(control_planes=3).open_shop()
-    ground.ask("create", "pods", "shop", body=pod())
-    ground.world.machine("cp-1").kill("api-server")
-    ground.run(seconds(1))
-    ground.world.machine("cp-1").start("api-server")
-    ground.run(seconds(1))
+    context = Context(control_planes=3).open_shop()
+    context.ask("create", "pods", "shop", body=pod())
+    context.world.machine("cp-1").kill("api-server")
+    context.run(seconds(1))
+    context.world.machine("cp-1").start("api-server")
+    context.run(seconds(1))
 
-    ground.asker.connections.clear()
-    code, body = ground.ask("list", "pods", "shop", resourceVersion="0")
+    context.asker.connections.clear()
+    code, body = context.ask("list", "pods", "shop", resourceVersion="0")
 
     assert code == 200 and [item["metadata"]["name"] for item in body["items"]] == ["web-1"]
 
 
 def test_each_revision_is_recorded_once_whatever_server_sees_it():
-    ground = Ground(control_planes=3).open_shop()
+    context = Context(control_planes=3).open_shop()
     for number, server in enumerate(["cp-1", "cp-2", "cp-3"] * 4):
-        ground.send("create", "configmaps", "shop", body={"metadata": {"name": f"c-{number}"}}, server=server)
+        context.send(
+            "create", "configmaps", "shop", body={"metadata": {"name": f"c-{number}"}}, server=server
+        )
         if number == 5:
             for name in ("cp-1", "cp-2", "cp-3"):
-                ground.run(ms(3))
-                ground.world.machine(name).kill("api-server")
-            ground.run(seconds(1))
+                context.run(ms(3))
+                context.world.machine(name).kill("api-server")
+            context.run(seconds(1))
             for name in ("cp-1", "cp-2", "cp-3"):
-                ground.world.machine(name).start("api-server")
-            ground.run(seconds(1))
-            ground.asker.connections.clear()
-    ground.run(seconds(1))
+                context.world.machine(name).start("api-server")
+            context.run(seconds(1))
+            context.asker.connections.clear()
+    context.run(seconds(1))
 
-    stored = [change.fact.revision for change in ground.facts("ObjectStored")]
+    stored = [change.fact.revision for change in context.facts("ObjectStored")]
 
-    assert stored == list(range(2, ground.world.process("cp-1/etcd").store.revision + 1))
+    assert stored == list(range(2, context.world.process("cp-1/etcd").store.revision + 1))
 
 
 def test_a_world_in_the_middle_of_its_work_pickles_and_goes_on_alike():
-    ground = Ground(control_planes=3).open_shop()
+    context = Context(control_planes=3).open_shop()
     for number in range(5):
-        ground.send("create", "pods", "shop", body=pod(f"web-{number}"))
-    ground.run(ms(2))
+        context.send("create", "pods", "shop", body=pod(f"web-{number}"))
+    context.run(ms(2))
 
-    copy = pickle.loads(pickle.dumps(ground.world))
-    for world in (ground.world, copy):
+    copy = pickle.loads(pickle.dumps(context.world))
+    for world in (context.world, copy):
         world.run(seconds(10))
 
-    assert copy.journal.digest == ground.world.journal.digest
+    assert copy.journal.digest == context.world.journal.digest
 
 
 def test_a_server_that_lost_its_power_knows_nothing_of_earlier_connections():
-    ground = Ground(control_planes=3)
-    ground.ask("list", "pods")
-    machine = ground.world.machine("cp-1")
+    context = Context(control_planes=3)
+    context.ask("list", "pods")
+    machine = context.world.machine("cp-1")
     machine.power_off()
     machine.power_on()
-    ground.run(seconds(5))
-    ground.asker.got.clear()
+    context.run(seconds(5))
+    context.asker.got.clear()
 
-    ground.asker.send("cp-1/api-server", Ping(9), ())
-    ground.run(ms(10))
-    ground.asker.open_connection("cp-1/api-server")
-    ground.asker.send("cp-1/api-server", Ping(10), ())
-    ground.run(ms(10))
+    context.asker.send("cp-1/api-server", Ping(9), ())
+    context.run(ms(10))
+    context.asker.open_connection("cp-1/api-server")
+    context.asker.send("cp-1/api-server", Ping(10), ())
+    context.run(ms(10))
 
-    assert [message for message, _ in ground.asker.got] == [ConnectionClosed("cp-1/api-server"), Pong(10)]
+    assert [message for message, _ in context.asker.got] == [ConnectionClosed("cp-1/api-server"), Pong(10)]
 
 
 def test_a_client_that_vanished_is_forgotten_within_a_minute():
-    ground = Ground()
-    ground.ask("watch", "pods", resourceVersion="0")
-    server = ground.world.process("cp-1/api-server")
+    context = Context()
+    context.ask("watch", "pods", resourceVersion="0")
+    server = context.world.process("cp-1/api-server")
     assert len(server.cache.all_watchers()) == 1
 
-    ground.world.machine("workstation").power_off()
-    ground.run(minutes(1))
+    context.world.machine("workstation").power_off()
+    context.run(minutes(1))
 
     assert server.cache.all_watchers() == []
     assert list(server.connections) == ["cp-1/etcd"]
 
 
 def test_a_server_follows_on_after_its_etcd_came_back():
-    ground = Ground(control_planes=3).open_shop()
-    watch = ground.send("watch", "configmaps", "shop", resourceVersion="0")
-    ground.run(ms(50))
-    ground.world.machine("cp-1").kill("etcd")
-    ground.run(seconds(2))
-    code, body = ground.ask("create", "configmaps", "shop", body={"metadata": {"name": "a"}})
+    context = Context(control_planes=3).open_shop()
+    watch = context.send("watch", "configmaps", "shop", resourceVersion="0")
+    context.run(ms(50))
+    context.world.machine("cp-1").kill("etcd")
+    context.run(seconds(2))
+    code, body = context.ask("create", "configmaps", "shop", body={"metadata": {"name": "a"}})
     assert code == 500 and "connection refused" in body["message"]
 
-    ground.ask("create", "configmaps", "shop", body={"metadata": {"name": "b"}}, server="cp-2")
-    ground.world.machine("cp-1").start("etcd")
-    ground.run(seconds(5))
-    ground.ask("create", "configmaps", "shop", body={"metadata": {"name": "c"}}, wait=seconds(1))
+    context.ask("create", "configmaps", "shop", body={"metadata": {"name": "b"}}, server="cp-2")
+    context.world.machine("cp-1").start("etcd")
+    context.run(seconds(5))
+    context.ask("create", "configmaps", "shop", body={"metadata": {"name": "c"}}, wait=seconds(1))
 
-    assert [document["metadata"]["name"] for _, document, _ in ground.events(watch)] == ["b", "c"]
-    assert [change.fact.server for change in ground.facts("StoreLost")] == ["cp-1/api-server"]
+    assert [document["metadata"]["name"] for _, document, _ in context.events(watch)] == ["b", "c"]
+    assert [change.fact.server for change in context.facts("StoreLost")] == ["cp-1/api-server"]
 
 
-def test_an_eviction_marks_the_pod_and_says_why(ground):
-    ground.ask("create", "pods", "shop", body=pod(nodeName="worker-1"))
+def test_an_eviction_marks_the_pod_and_says_why(context):
+    context.ask("create", "pods", "shop", body=pod(nodeName="worker-1"))
 
-    code, body = ground.ask(
+    code, body = context.ask(
         "create", "pods", "shop", "web-1", {"deleteOptions": {"gracePeriodSeconds": 7}}, "eviction"
     )
 
-    _, evicted = ground.ask("get", "pods", "shop", "web-1")
+    _, evicted = context.ask("get", "pods", "shop", "web-1")
     assert (code, body["status"]) == (201, "Success")
     assert evicted["metadata"]["deletionGracePeriodSeconds"] == 7
     assert evicted["status"]["conditions"][-1]["reason"] == "EvictionByEvictionAPI"
 
 
 def test_an_object_larger_than_etcd_takes_is_refused_in_its_words():
-    ground = Ground().open_shop()
-    ground.ask("create", "configmaps", "shop", body={"metadata": {"name": "large"}})
+    context = Context().open_shop()
+    context.ask("create", "configmaps", "shop", body={"metadata": {"name": "large"}})
 
-    code, _ = ground.ask("patch", "configmaps", "shop", "large", body={"data": {"a": "x" * 1_572_000}})
+    code, _ = context.ask("patch", "configmaps", "shop", "large", body={"data": {"a": "x" * 1_572_000}})
     assert code == 200
 
-    code, status = ground.ask("patch", "configmaps", "shop", "large", body={"data": {"b": "x" * 1_000}})
+    code, status = context.ask("patch", "configmaps", "shop", "large", body={"data": {"b": "x" * 1_000}})
     assert (code, status["message"]) == (500, "etcdserver: request is too large")
 
 
 def test_a_pod_has_twenty_containers_and_32_kib_at_most():
-    ground = Ground().open_shop()
+    context = Context().open_shop()
     containers = [{"name": f"c{each}", "image": "shop/web:1"} for each in range(21)]
 
-    assert ground.ask("create", "pods", "shop", body=pod("a", containers=containers[:20]))[0] == 201
-    _, many = ground.ask("create", "pods", "shop", body=pod("b", containers=containers))
+    assert context.ask("create", "pods", "shop", body=pod("a", containers=containers[:20]))[0] == 201
+    _, many = context.ask("create", "pods", "shop", body=pod("b", containers=containers))
     assert "spec.containers: Too many: 21: must have at most 20 items" in many["message"]
     web = deployment()
     web["spec"]["template"]["spec"]["tolerations"] = [{"operator": "Exists", "key": "x" * 60}] * 400
-    _, long = ground.ask("create", "deployments", "shop", body=web)
+    _, long = context.ask("create", "deployments", "shop", body=web)
     assert "spec.template.spec: Too long: may not be more than 32768 bytes" in long["message"]
 
 
 def test_a_full_cluster_refuses_pods_and_objects_as_a_quota_does():
     """All are sent at once: what is not stored yet counts."""
-    ground = Ground(quota=Quota(pods=3, containers=6, objects=12)).open_shop()
-    there = ground.world.process("cp-1/api-server").cache.count()
+    context = Context(quota=Quota(pods=3, containers=6, objects=12)).open_shop()
+    there = context.world.process("cp-1/api-server").cache.count()
 
-    numbers = [ground.send("create", "pods", "shop", body=pod(f"web-{each}")) for each in range(5)]
-    ground.run(MOMENT)
-    answers = [ground.answer(number)[0] for number in numbers]
+    numbers = [context.send("create", "pods", "shop", body=pod(f"web-{each}")) for each in range(5)]
+    context.run(MOMENT)
+    answers = [context.answer(number)[0] for number in numbers]
     assert [answer.code for answer in answers] == [201, 201, 201, 403, 403]
     assert answers[3].body["message"] == (
         'pods "web-3" is forbidden: exceeded quota: cluster, requested: pods=1, used: pods=3, limited: pods=3'
     )
 
     bodies = [{"metadata": {"name": f"map-{each}"}} for each in range(12)]
-    codes = [ground.ask("create", "configmaps", "shop", body=body)[0] for body in bodies]
+    codes = [context.ask("create", "configmaps", "shop", body=body)[0] for body in bodies]
     assert codes.count(201) == 12 - there - 3 and codes[-1] == 403
 
 
 def test_people_cannot_fill_a_cluster_with_events():
-    ground = Ground(quota=Quota(pods=3, containers=6, objects=12)).open_shop()
+    context = Context(quota=Quota(pods=3, containers=6, objects=12)).open_shop()
     about = {"kind": "Pod", "name": "web", "namespace": "shop"}
     event = {"involvedObject": about, "reason": "Typed", "message": "x"}
 
     answers = [
-        ground.ask("create", "events", "shop", body={"metadata": {"name": f"event-{each}"}, **event})
+        context.ask("create", "events", "shop", body={"metadata": {"name": f"event-{each}"}, **event})
         for each in range(13)
     ]
     assert [code for code, _ in answers] == [201] * 12 + [403]
 
 
-def test_an_event_may_name_no_object(ground):
-    code, event = ground.ask("create", "events", "default", body={"metadata": {"name": "a"}})
+def test_an_event_may_name_no_object(context):
+    code, event = context.ask("create", "events", "default", body={"metadata": {"name": "a"}})
     assert (code, event["involvedObject"]) == (201, {})
 
     body = {"metadata": {"name": "a"}, "reason": "Changed"}
-    assert ground.ask("update", "events", "default", "a", body=body)[1]["involvedObject"] == {}
+    assert context.ask("update", "events", "default", "a", body=body)[1]["involvedObject"] == {}
 
 
-def test_an_event_that_nobody_writes_for_an_hour_is_deleted(ground):
+def test_an_event_that_nobody_writes_for_an_hour_is_deleted(context):
     def note(name):
         about = {"kind": "Pod", "namespace": "shop", "name": "web-1"}
-        return ground.ask(
+        return context.ask(
             "create", "events", "shop", body={"metadata": {"name": name}, "involvedObject": about}
         )
 
     def names():
-        return {item["metadata"]["name"] for item in ground.ask("list", "events", "shop")[1]["items"]}
+        return {item["metadata"]["name"] for item in context.ask("list", "events", "shop")[1]["items"]}
 
     assert note("first")[0] == 201
-    ground.run(minutes(30))
+    context.run(minutes(30))
     note("second")
-    ground.run(minutes(31))
+    context.run(minutes(31))
     note("third")
 
     assert names() == {"second", "third"}
 
 
 def test_a_full_cluster_refuses_pods_of_many_containers():
-    ground = Ground(quota=Quota(pods=110, containers=50, objects=250)).open_shop()
+    context = Context(quota=Quota(pods=110, containers=50, objects=250)).open_shop()
     containers = [{"name": f"c{each}", "image": "shop/web:1"} for each in range(20)]
 
     answers = [
-        ground.ask("create", "pods", "shop", body=pod(f"web-{each}", containers=containers))
+        context.ask("create", "pods", "shop", body=pod(f"web-{each}", containers=containers))
         for each in range(3)
     ]
     assert [code for code, _ in answers] == [201, 201, 403]
@@ -700,12 +704,12 @@ def test_a_full_cluster_refuses_pods_of_many_containers():
 
 def test_a_store_without_space_refuses_large_writes_only():
     """Every revision counts, not only the last: one large object that changes again and again fills it."""
-    ground = Ground().open_shop()
-    ground.ask("create", "configmaps", "shop", body={"metadata": {"name": "large"}})
+    context = Context().open_shop()
+    context.ask("create", "configmaps", "shop", body={"metadata": {"name": "large"}})
 
     def write(number, length):
         body = {"data": {"text": str(number) * length}}
-        return ground.ask("patch", "configmaps", "shop", "large", body=body)
+        return context.ask("patch", "configmaps", "shop", "large", body=body)
 
     answers = [write(number, 1_560_000) for number in (1, 2, 3, 4, 5, 6, 7, 8, 9, 1, 2)]
     assert [code for code, _ in answers] == [200] * 10 + [500]
@@ -713,32 +717,32 @@ def test_a_store_without_space_refuses_large_writes_only():
     assert write(1, 1_000)[0] == 200
 
 
-def test_versions_of_an_object_share_what_they_have_in_common(ground):
+def test_versions_of_an_object_share_what_they_have_in_common(context):
     """A thousand versions are kept: copies of a large one would fill the memory."""
-    _, first = ground.ask("create", "deployments", "shop", body=deployment())
+    _, first = context.ask("create", "deployments", "shop", body=deployment())
     change = [{"op": "replace", "path": "/spec/replicas", "value": 5}]
-    _, second = ground.ask("patch", "deployments", "shop", "web", body=change, patchType="json")
+    _, second = context.ask("patch", "deployments", "shop", "web", body=change, patchType="json")
     body = thawed(replaced(second, "spec.replicas", 6))
-    _, third = ground.ask("update", "deployments", "shop", "web", body)
+    _, third = context.ask("update", "deployments", "shop", "web", body)
 
     assert [each["spec"]["replicas"] for each in (second, third)] == [5, 6]
     assert first["spec"]["template"] is second["spec"]["template"] is third["spec"]["template"]
 
 
 def test_a_node_offers_quantities():
-    ground = Ground()
-    ground.ask("create", "nodes", body={"metadata": {"name": "worker-1"}})
+    context = Context()
+    context.ask("create", "nodes", body={"metadata": {"name": "worker-1"}})
 
-    code, status = ground.ask(
+    code, status = context.ask(
         "patch", "nodes", None, "worker-1", {"status": {"allocatable": {"cpu": "1e99999"}}}, "status"
     )
     assert code == 400 and "quantities must match the regular expression" in status["message"]
 
 
-def test_lists_that_the_cluster_compares_have_a_maximum(ground):
+def test_lists_that_the_cluster_compares_have_a_maximum(context):
     def ask(count, **parts):
         taints = [{"key": f"{number}", "effect": "NoSchedule"} for number in range(count)]
-        return ground.ask(
+        return context.ask(
             "create", "nodes", body={"metadata": {"name": "a", **parts}, "spec": {"taints": taints}}
         )
 
@@ -750,37 +754,37 @@ def test_lists_that_the_cluster_compares_have_a_maximum(ground):
     assert ask(99)[0] == 201  # and the taint of a new node
 
     tolerations = [{"operator": "Exists"}] * 101
-    refused = ground.ask("create", "pods", "shop", body=pod(tolerations=tolerations))[1]
+    refused = context.ask("create", "pods", "shop", body=pod(tolerations=tolerations))[1]
     assert "spec.tolerations: Too many: 101: must have at most 100 items" in refused["message"]
 
 
 def test_node_ports_come_to_an_end():
-    ground = Ground().open_shop()
+    context = Context().open_shop()
     ports = [{"name": f"p{number}", "port": number} for number in range(1, 901)]
     spec = {"type": "NodePort", "selector": {"app": "web"}, "ports": ports}
 
     services = [{"metadata": {"name": name}, "spec": spec} for name in "abc"]
-    answers = [ground.ask("create", "services", "shop", body=service) for service in services]
+    answers = [context.ask("create", "services", "shop", body=service) for service in services]
     assert [code for code, _ in answers] == [201, 201, 500]
     assert answers[2][1]["message"].endswith("failed to allocate a nodePort: range is full")
 
 
-def test_the_pods_of_a_deleted_job_stay_unless_the_client_asks_otherwise(ground):
+def test_the_pods_of_a_deleted_job_stay_unless_the_client_asks_otherwise(context):
     template = {"spec": {"restartPolicy": "Never", "containers": [{"name": "c", "image": "x"}]}}
 
     def finalizers(name, **options):
-        ground.ask(
+        context.ask(
             "create", "jobs", "shop", body={"metadata": {"name": name}, "spec": {"template": template}}
         )
-        ground.ask("delete", "jobs", "shop", name, **options)
-        return ground.ask("get", "jobs", "shop", name)[1].get("metadata", {}).get("finalizers")
+        context.ask("delete", "jobs", "shop", name, **options)
+        return context.ask("get", "jobs", "shop", name)[1].get("metadata", {}).get("finalizers")
 
     assert finalizers("usual") == ["orphan"]
     assert finalizers("all", propagationPolicy="Background") is None
 
 
-def test_a_server_that_is_behind_a_watch_sends_it_no_bookmark(ground):
-    watch = ground.send("watch", "pods", resourceVersion="9999", allowWatchBookmarks=True)
-    ground.run(minutes(2))
+def test_a_server_that_is_behind_a_watch_sends_it_no_bookmark(context):
+    watch = context.send("watch", "pods", resourceVersion="9999", allowWatchBookmarks=True)
+    context.run(minutes(2))
 
-    assert ground.events(watch) == []
+    assert context.events(watch) == []

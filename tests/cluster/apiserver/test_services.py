@@ -2,43 +2,43 @@
 
 import pytest
 
-from tests.cluster.apiserver.worlds import Ground
+from tests.cluster.apiserver.worlds import Context
 
 
 @pytest.fixture
-def ground():
-    return Ground().open_shop()
+def context():
+    return Context().open_shop()
 
 
-def create(ground, name="web", **spec):
+def create(context, name="web", **spec):
     spec = {"selector": {"app": name}, "ports": [{"port": 80}], **spec}
-    return ground.ask("create", "services", "shop", body={"metadata": {"name": name}, "spec": spec})
+    return context.ask("create", "services", "shop", body={"metadata": {"name": name}, "spec": spec})
 
 
-def test_a_service_gives_up_its_node_port_with_its_type(ground):
-    _, body = create(ground, type="NodePort")
+def test_a_service_gives_up_its_node_port_with_its_type(context):
+    _, body = create(context, type="NodePort")
     assert body["spec"]["ports"][0]["nodePort"] == 30086
 
-    _, body = ground.ask("patch", "services", "shop", "web", {"spec": {"type": "ClusterIP"}})
+    _, body = context.ask("patch", "services", "shop", "web", {"spec": {"type": "ClusterIP"}})
     assert "nodePort" not in body["spec"]["ports"][0] and "externalTrafficPolicy" not in body["spec"]
     assert body["spec"]["clusterIP"] == "10.96.1.1"
-    assert create(ground, "api", type="NodePort")[1]["spec"]["ports"][0]["nodePort"] == 30086
+    assert create(context, "api", type="NodePort")[1]["spec"]["ports"][0]["nodePort"] == 30086
 
 
-def test_a_replaced_service_keeps_what_was_assigned(ground):
-    _, before = create(ground, type="NodePort")
+def test_a_replaced_service_keeps_what_was_assigned(context):
+    _, before = create(context, type="NodePort")
     spec = {"type": "NodePort", "selector": {"app": "other"}, "ports": [{"port": 80}]}
 
-    code, body = ground.ask("update", "services", "shop", "web", {"metadata": {"name": "web"}, "spec": spec})
+    code, body = context.ask("update", "services", "shop", "web", {"metadata": {"name": "web"}, "spec": spec})
 
     assert code == 200
     assert body["spec"] == {**before["spec"], "selector": {"app": "other"}}
 
 
-def test_udp_and_tcp_share_a_node_port(ground):
+def test_udp_and_tcp_share_a_node_port(context):
     ports = [{"name": name, "port": 53, "protocol": name.upper()} for name in ("tcp", "udp")]
 
-    _, body = create(ground, type="NodePort", ports=ports)
+    _, body = create(context, type="NodePort", ports=ports)
 
     assert [port["nodePort"] for port in body["spec"]["ports"]] == [30086, 30086]
 
@@ -61,21 +61,21 @@ def test_udp_and_tcp_share_a_node_port(ground):
         ),
     ],
 )
-def test_a_service_that_the_cluster_cannot_serve_is_refused(ground, spec, message):
-    code, body = create(ground, **spec)
+def test_a_service_that_the_cluster_cannot_serve_is_refused(context, spec, message):
+    code, body = create(context, **spec)
 
     assert code == 422 and message in body["message"]
 
 
-def test_endpoints_are_computed_from_slices(ground):
-    create(ground)
+def test_endpoints_are_computed_from_slices(context):
+    create(context)
     labels = {"kubernetes.io/service-name": "web"}
     endpoints = [
         {"addresses": ["10.244.1.10"], "conditions": {"ready": True}, "nodeName": "worker-1"},
         {"addresses": ["10.244.1.9"], "conditions": {"ready": True}},
         {"addresses": ["10.244.1.3"], "conditions": {"ready": False}},
     ]
-    ground.ask(
+    context.ask(
         "create",
         "endpointslices",
         "shop",
@@ -89,9 +89,9 @@ def test_endpoints_are_computed_from_slices(ground):
 
     names = {"metadata": {"name": "web-2", "labels": labels}, "addressType": "FQDN"}
     names |= {"endpoints": [{"addresses": ["db.example.com"]}], "ports": [{"name": "every"}]}
-    assert ground.ask("create", "endpointslices", "shop", body=names)[0] == 201
+    assert context.ask("create", "endpointslices", "shop", body=names)[0] == 201
 
-    _, body = ground.ask("get", "endpoints", "shop", "web")
+    _, body = context.ask("get", "endpoints", "shop", "web")
     assert body["subsets"] == [
         {
             "addresses": [{"ip": "10.244.1.9"}, {"ip": "10.244.1.10", "nodeName": "worker-1"}],
@@ -99,7 +99,7 @@ def test_endpoints_are_computed_from_slices(ground):
             "ports": [{"port": 8080, "protocol": "TCP"}],
         }
     ]
-    assert [each["metadata"]["name"] for each in ground.ask("list", "endpoints", "shop")[1]["items"]] == [
+    assert [each["metadata"]["name"] for each in context.ask("list", "endpoints", "shop")[1]["items"]] == [
         "web"
     ]
-    assert ground.ask("get", "endpoints", "shop", "api")[0] == 404
+    assert context.ask("get", "endpoints", "shop", "api")[0] == 404

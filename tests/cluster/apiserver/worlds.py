@@ -28,7 +28,7 @@ class Asker(Component):
         self.got.append((message, self.world.because))
 
 
-class Ground:
+class Context:
     """A world with an API, and shorthands to ask it."""
 
     def __init__(self, control_planes=1, seed=1, warm_up=WARM_UP, quota=None, content=()):

@@ -8,117 +8,117 @@ from k8sarch.cluster.kernel.world import World
 from tests.cluster.controllers.worlds import cluster, deployment
 
 
-def namespaces(ground):
-    return sorted(ground.see("namespaces"))
+def namespaces(context):
+    return sorted(context.see("namespaces"))
 
 
-def server_of(ground):
-    return ground.operator.client.server.partition("/")[0]
+def server_of(context):
+    return context.operator.client.server.partition("/")[0]
 
 
 def test_a_killed_server_is_replaced_by_another_at_once():
-    ground = cluster(control_planes=3, workers=1)
-    first = server_of(ground)
-    ground.world.machine(first).kill("api-server")
-    ground.run(1)
-    assert server_of(ground) != first
-    ground.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "later"}})
-    ground.run(1)
+    context = cluster(control_planes=3, workers=1)
+    first = server_of(context)
+    context.world.machine(first).kill("api-server")
+    context.run(1)
+    assert server_of(context) != first
+    context.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "later"}})
+    context.run(1)
 
-    assert "later" in namespaces(ground)
+    assert "later" in namespaces(context)
 
 
 def test_a_server_that_lost_its_power_is_given_up_after_the_ping():
-    ground = cluster(control_planes=3, workers=1)
-    first = server_of(ground)
-    died = ground.world.now
-    ground.world.machine(first).power_off()
-    ground.run(50)
+    context = cluster(control_planes=3, workers=1)
+    first = server_of(context)
+    died = context.world.now
+    context.world.machine(first).power_off()
+    context.run(50)
 
-    assert server_of(ground) != first
+    assert server_of(context) != first
     (lost,) = [
-        change for change in ground.changes("ConnectionLost") if change.fact.client == "workstation/operator"
+        change for change in context.changes("ConnectionLost") if change.fact.client == "workstation/operator"
     ]
     assert seconds(15) <= lost.at - died <= seconds(46)
-    ground.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "later"}})
-    ground.run(1)
-    assert "later" in namespaces(ground)
+    context.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "later"}})
+    context.run(1)
+    assert "later" in namespaces(context)
 
 
 def test_calls_to_a_frozen_server_time_out_until_the_ping_ends_the_connection():
-    ground = cluster(control_planes=3, workers=1)
-    first = server_of(ground)
-    ground.world.machine(first).freeze("api-server")
-    replies = [ground.ask("list", "nodes") for _ in range(2)]
+    context = cluster(control_planes=3, workers=1)
+    first = server_of(context)
+    context.world.machine(first).freeze("api-server")
+    replies = [context.ask("list", "nodes") for _ in range(2)]
 
     assert [(reply.ok, reply.code, reply.reason) for reply in replies] == [(False, 0, "Timeout")] * 2
-    assert server_of(ground) == first
-    ground.run(30)
-    assert server_of(ground) != first
+    assert server_of(context) == first
+    context.run(30)
+    assert server_of(context) != first
 
 
 def test_a_call_without_a_server_is_answered_all_the_same():
-    ground = cluster(control_planes=1, workers=1)
-    ground.world.machine("cp-1").kill("api-server")
-    ground.run(1)
-    reply = ground.ask("list", "nodes")
+    context = cluster(control_planes=1, workers=1)
+    context.world.machine("cp-1").kill("api-server")
+    context.run(1)
+    reply = context.ask("list", "nodes")
     assert (reply.ok, reply.reason) == (False, "ServiceUnavailable")
-    ground.world.machine("cp-1").start("api-server")
-    ground.run(15)
+    context.world.machine("cp-1").start("api-server")
+    context.run(15)
 
-    assert ground.ask("list", "nodes").ok
+    assert context.ask("list", "nodes").ok
 
 
 def test_an_informer_asks_for_watches_of_five_to_ten_minutes():
-    ground = cluster(control_planes=1, workers=1)
-    watchers = ground.world.process("cp-1/api-server").cache.all_watchers()
-    left = [watcher.until - ground.world.now for watcher in watchers]
+    context = cluster(control_planes=1, workers=1)
+    watchers = context.world.process("cp-1/api-server").cache.all_watchers()
+    left = [watcher.until - context.world.now for watcher in watchers]
 
     assert left and all(seconds(300 - 20) <= each <= seconds(600) for each in left)
     assert len(set(left)) > 1, "they would all end at once"
 
 
 def test_a_dead_load_balancer_is_waited_for():
-    ground = cluster(control_planes=3, workers=1)
-    ground.world.machine("load-balancer").power_off()
-    ground.run(100)
-    ground.world.machine("load-balancer").power_on()
-    ground.run(20)
+    context = cluster(control_planes=3, workers=1)
+    context.world.machine("load-balancer").power_off()
+    context.run(100)
+    context.world.machine("load-balancer").power_on()
+    context.run(20)
 
-    assert ground.ask("list", "nodes").ok
+    assert context.ask("list", "nodes").ok
 
 
 def test_an_informer_misses_nothing_while_its_server_changes():
-    ground = cluster(control_planes=3, workers=3)
-    ground.create(deployment(replicas=3))
-    ground.run(20)
-    ground.world.machine(server_of(ground)).kill("api-server")
+    context = cluster(control_planes=3, workers=3)
+    context.create(deployment(replicas=3))
+    context.run(20)
+    context.world.machine(server_of(context)).kill("api-server")
     assert (
-        ground.ask("patch", "deployments", "web", "shop", {"spec": {"replicas": 5}}).reason
+        context.ask("patch", "deployments", "web", "shop", {"spec": {"replicas": 5}}).reason
         == "ServiceUnavailable"
     )
-    assert ground.ask("patch", "deployments", "web", "shop", {"spec": {"replicas": 5}}).ok
-    ground.run(20)
+    assert context.ask("patch", "deployments", "web", "shop", {"spec": {"replicas": 5}}).ok
+    context.run(20)
 
-    listed = ground.ask("list", "pods", "shop").body["items"]
-    seen = {key: pod["metadata"]["resourceVersion"] for key, pod in ground.see("pods").items()}
+    listed = context.ask("list", "pods", "shop").body["items"]
+    seen = {key: pod["metadata"]["resourceVersion"] for key, pod in context.see("pods").items()}
     assert len(seen) == 5
     assert seen == {f"shop/{pod['metadata']['name']}": pod["metadata"]["resourceVersion"] for pod in listed}
 
 
 def test_an_informer_knows_the_change_behind_each_object():
-    ground = cluster(control_planes=1, workers=1)
-    ground.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "later"}})
-    ground.run(1)
-    (number,) = ground.operator.sees["namespaces"].because["later"]
-    assert ground.world.journal.find(number).fact.name == "later"
+    context = cluster(control_planes=1, workers=1)
+    context.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "later"}})
+    context.run(1)
+    (number,) = context.operator.sees["namespaces"].because["later"]
+    assert context.world.journal.find(number).fact.name == "later"
 
-    operator = ground.operator
-    ground.world.machine("workstation").kill("operator")
-    ground.world.machine("workstation").start("operator")
-    ground.run(2)
-    assert ground.operator is not operator
-    assert ground.operator.sees["namespaces"].because["later"] == (number,)
+    operator = context.operator
+    context.world.machine("workstation").kill("operator")
+    context.world.machine("workstation").start("operator")
+    context.run(2)
+    assert context.operator is not operator
+    assert context.operator.sees["namespaces"].because["later"] == (number,)
 
 
 class Clerk(Component):

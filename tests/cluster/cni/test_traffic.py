@@ -41,11 +41,11 @@ def test_a_question_passes_all_three_and_the_answer_comes_back():
 
 def test_one_question_costs_few_events():
     world = shop()
-    before = world.agenda.order
+    before = world.event_queue.order
 
     ask_at(world, "worker-2")
 
-    assert world.agenda.order - before <= 11
+    assert world.event_queue.order - before <= 11
 
 
 def test_a_service_without_endpoints_is_refused_at_once_because_of_its_rule():

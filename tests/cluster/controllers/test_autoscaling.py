@@ -4,7 +4,7 @@ import pytest
 
 from k8sarch.cluster.api.resources import HorizontalPodAutoscaler
 from k8sarch.cluster.api.times import timestamp
-from k8sarch.cluster.controllers.pod_usage import Unknown, proposal_for
+from k8sarch.cluster.controllers.replica_calculator import Unknown, proposal_for
 from k8sarch.cluster.controllers.scaling_rules import Change, Recommendation, decided
 from k8sarch.cluster.kernel.clock import minutes, seconds
 

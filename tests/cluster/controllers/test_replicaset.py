@@ -45,23 +45,23 @@ def test_the_pod_that_is_missed_least_goes_first():
 
 
 def test_a_deleted_pod_is_replaced_at_once():
-    ground = cluster()
-    ground.create(deployment(replicas=2))
-    ground.run(20)
-    victim = ground.pods()[0]["metadata"]["name"]
-    ground.ask("delete", "pods", victim, "shop")
-    ground.run(1)
+    context = cluster()
+    context.create(deployment(replicas=2))
+    context.run(20)
+    victim = context.pods()[0]["metadata"]["name"]
+    context.ask("delete", "pods", victim, "shop")
+    context.run(1)
 
-    assert len(ground.pods()) == 2
-    assert victim not in [pod["metadata"]["name"] for pod in ground.pods()]
+    assert len(context.pods()) == 2
+    assert victim not in [pod["metadata"]["name"] for pod in context.pods()]
 
 
 def test_a_pod_that_nobody_owns_is_adopted_and_one_too_many_goes():
-    ground = cluster()
-    ground.create(deployment(replicas=2))
-    ground.run(20)
-    (replica_set,) = ground.see("replicasets").values()
-    ground.create(
+    context = cluster()
+    context.create(deployment(replicas=2))
+    context.run(20)
+    (replica_set,) = context.see("replicasets").values()
+    context.create(
         {
             "apiVersion": "v1",
             "kind": "Pod",
@@ -73,21 +73,21 @@ def test_a_pod_that_nobody_owns_is_adopted_and_one_too_many_goes():
             "spec": {"containers": [{"name": "web", "image": "shop/web:1.0"}]},
         }
     )
-    ground.run(5)
+    context.run(5)
 
-    adopted = [change.fact.says() for change in ground.changes("PlanMade") if "adopts" in change.fact.says()]
+    adopted = [change.fact.says() for change in context.changes("PlanMade") if "adopts" in change.fact.says()]
     assert len(adopted) == 1
-    assert len(ground.pods()) == 2
-    assert "stray" not in [pod["metadata"]["name"] for pod in ground.pods()]
+    assert len(context.pods()) == 2
+    assert "stray" not in [pod["metadata"]["name"] for pod in context.pods()]
 
 
 def test_a_pod_whose_labels_no_longer_match_is_released_and_replaced():
-    ground = cluster()
-    ground.create(deployment(replicas=2))
-    ground.run(20)
-    name = ground.pods()[0]["metadata"]["name"]
-    ground.ask("patch", "pods", name, "shop", {"metadata": {"labels": {"app": "debug"}}})
-    ground.run(5)
+    context = cluster()
+    context.create(deployment(replicas=2))
+    context.run(20)
+    name = context.pods()[0]["metadata"]["name"]
+    context.ask("patch", "pods", name, "shop", {"metadata": {"labels": {"app": "debug"}}})
+    context.run(5)
 
-    assert len(ground.pods()) == 3
-    assert not ground.see("pods")[f"shop/{name}"]["metadata"].get("ownerReferences")
+    assert len(context.pods()) == 3
+    assert not context.see("pods")[f"shop/{name}"]["metadata"].get("ownerReferences")

@@ -40,7 +40,7 @@ class Operator(Component):
         self.replies.append(reply)
 
 
-class Ground:
+class Context:
     """A world and the person in it."""
 
     def __init__(self, world: World) -> None:
@@ -105,7 +105,7 @@ PLURALS = {
 }
 
 
-def cluster(control_planes: int = 1, workers: int = 3, zones: int = 1, seed: int = 1) -> Ground:
+def cluster(control_planes: int = 1, workers: int = 3, zones: int = 1, seed: int = 1) -> Context:
     """A cluster that has been running for fifteen seconds, with the namespace shop."""
     world = World(seed)
     names = [f"cp-{number}" for number in range(1, control_planes + 1)]
@@ -133,11 +133,11 @@ def cluster(control_planes: int = 1, workers: int = 3, zones: int = 1, seed: int
     world.add_machine("workstation", "outside", "a").programs = {"operator": (Operator, {})}
     for machine in list(world.machines.values()):
         machine.power_on()
-    ground = Ground(world)
-    ground.run(3)
-    ground.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}})
-    ground.run(12)
-    return ground
+    context = Context(world)
+    context.run(3)
+    context.create({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}})
+    context.run(12)
+    return context
 
 
 def deployment(name: str = "web", replicas: int = 3, image: str = "shop/web:1.0", **spec) -> dict:

@@ -28,8 +28,8 @@ from k8sarch.cluster.etcd.messages import (
 from k8sarch.cluster.etcd.plan import Save
 from k8sarch.cluster.etcd.raft_log import RaftLog
 from k8sarch.cluster.etcd.watch import Watchers
-from k8sarch.cluster.kernel.chance import Chance
 from k8sarch.cluster.kernel.clock import ms, seconds
+from k8sarch.cluster.kernel.rng import Rng
 from tests.support.invariants.etcd import replayed
 
 from .worlds import cluster, leader_of, members_of, run_checked, run_until
@@ -501,7 +501,7 @@ def test_a_planted_bug_is_found(plant, monkeypatch):
 def play(seed):
     """Power cuts, cut cables, freezes, kills, restarts and slow networks, drawn; every invariant is asked
     after every event."""
-    dice = Chance(seed, "faults")
+    dice = Rng(seed, "faults")
     members = dice.pick((3, 3, 5))
     world = cluster(members, seed)
     memory: dict = {"operations": [], "watches": []}

@@ -5,7 +5,6 @@ from dataclasses import dataclass
 
 import pytest
 
-from k8sarch.cluster.kernel.chance import Chance
 from k8sarch.cluster.kernel.clock import format_instant, minutes, ms, parse_duration, seconds
 from k8sarch.cluster.kernel.component import Component, ConnectionClosed, ConnectionRefused, Part
 from k8sarch.cluster.kernel.disk import SYNC_LATENCY
@@ -21,6 +20,7 @@ from k8sarch.cluster.kernel.journal import (
     merge,
 )
 from k8sarch.cluster.kernel.links import LATENCY_BETWEEN_ZONES, LATENCY_WITHIN_ZONE
+from k8sarch.cluster.kernel.rng import Rng
 from k8sarch.cluster.kernel.world import World
 
 
@@ -101,13 +101,11 @@ def test_an_instant_reads_back():
 
 
 def test_the_dice_of_one_name_do_not_move_those_of_another():
-    lone, crowd = Chance(7, "etcd"), Chance(7, "etcd")
-    Chance(7, "kubelet").below(6)
+    lone, crowd = Rng(7, "etcd"), Rng(7, "etcd")
+    Rng(7, "kubelet").below(6)
 
     assert [lone.below(1000) for _ in range(5)] == [crowd.below(1000) for _ in range(5)]
-    assert [Chance(8, "etcd").below(1000) for _ in range(5)] != [
-        Chance(7, "etcd").below(1000) for _ in range(5)
-    ]
+    assert [Rng(8, "etcd").below(1000) for _ in range(5)] != [Rng(7, "etcd").below(1000) for _ in range(5)]
 
 
 def test_what_is_due_at_one_instant_happens_in_the_order_of_entry():
@@ -131,14 +129,14 @@ def test_events_keep_their_order_however_early_they_were_entered():
     left.after(ms(2), happened.append, "third")
     left.after(ms(1), happened.append, "first")
 
-    assert world.agenda.due(world.now) == seconds(10) - ms(1)
+    assert world.event_queue.due(world.now) == seconds(10) - ms(1)
     world.run(seconds(10) - 1)
-    assert world.agenda.due(world.now) == seconds(10)
+    assert world.event_queue.due(world.now) == seconds(10)
     world.run(seconds(10))
-    assert world.agenda.due(world.now) == seconds(10) + 1
+    assert world.event_queue.due(world.now) == seconds(10) + 1
     world.run(seconds(11))
     assert happened == ["first", "second", "third", "fourth", "fifth"]
-    assert world.agenda.due(world.now) is None
+    assert world.event_queue.due(world.now) is None
 
 
 def test_a_bounded_run_goes_on_where_it_stopped():
@@ -430,7 +428,7 @@ def test_large_changes_push_out_older_ones_of_their_sort():
     assert DECISIONS_SIZE_MAX - 200_000 < journal.decisions_size <= DECISIONS_SIZE_MAX
 
     other = Journal()
-    other.recall(journal.recent())  # as after a restart, or a journey in time
+    other.recall(journal.recent())  # as after a restart, or a seek
     other.enter(0, (), large)
     assert other.decisions_size <= DECISIONS_SIZE_MAX
 

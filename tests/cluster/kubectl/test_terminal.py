@@ -180,12 +180,12 @@ port-forward proxy attach cp diff svc/a web:80 web:/x curl localhost:8001/api"""
 
 
 def test_no_line_breaks_the_cluster(cluster):
-    chance, words = random.Random(7), [*WORDS.split(), "\n"]
+    rng, words = random.Random(7), [*WORDS.split(), "\n"]
     for _ in range(150):
-        line = " ".join(chance.choices(words, k=chance.randint(1, 12)))
-        command = command_typed(f"echo {line}" if chance.random() < 0.3 else f"kubectl {line}")
+        line = " ".join(rng.choices(words, k=rng.randint(1, 12)))
+        command = command_typed(f"echo {line}" if rng.random() < 0.3 else f"kubectl {line}")
         assert command_from(command.line()) == command
         cluster.execute(command)
         cluster.run(cluster.now + seconds(1))
-        if chance.random() < 0.3:
+        if rng.random() < 0.3:
             cluster.execute(Interrupt(command.typed))

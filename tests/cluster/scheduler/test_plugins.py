@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.cluster.kernel.chance import Chance
+from k8sarch.cluster.kernel.rng import Rng
 from k8sarch.cluster.scheduler.framework import Choice, Cycle, Framework, NoFit, nodes_to_find
 from k8sarch.cluster.scheduler.plugins import PLUGINS
 from k8sarch.cluster.scheduler.plugins.pod_topology_spread import WEIGHTS, PodTopologySpread
@@ -41,7 +41,7 @@ def decide(wanted, nodes, placed=(), services=None, replica_sets=None):
     for there, name in placed:
         snapshot.place(there, name)
     cycle = Cycle(snapshot, snapshot.known_nodes(), services or {}, replica_sets or {}, Volumes({}))
-    return Framework(tuple(plugin() for plugin in PLUGINS), Chance(1, "test")).choose(wanted, cycle)
+    return Framework(tuple(plugin() for plugin in PLUGINS), Rng(1, "test")).choose(wanted, cycle)
 
 
 def scores_of(choice, plugin):
@@ -206,7 +206,7 @@ def test_a_hard_constraint_refuses_a_zone_that_is_ahead():
 
 def test_ties_are_broken_by_the_dice_and_not_by_the_name():
     chosen = {
-        Framework(tuple(plugin() for plugin in PLUGINS), Chance(seed, "dice"))
+        Framework(tuple(plugin() for plugin in PLUGINS), Rng(seed, "dice"))
         .choose(pod(), cycle_of([node("a"), node("b"), node("c")]))
         .node
         for seed in range(20)
@@ -350,7 +350,7 @@ def room_for(wanted, nodes, placed, budgets=()):
     for there, name in placed:
         snapshot.place(there, name)
     cycle = Cycle(snapshot, snapshot.known_nodes(), {}, {}, Volumes({}))
-    framework = Framework(tuple(plugin() for plugin in PLUGINS), Chance(1, "test"))
+    framework = Framework(tuple(plugin() for plugin in PLUGINS), Rng(1, "test"))
     outcome = framework.choose(wanted, cycle)
     before = {name: (list(each.pods), each.used_cpu) for name, each in snapshot.nodes.items()}
     found = find_room(framework, wanted, cycle, outcome.verdicts, list(budgets))
@@ -398,7 +398,7 @@ def test_kept_results_do_not_change_a_decision():
     snapshot = Snapshot()
     for number in range(6):
         snapshot.update(f"n{number}", node(f"n{number}", cpu="2", labels={"disk": "hdd"}))
-    kept, new = (Framework(tuple(plugin() for plugin in PLUGINS), Chance(1, "test")) for _ in range(2))
+    kept, new = (Framework(tuple(plugin() for plugin in PLUGINS), Rng(1, "test")) for _ in range(2))
     changes = {
         5: ("n0", node("n0", cpu="8", labels={"disk": "hdd"})),
         9: ("n1", node("n1", taints=[{"key": "slow", "effect": "PreferNoSchedule"}])),

@@ -7,9 +7,9 @@ from django.utils import translation
 
 from courses import notices
 from courses.classroom import pace
+from courses.classroom.class_bar.state import class_bar_of
 from courses.classroom.class_cache import ClassCache
 from courses.classroom.help import offers
-from courses.classroom.line.state import line_of
 from courses.models import Membership
 from courses.notices import learners_group_of, number_now
 
@@ -95,7 +95,7 @@ def test_a_class_whose_lines_look_again_is_read_once(room, join, choice_lesson, 
     offers.hint(classroom=room, by=instructor, says="Look at the leader.")
 
     with CaptureQueriesContext(connection) as asked:
-        lines = [line_of(owner, since=number_now()) for owner in owners]
+        lines = [class_bar_of(owner, since=number_now()) for owner in owners]
 
     assert {line.offer.says for line in lines} == {"Look at the leader."}
     assert len(asked) <= 6 + 2 * len(owners), "six of the class; of each its membership and its answers"
@@ -104,15 +104,15 @@ def test_a_class_whose_lines_look_again_is_read_once(room, join, choice_lesson, 
 def test_a_page_knows_what_was_told_just_before_it(room, join, choice_lesson, instructor):
     join(room, "Amara")
     owner = Membership.objects.get().learner_id
-    seen = [line_of(owner)]
+    seen = [class_bar_of(owner)]
     pace.choose_lesson(classroom=room, lesson=choice_lesson)
-    seen.append(line_of(owner))
+    seen.append(class_bar_of(owner))
     pace.set_pace(classroom=room, pace="gathered")
-    seen.append(line_of(owner))
+    seen.append(class_bar_of(owner))
     hint = offers.hint(classroom=room, by=instructor, says="Look at the leader.")
-    seen.append(line_of(owner))
+    seen.append(class_bar_of(owner))
     offers.withdraw(offer=hint)
-    seen.append(line_of(owner))
+    seen.append(class_bar_of(owner))
 
     assert [line.lesson for line in seen] == [None, *[choice_lesson] * 4]
     assert [line.is_gathered for line in seen] == [False, False, True, True, True]

@@ -287,7 +287,7 @@ def test_hints_come_one_at_a_time_and_ask_for_a_look(choice_lesson):
     early = reports.strip_of(OWNER, lesson).hints
     looks = [
         progress.unlock_hint_by_look(owner=OWNER, lesson=lesson, of=of)
-        for of in ("part:price", "part:timers")
+        for of in ("part:metrics", "part:timers")
     ]
     opened.append(progress.open_hint(owner=OWNER, lesson=lesson))
     looks.append(progress.unlock_hint_by_look(owner=OWNER, lesson=lesson, of="machines/worker-2"))
@@ -314,11 +314,11 @@ def test_a_wrong_answer_names_its_belief_until_it_is_corrected(choice_lesson):
     quiz = choice_lesson.quizzes[0]
 
     wrong = progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=place(quiz, False))
-    belief = wrong.row.misconception
+    misconception = wrong.row.misconception
     right = progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=place(quiz, True))
     late = progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=place(quiz, False))
 
-    assert belief in {"more-is-safer", "even-is-illegal"}
+    assert misconception in {"more-is-safer", "even-is-illegal"}
     assert (right.row.is_right, right.row.misconception, right.row.tries) == (True, "", 2)
     assert (late.is_new, QuizAnswer.objects.get().is_right) == (False, True)
 

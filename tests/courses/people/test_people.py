@@ -22,10 +22,10 @@ from courses.models import (
     ChainAttempt,
     Classroom,
     ClassSession,
-    Deed,
     Hand,
     Help,
     Learner,
+    LearnerAction,
     LessonProgress,
     Mark,
     Membership,
@@ -242,7 +242,7 @@ def test_an_ended_class_leaves_nobody_who_was_simulated(room, signed_in, join):
 
 
 def test_a_door_closes_by_itself(room, signed_in, join):
-    signed_in.post(f"/teach/classes/{room.pk}/door/", {"is_open": "on", "hours": 2})
+    signed_in.post(f"/teach/classes/{room.pk}/joining/", {"is_open": "on", "hours": 2})
     join(room, "Amara")
     Classroom.objects.update(open_until=timezone.now() - timedelta(seconds=1))
 
@@ -305,7 +305,7 @@ def test_what_the_browser_earned_beyond_the_account_comes_along(room, kim, choic
     together = LessonProgress.objects.get()
     assert (together.step, together.finished) == (step, finished)
     assert step > 0, "the account alone stood at the first step"
-    assert Deed.objects.get().learner_id == account
+    assert LearnerAction.objects.get().learner_id == account
     assert Certificate.objects.get().learner_id == account
 
 

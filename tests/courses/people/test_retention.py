@@ -22,10 +22,10 @@ from courses.models import (
     Certificate,
     Classroom,
     ClassSession,
-    Deed,
     Hand,
     Help,
     Learner,
+    LearnerAction,
     LessonProgress,
     Membership,
     Note,
@@ -151,9 +151,9 @@ def test_what_a_class_left_behind_goes(room, choice_lesson):
         owner = f"{number:032x}"
         classes.join(owner=owner, code=room.join_code, nickname=f"L{number}")
         progress.open_lesson(owner=owner, lesson=choice_lesson)
-        deed = Deed.objects.create(learner_id=owner, lesson="0.1", kind="act")
+        action = LearnerAction.objects.create(learner_id=owner, lesson="0.1", kind="act")
         session = ClassSession.objects.create(classroom=room, ended=timezone.now())
-        Deed.objects.filter(pk=deed.pk).update(done=before("deeds", minutes))
+        LearnerAction.objects.filter(pk=action.pk).update(done=before("actions", minutes))
         ClassSession.objects.filter(pk=session.pk).update(ended=before("sessions", minutes))
         Membership.objects.filter(learner=owner).update(joined=before("memberships", 2))
         LessonProgress.objects.filter(learner=owner).update(progressed=before("memberships", minutes))
@@ -161,7 +161,7 @@ def test_what_a_class_left_behind_goes(room, choice_lesson):
     tried, done = told("--dry-run"), told()
 
     assert tried.replace("would remove", "removed").replace("nothing was removed", "gone") == done
-    assert Deed.objects.get().learner_id == f"{1:032x}"
+    assert LearnerAction.objects.get().learner_id == f"{1:032x}"
     assert ClassSession.objects.count() == 1
     assert Membership.objects.get().nickname == "L1"
     assert Learner.objects.count() == 2, "the dry run did not name who was in the class then"
@@ -311,7 +311,7 @@ def test_what_visitors_leave_who_did_nothing_goes_by_itself(choice_lesson):
 def test_visitors_beyond_the_limits_go_with_all_their_tables(monkeypatch):
     """Whatever table a visitor can fill: those of clusters, links and progress."""
     made: dict[type[models.Model], models.Model] = {}
-    rules = [rule for rule in RULES if rule.name in ("sandboxes", "moments", "deeds", "learners")]
+    rules = [rule for rule in RULES if rule.name in ("sandboxes", "moments", "actions", "learners")]
     tables = [model for rule in rules for model in rule.tables]
     for model in tables:
         old_row(model, made)

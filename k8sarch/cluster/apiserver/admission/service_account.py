@@ -10,7 +10,7 @@ account. In all pods of a ReplicaSet, the volume with the token has the same nam
 from ...api.document import Document
 from ...api.errors import Forbidden
 from ...api.resources.serviceaccount import DEFAULT_ACCOUNT, ROOT_CERTIFICATE, TOKEN_PATH, TOKEN_SECONDS
-from ...kernel.chance import Chance
+from ...kernel.rng import Rng
 from ..names import generated_name
 
 VERBS = ("create",)
@@ -52,7 +52,7 @@ def admit(attempt, objects) -> Document:
         )
     account = account or {}
     if spec.get("automountServiceAccountToken", account.get("automountServiceAccountToken", True)):
-        spec = with_token(spec, Chance(0, f"{attempt.namespace}/{attempt.name_so_far}"))
+        spec = with_token(spec, Rng(0, f"{attempt.namespace}/{attempt.name_so_far}"))
     secrets = account.get("imagePullSecrets")
     if secrets and not spec.get("imagePullSecrets"):
         spec = {**spec, "imagePullSecrets": secrets}
@@ -61,11 +61,11 @@ def admit(attempt, objects) -> Document:
     return document if spec is document["spec"] else {**document, "spec": spec}
 
 
-def with_token(spec: Document, chance: Chance) -> Document:
+def with_token(spec: Document, rng: Rng) -> Document:
     """Mount a volume with the token into all containers that have nothing else at its path."""
     volumes = spec.get("volumes") or []
     known = next((each["name"] for each in volumes if each["name"].startswith(VOLUME_PREFIX)), "")
-    name = known or generated_name(VOLUME_PREFIX, chance)
+    name = known or generated_name(VOLUME_PREFIX, rng)
     mounted = {
         field: with_mount(spec[field], name) for field in ("initContainers", "containers") if spec.get(field)
     }

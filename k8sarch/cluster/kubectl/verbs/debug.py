@@ -15,7 +15,7 @@ from ..pod_verb import PodVerb
 from ..verb import REQUEST_TIMEOUT, how_to_enter, is_shell
 
 POLL = ms(500)
-LOOKS_MAX = 120  # a minute
+COLLECTIONS_MAX = 120  # a minute
 
 
 class Debug(PodVerb):
@@ -86,7 +86,7 @@ class Debug(PodVerb):
             if any(each["name"] == name and get(each, "state.running") for each in statuses):
                 shell = command[0] if is_shell(command) else "sh"
                 self.output(how_to_enter(pod, self.namespace, name, shell))
-            elif self.looks < LOOKS_MAX:
+            elif self.looks < COLLECTIONS_MAX:
                 self.looks += 1
                 self.pending += 1
                 self.kubectl.after(POLL, self.look, (pod, name), self.because)

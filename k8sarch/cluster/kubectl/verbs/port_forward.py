@@ -99,7 +99,7 @@ class PortForward(PodVerb):
                     f"error: error parsing {end} port '{text}': strconv.ParseUint: parsing \"{text}\": {why}"
                 )
         first, last = FREE_PORTS
-        return int(local or 0) or first + self.kubectl.chance.below(last - first + 1), int(number)
+        return int(local or 0) or first + self.kubectl.rng.below(last - first + 1), int(number)
 
     def serve(self, asked: LocalRequest) -> None:
         """Send a request to the pod."""

@@ -50,7 +50,7 @@ export function draw(page, now) {
     return stage(page, half, now, room?.clientWidth ?? 0, room?.clientHeight ?? 0, index, forkOf(...halves));
   });
   render(box, [
-    tag('h2', { key: 'title', class: 'unseen' }, t('Two branches side by side')),
+    tag('h2', { key: 'title', class: 'visually-hidden' }, t('Two branches side by side')),
     tag('div', { key: 'stages', class: 'halves' }, stages),
     tag('div', { key: 'below', class: 'below' }, table(halves, now), findings(halves, now)),
   ]);
@@ -66,8 +66,8 @@ export function clear(page) {
 }
 
 function stage(page, half, now, width, height, index, fork) {
-  const price = rowOf(half.projection, 'price', 'shop');
-  const isWhole = (price?.ready ?? 0) >= (price?.desired ?? 0);
+  const metrics = rowOf(half.projection, 'metrics', 'shop');
+  const isWhole = (metrics?.ready ?? 0) >= (metrics?.desired ?? 0);
   return tag(
     'section',
     { key: half.letter, class: 'half stage', 'data-branch': half.letter, 'aria-label': t('Branch {branch}', { branch: half.letter }) },
@@ -76,7 +76,7 @@ function stage(page, half, now, width, height, index, fork) {
       { key: 'head' },
       tag('b', null, half.letter),
       tag('span', { class: 'which' }, whichOf(half, fork)),
-      price?.desired ? tag('strong', { class: isWhole ? '' : 'wait', 'data-ready': '' }, t('{ready} of {desired} ready', { ready: price.ready, desired: price.desired })) : null,
+      metrics?.desired ? tag('strong', { class: isWhole ? '' : 'wait', 'data-ready': '' }, t('{ready} of {desired} ready', { ready: metrics.ready, desired: metrics.desired })) : null,
     ),
     tag('div', { key: 'scroller', class: 'half-scroller' }, width > 0 ? [picture(page, half, now, width, Math.max(height, STAGE_LEAST), index)] : []),
   );

@@ -40,7 +40,7 @@ export function rows(left, right, now) {
   const desired = halves.map(({ projection }) => rowOf(projection, 'tally', 'run')?.desired ?? 0);
   const pods = desired[0] === desired[1] ? t('Fewer than {desired} pods running', { desired: desired[0] }) : t('Fewer pods running than desired');
   const tally = (name) => halves.map(({ projection }) => rowOf(projection, 'tally', 'run')?.[name] ?? 0);
-  const failed = halves.map(({ projection }) => rowOf(projection, 'price', 'shop')?.failed ?? 0);
+  const failed = halves.map(({ projection }) => rowOf(projection, 'metrics', 'shop')?.failed ?? 0);
   const so = halves.map((half) => shortSoFar(half, now));
   const all = halves.map((half) => shortInAll(half, now));
   const left_ = halves.map(leftBehind);

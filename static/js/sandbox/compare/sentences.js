@@ -60,7 +60,7 @@ function wholeAgain(segments) {
 
 /** Which branch lost fewer requests, and when the last request failed. */
 function requests(left, right) {
-  const [one, other] = [left, right].map((half) => half.projection.tables.price?.shop?.failed ?? 0);
+  const [one, other] = [left, right].map((half) => half.projection.tables.metrics?.shop?.failed ?? 0);
   const [lastOne, lastOther] = [left, right].map(({ projection }) => lastFailing(projection));
   const until = lastOne !== null && lastOther !== null && Math.abs(lastOne - lastOther) < SAME ? t(' In both, the last failure is at {at}.', { at: inSeconds(lastOne) }) : '';
   if (!one && !other) return t('No request failed in either branch.');

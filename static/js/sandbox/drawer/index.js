@@ -25,7 +25,7 @@ export function trees(page, tab) {
       tag('span', { class: 'instant' }, t('as of {time}', { time: inSeconds(reading.answer.at) })),
       view.choices && chooser(tab, view),
       head,
-      reading.before > 0 && tag('button', { type: 'button', class: 'plain', 'data-act': 'read-before:0' }, t('Newest')),
+      reading.before > 0 && tag('button', { type: 'button', class: 'link-button', 'data-act': 'read-before:0' }, t('Newest')),
     ),
     view.note && tag('p', { key: 'note', class: 'record-note' }, view.note),
     tag('div', { key: `${reading.what} ${reading.of} ${reading.before}`, class: 'record' }, view.absent ? tag('p', { class: 'empty' }, view.absent) : body),
@@ -37,7 +37,7 @@ const chooser = (tab, view) =>
   tag(
     'label',
     { class: 'chooser' },
-    tag('span', { class: 'unseen' }, tab === 'raft' ? t('Member') : t('Watcher')),
+    tag('span', { class: 'visually-hidden' }, tab === 'raft' ? t('Member') : t('Watcher')),
     tag(
       'select',
       { 'data-choose': tab, value: view.of },

@@ -32,7 +32,7 @@ export function draw(view) {
           ),
         ),
       ),
-      view.more && tag('button', { key: 'more', type: 'button', class: 'plain', 'data-act': `read-before:${last}` }, t('Older entries')),
+      view.more && tag('button', { key: 'more', type: 'button', class: 'link-button', 'data-act': `read-before:${last}` }, t('Older entries')),
       !view.more && view.offset > 0 && tag('p', { key: 'offset', class: 'empty' }, t('A snapshot replaces the entries up to {offset}.', view)),
     ],
   };

@@ -14,7 +14,7 @@ export function draw(view) {
     ],
     body: [
       tag('ol', { key: 'list', class: 'revisions' }, view.revisions.map(revision)),
-      view.more && tag('button', { key: 'more', type: 'button', class: 'plain', 'data-act': `read-before:${last}` }, t('Older revisions')),
+      view.more && tag('button', { key: 'more', type: 'button', class: 'link-button', 'data-act': `read-before:${last}` }, t('Older revisions')),
     ],
   };
 }

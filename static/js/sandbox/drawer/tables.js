@@ -31,7 +31,7 @@ const table = (key, caption, heads, rows) =>
   );
 
 /** A button that asks for the causes of a thing. */
-const why = (reference, words) => tag('button', { type: 'button', class: 'plain', 'data-act': `why:${reference}` }, words);
+const why = (reference, words) => tag('button', { type: 'button', class: 'link-button', 'data-act': `why:${reference}` }, words);
 const english = (words) => tag('span', { lang: 'en' }, words);
 
 /** @param {any} projection @param {number} now @returns {any[]} */
@@ -84,7 +84,7 @@ export function trees(projection, now) {
         [t('Time'), t('What happened')],
         latest(projection)
           .slice(0, EVENTS_SHOWN)
-          .map((event) => [String(event.number), [inSeconds(event.at), tag('button', { type: 'button', class: 'plain', lang: 'en', 'data-act': `why:change/${event.number}` }, event.text)]]),
+          .map((event) => [String(event.number), [inSeconds(event.at), tag('button', { type: 'button', class: 'link-button', lang: 'en', 'data-act': `why:change/${event.number}` }, event.text)]]),
       ),
     ),
   ];

@@ -9,7 +9,7 @@ const LINE = /^(\s*(?:- )*)([^\s:#"][^:]*|"(?:[^"\\]|\\.)*")(:)(?: (.*))?$/;
 export const draw = (view) => ({
   head: [
     tag('span', { key: 'rev' }, t('rev {revision}', { revision: view.revision })),
-    tag('button', { key: 'copy', type: 'button', class: 'plain', 'data-act': 'copy-yaml' }, t('Copy')),
+    tag('button', { key: 'copy', type: 'button', class: 'link-button', 'data-act': 'copy-yaml' }, t('Copy')),
   ],
   body: tag('pre', { class: 'yaml', 'data-yaml': '', tabindex: 0, 'aria-label': view.title }, view.text.split('\n').map(painted)),
 });

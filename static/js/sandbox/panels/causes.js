@@ -36,7 +36,7 @@ export function trees(asked, projection, mayGo, isStill, drawing) {
   const first = because.links[0];
   return [
     heading(asked.trail.length, first && !isStill ? first.number : 0, tree !== null),
-    tag('p', { key: 'said', class: 'unseen', role: 'status', lang: 'en' }, tree ? (tree.answer?.title ?? '') : announcement(because)),
+    tag('p', { key: 'said', class: 'visually-hidden', role: 'status', lang: 'en' }, tree ? (tree.answer?.title ?? '') : announcement(because)),
     ...(tree ? drawing?.caused(tree.answer, mayGo) ?? [tag('p', { key: 'wait', class: 'empty' }, t('Searching the record.'))] : explanation(asked, projection, mayGo, isStill, drawing)),
   ];
 }
@@ -55,11 +55,11 @@ function explanation(asked, projection, mayGo, isStill, drawing) {
     because.missing && tag('p', { key: 'missing', class: 'empty', lang: 'en' }, because.missing),
     MAY_WAIT.test(because.of) &&
       !isStill &&
-      tag('button', { key: 'waiting', type: 'button', class: 'plain', 'data-act': `why:waiting/${because.of}`, 'data-waiting': '' }, t('Why has nothing happened yet?')),
+      tag('button', { key: 'waiting', type: 'button', class: 'link-button', 'data-act': `why:waiting/${because.of}`, 'data-waiting': '' }, t('Why has nothing happened yet?')),
     HAS_OWNERS.test(because.of) &&
       tag(
         'button',
-        { key: 'owners', type: 'button', class: 'plain', 'data-act': `graph:${because.of}`, 'aria-haspopup': 'dialog' },
+        { key: 'owners', type: 'button', class: 'link-button', 'data-act': `graph:${because.of}`, 'aria-haspopup': 'dialog' },
         t('Owners and owned objects'),
       ),
   ];
@@ -148,9 +148,9 @@ const heading = (depth, number = 0, isTree = false) =>
       number > 0 &&
         tag(
           'button',
-          { type: 'button', class: 'plain', 'data-act': isTree ? 'chain' : `caused:${number}`, title: 'Shift+B', 'data-turn': '' },
+          { type: 'button', class: 'link-button', 'data-act': isTree ? 'chain' : `caused:${number}`, title: 'Shift+B', 'data-turn': '' },
           isTree ? t('Because') : t('What it caused'),
         ),
-      depth > 0 && !isTree && tag('button', { type: 'button', class: 'plain', 'data-act': 'back' }, t('Back')),
+      depth > 0 && !isTree && tag('button', { type: 'button', class: 'link-button', 'data-act': 'back' }, t('Back')),
     ),
   );

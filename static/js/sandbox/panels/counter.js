@@ -6,7 +6,7 @@ import { t } from '../words.js';
 
 /** @param {any} projection @param {number} now */
 export function trees(projection, now) {
-  const row = rowOf(projection, 'price', 'shop');
+  const row = rowOf(projection, 'metrics', 'shop');
   if (!row || row.answered === undefined) return [];
   if (row.act === undefined)
     return [tag('strong', { key: 'figure' }, `${row.success ?? 100} %`), tag('span', { key: 'of' }, t('of visitors get their page'))];

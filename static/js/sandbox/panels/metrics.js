@@ -12,7 +12,7 @@ const SLOW = 100e3; // the usual latency is 12 ms
 
 /** Add a sample once per second of cluster time. @param {Samples} samples @param {any} projection @returns {Samples} */
 export function addSample(samples, projection) {
-  const [, row] = rowsOf(projection, 'price')[0] ?? [];
+  const [, row] = rowsOf(projection, 'metrics')[0] ?? [];
   if (!row) return samples;
   const last = samples[samples.length - 1];
   if (last && projection.at < last.at) return [];
@@ -25,7 +25,7 @@ export function addSample(samples, projection) {
 
 /** @param {any} projection @param {Samples} samples @param {string} variant */
 export function trees(projection, samples, variant) {
-  const [, row] = rowsOf(projection, 'price')[0] ?? [];
+  const [, row] = rowsOf(projection, 'metrics')[0] ?? [];
   if (!row || (row.answered === undefined && !row.desired))
     return [tag('p', { class: 'empty' }, t('No shop runs here, so there are no requests to measure.'))];
   const rate = Object.entries(projection.tables.traffic ?? {}).find(([key]) => key.startsWith('users>'))?.[1];
@@ -82,8 +82,8 @@ const cell = (name, title, figure, note, kind, more) =>
     tag(
       'span',
       { class: 'figures' },
-      tag('strong', { 'data-price': name, class: kind }, figure),
-      note && tag('span', { class: 'note', 'data-price-note': name }, note),
+      tag('strong', { 'data-metric': name, class: kind }, figure),
+      note && tag('span', { class: 'note', 'data-metric-note': name }, note),
     ),
     more,
   );

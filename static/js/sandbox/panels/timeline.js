@@ -33,7 +33,7 @@ export function trees(projection, now, width, height, phone, about = {}) {
   const isRecent = !begun && !about.whole && !past; // no command was given yet
   const said = prediction.filter(({ at }) => at >= from).map(({ at, says }) => ({ words: at > to ? `${says} →` : says, x: x(at), kind: 'yours' }));
   const above = isRecent
-    ? [{ words: calmWords(known.visitors, from), x: left, side: -1 }]
+    ? [{ words: steadyLabel(known.visitors, from), x: left, side: -1 }]
     : [...said, ...acts.filter((act) => act !== begun).reverse().map(({ at, says }) => ({ words: says, x: x(at), kind: 'yours' }))];
   const below = isRecent
     ? [{ words: t('now'), x: right, side: 1 }, { words: t('{seconds} s ago', { seconds: Math.round((now - from) / 1e6) }), x: left, side: -1 }]
@@ -100,7 +100,7 @@ export function axisOf(projection, now, width, phone, about) {
 }
 
 /** What the marks mean. @param {import('./tracks.js').Run[]} visitors @param {number} from */
-const calmWords = (visitors, from) =>
+const steadyLabel = (visitors, from) =>
   visitors.some(([, end, , failed]) => failed && end >= from)
     ? t('Each mark is a visitor. The tall ones got an error.')
     : visitors.length > 0

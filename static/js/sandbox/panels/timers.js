@@ -35,7 +35,7 @@ export function trees(projection, now, room, unfolded, routine = null, mayAct = 
     (rest > 0 || count > 0 || unfolded) &&
       tag(
         'button',
-        { key: 'more', type: 'button', class: 'plain', 'data-act': 'unfold-timers', 'aria-expanded': String(unfolded) },
+        { key: 'more', type: 'button', class: 'link-button', 'data-act': 'unfold-timers', 'aria-expanded': String(unfolded) },
         unfolded ? t('Show fewer') : foldLabel(rest, count),
       ),
   ];

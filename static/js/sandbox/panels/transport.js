@@ -53,7 +53,7 @@ export function trees(transport) {
           ? t('Clock is locked.')
           : t('Your instructor controls the clock.')
         : kind === 'past' && mayAct
-        ? tag('button', { type: 'button', class: 'plain', 'data-act': 'live' }, phone ? t('Past. Go live') : line.says)
+        ? tag('button', { type: 'button', class: 'link-button', 'data-act': 'live' }, phone ? t('Past. Go live') : line.says)
         : !mayAct && kind === 'live'
           ? t('Watching. Only the owner can make changes.')
           : kind === 'paused'

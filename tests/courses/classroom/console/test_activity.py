@@ -11,8 +11,8 @@ from courses.classroom import classes
 from courses.classroom.console import activity, selected_learner
 from courses.classroom.console.activity import PendingAction
 from courses.learning import progress, reports
-from courses.limits import DEED_CHARACTERS_MAX, DEEDS_KEPT
-from courses.models import Deed, LessonProgress, Mastery, Step, TaskPass
+from courses.limits import ACTION_CHARACTERS_MAX, ACTIONS_KEPT
+from courses.models import LearnerAction, LessonProgress, Mastery, Step, TaskPass
 from tests.courses.sockets import open_socket, receive_kind
 
 pytestmark = pytest.mark.django_db
@@ -28,7 +28,7 @@ def amara(room, choice_lesson):
 
 
 @pytest.mark.slow
-def test_what_deeds_show_stands_in_the_learners_row(room, amara):
+def test_what_actions_show_stands_in_the_learners_row(room, amara):
     activity.write([PendingAction(OWNER, "0.1", "kubectl", "kubectl get pods")] * 9)
 
     assert reports.class_rows(room)[0].need == "repeated `kubectl get pods` 9 times, never looked at a node"
@@ -50,39 +50,39 @@ def test_wrong_answers_to_one_question_are_counted(room, amara, choice_lesson):
     assert reports.class_rows(room)[0].need == "answered the same question wrongly 3 times"
 
 
-def test_the_oldest_deeds_go_and_long_ones_are_cut(amara):
+def test_the_oldest_actions_go_and_long_ones_are_cut(amara):
     activity.write(
-        [PendingAction(OWNER, "0.1", "why", f"pods/shop/p{number}") for number in range(DEEDS_KEPT + 5)]
+        [PendingAction(OWNER, "0.1", "why", f"pods/shop/p{number}") for number in range(ACTIONS_KEPT + 5)]
     )
     activity.write([PendingAction(OWNER, "0.1", "kubectl", "x" * 500)])
-    kept = list(Deed.objects.order_by("id"))
+    kept = list(LearnerAction.objects.order_by("id"))
 
-    assert len(kept) == DEEDS_KEPT
+    assert len(kept) == ACTIONS_KEPT
     assert kept[0].of == "pods/shop/p6"
-    assert len(kept[-1].of) == DEED_CHARACTERS_MAX
+    assert len(kept[-1].of) == ACTION_CHARACTERS_MAX
 
 
 def test_whoever_is_no_learner_any_more_is_left_out(amara):
     activity.write([PendingAction("b" * 32, "0.1", "act", "x"), PendingAction(OWNER, "0.1", "act", "x")])
 
-    assert set(Deed.objects.values_list("learner_id", flat=True)) == {OWNER}
+    assert set(LearnerAction.objects.values_list("learner_id", flat=True)) == {OWNER}
 
 
-def test_equal_deeds_in_a_row_are_said_as_one(amara):
+def test_equal_actions_in_a_row_are_said_as_one(amara):
     activity.write([PendingAction(OWNER, "0.1", "act", "fault power_off machine=worker-2")])
     activity.write([PendingAction(OWNER, "0.1", "kubectl", "kubectl get pods -n shop")] * 3)
 
-    assert [deed.said for deed in selected_learner.recent_actions(OWNER, 8)] == [
+    assert [action.said for action in selected_learner.recent_actions(OWNER, 8)] == [
         "typed `kubectl get pods -n shop`, 3 times",
         "cut the power of worker-2",
     ]
 
 
 async def noted() -> list[tuple[str, str]]:
-    """The deeds that are kept, once those that wait are written."""
+    """The actions that are kept, once those that wait are written."""
     assert activity.QUEUE.task is not None
     await activity.QUEUE.task
-    return [(deed.kind, deed.of) async for deed in Deed.objects.order_by("id")]
+    return [(action.kind, action.of) async for action in LearnerAction.objects.order_by("id")]
 
 
 async def looked_at(address: str, client: Client) -> tuple[WebsocketCommunicator, str]:
@@ -108,7 +108,7 @@ async def test_a_lessons_socket_notes_acts_lines_and_whys_once(choice_lesson):
 
 
 @pytest.mark.django_db(transaction=True)
-async def test_what_a_page_asks_by_itself_is_nobodys_deed(choice_lesson):
+async def test_what_a_page_asks_by_itself_is_nobodys_action(choice_lesson):
     socket, _full = await looked_at("/lessons/first/one-choice/", Client())
     await socket.send_json_to({"do": "why", "of": "machines/cp-1", "unasked": True})
     await receive_kind(socket, "because")
@@ -164,7 +164,7 @@ async def test_the_task_under_another_seed_is_passed_on_the_full_sandboxs_page_t
 def test_who_answers_again_and_again_without_a_socket_fills_no_disk(amara, choice_lesson):
     quiz = choice_lesson.quizzes[0]
     wrong = next(index for index, choice in enumerate(quiz.choices) if not choice.is_right)
-    for _try in range(DEEDS_KEPT + 3):
+    for _try in range(ACTIONS_KEPT + 3):
         progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=wrong)
 
-    assert Deed.objects.count() == DEEDS_KEPT
+    assert LearnerAction.objects.count() == ACTIONS_KEPT

@@ -1,4 +1,4 @@
-"""What deeds show: each rule holds from its number on and not before, and says it in words."""
+"""What actions show: each rule holds from its number on and not before, and says it in words."""
 
 import pytest
 
@@ -10,12 +10,12 @@ REPEATED = "repeated `kubectl get pods -n shop` 4 times"
 CUT = Action("act", "fault power_off machine=worker-2")
 
 
-def words(*deeds: Action) -> str:
-    return needs.describe_need(needs.find_need(deeds), lambda line: f"did {line}")
+def words(*actions: Action) -> str:
+    return needs.describe_need(needs.find_need(actions), lambda line: f"did {line}")
 
 
 @pytest.mark.parametrize(
-    ("deeds", "said"),
+    ("actions", "said"),
     [
         ([PODS] * 9, "repeated `kubectl get pods -n shop` 9 times, never looked at a node"),
         ([CUT, *[PODS] * 4], f"{REPEATED}, never looked at worker-2"),
@@ -54,8 +54,8 @@ def words(*deeds: Action) -> str:
         ([], ""),
     ],
 )
-def test_a_rule_says_what_the_deeds_show(deeds, said):
-    assert words(*deeds) == said
+def test_a_rule_says_what_the_actions_show(actions, said):
+    assert words(*actions) == said
 
 
 def test_who_came_on_since_starts_anew_but_for_wrong_answers():

@@ -10,11 +10,11 @@ from django.test import Client
 
 from courses import catalogue
 from courses.classroom import pace
+from courses.classroom.class_bar.state import class_bar_of
 from courses.classroom.console import parts
 from courses.classroom.faults import class_faults
 from courses.classroom.faults.forms import ClassFaultForm, fault_buttons, fault_for_all, spec_of
 from courses.classroom.faults.recoveries import recovery_of
-from courses.classroom.line.state import line_of
 from courses.classroom.predictions import boards
 from courses.classroom.recording import sessions
 from courses.learning import progress
@@ -117,13 +117,13 @@ async def test_after_a_fault_for_all_the_line_says_no_more_that_the_class_talks_
     room, _clients = class_of_three
     await sync_to_async(boards.show)(classroom=room, lesson=number_lesson)
     owner = (await room.memberships.afirst()).learner_id
-    before = (await sync_to_async(line_of)(owner)).has("board")
+    before = (await sync_to_async(class_bar_of)(owner)).has("board")
     await posted(signed_in, room, **POWER_CUT)
     await until(is_over)
 
-    line = await sync_to_async(line_of)(owner)
+    line = await sync_to_async(class_bar_of)(owner)
     await sync_to_async(boards.reveal)(classroom=room, lesson=number_lesson)
-    revealed = await sync_to_async(line_of)(owner)
+    revealed = await sync_to_async(class_bar_of)(owner)
 
     assert before
     assert (line.has("fault"), line.has("board")) == (True, False)
@@ -200,7 +200,7 @@ async def test_a_second_fault_after_an_undone_one_makes_no_branch_the_instructor
 async def test_a_busy_server_takes_longer_to_undo_a_fault_and_leaves_nobody_in_the_past(
     class_of_three, signed_in, monkeypatch
 ):
-    monkeypatch.setattr("k8sarch.sandbox.engine.host.ARRIVAL_MAX", -1)  # every journey outlasts it
+    monkeypatch.setattr("k8sarch.sandbox.engine.host.ARRIVAL_MAX", -1)  # every seek outlasts it
     room, _clients = class_of_three
     await posted(signed_in, room, **POWER_CUT)
     await until(is_over)
@@ -528,7 +528,7 @@ async def test_the_way_in_and_the_curves_take_turns_on_the_projector(class_of_th
         return re.search(r'data-mode="(\w+)"', page.content.decode())[1]
 
     modes = [await mode()]
-    await sync_to_async(signed_in.post)(f"/teach/classes/{room.pk}/projector/door/")
+    await sync_to_async(signed_in.post)(f"/teach/classes/{room.pk}/projector/join-code/")
     modes.append(await mode())
     await sync_to_async(signed_in.post)(
         f"/teach/classes/{room.pk}/faults/{class_fault.pk}/shown/", {"is_shown": "on"}

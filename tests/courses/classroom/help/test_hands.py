@@ -58,7 +58,7 @@ async def test_the_line_says_that_the_hand_is_up_and_down_again(room, join, choi
 
     assert "You raised your hand at 30.0 s." in up
     assert "a &lt;b&gt; in it" in up
-    assert 'id="line-hand"' in down
+    assert 'id="class-bar-hand"' in down
     assert "You raised your hand" not in down
     await socket.disconnect()
 

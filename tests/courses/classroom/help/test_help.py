@@ -11,8 +11,8 @@ from channels.testing import WebsocketCommunicator
 from django.test import Client
 
 from courses.classroom import classes
+from courses.classroom.class_bar.state import class_bar_of
 from courses.classroom.help import copies
-from courses.classroom.line.state import line_of
 from courses.classroom.projector import content as projector
 from courses.classroom.projector import spotlight
 from courses.errors import Refused
@@ -228,7 +228,7 @@ def test_a_fork_goes_back_as_a_branch_with_a_note_and_the_learner_opens_it(room,
     ).content.decode()
 
     offer = Offer.objects.get(kind=OfferKind.FORK)
-    line = line_of(amara.membership.learner_id)
+    line = class_bar_of(amara.membership.learner_id)
     assert "Amara has it as branch B, which begins at 60.0 s" in answer
     assert (offer.membership, offer.says) == (amara.membership, "Look at the taint")
     assert line.asks == "fork" and line.offer == offer
@@ -243,7 +243,7 @@ def test_a_fork_goes_back_as_a_branch_with_a_note_and_the_learner_opens_it(room,
     shown = host.worker.sandboxes.get(record.id)
     assert OfferAnswer.objects.get().answer == OfferAnswer.TAKEN
     assert shown.timeline.destination.letter == "B"
-    assert line_of(amara.membership.learner_id).asks == ""
+    assert class_bar_of(amara.membership.learner_id).asks == ""
 
 
 def test_what_the_instructor_said_stays_until_the_learner_closes_it(room, signed_in, amara):
@@ -262,7 +262,7 @@ def test_what_the_instructor_said_stays_until_the_learner_closes_it(room, signed
         amara.post(f"/class/offers/{offer.pk}/", do="put_away")  # a second click
 
     assert shown == [[pointer.says], [fork.says]]
-    assert line_of(amara.membership.learner_id).said is None
+    assert class_bar_of(amara.membership.learner_id).said is None
     assert {answer.answer for answer in OfferAnswer.objects.all()} == {OfferAnswer.CLOSED}, "it was taken"
 
 
@@ -288,7 +288,7 @@ def test_a_fork_whose_sandbox_is_gone_asks_no_more_once_it_is_answered(room, sig
     amara.post(f"/class/forks/{offer.pk}/", answer=answer)
 
     assert OfferAnswer.objects.get().answer == OfferAnswer.DECLINED
-    assert line_of(amara.membership.learner_id).asks == ""
+    assert class_bar_of(amara.membership.learner_id).asks == ""
 
 
 def test_a_fork_of_an_attempt_that_is_history_shows_no_other_branch_of_its_letter(room, signed_in, amara):

@@ -8,8 +8,8 @@ from django.test import Client
 from django.utils import timezone
 
 from courses.classroom import pace
+from courses.classroom.class_bar.state import class_bar_of, part_of
 from courses.classroom.help import offers
-from courses.classroom.line.state import line_of, part_of
 from courses.errors import Refused
 from courses.limits import OFFER_ASKS_SECONDS, OFFERS_AN_HOUR
 from courses.models import Membership, Offer, OfferAnswer
@@ -28,7 +28,7 @@ def member(nickname: str = "Amara") -> Membership:
 
 
 def line(nickname: str = "Amara"):
-    found = line_of(member(nickname).learner_id)
+    found = class_bar_of(member(nickname).learner_id)
     assert found is not None
     return found
 

@@ -152,9 +152,9 @@ def test_the_reveal_is_the_median_of_what_the_clusters_measured(room, number_les
         ("cp-1", 4, 0),
         ("kubelet of worker-1", 0, 3),
     ]
-    beliefs = dict(shown(room, number_lesson).misconceptions)
-    assert beliefs.get("only-the-grace") == 1
-    assert beliefs.get("kubelets-are-machines") is None
+    misconceptions = dict(shown(room, number_lesson).misconceptions)
+    assert misconceptions.get("only-the-grace") == 1
+    assert misconceptions.get("kubelets-are-machines") is None
 
 
 def test_who_reads_german_is_told_the_truth_with_a_comma_in_the_same_second(room, number_lesson, monkeypatch):

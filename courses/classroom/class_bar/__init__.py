@@ -1,0 +1,1 @@
+"""The class bar: the part of a learner's page that shows what happens in the class."""

@@ -1,0 +1,83 @@
+"""Read once what the class bars of all learners show: what concerns everybody, and by membership what
+concerns one learner.
+
+After a change to these rows, the writer calls `notices.refresh_class` or `notices.refresh_members`. Answers
+to offers are not included; only consoles and projectors show them.
+"""
+
+from dataclasses import dataclass
+from datetime import timedelta
+
+from django.utils import timezone
+
+from courses import catalogue
+from courses.catalogue.lesson import Lesson
+from courses.classroom.class_cache import ClassCache
+from courses.classroom.help import offers
+from courses.classroom.predictions.distribution import Distribution
+from courses.limits import CLASS_OFFERS_READ_MAX, OFFER_ASKS_SECONDS, SHARED_SECONDS
+from courses.models import Board, ClassFault, Classroom, FaultOutcome, Hand, Offer, OfferKind, Spotlight
+from courses.notices import learners_group_of
+
+FIRST = (OfferKind.QUESTION, OfferKind.FORK, OfferKind.POINTER, OfferKind.SCENARIO, OfferKind.HINT)
+"""The order in which open offers are shown."""
+
+
+@dataclass(frozen=True, slots=True)
+class ClassState:
+    """A class as its lines show it.
+
+    `board` and `class_fault` are the latest ones on the projector. `outcomes`, `hands` and `spotlights` are
+    keyed by membership. `offers` are open, the newest first. `answered` has the answers to revealed
+    questions.
+    """
+
+    classroom: Classroom
+    lesson: Lesson | None
+    board: Board | None
+    class_fault: ClassFault | None
+    outcomes: dict[int, FaultOutcome]
+    hands: dict[int, Hand]
+    spotlights: dict[int, Spotlight]
+    offers: tuple[Offer, ...]
+    answered: dict[int, Distribution]
+
+
+def read_class(class_id: int) -> ClassState | None:
+    """The current state of a class, or None if it was deleted."""
+    classroom = Classroom.objects.filter(pk=class_id).first()
+    if classroom is None:
+        return None
+    class_fault = ClassFault.objects.filter(classroom=class_id, closed=None).order_by("-id").first()
+    since = timezone.now() - timedelta(seconds=OFFER_ASKS_SECONDS)
+    found = Offer.objects.filter(classroom=class_id, withdrawn=None, kind__in=FIRST, made__gte=since)
+    open_offers = tuple(found.order_by("-id")[:CLASS_OFFERS_READ_MAX])
+    hands = Hand.objects.filter(membership__classroom=class_id, lowered=None)
+    spotlights = Spotlight.objects.filter(membership__classroom=class_id, declined=None, ended=None)
+    return ClassState(
+        classroom=classroom,
+        lesson=catalogue.current().numbered(classroom.lesson),
+        board=Board.objects.filter(classroom=class_id, closed=None).order_by("-id").first(),
+        class_fault=class_fault,
+        outcomes=outcomes_of(class_fault) if class_fault else {},
+        hands={hand.membership_id: hand for hand in hands},
+        spotlights={each.membership_id: each for each in spotlights.order_by("id")},
+        offers=open_offers,
+        answered={
+            offer.pk: offers.distribution(offer)
+            for offer in open_offers
+            if offer.kind == OfferKind.QUESTION and offer.revealed
+        },
+    )
+
+
+def outcomes_of(class_fault: ClassFault) -> dict[int, FaultOutcome]:
+    """The outcomes of a class fault, by membership, without the large columns."""
+    rows = FaultOutcome.objects.filter(fault=class_fault).only(
+        "membership_id", "fault_id", "state", "says", "branch"
+    )
+    return {row.membership_id: row for row in rows}
+
+
+STATES = ClassCache(read_class, learners_group_of, SHARED_SECONDS)
+"""Caches the states for all lines of a class."""

@@ -1,0 +1,47 @@
+"""Forms that a learner sends from the class bar."""
+
+from typing import Any
+
+from django import forms
+from django.utils.translation import gettext_lazy as _
+
+from courses.form_fields import REFERENCE, printable_text
+from courses.limits import (
+    CHOICES_MAX,
+)
+from courses.models import OfferAnswer
+
+
+class HandForm(forms.Form):
+    """A raised hand, with an optional sentence and what the page says it is about."""
+
+    says = forms.CharField(required=False, max_length=200, label=_("Your question (optional)"))
+    of = forms.RegexField(REFERENCE, required=False, max_length=300)
+    sandbox = forms.UUIDField(required=False)
+
+    def clean_says(self) -> str:
+        return printable_text(self.cleaned_data["says"]) if self.cleaned_data["says"].strip() else ""
+
+
+class AnswerForm(forms.Form):
+    """An answer to an offer."""
+
+    TAKE, PUT_AWAY, CHOOSE = "take", "put_away", "choose"
+    do = forms.ChoiceField(choices=[(each, each) for each in (TAKE, PUT_AWAY, CHOOSE)])
+    choice = forms.IntegerField(required=False, min_value=0, max_value=CHOICES_MAX - 1)
+
+    def clean(self) -> dict[str, Any]:
+        given = super().clean() or {}
+        if given.get("do") == self.CHOOSE and given.get("choice") is None:
+            self.add_error("choice", _("Choose one answer first."))
+        return given
+
+
+class DecisionForm(forms.Form):
+    """An answer to a fork or to a request for the spotlight."""
+
+    answer = forms.ChoiceField(
+        choices=[
+            (each, each) for each in (OfferAnswer.TAKEN, OfferAnswer.DECLINED, "agree", "decline", "end")
+        ]
+    )

@@ -1,0 +1,315 @@
+"""What a learner's class bar shows.
+
+Each slot of the line is a template in templates/courses/class_bar/ that gets the ClassBarState as `line`. Empty slots
+are hidden. At most one slot asks for something at a time: `ClassBarState.asks` is its name.
+"""
+
+from dataclasses import dataclass
+from functools import cache
+
+from django.http import HttpRequest
+from django.template.loader import render_to_string
+from django.urls import reverse
+from django.utils.functional import SimpleLazyObject
+from django.utils.translation import gettext as _
+
+from courses import catalogue
+from courses.catalogue.lesson import Lesson
+from courses.classroom.class_bar.class_state import FIRST, STATES, ClassState
+from courses.classroom.predictions.distribution import Distribution
+from courses.formats import in_seconds
+from courses.limits import OFFERS_READ_MAX
+from courses.models import (
+    Board,
+    ClassFault,
+    Classroom,
+    ClassSession,
+    FaultOutcome,
+    Hand,
+    Learner,
+    Membership,
+    Offer,
+    OfferAnswer,
+    OfferKind,
+    Pace,
+    Spotlight,
+)
+from k8sarch.database.prepared import Prepared
+from k8sarch.sandbox.web.identity import known_owner
+
+SLOTS = ("spotlight", "offer", "fork", "message", "board", "fault", "pace", "hand")
+"""The parts of the line, in display order."""
+
+STAYS = (OfferKind.FORK, OfferKind.POINTER, OfferKind.SCENARIO)
+"""Offers that lead to another page. Their sentence stays visible there until the learner closes it."""
+
+MEMBERSHIPS = Prepared(lambda owner: Membership.objects.filter(learner=owner).order_by("-joined")[:20])
+REMOVED_FROM = Prepared(lambda owner: Learner.objects.filter(pk=owner).values_list("removed_from"))
+
+
+@dataclass(frozen=True, slots=True)
+class QuestionState:
+    """A question that the member answered, or that is revealed. `chosen` is the member's answer or "".
+    `distribution` is None before the reveal.
+    """
+
+    offer: Offer
+    chosen: str
+    distribution: Distribution | None
+
+
+@dataclass(frozen=True, slots=True)
+class ClassBarState:
+    """The class bar of one member.
+
+    `page_lesson`: the number of the lesson on this page, or "". `offer`: the offer that is shown, or None;
+    `waiting` is the number of others. `question`: the latest question, once it is answered or revealed.
+    `said`: the latest offer that the member followed and whose sentence is not closed. `spotlight`: requested
+    and not answered, or running. `board`, `class_fault`: the latest on the projector; `outcome` is the
+    member's part in that class fault.
+    """
+
+    membership: Membership
+    classroom: Classroom
+    lesson: Lesson | None
+    page_lesson: str
+    hand: Hand | None
+    offer: Offer | None
+    waiting: int
+    question: QuestionState | None
+    said: Offer | None
+    spotlight: Spotlight | None
+    board: Board | None
+    class_fault: ClassFault | None
+    outcome: FaultOutcome | None
+
+    @property
+    def is_gathered(self) -> bool:
+        """Whether everybody should be at the class's lesson."""
+        return self.classroom.pace != Pace.FREE and self.lesson is not None
+
+    @property
+    def is_locked(self) -> bool:
+        """Whether the instructor controls the clocks."""
+        return self.classroom.pace == Pace.LOCKED and self.lesson is not None
+
+    @property
+    def is_here(self) -> bool:
+        """Whether this page is the class's lesson."""
+        return self.lesson is not None and self.lesson.number == self.page_lesson
+
+    @property
+    def offer_said(self) -> str:
+        """The offer in a sentence: the instructor's own, or where it leads."""
+        if self.offer is None or self.offer.says:
+            return self.offer.says if self.offer else ""
+        content = self.offer.content
+        if self.offer.kind == OfferKind.POINTER:
+            at = {"at": in_seconds(content["at"]), "of": content.get("of", "").split("/", 1)[-1]}
+            return _("Look at %(of)s at %(at)s.") % at if at["of"] else _("Look at %(at)s.") % at
+        lesson = catalogue.current().numbered(content.get("lesson", ""))
+        return f"{lesson.number} {lesson.title}" if lesson else _("A moment of a cluster.")
+
+    @property
+    def way_back(self) -> str:
+        """In an instructor's sandbox, the URL of the lesson with the learner's own cluster; else ""."""
+        if self.said is None or not is_own_sandbox(self.said):
+            return ""
+        lesson = catalogue.current().numbered(self.said.lesson)
+        return reverse("courses:lesson", args=[lesson.module_slug, lesson.slug]) if lesson else ""
+
+    @property
+    def is_board_over(self) -> bool:
+        """Whether a later class fault replaced the predictions. Revealed ones stay."""
+        if self.board is None or self.class_fault is None or self.outcome is None:
+            return False
+        return self.board.revealed is None and self.board.shown < self.class_fault.made
+
+    @property
+    def fault_at(self) -> str:
+        """The cluster time of the class fault, as text."""
+        return in_seconds(self.class_fault.at) if self.class_fault else ""
+
+    @property
+    def before_fault(self) -> str:
+        """The URL of the member's own cluster just before the class fault, or ""."""
+        lesson = catalogue.current().numbered(self.class_fault.lesson) if self.class_fault else None
+        if lesson is None or self.class_fault is None:
+            return ""
+        address = reverse("courses:lesson", args=[lesson.module_slug, lesson.slug])
+        branch = self.outcome.branch if self.outcome else ""
+        return f"{address}?at={self.class_fault.at - 1_000_000}&branch={branch}"
+
+    @property
+    def asks(self) -> str:
+        """The slot that asks for an answer now, or ""."""
+        if self.spotlight is not None and self.spotlight.agreed is None:
+            return "spotlight"
+        if self.offer is None:
+            return ""
+        return "fork" if self.offer.kind == OfferKind.FORK else "offer"
+
+    def has(self, slot: str) -> bool:
+        """Whether the slot has anything to show."""
+        match slot:
+            case "spotlight":
+                return self.spotlight is not None
+            case "offer":
+                return self.asks == "offer" or self.question is not None
+            case "fork":
+                return self.asks == "fork"
+            case "message":
+                return self.said is not None
+            case "board":
+                return self.board is not None and not self.is_board_over
+            case "fault":
+                return self.outcome is not None
+            case "pace":
+                is_free = not self.is_gathered and not self.classroom.is_paused
+                return self.lesson is not None and not (self.is_here and is_free)
+        return self.hand is not None
+
+
+def membership_of(owner: str | None) -> Membership | None:
+    """The membership that the line is about: in the class that is being taught now, or else the latest."""
+    memberships = MEMBERSHIPS.objects(owner=owner) if owner else []
+    if len(memberships) < 2:
+        return memberships[0] if memberships else None
+    running = set(
+        ClassSession.objects.filter(
+            ended=None, classroom__in=[membership.classroom_id for membership in memberships]
+        ).values_list("classroom_id", flat=True)
+    )
+    return next((each for each in memberships if each.classroom_id in running), memberships[0])
+
+
+def class_bar_of(owner: str | None, page_lesson: str = "", since: int | None = None) -> ClassBarState | None:
+    """The class bar of this browser, or None without a class. It is current, or at least as new as notice
+    number `since`.
+    """
+    membership = membership_of(owner)
+    if membership is None:
+        return None
+    state = STATES.of(membership.classroom_id, since)
+    if state is None:
+        return None
+    asking, question, followed = offers_of(membership, state)
+    return ClassBarState(
+        membership=membership,
+        classroom=state.classroom,
+        lesson=state.lesson,
+        page_lesson=page_lesson,
+        hand=state.hands.get(membership.pk),
+        offer=asking[0] if asking else None,
+        waiting=max(len(asking) - 1, 0),
+        question=question,
+        said=followed,
+        spotlight=state.spotlights.get(membership.pk),
+        board=state.board,
+        class_fault=state.class_fault,
+        outcome=state.outcomes.get(membership.pk),
+    )
+
+
+def offers_of(
+    membership: Membership, state: ClassState
+) -> tuple[list[Offer], QuestionState | None, Offer | None]:
+    """The open offers for this member in display order, the latest question once it is settled, and the
+    latest offer whose sentence stays visible.
+    """
+    found = [
+        offer
+        for offer in state.offers
+        if offer.membership_id in (None, membership.pk) and offer.made >= membership.joined
+    ][:OFFERS_READ_MAX]
+    if not found:
+        return [], None, None
+    answers = {
+        answer.offer_id: answer
+        for answer in OfferAnswer.objects.filter(membership=membership, offer__in=[each.pk for each in found])
+    }
+    asking = [
+        offer
+        for offer in found
+        if offer.pk not in answers and not (offer.kind == OfferKind.QUESTION and offer.revealed)
+    ]
+    question = next((offer for offer in found if offer.kind == OfferKind.QUESTION), None)
+    settled = question is not None and question not in asking
+    taken = {offer_id for offer_id, answer in answers.items() if answer.answer == OfferAnswer.TAKEN}
+    followed = (offer for offer in found if offer.pk in taken and offer.kind in STAYS)
+    return (
+        sorted(asking, key=lambda offer: FIRST.index(OfferKind(offer.kind))),
+        question_state(question, answers.get(question.pk), state)
+        if question is not None and settled
+        else None,
+        next((offer for offer in followed if offer.says or is_own_sandbox(offer)), None),
+    )
+
+
+def is_own_sandbox(offer: Offer) -> bool:
+    """Whether the learner got a fork as a new sandbox, because it could not become a branch."""
+    return offer.kind == OfferKind.FORK and not offer.content.get("is_branch", True)
+
+
+def question_state(question: Offer, answer: OfferAnswer | None, state: ClassState) -> QuestionState | None:
+    """A question that is answered or revealed, as this member sees it; None if the member declined it."""
+    if answer is not None and answer.answer == OfferAnswer.DECLINED:
+        return None
+    chosen = "" if answer is None or answer.choice is None else question.content["choices"][answer.choice]
+    return QuestionState(question, chosen, state.answered.get(question.pk))
+
+
+def parts_of(line: ClassBarState | None, request: HttpRequest | None = None) -> dict[str, str]:
+    """The HTML of every slot, by name. All are empty without a line."""
+    return {name: part_of(name, line, request) for name in SLOTS}
+
+
+def part_of(name: str, line: ClassBarState | None, request: HttpRequest | None = None) -> str:
+    if line is None or not line.has(name):
+        return empty_part(name)
+    inside = render_to_string(f"courses/class_bar/_{name}.html", {"line": line}, request).strip()
+    return render_to_string(
+        "courses/class_bar/_part.html", {"name": name, "inside": inside, "asks": line.asks}
+    )
+
+
+@cache
+def empty_part(name: str) -> str:
+    return render_to_string("courses/class_bar/_part.html", {"name": name, "inside": "", "asks": ""})
+
+
+def removed_from(owner: str | None) -> str:
+    """The class from which an instructor removed this browser's learner, or ""."""
+    return next((name for (name,) in REMOVED_FROM.rows(owner=owner)), "") if owner else ""
+
+
+def removal_notice(owner: str | None) -> str:
+    """The HTML of the notice about that."""
+    return render_to_string("courses/class_bar/_removed.html", {"removed_from": removed_from(owner)})
+
+
+def class_bar(request: HttpRequest) -> dict[str, object]:
+    """Context processor: `class_bar`, which is None without a class and on instructors' pages, and
+    `removed_from`.
+    """
+    return {
+        "class_bar": SimpleLazyObject(lambda: _request_line(request)),
+        "removed_from": SimpleLazyObject(lambda: _request_removed_from(request)),
+    }
+
+
+def _request_removed_from(request: HttpRequest) -> str:
+    return removed_from(known_owner(request.session)) if hasattr(request, "session") else ""
+
+
+def _request_line(request: HttpRequest) -> ClassBarState | None:
+    if request.path.startswith("/teach/") or not hasattr(request, "session"):
+        return None
+    return class_bar_of(known_owner(request.session), page_lesson_of(request))
+
+
+def page_lesson_of(request: HttpRequest) -> str:
+    """The number of the lesson to which this URL belongs, or ""."""
+    names = request.resolver_match.kwargs if request.resolver_match else {}
+    found = catalogue.current().find(str(names.get("module", "")), str(names.get("slug", "")))
+    return found[1].number if found else ""

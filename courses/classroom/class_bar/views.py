@@ -1,0 +1,173 @@
+"""What a learner sends to the class: a raised hand, answers to offers, forks and spotlights.
+
+The response is the new class bar, or without JavaScript the page that the form was on.
+"""
+
+from uuid import UUID
+
+from asgiref.sync import sync_to_async
+from django.contrib import messages
+from django.http import Http404, HttpResponse
+from django.shortcuts import get_object_or_404, redirect, render
+from django.urls import reverse
+from django.utils.http import url_has_allowed_host_and_scheme
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_POST
+from django_htmx.http import HttpResponseClientRedirect
+
+from courses import catalogue
+from courses.classroom import classes
+from courses.classroom.class_bar.forms import AnswerForm, DecisionForm, HandForm
+from courses.classroom.class_bar.state import class_bar_of, membership_of, parts_of
+from courses.classroom.help import copies, hands, offers
+from courses.classroom.help.offer_targets import offer_url
+from courses.classroom.projector import spotlight
+from courses.errors import Refused
+from courses.models import Membership, Offer, OfferAnswer, OfferKind, Spotlight
+from k8sarch.sandbox import api as sandboxes
+from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.web.identity import known_owner
+from k8sarch.site.htmx import HtmxRequest
+
+
+def own_membership_or_404(request: HtmxRequest) -> Membership:
+    membership = membership_of(known_owner(request.session))
+    if membership is None:
+        raise Http404(_("You are not in a class. Join one with its code."))
+    return membership
+
+
+@require_POST
+def raise_hand(request: HtmxRequest) -> HttpResponse:
+    membership = own_membership_or_404(request)
+    form = HandForm(request.POST)
+    if not form.is_valid():
+        return line_response(request, _("Your question can have at most 200 printable characters."))
+    try:
+        hands.raise_hand(membership=membership, **form.cleaned_data)
+    except Refused as refusal:
+        return line_response(request, str(refusal))
+    return line_response(request)
+
+
+@require_POST
+def lower_hand(request: HtmxRequest) -> HttpResponse:
+    hands.lower(membership=own_membership_or_404(request))
+    return line_response(request)
+
+
+@require_POST
+def answer_offer(request: HtmxRequest, offer_id: int) -> HttpResponse:
+    """Follow an offer, answer a question, or decline."""
+    membership = own_membership_or_404(request)
+    offer = offers.offer_to(membership, offer_id)
+    if offer is None:
+        raise Http404(_("This message from your instructor does not exist."))
+    form = AnswerForm(request.POST)
+    if not form.is_valid():
+        return line_response(request, _("Choose one answer first."))
+    try:
+        if form.cleaned_data["do"] == AnswerForm.CHOOSE:
+            offers.choose(offer=offer, membership=membership, choice=form.cleaned_data["choice"])
+        elif form.cleaned_data["do"] == AnswerForm.PUT_AWAY:
+            offers.dismiss(offer=offer, membership=membership)
+        else:
+            address = offer_url(offer, membership)
+            offers.accept(offer=offer, membership=membership)
+            if address:
+                return redirect_to(request, address)
+    except Refused as refusal:
+        return line_response(request, str(refusal))
+    return line_response(request)
+
+
+@require_POST
+def close_removal(request: HtmxRequest) -> HttpResponse:
+    """Close the notice that an instructor removed this browser's learner."""
+    owner = known_owner(request.session)
+    if owner is not None:
+        classes.close_removal(owner=owner)
+    return HttpResponse() if request.htmx else redirect_back(request)
+
+
+def line_response(request: HtmxRequest, refusal: str = "") -> HttpResponse:
+    """The new class bar, with the reason if an action was refused."""
+    if not request.htmx:
+        if refusal:
+            messages.error(request, refusal)
+        return redirect_back(request)
+    line = class_bar_of(known_owner(request.session), str(request.POST.get("page_lesson", ""))[:8])
+    context = {"parts": parts_of(line, request), "refusal": refusal, "class_bar": line}
+    return render(request, "courses/class_bar/_answer.html", context)
+
+
+def redirect_to(request: HtmxRequest, address: str) -> HttpResponse:
+    """Redirect, with or without htmx."""
+    return HttpResponseClientRedirect(address) if request.htmx else redirect(address)
+
+
+def redirect_back(request: HtmxRequest) -> HttpResponse:
+    """Redirect to the page of this site that the form was on."""
+    page = request.headers.get("Referer", "")
+    is_ours = url_has_allowed_host_and_scheme(page, {request.get_host()}, request.is_secure())
+    return redirect(page if is_ours else "courses:lessons")
+
+
+@require_POST
+async def answer_fork(request: HtmxRequest, offer_id: int) -> HttpResponse:
+    """Open a fork from an instructor, or decline it."""
+    offer, address = await sync_to_async(own_fork_or_404)(request, offer_id)
+    form = DecisionForm(request.POST)
+    is_taken = form.is_valid() and form.cleaned_data["answer"] == OfferAnswer.TAKEN
+    if is_taken and not address:
+        # So that it is not offered again.
+        await sync_to_async(copies.record_answer)(offer=offer, is_taken=False)
+        messages.error(request, _("The sandbox of this fork no longer exists."))
+        return redirect_to(request, redirect_back(request).headers["Location"])
+    if is_taken:
+        try:
+            content = offer.content
+            await sync_to_async(copies.check_attempt)(content)
+            await sandboxes.show_branch(UUID(content["sandbox"]), content["branch"], int(content["at"]))
+        except (Refused, RequestError) as error:
+            messages.error(request, str(error))
+            return redirect_to(request, address)
+    await sync_to_async(copies.record_answer)(offer=offer, is_taken=is_taken)
+    if is_taken:
+        return redirect_to(request, address)
+    return HttpResponse(status=204) if request.htmx else redirect_back(request)
+
+
+def own_fork_or_404(request: HtmxRequest, offer_id: int) -> tuple[Offer, str]:
+    """A fork that was offered to this browser's learner, and the URL of its sandbox; "" if that was
+    deleted.
+    """
+    offers = Offer.objects.filter(kind=OfferKind.FORK, withdrawn=None).select_related("membership")
+    offer = get_object_or_404(offers, pk=offer_id, membership__learner=known_owner(request.session) or "-")
+    record = sandboxes.record_of(UUID(offer.content["sandbox"]))
+    if record is None:
+        return offer, ""
+    lesson = catalogue.current().numbered(record.lesson) if record.kind == record.LESSON else None
+    if lesson is None:
+        return offer, reverse("sandbox:show", kwargs={"sandbox_id": record.id})
+    names = {"module": lesson.module_slug, "slug": lesson.slug}
+    return offer, reverse("courses:lesson", kwargs=names)
+
+
+@require_POST
+def answer_spotlight(request: HtmxRequest, spotlight_id: int) -> HttpResponse:
+    """Agree to the spotlight, decline it, or end it."""
+    rows = Spotlight.objects.select_related("membership")
+    found = get_object_or_404(rows, pk=spotlight_id, membership__learner=known_owner(request.session) or "-")
+    form = DecisionForm(request.POST)
+    answer = form.cleaned_data["answer"] if form.is_valid() else ""
+    try:
+        if answer == "agree":
+            spotlight.agree(spotlight=found)
+        elif answer == "decline":
+            spotlight.decline(spotlight=found)
+        elif answer == "end":
+            spotlight.end(spotlight=found)
+    except Refused as refusal:
+        messages.error(request, str(refusal))
+    return HttpResponse(status=204) if request.htmx else redirect_back(request)

@@ -1,1 +1,0 @@
-"""The class line: the part of a learner's page that shows what happens in the class."""

@@ -1,0 +1,184 @@
+"""A quiescent group: all members run, reach each other without delay, and follow the same leader.
+
+In such a group, heartbeats and most answers tell nobody anything new, so they need no events. The heartbeat
+timer and the election timers are suspended. `catch_up` computes what the heartbeats would have done to them,
+and the world calls it before anybody can look. Any change of state of a machine, cable or process ends the
+quiescent, and so does a write that a heartbeat may meet. Entries are always replicated message by message.
+Measured: a quiet cluster has 42 events in a simulated second, instead of 98.
+
+Simplified: while all members of etcd work, a heartbeat or an answer without news is certain to arrive once it
+is sent. A failure during the two milliseconds of such an exchange takes effect only after it, and the
+answer does not make the leader repeat an append that has begun in the meantime.
+"""
+
+from dataclasses import dataclass
+from typing import Any
+
+from ..kernel.clock import Duration, Instant
+from ..kernel.component import DEAD, RUNNING, ArmedTimer
+from ..kernel.journal import Causes
+from . import raft
+from .messages import AppendReply, HeartbeatReply
+
+HEARTBEAT, ELECTION = "heartbeat", "election"  # the names of a member's timers
+
+
+@dataclass(slots=True)
+class Follower:
+    """A follower, and what heartbeats need of it. These parts remain when its process ends."""
+
+    member: Any
+    state: raft.RaftState
+    timer: ArmedTimer
+    timeout: Duration
+    progress: raft.Progress  # the leader's view of it
+    latency: Duration
+
+
+def is_quiescent(leader) -> bool:
+    """Whether this member leads a quiescent group, and nothing is under way in it."""
+    world, state = leader.world, leader.state
+    if state.role != raft.LEADER or leader.syncing or state.log.commit != state.log.last_index:
+        return False
+    for peer in state.peers:
+        member = world.process(peer)
+        if not (
+            member is not None
+            and member.alive == RUNNING
+            and not member.syncing
+            and world.links.is_clear(leader.machine.name, member.machine.name)
+            and raft.is_in_step(state, member.state)
+        ):
+            return False
+    return True
+
+
+class Quiescence:
+    """The time for which a group is quiescent. It begins when a heartbeat is due."""
+
+    __slots__ = (
+        "world",
+        "alive",
+        "leader",
+        "state",
+        "timer",
+        "followers",
+        "round_trip",
+        "write_time",
+        "began",
+        "next_beat",
+        "last_sent",
+        "is_shown",
+    )
+
+    def __init__(self, leader) -> None:
+        self.world = world = leader.world
+        self.alive = RUNNING
+        self.leader, self.state, self.timer = leader, leader.state, leader.suspend(HEARTBEAT)
+        self.followers: dict[str, Follower] = {}
+        for peer, progress in self.state.progress.items():
+            member = world.process(peer)
+            latency = world.links.latency(leader.machine.name, member.machine.name)
+            timer = member.suspend(ELECTION)
+            self.followers[peer] = Follower(member, member.state, timer, member.timeout, progress, latency)
+            member.quiescence = self
+        world.quiescence = leader.quiescence = self
+        latencies = sorted([0, *[follower.latency for follower in self.followers.values()]])
+        self.round_trip = 2 * latencies[self.state.quorum - 1]  # until a majority has answered
+        # the longest time until all followers answer an append, including an earlier write to disk
+        self.write_time = 2 * latencies[-1] + 2 * leader.machine.disk.sync_latency
+        self.began = self.next_beat = world.now
+        self.last_sent: tuple[Instant, Causes] = (world.now, self.timer.because)  # the latest heartbeat
+        self.is_shown = False  # whether an event waits for the next heartbeat, see `show`
+        self.catch_up()
+        self.show()
+
+    @property
+    def is_recorded(self) -> bool:
+        return self.world.wire is not None and self.world.records_heartbeats
+
+    # Called by the world
+
+    def catch_up(self) -> None:
+        """Bring the timers up to date. How often this is called makes no difference to the history."""
+        now, timer = self.world.now, self.timer
+        if self.next_beat <= now:
+            timer.since = now - (now - self.began) % raft.HEARTBEAT_PERIOD
+            timer.due = self.next_beat = timer.since + raft.HEARTBEAT_PERIOD
+            self.last_sent = max(self.last_sent, (timer.since, timer.because))
+            if self.is_recorded:
+                self.record_heartbeats(timer.since, timer.because)
+        sent, because = self.last_sent
+        for follower in self.followers.values():
+            arrival = sent + follower.latency
+            if arrival > follower.state.heard_at:
+                follower.state.heard_at = arrival
+                timer = follower.timer
+                timer.since, timer.due, timer.because = sent, arrival + follower.timeout, because
+
+    def show(self) -> None:
+        """While messages are recorded, catch up at every heartbeat, so that each gets its place."""
+        if self.is_recorded and not self.is_shown:
+            self.is_shown = True
+            self.world.event_queue.enter_for_viewer(self.next_beat, self, self.beat_due)
+
+    def beat_due(self, _) -> None:
+        self.is_shown = False
+        self.catch_up()
+        self.show()
+
+    def end(self) -> None:
+        """Something has changed, so the members go on with real timers and messages."""
+        self.catch_up()
+        self.state.beats += (self.next_beat - self.began) // raft.HEARTBEAT_PERIOD
+        self.alive, self.world.quiescence = DEAD, None
+        timers = [(follower.member, ELECTION) for follower in self.followers.values()]
+        for member, timer in [(self.leader, HEARTBEAT), *timers]:
+            if member.alive != DEAD:
+                member.quiescence = None
+                member.resume(timer)
+
+    # Called by the members
+
+    def begin_write(self) -> None:
+        """The leader appends entries. A heartbeat in the meantime would wait for disks, and its answer could
+        make the leader repeat the append."""
+        if (self.world.now - self.began) % raft.HEARTBEAT_PERIOD + self.write_time >= raft.HEARTBEAT_PERIOD:
+            self.end()
+
+    def confirm_read(self, asked_by: str, number: int) -> bool:
+        """Ask the followers whether the leader still leads, with one event for all answers. Returns False if
+        a disk may delay them. Then the leader must send real heartbeats."""
+        leader, state, world = self.leader, self.state, self.world
+        if leader.busy or leader.syncing or not self.followers:
+            return False
+        for follower in self.followers.values():
+            if follower.progress.match != state.log.last_index:
+                return False
+        raft.begin_round(state, asked_by, number)
+        self.last_sent = max(self.last_sent, (world.now, world.because))
+        if self.is_recorded:
+            self.record_heartbeats(world.now, world.because)
+        world.enter(self.round_trip, leader, leader.round_answered, (state.term, state.round), world.because)
+        return True
+
+    def absorb(self, reply: AppendReply, sender: str) -> bool:
+        """Deliver a follower's answer without an event if the leader knows it already. Returns whether it
+        did."""
+        follower, world = self.followers[sender], self.world
+        if not reply.accepted or reply.index > follower.progress.match:
+            return False
+        if self.is_recorded:
+            arrival = world.now + follower.latency
+            world.wire.append((world.now, arrival, sender, self.state.me, reply, "done", world.because))
+        return True
+
+    def record_heartbeats(self, sent: Instant, because: Causes) -> None:
+        """Add the heartbeats to all followers, and their answers, to the recorded messages."""
+        state, wire = self.state, self.world.wire
+        answer = HeartbeatReply(state.term, state.round)
+        for peer, follower in self.followers.items():
+            heartbeat = raft.heartbeat_for(state, follower.progress)
+            arrival = sent + follower.latency
+            wire.append((sent, arrival, state.me, peer, heartbeat, "done", because))
+            wire.append((arrival, arrival + follower.latency, peer, state.me, answer, "done", because))

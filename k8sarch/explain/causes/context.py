@@ -1,0 +1,86 @@
+"""The data behind an answer: the record and the current state. Also the answer itself."""
+
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import Any
+
+from k8sarch.cluster.api.resources import BY_PLURAL
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.kernel.journal import Change, Journal
+
+from ..view import ClusterView
+from .records import Records
+
+
+class UnknownReference(LookupError):
+    """Nothing in this cluster has that name. The text is for the user."""
+
+
+@dataclass(slots=True)
+class Answer:
+    """The answer to one question. `number`: the change at the start of the chain, or 0. `says`: the answer in
+    a sentence or two. `missing`: why there is no chain."""
+
+    title: str
+    number: int = 0
+    says: str = ""
+    tables: list[dict[str, Any]] = field(default_factory=list)
+    waits: list[dict[str, Any]] = field(default_factory=list)
+    absent: list[dict[str, Any]] = field(default_factory=list)
+    missing: str = ""
+
+
+# The records of the last journal, because a page asks many times between two changes. This cache belongs to
+# the process and does not influence answers.
+LAST: list[tuple[tuple, Records]] = []
+
+
+def records_of(journal: Journal, hides: bool = False) -> Records:
+    """Return the changes that a journal has now."""
+    named = journal.digest, journal.count, len(journal.kept), next(iter(journal.kept), 0), hides
+    for known, records in LAST:
+        if known == named:
+            return records
+    records = Records(dict(journal.kept), journal.count, hides)
+    LAST[:] = [(named, records)]
+    return records
+
+
+class Context:
+    """One cluster at one instant, for one question. If its records hide something, answers must not read the
+    state of machines and processes either."""
+
+    def __init__(self, cluster: Cluster, records: Records | None = None) -> None:
+        self.cluster = cluster
+        self.world = cluster.world
+        self.view = ClusterView(cluster)
+        self.records = records or records_of(cluster.world.journal)
+
+    @cached_property
+    def stored(self) -> dict[str, dict[str, dict]]:
+        """Map plural → key → document, from the etcd member that has applied the most."""
+        return {
+            plural: {
+                f"{document['metadata']['namespace']}/{document['metadata']['name']}"
+                if BY_PLURAL[plural].namespaced
+                else document["metadata"]["name"]: document
+                for document in self.view.objects(plural)
+            }
+            for plural in BY_PLURAL
+        }
+
+    def object(self, resource: str, key: str) -> dict | None:
+        return self.stored.get(resource, {}).get(key)
+
+    def change(self, change: Change | None) -> int:
+        """Return the number of a change; 0 for None."""
+        return 0 if change is None else change.number
+
+    def is_running(self, address: str) -> bool:
+        """Whether the process runs and is not frozen, and its machine's cable is not cut."""
+        component = self.world.process(address)
+        return (
+            component is not None
+            and component.alive == 1
+            and address.partition("/")[0] not in self.world.links.cuts
+        )

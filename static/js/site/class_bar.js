@@ -1,0 +1,151 @@
+// @ts-check
+/** The class bar of a learner: follows the instructor to a lesson, raises a hand, and folds into one row on a phone. htmx updates its
+ * parts. The bar can be read and answered without this file. */
+import { areLettersOn } from '../sandbox/keymap.js';
+import { openSocket } from '../sandbox/heartbeat.js';
+import { keep, kept } from '../sandbox/storage.js';
+import { t } from '../sandbox/words.js';
+
+/** @type {any} */ (window).htmx.createWebSocket = openSocket;
+
+const FOLLOWED = 'k8sarch-followed'; // the last call that this browser followed
+const READ_FIRST = 1200; // milliseconds to read the message before the page changes
+
+/** The call that the page shows: its name and target. */
+function callShown() {
+  const element = /** @type {HTMLElement | null} */ (document.querySelector('#class-bar-pace [data-call]'));
+  return element ? { name: element.dataset.call ?? '', to: element.dataset.to ?? '' } : null;
+}
+
+let known = callShown()?.name ?? '';
+
+/** Follow a call. A new call moves every open page; one that existed when the page was loaded moves a browser only once.
+ * @param {boolean} isNew */
+function followCall(isNew) {
+  const call = callShown();
+  if (!call || (!isNew && call.name === kept(FOLLOWED))) return;
+  keep(FOLLOWED, call.name);
+  if (location.pathname === call.to) return;
+  document.getElementById('class-bar')?.classList.add('is-going');
+  setTimeout(() => location.assign(call.to), READ_FIRST);
+}
+
+// The connection. htmx reconnects by itself, except after the close code with which our server drops a page.
+
+const TRY_AGAIN = 4013;
+const REFUSED_FROM = 4400; // this browser left the class or has too many open pages
+const QUIET = 2000; // milliseconds without a connection before a message appears
+const lost = document.getElementById('class-bar-lost');
+let saying = 0; // id of the timeout that shows the message
+
+document.body.addEventListener('htmx:wsClose', (event) => {
+  const { event: closed, socketWrapper } = /** @type {CustomEvent} */ (event).detail;
+  if (closed.code >= REFUSED_FROM) return;
+  if (closed.code === TRY_AGAIN) setTimeout(socketWrapper.reconnect, QUIET * Math.random());
+  saying ||= setTimeout(() => showLost(true), QUIET);
+});
+document.body.addEventListener('htmx:wsOpen', () => {
+  clearTimeout(saying);
+  saying = 0;
+  showLost(false);
+});
+
+/** @param {boolean} isLost */
+function showLost(isLost) {
+  if (lost) lost.hidden = !isLost;
+  fold();
+}
+
+// A phone shows one row: the part that needs an answer, or else the first, and the number of the others.
+
+const line = document.getElementById('class-bar');
+const opener = document.getElementById('class-bar-opener');
+
+function fold() {
+  if (!line || !opener) return;
+  const isOpen = opener.getAttribute('aria-expanded') === 'true';
+  const more = line.querySelectorAll('.class-bar-part:not([hidden])').length - 1;
+  opener.hidden = more < 1;
+  opener.textContent = isOpen ? t('Show fewer') : t('{rest} more', { rest: more });
+  line.classList.toggle('is-folded', more > 0 && !isOpen);
+}
+
+opener?.addEventListener('click', () => {
+  opener.setAttribute('aria-expanded', String(opener.getAttribute('aria-expanded') !== 'true'));
+  fold();
+});
+fold();
+
+followCall(false);
+document.body.addEventListener('htmx:oobAfterSwap', fold);
+document.body.addEventListener('htmx:oobAfterSwap', () => {
+  const name = callShown()?.name ?? '';
+  if (name === known) return;
+  known = name;
+  followCall(true);
+});
+
+// The socket may replace a part while a response to its form is pending. The socket's version wins: it gets every answer, and htmx
+// would look for the target starting from a form that no longer exists.
+line?.addEventListener('htmx:beforeRequest', ({ target }) => target?.addEventListener('htmx:beforeSwap', unlessGone));
+
+/** @param {Event} event */
+function unlessGone(event) {
+  if (!(/** @type {Element} */ (event.target).isConnected)) /** @type {CustomEvent} */ (event).detail.shouldSwap = false;
+}
+
+// Messages from joining, such as the personal code, stay until they are closed.
+
+for (const button of document.querySelectorAll('[data-close-notice]')) {
+  button.removeAttribute('hidden');
+  button.addEventListener('click', () => button.closest('.notice')?.remove());
+}
+
+// Raising a hand
+
+const hand = /** @type {HTMLDetailsElement | null} */ (document.getElementById('raise-hand'));
+
+/** The sandbox on this page and the selected thing, filled in by the stage. */
+function whereOnStage() {
+  const where = { sandbox: '', of: '' };
+  document.querySelector('[data-stage]')?.dispatchEvent(new CustomEvent('sandbox:where', { detail: where }));
+  return where;
+}
+
+/** Fill in what the hand is about and focus the text field at once, because the next key press may already be text.
+ * @param {HTMLDetailsElement} form */
+function prepare(form) {
+  const where = whereOnStage();
+  for (const [name, value] of Object.entries(where)) form.querySelector(`[data-hand-${name}]`)?.setAttribute('value', value);
+  /** @type {HTMLElement | null} */ (form.querySelector('[name="says"]'))?.focus();
+}
+
+hand?.querySelector('summary')?.addEventListener('click', (event) => {
+  event.preventDefault(); // the toggle event would come too late
+  hand.open = !hand.open;
+  if (hand.open) prepare(hand);
+});
+hand?.addEventListener('htmx:afterRequest', (event) => {
+  const { detail } = /** @type {CustomEvent} */ (event);
+  if (!detail.successful) return;
+  hand.querySelector('form')?.reset();
+  close();
+});
+document.addEventListener('keydown', (event) => {
+  if (!hand || event.defaultPrevented) return;
+  if (event.key === 'Escape' && hand.open) close();
+  const isTyping = /** @type {Element} */ (event.target).closest?.('input, textarea, select, [contenteditable]');
+  if (event.key !== 'h' || event.ctrlKey || event.metaKey || event.altKey || isTyping || !areLettersOn()) return;
+  event.preventDefault();
+  hand.open = true;
+  prepare(hand);
+});
+document.addEventListener('click', (event) => {
+  if (hand?.open && !hand.contains(/** @type {Node} */ (event.target))) hand.open = false;
+});
+
+function close() {
+  if (!hand) return;
+  hand.open = false;
+  hand.querySelector('summary')?.focus();
+}

@@ -1,0 +1,181 @@
+"""The learner's line to the class: it says what the rows say, to members only, one question at a time."""
+
+import re
+from pathlib import Path
+
+import pytest
+from asgiref.sync import sync_to_async
+from django.test import Client
+from django.utils import timezone
+
+from courses.classroom import classes
+from courses.classroom.class_bar.state import SLOTS
+from courses.classroom.faults import class_faults
+from courses.classroom.help import copies, offers
+from courses.classroom.projector import spotlight
+from courses.classroom.recording.recorder import recorder
+from courses.limits import LINES_A_PERSON
+from courses.models import Help, Membership, Offer, OfferKind, Spotlight
+from courses.notices import refresh_class
+from k8sarch.sandbox.api import Sent
+from k8sarch.sandbox.web.consumers import FULL
+from tests.courses.sockets import close_code, count_notices, open_socket
+from tests.support.patience import PATIENCE
+
+pytestmark = pytest.mark.django_db(transaction=True)
+
+TEMPLATES = Path(__file__).parents[4] / "templates"
+
+
+async def test_a_members_line_says_every_slot_at_first(room, join):
+    amara = await sync_to_async(join)(room, "Amara")
+    socket = await open_socket("/ws/class/", amara)
+
+    first = await socket.receive_from(PATIENCE)
+
+    assert re.findall(r'id="class-bar-(\w+)"', first) == list(SLOTS)
+    await socket.disconnect()
+
+
+async def test_a_line_is_for_members_only(room, signed_in):
+    for client in (Client(), signed_in):
+        assert await close_code(await open_socket("/ws/class/", client)) == 4404
+
+
+async def test_a_browser_has_so_many_lines(room, join):
+    amara = await sync_to_async(join)(room, "Amara")
+    sockets = [await open_socket("/ws/class/", amara) for _number in range(LINES_A_PERSON)]
+
+    assert await close_code(await open_socket("/ws/class/", amara)) == FULL
+    await sockets.pop().disconnect()
+    sockets.append(await open_socket("/ws/class/", amara))
+    assert "class-bar-pace" in await sockets[-1].receive_from(PATIENCE)
+    for socket in sockets:
+        await socket.disconnect()
+
+
+async def test_a_line_ends_when_its_browser_left_the_class(room, join):
+    amara = await sync_to_async(join)(room, "Amara")
+    socket = await open_socket("/ws/class/", amara)
+    await socket.receive_from(PATIENCE)
+    owner = (await Membership.objects.aget(nickname="Amara")).learner_id
+
+    await sync_to_async(classes.leave)(owner=owner, classroom_id=room.pk)
+    await sync_to_async(refresh_class)(room.pk)
+
+    assert await close_code(socket) == 4404
+
+
+async def test_a_removed_learner_is_told_on_the_open_page_and_on_later_ones(room, join, signed_in):
+    amara = await sync_to_async(join)(room, "Amara")
+    socket = await open_socket("/ws/class/", amara)
+    await socket.receive_from(PATIENCE)
+    member = await Membership.objects.aget(nickname="Amara")
+    told = f"removed you from the class <b>{room.name}</b>"
+
+    address = f"/teach/classes/{room.pk}/members/{member.pk}/remove/"
+    await sync_to_async(signed_in.post)(address, {"is_sure": "on"})
+
+    said = await socket.receive_from(PATIENCE)
+    assert told in said and 'href="/join/"' in said
+    assert await close_code(socket) == 4404
+    for address in ("/lessons/", "/lessons/first/one-choice/"):
+        assert told in (await sync_to_async(amara.get)(address)).content.decode()
+
+
+@pytest.mark.parametrize("end", ["close", "join again", "leave by oneself"])
+def test_the_notice_of_a_removal_ends(end, room, join):
+    amara = join(room, "Amara")
+    owner = Membership.objects.get(nickname="Amara").learner_id
+    classes.leave(owner=owner, classroom_id=room.pk, is_removed=end != "leave by oneself")
+    assert ("removed you" in amara.get("/lessons/").content.decode()) is (end != "leave by oneself")
+
+    if end == "close":
+        amara.post("/class/removal/close/")
+    elif end == "join again":
+        amara.post("/join/", {"code": room.join_code, "nickname": "Amara"})
+
+    assert "removed you" not in amara.get("/lessons/").content.decode()
+
+
+async def test_a_line_that_breaks_ends_and_leaves_nobody_behind(room, join):
+    amara = await sync_to_async(join)(room, "Amara")
+    socket = await open_socket("/ws/class/", amara)
+    await socket.receive_from(PATIENCE)
+    nonsense = {"kind": OfferKind.QUESTION, "content": {}, "revealed": timezone.now()}
+    await Offer.objects.acreate(classroom=room, says="Why?", **nonsense)
+
+    await sync_to_async(refresh_class)(room.pk)
+    with pytest.raises(KeyError, match="choices"):
+        await socket.wait(PATIENCE)
+
+    assert not recorder.classes[room.pk].sockets
+
+
+@pytest.mark.parametrize(
+    "verb", ["ask", "decline", "end", "send a fork", "answer a fork", "choose", "put away"]
+)
+async def test_what_is_about_one_learner_is_told_to_no_other(room, join, instructor, number_lesson, verb):
+    for nickname in ("Amara", "Birk"):
+        await sync_to_async(join)(room, nickname)
+    amara = await Membership.objects.select_related("classroom").aget(nickname="Amara")
+    room.lesson = amara.classroom.lesson = number_lesson.number
+    cluster = await sync_to_async(class_faults.open_cluster)(amara, number_lesson)
+    lit = await Spotlight.objects.acreate(membership=amara, sandbox=cluster)
+    copy = await Help.objects.acreate(
+        membership=amara, by=instructor, source=cluster, attempt=1, branch="A", at=0, sandbox=cluster
+    )
+    fork = await Offer.objects.acreate(classroom=room, membership=amara, kind=OfferKind.FORK)
+    question, answered = [
+        await Offer.objects.acreate(classroom=room, kind=OfferKind.QUESTION, content={"choices": ["a", "b"]})
+        for _each in range(2)
+    ]
+    await sync_to_async(offers.choose)(offer=answered, membership=amara, choice=0)
+    acts = {
+        "ask": lambda: spotlight.ask(membership=amara),
+        "decline": lambda: spotlight.decline(spotlight=lit),
+        "end": lambda: spotlight.end(spotlight=lit),
+        "send a fork": lambda: copies.offer_fork(help=copy, sent=Sent(cluster, "B", 0), says=""),
+        "answer a fork": lambda: copies.record_answer(offer=fork, is_taken=True),
+        "choose": lambda: offers.choose(offer=question, membership=amara, choice=0),
+        "put away": lambda: offers.dismiss(offer=answered, membership=amara),
+    }
+
+    assert await count_notices(acts[verb]) == {"Amara": 1, "Birk": 0}
+
+
+def test_pages_have_the_line_for_members_only_and_never_where_one_teaches(room, join, signed_in):
+    amara = join(room, "Amara")
+
+    assert 'ws-connect="/ws/class/' in amara.get("/lessons/").content.decode()
+    assert 'ws-connect="/ws/class/' not in Client().get("/lessons/").content.decode()
+    assert 'ws-connect="/ws/class/' not in signed_in.get("/teach/").content.decode()
+
+
+@pytest.mark.parametrize("address", ["/lessons/", "/lessons/first/one-choice/"])
+def test_the_head_names_the_class_of_a_member_instead_of_asking_to_join_one(room, join, address):
+    amara = join(room, "Amara")
+
+    page = amara.get(address).content.decode()
+    assert page.count(f'title="Your class">{room.name}</a>') == 2  # in the bar, and in the menu of a phone
+    assert "Join a class" not in page
+    assert 'title="Your class"' not in Client().get(address).content.decode()
+
+
+def test_who_did_nothing_before_joining_is_not_told_that_it_came_along(room):
+    came = "You keep what you did before in this browser."
+    fresh, known = Client(), Client()
+    known.post("/lessons/first/one-choice/predict/", {"choice": "The pods move."})
+
+    for client, is_told in ((fresh, False), (known, True)):
+        names = {"code": room.join_code, "nickname": f"told {is_told}"}
+        page = client.post("/join/", names, follow=True).content.decode()
+        assert f"as told {is_told}." in page
+        assert (came in page) is is_told
+
+
+def test_htmx_is_loaded_in_its_own_block_so_that_no_page_loads_it_twice():
+    for path in TEMPLATES.rglob("*.html"):
+        for line in path.read_text().splitlines():
+            if "htmx_script" in line:
+                assert "{% block htmx %}" in line, path

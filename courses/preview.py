@@ -43,7 +43,7 @@ class Preview:
         try:
             catalogue.read_again(self.content)
         except LessonError as error:
-            self.error = f"{Path(error.path).name}, line {error.line}: {error.says}."
+            self.error = f"{Path(error.path).name}, line {error.line}: {error.message}."
             print(error, flush=True)
         else:
             self.error = ""

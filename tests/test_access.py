@@ -123,7 +123,7 @@ def world_without_moment() -> World:
         position=sandboxes.Position(1, "A", 30_000_000),
         sandbox=sandbox.id,
     )
-    offer = copies.offer_fork(help=copy, sent=sandboxes.Sent(sandbox.id, "A", 30_000_000), says="")
+    offer = copies.offer_fork(help=copy, sent=sandboxes.Sent(sandbox.id, "A", 30_000_000), message="")
     asked = spotlight.ask(membership=membership)
     affected = ClassFault.objects.create(
         classroom=room, lesson=lesson.number, lines=[], label="x", at=40_000_000
@@ -352,11 +352,11 @@ async def refused(socket: WebsocketCommunicator) -> set[str]:
     for do, (content, _right) in MESSAGES.items():
         await socket.send_json_to({"do": do, **content})
         await socket.send_to(text_data="{")  # its answer comes after all that the message brings about
-        says = ""
-        while "not JSON" not in says:
+        message = ""
+        while "not JSON" not in message:
             answer = await socket.receive_json_from(PATIENCE)
-            says = answer.get("says") or ""
-            if answer["kind"] == "error" and "You are watching" in says:
+            message = answer.get("message") or ""
+            if answer["kind"] == "error" and "You are watching" in message:
                 found.add(do)
     return found
 
@@ -381,9 +381,9 @@ async def test_a_learner_who_tries_anothers_sandbox_gets_a_sentence_and_changes_
     world = await whole_world()
     socket = await opened(f"/ws/sandboxes/{world.sandbox.id}/", world.clients["stranger"])
 
-    says = await socket.receive_json_from(PATIENCE)
+    message = await socket.receive_json_from(PATIENCE)
     await socket.send_json_to({"do": "inject", "fault": "power_off", "machine": "worker-1"})
 
-    assert says["kind"] == "error" and "do not have access" in says["says"]
+    assert message["kind"] == "error" and "do not have access" in message["message"]
     assert (await socket.receive_output(PATIENCE))["code"] == 4404
     assert not await sync_to_async(sandboxes.has_acted_in_lesson)(world.amara, world.lesson.number)

@@ -98,7 +98,7 @@ def test_a_page_around_the_stage_is_its_own_bundle_for_nothing_imports_it():
 
 
 @pytest.mark.parametrize(
-    ("module", "says"),
+    ("module", "message"),
     [
         ("import { a } from './main.js';\nexport const b = a;\n", "a circle"),
         ("export default 3;\n", "not supported"),
@@ -107,8 +107,8 @@ def test_a_page_around_the_stage_is_its_own_bundle_for_nothing_imports_it():
         ("const a = 1;\nexport { a as b };\n", "another name"),
     ],
 )
-def test_a_form_that_is_not_ours_is_refused(module, says):
-    with pytest.raises(CannotBundle, match=says):
+def test_a_form_that_is_not_ours_is_refused(module, message):
+    with pytest.raises(CannotBundle, match=message):
         of({"js/main.js": "import { b } from './one.js';\n", "js/one.js": module})
 
 

@@ -320,14 +320,14 @@ def test_every_fact_is_drawn_or_named_as_undrawn():
     assert not forgotten, "\n".join(forgotten)
 
 
-def test_every_fact_says_itself_in_a_sentence():
+def test_every_fact_has_a_description():
     broken = [
         f"{place(path, node)} {node.name}"
         for path in python_files("k8sarch/cluster")
         for node in ast.walk(tree(path))
         if isinstance(node, ast.ClassDef)
         if any(isinstance(base, ast.Name) and base.id == "Fact" for base in node.bases)
-        if not any(isinstance(part, ast.FunctionDef) and part.name == "says" for part in node.body)
+        if not any(isinstance(part, ast.FunctionDef) and part.name == "describe" for part in node.body)
     ]
 
     assert not broken, "\n".join(broken)

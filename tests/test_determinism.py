@@ -160,7 +160,7 @@ def test_without_the_command_what_it_is_the_cause_of_does_not_happen():
         if change.at > seconds(60) and type(change.fact).__name__ == "ObjectStored"
     ]
     created = [change for change in late if change.fact.resource == "pods" and change.fact.verb == "created"]
-    command = next(change for change in changes if change.fact.says() == "You cut the power of worker-2")
+    command = next(change for change in changes if change.fact.describe() == "You cut the power of worker-2")
     by_number = {change.number: change for change in changes}
 
     assert created

@@ -125,14 +125,14 @@ def test_the_answer_passes(lesson):
 def test_doing_nothing_completes_no_part(lesson):
     [first] = played(lesson, nothing())["parts"]
 
-    assert first["state"] == "todo" and first["says"]
+    assert first["state"] == "todo" and first["message"]
 
 
 def test_the_wrong_way_does_not_pass_and_is_told_why(lesson):
     verdict = played(lesson, lesson.task.wrong)
 
     assert not verdict["passed"]
-    assert len(verdict["parts"][-1]["says"].split()) >= 3
+    assert len(verdict["parts"][-1]["message"].split()) >= 3
 
 
 @pytest.mark.parametrize(
@@ -141,7 +141,7 @@ def test_the_wrong_way_does_not_pass_and_is_told_why(lesson):
 def test_the_answer_to_an_incident_earns_every_mark(lesson):
     marks = trial_after(lesson, lesson.task.answer).marks(lesson.task.incident)
 
-    assert [mark.says for mark in marks if not mark.is_earned] == []
+    assert [mark.message for mark in marks if not mark.is_earned] == []
 
 
 def test_half_the_answer_does_not_pass(lesson):
@@ -157,8 +157,8 @@ def test_what_is_predicted_is_measured_by_the_answer_and_by_nothing_else(lesson)
     assert played(lesson, nothing())["measured"] == {}
     for found in measured.values():
         assert found["begun"] <= found["at"]
-        assert len(found["says"].split()) >= 4
-        assert not re.search(r"-[0-9a-z]{5}\b", without_real_names(found["says"])), found
+        assert len(found["message"].split()) >= 4
+        assert not re.search(r"-[0-9a-z]{5}\b", without_real_names(found["message"])), found
 
 
 def test_the_lessons_own_answer_to_its_prediction_is_right(lesson):
@@ -190,12 +190,12 @@ def test_the_wrong_way_scores_no_number_as_the_lesson_would(lesson):
 
 def test_each_replaced_pod_is_named_with_its_own_replacement():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "6.1")
-    says = played(lesson, lesson.task.answer)["measured"]["choice"]["says"]
+    message = played(lesson, lesson.task.answer)["measured"]["choice"]["message"]
 
-    pairs = re.findall(r"\(([a-z]+)-[\w-]+\) replaced \w+ \(([a-z]+)-", says)
+    pairs = re.findall(r"\(([a-z]+)-[\w-]+\) replaced \w+ \(([a-z]+)-", message)
 
     assert len({new for new, _ in pairs}) > 1
-    assert all(new == old for new, old in pairs), says
+    assert all(new == old for new, old in pairs), message
 
 
 @pytest.mark.parametrize("number", ["3.1", "4.1", "5.7"])
@@ -261,7 +261,7 @@ def test_the_recorded_chain_has_every_link_of_the_lesson_however_the_task_is_don
         assert chain is not None, f"the record of {way} lacks one of {asked.links}"
         assert list(chain) == [*asked.links, asked.effect]
         effect = chain.pop(asked.effect)
-        assert len({link.says for link in chain.values()}) == len(asked.links)
+        assert len({link.message for link in chain.values()}) == len(asked.links)
         assert all(link.at <= effect.at for link in chain.values())
 
 
@@ -297,11 +297,13 @@ def test_the_cards_are_right_in_the_recorded_order_and_each_wrong_one_is_named(l
         assert len(steps) == len(lesson.explain.asked.links) + 1 and len(wrong) == 3
         assert first_mistake(cards, right) is None
         assert [step["moment"]["at"] for step in steps] == sorted(step["moment"]["at"] for step in steps)
-        began = steps[0]["says"]
+        began = steps[0]["message"]
         assert began.startswith(("You ", "A colleague ")) or began.endswith(" lost its power."), began
-        assert len({card["says"] for card in cards}) == len(cards)
+        assert len({card["message"] for card in cards}) == len(cards)
         for card in cards:
-            assert re.fullmatch(r"[A-Za-z][^{}]+[^ ]\.", card["says"]) and "  " not in card["says"], card
+            assert re.fullmatch(r"[A-Za-z][^{}]+[^ ]\.", card["message"]) and "  " not in card["message"], (
+                card
+            )
         for card in wrong:
             assert sum(len(piece.split()) for piece in card["because"] if isinstance(piece, str)) >= 8
             for place in range(len(right)):
@@ -345,8 +347,8 @@ def test_a_pod_has_its_nickname_on_a_card(lesson):
     nicknamed = sandbox_after(lesson, lesson.task.answer).projection.nicknames
 
     for card in cards_of(lesson, lesson.task.answer):
-        if not card["says"].startswith("You typed: "):
-            assert not any(key.partition("/")[2] in card["says"] for key in nicknamed), card
+        if not card["message"].startswith("You typed: "):
+            assert not any(key.partition("/")[2] in card["message"] for key in nicknamed), card
 
 
 def test_the_cards_are_the_same_for_the_same_learner_and_need_an_experiment(lesson):
@@ -357,7 +359,7 @@ def test_the_cards_are_the_same_for_the_same_learner_and_need_an_experiment(less
 
 def test_learners_find_the_cards_in_different_orders():
     lesson = LESSONS[0]
-    first = {cards_of(lesson, lesson.task.answer, seed=str(seed))[0]["says"] for seed in range(20)}
+    first = {cards_of(lesson, lesson.task.answer, seed=str(seed))[0]["message"] for seed in range(20)}
 
     assert len(first) > 4
 
@@ -369,7 +371,7 @@ def test_a_refused_delete_counts_for_neither_the_task_nor_the_prediction():
 
     verdict = played(lesson, refused)
 
-    assert verdict["parts"][-1]["says"] == "No pod of web has been deleted yet."
+    assert verdict["parts"][-1]["message"] == "No pod of web has been deleted yet."
     assert verdict["measured"] == {}
 
 
@@ -378,7 +380,7 @@ def test_a_card_quotes_what_the_learner_typed():
     sandbox = sandbox_after(lesson, lesson.task.answer)
     typed = sandbox.task.evidence.of("CommandGiven")[-1].fact.line
 
-    first = solution(cards_of(lesson, lesson.task.answer))[0]["says"]
+    first = solution(cards_of(lesson, lesson.task.answer))[0]["message"]
 
     assert typed.startswith("kubectl delete pod web-") and first == f"You typed: {typed}."
 

@@ -26,8 +26,8 @@ def read(path: Path) -> dict[str, Chain]:
 
 
 def _step(line: str) -> tuple[str, str]:
-    clock, _, says = line.partition(" ")
-    return clock, says
+    clock, _, message = line.partition(" ")
+    return clock, message
 
 
 def write(path: Path, chains: Mapping[str, Chain]) -> None:

@@ -27,11 +27,11 @@ NO_DURATION = re.compile(r"\ba second\b", re.IGNORECASE)  # "a second pod", "fiv
 
 
 class Duration(NamedTuple):
-    """`says` is how the text writes the duration. `numbers` has one number, or two for a range such as "15 to
-    20 s". A run proves it with a time from `least` to `most`. All numbers are microseconds.
+    """`message` is how the text writes the duration. `numbers` has one number, or two for a range such as "15
+    to 20 s". A run proves it with a time from `least` to `most`. All numbers are microseconds.
     """
 
-    says: str
+    message: str
     numbers: tuple[float, ...]
     least: float
     most: float
@@ -76,7 +76,7 @@ def unproven(lesson: Lesson, took: Iterable[int]) -> list[str]:
         )
 
     return [
-        f"{duration.says!r} is neither in the sources nor a time of this run: {' '.join(text.split())}"
+        f"{duration.message!r} is neither in the sources nor a time of this run: {' '.join(text.split())}"
         for text in texts_of(lesson)
         for duration in durations_in(text)
         if not is_proven(duration)
@@ -97,7 +97,7 @@ def texts_of(lesson: Lesson) -> Iterator[str]:
             case Predict():
                 for question in part.questions:
                     yield question.ask
-                    yield str(question.arguments.get("says", ""))
+                    yield str(question.arguments.get("message", ""))
                     yield from (choice.text for choice in question.choices if choice.is_right)
                 yield part.because
             case Task():
@@ -105,14 +105,14 @@ def texts_of(lesson: Lesson) -> Iterator[str]:
                     yield from (
                         each.say,
                         each.how,
-                        *each.judged.says.values(),
+                        *each.judged.message.values(),
                         *dict(each.judged.instead).values(),
                     )
                 yield from (part.watch, *(hint.say for hint in part.hints))
-                yield from (point.says for point in part.turning_points)
+                yield from (point.message for point in part.turning_points)
             case Explain():
                 yield part.ask
-                yield from (link.says for link in part.asked.own.values())
+                yield from (link.message for link in part.asked.own.values())
                 yield from (reason for _, reason in part.asked.wrong)
             case Quiz():
                 yield part.because

@@ -58,9 +58,9 @@ TASK_KEYS = {"parts", "watch", "hint", "invite", "answer", "another", "wrong", "
 PART_KEYS = {"say", "how", "check", "with", "instead", "decisive", "within", *STATES}
 STOP_KEYS = {"on", "of", "say", "after", "command", "wait", "disproves"}
 HINT_KEYS = {"say", "look"}
-INVITE_KEYS = {"act", "says"}
+INVITE_KEYS = {"act", "message"}
 EXPLAIN_KEYS = {"ask", "of", "with", "facts", "links", "wrong"}
-FACT_KEYS = {"fact", "where", "says"}
+FACT_KEYS = {"fact", "where", "message"}
 QUIZ_KEYS = {"ask", "right", "wrong", "because"}
 GIVEN = ("evidence", "since", "causes")  # arguments of checks and links that do not come from the lesson
 SAID_MAX = 12  # words of a sentence that is read on the stage
@@ -156,7 +156,7 @@ def _check_measure(given: Mapping, name: str, arguments: Mapping, path: Path | s
     """
     _check_call(MEASURES, name, arguments, path, line + given.lines["measure"])
     if name == "happened":
-        others = {key: value for key, value in arguments.items() if key not in ("check", "says")}
+        others = {key: value for key, value in arguments.items() if key not in ("check", "message")}
         _check_call(CHECKS, arguments["check"], others, path, line + arguments.lines["check"])
 
 
@@ -270,7 +270,7 @@ def _instead(part: Mapping, path: Path | str, line: int) -> tuple[tuple[str, str
     """The commands that make a part impossible, each with a sentence that says why."""
     instead = part.get("instead", Mapping())
     if not isinstance(instead, Mapping) or not all(
-        isinstance(says, str) and says for says in instead.values()
+        isinstance(message, str) and message for message in instead.values()
     ):
         raise LessonError(path, line + part.lines["instead"], "'instead' must map commands to sentences")
     return tuple(instead.items())
@@ -291,24 +291,24 @@ def _disproofs(given: Mapping, path: Path | str, line: int) -> Iterable[tuple[st
     stops = given.get("stops", ())
     for stop in stops if isinstance(stops, tuple) else ():
         if isinstance(stop, Mapping) and "disproves" in stop:
-            says = keys.text(stop, "say", path, line)
+            message = keys.text(stop, "say", path, line)
             for tag in keys.lines(stop, "disproves", path, line):
-                yield tag, says
+                yield tag, message
 
 
 def _turning_point(stop: Mapping, path: Path | str, line: int) -> Named:
     """Read an event (`on`), or a time after a command (`after`, in seconds)."""
     keys.known(stop, STOP_KEYS, path, line)
-    says = keys.text(stop, "say", path, line) if "say" in stop or "after" in stop else ""
-    if len(says.split()) > SAID_MAX:
+    message = keys.text(stop, "say", path, line) if "say" in stop or "after" in stop else ""
+    if len(message.split()) > SAID_MAX:
         raise LessonError(path, line + stop.lines["say"], f"a turning point has at most {SAID_MAX} words")
     of = keys.optional_text(stop, "of", path, line)
     if "after" in stop:
         seconds, command = keys.number(stop, "after", path, line), keys.text(stop, "command", path, line)
-        return Named(TIME, of, says, seconds, command)
+        return Named(TIME, of, message, seconds, command)
     event = keys.text(stop, "on", path, line)
     wait, command = (keys.optional_text(stop, key, path, line) for key in ("wait", "command"))
-    return Named(_event(event, path, line + stop.lines["on"]), of or "*", says, command=command, wait=wait)
+    return Named(_event(event, path, line + stop.lines["on"]), of or "*", message, command=command, wait=wait)
 
 
 def _event(name: str, path: Path | str, line: int) -> str:
@@ -341,12 +341,12 @@ def _invitation(given: Mapping, path: Path | str, line: int) -> tuple[str, str]:
     if invite is None:
         return ("", "")
     if not isinstance(invite, Mapping):
-        raise LessonError(path, line + given.lines["invite"], "'invite' needs the keys act and says")
+        raise LessonError(path, line + given.lines["invite"], "'invite' needs the keys act and message")
     keys.known(invite, INVITE_KEYS, path, line)
     act = keys.text(invite, "act", path, line)
     if not ACT.fullmatch(act):
         raise LessonError(path, line + invite.lines["act"], f"{act!r} is not an act like power_off:worker-2")
-    return (act, keys.text(invite, "says", path, line))
+    return (act, keys.text(invite, "message", path, line))
 
 
 def _explain(_name: str, content: str, path: Path | str, line: int) -> Explain:
@@ -391,15 +391,17 @@ def _facts(given: Mapping, path: Path | str, line: int) -> dict[str, RecordedLin
     """Read the links that the lesson defines, by name."""
     facts = given.get("facts", Mapping())
     if not isinstance(facts, Mapping) or not all(isinstance(fact, Mapping) for fact in facts.values()):
-        raise LessonError(path, line + given.lines["facts"], "'facts' must map names to fact, where and says")
+        raise LessonError(
+            path, line + given.lines["facts"], "'facts' must map names to fact, where and message"
+        )
     found = {}
     for name, fact in facts.items():
         keys.known(fact, FACT_KEYS, path, line)
         where = fact.get("where", Mapping())
         if not isinstance(where, Mapping):
             raise LessonError(path, line + fact.lines["where"], "'where' must map fields to patterns")
-        says = keys.optional_text(fact, "says", path, line)
-        found[name] = RecordedLink(keys.text(fact, "fact", path, line), tuple(where.items()), says)
+        message = keys.optional_text(fact, "message", path, line)
+        found[name] = RecordedLink(keys.text(fact, "fact", path, line), tuple(where.items()), message)
     return found
 
 
@@ -415,19 +417,21 @@ def _wrong_cards(
             line + given.lines.get("wrong", 0),
             f"'wrong' must have 1 to {WRONG_MAX} cards, each with a reason",
         )
-    for says, because in wrong.items():
+    for message, because in wrong.items():
         if not isinstance(because, str) or not because.strip():
-            raise LessonError(path, line + wrong.lines[says], f"{says!r} needs a reason why it is wrong")
-        for text, known in ((says, PLACEHOLDERS), (because, (*PLACEHOLDERS, *chain))):
+            raise LessonError(
+                path, line + wrong.lines[message], f"{message!r} needs a reason why it is wrong"
+            )
+        for text, known in ((message, PLACEHOLDERS), (because, (*PLACEHOLDERS, *chain))):
             for name in PLACEHOLDER.findall(text):
                 if name not in known:
                     names = ", ".join(f"{{{each}}}" for each in known)
                     raise LessonError(
                         path,
-                        line + wrong.lines[says],
+                        line + wrong.lines[message],
                         f"unknown placeholder {{{name}}}; known placeholders here: {names}",
                     )
-    return tuple((says, because.strip()) for says, because in wrong.items())
+    return tuple((message, because.strip()) for message, because in wrong.items())
 
 
 def _arguments(given: Mapping, path: Path | str, line: int) -> Mapping:

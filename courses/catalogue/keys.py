@@ -20,7 +20,7 @@ def mapping(content: str, keys: set[str] | None, path: Path | str, line: int) ->
     try:
         given = yaml_text.read(content)
     except YamlError as error:
-        raise LessonError(path, line + error.line, error.says) from error
+        raise LessonError(path, line + error.line, error.message) from error
     if not isinstance(given, Mapping):
         raise LessonError(path, line + 1, "expected keys and values, as in  say: Pull the plug")
     if keys is not None:

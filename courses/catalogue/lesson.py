@@ -11,11 +11,11 @@ from k8sarch.sandbox.checks import Part as JudgedPart
 class LessonError(ValueError):
     """An invalid lesson. The message is "FILE:LINE: what is wrong"."""
 
-    def __init__(self, path: Path | str, line: int, says: str) -> None:
-        super().__init__(f"{path}:{line}: {says}")
+    def __init__(self, path: Path | str, line: int, message: str) -> None:
+        super().__init__(f"{path}:{line}: {message}")
         self.path = str(path)
         self.line = line
-        self.says = says
+        self.message = message
 
 
 @dataclass(frozen=True, slots=True)
@@ -32,7 +32,7 @@ class Word:
     """A glossary term with the sentence that explains it."""
 
     term: str
-    says: str
+    message: str
 
     @property
     def place(self) -> str:
@@ -67,8 +67,9 @@ class Question:
 
     - choice: `choices`, of which one is right if the measurement agrees.
     - number: on a scale from `smallest` to `largest`. `nominal` is the approximate answer, for learners
-      without a cluster. `misconceptions` are (number, misconception); `less` and `more` are the misconceptions of
-      any other number below and above. `yet` says what has not happened while the time still runs.
+      without a cluster. `misconceptions` are (number, misconception); `less` and `more` are the
+      misconceptions of any other number below and above. `yet` says what has not happened while the time
+      still runs.
     - shape: references to pick, by the patterns in `among`. `wrong` are (pattern, misconception).
     """
 

@@ -68,7 +68,7 @@ def parse(
             words=words,
         )
     except YamlError as error:
-        raise LessonError(path, error.line, error.says) from error
+        raise LessonError(path, error.line, error.message) from error
 
 
 def _front_matter(text: str, path: Path | str) -> tuple[Mapping, str, int]:

@@ -57,10 +57,10 @@ def name_of(shape: str) -> str:
     return f"{PROGRAM_NAMES.get(program, program)} of {machine}"
 
 
-def in_sentence(says: str) -> str:
+def in_sentence(message: str) -> str:
     """A pattern for the component that a sentence names first, or for its machine; "" if it names neither."""
-    program = min((word for word in PROGRAM_WORDS if word in says), key=says.index, default="")
-    machine = MACHINE.search(says)
+    program = min((word for word in PROGRAM_WORDS if word in message), key=message.index, default="")
+    machine = MACHINE.search(message)
     if not program:
         return f"machines/{machine[0]}" if machine else ""
     name = PROGRAM_WORDS[program]

@@ -15,9 +15,9 @@ from courses.limits import YAML_DEPTH_MAX
 class YamlError(ValueError):
     """What is wrong, and `line`, counted from 1 within the text."""
 
-    def __init__(self, says: str, line: int) -> None:
-        super().__init__(says)
-        self.says = says
+    def __init__(self, message: str, line: int) -> None:
+        super().__init__(message)
+        self.message = message
         self.line = line
 
 

@@ -142,6 +142,6 @@ def copies_for_help(memberships: QuerySet[Membership]) -> list[UUID]:
 
 def show_join_code(*, classroom: Classroom) -> None:
     """Show on the projector how to join."""
-    classroom.join_code_shown = timezone.now()
-    classroom.save(update_fields=["join_code_shown"])
+    classroom.joining_shown = timezone.now()
+    classroom.save(update_fields=["joining_shown"])
     transaction.on_commit(lambda: notices.refresh_class(classroom.id))

@@ -66,7 +66,7 @@ def choose_lesson(*, classroom: Classroom, lesson: Lesson | None) -> None:
         elif classroom.pace != Pace.FREE:
             classroom.called = timezone.now()
     if is_other and lesson:
-        sessions.record(classroom_id=classroom.pk, kind=events.LESSON, says=lesson.number)
+        sessions.record(classroom_id=classroom.pk, kind=events.LESSON, message=lesson.number)
     apply(classroom)
 
 
@@ -79,7 +79,7 @@ def set_pace(*, classroom: Classroom, pace: str) -> None:
                 raise Refused(_("Choose the lesson of the class first."))
             classroom.called = timezone.now()
         classroom.pace = Pace(pace)
-    sessions.record(classroom_id=classroom.pk, kind=events.PACE, says=pace)
+    sessions.record(classroom_id=classroom.pk, kind=events.PACE, message=pace)
     apply(classroom)
 
 
@@ -92,8 +92,8 @@ def set_clock(*, classroom: Classroom, is_paused: bool) -> None:
                 _("Choose the lesson of the class first. You can only pause clusters of that lesson.")
             )
         if classroom.is_paused != is_paused:
-            says = events.HELD if is_paused else events.GOES
-            sessions.record(classroom_id=classroom.pk, kind=events.CLOCK, says=says)
+            message = events.HELD if is_paused else events.GOES
+            sessions.record(classroom_id=classroom.pk, kind=events.CLOCK, message=message)
         classroom.is_paused = is_paused
     apply(classroom)
 
@@ -108,7 +108,7 @@ def release_class(class_id: int, **kwargs: object) -> None:
         return
     with editing(classroom):
         classroom.pace, classroom.is_paused = Pace.FREE, False
-    sessions.record(classroom_id=class_id, kind=events.PACE, says=Pace.FREE)
+    sessions.record(classroom_id=class_id, kind=events.PACE, message=Pace.FREE)
     apply(classroom)
 
 

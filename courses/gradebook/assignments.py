@@ -73,7 +73,7 @@ class AssignedLesson:
         return self.finished is None and self.due is not None and self.due < self.now
 
     @property
-    def says(self) -> str:
+    def message(self) -> str:
         """The state in words."""
         if self.finished is not None:
             late = describe_delay(self.due, self.finished)

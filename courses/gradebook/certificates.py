@@ -42,7 +42,7 @@ class LessonResult:
         return tuple(kind for kind in MarkKind if kind not in self.marks and kind != stands_in)
 
     @property
-    def says(self) -> str:
+    def message(self) -> str:
         """What is missing, in words, or ""."""
         if MarkKind.PREDICTED in self.missing and self.is_closed:
             others = [str(MarkKind(kind).label) for kind in self.missing if kind != MarkKind.PREDICTED]

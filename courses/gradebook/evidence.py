@@ -30,7 +30,7 @@ class Fact:
     (microseconds of cluster time).
     """
 
-    says: str
+    message: str
     sandbox: str = ""
     attempt: int | None = None
     branch: str = ""
@@ -52,10 +52,10 @@ class Part:
     facts: tuple[Fact, ...]
 
     @property
-    def says(self) -> str:
+    def message(self) -> str:
         """The whole text, for a cell of a spreadsheet."""
         when = [f"{self.earned_said}."] if self.earned else []
-        return " ".join([*when, *(fact.says for fact in self.facts)])
+        return " ".join([*when, *(fact.message for fact in self.facts)])
 
     @property
     def earned_said(self) -> str:
@@ -120,12 +120,12 @@ def _predicted(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
             if score.true is None:
                 yield Fact(_("The cluster's history has not answered it yet."))
                 continue
-            measured = {"says": score.says, "true": score.true.removesuffix(".")}
+            measured = {"message": score.message, "true": score.true.removesuffix(".")}
             yield Fact(
                 (
-                    _("History: %(says)s. So it was right.")
+                    _("History: %(message)s. So it was right.")
                     if score.is_right
-                    else _("History: %(says)s. It was: %(true)s.")
+                    else _("History: %(message)s. It was: %(true)s.")
                 )
                 % measured,
                 **_where_measured(prediction.measured.get(question.kind, {})),
@@ -144,8 +144,10 @@ def _checked(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
     elif passed is None:
         yield Fact(_("The task “%(task)s” has not been completed yet.") % {"task": lesson.task.name})
     else:
-        says = _("The task “%(task)s” was completed, according to the history of the learner's own cluster.")
-        yield Fact(says % {"task": passed.task})
+        message = _(
+            "The task “%(task)s” was completed, according to the history of the learner's own cluster."
+        )
+        yield Fact(message % {"task": passed.task})
         if passed.sandbox:
             yield _where_passed(passed.sandbox, passed)
             yield from _instructor_commands(passed.sandbox, passed, records)
@@ -158,8 +160,10 @@ def _instructor_commands(sandbox: str, row: TaskPass | Mastery, records: Records
     for act in records.helped.get(sandbox, []):
         if row.at is not None and act.attempt == row.attempt and act.at <= row.at:
             place = {"branch": act.branch, "at": in_seconds(act.at)}
-            says = _("An instructor had acted on this cluster: branch %(branch)s, at %(at)s of cluster time.")
-            yield Fact(says % place)
+            message = _(
+                "An instructor had acted on this cluster: branch %(branch)s, at %(at)s of cluster time."
+            )
+            yield Fact(message % place)
 
 
 def _where_passed(sandbox: str, row: TaskPass | Mastery) -> Fact:
@@ -235,7 +239,7 @@ def _incident(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
         return
     for mark in report.marks:
         result = _("earned") if mark.is_earned else _("not earned")
-        yield Fact(f"{mark.name}, {result}: {mark.says}")
+        yield Fact(f"{mark.name}, {result}: {mark.message}")
 
 
 def _time(key: Key, records: Records) -> Iterator[Fact]:

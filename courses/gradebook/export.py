@@ -84,7 +84,7 @@ def _detail(book: Gradebook, row: Row, cell: Cell) -> list[Value]:
         cell.finished,
         cell.column.due,
         cell.late,
-        *(part.says for part in parts if part.kind in (*MarkKind.values, evidence.MASTERED)),
+        *(part.message for part in parts if part.kind in (*MarkKind.values, evidence.MASTERED)),
     ]
 
 

@@ -61,7 +61,7 @@ class Cell:
         return formats.format_duration(self.seconds)
 
     @property
-    def says(self) -> str:
+    def message(self) -> str:
         """The whole cell in one sentence, for screen readers."""
         if not self.is_begun:
             return _("not started")

@@ -18,7 +18,7 @@ def solution(cards: Sequence[Card]) -> list[Card]:
 
 def told(cards: Sequence[Card]) -> tuple[tuple[str, str], ...]:
     """The answer for a handout: each sentence with the time since the last command."""
-    return tuple((formats.in_clock(card["moment"]["after"]), card["says"]) for card in solution(cards))
+    return tuple((formats.in_clock(card["moment"]["after"]), card["message"]) for card in solution(cards))
 
 
 def first_mistake(cards: Sequence[Card], order: Sequence[int]) -> int | None:

@@ -26,7 +26,7 @@ BAR, TICK = 1000, 6  # length of a timeline's bar, and of an instant on it
 class JudgedMark:
     name: str
     is_earned: bool
-    says: str
+    message: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,7 +82,9 @@ def report_of(row: Solved, lesson: Lesson, prediction: Prediction | None = None)
     if not row.judged:
         return Report()
     names = {"evidence": _("Evidence"), "harm": _("Harm"), "time": _("Time")}
-    marks = [JudgedMark(names[mark["kind"]], mark["is_earned"], mark["says"]) for mark in row.judged["marks"]]
+    marks = [
+        JudgedMark(names[mark["kind"]], mark["is_earned"], mark["message"]) for mark in row.judged["marks"]
+    ]
     if isinstance(row, TaskPass):
         marks.append(cause_mark(lesson, prediction.choice if prediction else ""))
     told = (_("You"), row.judged["own"]), (_("The lesson's answer"), row.judged["answer"])
@@ -95,12 +97,12 @@ def cause_mark(lesson: Lesson, first: str) -> JudgedMark:
     question = lesson.predict.question("choice") if lesson.predict else None
     right = {choice.text for choice in question.choices if choice.is_right} if question else set()
     if not first:
-        says = _("You did not name the cause before the incident was over.")
+        message = _("You did not name the cause before the incident was over.")
     elif first in right:
-        says = _("Your first answer was right.")
+        message = _("Your first answer was right.")
     else:
-        says = _("Your first answer was: “%(answer)s”") % {"answer": first}
-    return JudgedMark(_("Cause"), first in right, says)
+        message = _("Your first answer was: “%(answer)s”") % {"answer": first}
+    return JudgedMark(_("Cause"), first in right, message)
 
 
 def earned_marks(owner: str) -> dict[str, frozenset[str]]:

@@ -163,7 +163,7 @@ def _change_prediction(prediction: Prediction, given: Mapping[str, Any]) -> bool
 
 @transaction.atomic
 def score_prediction(*, owner: str, lesson: Lesson, measured: Mapping[str, Mapping[str, Any]]) -> bool:
-    """Save the measured results of a prediction, by kind of question: {value, begun, at, says}. Existing
+    """Save the measured results of a prediction, by kind of question: {value, begun, at, message}. Existing
     results do not change. Returns whether there was a new one.
     """
     predict = lesson.predict

@@ -65,7 +65,7 @@ class Score:
     later: str
     last: Any
     true: str | None
-    says: str
+    message: str
     is_right: bool | None
     misconception: str
     shown_at: int
@@ -239,7 +239,7 @@ class RaisedHand:
     branch: str
     at: int
     of: str
-    says: str
+    message: str
     raised: datetime
 
 
@@ -393,7 +393,7 @@ def score_of(question: Question, prediction: Prediction) -> Score:
         later=describe_prediction(question, later) if later is not None else "",
         last=given if later is None else later,
         true=true,
-        says=found.get("says", ""),
+        message=found.get("message", ""),
         is_right=found.get("is_right"),
         misconception=found.get("misconception", ""),
         shown_at=found.get("at", 0),
@@ -464,7 +464,7 @@ def _hands(classroom: Classroom) -> dict[int, RaisedHand]:
     raised = Hand.objects.filter(membership__classroom=classroom, lowered=None)
     return {
         hand.membership_id: RaisedHand(
-            hand.pk, str(hand.sandbox), hand.branch, hand.at, hand.of, hand.says, hand.raised
+            hand.pk, str(hand.sandbox), hand.branch, hand.at, hand.of, hand.message, hand.raised
         )
         for hand in raised
     }

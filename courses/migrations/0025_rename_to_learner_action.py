@@ -17,9 +17,9 @@ class Migration(migrations.Migration):
                     "learner",
                     models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name="actions", to="courses.learner"),
                 ),
-                migrations.RenameField("Classroom", "door_shown", "join_code_shown"),
+                migrations.RenameField("Classroom", "door_shown", "joining_shown"),
                 migrations.AlterField(
-                    "Classroom", "join_code_shown", models.DateTimeField(blank=True, db_column="door_shown", null=True)
+                    "Classroom", "joining_shown", models.DateTimeField(blank=True, db_column="door_shown", null=True)
                 ),
             ]
         )

@@ -36,7 +36,7 @@ class Classroom(models.Model):
 
     `called` is when the instructor last brought everybody to the lesson. Each page follows a call once.
 
-    `join_code_shown` is when the projector was last asked to show how to join.
+    `joining_shown` is when the projector was last asked to show how to join.
     """
 
     name = models.CharField(max_length=60)
@@ -55,7 +55,7 @@ class Classroom(models.Model):
     pace = models.CharField(max_length=8, choices=Pace, default=Pace.FREE)
     is_paused = models.BooleanField(default=False)
     called = models.DateTimeField(null=True, blank=True)
-    join_code_shown = models.DateTimeField(null=True, blank=True, db_column="door_shown")
+    joining_shown = models.DateTimeField(null=True, blank=True, db_column="door_shown")
     created = models.DateTimeField(auto_now_add=True)
 
     def __str__(self) -> str:
@@ -127,14 +127,14 @@ class SessionFrame(models.Model):
 
 
 class SessionEvent(models.Model):
-    """An event of a session that has no row elsewhere, such as another lesson or pace. `says` fills the
+    """An event of a session that has no row elsewhere, such as another lesson or pace. `message` fills the
     sentence of its `kind` (`recording/events.py`). `is_mark`: a bookmark of the instructor.
     """
 
     session = models.ForeignKey(ClassSession, on_delete=models.CASCADE, related_name="events")
     at = models.DateTimeField(default=timezone.now)
     kind = models.CharField(max_length=16)
-    says = models.CharField(max_length=200)
+    message = models.CharField(max_length=200, db_column="says")
     membership = models.ForeignKey(
         Membership, null=True, blank=True, on_delete=models.CASCADE, related_name="+"
     )
@@ -144,7 +144,7 @@ class SessionEvent(models.Model):
         indexes = [models.Index(fields=["session", "at"], name="events_in_order")]
 
     def __str__(self) -> str:
-        return f"{self.at:%H:%M:%S} {self.says}"
+        return f"{self.at:%H:%M:%S} {self.message}"
 
 
 class Hand(models.Model):
@@ -159,7 +159,7 @@ class Hand(models.Model):
     branch = models.CharField(max_length=1)
     at = models.BigIntegerField()
     of = models.CharField(max_length=300, blank=True)
-    says = models.CharField(max_length=200, blank=True)
+    message = models.CharField(max_length=200, blank=True, db_column="says")
     raised = models.DateTimeField(auto_now_add=True)
     lowered = models.DateTimeField(null=True, blank=True)
 
@@ -209,7 +209,7 @@ class Offer(models.Model):
     by = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+")
     kind = models.CharField(max_length=10, choices=OfferKind)
     lesson = models.CharField(max_length=8, blank=True)
-    says = models.CharField(max_length=500, blank=True)
+    message = models.CharField(max_length=500, blank=True, db_column="says")
     content = models.JSONField(default=dict, blank=True)
     made = models.DateTimeField(auto_now_add=True)
     revealed = models.DateTimeField(null=True, blank=True)
@@ -219,7 +219,7 @@ class Offer(models.Model):
         indexes = [models.Index(fields=["classroom", "kind", "id"], name="offers_of_a_class")]
 
     def __str__(self) -> str:
-        return f"{self.get_kind_display()} for {self.membership or self.classroom}: {self.says[:40]}"
+        return f"{self.get_kind_display()} for {self.membership or self.classroom}: {self.message[:40]}"
 
 
 class OfferAnswer(models.Model):
@@ -298,7 +298,7 @@ class FaultOutcome(models.Model):
     attempt = models.PositiveIntegerField(default=0)
     branch = models.CharField(max_length=1, blank=True)
     state = models.CharField(max_length=8, default=WAITING)
-    says = models.CharField(max_length=200, blank=True)
+    message = models.CharField(max_length=200, blank=True, db_column="says")
     prepared = models.JSONField(default=list, blank=True)
     curve = models.JSONField(default=list, blank=True)
     reached = models.BigIntegerField(default=0)

@@ -9,6 +9,7 @@ from django.db import models
 
 from courses.models.classroom import Classroom
 from courses.models.people import Learner
+from k8sarch.database.fields import RenamedKeysJSONField
 
 
 class Assignment(models.Model):
@@ -44,7 +45,7 @@ class Mastery(models.Model):
     attempt = models.PositiveIntegerField(null=True, blank=True)
     branch = models.CharField(max_length=1, blank=True)
     at = models.BigIntegerField(null=True, blank=True)
-    judged = models.JSONField(default=dict, blank=True)
+    judged = RenamedKeysJSONField(default=dict, blank=True)
 
     class Meta:
         verbose_name_plural = "masteries"
@@ -68,7 +69,7 @@ class Certificate(models.Model):
         Classroom, null=True, on_delete=models.SET_NULL, related_name="certificates"
     )
     holder = models.CharField(max_length=60)
-    content = models.JSONField()
+    content = RenamedKeysJSONField()
     issued = models.DateTimeField(auto_now_add=True)
     revoked = models.DateTimeField(null=True, blank=True)
 

@@ -6,6 +6,7 @@ from django.db import models
 from django.utils.translation import gettext_lazy as _
 
 from courses.models.people import Learner
+from k8sarch.database.fields import RenamedKeysJSONField
 
 
 class Step(models.IntegerChoices):
@@ -73,7 +74,7 @@ class TaskPass(models.Model):
     attempt = models.PositiveIntegerField(null=True, blank=True)
     branch = models.CharField(max_length=1, blank=True)
     at = models.BigIntegerField(null=True, blank=True)
-    judged = models.JSONField(default=dict, blank=True)
+    judged = RenamedKeysJSONField(default=dict, blank=True)
     passed = models.DateTimeField(auto_now_add=True)
 
     class Meta:
@@ -111,7 +112,7 @@ class Prediction(models.Model):
     `changed`: answers that the learner gave instead while the question was open, by its kind.
 
     `measured` is what the history of the learner's cluster showed, by kind of question: {value, begun, at,
-    says, is_right, misconception}, and where: {sandbox, attempt, branch}. `is_right` is None until every
+    message, is_right, misconception}, and where: {sandbox, attempt, branch}. `is_right` is None until every
     question is decided.
     """
 
@@ -123,7 +124,7 @@ class Prediction(models.Model):
     is_right = models.BooleanField(null=True)
     misconception = models.CharField(max_length=60, blank=True)
     changed = models.JSONField(default=dict, blank=True)
-    measured = models.JSONField(default=dict, blank=True)
+    measured = RenamedKeysJSONField(default=dict, blank=True)
     made = models.DateTimeField(auto_now_add=True)
 
     class Meta:
@@ -149,7 +150,7 @@ class ChainAttempt(models.Model):
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="chains")
     lesson = models.CharField(max_length=8)
-    cards = models.JSONField()
+    cards = RenamedKeysJSONField()
     order = models.JSONField(default=list, blank=True)
     is_right = models.BooleanField(default=False)
     is_shown = models.BooleanField(default=False)

@@ -83,7 +83,8 @@ def registered() -> list[Machine]:
 
 
 def only_process(address: str) -> Machine:
-    """The one process of a site with SQLite. It has no shards, so it shows whose clusters it has in memory."""
+    """The one process of a site with SQLite. It has no shards, so it shows whose clusters it has in
+    memory."""
     owners = sandboxes.owners_in_memory()
     memberships = list(Membership.objects.filter(learner__in=owners).values_list("learner", "classroom"))
     class_ids = sorted({class_id for _learner, class_id in memberships})

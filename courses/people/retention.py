@@ -82,7 +82,7 @@ MEMBERS = Learner.objects.filter(Q(user__isnull=False) | Q(memberships__isnull=F
 class Expired:
     """Expired data: a line for the operator, and a function that deletes it."""
 
-    says: str
+    message: str
     remove: Callable[[], object]
 
 
@@ -90,12 +90,12 @@ class Expired:
 class Rule:
     """A kind of data.
 
-    `name` is its name in the settings, `says` its text on the page "What is stored about you". `old` finds
+    `name` is its name in the settings, `message` its text on the page "What is stored about you". `old` finds
     what is older than a given time, and `tables` lists the tables that it deletes from.
     """
 
     name: str
-    says: str | Promise
+    message: str | Promise
     old: Callable[[datetime], Iterator[Expired]]
     tables: tuple[type[Model], ...]
 
@@ -111,8 +111,8 @@ class Rule:
 
 def old_sandboxes(before: datetime) -> Iterator[Expired]:
     for record in sandboxes.unused_since(before):
-        says = f"{record.name} of {record.owner}, last used {record.used:%Y-%m-%d}"
-        yield Expired(says, partial(sandboxes.remove, [record.id]))
+        message = f"{record.name} of {record.owner}, last used {record.used:%Y-%m-%d}"
+        yield Expired(message, partial(sandboxes.remove, [record.id]))
 
 
 def remove_idle_visitors() -> None:
@@ -204,8 +204,8 @@ def inactive_learners(before: datetime) -> QuerySet[Learner]:
 
 def old_moments(before: datetime) -> Iterator[Expired]:
     for moment in sandboxes.moments_before(before):
-        says = f"{moment.name} at {moment.seconds} s of {moment.owner}, made {moment.created:%Y-%m-%d}"
-        yield Expired(says, partial(sandboxes.remove_moment, moment))
+        message = f"{moment.name} at {moment.seconds} s of {moment.owner}, made {moment.created:%Y-%m-%d}"
+        yield Expired(message, partial(sandboxes.remove_moment, moment))
 
 
 def old_actions(before: datetime) -> Iterator[Expired]:

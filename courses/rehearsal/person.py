@@ -200,9 +200,9 @@ class Person:
 
     # In the class
 
-    async def raise_hand(self, says: str) -> None:
+    async def raise_hand(self, message: str) -> None:
         with suppress(Refused):
-            await self.browser.post("/class/hand/", {"says": says})
+            await self.browser.post("/class/hand/", {"message": message})
 
     async def answer_offers(self) -> None:
         """Answer a new offer from the instructor, once."""

@@ -116,7 +116,7 @@ class Stage:
                     else:
                         rows[key] = {**rows.get(key, {}), **fields}
             case "error":
-                self.error = content["says"]
+                self.error = content["message"]
             case "queue" if content["place"] == 0:  # a full server has a place now
                 with suppress(Ended):  # `read` notices it, too
                     await self.say(self.hello)

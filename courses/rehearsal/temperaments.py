@@ -15,7 +15,7 @@ WATCHING = 60  # speed while waiting for an effect
 HURRY = 300
 FAULTS = ("power_off", "isolate")
 LISTS_MAX = 12  # identical lists before the learner raises a hand
-HAND_SAYS = "The pods are Running, so why do requests fail?"
+HAND_MESSAGE = "The pods are Running, so why do requests fail?"
 
 
 async def careful(person: Person) -> None:
@@ -72,7 +72,7 @@ async def stuck(person: Person) -> None:
     for _ in range(LISTS_MAX):
         await person.think(3, 7)
         await person.act("kubectl get pods -n shop")
-    await person.raise_hand(HAND_SAYS)
+    await person.raise_hand(HAND_MESSAGE)
 
 
 TEMPERAMENTS: dict[str, Callable[[Person], Awaitable[None]]] = {

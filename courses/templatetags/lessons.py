@@ -142,7 +142,7 @@ def said(score: Score) -> str:
 def points_against(task: Task, score: Score) -> list[str]:
     """The sentences of the turning points that disprove the chosen answer."""
     misconceptions = {choice.misconception for choice in score.question.choices if choice.text == score.last}
-    return [says for misconception, says in task.disproofs if misconception in misconceptions]
+    return [message for misconception, message in task.disproofs if misconception in misconceptions]
 
 
 @register.filter

@@ -90,11 +90,11 @@ def join(router: Router, loop: asyncio.AbstractEventLoop, stop: Callable[[], Non
 
 def say_ready() -> None:
     """Log it as JSON if that is the format, because every line of a container should have the same one."""
-    says = f"Ready. {settings.PROCESS_NAME} serves at {settings.PROCESS_ADDRESS}. Press Ctrl-C to stop."
+    message = f"Ready. {settings.PROCESS_NAME} serves at {settings.PROCESS_ADDRESS}. Press Ctrl-C to stop."
     if settings.LOG_FORMAT == "json":
-        logging.getLogger("k8sarch.sharding").info(says)
+        logging.getLogger("k8sarch.sharding").info(message)
     else:
-        print(says, flush=True)
+        print(message, flush=True)
 
 
 def exit_at_once() -> None:

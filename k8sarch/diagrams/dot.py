@@ -40,7 +40,7 @@ class Line:
 
     tail: str
     head: str
-    says: str = ""
+    message: str = ""
     kind: str = "asks"
     pulls: bool = True  # False: the line does not influence the layout
     arrow: str = "forward"  # at the head; "back": at the tail; "none"
@@ -58,10 +58,10 @@ class Frame:
 
 @dataclass(frozen=True, slots=True)
 class Drawing:
-    """A whole figure. `says` describes it in words, for screen readers."""
+    """A whole figure. `message` describes it in words, for screen readers."""
 
     title: str
-    says: str
+    message: str
     boxes: tuple[Box, ...]
     lines: tuple[Line, ...] = ()
     frames: tuple[Frame, ...] = ()
@@ -120,7 +120,7 @@ def as_dot(drawing: Drawing, links: Mapping[str, str]) -> str:
         graph.edge(
             line.tail,
             line.head,
-            label=f"  {line.says}  " if line.says else "",
+            label=f"  {line.message}  " if line.message else "",
             id=f"class-bar-{number}",
             constraint="true" if line.pulls else "false",
             dir=line.arrow,

@@ -112,7 +112,7 @@ def themed(raw: str, drawing: Drawing, name: str) -> str:
     source = ElementTree.fromstring(raw.encode())
     groups = source.find(f"{{{SVG}}}g")
     assert groups is not None, "Graphviz draws one group"
-    ids = f"figure-{name}-title", f"figure-{name}-says"
+    ids = f"figure-{name}-title", f"figure-{name}-message"
     linked = source.find(f".//{{{SVG}}}a") is not None
     page = ElementTree.Element(
         f"{{{SVG}}}svg",
@@ -125,7 +125,7 @@ def themed(raw: str, drawing: Drawing, name: str) -> str:
         },
     )
     ElementTree.SubElement(page, f"{{{SVG}}}title", {"id": ids[0]}).text = drawing.title
-    ElementTree.SubElement(page, f"{{{SVG}}}desc", {"id": ids[1]}).text = drawing.says
+    ElementTree.SubElement(page, f"{{{SVG}}}desc", {"id": ids[1]}).text = drawing.message
     whole = ElementTree.SubElement(
         page, f"{{{SVG}}}g", {"transform": translation_of(groups.attrib["transform"])}
     )

@@ -62,7 +62,7 @@ def play(tape: Tape, until: int, as_json: bool, why: str | None = None) -> int:
             if as_json:
                 put(orjson.dumps(change.row(), default=tuple, option=orjson.OPT_NON_STR_KEYS).decode() + "\n")
             elif why is None and not change.fact.routine:
-                put(f"{format_instant(change.at):>14} #{change.number} {change.fact.says()}\n")
+                put(f"{format_instant(change.at):>14} #{change.number} {change.fact.describe()}\n")
         player.heard, player.since_act = [], []
 
     show()

@@ -173,7 +173,7 @@ def sentences(fact: Fact) -> list[str]:
     """Return what a fact says, or the lines that kubectl printed."""
     if isinstance(fact, TerminalPrinted | TerminalWrote) and fact.text:
         return [line.rstrip() for line in fact.text.splitlines() if line.strip()]
-    return [fact.says()]
+    return [fact.describe()]
 
 
 def player_of(story: Story) -> Player:

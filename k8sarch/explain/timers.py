@@ -51,7 +51,7 @@ OVER_A_CONNECTION = ("client: dial", "client: health", "client: calls")
 AWAITING = frozenset((*OVER_A_CONNECTION, "lease: renew deadline", "election"))
 TURNS = frozenset(name for name, (_, kind) in LABELS.items() if kind == ROUTINE)
 NODE_LEASES = "/registry/leases/kube-node-lease/"
-LEASE_SAYS = "Then nothing happens until the grace period ends."
+LEASE_MESSAGE = "Then nothing happens until the grace period ends."
 
 
 class Timer(NamedTuple):
@@ -271,7 +271,7 @@ def node_leases(cluster) -> list[Timer]:
                     f"nodes/{node}",
                     renewed + lasts,
                     renewed,
-                    LEASE_SAYS,
+                    LEASE_MESSAGE,
                     (),
                     node,
                     touched,

@@ -458,8 +458,8 @@ def recovery(sandbox_id: UUID, attempt: int, branch: str, at: int, before: int) 
     affected = affected_nodes(line for instant, line in found.tape.lines if instant == at)
     curve, marks = projection.recovery.since(at, before, affected)
     events = scheduled_faults.events_since(sandbox, found, at, sandbox.turning_points)
-    says = [[row["at"] - at, row["says"]] for row in events]
-    return Recovered(end - at, curve, marks, says, sandbox.playback.is_over)
+    message = [[row["at"] - at, row["message"]] for row in events]
+    return Recovered(end - at, curve, marks, message, sandbox.playback.is_over)
 
 
 # People

@@ -5,6 +5,8 @@ from uuid import uuid4
 
 from django.db import models
 
+from k8sarch.database.fields import RenamedKeysJSONField
+
 
 class SandboxRecord(models.Model):
     """A learner's cluster. `spec`: plain data of a ClusterSpec. `position`: the instant reached
@@ -169,7 +171,7 @@ class Moment(models.Model):
     size = models.PositiveIntegerField(default=0)  # bytes of `shown`, `prints` and `lines`
     # The release of the last replay, and its result
     played_under = models.CharField(max_length=32, blank=True)
-    outcome = models.JSONField(null=True)
+    outcome = RenamedKeysJSONField(null=True)
     created = models.DateTimeField(auto_now_add=True, db_index=True)
 
     def __str__(self) -> str:

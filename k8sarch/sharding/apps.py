@@ -1,3 +1,5 @@
+"""The Django app for sharding."""
+
 from django.apps import AppConfig
 
 

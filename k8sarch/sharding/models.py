@@ -12,9 +12,9 @@ class Process(models.Model):
     """A running server. An ID is used once: a server that starts again gets a new row.
 
     `address`: host and port for the other processes. `until`: the end of its lease, by the database's clock.
-    `sockets` and `proxied` count the open WebSockets that it serves and that it proxies to others. `cpu` is the
-    share of one core that it used between its last two heartbeats. `awaited` counts the clusters that it is
-    opening for pages that have come from another process.
+    `sockets` and `proxied` count the open WebSockets that it serves and that it proxies to others. `cpu` is
+    the share of one core that it used between its last two heartbeats. `awaited` counts the clusters that it
+    is opening for pages that have come from another process.
     """
 
     id = models.UUIDField(primary_key=True, default=uuid4, editable=False)
@@ -53,8 +53,8 @@ class Shard(models.Model):
 class SandboxLock(models.Model):
     """Only `process` may have this sandbox in memory. `is_wanted` asks it to close the sandbox.
 
-    Shards decide where requests go. This lock keeps a sandbox from running twice when its owner changes shards,
-    or is in two classes.
+    Shards decide where requests go. This lock keeps a sandbox from running twice when its owner changes
+    shards, or is in two classes.
     """
 
     sandbox = models.UUIDField(primary_key=True)

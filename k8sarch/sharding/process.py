@@ -51,8 +51,8 @@ get the class."""
 
 
 class ThisProcess:
-    """`ownership` is what the database said last. `on_ownership` is called in the event loop with each new one, and
-    with the monotonic time at which its reading began. `counts` returns fields for its row.
+    """`ownership` is what the database said last. `on_ownership` is called in the event loop with each new
+    one, and with the monotonic time at which its reading began. `counts` returns fields for its row.
     `is_taking_over` says whether people wait for their clusters, and `awaited` how many of these are being
     opened here."""
 

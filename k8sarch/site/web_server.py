@@ -182,8 +182,10 @@ class Connection(HTTPChannel):
         try:
             super().rawDataReceived(data)
         except SmallChunks:
-            says = f"The chunks of this body have less than {CHUNK_BYTES_MIN} bytes. Nothing was changed.\n"
-            self.refuse("400 Bad Request", "text/plain; charset=utf-8", says.encode())
+            message = (
+                f"The chunks of this body have less than {CHUNK_BYTES_MIN} bytes. Nothing was changed.\n"
+            )
+            self.refuse("400 Bad Request", "text/plain; charset=utf-8", message.encode())
 
     def write(self, data: bytes) -> None:
         super().write(data)

@@ -130,7 +130,7 @@ class Stage:
             return ""
         box = self.root.locator("[data-part='turning']")
         self.point = str(box.get_attribute("data-point"))
-        return str(box.locator(".says").text_content()).replace("\u2011", "-")
+        return str(box.locator(".message-text").text_content()).replace("\u2011", "-")
 
     def go_on(self, or_until: str = "false") -> str:
         """Press Continue, and wait for the next turning point; see `arrive`."""
@@ -139,9 +139,9 @@ class Stage:
 
     def go_on_until(self, condition: str) -> None:
         """Press Continue at each turning point until the JavaScript expression `condition` is true."""
-        says = self.arrive(condition)
-        while says:
-            says = self.go_on(condition)
+        message = self.arrive(condition)
+        while message:
+            message = self.go_on(condition)
 
     def thing(self, reference: str) -> Locator:
         """A shape, as "pods/shop/web-x"."""
@@ -204,9 +204,9 @@ class Stage:
     def run_to(self, event: str) -> None:
         """Press Continue until a turning point whose sentence contains `event`."""
         passed: list[str] = []
-        while event not in (says := self.go_on(IS_OVER)):
-            passed.append(says)
-            assert says, f"nothing more happens after {passed}"
+        while event not in (message := self.go_on(IS_OVER)):
+            passed.append(message)
+            assert message, f"nothing more happens after {passed}"
 
     def instant_of(self, text: str) -> float:
         """When something happened, by the drawer of events, which is closed again."""

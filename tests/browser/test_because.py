@@ -42,7 +42,7 @@ def test_the_chain_is_walked_to_the_act_with_its_evidence_and_back_in_time(lost)
     panel = lost.root.locator("[data-part='because']")
     ask(lost, sorted(lost.pods_on("worker-2"))[0])
     expect(lost.because.last).to_contain_text(ACT)
-    sentences = lost.because.locator(".says").all_inner_texts()
+    sentences = lost.because.locator(".message-text").all_inner_texts()
     assert "50 s of grace ended with no news of worker-2" in sentences
     assert "The kubelet of worker-2 stopped: the machine lost its power" in sentences
 

@@ -188,7 +188,7 @@ def test_a_class_from_joining_to_the_gradebook(
     # A hand goes up, tied to its moment.
     amara = learners["Amara"]
     amara.page.locator("#raise-hand summary").click()
-    amara.page.locator("#hand-says").fill("Why does nobody notice?")
+    amara.page.locator("#hand-message").fill("Why does nobody notice?")
     amara.page.get_by_role("button", name="Raise hand").click()
     expect(amara.line).to_contain_text("You raised your hand at")
     expect(console.tile("Amara")).to_contain_text("hand raised at")
@@ -240,7 +240,7 @@ def test_a_class_from_joining_to_the_gradebook(
     copy.wait_until_live()
     copy.inject("power_off", "worker-1")
     expect(copy.thing("machines/worker-1")).to_have_accessible_name(WITHOUT_POWER)
-    console.page.locator(".help-says").fill("Look at worker-1 too.")
+    console.page.locator(".help-message").fill("Look at worker-1 too.")
     console.page.get_by_role("button", name="Send the fork back").click()
     expect(amara.line).to_contain_text("Look at worker-1 too.")
     console.open(school)

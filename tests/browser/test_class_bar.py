@@ -59,7 +59,7 @@ def hand_out(console: Page, kind: str, button: str, **fields: str) -> None:
     for name, value in fields.items():
         form.locator(f"[name={name}]").fill(value)
     form.get_by_role("button", name=button).click()
-    expect(form.locator("[name=says]")).to_have_value("")
+    expect(form.locator("[name=message]")).to_have_value("")
 
 
 def test_gathering_brings_every_page_to_the_lesson_once(console, learner, site):
@@ -107,7 +107,7 @@ def test_a_question_is_asked_answered_and_revealed_on_all_screens(console, learn
         page.goto(f"{site.address}{LESSON}")
 
     hand_out(
-        console, "A question", "Ask the class", says="Who decides?", choices="The kubelet\n*The scheduler"
+        console, "A question", "Ask the class", message="Who decides?", choices="The kubelet\n*The scheduler"
     )
     amara.locator("#class-bar-offer").get_by_label("The kubelet").check()
     amara.get_by_role("button", name="Answer").click()
@@ -125,7 +125,9 @@ def test_a_question_is_asked_answered_and_revealed_on_all_screens(console, learn
 
 def test_what_the_socket_says_stands_when_an_older_answer_comes_late(console, learner, site):
     amara = learner("Late")
-    hand_out(console, "A question", "Ask the class", says="Who binds?", choices="The kubelet\n*The scheduler")
+    hand_out(
+        console, "A question", "Ask the class", message="Who binds?", choices="The kubelet\n*The scheduler"
+    )
     amara.route("**/class/offers/**", answer := Late())
     amara.locator("#class-bar-offer").get_by_label("The kubelet").check()
     amara.get_by_role("button", name="Answer").click()
@@ -184,7 +186,7 @@ def test_on_a_phone_the_line_is_one_row_that_opens(console, learner, site):
     opener.click()
     expect(amara.get_by_role("button", name="Lower hand")).to_be_visible()
     opener.click()
-    hand_out(console, "A hint", "Send", says="Look at the leases.")
+    hand_out(console, "A hint", "Send", message="Look at the leases.")
     expect(amara.locator("#class-bar-offer")).to_be_visible()
     expect(amara.locator("#class-bar-pace")).to_be_hidden()
     expect(opener).to_have_text("2 more")

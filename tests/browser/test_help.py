@@ -29,9 +29,9 @@ def learner(new_page, site: Server):
     page.goto(site.address + LESSON)
     stage = Stage(page).wait_until_live()
     stage.inject("power_off", "worker-2")
-    says = stage.arrive()
-    while "Unknown" not in says:
-        says = stage.go_on()
+    message = stage.arrive()
+    while "Unknown" not in message:
+        message = stage.go_on()
     page.get_by_role("button", name="Raise a hand").or_(page.locator(".raise-hand summary")).first.click()
     page.keyboard.press("Enter")
     page.get_by_text("You raised your hand").wait_for()

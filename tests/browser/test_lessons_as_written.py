@@ -55,9 +55,9 @@ class Reader(Lesson):
 
     def go_on_until(self, words: str) -> None:
         """Press Continue until a turning point says this."""
-        says = self.stage.arrive()
-        while words not in says:
-            says = self.stage.go_on()
+        message = self.stage.arrive()
+        while words not in message:
+            message = self.stage.go_on()
 
     def event(self, words: str) -> Locator:
         """The latest line of the Events tab that says this."""
@@ -335,8 +335,8 @@ def explain(reader: Reader, lesson: Written) -> None:
     """Have the solution of the cards shown after two tries, put them in that order, and answer the questions
     as the lesson does."""
     strip = reader.strip
-    for says, _because in lesson.explain.asked.wrong[:2]:
-        literal = max(re.split(r"\{\w+\}", says), key=len)
+    for message, _because in lesson.explain.asked.wrong[:2]:
+        literal = max(re.split(r"\{\w+\}", message), key=len)
         strip.locator(".card", has_text=literal).first.click()
         strip.locator(".card").first.click()
         strip.get_by_role("button", name=re.compile("^Check")).click()

@@ -471,9 +471,9 @@ def test_the_menu_does_not_tell_a_hidden_fault(ask: Ask, hidden: bool, acts: lis
 
 def test_the_end_is_told_on_the_stage_only_if_something_followed_the_command(ask: Ask) -> None:
     end = """(module, event) => {
-        const points = { 1: { at: 5, after: 0, event, of: '', says: '' } };
+        const points = { 1: { at: 5, after: 0, event, of: '', message: '' } };
         const projection = { tables: { turning_points: points }, at: 9 };
-        return module.endNow({ projection, over: true, isEndSeen: false, variant: 'lesson' })?.says ?? null;
+        return module.endNow({ projection, over: true, isEndSeen: false, variant: 'lesson' })?.message ?? null;
     }"""
 
     assert ask("turning_point.js", end, "pods_ready") == "Nothing more will happen by itself."
@@ -486,7 +486,7 @@ def test_where_a_part_stands_can_contain_code(ask: Ask) -> None:
         """(module) => {
             const list = document.createElement('ol');
             list.innerHTML = '<li><span data-when></span><p data-stands></p></li>';
-            const parts = [{ state: 'working', says: 'Use `kubectl <x>`.', at: null }];
+            const parts = [{ state: 'working', message: 'Use `kubectl <x>`.', at: null }];
             module.paintParts(list, { parts }, [], { isPassed: false, hasActed: true });
             return list.querySelector('p').innerHTML;
         }""",

@@ -82,7 +82,7 @@ def test_the_mark_of_a_prediction_counts_from_the_event_of_its_question(ask: Ask
     kept = {"after": 17, "later": 40, "unit": "s", "begun": None, "at": None, "true": None, "shape": ""}
     call = "(module, kept) => [null, 95e6].map((begun) => module.timelinePrediction(kept, begun))"
 
-    changed = [{"at": 112e6, "says": "you said 17 s"}, {"at": 135e6, "says": "then 40 s"}]
+    changed = [{"at": 112e6, "message": "you said 17 s"}, {"at": 135e6, "message": "then 40 s"}]
     assert ask("../lesson/prediction.js", call, kept) == [[], changed]
 
 
@@ -95,7 +95,9 @@ def test_the_recorded_future_and_the_branches_are_drawn_and_spoken(ask: Ask) -> 
             "end": 200e6,
             "first": "",
             "bands": NODE_LOST["tables"]["bands"],
-            "turning_points": {"9": {"at": 160e6, "event": "node_ready", "says": "worker-2 is Ready again."}},
+            "turning_points": {
+                "9": {"at": 160e6, "event": "node_ready", "message": "worker-2 is Ready again."}
+            },
         },
         {
             "letter": "B",
@@ -152,9 +154,9 @@ RESULT = """(module, [picture, result, width]) => {
 
 def test_the_result_names_the_waits_and_both_numbers(ask: Ask) -> None:
     points = {
-        "7": {"at": 105e6, "event": "node_unknown", "says": "Now Unknown."},
-        "8": {"at": 110e6, "event": "node_tainted", "says": "A taint.", "wait": "to be sure"},
-        "9": {"at": 111.6e6, "event": "shop_complete", "says": "All are ready.", "wait": "to start"},
+        "7": {"at": 105e6, "event": "node_unknown", "message": "Now Unknown."},
+        "8": {"at": 110e6, "event": "node_tainted", "message": "A taint.", "wait": "to be sure"},
+        "9": {"at": 111.6e6, "event": "shop_complete", "message": "All are ready.", "wait": "to start"},
     }
     picture = {**NODE_LOST, "tables": {**NODE_LOST["tables"], "turning_points": points}}
     number = {"begun": 60e6, "at": 111.6e6, "until": 112e6, "after": 30, "later": None}

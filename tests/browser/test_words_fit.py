@@ -92,7 +92,7 @@ async ([picture, width, height, isPhone]) => {
     for (const whole of [false, true])
       for (const recent of [1, 8, 40, 59, 350]) {
         const begun = 400e6, now = begun + recent * 1e6;
-        const prediction = { at: begun + after * 1e6, says: `you said ${after} s` };
+        const prediction = { at: begun + after * 1e6, message: `you said ${after} s` };
         const bands = { ...picture.tables.bands, acts: { segments: [...acts, [begun, begun, 'act', 'You cut the power of worker-1']] } };
         const given = { ...picture, at: now, tables: { ...picture.tables, bands } };
         render(place, trees(given, now, width, height, isPhone, { prediction: [prediction], whole }));
@@ -105,7 +105,7 @@ async ([picture, width, height, isPhone]) => {
               && Math.min(one.bottom, other.bottom) > Math.max(one.top, other.top))
             found.add(`"${one.words}" and "${other.words}", ${after} s, ${recent} s ago`);
         }));
-        if (!boxes.some(({ words }) => words.startsWith(prediction.says))) found.add(`no "${prediction.says}", ${recent} s ago`);
+        if (!boxes.some(({ words }) => words.startsWith(prediction.message))) found.add(`no "${prediction.message}", ${recent} s ago`);
       }
   return [...found];
 }

@@ -96,7 +96,7 @@ def test_what_is_no_story_is_refused(text):
 
 
 @pytest.mark.parametrize(
-    ("line", "says"),
+    ("line", "message"),
     [
         ("explode everything", "is not a command"),
         ("run soon", "is not a duration"),
@@ -108,8 +108,8 @@ def test_what_is_no_story_is_refused(text):
         ("must anything within soon", "is not a duration"),
     ],
 )
-def test_a_line_that_cannot_be_played_is_named(line, says):
-    with pytest.raises(StoryError, match=f"line 6: .*{says}"):
+def test_a_line_that_cannot_be_played_is_named(line, message):
+    with pytest.raises(StoryError, match=f"line 6: .*{message}"):
         play_story(story_from(HEAD + RACK + line + "\n"))
 
 

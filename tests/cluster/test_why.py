@@ -30,9 +30,9 @@ def lost_worker() -> Player:
     return played("run 60s", CUT, "run 400s")
 
 
-def says(answer: dict) -> list[str]:
+def messages_of(answer: dict) -> list[str]:
     """The sentences of a chain."""
-    return [link["says"] for link in answer["links"]]
+    return [link["message"] for link in answer["links"]]
 
 
 def kinds(link: dict) -> list[str]:
@@ -68,7 +68,7 @@ def test_a_replacement_is_here_because_of_the_cut_and_every_link_names_its_paren
         and change.fact.name.rpartition("-")[0] == created.fact.name.rpartition("-")[0]
     )  # fmt: skip
     answer = because(player.cluster, f"pods/{key}")
-    chain = says(answer)
+    chain = messages_of(answer)
 
     assert answer["title"].startswith(f"Why is {key} ready on worker-")
     for sentence in (
@@ -90,7 +90,7 @@ def test_a_replacement_is_here_because_of_the_cut_and_every_link_names_its_paren
 def test_the_second_line_is_the_record():
     player = lost_worker()
     answer = because(player.cluster, "nodes/worker-2")
-    details = {link["says"]: link["detail"] for link in answer["links"]}
+    details = {link["message"]: link["detail"] for link in answer["links"]}
 
     assert details["Node worker-2 became Ready=Unknown"].startswith("rev ")
     assert details["Node worker-2 became Ready=Unknown"].endswith(", the node controller on cp-1")
@@ -105,10 +105,10 @@ def test_the_second_line_is_the_record():
 def test_the_evidence_is_the_scores_the_plan_the_round_and_the_stages():
     player = lost_worker()
     answer = because(player.cluster, f"pods/{new_pod(player)}")
-    bound = next(link for link in answer["links"] if " bound " in link["says"])
-    created = next(link for link in answer["links"] if " created " in link["says"])
+    bound = next(link for link in answer["links"] if " bound " in link["message"])
+    created = next(link for link in answer["links"] if " created " in link["message"])
     scores, refusals = bound["evidence"][:2]
-    node = bound["says"].rpartition(" ")[2]
+    node = bound["message"].rpartition(" ")[2]
 
     assert scores["kind"] == "scores" and scores["rows"][scores["mark"]][0] == node
     totals = [int(row[-1]) for row in scores["rows"]]
@@ -149,14 +149,15 @@ def test_a_pod_that_fits_nowhere_shows_each_node_with_the_plugin_and_its_reason(
     table = answer["tables"][0]
 
     assert answer["title"] == f"Why is {key} Pending?"
-    assert "No node can take it: 0/2 nodes are available" in answer["says"]
+    assert "No node can take it: 0/2 nodes are available" in answer["message"]
     assert [row[:2] for row in table["rows"]] == [
         ["worker-1", "NodeUnschedulable"],
         ["worker-2", "NodeUnschedulable"],
     ]
-    assert "one of these plugins: NodeUnschedulable" in answer["says"]
+    assert "one of these plugins: NodeUnschedulable" in answer["message"]
     assert (
-        answer["links"][-1]["says"] == "You typed: kubectl create deployment big --image=nginx --replicas=1"
+        answer["links"][-1]["message"]
+        == "You typed: kubectl create deployment big --image=nginx --replicas=1"
     )
 
 
@@ -172,10 +173,10 @@ def test_a_pod_without_a_scheduler_waits_for_the_process_that_is_missing():
     for of in (f"pods/{key}", f"missing/schedule/{key}"):
         answer = because(player.cluster, of)
 
-        assert answer["says"] == "No scheduler runs, so nobody looks for a node."
+        assert answer["message"] == "No scheduler runs, so nobody looks for a node."
         assert [each["process"] for each in answer["absent"]] == ["cp-1/scheduler"]
         assert "holds the lease kube-scheduler" in answer["absent"][0]["believed"]
-        assert says(answer)[-1] == "You crashed the scheduler on cp-1"
+        assert messages_of(answer)[-1] == "You crashed the scheduler on cp-1"
 
 
 # Why is it gone, why does it go
@@ -185,8 +186,8 @@ def test_a_pod_that_goes_waits_for_its_kubelet_and_one_that_is_gone_tells_when()
     player = lost_worker()
     going = next(pod for pod in player.view.objects("pods") if "deletionTimestamp" in pod["metadata"])
     answer = because(player.cluster, f"pods/shop/{going['metadata']['name']}")
-    assert "the kubelet of worker-2 must first stop it" in answer["says"]
-    assert says(answer)[-1] == "You cut the power of worker-2"
+    assert "the kubelet of worker-2 must first stop it" in answer["message"]
+    assert messages_of(answer)[-1] == "You cut the power of worker-2"
 
     player = played("run 40s", "kubectl delete pods -l app=web -n shop", "run 60s")
     gone = next(change.fact.name for change in player.heard
@@ -195,9 +196,9 @@ def test_a_pod_that_goes_waits_for_its_kubelet_and_one_that_is_gone_tells_when()
     for of in (f"pods/shop/{gone}", f"missing/object/pods/shop/{gone}"):
         answer = because(player.cluster, of)
         assert answer["title"] == f"Why is shop/{gone} gone?"
-        assert answer["says"].startswith("It was marked for deletion at ")
-        assert answer["links"][0]["says"].startswith("The kubelet of worker-")
-        assert says(answer)[-1] == "You typed: kubectl delete pods -l app=web -n shop"
+        assert answer["message"].startswith("It was marked for deletion at ")
+        assert answer["links"][0]["message"].startswith("The kubelet of worker-")
+        assert messages_of(answer)[-1] == "You typed: kubectl delete pods -l app=web -n shop"
 
 
 # Why was my write refused
@@ -215,7 +216,9 @@ def test_a_write_without_a_majority_names_the_stage_and_what_took_the_majority()
     printed = [change.number for change in player.heard if type(change.fact).__name__ == "TerminalPrinted"][
         -1
     ]
-    assert says(because(player.cluster, f"change/{printed}"))[-1].startswith("You cut the power of cp-")
+    assert messages_of(because(player.cluster, f"change/{printed}"))[-1].startswith(
+        "You cut the power of cp-"
+    )
     number = next(change.number for change in player.heard if type(change.fact).__name__ == "RoutineRefused"
                   and change.fact.stage == "etcd" and change.fact.code == 500)  # fmt: skip
     answer = because(player.cluster, f"change/{number}")
@@ -223,7 +226,7 @@ def test_a_write_without_a_majority_names_the_stage_and_what_took_the_majority()
 
     assert stages["rows"][-1][0] == "etcd" and stages["rows"][-1][1].startswith("refused, 500")
     assert [row[0] for row in stages["rows"]][:3] == ["authentication", "authorization", "routing"]
-    assert says(answer)[-1].startswith("You cut the power of cp-")
+    assert messages_of(answer)[-1].startswith("You cut the power of cp-")
 
 
 def test_a_write_that_breaks_a_rule_names_validation_and_who_asked():
@@ -241,7 +244,7 @@ def test_a_write_that_breaks_a_rule_names_validation_and_who_asked():
     assert (change.fact.stage, change.fact.code, change.fact.namespace) == ("validation", 422, "default")
     assert stages["rows"][stages["mark"]][0] == "validation"
     assert answer["links"][0]["detail"] == "422 Invalid at validation, asked by kubectl"
-    assert says(answer)[-1] == "You sent POST /api/v1/namespaces/default/pods"
+    assert messages_of(answer)[-1] == "You sent POST /api/v1/namespaces/default/pods"
 
 
 @pytest.mark.parametrize(
@@ -302,8 +305,8 @@ def test_a_failed_request_names_the_rules_the_endpoint_and_why_it_was_still_name
 
     assert rows["by the rules of"] == failed.fact.by and rows["endpoint"] == failed.fact.at_pod
     assert failed.fact.at_pod in rows["they named"]
-    assert "They were written at" in answer["says"] and "they dropped it at" in answer["says"]
-    assert says(answer)[-1] == "You cut the power of worker-2"
+    assert "They were written at" in answer["message"] and "they dropped it at" in answer["message"]
+    assert messages_of(answer)[-1] == "You cut the power of worker-2"
     assert any(other["fact"] == "RulesSynced" for other in answer["links"][0]["beside"])
 
 
@@ -330,7 +333,7 @@ def test_etcd_has_another_leader_because_of_the_cut_and_shows_who_voted():
     votes = answer["links"][0]["evidence"][0]
 
     assert answer["title"].startswith(f"Why does etcd on {leader} lead term ")
-    assert says(answer)[-1] == f"You cut the power of {struck}"
+    assert messages_of(answer)[-1] == f"You cut the power of {struck}"
     assert votes["kind"] == "votes" and [row[0] for row in votes["rows"]][:2] == sorted(
         each for each in ("cp-1", "cp-2", "cp-3") if each != struck
     )
@@ -347,8 +350,8 @@ def test_a_lease_has_another_holder_because_the_one_before_fell_silent(lease, pr
     answer = because(player.cluster, f"leader/{lease}")
 
     assert answer["links"][0]["fact"] == "LeadershipAcquired" and answer["links"][0]["at"] > seconds(30)
-    assert any(f"{process} on {struck} stopped" == each for each in says(answer))
-    assert "crash" in says(answer)[-1] and struck in says(answer)[-1]
+    assert any(f"{process} on {struck} stopped" == each for each in messages_of(answer))
+    assert "crash" in messages_of(answer)[-1] and struck in messages_of(answer)[-1]
 
 
 # Why has nothing happened yet
@@ -364,16 +367,16 @@ def test_nothing_happens_yet_because_of_a_timer_with_owner_end_and_what_comes_th
     assert wait["then"].endswith("worker-2 becomes Unknown.")
     assert {each["process"] for each in answer["absent"]} >= {"worker-2/kubelet"}
     assert all("Ready=True" in each["believed"] for each in answer["absent"])
-    assert says(answer)[-1] == "You cut the power of worker-2"
+    assert messages_of(answer)[-1] == "You cut the power of worker-2"
 
     node = because(player.cluster, "nodes/worker-2")
-    assert node["says"].startswith("This belief is wrong")
+    assert node["message"].startswith("This belief is wrong")
 
 
 def test_nothing_is_due_when_nothing_is_due():
     answer = because(played("run 60s").cluster, "waiting/machines/registry")
 
-    assert answer["waits"] == [] and "nothing is due" in answer["says"]
+    assert answer["waits"] == [] and "nothing is due" in answer["message"]
 
 
 # Fields, endpoints, objects
@@ -385,8 +388,10 @@ def test_a_field_names_the_change_that_set_it_last():
     image = because(player.cluster, "field/deployments/shop/web/spec.template.spec.containers[0].image")
 
     assert ready["title"] == "Why is status.conditions[Ready].status of Node worker-2 Unknown?"
-    assert says(ready)[0] == "Node worker-2 became Ready=Unknown"
-    assert "since the object was created" in image["says"] and says(image)[-1] == "You opened the shop"
+    assert messages_of(ready)[0] == "Node worker-2 became Ready=Unknown"
+    assert (
+        "since the object was created" in image["message"] and messages_of(image)[-1] == "You opened the shop"
+    )
     missing = because(player.cluster, "field/nodes/worker-1/spec.taints")
     assert missing["title"] == "Why does Node worker-1 have no spec.taints?"
 
@@ -396,13 +401,13 @@ def test_a_missing_endpoint_is_not_ready_or_does_not_match_or_has_no_address():
     going = next(pod for pod in player.view.objects("pods") if "deletionTimestamp" in pod["metadata"])
     name, app = going["metadata"]["name"], going["metadata"]["labels"]["app"]
     answer = because(player.cluster, f"missing/endpoint/shop/{app}/{name}")
-    assert answer["says"].startswith("The slice names it and says that it is not ready")
-    assert says(answer)[-1] == "You cut the power of worker-2"
+    assert answer["message"].startswith("The slice names it and says that it is not ready")
+    assert messages_of(answer)[-1] == "You cut the power of worker-2"
     assert {row[1] for row in answer["tables"][0]["rows"]} == {"not named"}
 
     other = "api" if app == "web" else "web"
     answer = because(player.cluster, f"missing/endpoint/shop/{other}/{name}")
-    assert answer["says"] == f"Its labels do not match the selector of Service shop/{other}."
+    assert answer["message"] == f"Its labels do not match the selector of Service shop/{other}."
     assert answer["tables"][0]["rows"] == [["app", other, app]]
 
 
@@ -416,8 +421,8 @@ def test_a_pod_that_has_ended_is_no_endpoint_and_does_not_wait_for_an_address():
     )  # fmt: skip
     answer = because(player.cluster, "missing/endpoint/shop/web/large")
 
-    assert answer["says"] == "It has ended (Failed), and such a pod cannot be an endpoint."
-    assert says(answer)[0].startswith("The kubelet of worker-1 reported shop/large: Failed")
+    assert answer["message"] == "It has ended (Failed), and such a pod cannot be an endpoint."
+    assert messages_of(answer)[0].startswith("The kubelet of worker-1 reported shop/large: Failed")
 
 
 def test_a_slice_is_not_yet_what_every_node_knows():
@@ -427,7 +432,7 @@ def test_a_slice_is_not_yet_what_every_node_knows():
             name = pod["metadata"]["name"]
     answer = because(player.cluster, f"missing/endpoint/shop/web/{name}")
 
-    assert answer["says"].endswith("a kube-proxy that has received this sends it no traffic.")
+    assert answer["message"].endswith("a kube-proxy that has received this sends it no traffic.")
     assert {row[0]: row[1] for row in answer["tables"][0]["rows"]}["worker-2"] == "named"
 
 
@@ -457,7 +462,7 @@ def test_a_change_that_caused_nothing_or_is_none_says_so():
     player = lost_worker()
     last = player.cluster.world.journal.count
 
-    assert caused(player.cluster, f"change/{last}")["says"] == "Nothing so far."
+    assert caused(player.cluster, f"change/{last}")["message"] == "Nothing so far."
     for of in (
         "change/0",
         "change/x",
@@ -485,7 +490,7 @@ def test_a_change_that_caused_nothing_or_is_none_says_so():
 def test_what_is_not_there_gets_a_sentence_and_no_chain_that_is_made_up(of):
     answer = because(lost_worker().cluster, of)
 
-    assert answer["title"] and (answer["missing"] or answer["says"])
+    assert answer["title"] and (answer["missing"] or answer["message"])
     assert all(lost_worker().cluster.world.journal.find(link["number"]) for link in answer["links"])
 
 

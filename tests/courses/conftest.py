@@ -33,12 +33,12 @@ def machine_down(evidence: Evidence) -> Iterator[Change]:
     return iter(evidence.of("MachineWentDown"))
 
 
-def told_down(says: str) -> Callable[[Causes], Link | None]:
+def told_down(message: str) -> Callable[[Causes], Link | None]:
     """The same effect, with a sentence about it."""
 
     def link(causes: Causes) -> Link | None:
         down = causes.last("MachineWentDown")
-        return None if down is None else Link(says, down.at, down)
+        return None if down is None else Link(message, down.at, down)
 
     return link
 
@@ -66,8 +66,8 @@ def short_course(settings, monkeypatch):
     for name in ("seconds_of_darkness", "dark_machine"):
         monkeypatch.setitem(MEASURES, name, lambda evidence: None)
     monkeypatch.setitem(EFFECTS, "machine_down", machine_down)
-    for name, says in STEPS.items():
-        monkeypatch.setitem(LINKS, name, told_down(says))
+    for name, message in STEPS.items():
+        monkeypatch.setitem(LINKS, name, told_down(message))
     settings.LESSON_CONTENT = CONTENT
     for each in caches.all(initialized_only=True):
         each.clear()

@@ -41,7 +41,7 @@ async def receive_kind(socket: WebsocketCommunicator, kind: str) -> dict:
     try:
         async with asyncio.timeout(PATIENCE):
             while (message := await socket.receive_json_from(PATIENCE))["kind"] != kind:
-                others[message.get("says") or message["kind"]] = None
+                others[message.get("message") or message["kind"]] = None
     except TimeoutError:
         raise AssertionError(f"no {kind!r} came within {PATIENCE} s, only {list(others)}") from None
     return message

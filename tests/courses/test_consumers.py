@@ -203,13 +203,13 @@ async def test_a_lessons_socket_opens_this_browsers_sandbox_and_notes_what_it_do
     passed = await TaskPass.objects.aget()
     assert projection["rights"] == "drive"
     assert (record.lesson, str(record.id)) == ("0.1", projection["sandbox"])
-    assert projection["verdict"]["parts"][0]["says"] == "worker-1 still has power."
+    assert projection["verdict"]["parts"][0]["message"] == "worker-1 still has power."
     assert frame["verdict"]["passed"]
     assert (passed.task, passed.sandbox) == ("cut-it", str(record.id))
     assert (reached.step, reached.acted) == (Step.EXPLAIN, True)
-    assert "Nothing was changed" in refusal["says"]
+    assert "Nothing was changed" in refusal["message"]
     assert (prediction.is_right, prediction.misconception) == (False, "pods-move")
-    assert prediction.measured["choice"]["says"] == "worker-1 lost its power"
+    assert prediction.measured["choice"]["message"] == "worker-1 lost its power"
     await socket.disconnect()
 
 
@@ -224,7 +224,7 @@ async def test_a_prediction_after_the_act_is_refused_on_the_socket_and_by_the_fo
         "/lessons/first/one-choice/predict/", {"choice": "New pods replace them."}, follow=True
     )
 
-    assert "too late for a prediction" in refusal["says"]
+    assert "too late for a prediction" in refusal["message"]
     assert "The cluster was changed before you predicted" in page.content.decode()
     assert not await Prediction.objects.aexists()
     await socket.disconnect()
@@ -236,7 +236,7 @@ async def test_a_look_that_names_nothing_is_refused(choice_lesson, of):
 
     await socket.send_json_to({"do": "looked", "of": of})
 
-    assert "Nothing was changed" in (await receive_kind(socket, "error"))["says"]
+    assert "Nothing was changed" in (await receive_kind(socket, "error"))["message"]
     await socket.disconnect()
 
 
@@ -259,7 +259,7 @@ async def test_an_instructor_watches_a_learners_sandbox_and_cannot_drive_it(room
     refusal = await receive_kind(watcher, "error")
 
     assert seen["rights"] == "watch"
-    assert "watching" in refusal["says"]
+    assert "watching" in refusal["message"]
     await watcher.disconnect()
     await own.disconnect()
 

@@ -204,9 +204,9 @@ def test_the_page_does_not_tell_the_order_of_the_cards(choice_lesson):
     client.get("/lessons/first/one-choice/")
     client.post("/lessons/first/one-choice/predict/", {"choice": "The pods move."})
     owner = Prediction.objects.get().learner_id
-    wrong = {"says": "Wrong.", "because": ["secret ", {"at": 777, "after": 7_000_000}]}
+    wrong = {"message": "Wrong.", "because": ["secret ", {"at": 777, "after": 7_000_000}]}
     steps = [
-        {"says": f"Step {at}.", "moment": {"at": at, "after": at}, "place": 3 - at, "needs": []}
+        {"message": f"Step {at}.", "moment": {"at": at, "after": at}, "place": 3 - at, "needs": []}
         for at in range(1, 4)
     ]
     progress.pass_task(owner=owner, lesson=choice_lesson, task="cut-it", cards=[wrong, *steps])
@@ -216,7 +216,7 @@ def test_the_page_does_not_tell_the_order_of_the_cards(choice_lesson):
     client.post("/lessons/first/one-choice/explain/", {"question": question, "card": ["0", "1", "2", "3"]})
     after = client.get("/lessons/first/one-choice/strip/").content.decode()
 
-    assert all(card["says"] in before for card in (wrong, *steps))
+    assert all(card["message"] in before for card in (wrong, *steps))
     assert "secret" not in before and "data-go" not in before
     assert "secret" in after and 'data-go="777">0:07<' in after and after.count("data-go") == 1
 

@@ -327,7 +327,7 @@ def test_reasons_reach_the_act_in_the_past_too(fresh):
     sandbox = fresh.move(Go(fresh.sandbox.tape.lines[0][0] + seconds(60)))
     links = fresh.worker.because(sandbox, "nodes/worker-2")["links"]
 
-    assert links[-1]["says"] == "You cut the power of worker-2"
+    assert links[-1]["message"] == "You cut the power of worker-2"
     assert all(link["at"] <= fresh.now for link in links)
 
 

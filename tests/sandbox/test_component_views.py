@@ -101,7 +101,7 @@ async def test_nobody_looks_before_the_projection():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await viewer.say(ETCD)
-        assert "hello" in (await viewer.hear("error"))["says"]
+        assert "hello" in (await viewer.hear("error"))["message"]
 
 
 @pytest.mark.parametrize(
@@ -147,7 +147,7 @@ async def test_what_cannot_be_looked_into_is_refused_in_words_and_the_look_befor
         error = await viewer.hear("error")
         still = await viewer.hear("component_view")
 
-    assert error["says"].rstrip().endswith(".")
+    assert error["message"].rstrip().endswith(".")
     assert still["of"] == "components/cp-2/etcd"
 
 
@@ -171,7 +171,7 @@ async def test_a_flood_of_looks_is_dropped_with_a_sentence():
         error = await viewer.hear("error")
 
     # On a slow machine the budget for questions is used up before the limit on messages.
-    assert "a second" in error["says"] or "Too many questions" in error["says"]
+    assert "a second" in error["message"] or "Too many questions" in error["message"]
 
 
 async def test_a_view_that_breaks_stops_nothing(monkeypatch):

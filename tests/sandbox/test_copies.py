@@ -316,12 +316,12 @@ async def test_who_may_travel_looks_and_moves_but_gives_no_command(settings):
             {"do": "dance"},
         ):
             await viewer.say(content)
-            refusals.append((await viewer.hear("error"))["says"])
+            refusals.append((await viewer.hear("error"))["message"])
         await viewer.say({"do": "go", "at": 41 * SECOND})
         jumped = await viewer.hear("projection")
 
     assert projection["rights"] == "travel" and jumped["at"] == 41 * SECOND and jumped["past"]
-    assert all("Work in a fork" in says for says in refusals)
+    assert all("Work in a fork" in message for message in refusals)
     assert await sync_to_async(lines_of)(copy.id) == [CUT]
 
 
@@ -334,7 +334,7 @@ async def test_without_that_right_a_copy_is_nobodys():
     record = await lived(until=40)
     copy = await copied(record, sandboxes.position_of(record.id))
     async with Viewer(f"/ws/sandboxes/{copy.id}/", await cookie_of("user-2")) as viewer:
-        assert "do not have access" in (await viewer.hear("error"))["says"]
+        assert "do not have access" in (await viewer.hear("error"))["message"]
 
 
 async def test_a_fork_of_a_dropped_branch_hangs_on_the_branch_that_has_most_in_common():

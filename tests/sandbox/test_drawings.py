@@ -92,9 +92,9 @@ def test_the_printed_moment_of_a_cluster_without_the_shop_counts_no_shop_pods():
     for change in cluster.take_changes():
         projection.fold(change)
 
-    says = moment_drawing(projection.tables, cluster.now, "Empty").says
+    message = moment_drawing(projection.tables, cluster.now, "Empty").message
 
-    assert says.startswith("The control plane is writable.")
+    assert message.startswith("The control plane is writable.")
 
 
 @pytest.mark.needs("Graphviz")
@@ -104,7 +104,7 @@ def test_the_printed_moment_says_all_that_the_stage_says():
     said = words_of(drawing)
 
     assert drawing.title == "Shop at 112.0 s"
-    assert "worker-2: no power; the cluster believes Ready=Unknown." in drawing.says
+    assert "worker-2: no power; the cluster believes Ready=Unknown." in drawing.message
     assert "worker-2    no power" in said and "believed Ready=Unknown NoExecute, NoSchedule" in said
     for pod in projection.tables["pods"].values():
         assert f"{pod['nickname']} " in said

@@ -67,7 +67,7 @@ class Viewer:
             message = orjson.loads(sent["text"])
             if message["kind"] in kinds:
                 return message
-            others[message.get("says") or message["kind"]] = None
+            others[message.get("message") or message["kind"]] = None
 
 
 @sync_to_async
@@ -117,7 +117,7 @@ async def test_an_act_that_the_disk_refuses_is_said_and_not_done():
             await sync_to_async(allow_rows)("sandbox_tapeline")
         sandbox = host.worker.sandboxes[record.id]
 
-    assert error["says"] == "Your change could not be saved, so nothing was changed. Try again."
+    assert error["message"] == "Your change could not be saved, so nothing was changed. Try again."
     assert sandbox.projection.tables["machines"]["worker-2"]["power"] and not sandbox.tape.lines
 
 
@@ -153,7 +153,7 @@ async def test_a_stranger_is_told_and_closed():
             error = await viewer.hear("error")
             closed = await viewer.socket.receive_output(timeout=PATIENCE)
 
-        assert "do not have access" in error["says"]
+        assert "do not have access" in error["message"]
         assert (closed["type"], closed["code"]) == ("websocket.close", GONE)
 
 
@@ -181,12 +181,12 @@ async def test_a_watcher_watches_and_cannot_drive(settings):
             {"do": "dance"},
         ):
             await viewer.say(content)
-            refusals.append((await viewer.hear("error"))["says"])
+            refusals.append((await viewer.hear("error"))["message"])
         await viewer.say({"do": "why", "of": "nodes/worker-2"})
         because = await viewer.hear("because")
 
     assert projection["rights"] == "watch" and because["links"]
-    assert all("watching" in says for says in refusals)
+    assert all("watching" in message for message in refusals)
     assert not await sync_to_async(TapeLine.objects.exists)()
 
 
@@ -211,9 +211,9 @@ async def test_nonsense_gets_a_sentence_and_the_sandbox_goes_on():
             '{"do": "add_worker", "zone": "z"}',
         ):
             await viewer.say(nonsense)
-            assert (await viewer.hear("error"))["says"].rstrip().endswith(".")
+            assert (await viewer.hear("error"))["message"].rstrip().endswith(".")
         await viewer.socket.send_to(bytes_data=b"\x00\xff")
-        assert (await viewer.hear("error"))["says"]
+        assert (await viewer.hear("error"))["message"]
         await viewer.say({"do": "why", "of": "nodes/worker-2"})
         assert (await viewer.hear("because"))["links"]
 
@@ -223,7 +223,7 @@ async def test_a_flood_is_dropped_with_a_sentence():
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         for _ in range(COMMANDS_BURST + 20):
             await viewer.say({"do": "why", "of": "nodes/worker-1"})
-        while "messages a second" not in (await viewer.hear("error"))["says"]:
+        while "messages a second" not in (await viewer.hear("error"))["message"]:
             pass
 
 

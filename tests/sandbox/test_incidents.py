@@ -24,7 +24,7 @@ INCIDENT = Incident(
 def marks(*lines: str) -> dict[str, tuple[bool, str]]:
     """Whether each mark is earned after these commands, and what it rests on."""
     found = Trial(SPEC, Asked((FOUR_PODS,)), lines, {}).marks(INCIDENT)
-    return {mark.kind: (mark.is_earned, mark.says) for mark in found}
+    return {mark.kind: (mark.is_earned, mark.message) for mark in found}
 
 
 def test_who_looks_first_and_repairs_in_time_earns_every_mark():
@@ -50,16 +50,16 @@ def test_a_program_in_a_container_is_a_look_and_no_change():
 
 
 @pytest.mark.parametrize(
-    ("harmful", "says"),
+    ("harmful", "message"),
     [
         ("kubectl delete pods -l app=web -n shop", "Without your changes, they would have been answered."),
         ("kubectl scale deployment/db --replicas=0 -n shop", "Without your changes"),
     ],
 )
-def test_harm_is_what_would_not_have_happened_without_the_learner(harmful, says):
+def test_harm_is_what_would_not_have_happened_without_the_learner(harmful, message):
     is_earned, said = marks(LOOK, harmful, "run 20s", REPAIR, "run 20s")["harm"]
 
-    assert not is_earned and says in said
+    assert not is_earned and message in said
 
 
 def test_what_comes_after_the_repair_costs_no_mark():

@@ -49,7 +49,7 @@ def test_several_documents_make_one_command_that_names_the_objects():
 
 
 @pytest.mark.parametrize(
-    ("text", "says"),
+    ("text", "message"),
     [
         ("a: 1\n b: 2", "yaml: line 2: mapping values are not allowed in this context"),
         ("a: 1\na: 2", 'yaml: line 2: key "a" already set in map'),
@@ -63,10 +63,10 @@ def test_several_documents_make_one_command_that_names_the_objects():
         (None, "at most"),
     ],
 )
-def test_what_cannot_be_read_is_refused_with_its_line(text, says):
+def test_what_cannot_be_read_is_refused_with_its_line(text, message):
     with pytest.raises(RequestError) as refused:
         command_line(text)
-    assert says in str(refused.value)
+    assert message in str(refused.value)
 
 
 def test_a_tape_with_a_manifest_can_be_uploaded():

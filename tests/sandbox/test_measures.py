@@ -13,10 +13,10 @@ def test_the_length_of_an_outage_is_the_true_one():
     evidence.at = 135_000_000
 
     so_far = nobody_noticed_the_outage(evidence, "api-server", "30")
-    assert so_far and so_far.says == "no request failed in the first 35.0 s of the outage"
+    assert so_far and so_far.message == "no request failed in the first 35.0 s of the outage"
 
     evidence.take(Change(2, 246_000_000, (), ProcessStarted("cp-1", "api-server")))
 
     whole = nobody_noticed_the_outage(evidence, "api-server", "30")
-    assert whole and whole.says == "no request failed in the 146.0 s of the outage"
-    assert "146.0 s" in outage_lasted(evidence, 0, "api-server", "30").says
+    assert whole and whole.message == "no request failed in the 146.0 s of the outage"
+    assert "146.0 s" in outage_lasted(evidence, 0, "api-server", "30").message

@@ -93,7 +93,7 @@ async def test_the_walk_is_answered_from_what_is_kept():
     chain = [walk["links"][place] for place in answer["links"]]
 
     assert answer["title"] == "Why does the cluster believe worker-2 is Ready=Unknown?"
-    assert chain[-1]["glyph"] == "you" and "worker-2" in chain[-1]["says"]
+    assert chain[-1]["glyph"] == "you" and "worker-2" in chain[-1]["message"]
     assert all(f"change/{link['number']}" in walk["answers"] for link in chain)
     tables = still["projection"]["tables"]
     assert {f"pods/{key}" for key in tables["pods"]} <= walk["answers"].keys()
@@ -189,7 +189,7 @@ async def test_played_anew_it_tells_from_which_change_on_it_differs():
     await client.post(f"{address}play/")
     await moment.arefresh_from_db()
 
-    assert moment.outcome["differs"] == number and moment.outcome["says"]
+    assert moment.outcome["differs"] == number and moment.outcome["message"]
     assert f"differs from change {number} on" in (await client.get(address)).content.decode()
 
 
@@ -354,7 +354,7 @@ async def test_who_only_watches_makes_no_link(settings):
         await viewer.say({"do": "hello"})
         await viewer.hear("projection")
         await viewer.say({"do": "moment", "of": None})
-        assert "watching" in (await viewer.hear("error"))["says"]
+        assert "watching" in (await viewer.hear("error"))["message"]
     assert not await Moment.objects.aexists()
 
 
@@ -367,7 +367,7 @@ async def test_nonsense_in_the_question_is_refused(of):
         await viewer.say({"do": "hello"})
         await viewer.hear("projection")
         await viewer.say(orjson.dumps({"do": "moment", "of": of}).decode())
-        assert "or not valid" in (await viewer.hear("error"))["says"]
+        assert "or not valid" in (await viewer.hear("error"))["message"]
 
 
 async def test_only_its_maker_deletes_a_moment():
@@ -431,3 +431,14 @@ async def test_a_full_server_says_so_to_who_wants_a_tape(monkeypatch):
     answer = await client.get(f"/sandboxes/{record.id}/tape/")
 
     assert answer.status_code == 503 and b"Try again later" in answer.content
+
+
+async def test_moment_saved_before_version_1_is_read_with_the_new_names():
+    moment = await kept()
+    shown = moments.shown_of(moment)
+    old = zlib.decompress(moment.shown).replace(b'"message":', b'"says":').replace(b'"metrics":', b'"price":')
+    assert b'"says":' in old and b'"price":' in old
+
+    moment.shown = zlib.compress(old)
+
+    assert moments.shown_of(moment) == shown

@@ -81,14 +81,14 @@ def test_a_part_that_can_no_longer_be_done_says_why_and_since_when():
 
     assert task.states == ["done", "missed"]
     assert task.parts[-1]["at"] == healed
-    assert "came back before its pods were deleted" in task.parts[-1]["says"]
+    assert "came back before its pods were deleted" in task.parts[-1]["message"]
 
 
 def test_something_else_than_asked_is_named_until_the_learner_does_what_was_asked():
     task = Task(*LONG_WAIT)
     drained = task.act(DRAIN, 5)
 
-    assert task.parts[-1] == {"state": "missed", "says": "A drain is no power cut.", "at": drained}
+    assert task.parts[-1] == {"state": "missed", "message": "A drain is no power cut.", "at": drained}
 
     task.act("kubectl uncordon worker-2", 5)
     task.act("kubectl scale deployment web --replicas=9 -n shop", 20)

@@ -76,7 +76,7 @@ def page() -> str:
         lines += ["", f"### {title}", "", *table(requests)]
     lines += ["", "### Only in a lesson", "", *table(LESSON_REQUESTS), "", "## Answers"]
     for kind, answer in ANSWERS.items():
-        lines += ["", f"### `{kind}`", "", answer.says]
+        lines += ["", f"### `{kind}`", "", answer.message]
         if answer.keys:
             lines += ["", *(f"- `{key}`: {holds}" for key, holds in answer.keys.items())]
     return "\n".join(lines) + "\n"
@@ -103,7 +103,7 @@ def test_every_answer_is_described():
     sources = [path.read_text(encoding="utf-8") for path in paths if path.parent.name != "checks"]
 
     assert {kind for source in sources for kind in re.findall(r'"kind": ?"(\w+)"', source)} == ANSWERS.keys()
-    assert f"{BEAT_PERIOD:.0f} seconds" in ANSWERS["beat"].says
+    assert f"{BEAT_PERIOD:.0f} seconds" in ANSWERS["beat"].message
 
 
 @pytest.mark.asyncio

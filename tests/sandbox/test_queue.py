@@ -129,7 +129,7 @@ class TestAFullServer:
             await later.say({"do": "hello"})
             await later.hear("projection")
 
-        assert "Too many visitors" in refused["says"]
+        assert "Too many visitors" in refused["message"]
 
     @pytest.mark.parametrize(
         "request_",
@@ -150,7 +150,7 @@ class TestAFullServer:
             await page.say(request_)
             answer = await page.hear("error", "printed", "because", "frame", "projection")
 
-        assert "Send hello first" in answer.get("says", "")
+        assert "Send hello first" in answer.get("message", "")
         assert set(host.worker.sandboxes) == before
 
 

@@ -64,7 +64,7 @@ async def test_a_drawer_reads_and_what_there_is_not_is_refused_and_nothing_chang
             ("watch", "watchers/a/b/c"),
         ):
             await viewer.say({"do": "read", "what": what, "of": of})
-            assert (await viewer.hear("error"))["says"].endswith(".")
+            assert (await viewer.hear("error"))["message"].endswith(".")
 
 
 @pytest.mark.django_db(transaction=True)
@@ -76,7 +76,7 @@ async def test_readings_have_a_limit_of_their_own_that_does_not_touch_the_comman
         await viewer.hear("projection")
         for _ in range(READS_BURST + 6):
             await viewer.say({"do": "read", "what": "document", "of": "nodes/worker-1"})
-        assert "faster than" in (await viewer.hear("error"))["says"]
+        assert "faster than" in (await viewer.hear("error"))["message"]
         await viewer.say({"do": "pause"})
         while not (await viewer.hear("frame"))["paused"]:
             pass
@@ -87,6 +87,6 @@ async def test_readings_have_a_limit_of_their_own_that_does_not_touch_the_comman
 async def test_somebody_elses_sandbox_is_not_read():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("b")) as viewer:
-        assert "do not have access" in (await viewer.hear("error"))["says"]
+        assert "do not have access" in (await viewer.hear("error"))["message"]
         await viewer.say({"do": "read", "what": "document", "of": "nodes/worker-1"})
         assert (await viewer.socket.receive_output(timeout=PATIENCE))["type"] == "websocket.close"

@@ -202,7 +202,7 @@ async def test_lines_that_cannot_be_carried_out_are_left_out_and_said(told):
     at = await schedule([record], lines=[*CUT, "fault power_off machine=worker-9"])
     await until(lambda: told)
 
-    assert told[0].state == DONE and "worker-9" in told[0].says
+    assert told[0].state == DONE and "worker-9" in told[0].message
     assert await lines_of(record) == [(at, GIVEN)]
 
 
@@ -230,7 +230,7 @@ async def test_where_nothing_can_be_done_it_is_refused_and_time_goes_on_as_it_wa
     await until(lambda: told)
 
     assert (told[0].state, await lines_of(record)) == (REFUSED, [])
-    assert "worker-9" in told[0].says
+    assert "worker-9" in told[0].message
     assert (sandbox.playback.limit, sandbox.fault, sandbox.playback.speed) == (None, None, 1)
     assert not await ScheduledFaultRecord.objects.aexists()
 

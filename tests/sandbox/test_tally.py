@@ -34,7 +34,7 @@ class History:
     def fold(self) -> None:
         for change in self.cluster.take_changes():
             self.projection.fold(change)
-            self.said.append((change.at, change.fact.says()))
+            self.said.append((change.at, change.fact.describe()))
 
     @property
     def run_row(self) -> dict:
@@ -46,7 +46,7 @@ class History:
 
     def when(self, *words: str, after: int = 0) -> int:
         """The first instant after `after` whose sentence has all the words."""
-        return next(at for at, says in self.said if at > after and all(word in says for word in words))
+        return next(at for at, message in self.said if at > after and all(word in message for word in words))
 
 
 def test_a_shop_that_opens_costs_nothing_yet():
@@ -132,7 +132,7 @@ def test_writes_that_were_refused_are_counted_and_conflicts_that_are_tried_again
         until=seconds(65),
     )
 
-    assert sum("refused kubernetes-admin" in says for _, says in history.said) == 2
+    assert sum("refused kubernetes-admin" in message for _, message in history.said) == 2
     assert history.run_row["refused"] == 1
 
 

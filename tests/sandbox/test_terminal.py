@@ -44,5 +44,5 @@ async def answers_to(viewer: Viewer, count: int) -> dict[str, str]:
     while len(found) < count:
         message = await viewer.hear("printed", "error")
         assert "id" in message, f"an answer to no line: {message}"
-        found[message["id"]] = message.get("says") or message["text"]
+        found[message["id"]] = message.get("message") or message["text"]
     return found

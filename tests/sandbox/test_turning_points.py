@@ -55,7 +55,7 @@ def test_a_dead_worker_has_the_turning_points_of_its_lesson():
     after = {row["event"]: row["after"] / seconds(1) for row in usual}
     assert 40 <= after["node_unknown"] <= 55
     assert after["pod_evicted"] - after["node_tainted"] == pytest.approx(300, abs=1)
-    assert all(len(row["says"].split()) <= 12 for row in rows)
+    assert all(len(row["message"].split()) <= 12 for row in rows)
     assert {row["event"] for row in rows} <= EVENTS | {"command"}
 
 
@@ -95,7 +95,7 @@ def test_a_command_that_fails_at_once_is_no_command():
         ("kubectl delete deployment api nginx -n shop", 1),  # one of them exists
     )
 
-    assert [row["says"] for row in rows if row["event"] == "command"] == [
+    assert [row["message"] for row in rows if row["event"] == "command"] == [
         "You typed: kubectl scale deployment web --replicas=5 -n shop.",
         "You typed: kubectl delete deployment api nginx -n shop.",
     ]
@@ -157,7 +157,7 @@ def test_a_lesson_names_its_own_with_its_own_words():
     clock.act(CUT)
 
     clock.approach()
-    assert clock.point["says"] == "Nobody comes in there."
+    assert clock.point["message"] == "Nobody comes in there."
     clock.approach()
     assert clock.point["event"] == "pod_evicted"
     shown = projection_of(clock.sandbox)["tables"]["turning_points"].values()
@@ -177,7 +177,7 @@ def test_a_time_after_a_command_is_a_turning_point_too(command, line):
 
     clock.approach()
     assert clock.sandbox.cluster.now == begun + seconds(30)
-    assert clock.point["says"] == "Half a minute."
+    assert clock.point["message"] == "Half a minute."
 
 
 def test_frames_bring_each_turning_point_at_its_instant():

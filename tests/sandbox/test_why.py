@@ -66,7 +66,7 @@ def test_a_replacement_is_told_in_the_words_of_the_house(lost):
         f"{pods[each]['nickname']} ({each.removeprefix('shop/')})" for each in (key, pods[key]["replaces"])
     )
     answer = worker.because(sandbox, f"pods/{key}")
-    sentences = [link["says"] for link in answer["links"]]
+    sentences = [link["message"] for link in answer["links"]]
 
     assert answer["of"] == f"pods/{key}" and answer["title"].startswith(f"Why is {new} ready on worker-")
     assert f"The scheduler bound {new} to {pods[key]['node']}" in sentences
@@ -80,7 +80,7 @@ def test_what_the_act_caused_counts_the_new_pods(lost):
     tree = worker.caused(sandbox, f"change/{command}")
 
     assert tree["kind"] == "caused" and dict(map(tuple, tree["counts"]))["pods created"] == 2
-    assert tree["tree"]["says"] == "You cut the power of worker-2"
+    assert tree["tree"]["message"] == "You cut the power of worker-2"
 
 
 def test_in_the_past_the_answer_is_that_of_the_past(lost):
@@ -92,9 +92,9 @@ def test_in_the_past_the_answer_is_that_of_the_past(lost):
     try:
         node = why.because(sandbox.cluster, sandbox.projection, "nodes/worker-2")
         assert node["title"] == "Why does the cluster believe worker-2 is Ready=True?"
-        assert node["says"].startswith("This belief is wrong")
+        assert node["message"].startswith("This belief is wrong")
         assert all(link["at"] <= sandbox.cluster.now for link in node["links"])
-        assert node["links"][-1]["says"] == "You cut the power of worker-2"
+        assert node["links"][-1]["message"] == "You cut the power of worker-2"
     finally:
         worker.go(sandbox, end)
         while sandbox.timeline.seek is not None:
@@ -139,6 +139,6 @@ def test_what_the_journal_no_longer_keeps_is_played_again_once_in_a_while():
 
     again = worker.because(sandbox, "nodes/worker-2")
     assert [link["number"] for link in again["links"]] == [link["number"] for link in whole["links"]]
-    assert again["links"][-1]["says"] == "You cut the power of worker-2"
+    assert again["links"][-1]["message"] == "You cut the power of worker-2"
     soon = worker.because(sandbox, "nodes/worker-2")
     assert len(soon["links"]) < len(whole["links"]) and "no longer kept" in soon["missing"]

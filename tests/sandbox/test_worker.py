@@ -111,7 +111,7 @@ def test_the_chain_behind_a_new_pod_reaches_the_click(lost_worker):
 
     links = worker.because(sandbox, f"pods/{key}")["links"]
 
-    assert links[-1]["says"] == "You cut the power of worker-2"
+    assert links[-1]["message"] == "You cut the power of worker-2"
     assert {"NodeSilent", "MachineWentDown", "ContainerStarted"} <= {link["fact"] for link in links}
     assert [link["number"] for link in links] == sorted((link["number"] for link in links), reverse=True)
 
@@ -120,7 +120,7 @@ def test_no_sentence_of_a_chain_names_a_pod_without_its_nickname(lost_worker):
     worker, sandbox = lost_worker
     for key in sandbox.projection.tables["pods"]:
         for link in worker.because(sandbox, f"pods/{key}")["links"]:
-            assert key not in link["says"] + link["detail"]
+            assert key not in link["message"] + link["detail"]
 
 
 def test_a_thing_that_is_not_there_has_no_chain_and_a_sentence(lost_worker):
@@ -278,7 +278,7 @@ def test_a_checkpoint_runs_on_as_the_straight_run(settings, tmp_path):
     assert again.cluster.digest == sandbox.cluster.digest
     assert again.projection.tables == sandbox.projection.tables
     node = why.because(again.cluster, again.projection, "nodes/worker-2")
-    assert node["links"][-1]["says"] == "You cut the power of worker-2"
+    assert node["links"][-1]["message"] == "You cut the power of worker-2"
 
 
 def compute_long(worker: Worker, sandbox: Sandbox) -> None:

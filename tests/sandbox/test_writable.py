@@ -77,8 +77,8 @@ def test_the_control_plane_is_writable_when_a_client_can_write(control_planes, f
     for line in faults:
         shown.give(line)
     shown.run(30)
-    says = "yes" if shown.writable else "no"
-    assert says == ("yes" if shown.can_write() else "no"), "the page's figure, and a client's write"
+    message = "yes" if shown.writable else "no"
+    assert message == ("yes" if shown.can_write() else "no"), "the page's figure, and a client's write"
 
     for line in faults:
         shown.give(line.replace("fault", "heal", 1))

@@ -57,7 +57,7 @@ async def answer_of(pages, address):
     return head["status"], body["body"].decode()
 
 
-@override_settings(ROOT_URLCONF="tests.test_front")
+@override_settings(ROOT_URLCONF="tests.site.test_handlers")
 @pytest.mark.django_db(transaction=True)
 async def test_a_page_after_another_is_answered_in_the_same_kept_thread_and_an_async_one_on_the_loop():
     pages = Pages()
@@ -71,7 +71,7 @@ async def test_a_page_after_another_is_answered_in_the_same_kept_thread_and_an_a
     assert len(pages.pages.free) == PAGES_AT_ONCE
 
 
-@override_settings(ROOT_URLCONF="tests.test_front")
+@override_settings(ROOT_URLCONF="tests.site.test_handlers")
 @pytest.mark.django_db(transaction=True)
 async def test_requests_that_wait_for_a_cluster_hold_up_no_other_page():
     """Anybody can upload a tape and wait for its replay."""

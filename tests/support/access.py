@@ -88,7 +88,7 @@ FILLINGS: dict[str, Callable[[Any], Any]] = {
     "offer_id": lambda world: world.offer.pk,
     "spotlight_id": lambda world: world.spotlight.pk,
     "session_id": lambda world: session_of(world).pk,
-    "mark_id": lambda world: sessions.add_bookmark(session=session_of(world), says="here").pk,
+    "mark_id": lambda world: sessions.add_bookmark(session=session_of(world), message="here").pk,
 }
 
 
@@ -215,8 +215,8 @@ PAGES: dict[str, Page] = {
     "courses:session_rename": Page(post=TEACHES, sends={"name": "Zone B"}),
     "courses:session_remove": Page(post=TEACHES),
     "courses:replay": Page(get=TEACHES),
-    "courses:bookmark_now": Page(post=TEACHES, sends={"says": "here"}),
-    "courses:bookmark": Page(post=TEACHES, sends={"says": "here", "at": 0}),
+    "courses:bookmark_now": Page(post=TEACHES, sends={"message": "here"}),
+    "courses:bookmark": Page(post=TEACHES, sends={"message": "here", "at": 0}),
     "courses:bookmark_remove": Page(post=TEACHES),
     "courses:board_show": Page(post=TEACHES, sends={"lesson": "2.2"}),
     "courses:board_votes": Page(post=TEACHES, sends={"lesson": "2.2"}),
@@ -230,7 +230,7 @@ PAGES: dict[str, Page] = {
     "courses:pace": Page(post=TEACHES, sends={"pace": "free"}),
     "courses:clock": Page(post=TEACHES),
     "courses:lower_hand": Page(post=TEACHES),
-    "courses:offer": Page(post=TEACHES, sends={"says": "Look at the lease."}),
+    "courses:offer": Page(post=TEACHES, sends={"message": "Look at the lease."}),
     "courses:reveal_offer": Page(post=TEACHES),
     "courses:withdraw_offer": Page(post=TEACHES),
     "courses:close_removal": Page(post=EVERYBODY),

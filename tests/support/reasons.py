@@ -121,8 +121,10 @@ def happenings_of(seed: int, changes: dict[int, Change], places: dict[int, int])
             last = changes[end["number"]]
             opened = end["fact"] == "CommandGiven" and last.number not in places
             line = places.get(last.number, -1 if opened else -2)
-            pod, says = f"{fact.namespace}/{fact.name}", last.fact.says()
-            found.append(Happening(seed, change.number, change.at, kind, owner_of(change), pod, line, says))
+            pod, message = f"{fact.namespace}/{fact.name}", last.fact.describe()
+            found.append(
+                Happening(seed, change.number, change.at, kind, owner_of(change), pod, line, message)
+            )
     return found
 
 

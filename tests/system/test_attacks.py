@@ -221,7 +221,7 @@ def test_garbage_gets_a_sentence_and_the_sandbox_goes_on(name, visitor, sockets)
         ask(socket, do="no-more")
         said = ""
         while "no-more" not in said:
-            said = until(socket, "error")["says"]
+            said = until(socket, "error")["message"]
             assert said.endswith(".") and len(said) < 600
     with visitor.connect(sockets[name]) as socket:
         assert is_alive(socket)
@@ -238,7 +238,7 @@ def test_a_wall_drops_what_it_is_told(name, visitor, sockets):
 def test_a_huge_message_ends_no_more_than_its_socket(visitor, sockets):
     with visitor.connect(sockets["sandbox"]) as socket, suppress(ConnectionClosed):
         socket.send("x" * HUGE)
-        assert "at most" in until(socket, "error")["says"]
+        assert "at most" in until(socket, "error")["message"]
     with visitor.connect(sockets["sandbox"]) as socket:
         assert is_alive(socket)
 
@@ -311,7 +311,7 @@ def test_a_flood_is_dropped_and_its_neighbour_hardly_notices(visitor, sockets):
         for number in range(20 * COMMANDS_BURST):
             ask(flooder, do="why", of=f"change/{number}")
         assert is_alive(neighbour)
-        while str(COMMANDS_A_SECOND) not in (said := until(flooder, "error")["says"]):
+        while str(COMMANDS_A_SECOND) not in (said := until(flooder, "error")["message"]):
             pass
         assert "dropped" in said
 

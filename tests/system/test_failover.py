@@ -588,17 +588,17 @@ async def test_a_rehearsal_ends_when_its_class_moves(site):
     async with taught(site, owner=owner, router=other) as room:
         browser, console = room.instructor.browser, f"/teach/classes/{room.id}/"
 
-        async def says(text: str) -> bool:
+        async def shows(text: str) -> bool:
             return text in (await browser.get(console)).text
 
         await browser.post(f"{console}rehearsal/", {"careful": "0", "hasty": "0", "stuck": "1"})
-        await until(partial(says, "1 of 1 simulated learners have joined"))
+        await until(partial(shows, "1 of 1 simulated learners have joined"))
 
         site.place(room.shard, other)
         await until(lambda: f"no longer serves {room.shard}." in owner.log.read_text())
         site.place(room.shard, owner)
 
-        await until(partial(says, "1 simulated learner is in the class"))
+        await until(partial(shows, "1 simulated learner is in the class"))
 
 
 WITH_A_BUG = f"""
@@ -721,7 +721,7 @@ async def test_the_owner_sees_the_address_of_the_client_which_cannot_be_forged(s
 
 
 @pytest.mark.parametrize(
-    ("name", "value", "says"),
+    ("name", "value", "message"),
     [
         ("DATABASE_URL", "mysql://user:secret@db/site", "DATABASE_URL must have the form postgres://"),
         (
@@ -744,7 +744,7 @@ async def test_the_owner_sees_the_address_of_the_client_which_cannot_be_forged(s
         ),
     ],
 )
-def test_a_wrong_setting_gets_one_line(shared_site, tmp_path, name, value, says):
+def test_a_wrong_setting_gets_one_line(shared_site, tmp_path, name, value, message):
     if not shared_site.postgresql.is_running:
         shared_site.postgresql.start()
     server = SiteServer("wrong", tmp_path, shared_site.environment)
@@ -754,7 +754,7 @@ def test_a_wrong_setting_gets_one_line(shared_site, tmp_path, name, value, says)
         server.start()
 
     (line,) = server.log.read_text().splitlines()
-    assert says in line and "secret" not in line and server.process.returncode == 1
+    assert message in line and "secret" not in line and server.process.returncode == 1
 
 
 def test_backup_names_the_tool_of_postgresql(shared_site, tmp_path, capfd):

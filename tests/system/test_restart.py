@@ -69,7 +69,7 @@ class Page:
         while True:
             message = orjson.loads(socket.recv(timeout=PATIENCE))
             if message["kind"] == "error":
-                raise AssertionError(message["says"])
+                raise AssertionError(message["message"])
             if "number" in message and message["kind"] in ("frame", "projection"):
                 self.number = message["number"]
                 rows = message.get("rows") or [

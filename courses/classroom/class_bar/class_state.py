@@ -74,7 +74,7 @@ def read_class(class_id: int) -> ClassState | None:
 def outcomes_of(class_fault: ClassFault) -> dict[int, FaultOutcome]:
     """The outcomes of a class fault, by membership, without the large columns."""
     rows = FaultOutcome.objects.filter(fault=class_fault).only(
-        "membership_id", "fault_id", "state", "says", "branch"
+        "membership_id", "fault_id", "state", "message", "branch"
     )
     return {row.membership_id: row for row in rows}
 

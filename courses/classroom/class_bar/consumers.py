@@ -1,7 +1,7 @@
 """The WebSocket of the class bar, the part of a learner's page that shows what happens in the class.
 
-It only sends. Learners answer with forms. It sends the parts that changed, at most every CLASS_BAR_PERIOD_SECONDS,
-so a slow page gets only the latest state.
+It only sends. Learners answer with forms. It sends the parts that changed, at most every
+CLASS_BAR_PERIOD_SECONDS, so a slow page gets only the latest state.
 """
 
 import asyncio

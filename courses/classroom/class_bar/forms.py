@@ -15,12 +15,12 @@ from courses.models import OfferAnswer
 class HandForm(forms.Form):
     """A raised hand, with an optional sentence and what the page says it is about."""
 
-    says = forms.CharField(required=False, max_length=200, label=_("Your question (optional)"))
+    message = forms.CharField(required=False, max_length=200, label=_("Your question (optional)"))
     of = forms.RegexField(REFERENCE, required=False, max_length=300)
     sandbox = forms.UUIDField(required=False)
 
-    def clean_says(self) -> str:
-        return printable_text(self.cleaned_data["says"]) if self.cleaned_data["says"].strip() else ""
+    def clean_message(self) -> str:
+        return printable_text(self.cleaned_data["message"]) if self.cleaned_data["message"].strip() else ""
 
 
 class AnswerForm(forms.Form):

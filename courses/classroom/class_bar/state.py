@@ -1,7 +1,7 @@
 """What a learner's class bar shows.
 
-Each slot of the line is a template in templates/courses/class_bar/ that gets the ClassBarState as `line`. Empty slots
-are hidden. At most one slot asks for something at a time: `ClassBarState.asks` is its name.
+Each slot of the line is a template in templates/courses/class_bar/ that gets the ClassBarState as `line`.
+Empty slots are hidden. At most one slot asks for something at a time: `ClassBarState.asks` is its name.
 """
 
 from dataclasses import dataclass
@@ -101,8 +101,8 @@ class ClassBarState:
     @property
     def offer_said(self) -> str:
         """The offer in a sentence: the instructor's own, or where it leads."""
-        if self.offer is None or self.offer.says:
-            return self.offer.says if self.offer else ""
+        if self.offer is None or self.offer.message:
+            return self.offer.message if self.offer else ""
         content = self.offer.content
         if self.offer.kind == OfferKind.POINTER:
             at = {"at": in_seconds(content["at"]), "of": content.get("of", "").split("/", 1)[-1]}
@@ -242,7 +242,7 @@ def offers_of(
         question_state(question, answers.get(question.pk), state)
         if question is not None and settled
         else None,
-        next((offer for offer in followed if offer.says or is_own_sandbox(offer)), None),
+        next((offer for offer in followed if offer.message or is_own_sandbox(offer)), None),
     )
 
 

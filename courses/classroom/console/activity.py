@@ -1,5 +1,5 @@
-"""Record what learners do in lessons (LearnerAction rows) and what help they may need (`LessonProgress.need`), for
-their instructors.
+"""Record what learners do in lessons (LearnerAction rows) and what help they may need
+(`LessonProgress.need`), for their instructors.
 
 `QUEUE.note(...)` returns immediately. The actions of all learners are written once a second, in one
 transaction. A power cut can lose the last second.
@@ -76,8 +76,8 @@ def add(*, learner_id: str, lesson: str, kind: str, of: str = "") -> None:
 
 @transaction.atomic
 def write(noted: Iterable[PendingAction]) -> None:
-    """Write these actions, update the learners' needs, and delete the oldest beyond ACTIONS_KEPT. Skips deleted
-    learners.
+    """Write these actions, update the learners' needs, and delete the oldest beyond ACTIONS_KEPT. Skips
+    deleted learners.
     """
     noted = list(noted)
     known = set(Learner.objects.filter(id__in={each.owner for each in noted}).values_list("id", flat=True))

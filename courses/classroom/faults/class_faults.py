@@ -216,9 +216,9 @@ def save_outcomes(outcomes: list[Outcome], is_guess: bool) -> set[tuple[int, int
 
 def _write_outcome(row: FaultOutcome, outcome: Outcome) -> None:
     """Save that the fault reached this cluster, or why it did not."""
-    row.state, row.says = outcome.state, outcome.says[:200]
+    row.state, row.message = outcome.state, outcome.message[:200]
     row.attempt, row.branch, row.prepared = outcome.attempt, outcome.branch, list(outcome.prepared)
-    row.save(update_fields=["state", "says", "attempt", "branch", "prepared"])
+    row.save(update_fields=["state", "message", "attempt", "branch", "prepared"])
     lesson = catalogue.current().numbered(row.fault.lesson)
     if row.state == FaultOutcome.DONE and lesson is not None:
         progress.note_act(owner=row.membership.learner_id, lesson=lesson, by_learner=False)
@@ -227,10 +227,10 @@ def _write_outcome(row: FaultOutcome, outcome: Outcome) -> None:
 def _write_undone(row: FaultOutcome, outcome: Outcome) -> None:
     """Save that the fault was undone in this cluster, or why it was not."""
     if outcome.state == sandboxes.UNDONE:
-        row.state, row.says = FaultOutcome.UNDONE, ""
+        row.state, row.message = FaultOutcome.UNDONE, ""
     else:
-        row.says = (_("Not undone.") + f" {outcome.says}")[:200]
-    row.save(update_fields=["state", "says"])
+        row.message = (_("Not undone.") + f" {outcome.message}")[:200]
+    row.save(update_fields=["state", "message"])
     lesson = catalogue.current().numbered(row.fault.lesson)
     if row.state == FaultOutcome.UNDONE and lesson is not None:
         progress.undo_class_fault(owner=row.membership.learner_id, lesson=lesson)
@@ -242,7 +242,7 @@ def undo(*, class_fault: ClassFault) -> None:
     ids = list(own.values_list("sandbox", flat=True))
     if not ids:
         return
-    sessions.record(classroom_id=class_fault.classroom_id, kind=events.UNDONE, says=class_fault.label)
+    sessions.record(classroom_id=class_fault.classroom_id, kind=events.UNDONE, message=class_fault.label)
     async_to_sync(sandboxes.undo_fault)(ids, name=f"{NAME}{class_fault.pk}", at=class_fault.at)
 
 

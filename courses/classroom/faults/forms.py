@@ -52,21 +52,21 @@ LEADERS: Mapping[str, str | Promise] = {
 
 @dataclass(frozen=True, slots=True)
 class FaultForAll:
-    """The commands of a fault with two descriptions without a full stop: `says` as on a button ("Cut the
+    """The commands of a fault with two descriptions without a full stop: `message` as on a button ("Cut the
     power of …"), and `label` for afterwards ("… lost its power").
     """
 
     lines: list[str]
-    says: str
+    message: str
     label: str
 
 
 @dataclass(frozen=True, slots=True)
 class FaultButton:
-    """A fault with its own button. `says` is the label."""
+    """A fault with its own button. `message` is the label."""
 
     name: str
-    says: str
+    message: str
     settings: dict[str, str]
 
 
@@ -84,8 +84,10 @@ def fault_buttons(lesson: Lesson) -> list[FaultButton]:
         where = given.pop("machine", "").strip("{}")
         if where.startswith("node-of:"):
             continue
-        says = str(IMPERATIVE[fault]) % {**given, "where": LEADERS.get(where, where)}
-        found.append(FaultButton(f"fault-{len(found) + 1}", says, {"fault": fault, "where": where, **given}))
+        message = str(IMPERATIVE[fault]) % {**given, "where": LEADERS.get(where, where)}
+        found.append(
+            FaultButton(f"fault-{len(found) + 1}", message, {"fault": fault, "where": where, **given})
+        )
     return found
 
 

@@ -68,7 +68,7 @@ class ClassEvent:
     """
 
     after: str
-    says: str
+    message: str
     others: list[tuple[str, str]]
 
 
@@ -93,14 +93,14 @@ class Recovery:
         there = [(row, *row.events[number - 1]) for row in self.affected if 0 < number <= len(row.events)]
         if len(there) * 2 <= len(self.arrived):
             return None
-        says = Counter(said for _row, _after, said in there).most_common(1)[0][0]
+        message = Counter(said for _row, _after, said in there).most_common(1)[0][0]
         others: dict[str, list[str]] = {}
         for row, after, said in there:
-            if said != says:
+            if said != message:
                 others.setdefault(f"{in_clock(after)} {said}", []).append(row.membership.nickname)
-        after = [after for _row, after, said in there if said == says]
+        after = [after for _row, after, said in there if said == message]
         named = [(", ".join(names), said) for said, names in others.items()]
-        return ClassEvent(in_clock(int(median(after))), says, named)
+        return ClassEvent(in_clock(int(median(after))), message, named)
 
     @property
     def is_over(self) -> bool:
@@ -222,9 +222,9 @@ class Recovery:
         """(nicknames, text) pairs: remarks about clusters that the fault reached."""
         found: dict[str, list[str]] = {}
         for row in self.affected:
-            if row.says:
-                found.setdefault(row.says, []).append(row.membership.nickname)
-        return [(", ".join(names), says) for says, names in found.items()]
+            if row.message:
+                found.setdefault(row.message, []).append(row.membership.nickname)
+        return [(", ".join(names), message) for message, names in found.items()]
 
     @property
     def at(self) -> str:
@@ -235,7 +235,7 @@ class Recovery:
         """The context for the projector."""
         count = len(self.rows)
         if self.event is not None:
-            title = self.event.says
+            title = self.event.message
             asked = _("%(after)s after %(label)s") % {
                 "after": self.event.after,
                 "label": self.class_fault.label,
@@ -338,7 +338,7 @@ def recovery_of(class_fault: ClassFault) -> Recovery:
     second.
     """
     states = class_fault.outcomes.order_by("pk").values_list(
-        "pk", "state", "reached", "arrived", "says", "membership__nickname"
+        "pk", "state", "reached", "arrived", "message", "membership__nickname"
     )
     key = (get_language(), class_fault.event, *states)
     known = cache.get(class_fault.pk)

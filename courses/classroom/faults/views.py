@@ -37,8 +37,8 @@ def class_fault(request: HtmxRequest, class_id: int) -> HttpResponse:
     given = ready.settings if ready else request.POST
     form = ClassFaultForm(given, spec=spec)
     if not form.is_valid():
-        says = " ".join(str(error) for errors in form.errors.values() for error in errors)
-        return part_response(request, found, PART, refusal=says, class_fault_form=form, is_other=True)
+        message = " ".join(str(error) for errors in form.errors.values() for error in errors)
+        return part_response(request, found, PART, refusal=message, class_fault_form=form, is_other=True)
     fault = fault_for_all(form.cleaned_data)
     reach = class_faults.reach_of(found, lesson)
     if reach["clusters"] and not request.POST.get("is_confirmed"):

@@ -146,7 +146,7 @@ def make_fork(*, help: Help) -> None:
     Help.objects.filter(pk=help.pk).update(is_fork=True)
 
 
-def offer_fork(*, help: Help, sent: Sent, says: str) -> Offer:
+def offer_fork(*, help: Help, sent: Sent, message: str) -> Offer:
     """Offer the learner a fork that was sent, with a note."""
     with transaction.atomic():
         Help.objects.filter(pk=help.pk).update(sent=timezone.now())
@@ -156,7 +156,7 @@ def offer_fork(*, help: Help, sent: Sent, says: str) -> Offer:
             by=help.by,
             kind=OfferKind.FORK,
             lesson=help.membership.classroom.lesson,
-            says=says,
+            message=message,
             content={
                 "help": help.pk,
                 "sandbox": str(sent.sandbox),

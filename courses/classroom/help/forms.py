@@ -41,7 +41,7 @@ class MomentForm(forms.Form):
 class NoteForm(forms.Form):
     """A note that goes with a fork."""
 
-    says = forms.CharField(max_length=OFFER_LETTERS_MAX, required=False)
+    message = forms.CharField(max_length=OFFER_LETTERS_MAX, required=False)
 
 
 class PointerForm(NoteForm):
@@ -56,29 +56,29 @@ class OfferForm(forms.Form):
     """An offer with a sentence, for one member or, without `to`, for the whole class."""
 
     kind = ""
-    says_needed = True
-    says = forms.CharField(max_length=300)
+    message_required = True
+    message = forms.CharField(max_length=300)
     to = forms.IntegerField(required=False, min_value=1, max_value=2**31)
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **{**kwargs, "auto_id": f"{self.kind}-%s"})  # all kinds are on one page
-        self.fields["says"].required = self.says_needed
+        self.fields["message"].required = self.message_required
 
-    def clean_says(self) -> str:
-        says = self.cleaned_data["says"]
-        return printable_text(says) if says.strip() else ""
+    def clean_message(self) -> str:
+        message = self.cleaned_data["message"]
+        return printable_text(message) if message.strip() else ""
 
 
 class HintOfferForm(OfferForm):
     kind = "hint"
-    says = forms.CharField(label=_("Hint"), max_length=300)
+    message = forms.CharField(label=_("Hint"), max_length=300)
 
 
 class QuestionOfferForm(OfferForm):
     """A question with several choices. At most one is marked as right."""
 
     kind = "question"
-    says = forms.CharField(label=_("Question"), max_length=200)
+    message = forms.CharField(label=_("Question"), max_length=200)
     choices = forms.CharField(
         label=_("Choices, one per line; put a star before the correct one"),
         max_length=CHOICES_MAX * 122,
@@ -105,7 +105,7 @@ class PointerOfferForm(OfferForm):
     """A moment in each learner's own cluster, and a thing to select there."""
 
     kind = "pointer"
-    says_needed = False
+    message_required = False
     at = forms.FloatField(label=_("Cluster time, in seconds"), min_value=0, max_value=1_000_000)
     of = forms.RegexField(
         REFERENCE,
@@ -114,7 +114,7 @@ class PointerOfferForm(OfferForm):
         max_length=300,
         error_messages={"invalid": _("Write it like nodes/worker-2 or pods/shop/web-1.")},
     )
-    says = forms.CharField(label=_("Message"), max_length=300)
+    message = forms.CharField(label=_("Message"), max_length=300)
 
     def clean_at(self) -> int:
         """In microseconds."""
@@ -125,10 +125,10 @@ class ScenarioOfferForm(OfferForm):
     """A lesson, or a permalink to a moment."""
 
     kind = "scenario"
-    says_needed = False
+    message_required = False
     lesson = forms.CharField(label=_("Lesson"), required=False, max_length=8)
     link = forms.CharField(label=_("Or the link to a moment"), required=False, max_length=300)
-    says = forms.CharField(label=_("Message"), max_length=300)
+    message = forms.CharField(label=_("Message"), max_length=300)
 
     def clean_lesson(self) -> str:
         number = self.cleaned_data["lesson"]

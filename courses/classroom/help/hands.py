@@ -16,7 +16,9 @@ from courses.models import Hand, Membership
 from k8sarch.sandbox import api as sandboxes
 
 
-def raise_hand(*, membership: Membership, says: str = "", of: str = "", sandbox: UUID | None = None) -> Hand:
+def raise_hand(
+    *, membership: Membership, message: str = "", of: str = "", sandbox: UUID | None = None
+) -> Hand:
     """Raise the member's hand at the moment that their cluster shows now. A hand that is already up is
     replaced.
 
@@ -41,7 +43,7 @@ def raise_hand(*, membership: Membership, says: str = "", of: str = "", sandbox:
                 branch=place.branch,
                 at=place.at,
                 of=of,
-                says=says,
+                message=message,
             )
     except IntegrityError:  # another page of this browser was faster
         return Hand.objects.get(membership=membership, lowered=None)

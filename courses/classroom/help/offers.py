@@ -131,15 +131,15 @@ def projector_context(classroom: Classroom, question: Offer) -> dict[str, Any]:
 # For instructors
 
 
-def hint(*, classroom: Classroom, by: User, says: str, to: Membership | None = None) -> Offer:
-    return _create_offer(classroom, by, OfferKind.HINT, says, {}, to)
+def hint(*, classroom: Classroom, by: User, message: str, to: Membership | None = None) -> Offer:
+    return _create_offer(classroom, by, OfferKind.HINT, message, {}, to)
 
 
 def ask(
     *,
     classroom: Classroom,
     by: User,
-    says: str,
+    message: str,
     choices: list[str],
     right: int | None = None,
     to: Membership | None = None,
@@ -150,7 +150,7 @@ def ask(
             withdrawn=timezone.now()
         )
         content = {"choices": choices, "right": right}
-        return _create_offer(classroom, by, OfferKind.QUESTION, says, content, to)
+        return _create_offer(classroom, by, OfferKind.QUESTION, message, content, to)
 
 
 def point(
@@ -159,7 +159,7 @@ def point(
     by: User,
     at: int,
     of: str = "",
-    says: str = "",
+    message: str = "",
     to: Membership | None = None,
     sandbox: str = "",
     attempt: int = 0,
@@ -171,7 +171,7 @@ def point(
     if not sandbox and not classroom.lesson:
         raise Refused(_("Choose the lesson of the class first. A pointer leads to its cluster."))
     content = {"sandbox": sandbox, "attempt": attempt, "branch": branch, "at": at, "of": of}
-    return _create_offer(classroom, by, OfferKind.POINTER, says, content, to)
+    return _create_offer(classroom, by, OfferKind.POINTER, message, content, to)
 
 
 def share(
@@ -180,19 +180,19 @@ def share(
     by: User,
     lesson: str = "",
     moment: str = "",
-    says: str = "",
+    message: str = "",
     to: Membership | None = None,
 ) -> Offer:
     """Offer a lesson by its number, or a moment by the token of its permalink."""
     content = {"lesson": lesson} if lesson else {"moment": moment}
-    return _create_offer(classroom, by, OfferKind.SCENARIO, says, content, to)
+    return _create_offer(classroom, by, OfferKind.SCENARIO, message, content, to)
 
 
 def _create_offer(
     classroom: Classroom,
     by: User,
     kind: OfferKind,
-    says: str,
+    message: str,
     content: dict[str, Any],
     to: Membership | None,
 ) -> Offer:
@@ -208,7 +208,7 @@ def _create_offer(
         by=by,
         kind=kind,
         lesson=classroom.lesson,
-        says=says,
+        message=message,
         content=content,
     )
     _notify(offer)

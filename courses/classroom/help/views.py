@@ -176,13 +176,13 @@ async def help_send(request: HtmxRequest, class_id: int, help_id: int) -> HttpRe
         messages.error(request, _("A message can have at most 500 characters. Nothing was sent."))
     elif not found.is_fork or found.sandbox is None:
         messages.error(request, _("This copy is not a fork yet. Nothing was sent."))
-    elif await send_fork(request, found, form.cleaned_data["says"]):
+    elif await send_fork(request, found, form.cleaned_data["message"]):
         return redirect("courses:help", class_id=class_id, help_id=help_id)
     address = reverse("courses:help", kwargs={"class_id": class_id, "help_id": help_id})
-    return redirect(f"{address}?{urlencode({'says': request.POST.get('says', '')})}")
+    return redirect(f"{address}?{urlencode({'message': request.POST.get('message', '')})}")
 
 
-async def send_fork(request: HtmxRequest, found: Help, says: str) -> bool:
+async def send_fork(request: HtmxRequest, found: Help, message: str) -> bool:
     """Send the fork and show a message about the result. Returns whether it was sent."""
     assert found.sandbox is not None, "a copy that is gone cannot be sent"
     at = in_seconds(found.at)
@@ -196,16 +196,16 @@ async def send_fork(request: HtmxRequest, found: Help, says: str) -> bool:
     except (CannotSend, RequestError) as error:
         messages.error(request, str(error))
         return False
-    await sync_to_async(copies.offer_fork)(help=found, sent=sent, says=says)
+    await sync_to_async(copies.offer_fork)(help=found, sent=sent, message=message)
     given = {"nickname": found.membership.nickname, "branch": sent.branch, "at": in_seconds(sent.at)}
     if sent.sandbox == found.source:
-        message = _(
+        result = _(
             "Sent: %(nickname)s has it as branch %(branch)s, which begins at %(at)s. Their own "
             "branch does not change."
         )
     else:
-        message = _("Sent: %(nickname)s has it as a sandbox of their own, which begins at %(at)s.")
-    messages.success(request, message % given)
+        result = _("Sent: %(nickname)s has it as a sandbox of their own, which begins at %(at)s.")
+    messages.success(request, result % given)
     return True
 
 
@@ -227,7 +227,7 @@ def help_point(request: HtmxRequest, class_id: int) -> HttpResponse:
                 by=request.user,
                 at=min(position.at, copy.at) if copy else position.at,  # later times exist only in the copy
                 of=form.cleaned_data["of"],
-                says=form.cleaned_data["says"],
+                message=form.cleaned_data["message"],
                 to=membership,
                 sandbox=str(sandbox),
                 attempt=position.attempt,
@@ -295,7 +295,7 @@ def _send_offer(kind: str, form: OfferForm, classroom: Classroom, by: User) -> N
     elif kind == "pointer":
         offers.point(**common, **given)
     else:
-        offers.share(**common, lesson=given["lesson"], moment=given["link"], says=given["says"])
+        offers.share(**common, lesson=given["lesson"], moment=given["link"], message=given["message"])
 
 
 @login_required

@@ -93,7 +93,7 @@ def show(*, classroom: Classroom, lesson: Lesson) -> Board:
     if board is not None:  # make it the latest one again
         Board.objects.filter(pk=board.pk).update(shown=timezone.now())
     else:
-        sessions.record(classroom_id=classroom.pk, kind=BOARD, says=lesson.number)
+        sessions.record(classroom_id=classroom.pk, kind=BOARD, message=lesson.number)
         board = Board.objects.create(classroom=classroom, lesson=lesson.number)
         surplus = Board.objects.filter(classroom=classroom).order_by("-pk")[BOARDS_MAX:]
         Board.objects.filter(pk__in=[each.pk for each in surplus]).delete()

@@ -24,7 +24,7 @@ class Bar:
     can differ; else None, also before the reveal.
     """
 
-    says: str
+    message: str
     count: int
     is_true: bool = False
     was: int | None = None
@@ -122,7 +122,7 @@ def of_choices(bars: Iterable[Bar]) -> Distribution:
 def of_counts(choices: Sequence[str], answers: Iterable[int], right: int | None = None) -> Distribution:
     """Answers to a question with choices, by index. `right` is None before the reveal."""
     counts = Counter(answers)
-    return of_choices(Bar(says, counts[place], place == right) for place, says in enumerate(choices))
+    return of_choices(Bar(message, counts[place], place == right) for place, message in enumerate(choices))
 
 
 def of_numbers(

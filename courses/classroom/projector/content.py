@@ -53,8 +53,8 @@ def current_content(classroom: Classroom) -> Content:
     question = offers.question_to_all(classroom)
     if question is not None:
         found.append((question.revealed or question.made, Content(QUESTION, question)))
-    if classroom.join_code_shown is not None:
-        found.append((classroom.join_code_shown, Content(JOIN)))
+    if classroom.joining_shown is not None:
+        found.append((classroom.joining_shown, Content(JOIN)))
     return max(found, key=lambda each: each[0])[1] if found else Content(JOIN)
 
 

@@ -45,7 +45,7 @@ class Event:
 
     at: datetime
     kind: str
-    says: str
+    message: str
     mark: int = 0
 
 
@@ -60,27 +60,31 @@ def events_of(session: ClassSession) -> list[Event]:
 def _noted_events(session: ClassSession) -> Iterable[Event]:
     for noted in session.events.order_by("at")[:SESSION_EVENTS_MAX]:
         if noted.is_mark:
-            yield Event(noted.at, MARK, noted.says, noted.pk)
+            yield Event(noted.at, MARK, noted.message, noted.pk)
         else:
             yield Event(noted.at, noted.kind, _describe(noted))
 
 
 def _describe(noted: SessionEvent) -> str:
     if noted.kind == LESSON:
-        return _("The class goes to %(lesson)s.") % {"lesson": lesson_title(noted.says)}
+        return _("The class goes to %(lesson)s.") % {"lesson": lesson_title(noted.message)}
     if noted.kind == PACE:
         return {
             Pace.FREE: _("Everybody works at their own pace."),
             Pace.GATHERED: _("Everybody is gathered at the class's lesson."),
             Pace.LOCKED: _("The instructor controls all clocks."),
-        }.get(Pace(noted.says), noted.says)
+        }.get(Pace(noted.message), noted.message)
     if noted.kind == CLOCK:
-        return _("All clusters are paused.") if noted.says == HELD else _("All clusters are running again.")
+        return (
+            _("All clusters are paused.") if noted.message == HELD else _("All clusters are running again.")
+        )
     if noted.kind == BOARD:
-        return _("The predictions of %(lesson)s are on the projector.") % {"lesson": lesson_title(noted.says)}
+        return _("The predictions of %(lesson)s are on the projector.") % {
+            "lesson": lesson_title(noted.message)
+        }
     if noted.kind == UNDONE:
-        return _("The fault for the whole class is undone: %(label)s.") % {"label": noted.says}
-    return noted.says
+        return _("The fault for the whole class is undone: %(label)s.") % {"label": noted.message}
+    return noted.message
 
 
 def lesson_title(number: str) -> str:
@@ -110,24 +114,24 @@ def _joins(session: ClassSession) -> Iterable[Event]:
 def _join_event(came: list[Membership]) -> Event:
     names = ", ".join(member.nickname for member in came[:NAMED])
     if len(came) == 1:
-        says = _("%(who)s joined.")
+        message = _("%(who)s joined.")
     elif len(came) <= NAMED:
-        says = _("%(who)s joined within a minute.")
+        message = _("%(who)s joined within a minute.")
     else:
-        says = _("%(who)s and %(more)d more joined within a minute.")
-    return Event(came[0].joined, "joined", says % {"who": names, "more": len(came) - NAMED})
+        message = _("%(who)s and %(more)d more joined within a minute.")
+    return Event(came[0].joined, "joined", message % {"who": names, "more": len(came) - NAMED})
 
 
 def _hands(session: ClassSession) -> Iterable[Event]:
     hands = Hand.objects.filter(membership__classroom=session.classroom_id).select_related("membership")
     for hand in _within(hands, session, "raised"):
-        given = {"who": hand.membership.nickname, "at": in_seconds(hand.at), "says": hand.says}
-        says = (
-            _("%(who)s raised a hand at %(at)s: %(says)s")
-            if hand.says
+        given = {"who": hand.membership.nickname, "at": in_seconds(hand.at), "message": hand.message}
+        message = (
+            _("%(who)s raised a hand at %(at)s: %(message)s")
+            if hand.message
             else _("%(who)s raised a hand at %(at)s.")
         )
-        yield Event(hand.raised, "hand", says % given)
+        yield Event(hand.raised, "hand", message % given)
     for hand in _within(hands, session, "lowered"):
         yield Event(
             hand.lowered, "lowered", _("The hand of %(who)s was lowered.") % {"who": hand.membership.nickname}
@@ -136,26 +140,26 @@ def _hands(session: ClassSession) -> Iterable[Event]:
 
 def _offers(session: ClassSession) -> Iterable[Event]:
     to_all: dict[str, Callable[[], str]] = {
-        OfferKind.HINT: lambda: _("A hint for all: %(says)s"),
-        OfferKind.QUESTION: lambda: _("A question for all: %(says)s"),
-        OfferKind.POINTER: lambda: _("A pointer for all. %(says)s"),
-        OfferKind.SCENARIO: lambda: _("A scenario for all. %(says)s"),
+        OfferKind.HINT: lambda: _("A hint for all: %(message)s"),
+        OfferKind.QUESTION: lambda: _("A question for all: %(message)s"),
+        OfferKind.POINTER: lambda: _("A pointer for all. %(message)s"),
+        OfferKind.SCENARIO: lambda: _("A scenario for all. %(message)s"),
     }
     to_one: dict[str, Callable[[], str]] = {
-        OfferKind.HINT: lambda: _("A hint for %(who)s: %(says)s"),
-        OfferKind.QUESTION: lambda: _("A question for %(who)s: %(says)s"),
-        OfferKind.POINTER: lambda: _("A pointer for %(who)s. %(says)s"),
-        OfferKind.FORK: lambda: _("A fork was sent to %(who)s. %(says)s"),
-        OfferKind.SCENARIO: lambda: _("A scenario for %(who)s. %(says)s"),
+        OfferKind.HINT: lambda: _("A hint for %(who)s: %(message)s"),
+        OfferKind.QUESTION: lambda: _("A question for %(who)s: %(message)s"),
+        OfferKind.POINTER: lambda: _("A pointer for %(who)s. %(message)s"),
+        OfferKind.FORK: lambda: _("A fork was sent to %(who)s. %(message)s"),
+        OfferKind.SCENARIO: lambda: _("A scenario for %(who)s. %(message)s"),
     }
     offers = Offer.objects.filter(classroom=session.classroom_id).select_related("membership")
     for offer in _within(offers, session, "made"):
         sentence = (to_one if offer.membership else to_all).get(offer.kind)
         if sentence is not None:
             who = offer.membership.nickname if offer.membership else ""
-            yield Event(offer.made, offer.kind, (sentence() % {"who": who, "says": offer.says}).strip())
+            yield Event(offer.made, offer.kind, (sentence() % {"who": who, "message": offer.message}).strip())
     for offer in _within(offers, session, "revealed"):
-        yield Event(offer.revealed, "reveal", _("The answers are on all screens: %s") % offer.says)
+        yield Event(offer.revealed, "reveal", _("The answers are on all screens: %s") % offer.message)
 
 
 def _boards(session: ClassSession) -> Iterable[Event]:

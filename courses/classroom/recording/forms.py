@@ -18,11 +18,11 @@ class SessionForm(forms.Form):
 class BookmarkForm(forms.Form):
     """A bookmark. In a replay, `at` is the second of the session."""
 
-    says = forms.CharField(max_length=120)
+    message = forms.CharField(max_length=120)
     at = forms.IntegerField(min_value=0, max_value=SESSION_SECONDS_MAX, required=False)
 
-    def clean_says(self) -> str:
-        return printable_text(self.cleaned_data["says"])
+    def clean_message(self) -> str:
+        return printable_text(self.cleaned_data["message"])
 
 
 class ReplayForm(forms.Form):

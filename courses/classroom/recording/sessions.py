@@ -122,17 +122,17 @@ def save_frame(*, session: ClassSession, at: datetime, shown: bytes) -> None:
 
 
 @transaction.atomic
-def record(*, classroom_id: int, kind: str, says: str = "") -> None:
+def record(*, classroom_id: int, kind: str, message: str = "") -> None:
     """Record an event that has no row elsewhere, such as another lesson or pace. Does nothing without a
     running session.
     """
     session = running(classroom_id)
     if session is not None and session.events.count() < SESSION_NOTED_MAX:
-        SessionEvent.objects.create(session=session, kind=kind, says=says[:200])
+        SessionEvent.objects.create(session=session, kind=kind, message=message[:200])
 
 
 @transaction.atomic
-def add_bookmark(*, session: ClassSession, says: str, at: datetime | None = None) -> SessionEvent:
+def add_bookmark(*, session: ClassSession, message: str, at: datetime | None = None) -> SessionEvent:
     """Set a bookmark at `at`, or now. Raises Refused if there are too many."""
     if session.events.filter(is_mark=True).count() >= SESSION_MARKS_MAX:
         raise Refused(
@@ -140,12 +140,12 @@ def add_bookmark(*, session: ClassSession, says: str, at: datetime | None = None
             % {"count": SESSION_MARKS_MAX}
         )
     instant = min(max(at or timezone.now(), session.begun), session.ended or timezone.now())
-    return SessionEvent.objects.create(session=session, kind=MARK, says=says, at=instant, is_mark=True)
+    return SessionEvent.objects.create(session=session, kind=MARK, message=message, at=instant, is_mark=True)
 
 
-def add_bookmark_at_second(*, session: ClassSession, says: str, second: int) -> SessionEvent:
+def add_bookmark_at_second(*, session: ClassSession, message: str, second: int) -> SessionEvent:
     """Set a bookmark at a second of the session."""
-    return add_bookmark(session=session, says=says, at=session.begun + timedelta(seconds=second))
+    return add_bookmark(session=session, message=message, at=session.begun + timedelta(seconds=second))
 
 
 @transaction.atomic

@@ -89,7 +89,9 @@ def bookmark_now(request: HtmxRequest, class_id: int) -> HttpResponse:
         return part_response(request, classroom, PART, refusal=_("Describe this moment in a few words."))
     refusal = ""
     try:
-        sessions.add_bookmark(session=sessions.begin(classroom=classroom), says=form.cleaned_data["says"])
+        sessions.add_bookmark(
+            session=sessions.begin(classroom=classroom), message=form.cleaned_data["message"]
+        )
     except Refused as error:
         refusal = str(error)
     return part_response(request, classroom, PART, refusal=refusal)
@@ -106,7 +108,7 @@ def bookmark(request: HtmxRequest, class_id: int, session_id: int) -> HttpRespon
         return redirect_to_replay(session, 0)
     second = form.cleaned_data["at"] or 0
     try:
-        sessions.add_bookmark_at_second(session=session, says=form.cleaned_data["says"], second=second)
+        sessions.add_bookmark_at_second(session=session, message=form.cleaned_data["message"], second=second)
     except Refused as error:
         messages.error(request, str(error))
     return redirect_to_replay(session, second)

@@ -127,19 +127,19 @@ class Command(BaseCommand):
         verdict = trial.verdict
         self.stdout.write("\nThe clock stops (seconds of cluster time, and since the last command):")
         for point in trial.turning_points():
-            self.stdout.write(f"{point['at'] / 1e6:9.3f} {point['after'] / 1e6:+9.3f}  {point['says']}")
+            self.stdout.write(f"{point['at'] / 1e6:9.3f} {point['after'] / 1e6:+9.3f}  {point['message']}")
         self.stdout.write("\nThe answer:")
         for part, state in zip(lesson.task.parts, verdict["parts"], strict=False):
             self.stdout.write(f"  {part.say}  {said(state)}")
         marks = trial.marks(lesson.task.incident) if lesson.task.incident else []
         for mark in marks:
-            self.stdout.write(f"Mark for {mark.kind}: {'yes' if mark.is_earned else 'no'}. {mark.says}")
+            self.stdout.write(f"Mark for {mark.kind}: {'yes' if mark.is_earned else 'no'}. {mark.message}")
         for kind, found in verdict["measured"].items():
-            self.stdout.write(f"Measured {kind}: {found['value']}: {found['says']}")
+            self.stdout.write(f"Measured {kind}: {found['value']}: {found['message']}")
         cards = trial.cards("seed")
         self.stdout.write("\nThe cards, in order:")
         for card in solution(cards or ()):
-            self.stdout.write(f"{card['moment']['at'] / 1e6:9.3f}  {card['says']}")
+            self.stdout.write(f"{card['moment']['at'] / 1e6:9.3f}  {card['message']}")
         wrong = Trial(spec, asked, lesson.task.wrong, lesson.files).verdict if lesson.task.wrong else None
         if wrong:
             self.stdout.write(f"\nThe wrong way: {said(wrong['parts'][-1])}")
@@ -147,7 +147,7 @@ class Command(BaseCommand):
         asks = {question.kind for question in lesson.predict.questions} if lesson.predict else set()
         return sum(
             (
-                *(self.problem_if(True, says) for says in unproven(lesson, trial.durations())),
+                *(self.problem_if(True, message) for message in unproven(lesson, trial.durations())),
                 self.problem_if(
                     nothing["parts"][0]["state"] == "done", "The first part is done without a command."
                 ),
@@ -161,13 +161,13 @@ class Command(BaseCommand):
             )
         )
 
-    def problem_if(self, holds: bool, says: str) -> bool:
+    def problem_if(self, holds: bool, message: str) -> bool:
         if holds:
-            self.stdout.write(self.style.ERROR(says))
+            self.stdout.write(self.style.ERROR(message))
         return holds
 
 
 def said(state: dict) -> str:
     """A part's state as one line."""
     at = "" if state["at"] is None else f" at {state['at'] / 1e6:.3f} s"
-    return f"[{state['state']}{at}] {state['says']}"
+    return f"[{state['state']}{at}] {state['message']}"

@@ -24,7 +24,7 @@ class Command(BaseCommand):
             for each in old:
                 if not dry_run:
                     each.remove()
-                self.stdout.write(f"{rule.name}: {'would remove' if dry_run else 'removed'} {each.says}")
+                self.stdout.write(f"{rule.name}: {'would remove' if dry_run else 'removed'} {each.message}")
             if not rule.days:
                 self.stdout.write(f"{rule.name}: kept for ever")
             elif not old:

@@ -78,8 +78,8 @@ def built_from(events: Iterable[yaml.Event]) -> list[Any]:
     return documents
 
 
-def wrong(says: str, event: Any) -> yaml.MarkedYAMLError:
-    return yaml.MarkedYAMLError(problem=says, problem_mark=event.start_mark)
+def wrong(message: str, event: Any) -> yaml.MarkedYAMLError:
+    return yaml.MarkedYAMLError(problem=message, problem_mark=event.start_mark)
 
 
 def scalar(event: yaml.ScalarEvent) -> Any:

@@ -30,7 +30,7 @@ class ObjectStored(Fact):
     request: tuple[str, str, str, str, int, str] | tuple[()]
     round: tuple[int, int, str, tuple[str, ...]] | tuple[()]
 
-    def says(self) -> str:
+    def describe(self) -> str:
         named = f"{self.document['kind'].lower()} {self.namespace + '/' if self.namespace else ''}{self.name}"
         did = "removed" if self.verb == "deleted" else "stored"
         return f"The API server {did} {named}: {self.what}, rev {self.revision}"
@@ -63,7 +63,7 @@ class RequestRefused(Fact):
     agent: str
     asked: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         machine = self.server.partition("/")[0]
         return (
             f"The API server on {machine} refused {self.user} to {self.verb} {self.resource}: {self.message}"
@@ -86,7 +86,7 @@ class CacheFilled(Fact):
     objects: int
     revision: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         machine = self.server.partition("/")[0]
         return (
             f"The API server on {machine} read {self.objects} objects from etcd (rev {self.revision}) "
@@ -100,6 +100,6 @@ class StoreLost(Fact):
 
     server: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         machine = self.server.partition("/")[0]
         return f"The API server on {machine} lost its etcd member and is not ready"

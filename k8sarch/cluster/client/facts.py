@@ -13,7 +13,7 @@ class LeadershipAcquired(Fact):
     lease: str
     leader: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.leader} now leads: it holds the lease {self.lease}"
 
 
@@ -25,7 +25,7 @@ class LeadershipLost(Fact):
     leader: str
     why: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.leader} no longer leads {self.lease}: {self.why}"
 
 
@@ -39,7 +39,7 @@ class Relisted(Fact):
     resource: str
     why: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.client} read all {self.resource} again: {self.why}"
 
 
@@ -53,5 +53,5 @@ class ConnectionLost(Fact):
     server: str
     why: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.client} lost its connection to {self.server}: {self.why}"

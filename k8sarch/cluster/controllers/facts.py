@@ -33,7 +33,7 @@ class PlanMade(Fact):
     compared: tuple[tuple[str, str, str], ...]
     steps: tuple[tuple[int, str, str, str], ...]
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return self.sentence
 
 
@@ -48,7 +48,7 @@ class PlanRefused(Fact):
     key: str
     reason: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return (
             f"A step of the {self.controller} controller for {self.key} was refused ({self.reason}); "
             "it will be retried"
@@ -65,7 +65,7 @@ class NodeSilent(Fact):
     heard: str
     grace: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return (
             f"{self.node} has been silent for {whole_seconds(self.grace)}: "
             "the node controller no longer knows whether it runs"
@@ -78,7 +78,7 @@ class NodeHeardAgain(Fact):
 
     node: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.node} is heard again and says that it is ready"
 
 
@@ -91,7 +91,7 @@ class EvictionScheduled(Fact):
     due: Instant
     wait: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return (
             f"{self.pod} tolerates the taint of {self.node} for {whole_seconds(self.wait)}, "
             "then the taint eviction controller deletes it"
@@ -105,7 +105,7 @@ class EvictionCancelled(Fact):
     pod: str
     node: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.pod} stays: {self.node} is no longer tainted"
 
 
@@ -126,7 +126,7 @@ class ZoneStateChanged(Fact):
     not_ready: int
     nodes: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return (
             f"Zone {self.zone or '(none)'}: {self.not_ready} of {self.nodes} nodes are not ready; "
             f"{PACES[self.state]}"
@@ -137,5 +137,5 @@ class ZoneStateChanged(Fact):
 class EvictionsHalted(Fact):
     """No node in any zone is ready. The control plane itself is probably cut off, so evictions stop."""
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return "No node is ready: the control plane may itself be cut off, so nothing is evicted"

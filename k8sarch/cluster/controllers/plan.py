@@ -20,7 +20,7 @@ class Why(NamedTuple):
     for each difference that led to the decision.
     """
 
-    says: str
+    message: str
     because: Causes | None = None
     compared: tuple[tuple[str, str, str], ...] = ()
 

@@ -245,9 +245,14 @@ class Runner:
         """Execute a step that needs no request."""
         component = self.component
         match step:
-            case Why(says, because, compared):
+            case Why(message, because, compared):
                 fact = PlanMade(
-                    self.controller.name, plan.key, says, component.address, compared, requested_steps(plan)
+                    self.controller.name,
+                    plan.key,
+                    message,
+                    component.address,
+                    compared,
+                    requested_steps(plan),
                 )
                 plan.because = (component.record(fact, plan.base if because is None else because),)
             case Record(fact, because):

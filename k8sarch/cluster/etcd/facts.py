@@ -31,7 +31,7 @@ class LeaderLost(Fact):
     term: int
     silent_for: Duration
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return (
             f"{label(self.member)} heard nothing from its leader {machine_of(self.leader)} "
             f"for {self.silent_for / 1_000_000:.1f} s"
@@ -46,7 +46,7 @@ class ElectionStarted(Fact):
     term: int
     pre: bool
 
-    def says(self) -> str:
+    def describe(self) -> str:
         if self.pre:
             return f"{label(self.member)} asks the others whether they would elect it in term {self.term}"
         return f"{label(self.member)} stands for election in term {self.term} and votes for itself"
@@ -60,7 +60,7 @@ class ElectionRepeated(Fact):
     term: int
     routine = True
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{label(self.member)} still has no leader and asks again whether it may lead term {self.term}"
 
 
@@ -71,7 +71,7 @@ class VoteGranted(Fact):
     term: int
     routine = True
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{label(self.member)} gave its vote of term {self.term} to {machine_of(self.candidate)}"
 
 
@@ -85,7 +85,7 @@ class LeaderElected(Fact):
     members: int
     voters: tuple[str, ...]
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{label(self.member)} leads term {self.term} with {self.votes} of {self.members} votes"
 
 
@@ -95,7 +95,7 @@ class LeaderFollowed(Fact):
     leader: str
     term: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{label(self.member)} follows {machine_of(self.leader)} in term {self.term}"
 
 
@@ -110,7 +110,7 @@ class LeaderSteppedDown(Fact):
     heard: int
     members: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         if self.later_term:
             return (
                 f"{label(self.member)} no longer leads term {self.term}: it learned of term {self.later_term}"
@@ -131,7 +131,7 @@ class EntryDropped(Fact):
     last: int
     term: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         which, they, others = (
             (f"entry {self.first}", "it was", "another in its")
             if self.first == self.last
@@ -149,7 +149,7 @@ class SnapshotInstalled(Fact):
     leader: str
     index: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return (
             f"{label(self.member)} installed a snapshot up to entry {self.index} "
             f"from {machine_of(self.leader)}, because the entries that it lacked are compacted"
@@ -165,7 +165,7 @@ class MemberCaughtUp(Fact):
     index: int
     missed: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return (
             f"{label(self.member)} has caught up with the leader {machine_of(self.leader)}: "
             f"it had missed {count_noun(self.missed, 'entry', 'entries')}"
@@ -181,7 +181,7 @@ class RequestTimedOut(Fact):
     leader: str  # "" when the member knew none
     routine = True
 
-    def says(self) -> str:
+    def describe(self) -> str:
         asked = "A write" if self.write else "A read"
         lack = f"no answer from its leader {machine_of(self.leader)}" if self.leader else "no leader"
         return f"{asked} asked of {label(self.member)} timed out after 7 s: it had {lack}"
@@ -203,7 +203,7 @@ class AlarmRaised(Fact):
     member: str
     quota: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return (
             f"The database of {label(self.member)} has reached its limit of {bytes_for_people(self.quota)}: "
             "etcd raised the alarm NOSPACE, and now allows only reading and deleting"
@@ -214,7 +214,7 @@ class AlarmRaised(Fact):
 class AlarmDisarmed(Fact):
     members: tuple[str, ...]
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return "The alarm NOSPACE was disarmed: etcd accepts writes again"
 
 
@@ -226,7 +226,7 @@ class DatabaseDefragmented(Fact):
     before: int
     after: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return (
             f"{label(self.member)} defragmented its database: the file had {bytes_for_people(self.before)} "
             f"and now has {bytes_for_people(self.after)}"
@@ -239,5 +239,5 @@ class HistoryCompacted(Fact):
     revision: int
     routine = True
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{label(self.member)} compacted its history before revision {self.revision}"

@@ -14,7 +14,7 @@ class ClusterRacked(Fact):
     seed: int
     machines: tuple[str, ...]
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"The cluster started with {len(self.machines)} machines and seed {self.seed}"
 
 
@@ -26,7 +26,7 @@ class CommandGiven(Fact):
     line: str
     describes: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return self.describes
 
 
@@ -36,7 +36,7 @@ class MachineAdded(Fact):
     role: str
     zone: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.machine} was put into the rack"
 
 
@@ -44,7 +44,7 @@ class MachineAdded(Fact):
 class MachineRemoved(Fact):
     machine: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.machine} was taken out of the rack"
 
 
@@ -52,7 +52,7 @@ class MachineRemoved(Fact):
 class MachineWentDown(Fact):
     machine: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.machine} lost its power; its processes are gone"
 
 
@@ -63,7 +63,7 @@ class MachineCameUp(Fact):
     machine: str
     without: tuple[str, ...] = ()
 
-    def says(self) -> str:
+    def describe(self) -> str:
         but = f", but not {' and '.join(self.without)}" if self.without else ""
         return f"{self.machine} has power and starts its processes{but}"
 
@@ -74,7 +74,7 @@ class CertificatesExpired(Fact):
 
     machine: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"The certificates on {self.machine} expired"
 
 
@@ -84,7 +84,7 @@ class CertificatesRenewed(Fact):
 
     machine: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.machine} got new certificates"
 
 
@@ -97,7 +97,7 @@ class Switched(Fact):
     part: str
     is_on: bool
 
-    def says(self) -> str:
+    def describe(self) -> str:
         what = f"the {self.part} controller" if self.part else self.process
         return f"{what} is switched {'on' if self.is_on else 'off'} on every machine"
 
@@ -106,7 +106,7 @@ class Switched(Fact):
 class CableCut(Fact):
     machine: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.machine} is cut off from the network; its processes keep running"
 
 
@@ -114,7 +114,7 @@ class CableCut(Fact):
 class CableJoined(Fact):
     machine: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.machine} is on the network again"
 
 
@@ -123,7 +123,7 @@ class LinkSlowed(Fact):
     machine: str
     extra: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"Every message from and to {self.machine} takes {self.extra / 1000:g} ms longer"
 
 
@@ -131,7 +131,7 @@ class LinkSlowed(Fact):
 class LinkRestored(Fact):
     machine: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"The network of {self.machine} is as fast as before"
 
 
@@ -140,7 +140,7 @@ class ProcessStarted(Fact):
     machine: str
     process: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.process} started on {self.machine}"
 
 
@@ -149,7 +149,7 @@ class ProcessStopped(Fact):
     machine: str
     process: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.process} on {self.machine} stopped"
 
 
@@ -158,7 +158,7 @@ class ProcessFrozen(Fact):
     machine: str
     process: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.process} on {self.machine} froze: it keeps its memory and does nothing"
 
 
@@ -167,7 +167,7 @@ class ProcessThawed(Fact):
     machine: str
     process: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.process} on {self.machine} continues where it stopped"
 
 
@@ -179,7 +179,7 @@ class TerminalPrinted(Fact):
     text: str
     exit_code: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         program = self.line.partition(" ")[0]
         first, _, more = self.text.partition("\n")
         return f"{program} printed: {first}{' …' if more else ''}" if first else f"{program} printed nothing"
@@ -192,5 +192,5 @@ class TerminalWrote(Fact):
     line: str
     text: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.line.partition(' ')[0]} printed: {self.text.partition(chr(10))[0]}"

@@ -44,7 +44,7 @@ class Fact:
         """Whether the journal drops the change early. Most subclasses replace this by a constant."""
         return False
 
-    def says(self) -> str:
+    def describe(self) -> str:
         """The fact as one sentence for people."""
         raise NotImplementedError(f"{type(self).__name__} does not say anything")
 

@@ -40,7 +40,8 @@ class Route:
 
 
 class Quiescence(Protocol):
-    """Periodic work that needs no events while no machine, cable or process changes; see etcd/quiescence.py."""
+    """Periodic work that needs no events while no machine, cable or process changes; see
+    etcd/quiescence.py."""
 
     def show(self) -> None:
         """Time is about to pass. Add the messages of the work to `wire`, if they are being recorded."""

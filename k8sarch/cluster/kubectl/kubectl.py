@@ -81,8 +81,8 @@ class Kubectl(Component):
     def execute_script(self, line: str) -> None:
         """Execute a line with the shell."""
         if len(self.scripts) >= SCRIPTS_MAX:
-            says = "bash: fork: retry: Resource temporarily unavailable"
-            self.show(line, says, 1, self.world.because)
+            message = "bash: fork: retry: Resource temporarily unavailable"
+            self.show(line, message, 1, self.world.because)
             return
         script = Script(self, self.shell, line)
         self.scripts.append(script)

@@ -66,13 +66,13 @@ def of_stateful_set(document: Document) -> tuple[str, bool]:
     if strategy.get("rollingUpdate") is not None:
         part = wanted - (get(strategy, "rollingUpdate.partition") or 0)
         if updated < part:
-            says = f"{updated} out of {part} new pods have been updated..."
-            return f"Waiting for partitioned roll out to finish: {says}", False
+            message = f"{updated} out of {part} new pods have been updated..."
+            return f"Waiting for partitioned roll out to finish: {message}", False
         return f"partitioned roll out complete: {updated} new pods have been updated...", True
     current, update = status.get("currentRevision"), status.get("updateRevision")
     if update != current:
-        says = f"{updated} pods at revision {update}..."
-        return f"waiting for statefulset rolling update to complete {says}", False
+        message = f"{updated} pods at revision {update}..."
+        return f"waiting for statefulset rolling update to complete {message}", False
     pods = status.get("currentReplicas", 0)
     return f"statefulset rolling update complete {pods} pods at revision {current}...", True
 

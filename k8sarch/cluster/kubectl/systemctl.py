@@ -28,7 +28,7 @@ def systemctl(call: Call) -> int:
         state = "active (running)" if runs else "failed (Result: signal)"
         call.print(f"{'●' if runs else '×'} {name}.service - {description}\n     Active: {state}\n")
     else:
-        says = f"Failed to {verb} {name}.service: Interactive authentication required.\n"
-        call.tasks.write(call.task, 2, says)
+        message = f"Failed to {verb} {name}.service: Interactive authentication required.\n"
+        call.tasks.write(call.task, 2, message)
         return 1
     return 0 if runs else NOT_RUNNING

@@ -12,7 +12,7 @@ class NodeRegistered(Fact):
 
     node: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"The kubelet of {self.node} registered the node"
 
 
@@ -26,7 +26,7 @@ class NodeReadinessReported(Fact):
     reason: str
     message: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         word = "ready" if self.ready == "True" else "not ready"
         return f"The kubelet of {self.node} says that the node is {word}: {self.message}"
 
@@ -38,7 +38,7 @@ class MemoryRanShort(Fact):
     node: str
     free: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.node} has only {self.free} MiB of free memory, so its kubelet evicts pods"
 
 
@@ -49,7 +49,7 @@ class DiskRanShort(Fact):
     node: str
     free: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return (
             f"{self.node} has only {self.free / 1024:.1f} GiB of free disk space, so its kubelet makes room"
         )
@@ -61,7 +61,7 @@ class RuntimeFellSilent(Fact):
 
     node: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"The container runtime of {self.node} does not answer its kubelet"
 
 
@@ -72,7 +72,7 @@ class RuntimeAnswered(Fact):
     node: str
     adopted: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"The container runtime of {self.node} answers its kubelet; {self.adopted} containers run"
 
 
@@ -86,7 +86,7 @@ class PodAccepted(Fact):
     pod: str
     uid: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"The kubelet of {self.node} accepted pod {self.pod}"
 
 
@@ -100,7 +100,7 @@ class PodRejected(Fact):
     reason: str
     message: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"The kubelet of {self.node} rejected pod {self.pod}: {self.reason}"
 
 
@@ -114,7 +114,7 @@ class ReadinessChanged(Fact):
     container: str
     ready: bool
 
-    def says(self) -> str:
+    def describe(self) -> str:
         word = "answers" if self.ready else "no longer answers"
         return f"Container {self.container} of pod {self.pod} on {self.node} {word} its readiness probe"
 
@@ -132,7 +132,7 @@ class ProbeFailed(Fact):
     probe: str
     why: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return (
             f"The {self.probe} probe of {self.container} of pod {self.pod} on {self.node} failed: {self.why}"
         )
@@ -148,7 +148,7 @@ class ContainerBackedOff(Fact):
     container: str
     delay: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         what = f"{self.container} of pod {self.pod}"
         return f"The kubelet of {self.node} waits {self.delay // 1_000_000} s before it starts {what} again"
 
@@ -163,5 +163,5 @@ class PodKilled(Fact):
     why: str
     grace: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"The kubelet of {self.node} stops pod {self.pod}: {self.why}"

@@ -58,7 +58,7 @@ def conditions_of(
     """
     known = {condition["type"]: condition for condition in present}
     wanted = (
-        *((name, str(name in pressures), *says[name in pressures]) for name, says in PRESSURES.items()),
+        *((name, str(name in pressures), *texts[name in pressures]) for name, texts in PRESSURES.items()),
         ("Ready", *verdict),
     )
     written, changed = [], False

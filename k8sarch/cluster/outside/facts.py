@@ -27,7 +27,7 @@ class RequestAnswered(Fact):
         """Slow answers are kept longer, because somebody may ask for their causes."""
         return self.latency < SLOW
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return (
             f"Request {self.request} was answered in {self.latency / 1000:.1f} ms by {', '.join(self.path)}"
         )
@@ -49,7 +49,7 @@ class RequestFailed(Fact):
     by: str
     entry: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         source, _, target = self.hop.partition(">")
         meant = f" (pod {self.at_pod})" if self.at_pod else ""
         return f"Request {self.request} failed between {source} and {target}{meant}: {self.why}"
@@ -62,7 +62,7 @@ class EntryLeft(Fact):
     machine: str
     why: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"The external load balancer no longer uses {self.machine}: {self.why}"
 
 
@@ -72,7 +72,7 @@ class EntryJoined(Fact):
 
     machine: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"The external load balancer sends requests to {self.machine} again"
 
 
@@ -83,7 +83,7 @@ class BackendDown(Fact):
     backend: str
     why: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         machine = self.backend.partition("/")[0]
         return f"The load balancer no longer uses the API server on {machine}: {self.why}"
 
@@ -99,7 +99,7 @@ class BackendSilent(Fact):
     client: str
     waited: Duration
 
-    def says(self) -> str:
+    def describe(self) -> str:
         server = f"the API server on {self.backend.partition('/')[0]}"
         if self.waited:
             return (
@@ -114,7 +114,7 @@ class BackendUp(Fact):
 
     backend: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"The load balancer uses the API server on {self.backend.partition('/')[0]} again"
 
 
@@ -130,7 +130,7 @@ class ApiAnswered(Fact):
     body: dict[str, Any]
     warnings: tuple[str, ...] = ()
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"Call {self.call} from outside was answered with {self.code}"
 
 
@@ -144,7 +144,7 @@ class ApiStreamed(Fact):
     type: str
     document: dict[str, Any]
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"Watch {self.call} from outside received {self.type}"
 
 
@@ -156,5 +156,5 @@ class ApiStreamEnded(Fact):
 
     call: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"Watch {self.call} from outside ended"

@@ -14,7 +14,7 @@ class RulesSynced(Fact):
     service: str
     endpoints: tuple[str, ...]
 
-    def says(self) -> str:
+    def describe(self) -> str:
         count = len(self.endpoints)
         where = (
             f"{count} endpoint{'s' if count != 1 else ''} ({', '.join(self.endpoints)})"
@@ -31,5 +31,5 @@ class RulesRemoved(Fact):
     node: str
     service: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.node} no longer has rules for {self.service}"

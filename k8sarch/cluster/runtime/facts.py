@@ -13,7 +13,7 @@ class SandboxCreated(Fact):
     pod: str
     ip: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"The runtime of {self.node} made the sandbox of pod {self.pod}, with the address {self.ip}"
 
 
@@ -23,7 +23,7 @@ class SandboxRemoved(Fact):
     pod: str
     ip: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"The runtime of {self.node} removed the sandbox of pod {self.pod}; {self.ip} is free again"
 
 
@@ -36,7 +36,7 @@ class ImagePulled(Fact):
     took: int
     size: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.node} pulled the image {self.image} in {self.took / 1_000_000:.1f} s"
 
 
@@ -47,7 +47,7 @@ class ImageRemoved(Fact):
     node: str
     image: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.node} removed the image {self.image}, which no container uses"
 
 
@@ -57,7 +57,7 @@ class ImagePullFailed(Fact):
     image: str
     why: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.node} could not pull the image {self.image}: {self.why}"
 
 
@@ -71,7 +71,7 @@ class ContainerStarted(Fact):
     container: str
     attempt: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         again = f" again (restart {self.attempt})" if self.attempt else ""
         return f"The runtime of {self.node} started container {self.container} of pod {self.pod}{again}"
 
@@ -87,7 +87,7 @@ class ContainerStopped(Fact):
     exit_code: int
     why: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return (
             f"Container {self.container} of pod {self.pod} on {self.node} "
             f"ended with code {self.exit_code}: {self.why}"
@@ -104,7 +104,7 @@ class ContainerThrottled(Fact):
     container: str
     budget: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return (
             f"Container {self.container} of pod {self.pod} used up its {self.budget / 1_000:g} ms of CPU "
             "time and had to wait for the next period"
@@ -121,7 +121,7 @@ class NameLookedUp(Fact):
     tried: tuple[str, ...]
     address: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         *missing, last = self.tried or ("",)
         missing += [] if self.address else [last]
         parts = [f"there is no {' and no '.join(missing)}"] if missing else []

@@ -20,7 +20,7 @@ class PodScheduledTo(Fact):
     by: str
     attempt: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         if len(self.scores) > 1:
             return (
                 f"The scheduler chose {self.node} for {self.pod}: "
@@ -43,7 +43,7 @@ class PodUnschedulable(Fact):
     by: str
     attempt: int
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"The scheduler found no node for {self.pod}: {self.message}"
 
 
@@ -55,7 +55,7 @@ class PodsPreempted(Fact):
     node: str
     victims: tuple[str, ...]
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"The scheduler makes room for {self.pod} on {self.node}: it deletes {', '.join(self.victims)}"
 
 
@@ -67,5 +67,5 @@ class BindingFailed(Fact):
     node: str
     why: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return f"{self.pod} could not be bound to {self.node}: {self.why}"

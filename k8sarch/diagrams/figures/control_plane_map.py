@@ -8,7 +8,7 @@ from k8sarch.diagrams.dot import Box, Drawing, Line
 def drawing(data: Mapping[str, object]) -> Drawing:
     return Drawing(
         title="Every component and what it talks to",
-        says="Five lines meet at the API server: from kubectl, from the scheduler, from the "
+        message="Five lines meet at the API server: from kubectl, from the scheduler, from the "
         "controller-manager, and from the kubelet and the kube-proxy of every worker. The API "
         "server alone speaks to etcd. The kubelet alone speaks to the container runtime, which "
         "runs the pods. kube-proxy writes network rules.",

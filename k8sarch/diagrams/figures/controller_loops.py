@@ -35,7 +35,9 @@ def drawing(data: Mapping[str, object]) -> Drawing:
         ]
     return Drawing(
         title="Six of the loops in the controller-manager",
-        says="; ".join(f"the {loop} loop reads {reads} and writes {writes}" for loop, reads, writes in LOOPS)
+        message="; ".join(
+            f"the {loop} loop reads {reads} and writes {writes}" for loop, reads, writes in LOOPS
+        )
         + ". "
         "No loop calls another; each sees what the others wrote.",
         boxes=tuple(boxes),

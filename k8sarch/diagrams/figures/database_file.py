@@ -29,7 +29,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
             boxes.append(Box(f"rest-{row}", "", rest, lesson, kind, (REPORTS, 30), (across, down + 36)))
     return Drawing(
         title="The file of etcd after each step",
-        says="At first, old reports fill the file up to its limit. After deleting, they are still in the "
+        message="At first, old reports fill the file up to its limit. After deleting, they are still in the "
         "history. After compacting, the file has free space inside and is as large as before. After "
         "defragmenting, it is small. When the alarm is disarmed, etcd accepts writes again.",
         boxes=tuple(boxes),

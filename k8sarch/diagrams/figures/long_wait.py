@@ -26,7 +26,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
             for number, across in enumerate((cut, unknown, deleted, ready))
         ),
         Box(
-            "grace-says",
+            "grace-message",
             f"{grace} s",
             kind="plain",
             size=(60, 20),
@@ -34,14 +34,14 @@ def drawing(data: Mapping[str, object]) -> Drawing:
             side="centre",
         ),
         Box(
-            "toleration-says",
+            "toleration-message",
             f"{toleration} s",
             kind="plain",
             size=(80, 20),
             at=((unknown + deleted) // 2, ABOVE),
             side="centre",
         ),
-        Box("start-says", f"{start} s", kind="plain", size=(60, 20), at=(RIGHT - 20, ABOVE), side="right"),
+        Box("start-message", f"{start} s", kind="plain", size=(60, 20), at=(RIGHT - 20, ABOVE), side="right"),
         Box("cut", "", "power\nis cut", "6.1", "plain", (60, 34), (cut + 30, BELOW)),
         Box(
             "unknown", "", "Ready=Unknown,\ntraffic leaves", "6.1", "plain", (120, 34), (unknown + 60, BELOW)
@@ -59,7 +59,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
     ]
     return Drawing(
         title="One power failure, two waits, drawn to scale",
-        says=f"The power is cut. For about {grace} s the cluster believes what it last heard. Then the "
+        message=f"The power is cut. For about {grace} s the cluster believes what it last heard. Then the "
         f"node becomes Unknown and traffic leaves. For {toleration} s more its pods are tolerated. "
         f"Then they are deleted and replaced, and about {start} s later the replacements are ready "
         "on other nodes.",

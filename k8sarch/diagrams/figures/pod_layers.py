@@ -8,12 +8,12 @@ from k8sarch.diagrams.dot import Box, Drawing, Frame, Line
 def drawing(data: Mapping[str, object]) -> Drawing:
     return Drawing(
         title="A pod, seen from its machine",
-        says="The kubelet asks the container runtime through the Container Runtime Interface. The "
+        message="The kubelet asks the container runtime through the Container Runtime Interface. The "
         "runtime makes the pod's sandbox, which holds its address, and starts containers in it "
         "from images on the disk. A request from a client reaches the container directly: neither "
         "kubelet nor runtime is on its way.",
         boxes=(
-            Box("kubelet", "kubelet", "says what should run", "5.1"),
+            Box("kubelet", "kubelet", "message what should run", "5.1"),
             Box("runtime", "container runtime", "makes it run", "5.2"),
             Box("images", "images", "layers on the disk", "5.2", "object"),
             Box("sandbox", "sandbox", "network, address", "5.2", "object"),

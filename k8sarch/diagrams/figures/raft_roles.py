@@ -10,7 +10,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
     silence = str(data.get("silence", "1.0 to 2.0 s"))
     return Drawing(
         title="The roles of an etcd member",
-        says=f"A follower that hears no leader for {silence} asks for pre-votes. With a majority of "
+        message=f"A follower that hears no leader for {silence} asks for pre-votes. With a majority of "
         "those it raises the term and is a candidate. With a majority of votes it leads. A leader "
         "that hears of a later term, or no longer hears a majority, is a follower again.",
         boxes=(

@@ -11,7 +11,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
     missing = desired - observed
     return Drawing(
         title="One turn of the loop",
-        says=f"You write the desired state, {desired} replicas, and leave. The ReplicaSet controller "
+        message=f"You write the desired state, {desired} replicas, and leave. The ReplicaSet controller "
         f"reads it, reads the observed state, {observed} pods, and acts on the difference: it "
         f"creates {missing} pods. What happens then is observed again, and the loop starts again.",
         boxes=(

@@ -29,7 +29,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
     lines += [Line(f"{above}:s", "etcd:n"), Line("etcd:e", "watchers:w", kind="watches")]
     return Drawing(
         title="The path of one write through the API server",
-        says="A write passes authentication, authorization, admission, validation and storage, in this "
+        message="A write passes authentication, authorization, admission, validation and storage, in this "
         "order. Refused there, it comes back with 401, 403, 403, 422 or 409. Once etcd holds it, "
         "it has a revision, and every watcher hears of it through the API server.",
         boxes=tuple(boxes),

@@ -8,7 +8,7 @@ from k8sarch.diagrams.dot import Box, Drawing, Line
 def drawing(data: Mapping[str, object]) -> Drawing:
     return Drawing(
         title="A Service becomes rules on every node",
-        says="The EndpointSlice controller lists the addresses of the ready pods. kube-proxy on every "
+        message="The EndpointSlice controller lists the addresses of the ready pods. kube-proxy on every "
         "worker watches the list and writes it into the network rules of its own machine. A "
         "packet follows the rules of the machine it starts on to a pod; it never passes through "
         "kube-proxy.",

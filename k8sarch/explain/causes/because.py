@@ -13,7 +13,7 @@ from .words import seconds_of
 
 
 def because(cluster: Cluster, of: str, records: Records | None = None) -> dict[str, Any]:
-    """Return the answer about `of` at this instant: {kind, of, title, says, tables, waits, absent, links,
+    """Return the answer about `of` at this instant: {kind, of, title, message, tables, waits, absent, links,
     missing, kept_from, command, forgotten}.
 
     - `links`: from the change that gave the thing its state back to the first cause (see chain.py)
@@ -49,7 +49,7 @@ def because(cluster: Cluster, of: str, records: Records | None = None) -> dict[s
         "kind": "because",
         "of": of,
         "title": answer.title,
-        "says": answer.says,
+        "message": answer.message,
         "tables": answer.tables,
         "waits": answer.waits,
         "absent": answer.absent,

@@ -12,7 +12,7 @@ from k8sarch.cluster.kernel.journal import Change
 
 from .evidence import evidence_of
 from .records import Records, is_stored, name_of
-from .sentences import detail, says
+from .sentences import describe, detail
 
 LINKS_MAX = 60
 DECISIONS = ("PlanMade", "PodScheduledTo")
@@ -34,7 +34,7 @@ CLOCK_FACTS = ("NodeSilent", "EvictionScheduled", "EvictionCancelled", "Containe
 
 
 def chain(records: Records, number: int, most: int = LINKS_MAX) -> list[dict[str, Any]]:
-    """Return the links from the change `number` back to its first cause, each {number, at, says, detail,
+    """Return the links from the change `number` back to its first cause, each {number, at, message, detail,
     glyph, fact, beside, evidence}, and `decided` {number, at} if it carries out a decision."""
     links: list[dict[str, Any]] = []
     change, child = records.find(number), None
@@ -73,7 +73,7 @@ def link(
     return {
         "number": change.number,
         "at": change.at,
-        "says": says(records, change, plan, child),
+        "message": describe(records, change, plan, child),
         "detail": detail(records, change, plan, child),
         "glyph": "asked" if asked and sign != "you" else sign,
         "fact": name_of(change),
@@ -89,7 +89,7 @@ def brief(records: Records, change: Change) -> dict[str, Any]:
     return {
         "number": change.number,
         "at": change.at,
-        "says": says(records, change, plan),
+        "message": describe(records, change, plan),
         "detail": detail(records, change, plan),
         "glyph": glyph(change),
         "fact": name_of(change),

@@ -24,7 +24,7 @@ LEAVES_MAX = 3  # of one kind, before they become a group
 
 
 def caused(cluster: Cluster, of: str, records: Records | None = None) -> dict[str, Any]:
-    """Return what the change `of` ("change/N") has caused: {kind, of, title, says, total, counts, tree,
+    """Return what the change `of` ("change/N") has caused: {kind, of, title, message, total, counts, tree,
     missing}.
 
     `counts` are [kind, count] of all consequences. A node of `tree` is a short link with `children`, `more`
@@ -41,7 +41,7 @@ def caused(cluster: Cluster, of: str, records: Records | None = None) -> dict[st
             "kind": "caused",
             "of": of,
             "title": "What did this cause?",
-            "says": "",
+            "message": "",
             "total": 0,
             "counts": [],
             "tree": None,
@@ -56,7 +56,7 @@ def caused(cluster: Cluster, of: str, records: Records | None = None) -> dict[st
         "kind": "caused",
         "of": of,
         "title": "What did this cause?",
-        "says": f"{counted(total, 'change')} so far." if total else "Nothing so far.",
+        "message": f"{counted(total, 'change')} so far." if total else "Nothing so far.",
         "total": total,
         "counts": counts_of(below),
         "tree": tree_of(records, root, sizes, [NODES_MAX], 0),

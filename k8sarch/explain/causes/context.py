@@ -18,12 +18,12 @@ class UnknownReference(LookupError):
 
 @dataclass(slots=True)
 class Answer:
-    """The answer to one question. `number`: the change at the start of the chain, or 0. `says`: the answer in
-    a sentence or two. `missing`: why there is no chain."""
+    """The answer to one question. `number`: the change at the start of the chain, or 0. `message`: the answer
+    in a sentence or two. `missing`: why there is no chain."""
 
     title: str
     number: int = 0
-    says: str = ""
+    message: str = ""
     tables: list[dict[str, Any]] = field(default_factory=list)
     waits: list[dict[str, Any]] = field(default_factory=list)
     absent: list[dict[str, Any]] = field(default_factory=list)

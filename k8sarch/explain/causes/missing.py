@@ -30,13 +30,13 @@ def unschedulable(context: Context, key: str, document: dict | None) -> Answer:
     name = document["spec"].get("schedulerName", OURS)
     gates = [gate.get("name", "") for gate in document["spec"].get("schedulingGates") or ()]
     if gates:
-        answer.says = (
+        answer.message = (
             f"It is held back by its scheduling gates: {listed(gates)}. No scheduler looks at it until they "
             "are removed."
         )
         return answer
     if name != OURS:
-        answer.says = f"It asks for the scheduler {name}, and no scheduler of that name runs."
+        answer.message = f"It asks for the scheduler {name}, and no scheduler of that name runs."
         return answer
     leaders = [each for each in context.view.processes("scheduler") if each.election.leads]
     able = [each for each in leaders if context.is_running(each.address)]
@@ -45,14 +45,14 @@ def unschedulable(context: Context, key: str, document: dict | None) -> Answer:
     verdict = last_verdict(context, key)
     if verdict is not None and name_of(verdict) == "PodUnschedulable":
         fact: Any = verdict.fact
-        answer.says = f"No node can take it: {fact.message}"
+        answer.message = f"No node can take it: {fact.message}"
         answer.tables.append(refusals(fact.refusals, "Each node, and the plugin that refused it"))
         answer.number = verdict.number
     elif verdict is not None:
         answer.number = verdict.number
-        answer.says = f"The scheduler chose {verdict.fact.node}, and the binding is not stored yet."
+        answer.message = f"The scheduler chose {verdict.fact.node}, and the binding is not stored yet."
     if not context.records.hides:
-        answer.says = f"{answer.says} {place_in_queue(context, able[0], key)}".strip()
+        answer.message = f"{answer.message} {place_in_queue(context, able[0], key)}".strip()
     answer.waits = waits(context, (key,))
     return answer
 
@@ -68,10 +68,10 @@ def without_scheduler(context: Context, key: str, answer: Answer) -> Answer:
     answer.number = because_of_absence(context, answer.absent) or answer.number
     running = [each for each in context.view.processes("scheduler") if context.is_running(each.address)]
     if not running:
-        answer.says = "No scheduler runs, so nobody looks for a node."
+        answer.message = "No scheduler runs, so nobody looks for a node."
     else:
         names, runs = listed([program(each.address) for each in running]), "runs and does"
-        answer.says = (
+        answer.message = (
             f"No scheduler leads: {names} {runs if len(running) == 1 else 'run and do'} not hold the lease. "
             "A scheduler can take it when nobody has renewed it for 15 s, even if it led before its restart."
         )
@@ -123,19 +123,19 @@ def missing_endpoint(context: Context, service: str, pod: str) -> Answer:
     now = endpoints_of(last.fact.document)
     answer.tables.append(by_node(context, service, pod))
     if now.get(pod):
-        answer.says, answer.title = (
+        answer.message, answer.title = (
             "It is one: the slice says that it is ready.",
             f"Is {pod} an endpoint of {service}?",
         )
         answer.number = start_of_readiness(slices, pod, True)
     elif pod in now:
-        answer.says = (
+        answer.message = (
             "The slice names it and says that it is not ready; "
             "a kube-proxy that has received this sends it no traffic."
         )
         answer.number = start_of_readiness(slices, pod, False)
     else:
-        answer.says = "The slice no longer names it."
+        answer.message = "The slice no longer names it."
         answer.number = next(each.number for each in slices if each.number > named[-1].number)
     return answer
 
@@ -172,21 +172,21 @@ def why_never_listed(
         answer.tables.append(
             table("plan", "Selector and labels", ["label", "the Service asks", "the pod has"], rows)
         )
-        answer.says = f"Its labels do not match the selector of Service {service}."
+        answer.message = f"Its labels do not match the selector of Service {service}."
         versions = context.records.versions_of("pods", pod)
         answer.number = versions[0].number if versions else 0
     elif Pod(found).is_terminal:
-        answer.says = f"It has ended ({found['status']['phase']}), and such a pod cannot be an endpoint."
+        answer.message = f"It has ended ({found['status']['phase']}), and such a pod cannot be an endpoint."
         versions = context.records.versions_of("pods", pod)
         answer.number = versions[-1].number if versions else 0
     elif not Pod(found).ip:
-        answer.says = "It has no address yet, and only a pod with an address can be an endpoint."
+        answer.message = "It has no address yet, and only a pod with an address can be an endpoint."
         versions = context.records.versions_of("pods", pod)
         answer.number = versions[-1].number if versions else 0
         answer.waits = waits(context, (pod,))
     else:
         answer.absent = absent(context, ("controller-manager",))
-        answer.says = "It matches and has an address; the EndpointSlice controller has not added it yet."
+        answer.message = "It matches and has an address; the EndpointSlice controller has not added it yet."
         answer.number = because_of_absence(context, answer.absent)
     return answer
 

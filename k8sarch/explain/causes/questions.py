@@ -79,9 +79,9 @@ def starting(context: Context, key: str, node: str, phase: str, number: int) -> 
     answer.absent = absent(context, ("kubelet", "runtime"), (node,))[::-1]
     if answer.absent:
         first = answer.absent[0]
-        answer.says = f"{capital(program(first['process']))} has to act next, and {first['so']}."
+        answer.message = f"{capital(program(first['process']))} has to act next, and {first['so']}."
     elif answer.waits:
-        answer.says = first_wait(answer.waits, context.cluster.now)
+        answer.message = first_wait(answer.waits, context.cluster.now)
     return answer
 
 
@@ -107,7 +107,7 @@ def ending(context: Context, key: str, node: str) -> Answer:
     if node:
         answer.absent = absent(context, ("kubelet",), (node,))
         if answer.absent:
-            answer.says = (
+            answer.message = (
                 f"It still exists because the kubelet of {node} must first stop it and report that, "
                 f"but {answer.absent[0]['so']}."
             )
@@ -127,7 +127,7 @@ def gone(context: Context, resource: str, key: str) -> Answer:
     marked = [each for each in versions if each.fact.what.startswith("marked for deletion")]
     answer = Answer(f"Why is {key} gone?", last.number)
     if marked:
-        answer.says = (
+        answer.message = (
             f"It was marked for deletion at {seconds_of(marked[-1].at)} and removed at {seconds_of(last.at)}."
         )
     return answer
@@ -148,7 +148,7 @@ def node(context: Context, name: str) -> Answer:
     )
     lost = absent(context, ("kubelet",), (name,))
     if lost and ready == "True":
-        answer.says = f"This belief is wrong: {lost[0]['so']}. Its last heartbeat is not old enough yet."
+        answer.message = f"This belief is wrong: {lost[0]['so']}. Its last heartbeat is not old enough yet."
         answer.waits = waits(context, (name,))
         answer.absent = lost
         answer.number = because_of_absence(context, lost) or answer.number
@@ -349,7 +349,7 @@ def field_answer(context: Context, resource: str, key: str, path: str) -> Answer
     answer = Answer(title, setter.number)
     fact: Any = setter.fact
     if setter is alive[0] and fact.verb != "created":
-        answer.says = (
+        answer.message = (
             f"It had this value already in rev {fact.revision} at {seconds_of(setter.at)}, the oldest that "
             "is kept."
         )
@@ -358,9 +358,9 @@ def field_answer(context: Context, resource: str, key: str, path: str) -> Answer
         return answer
     before = alive[alive.index(setter) - 1] if setter is not alive[0] else None
     was = value_at(before.fact.document, parts) if before is not None else MISSING
-    answer.says = f"Rev {fact.revision} set it at {seconds_of(setter.at)}; before it was {shown(was)}."
+    answer.message = f"Rev {fact.revision} set it at {seconds_of(setter.at)}; before it was {shown(was)}."
     if before is None:
-        answer.says = (
+        answer.message = (
             f"It has had this value since the object was created: rev {fact.revision} at "
             f"{seconds_of(setter.at)}."
         )
@@ -410,13 +410,13 @@ def waiting_answer(context: Context, of: str) -> Answer:
     if not answer.number:
         answer.number = next((each["number"] for each in found if each["yours"]), 0)
     if found:
-        answer.says = first_wait(found, context.cluster.now)
+        answer.message = first_wait(found, context.cluster.now)
     elif lost:
-        answer.says = (
+        answer.message = (
             f"No timer runs for it. {capital(program(lost[0]['process']))} is missing: {lost[0]['so']}."
         )
     else:
-        answer.says = "No timer runs for it, and every process that could act is there: nothing is due."
+        answer.message = "No timer runs for it, and every process that could act is there: nothing is due."
     return answer
 
 

@@ -35,7 +35,7 @@ def failed(context: Context, change: Change) -> Answer:
     source, _, target = fact.hop.partition(">")
     answer = Answer(f"Why did request {fact.request} fail?", change.number)
     if not fact.by:
-        answer.says = f"It failed on its way from {source} to {target}: {fact.why}."
+        answer.message = f"It failed on its way from {source} to {target}: {fact.why}."
         return answer
     service = f"shop/{target}"
     rule = rules_of(context, fact.by, service, change.number)
@@ -55,14 +55,14 @@ def failed(context: Context, change: Change) -> Answer:
             ],
         ]
     if fact.at_pod:
-        answer.says = (
+        answer.message = (
             f"The rules of {fact.by} chose {fact.at_pod}: {fact.why}. "
             f"{why_still_named(context, fact, service, change, rule)}"
         )
     else:
-        answer.says = f"The rules of {fact.by} named no endpoint for {service}: {fact.why}."
+        answer.message = f"The rules of {fact.by} named no endpoint for {service}: {fact.why}."
         if rule is not None:
-            answer.says += f" They were written at {seconds_of(rule.at)}."
+            answer.message += f" They were written at {seconds_of(rule.at)}."
     answer.tables.append(table("request", "The leg that failed", ["what", "value"], rows, notes))
     return answer
 

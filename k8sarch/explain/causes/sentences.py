@@ -1,8 +1,8 @@
 """Describes a change of a chain in a sentence, with a second line of details. Uses only recorded facts.
 
-`says(records, change, plan, child)`: `plan` is the decision that the change carries out, if both are shown in
-one line. `child` is the change that the chain came from, because the sentence for some changes depends on
-their consequence.
+`describe(records, change, plan, child)`: `plan` is the decision that the change carries out, if both are
+shown in one line. `child` is the change that the chain came from, because the sentence for some changes
+depends on their consequence.
 """
 
 from collections.abc import Callable
@@ -32,12 +32,14 @@ BEST_BY = {
 }
 
 
-def says(records: Records, change: Change, plan: Change | None = None, child: Change | None = None) -> str:
+def describe(
+    records: Records, change: Change, plan: Change | None = None, child: Change | None = None
+) -> str:
     """Describe what happened, in a sentence without a full stop."""
     if is_stored(change):
         return stored(records, change, plan)
     special = SPECIAL.get(name_of(change))
-    return special(records, change, child) if special is not None else change.fact.says()
+    return special(records, change, child) if special is not None else change.fact.describe()
 
 
 def detail(records: Records, change: Change, plan: Change | None = None, child: Change | None = None) -> str:
@@ -242,7 +244,7 @@ def went_down(records: Records, change: Change, child: Change | None) -> str:
             return f"The kubelet of {fact.machine} stopped: the machine lost its power"
         case "LeaderLost" | "ElectionStarted":
             return f"etcd on {fact.machine} stopped: the machine lost its power"
-    return change.fact.says()
+    return change.fact.describe()
 
 
 def last_sign_of_life(records: Records, change: Change, child: Change) -> str:

@@ -11,8 +11,8 @@ CELL_MAX = 60
 def as_lines(answer: dict[str, Any], evidence: bool = True) -> list[str]:
     """Return the lines of an answer of because.py. `evidence`: include the tables."""
     lines = [answer["title"]]
-    if answer["says"]:
-        lines.append(f"  {answer['says']}")
+    if answer["message"]:
+        lines.append(f"  {answer['message']}")
     for table in answer["tables"]:
         lines += ["", *in_columns(table, "  ")]
     for each in answer["absent"]:
@@ -23,11 +23,11 @@ def as_lines(answer: dict[str, Any], evidence: bool = True) -> list[str]:
         lines.append("")
     for link in answer["links"]:
         lines.append(
-            f"{seconds_of(link['at']):>10} {GLYPHS[link['glyph']]} {link['says']}  #{link['number']}"
+            f"{seconds_of(link['at']):>10} {GLYPHS[link['glyph']]} {link['message']}  #{link['number']}"
         )
         if link["detail"]:
             lines.append(f"{'':13}{link['detail']}")
-        lines += [f"{'':13}beside: {other['says']}, {seconds_of(other['at'])}" for other in link["beside"]]
+        lines += [f"{'':13}beside: {other['message']}, {seconds_of(other['at'])}" for other in link["beside"]]
         if evidence:
             for table in link["evidence"]:
                 lines += in_columns(table, " " * 15)
@@ -56,8 +56,8 @@ def clipped(cell: str) -> str:
 
 def in_brief(answer: dict[str, Any]) -> list[str]:
     """Return the lines of an answer for a story: without change numbers and tables."""
-    lines = [answer["says"]] if answer["says"] else []
+    lines = [answer["message"]] if answer["message"] else []
     for link in answer["links"]:
-        lines.append(f"{seconds_of(link['at'])} {link['says']}")
-        lines += [f"beside: {seconds_of(other['at'])} {other['says']}" for other in link["beside"]]
+        lines.append(f"{seconds_of(link['at'])} {link['message']}")
+        lines += [f"beside: {seconds_of(other['at'])} {other['message']}" for other in link["beside"]]
     return [*lines, answer["missing"]] if answer["missing"] else lines

@@ -95,7 +95,7 @@ def plans_of(cluster) -> dict[str, list[dict[str, Any]]]:
             plans.append(
                 {
                     "key": fact.key,
-                    "says": fact.sentence,
+                    "message": fact.sentence,
                     "at": change.at,
                     "change": change.number,
                     "compared": [list(each) for each in fact.compared],

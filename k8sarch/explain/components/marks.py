@@ -1,6 +1,6 @@
 """Events of programs and their machines, as marks in a sequence diagram.
 
-A mark is {at, on, says, change, you, kind}. `on`: the address of its lifeline. `you`: the learner did it.
+A mark is {at, on, message, change, you, kind}. `on`: the address of its lifeline. `you`: the learner did it.
 `kind`: act, fault, leads, follows, silence or asks.
 """
 
@@ -11,7 +11,7 @@ from k8sarch.cluster.kernel import facts as kernel
 from k8sarch.cluster.kernel.clock import Instant
 from k8sarch.cluster.kernel.journal import Change
 
-MACHINE_SAYS = {
+MACHINE_MESSAGES = {
     kernel.CableCut: ("you pull its cable", "its cable is cut"),
     kernel.CableJoined: ("you plug it in again", "its cable is whole again"),
     kernel.MachineWentDown: ("you cut its power", "loses its power"),
@@ -44,29 +44,36 @@ def marks(cluster, since: Instant, lifelines: tuple[str, ...]) -> list[dict[str,
 def mark_of(journal, change: Change, line: str) -> dict[str, Any] | None:
     """Return the mark of a change on the lifeline `line`, or None."""
     fact: Any = change.fact
-    says = MACHINE_SAYS.get(type(fact))
+    message = MACHINE_MESSAGES.get(type(fact))
     machine, _, program = line.partition("/")
-    if says is not None:
+    if message is not None:
         if fact.machine != machine or getattr(fact, "process", program) != program:
             return None
         you = is_act(journal, change)
         return {
             "at": change.at,
             "on": line,
-            "says": says[0 if you else 1],
+            "message": message[0 if you else 1],
             "change": change.number,
             "you": you,
             "kind": "act" if you else "fault",
         }
     if getattr(fact, "member", "") != line:
         return None
-    kind, words = member_says(fact)
+    kind, words = member_message(fact)
     if not kind:
         return None
-    return {"at": change.at, "on": line, "says": words, "change": change.number, "you": False, "kind": kind}
+    return {
+        "at": change.at,
+        "on": line,
+        "message": words,
+        "change": change.number,
+        "you": False,
+        "kind": kind,
+    }
 
 
-def member_says(fact: Any) -> tuple[str, str]:
+def member_message(fact: Any) -> tuple[str, str]:
     """Return (kind, text) for an event of an etcd member; ("", "") if it has no mark."""
     match fact:
         case etcd.LeaderLost():

@@ -84,7 +84,7 @@ def bytes_of(cluster, of: str, messages: list[Message]) -> dict[str, Any]:
     text, fields = written(lines_of(found.content))
     shown = text.encode()[:BYTES_MAX].decode(errors="ignore")
     return {
-        "title": wire.says(found.content),
+        "title": wire.describe(found.content),
         "facts": [
             ["From", found.sender, ""],
             ["To", found.to, ""],

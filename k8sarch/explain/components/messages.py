@@ -1,7 +1,7 @@
 """Messages between programs as rows of a sequence diagram.
 
-A row is {id, sent, arrives, from, to, kind, outcome, says, because}. Instants are in microseconds. `kind` is
-one of KINDS, `outcome` is way, done, refused or lost, `because` the number of the change that caused the
+A row is {id, sent, arrives, from, to, kind, outcome, message, because}. Instants are in microseconds. `kind`
+is one of KINDS, `outcome` is way, done, refused or lost, `because` the number of the change that caused the
 message, or 0. The ID is the same in every replay: when it was sent, by whom, to whom, and a count. Raft's
 messages have the names of etcd (raftpb), which also appear in its logs.
 """
@@ -64,7 +64,7 @@ def row(message: Message) -> dict[str, Any]:
         "to": message.to,
         "kind": kind_of(message.content),
         "outcome": message.outcome,
-        "says": says(message.content),
+        "message": describe(message.content),
         "because": message.because[0] if message.because else 0,
     }
 
@@ -109,9 +109,9 @@ KIND_OF: dict[type, str] = {
 }
 
 
-def says(content: Any) -> str:
+def describe(content: Any) -> str:
     """Describe a message in a line."""
-    speaker = SAYS.get(type(content))
+    speaker = DESCRIBERS.get(type(content))
     return speaker(content) if speaker is not None else plainly(content)
 
 
@@ -187,7 +187,7 @@ def answer(message: packets.Answer) -> str:
     return f"failed: {message.failure.why}" if message.failure else "answered"
 
 
-SAYS: dict[type, Any] = {
+DESCRIBERS: dict[type, Any] = {
     etcd.PreVoteRequest: lambda message: f"MsgPreVote, would-be term {message.term}",
     etcd.PreVoteReply: lambda message: f"MsgPreVoteResp: {yes(message)}",
     etcd.VoteRequest: lambda message: (

@@ -47,7 +47,7 @@ def cause_named(evidence: Evidence, since: int, choices: Mapping[str, str]) -> P
 def right_cause(evidence: Evidence, at: int, choices: Mapping[str, str]) -> str:
     """Return the sentence among `choices` that is true of the last accident until the instant `at`, or ""."""
     line = line_of_last(evidence, at)
-    return next((says for says, pattern in choices.items() if fnmatchcase(line, pattern)), "")
+    return next((message for message, pattern in choices.items() if fnmatchcase(line, pattern)), "")
 
 
 def line_of_last(evidence: Evidence, at: int) -> str:

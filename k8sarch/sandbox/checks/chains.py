@@ -54,9 +54,9 @@ def question(
 ) -> list[dict[str, Any]] | None:
     """Return the cards in random order, which depends only on `seed`.
 
-    - A card of the chain: {"says", "moment", "place", "needs"}. `place` counts from 0 in the recorded order.
-      `needs` are the indexes of the cards that must come before it.
-    - A wrong card: {"says", "because"}, with the reason as a list of texts and moments.
+    - A card of the chain: {"message", "moment", "place", "needs"}. `place` counts from 0 in the recorded
+      order. `needs` are the indexes of the cards that must come before it.
+    - A wrong card: {"message", "because"}, with the reason as a list of texts and moments.
 
     A moment is {"at", "after"}: its instant, and the time since the last command, in microseconds. Without a
     command, the time is counted from the first link.
@@ -75,7 +75,7 @@ def question(
     links = in_recorded_order(chain)
     cards: list[dict[str, Any]] = [
         {
-            "says": link.says if name == "command" else called(link.says),
+            "message": link.message if name == "command" else called(link.message),
             "moment": moment(link),
             "place": place,
             "needs": needs(find, evidence, asked, links, place),
@@ -83,8 +83,8 @@ def question(
         for place, (name, link) in enumerate(links)
     ]
     cards += [
-        {"says": "".join(filled(says, words)), "because": filled(because, words)}
-        for says, because in asked.wrong
+        {"message": "".join(filled(message, words)), "because": filled(because, words)}
+        for message, because in asked.wrong
     ]
     order = sorted(range(len(cards)), key=lambda each: sha256(f"{seed}/{each}".encode()).digest())
     for card in cards[: len(links)]:

@@ -24,27 +24,27 @@ class PartState:
     """
 
     name: str
-    says: str = ""
+    message: str = ""
     at: int | None = None
 
     def plain(self) -> dict[str, Any]:
-        return {"state": self.name, "says": self.says, "at": self.at}
+        return {"state": self.name, "message": self.message, "at": self.at}
 
 
-def todo(says: str) -> PartState:
-    return PartState(TO_DO, says)
+def todo(message: str) -> PartState:
+    return PartState(TO_DO, message)
 
 
-def working(says: str) -> PartState:
-    return PartState(WORKING, says)
+def working(message: str) -> PartState:
+    return PartState(WORKING, message)
 
 
-def done(at: int, says: str) -> PartState:
-    return PartState(DONE, says, at)
+def done(at: int, message: str) -> PartState:
+    return PartState(DONE, message, at)
 
 
-def missed(at: int, says: str) -> PartState:
-    return PartState(MISSED, says, at)
+def missed(at: int, message: str) -> PartState:
+    return PartState(MISSED, message, at)
 
 
 def done_for_all(at: int) -> PartState:
@@ -58,17 +58,17 @@ class Measured:
 
     `value`: seconds, or the reference of a machine or component, or whether the lesson's right choice is what
     happened. `begun` and `at`: the instants between which it was decided (microseconds). `change`: the number
-    of the change that decided it. `says`: the result as a sentence.
+    of the change that decided it. `message`: the result as a sentence.
     """
 
     value: float | str | bool
     begun: int
     at: int
     change: int
-    says: str
+    message: str
 
     def plain(self) -> dict[str, Any]:
-        return {"value": self.value, "begun": self.begun, "at": self.at, "says": self.says}
+        return {"value": self.value, "begun": self.begun, "at": self.at, "message": self.message}
 
 
 @dataclass(frozen=True, slots=True)

@@ -25,7 +25,7 @@ def recorded(evidence: Evidence, since: int, fact: str, where: Any = (), count: 
     found = [change for change in matching(evidence.of(fact), where) if change.at > since]
     if len(found) >= int(count):
         last = found[int(count) - 1]
-        return done(last.at, f"{last.fact.says()}.")
+        return done(last.at, f"{last.fact.describe()}.")
     return _not_yet(evidence, since)
 
 

@@ -31,11 +31,11 @@ class Incident:
 
 @dataclass(frozen=True, slots=True)
 class IncidentMark:
-    """One result. `says`: what it rests on, as a sentence."""
+    """One result. `message`: what it rests on, as a sentence."""
 
     kind: str
     is_earned: bool
-    says: str
+    message: str
 
 
 def changes_by_learner(evidence: Evidence) -> list[Change]:
@@ -86,10 +86,10 @@ def _evidence(incident: Incident, own: Evidence) -> IncidentMark:
         state = part.state(own, own.arrival - 1)
         if state.name != DONE or state.at is None or state.at > first:
             when = since_message(own, first)
-            says = f"Your first change came {when}. You had not done this yet: {instruction}"
-            return IncidentMark(EVIDENCE, False, says)
-    says = f"You had seen the decisive evidence before your first change, {since_message(own, first)}."
-    return IncidentMark(EVIDENCE, True, says)
+            message = f"Your first change came {when}. You had not done this yet: {instruction}"
+            return IncidentMark(EVIDENCE, False, message)
+    message = f"You had seen the decisive evidence before your first change, {since_message(own, first)}."
+    return IncidentMark(EVIDENCE, True, message)
 
 
 def _harm(incident: Incident, own: Evidence, baseline: Baseline) -> IncidentMark:
@@ -98,17 +98,17 @@ def _harm(incident: Incident, own: Evidence, baseline: Baseline) -> IncidentMark
     request = _failed_more(own, baseline, end)
     if request is not None:
         when = since_message(own, request)
-        says = f"Requests failed {when}. Without your changes, they would have been answered."
-        return IncidentMark(HARM, False, says)
+        message = f"Requests failed {when}. Without your changes, they would have been answered."
+        return IncidentMark(HARM, False, message)
     for workload, ready in baseline.ready.items():
         fewest, usual = _fewest(_ready(own, workload), own.arrival, end), _fewest(ready, own.arrival, end)
         if fewest < usual:
             count = f"only {plural(fewest, 'ready pod')}" if fewest else "no ready pod"
             had = f"For a time, {app_of(workload)} had {count}."
-            says = f"{had} Without your changes, it always had at least {usual}."
-            return IncidentMark(HARM, False, says)
-    says = "Your changes cost no request and no pod, compared with the same incident without them."
-    return IncidentMark(HARM, True, says)
+            message = f"{had} Without your changes, it always had at least {usual}."
+            return IncidentMark(HARM, False, message)
+    message = "Your changes cost no request and no pod, compared with the same incident without them."
+    return IncidentMark(HARM, True, message)
 
 
 def _failed(evidence: Evidence) -> Counter[int]:
@@ -150,16 +150,16 @@ def _time(incident: Incident, own: Evidence) -> IncidentMark:
 
 
 def tell(incident: Incident, evidence: Evidence) -> list[dict[str, Any]]:
-    """Return what was done and what failed, in order: {at, until, kind, says}. `kind` is look, change, errors
-    or over. `at` and `until` are microseconds after the message; only errors last."""
-    message = evidence.arrival
+    """Return what was done and what failed, in order: {at, until, kind, message}. `kind` is look, change,
+    errors or over. `at` and `until` are microseconds after the message; only errors last."""
+    arrival = evidence.arrival
     rows: list[dict[str, Any]] = []
 
-    def add(kind: str, at: int, until: int, says: str) -> None:
-        rows.append({"at": at - message, "until": until - message, "kind": kind, "says": says})
+    def add(kind: str, at: int, until: int, message: str) -> None:
+        rows.append({"at": at - arrival, "until": until - arrival, "kind": kind, "message": message})
 
     for change in evidence.of("CommandGiven"):
-        if change.at >= message and not change.fact.line.startswith("open "):
+        if change.at >= arrival and not change.fact.line.startswith("open "):
             kind = "look" if is_look(change.fact.line) else "change"
             add(kind, change.at, change.at, _told(change.fact.describes))
     for failed in _outages(evidence):

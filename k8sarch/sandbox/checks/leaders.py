@@ -21,8 +21,8 @@ def etcd_leader_replaced(evidence: Evidence, since: int) -> PartState:
     for other in evidence.of("MachineWentDown"):
         if other.at <= since:
             continue
-        says = f"{other.fact.machine} lost its power, but etcd on {leader} leads."
-        return missed(other.at, says)
+        message = f"{other.fact.machine} lost its power, but etcd on {leader} leads."
+        return missed(other.at, message)
     return todo(f"etcd on {leader} leads.")
 
 

@@ -30,7 +30,7 @@ class Link(NamedTuple):
     `is_fixed`: no other step can change places with it. This is so for the start and the end of an outage,
     and for what did not happen because of it. In another order, something else would have followed."""
 
-    says: str
+    message: str
     at: int
     change: Change
     is_fixed: bool = False
@@ -93,9 +93,9 @@ def is_beginning(change: Change) -> bool:
     return is_colleagues(change) or type(change.fact).__name__ == "CertificatesExpired"
 
 
-def link_at(change: Change, says: str) -> Link:
+def link_at(change: Change, message: str) -> Link:
     """Return a link at the instant of its change."""
-    return Link(f"{says}.", change.at, change)
+    return Link(f"{message}.", change.at, change)
 
 
 # What the learner did
@@ -105,7 +105,7 @@ def command(causes: Causes) -> Link | None:
     """The last command to the cluster that is not a fault."""
     commands = (each for each in causes.changes if type(each.fact).__name__ == "CommandGiven")
     asked = (each for each in commands if not each.fact.line.removeprefix("instructor ").startswith(FAULTS))
-    return next((link_at(each, each.fact.says()) for each in asked), None)
+    return next((link_at(each, each.fact.describe()) for each in asked), None)
 
 
 def fault(causes: Causes) -> Link | None:
@@ -139,7 +139,7 @@ def place_of(change: Change) -> tuple[str, str]:
 def act_behind(causes: Causes, change: Change) -> Link | None:
     """Return the command that caused a change of state."""
     act = Causes(causes.find, causes.evidence, change).last("CommandGiven")
-    return None if act is None else link_at(change, act.fact.says())._replace(is_fixed=True)
+    return None if act is None else link_at(change, act.fact.describe())._replace(is_fixed=True)
 
 
 def outage(causes: Causes) -> tuple[Change, Change] | None:
@@ -159,9 +159,9 @@ def thawed_scheduler(causes: Causes) -> Change | None:
     return next((each for each in thawed if created.number < each.number < chosen.number), None)
 
 
-def not_done(says: str, until: Change, ended: Change) -> Link:
+def not_done(message: str, until: Change, ended: Change) -> Link:
     """Return a link for what did not happen up to another change, because `ended` had stopped a program."""
-    return Link(f"{says}.", until.at - 1, ended, is_fixed=True)
+    return Link(f"{message}.", until.at - 1, ended, is_fixed=True)
 
 
 # Workloads
@@ -190,8 +190,8 @@ def pod_created(causes: Causes) -> Link | None:
     if created is None or plan is None:
         return None
     _, wanted, counted = plan.fact.compared[0]
-    says = f"The ReplicaSet controller counted {counted} of {wanted} pods and created {key_of(created)}"
-    return link_at(created, says)
+    message = f"The ReplicaSet controller counted {counted} of {wanted} pods and created {key_of(created)}"
+    return link_at(created, message)
 
 
 def pod_bound(causes: Causes) -> Link | None:
@@ -216,8 +216,8 @@ def container_waited(causes: Causes) -> Link | None:
     if bound is None or over is None:
         return None
     node = over[0].fact.machine
-    says = f"The kubelet of {node} asked the runtime to start {key_of(bound)} and got no answer"
-    return not_done(says, over[1], over[0])
+    message = f"The kubelet of {node} asked the runtime to start {key_of(bound)} and got no answer"
+    return not_done(message, over[1], over[0])
 
 
 def sandbox_created(causes: Causes) -> Link | None:
@@ -253,8 +253,8 @@ def pod_stopped(causes: Causes) -> Link | None:
     removed = causes.last("SandboxRemoved")
     if removed is None:
         return None
-    says = f"The kubelet of {removed.fact.node} stopped {removed.fact.pod}, and its address was gone"
-    return link_at(removed, says)
+    message = f"The kubelet of {removed.fact.node} stopped {removed.fact.pod}, and its address was gone"
+    return link_at(removed, message)
 
 
 # A worker that is not heard from
@@ -284,8 +284,8 @@ def node_tainted(causes: Causes) -> Link | None:
     tainted = causes.write("nodes", ":NoExecute")
     if tainted is None:
         return None
-    says = f"The node controller gave {tainted.fact.name} a taint that asks its pods to leave"
-    return link_at(tainted, says)
+    message = f"The node controller gave {tainted.fact.name} a taint that asks its pods to leave"
+    return link_at(tainted, message)
 
 
 def pod_evicted(causes: Causes) -> Link | None:
@@ -295,8 +295,8 @@ def pod_evicted(causes: Causes) -> Link | None:
         return None
     wait = timer.fact.wait // 1_000_000
     node = marked.fact.document["spec"]["nodeName"]
-    says = f"The taint eviction controller waited {wait} s and deleted the pod on {node}"
-    return link_at(marked, says)
+    message = f"The taint eviction controller waited {wait} s and deleted the pod on {node}"
+    return link_at(marked, message)
 
 
 def pod_not_ready(causes: Causes) -> Link | None:
@@ -329,12 +329,12 @@ def endpoint_removed(causes: Causes) -> Link | None:
     )
     if failed is None or marked is None:
         return None
-    says = f"The EndpointSlice controller no longer listed {failed.fact.at_pod} as ready"
+    message = f"The EndpointSlice controller no longer listed {failed.fact.at_pod} as ready"
     for slice_ in causes.evidence.stored("endpointslices"):
         if marked.number < slice_.number < failed.number:
             behind = Causes(causes.find, causes.evidence, slice_)
             if marked.number in behind.found:
-                return link_at(slice_, says)
+                return link_at(slice_, message)
     return None
 
 
@@ -352,8 +352,8 @@ def endpoint_kept(causes: Causes) -> Link | None:
     failed, ended = causes.last("RequestFailed"), causes.last(*ENDED, process="controller-manager")
     if failed is None or ended is None:
         return None
-    says = f"No EndpointSlice controller took {failed.fact.at_pod} out of the list of addresses"
-    return not_done(says, failed, ended)
+    message = f"No EndpointSlice controller took {failed.fact.at_pod} out of the list of addresses"
+    return not_done(message, failed, ended)
 
 
 def rules_unchanged(causes: Causes) -> Link | None:
@@ -361,10 +361,10 @@ def rules_unchanged(causes: Causes) -> Link | None:
     failed, ended = causes.last("RequestFailed"), causes.last(*ENDED, process="controller-manager")
     if failed is None or ended is None:
         return None
-    says = (
+    message = (
         f"kube-proxy on {failed.fact.by} saw no change in the list and kept its rule for {failed.fact.at_pod}"
     )
-    return not_done(says, failed, ended)
+    return not_done(message, failed, ended)
 
 
 def rules_kept(causes: Causes) -> Link | None:
@@ -373,10 +373,10 @@ def rules_kept(causes: Causes) -> Link | None:
     removed = endpoint_removed(causes)
     if failed is None or ended is None or removed is None:
         return None
-    says = (
+    message = (
         f"kube-proxy on {failed.fact.by} did not read the new list and kept its rule for {failed.fact.at_pod}"
     )
-    return Link(f"{says}.", removed.at + 1, removed.change)
+    return Link(f"{message}.", removed.at + 1, removed.change)
 
 
 def request_failed(causes: Causes) -> Link | None:
@@ -395,7 +395,7 @@ def request_failed(causes: Causes) -> Link | None:
 def leader_missed(causes: Causes) -> Link | None:
     """A member of etcd missed its leader's heartbeats."""
     lost = causes.last("LeaderLost")
-    return None if lost is None else link_at(lost, lost.fact.says())
+    return None if lost is None else link_at(lost, lost.fact.describe())
 
 
 def votes_asked(causes: Causes) -> Link | None:
@@ -432,8 +432,10 @@ def leader_elected(causes: Causes) -> Link | None:
     if elected is None:
         return None
     fact = elected.fact
-    says = f"etcd on {machine_of(fact.member)} had {fact.votes} of {fact.members} votes and became the leader"
-    return link_at(elected, says)
+    message = (
+        f"etcd on {machine_of(fact.member)} had {fact.votes} of {fact.members} votes and became the leader"
+    )
+    return link_at(elected, message)
 
 
 def lease_unanswered(causes: Causes) -> Link | None:
@@ -460,8 +462,8 @@ def lease_unrenewed(causes: Causes) -> Link | None:
     if taken is None or ended is None:
         return None
     program = taken.fact.leader.rpartition("/")[2]
-    says = f"The {program} on {ended.fact.machine} did not renew its Lease for 15 s."
-    return Link(says, taken.at - 1, ended)
+    message = f"The {program} on {ended.fact.machine} did not renew its Lease for 15 s."
+    return Link(message, taken.at - 1, ended)
 
 
 def lease_taken(causes: Causes) -> Link | None:
@@ -483,11 +485,12 @@ def lease_taken(causes: Causes) -> Link | None:
 @dataclass(frozen=True, slots=True)
 class RecordedLink:
     """A link that a lesson defines: the newest cause whose fact has this class and matches. `where`: a
-    pattern for each field. `says`: a sentence with fields of the fact in braces, or "" for the fact's own."""
+    pattern for each field. `message`: a sentence with fields of the fact in braces, or "" for the fact's
+    own."""
 
     fact: str
     where: tuple[tuple[str, str], ...] = ()
-    says: str = ""
+    message: str = ""
 
     def __call__(self, causes: Causes) -> Link | None:
         found = next(matching(causes.changes_of(self.fact), self.where), None)
@@ -498,7 +501,7 @@ class RecordedLink:
         return matching(evidence.of(self.fact), self.where)
 
     def sentence(self, change: Change) -> str:
-        return FIELD.sub(lambda field: in_words(change, field[1]), self.says) or change.fact.says()
+        return FIELD.sub(lambda field: in_words(change, field[1]), self.message) or change.fact.describe()
 
 
 def in_words(change: Change, name: str) -> str:

@@ -252,8 +252,8 @@ def request_misled(evidence: Evidence, since: int, machine: str, seconds: str) -
     ]
     again = restarted(evidence, "kube-proxy", since, machine)
     if failed and max(failed[0].at, ends) <= (again or evidence.at):
-        says = f"{plural(len(failed), 'request')} failed by way of {machine}."
-        return done(max(failed[0].at, ends), says)
+        message = f"{plural(len(failed), 'request')} failed by way of {machine}."
+        return done(max(failed[0].at, ends), message)
     if again is not None:
         return missed(again, f"kube-proxy of {machine} ran again before {seconds} s had passed.")
     return working(f"kube-proxy of {machine} does not know yet that the pod is gone.")

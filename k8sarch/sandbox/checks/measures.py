@@ -31,9 +31,9 @@ from k8sarch.sandbox.checks.machines import RULES_IN_STEP, last_cut, replaced
 from k8sarch.sandbox.checks.parts import CHECKS
 
 
-def _seconds(begun: int, change: Change, says: str) -> Measured:
+def _seconds(begun: int, change: Change, message: str) -> Measured:
     value = (change.at - begun) / 1_000_000
-    return Measured(value, begun, change.at, change.number, says)
+    return Measured(value, begun, change.at, change.number, message)
 
 
 # Numbers
@@ -57,8 +57,10 @@ def seconds_from_kubelet_crash_to_unknown(evidence: Evidence, machine: str) -> M
             continue
         unknown = next((change for change in unknowns(evidence, machine) if change.at > crash.at), None)
         if unknown is not None:
-            says = f"node {machine} was Ready=Unknown {seconds_text(unknown.at - crash.at)} after the crash"
-            return _seconds(crash.at, unknown, says)
+            message = (
+                f"node {machine} was Ready=Unknown {seconds_text(unknown.at - crash.at)} after the crash"
+            )
+            return _seconds(crash.at, unknown, message)
         begun = Begun(crash.at)
     return begun
 
@@ -326,15 +328,16 @@ def only_requests_by_way_of(evidence: Evidence, machine: str) -> Measured | None
 # Any check as a measure
 
 
-def happened(evidence: Evidence, check: str, says: str, **arguments: Any) -> Measured | None:
-    """The lesson's right choice is what happened if this check is done. `says`: the result as a sentence."""
+def happened(evidence: Evidence, check: str, message: str, **arguments: Any) -> Measured | None:
+    """The lesson's right choice is what happened if this check is done. `message`: the result as a
+    sentence."""
     state = CHECKS[check](evidence, evidence.arrival - 1, **arguments)
     if state.at is None or state.name != DONE:
         return None
     begun = max(
         (each.at for each in learners_commands(evidence) if each.at <= state.at), default=evidence.arrival
     )
-    return Measured(True, begun, state.at, _change_at(evidence, state.at), says)
+    return Measured(True, begun, state.at, _change_at(evidence, state.at), message)
 
 
 def _change_at(evidence: Evidence, at: int) -> int:

@@ -54,28 +54,28 @@ class Part:
     """One part of a task: the name of its check, and the arguments.
 
     `instead`: (beginning of a command, sentence). Such a command makes the part impossible, and the sentence
-    says why. `says`: the lesson's own sentences, by the name of the state.
+    says why. `message`: the lesson's own sentences, by the name of the state.
     """
 
     check: str
     arguments: dict[str, Any] = field(default_factory=dict)
     instead: tuple[tuple[str, str], ...] = ()
-    says: dict[str, str] = field(default_factory=dict)
+    message: dict[str, str] = field(default_factory=dict)
 
     def state(self, evidence: Evidence, since: int) -> PartState:
         """Return where the part stands. `since`: when the part before it was done."""
         state = CHECKS[self.check](evidence, since, **self.arguments)
         if self.instead and state.name not in (DONE, MISSED):
             state = self.detour(evidence, since) or state
-        return replace(state, says=self.says[state.name]) if state.name in self.says else state
+        return replace(state, message=self.message[state.name]) if state.name in self.message else state
 
     def detour(self, evidence: Evidence, since: int) -> PartState | None:
         """Return the state after the first command that made the part impossible, or None."""
         for change in learners_commands(evidence):
             line = typed_in(change.fact.line) or change.fact.line
-            for begins, says in self.instead:
+            for begins, message in self.instead:
                 if change.at > since and line.startswith(begins):
-                    return missed(change.at, says)
+                    return missed(change.at, message)
         return None
 
 

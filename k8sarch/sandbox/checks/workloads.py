@@ -83,8 +83,8 @@ def pod_missing(evidence: Evidence, since: int, workload: str, seconds: str) -> 
             return working(f"A pod is missing. Continue until {seconds} s have passed.")
     again = restarted(evidence, "controller-manager", since)
     if again is not None:
-        says = f"The controller-manager ran again before a pod had been missing for {seconds} s."
-        return missed(again, says)
+        message = f"The controller-manager ran again before a pod had been missing for {seconds} s."
+        return missed(again, message)
     return todo(f"No pod of {app_of(workload)} has been deleted yet.")
 
 
@@ -130,10 +130,10 @@ def _waited(
         return done(waited[count - 1], f"{pods} had to wait for {what}.")
     waiting = [key for key in begun if key not in ended]
     if len(waiting) >= count:
-        says = f"{plural(len(waiting), 'pod')} without {what}. Continue until {seconds} s have passed."
-        return working(says)
+        message = f"{plural(len(waiting), 'pod')} without {what}. Continue until {seconds} s have passed."
+        return working(message)
     again = restarted(evidence, process, since)
     if again is not None:
-        says = f"{program(process)} ran again before {pods} had waited {seconds} s for {what}."
-        return missed(again, says)
+        message = f"{program(process)} ran again before {pods} had waited {seconds} s for {what}."
+        return missed(again, message)
     return todo(f"No new pod waits for {what} yet.")

@@ -22,7 +22,7 @@ View = dict[str, Any]
 BROKE = "This view cannot be drawn because of a bug. The cluster is not affected."
 TOO_FAST = "The cluster is running too fast to show individual messages. Slow down or pause to see them."
 # texts in which pods appear with their nicknames
-SPOKEN = ("what", "says", "so", "believed", "title", "words")
+SPOKEN = ("what", "message", "so", "believed", "title", "words")
 
 
 class Shown:

@@ -67,7 +67,7 @@ from k8sarch.site.limits import TRY_AGAIN
 
 log = logging.getLogger(__name__)
 Result = TypeVar("Result")
-GONE_SAYS = gettext_noop("This sandbox no longer exists. Open one from My sandboxes.")
+GONE_MESSAGE = gettext_noop("This sandbox no longer exists. Open one from My sandboxes.")
 # After these errors, the tape may have a command that the cluster in memory has not run.
 TAPE_MAY_DIFFER = (CommitInDoubt, IntegrityError)
 
@@ -76,11 +76,11 @@ class ServerFull(RequestError):
     """No more clusters can start now."""
 
     def __init__(self) -> None:
-        says = _(
+        message = _(
             "This server is already running {sandboxes_alive} clusters, the maximum. Your work is "
             "kept. Try again later."
         )
-        super().__init__(says.format(sandboxes_alive=SANDBOXES_ALIVE_MAX))
+        super().__init__(message.format(sandboxes_alive=SANDBOXES_ALIVE_MAX))
 
 
 class Preloaded(NamedTuple):
@@ -255,7 +255,7 @@ class Host:
             self.drop_preloaded(sandbox_id)
         saved = await sync_to_async(load_and_freeze)(sandbox_id)
         if saved is None:
-            raise RequestError(_(GONE_SAYS))
+            raise RequestError(_(GONE_MESSAGE))
         try:
             with meter.span("open"):
                 return self.worker.add(await self.replay(sandbox_id, saved, is_urgent=is_awaited), since)
@@ -388,7 +388,7 @@ class Host:
     async def forget(self, sandbox_id: UUID) -> None:
         """Close a deleted sandbox, and tell its connections."""
         self.dispose_later(self.worker.close(sandbox_id))
-        await self.connections.send_all(sandbox_id, encoded({"kind": "stopped", "says": GONE_SAYS}))
+        await self.connections.send_all(sandbox_id, encoded({"kind": "stopped", "message": GONE_MESSAGE}))
         self.connections.by_sandbox.pop(sandbox_id, None)
         self.forget_parts(sandbox_id)
 
@@ -461,8 +461,8 @@ class Host:
             return await asyncio.shield(self.carry_out(sandbox_id, command, request_id))
         except TAPE_MAY_DIFFER as error:
             log.warning("a command of sandbox %s may not be saved: %s", sandbox_id, error)
-            says = _("The database did not confirm your change. Check whether it took effect.")
-            raise RequestError(says) from error
+            message = _("The database did not confirm your change. Check whether it took effect.")
+            raise RequestError(message) from error
 
     async def carry_out(self, sandbox_id: UUID, command: Command, request_id: str) -> int:
         """Save a command and carry it out. Called by act(), which protects it from cancellation."""

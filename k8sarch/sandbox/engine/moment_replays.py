@@ -40,7 +40,7 @@ class MomentReplay:
         await sync_to_async(moments.remember_outcome)(self.moment, self.outcome(play))
 
     def outcome(self, play: Play) -> dict[str, Any]:
-        """One of {same: true}, {differs: number, at, says}, {differs: number} and {refused: why}."""
+        """One of {same: true}, {differs: number, at, message}, {differs: number} and {refused: why}."""
         first, count = self.comparison.first, play.changes
         if play.refusal:
             return {"refused": play.refusal}
@@ -50,7 +50,7 @@ class MomentReplay:
             return {
                 "differs": first.number,
                 "at": first.at,
-                "says": play.projection.called(first.fact.says()),
+                "message": play.projection.called(first.fact.describe()),
             }
         return {"differs": min(count, self.moment.changes, *self.comparison.prints) if count else 1}
 
@@ -62,15 +62,15 @@ def describe_outcome(moment: Moment) -> str:
         return ""
     if "same" in outcome:
         return _("Replayed with the running release, it is identical.")
-    if "says" in outcome:
+    if "message" in outcome:
         return _(
             "Replayed with release %(release)s, it differs from change %(number)d on, at %(at).1f s. "
-            "That change is now: %(says)s"
+            "That change is now: %(message)s"
         ) % {
             "release": release(),
             "number": outcome["differs"],
             "at": outcome["at"] / 1e6,
-            "says": outcome["says"],
+            "message": outcome["message"],
         }
     if "differs" in outcome:
         return _("Replayed with release %(release)s, it already differs before change %(number)d.") % {

@@ -75,8 +75,8 @@ async def turn_of(host: Host, network: str) -> AsyncIterator[None]:
             async with asyncio.timeout(MOMENT_PATIENCE):
                 await turn.enter_async_context(host.one_moment.turn(network))
         except TimeoutError:
-            says = _("This server is saving other moments. Try again in a minute.")
-            raise moments.NoMoment(says) from None
+            message = _("This server is saving other moments. Try again in a minute.")
+            raise moments.NoMoment(message) from None
         yield
 
 

@@ -53,14 +53,14 @@ DONE, REFUSED = "done", "refused"
 class Outcome:
     """The result of a scheduled fault in a sandbox.
 
-    `attempt` and `branch`: where it was carried out. `says`: which commands were left out, or why the whole
-    fault was refused. `prepared`: see projection/prepared.py.
+    `attempt` and `branch`: where it was carried out. `message`: which commands were left out, or why the
+    whole fault was refused. `prepared`: see projection/prepared.py.
     """
 
     name: str
     sandbox_id: UUID
     state: str
-    says: str = ""
+    message: str = ""
     attempt: int = 0
     branch: str = ""
     prepared: tuple[tuple[str, Any], ...] = ()
@@ -243,7 +243,7 @@ async def carry_out(host: Host, sandbox_id: UUID) -> Outcome | None:
                     return None  # the learner went elsewhere in the meantime
                 if not sandbox.stopped:  # finish everything else that is due here
                     worker.run_guarded(sandbox, worker.run_folding, sandbox, sandbox.cluster.now)
-                lines, says = possible(sandbox, fault)
+                lines, message = possible(sandbox, fault)
                 sandbox.is_saving = True
                 prepared = prepared_of(sandbox.projection, sandbox.cluster, lines)
                 given = [instructor_line(line) for line in lines]
@@ -258,7 +258,7 @@ async def carry_out(host: Host, sandbox_id: UUID) -> Outcome | None:
             store.remember_pace, sandbox_id, sandbox.playback.speed, sandbox.playback.is_paused
         )
     state = DONE if lines else REFUSED
-    return Outcome(fault.name, sandbox_id, state, says, sandbox.attempt, sandbox.branch.letter, prepared)
+    return Outcome(fault.name, sandbox_id, state, message, sandbox.attempt, sandbox.branch.letter, prepared)
 
 
 def end(sandbox: Sandbox, fault: ScheduledFault, *, is_done: bool) -> None:
@@ -344,21 +344,21 @@ def possible(sandbox: Sandbox, fault: ScheduledFault) -> tuple[list[str], str]:
         return [], _("This cluster was already past that instant.")
     if len(sandbox.tape.lines) + len(fault.lines) > TAPE_LINES_MAX:
         return [], _("This cluster has reached its limit of commands.")
-    lines, says = [], []
+    lines, message = [], []
     for line in fault.lines:
         try:
             meant = on_machines(sandbox, line)
         except LookupError:
-            says.append(_("This cluster had no leader at that instant, so the fault had no target."))
+            message.append(_("This cluster had no leader at that instant, so the fault had no target."))
             continue
         for one in meant:
             try:
                 command_from(one).check(sandbox.cluster)
             except CommandError as error:
-                says.append(str(error))
+                message.append(str(error))
             else:
                 lines.append(one)
-    return lines, " ".join(says)
+    return lines, " ".join(message)
 
 
 def on_machines(sandbox: Sandbox, line: str) -> list[str]:

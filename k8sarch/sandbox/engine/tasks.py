@@ -62,7 +62,7 @@ class OpenTask:
                 if isinstance(found, Begun):
                     self.begun = found.at
                 elif found is not None:
-                    self.measured[kind] = {**found.plain(), "says": projection.called(found.says)}
+                    self.measured[kind] = {**found.plain(), "message": projection.called(found.message)}
         latest = max((point["at"] for point in self.evidence.turning_points.values()), default=0)
         if self.judge.is_passed and not self.has_chain:
             self.has_chain = self.find_chain(cluster.world.journal.find)

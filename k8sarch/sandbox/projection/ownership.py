@@ -63,15 +63,17 @@ class Graph:
         )
         if pod is not None:
             kind, shape = look_of(pod)
-            says = f"{pod['app']}: {WORDS[state_of(pod)]}"
-            return Box(key_of(reference), pod["nickname"], says, reference, kind, side="centre", shape=shape)
+            message = f"{pod['app']}: {WORDS[state_of(pod)]}"
+            return Box(
+                key_of(reference), pod["nickname"], message, reference, kind, side="centre", shape=shape
+            )
         fact = f"{document.get('kind') or resource[:-1].capitalize()}{figures(document)}"
         return Box(key_of(reference), metadata["name"], fact, reference, "object", side="centre")
 
-    def join(self, above: str, below: str, kind: str = "asks", says: str = "") -> None:
+    def join(self, above: str, below: str, kind: str = "asks", message: str = "") -> None:
         """Add an arrow if both boxes are drawn."""
         if above in self.boxes and below in self.boxes and above != below:
-            self.lines[above, below] = Line(key_of(above), key_of(below), says, kind)
+            self.lines[above, below] = Line(key_of(above), key_of(below), message, kind)
 
 
 def reference_of(resource: str, document: dict) -> str:
@@ -116,12 +118,14 @@ def ownership(view: ClusterView, tables: Mapping[str, Mapping[str, Any]], refere
     if asked[0] == "pods":
         contain(graph, asked[1])
     name = graph.boxes[wanted].name
-    says = _("{count} objects; solid arrows mean “owns”, dashed “refers to”.").format(count=len(graph.boxes))
+    message = _("{count} objects; solid arrows mean “owns”, dashed “refers to”.").format(
+        count=len(graph.boxes)
+    )
     more = _(" {count} more are not drawn.").format(count=graph.left_out) if graph.left_out else ""
     title = _("What owns {name}, and what it owns").format(name=name)
     return Drawing(
         title,
-        says + more,
+        message + more,
         tuple(graph.boxes.values()),
         tuple(graph.lines.values()),
         direction="LR",

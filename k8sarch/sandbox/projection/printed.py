@@ -48,9 +48,16 @@ def moment_drawing(tables: Tables, now: int, name: str) -> Drawing:
         top += height + GAP
     waiting = [pod for _key, pod in in_order(tables["pods"]) if not pod["node"]]
     if waiting:
-        says = ", ".join(pod["nickname"] for pod in waiting[:30])
+        message = ", ".join(pod["nickname"] for pod in waiting[:30])
         boxes += rectangle(
-            "tray", _("no node yet: {count}").format(count=len(waiting)), says, "waiting", 0, top, WIDTH, 44
+            "tray",
+            _("no node yet: {count}").format(count=len(waiting)),
+            message,
+            "waiting",
+            0,
+            top,
+            WIDTH,
+            44,
         )
     title = _("{name} at {seconds} s").format(name=name, seconds=f"{now / 1e6:.1f}")
     return Drawing(title, summary_of(tables), tuple(boxes), placed=True)
@@ -111,10 +118,10 @@ def worker(
     down = top + HEAD + COMPONENT_HEIGHT + 6
     node = tables["nodes"].get(name)
     if node is not None and (node["ready"] != "True" or is_lost(tables["machines"][name])):
-        says = ", ".join(sorted({taint.partition(":")[2] for taint in node["taints"]}))
+        message = ", ".join(sorted({taint.partition(":")[2] for taint in node["taints"]}))
         believes = _("believed Ready={ready}").format(ready=node["ready"])
         yield from rectangle(
-            f"belief-{name}", believes, says, "unknown", left + 6, down, width - 12, STRIP_HEIGHT - 12
+            f"belief-{name}", believes, message, "unknown", left + 6, down, width - 12, STRIP_HEIGHT - 12
         )
     down += STRIP_HEIGHT
     for place, box in enumerate(pod_boxes(tables, name)):

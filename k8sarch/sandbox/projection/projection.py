@@ -157,8 +157,8 @@ class Projection:
             self.set("tally", "run", **counted)
             if counted["stood"] is not None:
                 is_whole = counted["up"] >= counted["desired"]
-                says = f"{counted['up']} of {counted['desired']}"
-                self.band("up", change.at, "ok" if is_whole else "waiting", says)
+                message = f"{counted['up']} of {counted['desired']}"
+                self.band("up", change.at, "ok" if is_whole else "waiting", message)
         self.turning_points.take(change)
         if self.known is not None:
             self.known.fold(change)
@@ -170,7 +170,7 @@ class Projection:
             str(change.number),
             number=change.number,
             at=change.at,
-            text=text or self.called(change.fact.says()),
+            text=text or self.called(change.fact.describe()),
             kind=kind,
             subject=subject,
             type="Warning" if warning else "Normal",

@@ -6,7 +6,7 @@
     event   one of EVENTS
     of      a reference to the thing on the stage where it happened; empty for the visitors of the shop
     after   microseconds since the last command that changed the cluster
-    says    a sentence of at most 12 words
+    message a sentence of at most 12 words
     line    that command, without its objects
 
 An event counts once after each such command. The learner's commands have rows too, with the event COMMAND.
@@ -46,7 +46,7 @@ class Named(NamedTuple):
 
     event: str
     of: str = "*"
-    says: str = ""
+    message: str = ""
     seconds: int = 0
     command: str = ""
     wait: str = ""
@@ -78,7 +78,7 @@ def told(rows: dict[str, Row], named: tuple[Named, ...], until: int) -> dict[str
     stops = {number: stop_at(row, named) for number, row in rows.items()}
     return {
         number: rows[number]
-        | {"says": stop.says or rows[number]["says"]}
+        | {"message": stop.message or rows[number]["message"]}
         | ({"wait": stop.wait} if stop.wait else {})
         for number, stop in stops.items()
         if stop is not None
@@ -96,7 +96,7 @@ def timed(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, Row]:
             "event": TIME,
             "of": each.of,
             "after": each.seconds * 1_000_000,
-            "says": each.says,
+            "message": each.message,
         }
         for number, row in commands.items()
         for each in named
@@ -122,7 +122,7 @@ class Found(NamedTuple):
 
     event: str
     of: str
-    says: str
+    message: str
     once: str = ""
 
 
@@ -198,7 +198,7 @@ class TurningPoints:
             "event": found.event,
             "of": found.of,
             "after": change.at - self.begun,
-            "says": found.says,
+            "message": found.message,
             "line": self.line,
         }
         if len(self.rows) > KEPT:
@@ -263,8 +263,8 @@ class TurningPoints:
         return Found("shop_complete", newest[1], "All pods of the shop are ready.")
 
     def entry_left(self, fact: Any) -> Found:
-        says = f"The load balancer sends no more visitors to {fact.machine}."
-        return Found("entry_left", f"machines/{fact.machine}", says, fact.machine)
+        message = f"The load balancer sends no more visitors to {fact.machine}."
+        return Found("entry_left", f"machines/{fact.machine}", message, fact.machine)
 
     # Objects in the API server
 
@@ -279,8 +279,8 @@ class TurningPoints:
     def node_stored(self, fact: Any) -> Found | None:
         node, what = fact.name, fact.what
         if "Ready is Unknown" in what:
-            says = f"Last sign of life {self.silences[node] // 1_000_000} s ago: {node} is now Unknown."
-            return Found("node_unknown", f"machines/{node}", says, node)
+            message = f"Last sign of life {self.silences[node] // 1_000_000} s ago: {node} is now Unknown."
+            return Found("node_unknown", f"machines/{node}", message, node)
         if "Ready is True" in what:
             return Found("node_ready", f"machines/{node}", f"{node} is Ready again.", node)
         if what.startswith("tainted") and ":NoExecute" in what:
@@ -306,8 +306,8 @@ class TurningPoints:
             eviction = self.evictions.pop(key, None)
             if eviction is None or eviction.due > self.now:
                 return Found("pod_marked", f"pods/{key}", f"{pod} is marked for deletion.")
-            says = f"{eviction.wait // 1_000_000} s are over: the pods of {node} are deleted."
-            return Found("pod_evicted", f"machines/{node}", says)
+            message = f"{eviction.wait // 1_000_000} s are over: the pods of {node} are deleted."
+            return Found("pod_evicted", f"machines/{node}", message)
         if fact.what == "ready" or fact.what.endswith(", ready"):
             return Found("pod_ready", f"pods/{key}", f"{pod} is ready.", key)
         if "not ready" in fact.what:
@@ -319,32 +319,32 @@ class TurningPoints:
     def replicaset_stored(self, fact: Any) -> Found | None:
         if fact.verb != "created" and "scaled" not in fact.what:
             return None
-        says = "The ReplicaSet asks for another number of pods."
-        return Found("replicaset_scaled", self.leading("controller-manager"), says)
+        message = "The ReplicaSet asks for another number of pods."
+        return Found("replicaset_scaled", self.leading("controller-manager"), message)
 
     def deployment_stored(self, fact: Any) -> Found | None:
         progress = find_condition(fact.document, "Progressing")
         if progress is None or progress.get("reason") != "ProgressDeadlineExceeded":
             return None
-        says = f"The rollout of {fact.name} has made no progress for too long."
-        return Found("rollout_stuck", self.leading("controller-manager"), says, fact.name)
+        message = f"The rollout of {fact.name} has made no progress for too long."
+        return Found("rollout_stuck", self.leading("controller-manager"), message, fact.name)
 
     def job_stored(self, fact: Any) -> Found | None:
-        for condition, says in (("Complete", "has done its work"), ("Failed", "has failed for good")):
+        for condition, message in (("Complete", "has done its work"), ("Failed", "has failed for good")):
             if fact.verb != "deleted" and condition_status(fact.document, condition) == "True":
-                says = f"The Job {fact.name} {says}."
-                return Found("job_finished", self.leading("controller-manager"), says, fact.name)
+                message = f"The Job {fact.name} {message}."
+                return Found("job_finished", self.leading("controller-manager"), message, fact.name)
         return None
 
     def namespace_stored(self, fact: Any) -> Found | None:
         if fact.verb != "deleted":
             return None
-        says = f"The namespace {fact.name} is empty and gone."
-        return Found("namespace_removed", self.leading("controller-manager"), says, fact.name)
+        message = f"The namespace {fact.name} is empty and gone."
+        return Found("namespace_removed", self.leading("controller-manager"), message, fact.name)
 
     def request_refused(self, fact: Any) -> Found:
-        says = f"The API server refuses a request with code {fact.code}."
-        return Found("request_refused", f"components/{fact.server}", says, str(fact.code))
+        message = f"The API server refuses a request with code {fact.code}."
+        return Found("request_refused", f"components/{fact.server}", message, str(fact.code))
 
     def attachment_stored(self, fact: Any) -> Found | None:
         node = fact.document["spec"]["nodeName"]
@@ -357,56 +357,56 @@ class TurningPoints:
     # Leaders
 
     def leader_lost(self, fact: Any) -> Found:
-        says = f"etcd on {machine_of(fact.member)} hears nothing from its leader."
-        return Found("leader_lost", f"components/{fact.member}", says)
+        message = f"etcd on {machine_of(fact.member)} hears nothing from its leader."
+        return Found("leader_lost", f"components/{fact.member}", message)
 
     def leader_elected(self, fact: Any) -> Found:
         leader = machine_of(fact.member)
-        says = f"{leader} is the new leader of etcd."
-        return Found("leader_elected", f"components/{fact.member}", says, leader)
+        message = f"{leader} is the new leader of etcd."
+        return Found("leader_elected", f"components/{fact.member}", message, leader)
 
     def alarm_raised(self, fact: Any) -> Found:
-        says = "etcd's database is full: it refuses every write except deletions."
-        return Found("alarm_raised", f"components/{fact.member}", says)
+        message = "etcd's database is full: it refuses every write except deletions."
+        return Found("alarm_raised", f"components/{fact.member}", message)
 
     def alarm_disarmed(self, fact: Any) -> Found:
         return Found("alarm_disarmed", f"components/{fact.members[0]}", "etcd accepts writes again.")
 
     def lease_taken(self, fact: Any) -> Found:
         machine, _, program = fact.leader.partition("/")
-        says = f"The {program} on {machine} takes over."
-        return Found("lease_taken", f"components/{fact.leader}", says, program)
+        message = f"The {program} on {machine} takes over."
+        return Found("lease_taken", f"components/{fact.leader}", message, program)
 
     def lease_lost(self, fact: Any) -> Found:
         machine, _, program = fact.leader.partition("/")
-        says = f"The {program} on {machine} cannot renew its Lease and stops acting."
-        return Found("lease_lost", f"components/{fact.leader}", says, program)
+        message = f"The {program} on {machine} cannot renew its Lease and stops acting."
+        return Found("lease_lost", f"components/{fact.leader}", message, program)
 
     def backend_down(self, fact: Any) -> Found:
         machine = machine_of(fact.backend)
-        says = f"Clients are no longer sent to the API server on {machine}."
-        return Found("backend_down", f"components/{fact.backend}", says, machine)
+        message = f"Clients are no longer sent to the API server on {machine}."
+        return Found("backend_down", f"components/{fact.backend}", message, machine)
 
     def backend_silent(self, fact: Any) -> Found | None:
         if not fact.waited:
             return None
         machine = machine_of(fact.backend)
-        says = f"The API server on {machine} has not answered. Another one is tried."
-        return Found("backend_silent", f"components/{fact.backend}", says, fact.client)
+        message = f"The API server on {machine} has not answered. Another one is tried."
+        return Found("backend_silent", f"components/{fact.backend}", message, fact.client)
 
     # Scheduler and nodes
 
     def memory_short(self, fact: Any) -> Found:
-        says = f"{fact.node} has too little free memory: its kubelet evicts pods."
-        return Found("memory_short", f"machines/{fact.node}", says, fact.node)
+        message = f"{fact.node} has too little free memory: its kubelet evicts pods."
+        return Found("memory_short", f"machines/{fact.node}", message, fact.node)
 
     def disk_short(self, fact: Any) -> Found:
-        says = f"{fact.node} has too little free disk space: its kubelet makes room."
-        return Found("disk_short", f"machines/{fact.node}", says, fact.node)
+        message = f"{fact.node} has too little free disk space: its kubelet makes room."
+        return Found("disk_short", f"machines/{fact.node}", message, fact.node)
 
     def pod_unschedulable(self, fact: Any) -> Found:
-        says = f"No node fits {self.called(fact.pod)}: it waits."
-        return Found("pod_unschedulable", self.leading("scheduler"), says)
+        message = f"No node fits {self.called(fact.pod)}: it waits."
+        return Found("pod_unschedulable", self.leading("scheduler"), message)
 
     def container_started(self, fact: Any) -> Found:
         return Found(
@@ -414,19 +414,19 @@ class TurningPoints:
         )
 
     def container_stopped(self, fact: Any) -> Found:
-        says = f"The container of {self.called(fact.pod)} ended with code {fact.exit_code}."
-        return Found("container_stopped", f"pods/{fact.pod}", says, f"{fact.pod} {fact.exit_code}")
+        message = f"The container of {self.called(fact.pod)} ended with code {fact.exit_code}."
+        return Found("container_stopped", f"pods/{fact.pod}", message, f"{fact.pod} {fact.exit_code}")
 
     def container_backed_off(self, fact: Any) -> Found:
         wait = fact.delay // 1_000_000
-        says = f"The container of {self.called(fact.pod)} stopped again: its kubelet waits {wait} s."
-        return Found("container_backed_off", f"pods/{fact.pod}", says, str(wait))
+        message = f"The container of {self.called(fact.pod)} stopped again: its kubelet waits {wait} s."
+        return Found("container_backed_off", f"pods/{fact.pod}", message, str(wait))
 
     def name_looked_up(self, fact: Any) -> Found:
-        says = (
+        message = (
             f"{fact.name} leads to {fact.address}." if fact.address else f"DNS has no answer for {fact.name}."
         )
-        return Found("name_looked_up", f"pods/{fact.pod}", says, f"{fact.name} {fact.address}")
+        return Found("name_looked_up", f"pods/{fact.pod}", message, f"{fact.name} {fact.address}")
 
     def image_pull_failed(self, fact: Any) -> Found:
         return Found("image_pull_failed", f"machines/{fact.node}", f"{fact.node} cannot get the image.")

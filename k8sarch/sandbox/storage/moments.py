@@ -26,6 +26,7 @@ from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
 
 from k8sarch.cluster import Change, Tape, release, spec_from
+from k8sarch.database.fields import LOADED_KEYS, rename_keys
 from k8sarch.sandbox.limits import (
     MOMENT_ANSWERS_MAX,
     MOMENT_BYTES_MAX,
@@ -198,7 +199,13 @@ def create(
 
 def shown_of(moment: Moment) -> dict[str, Any]:
     """Return what the page shows: {projection, of, because: {links, answers}}."""
-    return orjson.loads(zlib.decompress(moment.shown))
+    shown = orjson.loads(zlib.decompress(moment.shown))
+    tables = shown["projection"]["tables"]
+    if "price" not in tables:
+        return shown
+    # The moment was saved before version 1.0, which renamed this table and a key.
+    tables["metrics"] = tables.pop("price")
+    return rename_keys(shown, LOADED_KEYS)
 
 
 def tape_of(moment: Moment) -> Tape:

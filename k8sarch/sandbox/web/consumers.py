@@ -78,10 +78,10 @@ NOT_OPENED = gettext_noop(
 )
 # The first minute has room for four, and no word that needs an explanation.
 HOME_TURNING_POINTS = (
-    Named("request_failed", says="A visitor gets no answer: worker-2 is dead."),
-    Named("node_unknown", says="Last sign of life 50 s ago: now the cluster notices.", wait="to notice"),
-    Named("pod_evicted", says="5 minutes later, new pods start elsewhere.", wait="in case it comes back"),
-    Named("shop_complete", says="The new pods are ready: the shop is complete.", wait="to start"),
+    Named("request_failed", message="A visitor gets no answer: worker-2 is dead."),
+    Named("node_unknown", message="Last sign of life 50 s ago: now the cluster notices.", wait="to notice"),
+    Named("pod_evicted", message="5 minutes later, new pods start elsewhere.", wait="in case it comes back"),
+    Named("shop_complete", message="The new pods are ready: the shop is complete.", wait="to start"),
 )
 GONE = 4404
 FULL = 4429
@@ -132,8 +132,8 @@ class SandboxConsumer(PromptConsumer):
                 self.scope["user"], self.scope["session"], network_in(self.scope)
             )
             if not self.has_room_for_visitor():
-                says = _("Too many visitors have a cluster open. Try again later, or join a class.")
-                await self.refuse(says, FULL)
+                message = _("Too many visitors have a cluster open. Try again later, or join a class.")
+                await self.refuse(message, FULL)
                 return
             self.sandbox_id, self.right = await self.sandbox_and_right()
         except RequestError as error:
@@ -146,8 +146,10 @@ class SandboxConsumer(PromptConsumer):
         mine = open_sockets.clusters_name(self.scope["session"])
         if open_sockets.count(mine) >= SOCKETS_A_PERSON:
             self.sandbox_id = None
-            says = _("You have clusters open on {count} pages, the maximum. Close one and reload this page.")
-            await self.refuse(says.format(count=SOCKETS_A_PERSON), FULL)
+            message = _(
+                "You have clusters open on {count} pages, the maximum. Close one and reload this page."
+            )
+            await self.refuse(message.format(count=SOCKETS_A_PERSON), FULL)
             return
         open_sockets.register(self.scope, mine)
         if len(host.connections.of(self.sandbox_id)) >= SOCKETS_A_SANDBOX:
@@ -195,9 +197,9 @@ class SandboxConsumer(PromptConsumer):
         gets the fork sees who gave it."""
         return ByInstructor(command) if self.is_copy else command
 
-    async def refuse(self, says: str, code: int) -> None:
+    async def refuse(self, message: str, code: int) -> None:
         """Send the reason, and close the socket. Unless `code` is TRY_AGAIN, the page does not reconnect."""
-        await self.send(text_data=protocol.refused(says))
+        await self.send(text_data=protocol.refused(message))
         await self.close(code=code)
 
     async def receive(self, text_data: str | None = None, bytes_data: bytes | None = None) -> None:
@@ -226,8 +228,8 @@ class SandboxConsumer(PromptConsumer):
             if self.connection.shown is None:  # without a projection the page can only reconnect
                 await self.refuse(_(NOT_OPENED), TRY_AGAIN)
             else:  # it could not connect again while the database is down
-                says = _("The server could not save that. Try again in a moment.")
-                await self.send(text_data=protocol.refused(says, text_data))
+                message = _("The server could not save that. Try again in a moment.")
+                await self.send(text_data=protocol.refused(message, text_data))
 
     async def carry_out(self, request: Request) -> None:
         """Carry out a request within the viewer's rights. Raises RequestError."""

@@ -17,7 +17,7 @@ class Request(NamedTuple):
 class Answer(NamedTuple):
     """A message of the server: when it is sent, and what each key holds."""
 
-    says: str
+    message: str
     keys: dict[str, str]
 
 
@@ -201,8 +201,8 @@ ANSWERS: dict[str, Answer] = {
             "after": "the number that the page must have reached before it applies the frame",
             "messages": "messages on the network: `[shape, from, to, sent, arrives, outcome, label]`",
             **STATE,
-            "verdict": "the new state of the lesson's task: `passed`, `parts` (`state`, `says` and `at` of "
-            "those that are done and of the next one), `measured`, `begun`, `undecided`, `explained`",
+            "verdict": "the new state of the lesson's task: `passed`, `parts` (`state`, `message` and `at` "
+            "of those that are done and of the next one), `measured`, `begun`, `undecided`, `explained`",
             "beside": "changes of the compared branch: `branch`, `rows`, `at`, `number`",
             "sent": "real milliseconds since the stream began; from it the page computes its delay",
             "resumed": "as in `projection`",
@@ -246,7 +246,7 @@ ANSWERS: dict[str, Answer] = {
         {
             "of": "what was asked",
             "title": "the question in words",
-            "says": "the answer in a sentence",
+            "message": "the answer in a sentence",
             "tables": "tables that support it, such as the scores of the scheduler",
             "waits": "what has to happen first",
             "absent": "what would be needed and is not there",
@@ -261,7 +261,7 @@ ANSWERS: dict[str, Answer] = {
         {
             "of": "what was asked",
             "title": "the question in words",
-            "says": "the answer in a sentence",
+            "message": "the answer in a sentence",
             "total": "how many changes it has caused",
             "counts": "`[kind, number]`, the most frequent first",
             "tree": "the changes as a tree, or null",
@@ -316,10 +316,10 @@ ANSWERS: dict[str, Answer] = {
         "The server is full, and the page waits for a place.",
         {"place": "its place in the queue; 0 asks the page to send `hello` again"},
     ),
-    "stopped": Answer("The sandbox was deleted.", {"says": "the same in a sentence"}),
+    "stopped": Answer("The sandbox was deleted.", {"message": "the same in a sentence"}),
     "error": Answer(
         "A request was refused, and nothing was changed.",
-        {"says": "why, in a sentence or two", "id": "the `id` of the refused line of kubectl"},
+        {"message": "why, in a sentence or two", "id": "the `id` of the refused line of kubectl"},
     ),
     "beat": Answer(
         "Sent after 3 seconds of silence if the address of the socket has `?beat=1`. A longer silence means "

@@ -136,9 +136,11 @@ async def play(request: HtmxRequest, token: str) -> HttpResponse:
     return await ended_or_waiting(request, play)
 
 
-def refused(request: HtmxRequest, moment: Moment, token: str, says: str) -> HttpResponse:
+def refused(request: HtmxRequest, moment: Moment, token: str, message: str) -> HttpResponse:
     """Show the page of the moment with the reason why the request failed."""
-    return render(request, "sandbox/moment.html", {**context_of(moment, token), "refusal": says}, status=400)
+    return render(
+        request, "sandbox/moment.html", {**context_of(moment, token), "refusal": message}, status=400
+    )
 
 
 async def ended_or_waiting(request: HtmxRequest, play: Play) -> HttpResponse:

@@ -304,8 +304,8 @@ def _word(content: dict[str, Any], key: str, most: int = 80) -> str:
     return word
 
 
-def refused(says: str, text: str | None = None) -> str:
+def refused(message: str, text: str | None = None) -> str:
     """Return the text of an error message. `text` is the refused message, perhaps not parsed yet. If it is a
     kubectl command, the error has its ID."""
     found = KUBECTL.match(text or "")
-    return encoded({"kind": "error", "says": says, **({"id": found[1]} if found else {})})
+    return encoded({"kind": "error", "message": message, **({"id": found[1]} if found else {})})

@@ -37,6 +37,6 @@ export function keepAnswer(form) {
  * @param {HTMLFormElement} form @param {TurningPoint} point @param {Verdict} verdict */
 function speaksAgainst(form, point, { begun, measured, undecided }) {
   const { seconds, against } = form.dataset;
-  if (seconds === undefined) return !measured.choice && JSON.parse(against ?? '[]').includes(point.says);
+  if (seconds === undefined) return !measured.choice && JSON.parse(against ?? '[]').includes(point.message);
   return begun !== null && !measured.number && undecided >= point.at && point.at - begun > Number(seconds) * 1e6;
 }

@@ -31,7 +31,7 @@ function whole(text) {
 
 /** An entry with the time since the last command, as on the cards.
  * @param {TurningPoint} point */
-function entry({ at, after, event, says }) {
+function entry({ at, after, event, message }) {
   const item = document.createElement('li'),
     button = document.createElement('button'),
     time = document.createElement('time'),
@@ -40,8 +40,8 @@ function entry({ at, after, event, says }) {
   button.dataset.go = String(at);
   if (event === 'command') button.className = 'you';
   time.textContent = clock(after);
-  if (event === 'command') sentence.append(...says.split(/(?<!\S)((?=\S*-)\S{2,24}(?!\S)|-[^\s=]{1,22})/).map((text, place) => (place % 2 ? whole(text) : text)));
-  else sentence.textContent = says;
+  if (event === 'command') sentence.append(...message.split(/(?<!\S)((?=\S*-)\S{2,24}(?!\S)|-[^\s=]{1,22})/).map((text, place) => (place % 2 ? whole(text) : text)));
+  else sentence.textContent = message;
   button.append(time, sentence);
   item.append(button);
   return item;

@@ -165,7 +165,7 @@ if (root) {
   );
   const main = document.querySelector('main');
   root.dataset.invitation = main?.dataset.invitation ?? '';
-  root.dataset.invitationSays = main?.dataset.invitationSays ?? '';
+  root.dataset.invitationMessage = main?.dataset.invitationMessage ?? '';
   followTask = setUpPhoneView(root, goToTask, goToResult);
 }
 spoken.className = 'visually-hidden';

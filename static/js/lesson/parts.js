@@ -2,7 +2,7 @@
 /** The parts of a task: which are done, where the next one stands, and the way back if it has become impossible. */
 import { decimal, t } from '../sandbox/words.js';
 
-/** @typedef {{state: 'todo' | 'working' | 'done' | 'missed', says: string, at: number | null}} PartState
+/** @typedef {{state: 'todo' | 'working' | 'done' | 'missed', message: string, at: number | null}} PartState
  * @typedef {{passed: boolean, parts: PartState[], measured: Record<string, any>, begun: number | null, undecided: number, explained: boolean}} Verdict
  * @typedef {import('../sandbox/turning_point.js').TurningPoint} TurningPoint */
 
@@ -13,14 +13,14 @@ const AT_ONCE = 0.05; // seconds
  * @param {{isPassed: boolean, hasActed: boolean}} learner */
 export function paintParts(list, verdict, points, { isPassed, hasActed }) {
   for (const [index, part] of [...list.children].entries()) {
-    const { state = 'later', says = '', at = null } = verdict.parts[index] ?? {},
+    const { state = 'later', message = '', at = null } = verdict.parts[index] ?? {},
       shown = isPassed ? 'done' : state,
       isOpen = shown === 'working' || shown === 'missed' || (shown === 'todo' && hasActed);
     part.setAttribute('data-state', shown);
     if (shown === 'todo' || shown === 'working' || shown === 'missed') part.setAttribute('aria-current', 'step');
     else part.removeAttribute('aria-current');
     write(part.querySelector('[data-when]'), shown === 'done' ? whenDone(state === 'done' ? at : null, points) : '');
-    write(part.querySelector('[data-stands]'), isOpen ? says : '');
+    write(part.querySelector('[data-stands]'), isOpen ? message : '');
     part.querySelector('[data-undo]')?.remove();
     if (isOpen && at !== null) part.append(wayBack(at, shown === 'missed'));
   }
@@ -32,10 +32,10 @@ export function newsOf(list, before, verdict) {
   const count = (each) => each?.parts.filter(({ state }) => state === 'done').length ?? 0,
     next = verdict.parts.at(-1),
     say = (index) => list.children[index]?.querySelector('[data-say]')?.textContent ?? '';
-  if (before && next?.state === 'missed' && before.parts.at(-1)?.at !== next.at) return plain(next.says);
+  if (before && next?.state === 'missed' && before.parts.at(-1)?.at !== next.at) return plain(next.message);
   if (!before || count(verdict) <= count(before)) return '';
   const done = verdict.parts[count(verdict) - 1];
-  return [t('Done.'), plain(done.says), say(count(verdict))].filter(Boolean).join(' ');
+  return [t('Done.'), plain(done.message), say(count(verdict))].filter(Boolean).join(' ');
 }
 
 /** "done after 12.4 s", counted from the last command. A fault works at once. @param {number | null} at @param {TurningPoint[]} points */

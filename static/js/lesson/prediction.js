@@ -9,7 +9,7 @@ import { t } from '../sandbox/words.js';
 /** The marks of the prediction on the timeline, once the event has happened from which the question counts: the first number, and the one to
  * which it was changed.
  * @param {Kept | null} kept @param {number | null} begun when that event happened, in microseconds
- * @returns {{at: number, says: string}[]} */
+ * @returns {{at: number, message: string}[]} */
 export function timelinePrediction(kept, begun) {
   const from = kept?.begun ?? begun;
   return !kept || kept.unit !== 's' || from === null ? [] : predictionMarks(from, kept.after, kept.later);

@@ -31,5 +31,5 @@ const fieldsOf = (strip) =>
 /** @param {HTMLInputElement | HTMLSelectElement} field */
 const placeOf = (field) => `${field.form?.getAttribute('action')} ${field.name}`;
 
-/** @param {string} place @param {string} says @returns {[string, string]} */
-const pair = (place, says) => [place, says];
+/** @param {string} place @param {string} message @returns {[string, string]} */
+const pair = (place, message) => [place, message];

@@ -23,7 +23,7 @@ const MANIFEST = 'k8sarch-manifest'; // where the browser keeps what is in the e
 const SURE_SHOWN = 4000; // milliseconds for which "Start over" waits for its second click
 const TAKES_PODS = /\bpods?\b|^(kubectl\s+)?(attach|debug|exec|logs|port-forward)\s/; // lines in which the nickname of a pod can stand
 
-/** @param {import('./page.js').Page} page @param {{toast: (says: string) => void, say: (words: string) => void, geometry: () => any}} show
+/** @param {import('./page.js').Page} page @param {{toast: (message: string) => void, say: (words: string) => void, geometry: () => any}} show
  *  @returns {import('./gestures.js').Doing & {ask: (reference: string, unasked?: boolean) => void}} */
 export function createActions(page, show) {
   /** @returns {boolean} whether the server has received it */

@@ -26,7 +26,7 @@ export function updateCompared(page, change) {
 }
 
 /** Handle C and "Side by side": start comparing, show both branches again, or stop.
- * @param {import('./page.js').Page} page @param {(action: any) => void} send @param {(says: string) => void} toast @param {string} [letter] */
+ * @param {import('./page.js').Page} page @param {(action: any) => void} send @param {(message: string) => void} toast @param {string} [letter] */
 export function compare(page, send, toast, letter) {
   if (page.beside && !letter) return page.isSideBySide ? send({ do: 'compare', with: null }) : void (page.isSideBySide = true);
   const { branch: current, branches } = page;

@@ -60,11 +60,11 @@ function startStage(root, linked) {
     part('narration').textContent = words;
   };
 
-  function toast(says) {
+  function toast(message) {
     page.toastUntil = performance.now() + TOAST_SHOWN;
     page.redraw();
     render(part('toast'), [
-      tag('span', null, says),
+      tag('span', null, message),
       tag('button', { type: 'button', class: 'link-button', 'data-act': 'close-toast' }, t('Close')),
     ]);
   }
@@ -247,13 +247,13 @@ function invitationOf(page) {
   if (acted || !fault || !page.hasProjection || !page.mayAct) return null;
   const machine = rowOf(projection, 'machines', name) ? name : 'worker-1';
   if (isLesson && root.dataset.step === '1') return null; // the prediction comes first
-  const says = root.dataset.invitationSays || t('Cut the power');
+  const message = root.dataset.invitationMessage || t('Cut the power');
   return {
     machine,
     act: ['inject', fault, machine, process].filter(Boolean).join(':'),
-    words: isLesson ? says : t('Cut the power of {machine}', { machine }),
-    short: says,
-    lang: root.dataset.invitationSays ? 'en' : null, // text of the lesson
+    words: isLesson ? message : t('Cut the power of {machine}', { machine }),
+    short: message,
+    lang: root.dataset.invitationMessage ? 'en' : null, // text of the lesson
     isPower: fault === 'power_off',
     ring: variant === 'home',
   };

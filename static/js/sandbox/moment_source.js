@@ -20,7 +20,7 @@ function savedCauses(still, of) {
 
 /** The saved consequences of a change. @param {Still} still @param {string} of */
 const savedConsequences = (still, of) =>
-  still.caused?.[of] ?? { kind: 'caused', of, title: t('What did this cause?'), says: '', total: 0, counts: [], tree: null, missing: t('This was not saved with the moment. Choose “Continue from here” to ask the cluster.') };
+  still.caused?.[of] ?? { kind: 'caused', of, title: t('What did this cause?'), message: '', total: 0, counts: [], tree: null, missing: t('This was not saved with the moment. Choose “Continue from here” to ask the cluster.') };
 
 /** Has the interface of connect() in socket.js.
  * @param {string} name @param {() => number | null} _since

@@ -198,19 +198,19 @@ function drawDrawer(page, isPhone, wall, now) {
 }
 
 function statusLine({ stopped, hasProjection, place, link, searching, approaching, over, isStill, past, seek }, wall, isPhone) {
-  if (isStill) return { kind: 'still', says: t('This is a saved moment.') };
-  if (stopped) return { kind: 'away', says: t('Stopped.') };
-  if (!hasProjection || (link.open && place)) return { kind: 'away', says: t('Waiting for the cluster.') };
+  if (isStill) return { kind: 'still', message: t('This is a saved moment.') };
+  if (stopped) return { kind: 'away', message: t('Stopped.') };
+  if (!hasProjection || (link.open && place)) return { kind: 'away', message: t('Waiting for the cluster.') };
   if (!link.open)
-    return { kind: 'away', says: t('Not connected for {seconds} s.', { seconds: Math.round((wall - link.lostAt) / 1000) }) };
-  if (seek !== null) return { kind: 'seek', says: t('Going to the cluster at {instant}.', { instant: inSeconds(seek) }) };
-  if (over) return { kind: 'over', says: t('Nothing more will happen by itself.') };
-  if (past && !searching && !approaching) return { kind: 'past', says: t('Past. Press L to go live.') };
+    return { kind: 'away', message: t('Not connected for {seconds} s.', { seconds: Math.round((wall - link.lostAt) / 1000) }) };
+  if (seek !== null) return { kind: 'seek', message: t('Going to the cluster at {instant}.', { instant: inSeconds(seek) }) };
+  if (over) return { kind: 'over', message: t('Nothing more will happen by itself.') };
+  if (past && !searching && !approaching) return { kind: 'past', message: t('Past. Press L to go live.') };
   const lag = lagText(link, wall, isPhone);
-  if (lag) return { kind: 'away', says: lag };
+  if (lag) return { kind: 'away', message: lag };
   return {
     kind: 'live',
-    says: searching || approaching ? t('Running to the next event.') : t('Live'),
+    message: searching || approaching ? t('Running to the next event.') : t('Live'),
   };
 }
 
@@ -286,5 +286,5 @@ function narrate(page, wall, say) {
   const news = narration.nextAnnouncement(page.projection, page.announced, wall);
   if (!news) return;
   page.announced = news.last;
-  say(news.says);
+  say(news.message);
 }

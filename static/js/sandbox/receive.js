@@ -14,7 +14,7 @@ const CAUGHT_UP_SHOWN = 4000;
 export const PRINTED_MAX = 40;
 
 /** @param {import('./page.js').Page} page @param {any} message
- *  @param {{fly: (messages: any[]) => void, toast: (says: string) => void}} show for output that is not stored in the page's state */
+ *  @param {{fly: (messages: any[]) => void, toast: (message: string) => void}} show for output that is not stored in the page's state */
 export function receive(page, message, show) {
   page.redraw();
   if (message.kind === 'projection') receiveProjection(page, message);
@@ -31,13 +31,13 @@ export function receive(page, message, show) {
   else if (message.kind === 'queue') receiveQueuePlace(page, message.place);
   else if (message.kind === 'moment') import('./panels/moment.js').then((moment) => moment.open(message));
   else if (message.kind === 'stopped') {
-    page.stopped = message.says;
+    page.stopped = message.message;
     page.mayAct = page.mayMove = false;
-  } else if (message.kind === 'error' && message.id) receiveOutput(page, { id: message.id, line: '', text: message.says, print: undefined });
+  } else if (message.kind === 'error' && message.id) receiveOutput(page, { id: message.id, line: '', text: message.message, print: undefined });
   else if (message.kind === 'error' && page.hasProjection) {
     page.acted = false;
     page.seek = null;
-    show.toast(message.says);
+    show.toast(message.message);
   }
 }
 
@@ -171,9 +171,9 @@ function receiveRecord(page, message) {
   else if (message.what === reading.what && message.of === reading.of && message.before === reading.before) reading.answer = message;
 }
 
-/** Fill in `says` for commands whose answer was lost. If an answer does arrive, it replaces the text. */
-function fillMissingAnswers(page, says) {
-  for (const each of page.printed) if (!each.isDone) Object.assign(each, { text: each.text ?? says, isDone: true });
+/** Fill in `message` for commands whose answer was lost. If an answer does arrive, it replaces the text. */
+function fillMissingAnswers(page, message) {
+  for (const each of page.printed) if (!each.isDone) Object.assign(each, { text: each.text ?? message, isDone: true });
 }
 
 function receiveOutput(page, { id, line, text, more = false, failed = false, print }) {

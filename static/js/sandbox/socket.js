@@ -37,7 +37,7 @@ export function connect(url, shown, tell) {
       isUp = true;
       tell.state({ open: true, lostAt: 0, nextAt: 0, final: '', refusal: '' });
       const content = JSON.parse(data);
-      refusal = content.kind === 'error' ? content.says : ''; // the last error before a refusal is its reason
+      refusal = content.kind === 'error' ? content.message : ''; // the last error before a refusal is its reason
       tell.message(content);
     };
     fresh.onclose = ({ code }) => {

@@ -10,7 +10,7 @@ const GAP = 14, // px between the place and the box with the sentence
   BESIDE_LEAST = 260, // px of width for a box beside its place
   READ_WITHIN = 1e6; // microseconds
 
-/** @typedef {{number: string, at: number, after: number, event: string, of: string, says: string, wait?: string}} TurningPoint  wait: what was waited for until then */
+/** @typedef {{number: string, at: number, after: number, event: string, of: string, message: string, wait?: string}} TurningPoint  wait: what was waited for until then */
 
 /** All turning points up to the shown instant, oldest first; with the commands between them. `recorded` are those that are known after it.
  * @param {any} projection @param {Record<string, any>} [recorded] @returns {TurningPoint[]} */
@@ -37,7 +37,7 @@ export const isAt = ({ at }, now) => at <= now && now - at < READ_WITHIN;
  * @param {{projection: any, over: boolean, isEndSeen: boolean, variant: string}} page @returns {TurningPoint | null} */
 export function endNow({ projection, over, isEndSeen, variant }) {
   const last = over && !isEndSeen && variant === 'lesson' && pointsOf(projection).pop();
-  return last && last.event !== 'command' ? { ...last, number: 'end', event: 'end', of: '', after: projection.at - last.at + last.after, says: t('Nothing more will happen by itself.') } : null;
+  return last && last.event !== 'command' ? { ...last, number: 'end', event: 'end', of: '', after: projection.at - last.at + last.after, message: t('Nothing more will happen by itself.') } : null;
 }
 
 /** The rectangle on the stage where it happened, or null if the stage does not show it. Pods stand for their machines, and for a failed
@@ -82,7 +82,7 @@ export function show(box, point, place, { mayMove, isHeld, scroller }) {
   if (!point) return;
   render(box, [
     tag('button', { key: 'hide', type: 'button', class: 'hide', 'data-act': 'hide-point', 'aria-label': t('Hide this sentence') }, '×'),
-    tag('p', { key: 'says', class: 'says', lang: 'en' }, point.says.replace(/\b-(?=\d)/g, '\u2011')), // worker-2 stays in one line
+    tag('p', { key: 'message', class: 'message-text', lang: 'en' }, point.message.replace(/\b-(?=\d)/g, '\u2011')), // worker-2 stays in one line
     isHeld && tag('p', { key: 'held', class: 'held' }, t('Your instructor goes on with the whole class.')),
     mayMove &&
       tag(

@@ -117,7 +117,7 @@ function whereOnStage() {
 function prepare(form) {
   const where = whereOnStage();
   for (const [name, value] of Object.entries(where)) form.querySelector(`[data-hand-${name}]`)?.setAttribute('value', value);
-  /** @type {HTMLElement | null} */ (form.querySelector('[name="says"]'))?.focus();
+  /** @type {HTMLElement | null} */ (form.querySelector('[name="message"]'))?.focus();
 }
 
 hand?.querySelector('summary')?.addEventListener('click', (event) => {

@@ -49,11 +49,11 @@ function runLine({ at, after }, width) {
 }
 
 /** @param {TurningPoint} point */
-function entry({ after, says }) {
+function entry({ after, message }) {
   const item = document.createElement('li'),
     time = document.createElement('time');
   time.textContent = clock(after);
-  item.append(time, ` ${says}`);
+  item.append(time, ` ${message}`);
   return item;
 }
 

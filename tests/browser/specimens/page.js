@@ -93,7 +93,7 @@ const WORKERS = {
 const COMPONENTS = {
   works: { program: 'api-server', word: '31 requests/s' },
   leads: { program: 'scheduler', word: 'leads, 0 queued', leads: true },
-  standby: { program: 'scheduler', word: 'stands by', says: 'stands by' },
+  standby: { program: 'scheduler', word: 'stands by', message: 'stands by' },
   stopped: { program: 'kubelet', word: 'stopped', on: false },
   frozen: { program: 'controller-manager', word: 'frozen', frozen: true },
   behind: { program: 'kube-proxy', word: 'behind', behind: true },
@@ -114,7 +114,7 @@ const TIMES = {
     bands: {
       acts: { segments: [[60e6, 60e6, 'act', 'You cut the power']] },
     },
-    turning_points: { 9: { at: 105e6, event: 'node_unknown', says: 'Unknown' } },
+    turning_points: { 9: { at: 105e6, event: 'node_unknown', message: 'Unknown' } },
     visitors: {
       1: { start: 0, end: 60e6, served: 120, failed: 0 },
       121: { start: 61e6, end: 80e6, served: 0, failed: 38 },
@@ -134,9 +134,9 @@ const pod = (form) => (state, shape) => {
 
 const plain = (key) => ({ key, selected: false, lit: false, fresh: false, pick: /** @type {false} */ (false), motion: '' });
 
-function component(key, { program, word, says = word, on = true, behind = false, ...row }, looks = {}) {
+function component(key, { program, word, message = word, on = true, behind = false, ...row }, looks = {}) {
   const place = { x: 5, y: 5, width: 122, height: 46, size: program === 'controller-manager' ? 11.5 : 13, pad: 9, called: firstThatFits([nameOf(program), nameOf(program, true)], 104, 11.5, true), crownBelow: program === 'controller-manager', fact: true, nameY: 18, factY: 36 };
-  return [picture(132, 56, '0 0 132 56', shapes.component.draw({ ...plain(key), row: { program, word, machine: 'cp-1', leads: false, frozen: false, ...row }, place, word: says, on, behind, ...looks }))];
+  return [picture(132, 56, '0 0 132 56', shapes.component.draw({ ...plain(key), row: { program, word, machine: 'cp-1', leads: false, frozen: false, ...row }, place, word: message, on, behind, ...looks }))];
 }
 
 /** A worker as the scene draws it, cut out of the stage. */
@@ -153,7 +153,7 @@ function worker(name) {
 const on = (name, key) => WORKERS.tables.pods[key.replace(/^pods\//, '')]?.node === name;
 
 const STANDS = { now: NOW, speed: 1, paused: false, mayAct: true, phone: false, asking: false, running: false, full: '' };
-const SAYS = {
+const MESSAGES = {
   live: 'Live. The picture follows the cluster.',
   past: 'Past. Press L to return to now.',
   away: '4.2 s behind; nothing is lost.',
@@ -185,7 +185,7 @@ const DRAWERS = {
   link: (kind) => [picture(18, 18, '-9 -9 18 18', link(kind))],
   bands: (_, box) => timeline.trees(TIMES, NOW, box.clientWidth, box.clientHeight, false),
   focus: (look) => component(look, { program: LOOKS[look], word: '' }, look === 'pointed' ? { pick: look } : { [look]: true }),
-  live: (kind) => transport.trees({ ...STANDS, paused: kind === 'paused', line: { kind: kind === 'paused' ? 'live' : kind, says: SAYS[kind] } }).filter((tree) => tree && tree.key === 'live'),
+  live: (kind) => transport.trees({ ...STANDS, paused: kind === 'paused', line: { kind: kind === 'paused' ? 'live' : kind, message: MESSAGES[kind] } }).filter((tree) => tree && tree.key === 'live'),
   chip: (kind) => chips(kind === 'wait' ? { words: ['unreachable: NoSchedule'], kind } : { words: ['cordoned'], kind }),
   invitation: () => [picture(220, 44, '0 0 220 44', ...shapes.strip.draw({ ...strip(), invitation: { act: '', words: 'Cut the power of worker-2', short: 'Cut the power', isPower: true } }))],
 };

@@ -38,7 +38,9 @@ def test_a_create_answers_under_the_number_of_the_change_that_stored_it(context)
     assert context.answer(number)[1] == (stored.number,)
     assert stored.because == (3,)
     assert stored.fact.by == "kubernetes-admin"
-    assert stored.fact.says() == f"The API server stored pod shop/web-1: created, rev {stored.fact.revision}"
+    assert (
+        stored.fact.describe() == f"The API server stored pod shop/web-1: created, rev {stored.fact.revision}"
+    )
 
 
 def test_a_name_can_be_taken_once(context):

@@ -77,7 +77,7 @@ def test_a_machine_without_power_makes_its_callers_wait_a_second_and_the_answer_
 
     (answer,) = asker.heard
     assert answer.failure == ("api>db", "the connection timed out after 1 s", "shop/db-a", "worker-2")
-    assert world.journal.find(cut).fact.says() == "worker-3 lost its power; its processes are gone"
+    assert world.journal.find(cut).fact.describe() == "worker-3 lost its power; its processes are gone"
 
 
 def test_an_address_that_no_pod_has_any_more_is_refused_at_once():

@@ -53,12 +53,14 @@ def test_a_dead_worker_is_noticed_tainted_and_emptied_at_upstreams_instants():
     assert [ready_of(context.see("pods")[f"shop/{pod['metadata']['name']}"]) for pod in lost] == [
         "False"
     ] * len(lost)
-    tainted = [change for change in context.changes("ObjectStored") if "NoExecute" in change.fact.says()]
+    tainted = [change for change in context.changes("ObjectStored") if "NoExecute" in change.fact.describe()]
     assert tainted[0].at - silent.at == pytest.approx(seconds(5), abs=seconds(1))
 
     context.run(295)
     evicted = [
-        change for change in context.changes("ObjectStored") if "marked for deletion" in change.fact.says()
+        change
+        for change in context.changes("ObjectStored")
+        if "marked for deletion" in change.fact.describe()
     ]
     assert [change.fact.name for change in evicted] == [pod["metadata"]["name"] for pod in lost]
     assert evicted[0].at - tainted[0].at == pytest.approx(seconds(300), abs=seconds(1))
@@ -140,7 +142,7 @@ def test_the_look_that_finds_the_last_node_silent_halts_evictions_before_any_beg
     assert not [
         change
         for change in context.changes("PlanMade")
-        if "NoExecute" in change.fact.says() and change.at > cut
+        if "NoExecute" in change.fact.describe() and change.at > cut
     ]
 
 
@@ -155,7 +157,7 @@ def test_the_nodes_of_a_zone_are_given_up_ten_seconds_apart():
     given_up = [
         change.at
         for change in context.changes("PlanMade")
-        if "NoExecute" in change.fact.says() and change.at > died
+        if "NoExecute" in change.fact.describe() and change.at > died
     ]
     assert len(given_up) == 2
     assert seconds(10) <= given_up[1] - given_up[0] <= seconds(16)

@@ -75,7 +75,9 @@ def test_a_pod_that_nobody_owns_is_adopted_and_one_too_many_goes():
     )
     context.run(5)
 
-    adopted = [change.fact.says() for change in context.changes("PlanMade") if "adopts" in change.fact.says()]
+    adopted = [
+        change.fact.describe() for change in context.changes("PlanMade") if "adopts" in change.fact.describe()
+    ]
     assert len(adopted) == 1
     assert len(context.pods()) == 2
     assert "stray" not in [pod["metadata"]["name"] for pod in context.pods()]

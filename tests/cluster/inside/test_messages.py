@@ -13,7 +13,7 @@ from tests.cluster.inside.worlds import do, healthy, lone_write, seen
 
 
 def words(view: dict) -> list[str]:
-    return [row["says"] for row in view["rows"]]
+    return [row["message"] for row in view["rows"]]
 
 
 def test_the_sequence_of_a_partition_tells_the_election_and_leaves_the_rhythm_out():
@@ -28,7 +28,7 @@ def test_the_sequence_of_a_partition_tells_the_election_and_leaves_the_rhythm_ou
     assert places == sorted(places)
     assert any("create fern" in each for each in said) and "leads term 2" in said
     lost = [row for row in view["rows"] if row.get("outcome") == "lost"]
-    assert any("create fern" in row["says"] for row in lost)
+    assert any("create fern" in row["message"] for row in lost)
     heartbeats = [each for each in said if each.startswith("MsgHeartbeat, term 2")]
     assert len(heartbeats) < 8, "six seconds have sixty"
 
@@ -85,7 +85,7 @@ def test_every_kind_of_message_of_a_busy_cluster_has_a_kind_and_says_something()
 
     for message in seen(cluster):
         row = messages.row(message)
-        assert row["kind"] in messages.KINDS and row["says"] and "object at" not in row["says"]
+        assert row["kind"] in messages.KINDS and row["message"] and "object at" not in row["message"]
 
 
 def test_kinds_and_lifelines_are_chosen():

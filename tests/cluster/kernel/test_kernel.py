@@ -28,7 +28,7 @@ from k8sarch.cluster.kernel.world import World
 class Heard(Fact):
     text: str
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return self.text
 
 
@@ -41,7 +41,7 @@ class Measured(Heard):
 class Ticked(Fact):
     routine = True
 
-    def says(self) -> str:
+    def describe(self) -> str:
         return "tick"
 
 

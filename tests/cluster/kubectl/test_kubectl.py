@@ -436,7 +436,7 @@ LEADER = {"name": "kube-scheduler", "namespace": "kube-system"}
 
 
 @pytest.mark.parametrize(
-    "line, says",
+    "line, message",
     [
         (described("Pod", spec={"containers": [None]}), "spec.containers[0].name: Required value"),
         (described("ConfigMap", metadata={"ownerReferences": [None]}), "name must not be empty"),
@@ -458,11 +458,11 @@ LEADER = {"name": "kube-scheduler", "namespace": "kube-system"}
         ),
     ],
 )
-def test_an_odd_document_is_refused_or_does_no_harm(line, says, cluster):
+def test_an_odd_document_is_refused_or_does_no_harm(line, message, cluster):
     cluster.take_changes()
     give(cluster, line)
     (answer,) = printed(cluster)
-    assert says in answer.fact.text
+    assert message in answer.fact.text
 
     give(cluster, "kubectl scale deploy web -n shop --replicas=1")
     cluster.run(cluster.now + seconds(30))

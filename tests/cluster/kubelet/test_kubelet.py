@@ -55,7 +55,7 @@ def test_a_settled_node_probes_nothing_and_writes_nothing(small):
     small.run(60)
 
     written = [
-        change.fact.says() for change in small.take() if "system:node" in getattr(change.fact, "by", "")
+        change.fact.describe() for change in small.take() if "system:node" in getattr(change.fact, "by", "")
     ]
     assert all("lease" in sentence for sentence in written)
     assert 5 <= len(written) <= 7

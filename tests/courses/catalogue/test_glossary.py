@@ -57,7 +57,7 @@ def test_every_term_of_the_real_glossary_is_a_sentence(settings):
     words = glossary.read(catalogue.CONTENT / "glossary.yaml")
 
     for word in (*words.terms, *words.everyday):
-        assert word.says.endswith(".") and len(word.says.split()) > 4, word.term
+        assert word.message.endswith(".") and len(word.message.split()) > 4, word.term
 
 
 @pytest.mark.slow

@@ -104,10 +104,10 @@ def test_a_safe_link_stays():
 
 
 @pytest.mark.parametrize(
-    ("body", "line", "says"),
+    ("body", "line", "message"),
     [
         ("```task\nsay: a\n```", 8, "needs a name"),
-        ("```task t\nsay: a\ncheck: c\nanswer: b\nsays: d\n```", 12, "unknown key 'says'"),
+        ("```task t\nsay: a\ncheck: c\nanswer: b\nmessage: d\n```", 12, "unknown key 'message'"),
         ("```task t\nsay: a\nanswer: b\n```", 9, "'check' is missing"),
         ("```task t\nsay: a\nparts: []\nanswer: b\n```", 9, "unknown key 'say'"),
         ("```task t\nparts: [say]\nanswer: b\n```", 9, "needs say and check"),
@@ -130,7 +130,7 @@ def test_a_safe_link_stays():
         ("```task t\nsay: a\ncheck: printed\nanswer: b\n```", 10, "missing a required argument: 'text'"),
         ("```predict p\nask: a\nmeasure: hapened\n```", 10, "did you mean 'happened'"),
         (
-            "```predict p\nask: a\nmeasure: happened\nwith:\n  check: printed\n  txt: a\n  says: b\n```",
+            "```predict p\nask: a\nmeasure: happened\nwith:\n  check: printed\n  txt: a\n  message: b\n```",
             12,
             "'txt'|'text'",
         ),
@@ -155,15 +155,15 @@ def test_a_safe_link_stays():
         ("```quiz q\nask: [a\n```", 10, "not YAML"),
     ],
 )
-def test_what_breaks_the_rules_is_named_with_its_line(body, line, says):
-    with pytest.raises(LessonError, match=says) as caught:
+def test_what_breaks_the_rules_is_named_with_its_line(body, line, message):
+    with pytest.raises(LessonError, match=message) as caught:
         parsed(body)
 
     assert caught.value.line == line
 
 
 @pytest.mark.parametrize(
-    ("front", "says"),
+    ("front", "message"),
     [
         ("no front matter", "front matter"),
         ("---\ntitle: T\n", "does not end"),
@@ -173,8 +173,8 @@ def test_what_breaks_the_rules_is_named_with_its_line(body, line, says):
         (FRONT.replace("title: T", "title: T\nnumber: '0.2'"), "say 0.1"),
     ],
 )
-def test_front_matter_is_checked(front, says):
-    with pytest.raises(LessonError, match=says):
+def test_front_matter_is_checked(front, message):
+    with pytest.raises(LessonError, match=message):
         parsed("", front)
 
 

@@ -16,7 +16,7 @@ def test_every_scalar_stays_text():
 
 
 @pytest.mark.parametrize(
-    ("text", "line", "says"),
+    ("text", "line", "message"),
     [
         ("a: &x 1\nb: 2\n", 1, "anchors"),
         ("a: 1\nb: *x\n", 2, "anchors"),
@@ -27,8 +27,8 @@ def test_every_scalar_stays_text():
         ("a: 1\n---\nb: 2\n", 2, "not YAML"),
     ],
 )
-def test_what_is_dangerous_or_broken_is_refused_with_its_line(text, line, says):
-    with pytest.raises(YamlError, match=says) as caught:
+def test_what_is_dangerous_or_broken_is_refused_with_its_line(text, line, message):
+    with pytest.raises(YamlError, match=message) as caught:
         yaml_text.read(text)
 
     assert caught.value.line == line

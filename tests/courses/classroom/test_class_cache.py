@@ -92,12 +92,12 @@ def test_a_class_whose_lines_look_again_is_read_once(room, join, choice_lesson, 
         join(room, nickname)
     owners = list(Membership.objects.values_list("learner_id", flat=True))
     pace.choose_lesson(classroom=room, lesson=choice_lesson)
-    offers.hint(classroom=room, by=instructor, says="Look at the leader.")
+    offers.hint(classroom=room, by=instructor, message="Look at the leader.")
 
     with CaptureQueriesContext(connection) as asked:
         lines = [class_bar_of(owner, since=number_now()) for owner in owners]
 
-    assert {line.offer.says for line in lines} == {"Look at the leader."}
+    assert {line.offer.message for line in lines} == {"Look at the leader."}
     assert len(asked) <= 6 + 2 * len(owners), "six of the class; of each its membership and its answers"
 
 
@@ -109,7 +109,7 @@ def test_a_page_knows_what_was_told_just_before_it(room, join, choice_lesson, in
     seen.append(class_bar_of(owner))
     pace.set_pace(classroom=room, pace="gathered")
     seen.append(class_bar_of(owner))
-    hint = offers.hint(classroom=room, by=instructor, says="Look at the leader.")
+    hint = offers.hint(classroom=room, by=instructor, message="Look at the leader.")
     seen.append(class_bar_of(owner))
     offers.withdraw(offer=hint)
     seen.append(class_bar_of(owner))

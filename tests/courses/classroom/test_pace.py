@@ -68,7 +68,7 @@ async def test_a_locked_class_has_its_instructors_clock(room, join, choice_lesso
         {"do": "run_until", "what": "leader"},
     ):
         await socket.send_json_to(refused)
-        assert (await receive_kind(socket, "error"))["says"] == HELD
+        assert (await receive_kind(socket, "error"))["message"] == HELD
     await sync_to_async(pace.set_clock)(classroom=room, is_paused=True)
     await clock.comes_to(held=True, speed=1, paused=True)
     await sync_to_async(pace.set_clock)(classroom=room, is_paused=False)
@@ -293,7 +293,7 @@ async def held_in_lesson(room, join, lesson):
 async def test_the_end_of_a_session_gives_learners_their_clocks_back(room, join, choice_lesson, signed_in):
     _amara, clock = await held_in_lesson(room, join, choice_lesson)
     session = await sync_to_async(sessions.begin)(classroom=room)
-    await sync_to_async(sessions.add_bookmark)(session=session, says="The cut")
+    await sync_to_async(sessions.add_bookmark)(session=session, message="The cut")
 
     await sync_to_async(signed_in.post)(f"/teach/classes/{room.pk}/sessions/{session.pk}/end/")
 

@@ -90,7 +90,7 @@ def test_how_an_assignment_stands_is_said_in_words(room, choice_lesson):
 
     def said() -> str:
         [asked] = assignments.assigned_lessons(owner)
-        return asked.says
+        return asked.message
 
     assert said() == "no due date"
     row.due = timezone.now() - timedelta(hours=3, minutes=1)

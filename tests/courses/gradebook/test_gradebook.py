@@ -38,7 +38,7 @@ def does_all(lesson) -> None:
                 "value": True,
                 "begun": 1,
                 "at": 41_000_000,
-                "says": "worker-1 lost its power",
+                "message": "worker-1 lost its power",
                 "sandbox": SANDBOX,
                 "attempt": 2,
                 "branch": "B",
@@ -69,7 +69,7 @@ def test_a_cell_has_marks_time_and_attempts(room, amara, choice_lesson):
     assert cell.column.lesson is choice_lesson
     assert cell.marks == {"predicted", "checked", "explained"}
     assert (cell.mastered, cell.seconds_said, cell.tries) == (None, "24 min", 2)
-    assert cell.says == "predicted, experiment checked, explained, 24 min, 2 answers"
+    assert cell.message == "predicted, experiment checked, explained, 24 min, 2 answers"
 
 
 def test_every_cell_says_what_it_is_made_of(room, amara, choice_lesson):
@@ -78,13 +78,13 @@ def test_every_cell_says_what_it_is_made_of(room, amara, choice_lesson):
 
     said = {part.kind: part for part in parts_of(AMARA, book.columns[0], book.records)}
 
-    assert "“What happens to the pods?” Predicted: The pods move." in said["predicted"].says
-    assert "History: worker-1 lost its power. It was: New pods replace them." in said["predicted"].says
-    assert "The task “cut-it” was completed, according to the history" in said["checked"].says
-    assert "Seen in sandbox 12345678, branch B, at 42.5 s of cluster time." in said["checked"].says
-    assert "Answered correctly on try 2: Four survive no more losses than three." in said["explained"].says
+    assert "“What happens to the pods?” Predicted: The pods move." in said["predicted"].message
+    assert "History: worker-1 lost its power. It was: New pods replace them." in said["predicted"].message
+    assert "The task “cut-it” was completed, according to the history" in said["checked"].message
+    assert "Seen in sandbox 12345678, branch B, at 42.5 s of cluster time." in said["checked"].message
+    assert "Answered correctly on try 2: Four survive no more losses than three." in said["explained"].message
     assert [fact.at for fact in said["checked"].facts] == [None, 42_500_000]
-    assert said["mastered"].is_earned is False and said["mastered"].says == "Not started."
+    assert said["mastered"].is_earned is False and said["mastered"].message == "Not started."
 
 
 def test_a_pass_in_a_cluster_in_which_an_instructor_acted_says_so(room, amara, choice_lesson):
@@ -96,15 +96,15 @@ def test_a_pass_in_a_cluster_in_which_an_instructor_acted_says_so(room, amara, c
     for place, line in enumerate(lines):
         TapeLine.objects.create(branch=branch, place=place, at=(39 + place) * 1_000_000, line=line)
 
-    def says() -> str:
+    def page_text() -> str:
         book = gradebook_of(room)
         parts = {part.kind: part for part in parts_of(AMARA, book.columns[0], book.records)}
-        return parts["checked"].says
+        return parts["checked"].message
 
-    assert says().count("An instructor had acted") == 1
-    assert "An instructor had acted on this cluster: branch B, at 40.0 s of cluster time." in says()
+    assert page_text().count("An instructor had acted") == 1
+    assert "An instructor had acted on this cluster: branch B, at 40.0 s of cluster time." in page_text()
     TapeLine.objects.update(at=43_000_000)
-    assert "An instructor" not in says(), "after the pass"
+    assert "An instructor" not in page_text(), "after the pass"
 
 
 def test_a_prediction_after_a_fault_for_the_class_says_so(room, amara, choice_lesson):
@@ -120,14 +120,14 @@ def test_a_prediction_after_a_fault_for_the_class_says_so(room, amara, choice_le
 
     said = {part.kind: part for part in parts_of(AMARA, book.columns[0], book.records)}
 
-    assert "Submitted after a fault for the whole class" in said["predicted"].says
+    assert "Submitted after a fault for the whole class" in said["predicted"].message
 
 
 def test_what_is_not_done_says_so_too(room, amara, choice_lesson):
     progress.note_act(owner=AMARA, lesson=choice_lesson)
     book = gradebook_of(room)
 
-    said = {part.kind: part.says for part in parts_of(AMARA, book.columns[0], book.records)}
+    said = {part.kind: part.message for part in parts_of(AMARA, book.columns[0], book.records)}
 
     assert said["predicted"] == "Closed: the cluster was changed before a prediction was submitted."
     assert said["checked"].startswith("The task “cut-it” has not been completed")
@@ -155,7 +155,7 @@ def test_assigned_lessons_are_columns_before_anybody_began(room, amara, instruct
     book = gradebook_of(room)
 
     assert [column.lesson for column in book.columns] == [number_lesson]
-    assert book.rows[0].cells[0].says == "not started"
+    assert book.rows[0].cells[0].message == "not started"
 
 
 def test_the_statements_do_not_grow_with_the_class(room, choice_lesson, django_assert_max_num_queries):

@@ -42,7 +42,7 @@ def solve(owner, lesson, lines) -> None:
 def gradebook_of(owner, lesson, kind: str = "incident") -> str:
     """What the gradebook says about this incident, or about another part of the lesson."""
     parts = evidence.parts_of(owner, Column(lesson, None), records_of([owner]))
-    return next(part.says for part in parts if part.kind == kind)
+    return next(part.message for part in parts if part.kind == kind)
 
 
 @pytest.mark.slow
@@ -96,7 +96,7 @@ async def test_a_cause_that_is_named_after_the_repair_is_scored_when_the_inciden
         await sync_to_async(get_or_create_for_lesson)(OWNER, names_are_gone.number, "8.1", spec)
     ).id
     await host.open(consumer.sandbox_id)
-    shown = {"choice": {"value": True, "begun": 0, "at": 1, "says": "names were found again"}}
+    shown = {"choice": {"value": True, "begun": 0, "at": 1, "message": "names were found again"}}
     repaired = {"passed": False, "parts": [], "measured": shown, "explained": False}
 
     await consumer.on_verdict(repaired)

@@ -133,7 +133,7 @@ async def test_there_are_no_predictions_and_no_hints(choice_lesson):
 
     await socket.send_json_to({"do": "predict", "choice": "The pods move."})
 
-    assert "cannot" in (await receive_kind(socket, "error"))["says"]
+    assert "cannot" in (await receive_kind(socket, "error"))["message"]
     assert "Look at the timers" not in (await sync_to_async(client.get)(AGAIN)).content.decode()
     await socket.disconnect()
 

@@ -67,7 +67,7 @@ def test_the_first_prediction_is_scored_and_a_later_one_stands_beside_it(number_
         progress.commit_prediction(owner=OWNER, lesson=number_lesson, number=number, shape=worker)
     assert scores() == [("30 s", "350 s", None), ("worker-1", "", None)]
 
-    measured = {"number": {"value": 353.4, "begun": 0, "at": 1, "says": "it took long"}}
+    measured = {"number": {"value": 353.4, "begun": 0, "at": 1, "message": "it took long"}}
     progress.score_prediction(owner=OWNER, lesson=number_lesson, measured=measured)
     progress.commit_prediction(owner=OWNER, lesson=number_lesson, number=353, shape=worker)  # too late
 
@@ -108,9 +108,9 @@ def test_a_pick_is_scored_by_what_was_measured(number_lesson):
 def test_what_was_predicted_is_scored_once_and_by_history(number_lesson):
     given = {"number": 350, "shape": "machines/cp-1"}
     progress.commit_prediction(owner=OWNER, lesson=number_lesson, **given)
-    first = {"number": {"value": 353.4, "begun": 60, "at": 413, "says": "it took 353.4 s"}}
-    both = {**first, "shape": {"value": "machines/cp-2", "begun": 60, "at": 99, "says": "cp-2 went dark"}}
-    forged = {"number": {"value": 1.0, "begun": 0, "at": 1, "says": "no"}}
+    first = {"number": {"value": 353.4, "begun": 60, "at": 413, "message": "it took 353.4 s"}}
+    both = {**first, "shape": {"value": "machines/cp-2", "begun": 60, "at": 99, "message": "cp-2 went dark"}}
+    forged = {"number": {"value": 1.0, "begun": 0, "at": 1, "message": "no"}}
 
     scored = progress.score_prediction(owner=OWNER, lesson=number_lesson, measured=first)
     half = Prediction.objects.get().is_right
@@ -168,11 +168,11 @@ def moment(at: int) -> dict:
 
 # In the right order: 1, 2 or 3, the other of them, 4. The card 0 is wrong.
 CARDS = [
-    {"says": "The pod moved.", "because": ["It is new since ", moment(7), "."]},
-    {"says": "You cut the power.", "moment": moment(1), "place": 0, "needs": []},
-    {"says": "The list changed.", "moment": moment(2), "place": 1, "needs": [1]},
-    {"says": "The container ended.", "moment": moment(3), "place": 2, "needs": [1]},
-    {"says": "The request failed.", "moment": moment(4), "place": 3, "needs": [1, 2, 3]},
+    {"message": "The pod moved.", "because": ["It is new since ", moment(7), "."]},
+    {"message": "You cut the power.", "moment": moment(1), "place": 0, "needs": []},
+    {"message": "The list changed.", "moment": moment(2), "place": 1, "needs": [1]},
+    {"message": "The container ended.", "moment": moment(3), "place": 2, "needs": [1]},
+    {"message": "The request failed.", "moment": moment(4), "place": 3, "needs": [1, 2, 3]},
 ]
 
 
@@ -275,7 +275,7 @@ def test_nobody_answers_or_scores_for_another(choice_lesson):
     assert not progress.score_prediction(
         owner=other,
         lesson=choice_lesson,
-        measured={"choice": {"value": True, "begun": 1, "at": 2, "says": "x"}},
+        measured={"choice": {"value": True, "begun": 1, "at": 2, "message": "x"}},
     )
     assert reports.strip_of(other, choice_lesson).marks == frozenset()
     assert Prediction.objects.get().measured == {}

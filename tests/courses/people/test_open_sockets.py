@@ -138,7 +138,7 @@ async def test_a_page_is_told_that_its_cluster_was_removed(join, room, choice_le
 
     await sync_to_async(own_data.remove)(owner=owner, user=AnonymousUser())
 
-    assert "no longer exists" in (await receive_kind(socket, "stopped"))["says"]
+    assert "no longer exists" in (await receive_kind(socket, "stopped"))["message"]
     await socket.disconnect()
 
 
@@ -150,9 +150,9 @@ async def test_one_person_looks_at_clusters_on_so_many_pages(choice_lesson):
         assert (await projection(socket))["rights"] == "drive"
 
     late = await open_socket("/ws/home/", client)
-    says = await late.receive_json_from(PATIENCE)
+    message = await late.receive_json_from(PATIENCE)
 
-    assert str(SOCKETS_A_PERSON) in says["says"] and await close_code(late) == 4429
+    assert str(SOCKETS_A_PERSON) in message["message"] and await close_code(late) == 4429
     await sockets.pop().disconnect()
     again = await open_socket("/ws/home/", client)
     assert (await projection(again))["rights"] == "drive"

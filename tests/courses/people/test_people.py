@@ -481,7 +481,7 @@ def test_copies_of_learners_clusters_go_with_who_helped(room, kim, join):
 
 def test_the_export_is_no_key_to_a_question_that_is_open(room, join, choice_lesson):
     client, membership = everything(room, join, choice_lesson)
-    cards = [{"says": "Yes.", "moment": {"at": 0, "after": 0}, "place": 0, "needs": []}]
+    cards = [{"message": "Yes.", "moment": {"at": 0, "after": 0}, "place": 0, "needs": []}]
     ChainAttempt.objects.create(learner=membership.learner, lesson=choice_lesson.number, cards=cards)
 
     (open_one,) = client.get("/me/export/").json()["lessons"]["chain attempts"]

@@ -180,7 +180,7 @@ def test_what_happened_in_a_class_that_goes_on_is_named_by_the_class(room, instr
     Hand.objects.create(sandbox=copy.id, lowered=timezone.now(), **where)
     Hand.objects.create(sandbox=copy.id, **where)
     for minutes in (1, -1):
-        offer = Offer.objects.create(classroom=room, kind="hint", says="Look at the leases.")
+        offer = Offer.objects.create(classroom=room, kind="hint", message="Look at the leases.")
         note = Note.objects.create(classroom=room, text="asks about leases")
         Offer.objects.filter(pk=offer.pk).update(made=before("sessions", minutes))
         Note.objects.filter(pk=note.pk).update(written=before("notes", minutes))

@@ -127,7 +127,7 @@ def test_the_command_finds_the_running_site(server):
 
 
 @pytest.mark.parametrize(
-    "written, options, says",
+    "written, options, message",
     [
         (None, {}, "No server uses"),
         ("http://127.0.0.1:9", {}, "No site answers at http://127.0.0.1:9"),  # the server was killed
@@ -135,12 +135,12 @@ def test_the_command_finds_the_running_site(server):
         (None, {"address": "school"}, "school is not an address"),
     ],
 )
-def test_the_command_without_a_running_site_says_so_once(written, options, says, settings, tmp_path):
+def test_the_command_without_a_running_site_says_so_once(written, options, message, settings, tmp_path):
     settings.ADDRESS_FILE = tmp_path / "address.txt"
     if written:
         settings.ADDRESS_FILE.write_text(written)
 
-    with pytest.raises(CommandError, match=says):
+    with pytest.raises(CommandError, match=message):
         call_command("rehearse", "ABCD-EFGH", **options)
 
 

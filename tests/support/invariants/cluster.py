@@ -129,7 +129,7 @@ def causes_come_before(known: Known, change: Change) -> Sentences:
         reaches = START if is_start else COMMAND
     for number in change.because:
         if not 0 < number < change.number:
-            yield f"change {change.number} ({change.fact.says()}) names {number} as a cause"
+            yield f"change {change.number} ({change.fact.describe()}) names {number} as a cause"
         else:
             reaches |= known.reaches[number]
     known.reaches.append(reaches)

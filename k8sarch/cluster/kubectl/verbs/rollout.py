@@ -124,11 +124,11 @@ class Rollout(Verb):
     def tells(self, document: Document, kind: type[Resource]) -> bool:
         """Print the status, and return whether nothing more will follow."""
         try:
-            says, is_over = VIEWERS[kind.kind](document)
+            message, is_over = VIEWERS[kind.kind](document)
         except Failed as failure:
             self.print_error(f"error: {failure}")
             return True
-        self.output(says)
+        self.output(message)
         return is_over
 
     def late(self, stream: Stream) -> None:

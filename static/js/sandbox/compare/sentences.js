@@ -43,13 +43,13 @@ function capacity(left, right, now) {
       : isOver
         ? t('in {branch} all pods were running the whole time', { branch: letter })
         : t('in {branch} some are still missing', { branch: letter });
-  const says = `${told(one)}; ${told(other)}`;
+  const message = `${told(one)}; ${told(other)}`;
   const much = Math.abs(Math.round(one.lasts / SAME) - Math.round(other.lasts / SAME)) * SAME; // compare the rounded values, as in the table
   const difference =
     one.isOver && other.isOver && much >= SAME
       ? t(' In {branch}, the shortage of pods is {much} shorter.', { branch: one.lasts < other.lasts ? one.letter : other.letter, much: inSeconds(much) })
       : '';
-  return `${says[0].toUpperCase()}${says.slice(1)}.${difference}`;
+  return `${message[0].toUpperCase()}${message.slice(1)}.${difference}`;
 }
 
 /** When the last shortage ended, or null. */

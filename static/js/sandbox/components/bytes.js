@@ -15,7 +15,7 @@ export const draw = (view, { page }) => {
       { key: 'which', class: 'which' },
       step('previous', view.previous, t('Previous message')),
       tag('span', null, inSeconds(view.row.sent, 4)),
-      tag('b', null, view.row.says),
+      tag('b', null, view.row.message),
       view.row.outcome !== 'done' && tag('span', { class: `outcome is-${view.row.outcome}` }, outcomes()[view.row.outcome]),
       step('next', view.next, t('Next message')),
       tag('button', { key: 'go', type: 'button', class: 'link-button', 'data-act': `go:${view.row.sent}` }, t('Go to this instant')),

@@ -43,7 +43,7 @@ const planItem = (plan, page) =>
   tag(
     'div',
     { key: String(plan.change), class: 'plan' },
-    tag('p', null, called(page, plan.says)),
+    tag('p', null, called(page, plan.message)),
     plan.compared.length > 0 && tag('p', { class: 'compared' }, plan.compared.map(([what, wanted, seen]) => t('{what}: wanted {wanted}, saw {seen}', { what, wanted, seen })).join('; ')),
     plan.steps.length > 0 && tag('p', { class: 'steps-of' }, plan.steps.map(([count, verb, resource, name]) => `${count > 1 ? `${count} × ` : ''}${verb} ${resource}${name ? ` ${name}` : ''}`).join(', ')),
     tag('p', { class: 'links' }, instantButton(plan.at), whyButton(plan.change)),

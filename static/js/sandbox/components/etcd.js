@@ -9,7 +9,7 @@ import { sequence } from './sequence.js';
 /** The legend of the term colours. @param {any} view */
 export const aside = (view) =>
   view.terms.filter(Boolean).length > 0 && [
-    tag('span', { key: 'says' }, t('Colours show terms:')),
+    tag('span', { key: 'message' }, t('Colours show terms:')),
     ...view.terms.filter(Boolean).map((term) => tag('span', { key: `term${term}`, class: 'swatch' }, tag('i', { class: termOf(term) }), t('term {term}', { term }))),
   ];
 

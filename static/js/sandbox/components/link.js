@@ -47,4 +47,4 @@ const connectionOf = (row) =>
     tag('span', null, [row.via && t('via {via}', row), !row.passes && t('nothing passes'), row.kept.length === 1 && t('open only at {one}', { one: row.kept[0] })].filter(Boolean).join(', ')),
   );
 
-const heldOf = (row) => tag('li', { key: row.id }, tag('b', null, row.says), tag('span', null, `${row.from} → ${row.to}`), tag('code', null, inSeconds(row.sent, 2)));
+const heldOf = (row) => tag('li', { key: row.id }, tag('b', null, row.message), tag('span', null, `${row.from} → ${row.to}`), tag('code', null, inSeconds(row.sent, 2)));

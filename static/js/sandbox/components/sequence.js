@@ -106,7 +106,7 @@ function messageOf(row, y, at, eye) {
   const start = a + 6 * forward,
     whole = b - 9 * forward - start,
     end = start + whole * part;
-  const words = `${row.says}${lost ? t(', lost') : row.outcome === 'refused' ? t(', refused') : ''}`;
+  const words = `${row.message}${lost ? t(', lost') : row.outcome === 'refused' ? t(', refused') : ''}`;
   const room = Math.max(Math.abs(whole) - 26, 60);
   const label = under
     ? { x: end + 12 * forward, anchor: forward > 0 ? 'start' : 'end', words: truncate(words, Math.max(Math.abs(b - end) - 24, 90), 11, true) }
@@ -142,11 +142,11 @@ function markOf(mark, y, at, first, eye) {
     isRight = x === first;
   return tag(
     'g',
-    { key: `mark/${mark.change}/${mark.on}`, class: classes('row mark', mark.kind, mark.you && 'you'), 'data-see': `change/${mark.change}`, 'data-walk': '', tabindex: -1, role: 'button', 'aria-label': `${inSeconds(mark.at, 4)}, ${programName(mark.on)}: ${mark.says}` },
+    { key: `mark/${mark.change}/${mark.on}`, class: classes('row mark', mark.kind, mark.you && 'you'), 'data-see': `change/${mark.change}`, 'data-walk': '', tabindex: -1, role: 'button', 'aria-label': `${inSeconds(mark.at, 4)}, ${programName(mark.on)}: ${mark.message}` },
     tag('rect', { class: 'hit', x: isRight ? x - 8 : x - 190, y: y - 15, width: 198, height: ROW }),
     timeOf(mark.at, y, eye),
     tag('circle', { class: 'dot', cx: x, cy: y - 5, r: 5 }),
-    tag('text', { class: 'label', x: x + (isRight ? 12 : -12), y: y - 1, 'text-anchor': isRight ? 'start' : 'end' }, mark.says),
+    tag('text', { class: 'label', x: x + (isRight ? 12 : -12), y: y - 1, 'text-anchor': isRight ? 'start' : 'end' }, mark.message),
   );
 }
 

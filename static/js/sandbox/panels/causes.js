@@ -104,7 +104,7 @@ function chainLink(each, isOpen, mayGo, isStill, drawing) {
       'button',
       { type: 'button', class: 'sentence', 'data-act': `why:change/${each.number}`, 'data-link': each.number },
       tag('svg', { viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, link(each.glyph)),
-      tag('span', { class: 'says' }, each.says),
+      tag('span', { class: 'message-text' }, each.message),
       each.detail && tag('span', { class: 'detail' }, each.detail),
     ),
     instantButton(each.at, mayGo),
@@ -131,10 +131,10 @@ export const instantButton = (at, mayGo) =>
     : tag('span', { class: 'at' }, inSeconds(at));
 
 /** The answer for screen readers: the question, the length of the chain, and its first cause. */
-function announcement({ title, says, links, missing }) {
+function announcement({ title, message, links, missing }) {
   const last = links.at(-1);
   if (!last) return `${title} ${missing ?? ''}`;
-  return `${title} ${says ?? ''} ${t('{count} links, back to: {end}', { count: links.length, end: last.says })}`;
+  return `${title} ${message ?? ''} ${t('{count} links, back to: {end}', { count: links.length, end: last.message })}`;
 }
 
 const heading = (depth, number = 0, isTree = false) =>

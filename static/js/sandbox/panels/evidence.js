@@ -46,7 +46,7 @@ const sentence = (each, hasDetail = true) =>
     'button',
     { type: 'button', class: 'sentence', 'data-act': `why:change/${each.number}` },
     tag('svg', { viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, link(each.glyph)),
-    tag('span', { class: 'says' }, each.says),
+    tag('span', { class: 'message-text' }, each.message),
     hasDetail && each.detail && tag('span', { class: 'detail' }, each.detail),
   );
 
@@ -76,7 +76,7 @@ export function before(because, mayGo) {
   const waits = because.waits ?? [],
     absent = because.absent ?? [];
   return [
-    because.says && tag('p', { key: 'says', class: 'answer', lang: 'en', 'data-says': '' }, because.says),
+    because.message && tag('p', { key: 'message', class: 'answer', lang: 'en', 'data-message': '' }, because.message),
     because.tables?.length > 0 && tag('div', { key: 'tables', class: 'behind', lang: 'en' }, because.tables.map(table)),
     absent.length + waits.length > 0 &&
       tag(
@@ -115,7 +115,7 @@ export function caused(answer, mayGo) {
   if (!answer) return null;
   if (!answer.tree) return [tag('p', { key: 'none', class: 'empty', lang: 'en' }, answer.missing)];
   return [
-    tag('div', { key: 'question', class: 'question', lang: 'en' }, tag('h3', { 'data-caused-title': '' }, answer.title), tag('p', { class: 'answer', 'data-caused-total': answer.total }, answer.says)),
+    tag('div', { key: 'question', class: 'question', lang: 'en' }, tag('h3', { 'data-caused-title': '' }, answer.title), tag('p', { class: 'answer', 'data-caused-total': answer.total }, answer.message)),
     answer.counts.length > 0 &&
       tag('ul', { key: 'counts', class: 'counts', lang: 'en' }, answer.counts.map(([kind, count]) => tag('li', { key: kind }, tag('b', null, count), ` ${kind}`))),
     tag('ul', { key: 'tree', class: 'tree', lang: 'en', 'data-tree': '' }, [treeNode(answer.tree, mayGo)]),
@@ -134,10 +134,10 @@ function treeNode(each, mayGo) {
         'ul',
         null,
         each.groups.map(([kind, count, first, last]) =>
-          tag('li', { key: kind, class: 'folded' }, tag('span', { class: 'says' }, `${count} ${kind}`), instantButton(first, mayGo), last > first && tag('span', { class: 'until' }, t('last at {instant}', { instant: inSeconds(last) }))),
+          tag('li', { key: kind, class: 'folded' }, tag('span', { class: 'message-text' }, `${count} ${kind}`), instantButton(first, mayGo), last > first && tag('span', { class: 'until' }, t('last at {instant}', { instant: inSeconds(last) }))),
         ),
         each.children.map((child) => treeNode(child, mayGo)),
-        each.more > 0 && tag('li', { key: 'more', class: 'folded' }, tag('span', { class: 'says' }, t('and {count} more', { count: each.more }))),
+        each.more > 0 && tag('li', { key: 'more', class: 'folded' }, tag('span', { class: 'message-text' }, t('and {count} more', { count: each.more }))),
       ),
   );
 }

@@ -67,7 +67,7 @@ function switches(projection, faults, name) {
         preview: fault.preview,
         act: `switch:${isOff ? 'on' : 'off'}:${program}`,
         words: isOff ? t('Switch on') : fault.label,
-        says: isOff ? t('Switch on {program}', { program }) : program,
+        message: isOff ? t('Switch on {program}', { program }) : program,
       })),
     );
 }
@@ -83,7 +83,7 @@ function menuLine(fault, name, program, isInForce) {
     preview: !isInForce ? fault.preview : fault.hidden ? t('Has no effect on a machine without this fault.') : t('Ends the fault. Its consequences remain.'),
     act: `${isInForce ? 'heal' : 'inject'}:${target}`,
     words: isInForce ? healLabel(fault, program) : fault.label,
-    says: isInForce ? healLabel(fault, program) : program,
+    message: isInForce ? healLabel(fault, program) : program,
   };
 }
 
@@ -147,9 +147,9 @@ export function trees(projection, faults, name, mayBuild = false) {
                   tabindex: -1,
                   class: line.heals ? 'heal' : '',
                   'data-act': line.act,
-                  'aria-label': line.words === line.says ? line.says : `${line.words}: ${line.program}`,
+                  'aria-label': line.words === line.message ? line.message : `${line.words}: ${line.program}`,
                 },
-                line.says,
+                line.message,
               ),
             ),
           ),

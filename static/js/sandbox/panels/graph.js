@@ -43,11 +43,11 @@ const box = (see) =>
     }),
   );
 
-/** @param {HTMLDialogElement} dialogue @param {string} title @param {string} says @param {string} file @param {Element[]} drawing */
-function draw(dialogue, title, says, file, ...drawing) {
+/** @param {HTMLDialogElement} dialogue @param {string} title @param {string} message @param {string} file @param {Element[]} drawing */
+function draw(dialogue, title, message, file, ...drawing) {
   render(dialogue, [
     dialogHeader('graph', title),
-    tag('p', { key: 'says', role: 'status' }, says),
+    tag('p', { key: 'message', role: 'status' }, message),
     tag('div', { key: 'owners', class: 'owners' }),
     file !== '' && tag('p', { key: 'file' }, tag('a', { href: file, download: '' }, t('Download as SVG'))),
   ]);

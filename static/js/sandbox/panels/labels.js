@@ -10,10 +10,10 @@ const APART = 10, // px between two labels
 /** @typedef {{words: string, x: number, side?: number, kind?: string, isCut?: boolean}} Label  kind: its class; if it has one, it is bold; side: -1 if it begins at x, 1 if it ends there; isCut: it may be truncated */
 
 /** Where a predicted time stands, and the one to which it was changed. @param {number} begun @param {number | null} after @param {number | null} later
- * both in seconds @returns {{at: number, says: string}[]} */
+ * both in seconds @returns {{at: number, message: string}[]} */
 export const predictionMarks = (begun, after, later) => [
-  ...(after === null ? [] : [{ at: begun + after * 1e6, says: t('you said {number}', { number: inMinutes(after) }) }]),
-  ...(later === null ? [] : [{ at: begun + later * 1e6, says: t('then {number}', { number: inMinutes(later) }) }]),
+  ...(after === null ? [] : [{ at: begun + after * 1e6, message: t('you said {number}', { number: inMinutes(after) }) }]),
+  ...(later === null ? [] : [{ at: begun + later * 1e6, message: t('then {number}', { number: inMinutes(later) }) }]),
 ];
 
 /** Labels on the first line that has room, the most important first. One that would touch another on every line is left out.
@@ -27,12 +27,12 @@ export function placeLabels(labels, lines, left, right) {
     for (const [index, y] of lines.entries()) {
       const room = isCut ? Math.min(right, ...taken[index].map(([start]) => start)) - x - APART : right - left;
       if (room < Math.min(textWidth(words, SIZE, isBold), READABLE)) continue;
-      const says = truncate(words, room, SIZE, isBold),
-        wide = textWidth(says, SIZE, isBold);
+      const message = truncate(words, room, SIZE, isBold),
+        wide = textWidth(message, SIZE, isBold);
       const start = Math.max(Math.min(x - ((side + 1) / 2) * wide, right - wide), left);
       if (taken[index].some(([from, to]) => start < to + APART && start + wide > from - APART)) continue;
       taken[index].push([start, start + wide]);
-      return tag('text', { key: `${kind} ${words}`, class: kind, x: start, y }, says);
+      return tag('text', { key: `${kind} ${words}`, class: kind, x: start, y }, message);
     }
     return null;
   });

@@ -13,7 +13,7 @@ const weight = (event) => (WEIGHT[event.kind] ?? 2) + (event.type === 'Warning' 
 
 /** The next announcement, or null.
  * @param {any} projection @param {{number: number, wall: number}} last @param {number} wall
- *  @returns {{says: string, last: {number: number, wall: number}} | null} */
+ *  @returns {{message: string, last: {number: number, wall: number}} | null} */
 export function nextAnnouncement(projection, last, wall) {
   if (wall - last.wall < EACH) return null;
   const fresh = latest(projection).filter((event) => event.number > last.number);
@@ -21,7 +21,7 @@ export function nextAnnouncement(projection, last, wall) {
   const { text } = fresh.reduce((best, event) => (weight(event) >= weight(best) ? event : best)); // the earliest of equally important events
   const more = fresh.length - 1;
   return {
-    says: more === 0 ? text : more === 1 ? t('{text}; and one more event', { text }) : t('{text}; and {count} more events', { text, count: more }),
+    message: more === 0 ? text : more === 1 ? t('{text}; and one more event', { text }) : t('{text}; and {count} more events', { text, count: more }),
     last: { number: fresh[0].number, wall },
   };
 }

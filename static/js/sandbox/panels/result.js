@@ -32,8 +32,8 @@ export function resultLine(projection, { begun, at, until, after, later }, width
     foot = Math.max(38, ...names.map((name) => name?.attributes.y ?? 0)); // of the lowest line
   const runs = visitors.filter(([first, final]) => final >= start && first <= end).map((run) => partOf(run, start, end)),
     errors = errorWords(runs, start, end);
-  const said = yours.map((mark) => ({ words: mark.says, x: x(mark.at), kind: 'yours' }));
-  const reached = last && { words: last.says.replace(/\.$/, ''), x: x(end), side: end < axis.to ? 0 : 1, kind: 'now' };
+  const said = yours.map((mark) => ({ words: mark.message, x: x(mark.at), kind: 'yours' }));
+  const reached = last && { words: last.message.replace(/\.$/, ''), x: x(end), side: end < axis.to ? 0 : 1, kind: 'now' };
   return tag(
     'svg',
     { class: 'result-picture', width, height: foot + 42, role: 'img', 'aria-label': [...named.map(({ words }) => words), errors].join('. ') },

@@ -11,7 +11,7 @@ import { knownOf, visitorMarks } from './tracks.js';
 
 const BRANCH_PITCH = 13; // px
 
-/** @typedef {{branch?: string, branches?: any[], past?: boolean, end?: number, prediction?: {at: number, says: string}[], whole?: boolean,
+/** @typedef {{branch?: string, branches?: any[], past?: boolean, end?: number, prediction?: {at: number, message: string}[], whole?: boolean,
  *   held?: [number, number] | null, mayAct?: boolean, beside?: string | null}} Branches  held: the span that stands while a finger drags */
 
 /** @param {any} projection @param {number} now @param {number} width @param {number} height @param {boolean} phone @param {Branches} [about] */
@@ -31,16 +31,16 @@ export function trees(projection, now, width, height, phone, about = {}) {
     begun = acts[0]?.at === from ? acts[0] : null; // the command that the timeline begins with
   const since = (at) => clock(at - from);
   const isRecent = !begun && !about.whole && !past; // no command was given yet
-  const said = prediction.filter(({ at }) => at >= from).map(({ at, says }) => ({ words: at > to ? `${says} →` : says, x: x(at), kind: 'yours' }));
+  const said = prediction.filter(({ at }) => at >= from).map(({ at, message }) => ({ words: at > to ? `${message} →` : message, x: x(at), kind: 'yours' }));
   const above = isRecent
     ? [{ words: steadyLabel(known.visitors, from), x: left, side: -1 }]
-    : [...said, ...acts.filter((act) => act !== begun).reverse().map(({ at, says }) => ({ words: says, x: x(at), kind: 'yours' }))];
+    : [...said, ...acts.filter((act) => act !== begun).reverse().map(({ at, message }) => ({ words: message, x: x(at), kind: 'yours' }))];
   const below = isRecent
     ? [{ words: t('now'), x: right, side: 1 }, { words: t('{seconds} s ago', { seconds: Math.round((now - from) / 1e6) }), x: left, side: -1 }]
     : [
         { words: since(now), x: x(now), kind: 'now' },
         { words: since(to), x: right, side: 1 },
-        { words: begun?.says ?? since(from), x: left, side: -1, isCut: true },
+        { words: begun?.message ?? since(from), x: left, side: -1, isCut: true },
         ...ticksOf(axis, 150).map((at) => ({ words: since(at), x: x(at) })),
       ];
   return [
@@ -61,7 +61,7 @@ export function trees(projection, now, width, height, phone, about = {}) {
         'aria-valuenow': Math.round(now / 1e5) / 10,
         'aria-valuetext': [
           past ? t('At {instant}, in the past; the record ends at {end}', { instant: inSeconds(now), end: inSeconds(end) }) : t('At {instant}, live', { instant: inSeconds(now) }),
-          ...known.points.filter((point) => isAt(point, now)).map(({ says }) => says),
+          ...known.points.filter((point) => isAt(point, now)).map(({ message }) => message),
         ].join('. '),
       },
       tag('g', { key: 'visitors', class: 'visitors' }, visitorMarks(known.visitors, axis, top, tall)),
@@ -73,14 +73,14 @@ export function trees(projection, now, width, height, phone, about = {}) {
       tag('g', { key: 'above', class: 'labels' }, placeLabels(above, [top - (phone ? 4 : 9)], left, right)),
       tag('g', { key: 'below', class: 'labels' }, placeLabels(below, [foot], left, right)),
       tag('path', { key: 'head', class: 'playhead', d: `M${x(now)} ${line}V${top}M${x(now) - 5} ${top - 5}h10v6l-5 5-5-5z` }),
-      acts.map(({ at, says }) => tag('circle', { key: `act ${at}`, class: 'act', cx: x(at), cy: line, r: 5, 'data-at': at }, tag('title', { lang: 'en' }, says))),
+      acts.map(({ at, message }) => tag('circle', { key: `act ${at}`, class: 'act', cx: x(at), cy: line, r: 5, 'data-at': at }, tag('title', { lang: 'en' }, message))),
       known.points
         .filter(({ at }) => at >= from && at <= to)
         .map((point) =>
           tag(
             'path',
             { key: `point ${point.number}`, class: isAt(point, now) ? 'point here' : 'point', d: `M${x(point.at)} ${line - 6}l6 6-6 6-6-6z`, 'data-at': point.at },
-            tag('title', { lang: 'en' }, `${since(point.at)} ${point.says}`),
+            tag('title', { lang: 'en' }, `${since(point.at)} ${point.message}`),
           ),
         ),
     ),

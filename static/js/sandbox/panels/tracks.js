@@ -7,14 +7,14 @@ import { placeOf } from './axis.js';
 const SINGLE_MAX = 120e6; // microseconds; on a longer axis, served visitors are a band
 
 /** @typedef {[number, number, number, number]} Run  visitors in a row: instants of the first and the last, how many were served, how many got an error
- *  @typedef {{acts: {at: number, says: string}[], points: import('../turning_point.js').TurningPoint[], visitors: Run[]}} Known */
+ *  @typedef {{acts: {at: number, message: string}[], points: import('../turning_point.js').TurningPoint[], visitors: Run[]}} Known */
 
 /** @param {any} projection @param {any} branch the shown branch, as the server describes it @param {boolean} past @returns {Known} */
 export function knownOf(projection, branch, past) {
   const { bands = {}, visitors = {} } = projection.tables;
   const acts = new Map();
-  for (const [at, , state, says] of [...(branch?.bands.acts?.segments ?? []), ...(bands.acts?.segments ?? [])])
-    if (state === 'act') acts.set(`${at} ${says}`, { at, says });
+  for (const [at, , state, message] of [...(branch?.bands.acts?.segments ?? []), ...(bands.acts?.segments ?? [])])
+    if (state === 'act') acts.set(`${at} ${message}`, { at, message });
   return {
     acts: [...acts.values()].sort((one, other) => one.at - other.at),
     points: pointsOf(projection, past ? branch?.turning_points : {}).filter(({ event }) => event !== 'command'),

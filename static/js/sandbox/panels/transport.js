@@ -8,7 +8,7 @@ const PLAY = 'M-4-7L7 0L-4 7Z',
   PAUSE = 'M-5-7h3.4v14h-3.4zM1.6-7h3.4v14h-3.4z',
   BACK = 'M5-6L-3 0L5 6ZM-6-6h2.4v12H-6z';
 
-/** @typedef {{now: number, speed: number, paused: boolean, held?: boolean, line: {kind: string, says: string}, mayAct: boolean, phone: boolean, asking: boolean,
+/** @typedef {{now: number, speed: number, paused: boolean, held?: boolean, line: {kind: string, message: string}, mayAct: boolean, phone: boolean, asking: boolean,
  *   running: boolean, seconds?: number, detailed?: boolean | null, full: string, keeps?: boolean, branches?: any[], current?: string, beside?: string | null, whole?: boolean}} Transport  full: where the same cluster stands in full, or nothing; keeps: its branches stay, for it is a copy to look at */
 
 /** @param {Transport} transport */
@@ -53,7 +53,7 @@ export function trees(transport) {
           ? t('Clock is locked.')
           : t('Your instructor controls the clock.')
         : kind === 'past' && mayAct
-        ? tag('button', { type: 'button', class: 'link-button', 'data-act': 'live' }, phone ? t('Past. Go live') : line.says)
+        ? tag('button', { type: 'button', class: 'link-button', 'data-act': 'live' }, phone ? t('Past. Go live') : line.message)
         : !mayAct && kind === 'live'
           ? t('Watching. Only the owner can make changes.')
           : kind === 'paused'
@@ -62,7 +62,7 @@ export function trees(transport) {
               : t('Paused. Press Space to resume.')
             : phone && kind === 'live'
               ? t('Live')
-              : line.says,
+              : line.message,
     ),
   ];
 }

@@ -103,7 +103,7 @@ async def test_a_line_that_breaks_ends_and_leaves_nobody_behind(room, join):
     socket = await open_socket("/ws/class/", amara)
     await socket.receive_from(PATIENCE)
     nonsense = {"kind": OfferKind.QUESTION, "content": {}, "revealed": timezone.now()}
-    await Offer.objects.acreate(classroom=room, says="Why?", **nonsense)
+    await Offer.objects.acreate(classroom=room, message="Why?", **nonsense)
 
     await sync_to_async(refresh_class)(room.pk)
     with pytest.raises(KeyError, match="choices"):
@@ -135,7 +135,7 @@ async def test_what_is_about_one_learner_is_told_to_no_other(room, join, instruc
         "ask": lambda: spotlight.ask(membership=amara),
         "decline": lambda: spotlight.decline(spotlight=lit),
         "end": lambda: spotlight.end(spotlight=lit),
-        "send a fork": lambda: copies.offer_fork(help=copy, sent=Sent(cluster, "B", 0), says=""),
+        "send a fork": lambda: copies.offer_fork(help=copy, sent=Sent(cluster, "B", 0), message=""),
         "answer a fork": lambda: copies.record_answer(offer=fork, is_taken=True),
         "choose": lambda: offers.choose(offer=question, membership=amara, choice=0),
         "put away": lambda: offers.dismiss(offer=answered, membership=amara),

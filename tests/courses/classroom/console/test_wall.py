@@ -90,7 +90,7 @@ def test_a_hand_says_for_how_long_it_has_been_up_and_what_is_asked(room, signed_
         attempt=1,
         branch="A",
         at=31_200_000,
-        says=question,
+        message=question,
     )
     at_first = wall_of(room, Sparks()).tiles[0].hand_up
     Hand.objects.filter(pk=hand.pk).update(raised=timezone.now() - timedelta(minutes=4, seconds=30))

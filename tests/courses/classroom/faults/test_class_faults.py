@@ -59,7 +59,7 @@ async def until(holds) -> None:
             while not await sync_to_async(holds)():
                 await asyncio.sleep(0.02)
     except TimeoutError:
-        rows = [row async for row in FaultOutcome.objects.values_list("state", "says")]
+        rows = [row async for row in FaultOutcome.objects.values_list("state", "message")]
         raise AssertionError(f"after {PATIENCE} s the clusters of the class are {rows}") from None
 
 
@@ -207,7 +207,7 @@ async def test_a_busy_server_takes_longer_to_undo_a_fault_and_leaves_nobody_in_t
     class_fault = await ClassFault.objects.aget()
 
     await posted(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
-    await until(lambda: not FaultOutcome.objects.filter(state=FaultOutcome.DONE, says="").exists())
+    await until(lambda: not FaultOutcome.objects.filter(state=FaultOutcome.DONE, message="").exists())
 
     assert [state async for state in FaultOutcome.objects.values_list("state", flat=True)] == [
         FaultOutcome.UNDONE
@@ -248,11 +248,11 @@ async def test_a_cluster_without_room_for_a_branch_says_so_and_the_others_are_un
 
     await posted(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
     await until(lambda: FaultOutcome.objects.filter(state=FaultOutcome.UNDONE).count() == 2)
-    await until(lambda: FaultOutcome.objects.exclude(says="").exists())
+    await until(lambda: FaultOutcome.objects.exclude(message="").exists())
 
     row = await FaultOutcome.objects.aget(state=FaultOutcome.DONE)
     assert row.sandbox == record
-    assert row.says.startswith("Not undone.") and "Delete one" in row.says
+    assert row.message.startswith("Not undone.") and "Delete one" in row.message
     console = await sync_to_async(signed_in.get)(f"/teach/classes/{room.pk}/")
     nickname = (await room.memberships.aget(pk=row.membership_id)).nickname
     assert f"<b>{nickname}</b>: Not undone." in console.content.decode()
@@ -568,7 +568,7 @@ def test_the_suggested_faults_are_those_of_the_lesson(settings):
         spec = spec_of(catalogue.current().clusters[lesson.cluster])
         buttons = fault_buttons(lesson)
         assert all(ClassFaultForm(each.settings, spec=spec).is_valid() for each in buttons)
-        found[lesson.number] = [each.says for each in buttons]
+        found[lesson.number] = [each.message for each in buttons]
 
     assert found["0.1"] == []
     assert found["2.2"] == ["Cut the power of the etcd leader"]

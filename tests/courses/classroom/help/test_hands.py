@@ -34,13 +34,17 @@ async def test_a_hand_is_about_the_instant_that_the_cluster_shows(room, join, ch
 
     answer = await sync_to_async(amara.post)(
         "/class/hand/",
-        {"says": "Why does it wait?", "of": "nodes/worker-1", "sandbox": projection["sandbox"]},
+        {"message": "Why does it wait?", "of": "nodes/worker-1", "sandbox": projection["sandbox"]},
     )
 
     hand = await Hand.objects.aget()
     assert answer.status_code == 302
     assert (str(hand.sandbox), hand.attempt, hand.branch) == (projection["sandbox"], 1, "A")
-    assert (hand.lesson, hand.of, hand.says) == (choice_lesson.number, "nodes/worker-1", "Why does it wait?")
+    assert (hand.lesson, hand.of, hand.message) == (
+        choice_lesson.number,
+        "nodes/worker-1",
+        "Why does it wait?",
+    )
     assert hand.at >= projection["at"]
     await socket.disconnect()
 
@@ -51,7 +55,7 @@ async def test_the_line_says_that_the_hand_is_up_and_down_again(room, join, choi
     socket = await open_socket("/ws/class/", amara)
     await socket.receive_from(PATIENCE)
 
-    await sync_to_async(amara.post)("/class/hand/", {"says": "a <b> in it"})
+    await sync_to_async(amara.post)("/class/hand/", {"message": "a <b> in it"})
     up = await socket.receive_from(PATIENCE)
     await sync_to_async(hands.lower)(membership=await sync_to_async(member)("Amara"))
     down = await socket.receive_from(PATIENCE)
@@ -80,10 +84,10 @@ def test_a_second_hand_replaces_the_first(room, join, choice_lesson):
     amara = join(room, "Amara")
     with_cluster("Amara", choice_lesson)
 
-    amara.post("/class/hand/", {"says": "first"})
-    amara.post("/class/hand/", {"says": "second"})
+    amara.post("/class/hand/", {"message": "first"})
+    amara.post("/class/hand/", {"message": "second"})
 
-    assert Hand.objects.get(lowered=None).says == "second"
+    assert Hand.objects.get(lowered=None).message == "second"
     assert Hand.objects.count() == 2
 
 
@@ -122,7 +126,7 @@ def test_a_sentence_that_cannot_be_seen_is_refused(room, join, choice_lesson):
     amara = join(room, "Amara")
     with_cluster("Amara", choice_lesson)
 
-    amara.post("/class/hand/", {"says": "turned \u202e round"})
+    amara.post("/class/hand/", {"message": "turned \u202e round"})
 
     assert not Hand.objects.exists()
 
@@ -139,6 +143,6 @@ def test_a_sentence_that_cannot_be_seen_is_refused(room, join, choice_lesson):
 def test_a_form_without_javascript_leads_back_to_a_page_of_ours(room, join, sent_from, led_to):
     amara = join(room, "Amara")
 
-    answer = amara.post("/class/hand/", {"says": "Why?"}, headers={"Referer": sent_from})
+    answer = amara.post("/class/hand/", {"message": "Why?"}, headers={"Referer": sent_from})
 
     assert answer.headers["Location"] == led_to

@@ -224,13 +224,13 @@ def test_a_fork_goes_back_as_a_branch_with_a_note_and_the_learner_opens_it(room,
     before = [(line.at, line.line) for line in TapeLine.objects.filter(branch__sandbox=amara.record.id)]
 
     answer = signed_in.post(
-        f"/teach/classes/{room.pk}/help/{made.pk}/send/", {"says": "Look at the taint"}, follow=True
+        f"/teach/classes/{room.pk}/help/{made.pk}/send/", {"message": "Look at the taint"}, follow=True
     ).content.decode()
 
     offer = Offer.objects.get(kind=OfferKind.FORK)
     line = class_bar_of(amara.membership.learner_id)
     assert "Amara has it as branch B, which begins at 60.0 s" in answer
-    assert (offer.membership, offer.says) == (amara.membership, "Look at the taint")
+    assert (offer.membership, offer.message) == (amara.membership, "Look at the taint")
     assert line.asks == "fork" and line.offer == offer
     own = TapeLine.objects.filter(branch__sandbox=amara.record.id, branch__letter="A")
     assert [(each.at, each.line) for each in own] == before
@@ -248,8 +248,8 @@ def test_a_fork_goes_back_as_a_branch_with_a_note_and_the_learner_opens_it(room,
 
 def test_what_the_instructor_said_stays_until_the_learner_closes_it(room, signed_in, amara):
     made = forked(room, signed_in, amara)
-    post(signed_in, room, f"help/{made.pk}/send/", says="Look at the taint")
-    post(signed_in, room, "help/point/", membership=amara.membership.pk, says="And at the lease")
+    post(signed_in, room, f"help/{made.pk}/send/", message="Look at the taint")
+    post(signed_in, room, "help/point/", membership=amara.membership.pk, message="And at the lease")
     fork, pointer = Offer.objects.order_by("id")
     amara.post(f"/class/forks/{fork.pk}/", answer="taken")
     amara.post(f"/class/offers/{pointer.pk}/", do="take")
@@ -257,18 +257,18 @@ def test_what_the_instructor_said_stays_until_the_learner_closes_it(room, signed
     shown = []
     for offer in (pointer, fork):
         page = amara.client.get("/lessons/").content.decode()
-        shown.append([says for says in (pointer.says, fork.says) if says in page])
+        shown.append([message for message in (pointer.message, fork.message) if message in page])
         amara.post(f"/class/offers/{offer.pk}/", do="put_away")
         amara.post(f"/class/offers/{offer.pk}/", do="put_away")  # a second click
 
-    assert shown == [[pointer.says], [fork.says]]
+    assert shown == [[pointer.message], [fork.message]]
     assert class_bar_of(amara.membership.learner_id).said is None
     assert {answer.answer for answer in OfferAnswer.objects.all()} == {OfferAnswer.CLOSED}, "it was taken"
 
 
 def test_a_fork_is_put_away_without_moving_anything(room, signed_in, amara):
     made = forked(room, signed_in, amara)
-    post(signed_in, room, f"help/{made.pk}/send/", says="")
+    post(signed_in, room, f"help/{made.pk}/send/", message="")
     offer = Offer.objects.get(kind=OfferKind.FORK)
 
     amara.post(f"/class/forks/{offer.pk}/", answer="declined")
@@ -281,7 +281,7 @@ def test_a_fork_is_put_away_without_moving_anything(room, signed_in, amara):
 def test_a_fork_whose_sandbox_is_gone_asks_no_more_once_it_is_answered(room, signed_in, amara, answer):
     made = forked(room, signed_in, amara)
     asyncio.run(host.start_over(amara.record.id))
-    post(signed_in, room, f"help/{made.pk}/send/", says="")
+    post(signed_in, room, f"help/{made.pk}/send/", message="")
     offer = Offer.objects.get(kind=OfferKind.FORK)
     amara.post(f"/sandboxes/{offer.content['sandbox']}/delete/")
 
@@ -293,7 +293,7 @@ def test_a_fork_whose_sandbox_is_gone_asks_no_more_once_it_is_answered(room, sig
 
 def test_a_fork_of_an_attempt_that_is_history_shows_no_other_branch_of_its_letter(room, signed_in, amara):
     made = forked(room, signed_in, amara)
-    post(signed_in, room, f"help/{made.pk}/send/", says="")
+    post(signed_in, room, f"help/{made.pk}/send/", message="")
     offer = Offer.objects.get(kind=OfferKind.FORK)
     asyncio.run(host.start_over(amara.record.id))
 
@@ -318,7 +318,7 @@ def test_no_copy_is_left_of_who_is_in_the_class_no_more(room, signed_in, amara, 
 
 def test_somebody_elses_fork_cannot_be_opened(room, signed_in, amara, join):
     made = forked(room, signed_in, amara)
-    post(signed_in, room, f"help/{made.pk}/send/", says="")
+    post(signed_in, room, f"help/{made.pk}/send/", message="")
     birk = join(room, "Birk")
 
     assert birk.post(f"/class/forks/{Offer.objects.get().pk}/", {"answer": "taken"}).status_code == 404
@@ -332,14 +332,19 @@ def test_a_copy_that_is_no_fork_or_in_which_nothing_was_done_is_not_sent(room, s
 
     post(signed_in, room, f"help/{made.pk}/fork/")
 
-    page = signed_in.post(f"{address}send/", {"says": "Look at worker-2"}, follow=True).content.decode()
+    page = signed_in.post(f"{address}send/", {"message": "Look at worker-2"}, follow=True).content.decode()
     assert "Do something in it first" in page and 'value="Look at worker-2"' in page
     assert not Offer.objects.exists()
 
 
 def test_a_pointer_leads_into_the_learners_own_line(room, signed_in, amara):
     post(
-        signed_in, room, "help/point/", membership=amara.membership.pk, says="The taint", of="nodes/worker-2"
+        signed_in,
+        room,
+        "help/point/",
+        membership=amara.membership.pk,
+        message="The taint",
+        of="nodes/worker-2",
     )
     made = opened(signed_in, room, amara)
     position = {"sandbox": made.source, "attempt": 1, "branch": "A"}
@@ -349,14 +354,14 @@ def test_a_pointer_leads_into_the_learners_own_line(room, signed_in, amara):
     first, second = Offer.objects.filter(kind=OfferKind.POINTER).order_by("id")
     assert first.content["at"] == second.content["at"] == 60 * SECOND
     assert first.content["of"] == "nodes/worker-2" and first.content["branch"] == "A"
-    assert first.says == "The taint" and first.membership == amara.membership
+    assert first.message == "The taint" and first.membership == amara.membership
 
 
 def test_what_is_too_long_or_no_reference_is_no_pointer(room, signed_in, amara):
-    for content in ({"says": "x" * 501}, {"of": "<script>"}):
+    for content in ({"message": "x" * 501}, {"of": "<script>"}):
         post(signed_in, room, "help/point/", membership=amara.membership.pk, **content)
     assert not Offer.objects.exists()
-    post(signed_in, room, "help/point/", membership=amara.membership.pk, says="x" * 500)
+    post(signed_in, room, "help/point/", membership=amara.membership.pk, message="x" * 500)
     assert Offer.objects.count() == 1
 
 
@@ -466,7 +471,7 @@ async def test_the_projectors_socket_watches_until_the_spotlight_ends(room, sign
     while (output := await socket.receive_output(timeout=PATIENCE))["type"] != "websocket.close":
         pass
     await socket.disconnect()
-    assert projection["rights"] == "watch" and "watching" in message["says"]
+    assert projection["rights"] == "watch" and "watching" in message["message"]
     assert output["code"] == GONE
 
 
@@ -480,7 +485,7 @@ async def test_the_projectors_socket_is_for_who_teaches_the_class(room, amara, o
     )
     for client in (amara.client, otto):
         socket = await socket_of(client, room)
-        assert "No cluster" in orjson.loads(await socket.receive_from(timeout=PATIENCE))["says"]
+        assert "No cluster" in orjson.loads(await socket.receive_from(timeout=PATIENCE))["message"]
         assert (await socket.receive_output(timeout=PATIENCE))["code"] == GONE
         await socket.disconnect()
 
@@ -497,7 +502,7 @@ def test_the_side_helps_whoever_is_chosen(room, signed_in, amara):
         attempt=1,
         branch="A",
         at=45 * SECOND,
-        says="Why?",
+        message="Why?",
     )
 
     page = signed_in.get(address).content.decode()

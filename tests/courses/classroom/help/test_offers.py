@@ -42,7 +42,7 @@ def hand_out(signed_in, room, kind: str, **form):
 
 
 def test_a_hint_is_shown_until_it_was_read(room, amara, signed_in):
-    hand_out(signed_in, room, "hint", says="Look at <the> lease.")
+    hand_out(signed_in, room, "hint", message="Look at <the> lease.")
     assert "Look at &lt;the&gt; lease." in said()
 
     amara.post(f"/class/offers/{Offer.objects.get().pk}/", {"do": "take"})
@@ -53,7 +53,7 @@ def test_a_hint_is_shown_until_it_was_read(room, amara, signed_in):
 
 def test_an_offer_to_one_member_is_nobody_elses(room, amara, join, signed_in):
     birk = join(room, "Birk")
-    hand_out(signed_in, room, "hint", says="For Amara.", to=member().pk)
+    hand_out(signed_in, room, "hint", message="For Amara.", to=member().pk)
 
     assert "For Amara." in said()
     assert "For Amara." not in said("Birk")
@@ -61,15 +61,15 @@ def test_an_offer_to_one_member_is_nobody_elses(room, amara, join, signed_in):
 
 
 def test_an_offer_of_another_class_cannot_be_answered(room, other_room, amara, other_instructor):
-    other = offers.hint(classroom=other_room, by=other_instructor, says="Elsewhere.")
+    other = offers.hint(classroom=other_room, by=other_instructor, message="Elsewhere.")
 
     assert amara.post(f"/class/offers/{other.pk}/", {"do": "take"}).status_code == 404
     assert not OfferAnswer.objects.exists()
 
 
 def test_one_thing_asks_at_a_time_and_a_question_first(room, amara, signed_in):
-    hand_out(signed_in, room, "question", says="Who leads?", choices="cp-1\ncp-2")
-    hand_out(signed_in, room, "hint", says="A crown marks it.")
+    hand_out(signed_in, room, "question", message="Who leads?", choices="cp-1\ncp-2")
+    hand_out(signed_in, room, "hint", message="A crown marks it.")
 
     assert "Who leads?" in said()
     assert "crown" not in said()
@@ -79,7 +79,7 @@ def test_one_thing_asks_at_a_time_and_a_question_first(room, amara, signed_in):
 def test_a_questions_distribution_is_on_no_page_of_a_learner_before_the_reveal(room, amara, join, signed_in):
     birk = join(room, "Birk")
     join(room, "Chidi")
-    hand_out(signed_in, room, "question", says="Who leads?", choices="cp-1\n* cp-2\ncp-3")
+    hand_out(signed_in, room, "question", message="Who leads?", choices="cp-1\n* cp-2\ncp-3")
     question = Offer.objects.get()
     assert question.content == {"choices": ["cp-1", "cp-2", "cp-3"], "right": 1}
     amara.post(f"/class/offers/{question.pk}/", {"do": "choose", "choice": 0})
@@ -99,7 +99,7 @@ def test_a_questions_distribution_is_on_no_page_of_a_learner_before_the_reveal(r
 
 def test_a_question_is_answered_once_and_not_after_the_reveal(room, amara, join, signed_in):
     birk = join(room, "Birk")
-    hand_out(signed_in, room, "question", says="Who leads?", choices="cp-1\ncp-2")
+    hand_out(signed_in, room, "question", message="Who leads?", choices="cp-1\ncp-2")
     question = Offer.objects.get()
     amara.post(f"/class/offers/{question.pk}/", {"do": "choose", "choice": 0})
     amara.post(f"/class/offers/{question.pk}/", {"do": "choose", "choice": 1})
@@ -112,8 +112,8 @@ def test_a_question_is_answered_once_and_not_after_the_reveal(room, amara, join,
 
 
 def test_a_new_question_closes_the_one_before(room, amara, signed_in):
-    hand_out(signed_in, room, "question", says="First?", choices="a\nb")
-    hand_out(signed_in, room, "question", says="Second?", choices="a\nb")
+    hand_out(signed_in, room, "question", message="First?", choices="a\nb")
+    hand_out(signed_in, room, "question", message="Second?", choices="a\nb")
 
     assert "Second?" in said()
     assert "First?" not in said()
@@ -123,7 +123,7 @@ def test_a_new_question_closes_the_one_before(room, amara, signed_in):
     "choices", ["one", "", "same\nsame", "a\nb\nc\nd\ne\nf", "*a\n*b", "a\n" + "x" * 121]
 )
 def test_a_question_has_two_to_five_different_choices_and_one_right(choices, room, signed_in):
-    answer = hand_out(signed_in, room, "question", says="Who?", choices=choices)
+    answer = hand_out(signed_in, room, "question", message="Who?", choices=choices)
 
     assert not Offer.objects.exists()
     assert 'class="error"' in answer.content.decode()
@@ -177,11 +177,11 @@ def test_a_scenario_is_a_lesson_or_a_moment_that_there_is(room, amara, signed_in
 
 
 def test_what_was_taken_back_or_is_old_or_from_before_joining_asks_nobody(room, amara, join, instructor):
-    first = offers.hint(classroom=room, by=instructor, says="Taken back.")
+    first = offers.hint(classroom=room, by=instructor, message="Taken back.")
     offers.withdraw(offer=first)
-    old = offers.hint(classroom=room, by=instructor, says="Old.")
+    old = offers.hint(classroom=room, by=instructor, message="Old.")
     Offer.objects.filter(pk=old.pk).update(made=timezone.now() - timedelta(seconds=OFFER_ASKS_SECONDS + 1))
-    offers.hint(classroom=room, by=instructor, says="Earlier.")
+    offers.hint(classroom=room, by=instructor, message="Earlier.")
     join(room, "Birk")
 
     assert "Taken back." not in said()
@@ -192,17 +192,19 @@ def test_what_was_taken_back_or_is_old_or_from_before_joining_asks_nobody(room, 
 
 def test_a_class_is_not_flooded(room, instructor):
     Offer.objects.bulk_create(
-        Offer(classroom=room, by=instructor, kind="hint", says="x") for _number in range(OFFERS_AN_HOUR)
+        Offer(classroom=room, by=instructor, kind="hint", message="x") for _number in range(OFFERS_AN_HOUR)
     )
 
     with pytest.raises(Refused):
-        offers.hint(classroom=room, by=instructor, says="One more.")
+        offers.hint(classroom=room, by=instructor, message="One more.")
 
 
 def test_the_projector_shows_votes_and_what_is_right_only_after_the_reveal(
     room, amara, instructor, signed_in
 ):
-    question = offers.ask(classroom=room, by=instructor, says="Who leads?", choices=["cp-1", "cp-2"], right=1)
+    question = offers.ask(
+        classroom=room, by=instructor, message="Who leads?", choices=["cp-1", "cp-2"], right=1
+    )
     amara.post(f"/class/offers/{question.pk}/", {"do": "choose", "choice": 1})
     address = f"/teach/classes/{room.pk}/projector/"
 

@@ -28,7 +28,7 @@ def predicted(room, lesson, answers: list[dict]) -> list[str]:
 
 def measured(owner: str, lesson, **values: object) -> None:
     """History answered in this learner's cluster."""
-    said = {"begun": 0, "at": 1, "says": "so it was"}
+    said = {"begun": 0, "at": 1, "message": "so it was"}
     progress.score_prediction(
         owner=owner,
         lesson=lesson,
@@ -71,7 +71,7 @@ def test_on_a_slide_it_is_higher_and_says_the_same():
 def test_what_was_measured_stands_between_its_neighbours():
     drawn = of_numbers([300, 350], smallest=0, largest=400, true=353.4, within_percent=10)
 
-    ticks = {says: x for x, says in drawn.ticks}
+    ticks = {message: x for x, message in drawn.ticks}
     assert ticks[350] < drawn.true_x < ticks[400]
     assert [column.first for column in drawn.columns if column.is_true] == [350]
     assert drawn.near[0] < drawn.true_x < drawn.near[0] + drawn.near[1]
@@ -109,7 +109,7 @@ def test_no_answer_draws_no_column():
 def test_choices_of_a_question_keep_their_order():
     drawn = of_counts(["red", "green"], [1, 1, 0], right=1)
 
-    assert [(bar.says, bar.count, bar.is_true) for bar in drawn.bars] == [
+    assert [(bar.message, bar.count, bar.is_true) for bar in drawn.bars] == [
         ("red", 1, False),
         ("green", 2, True),
     ]
@@ -148,7 +148,7 @@ def test_the_reveal_is_the_median_of_what_the_clusters_measured(room, number_les
 
     assert (number.truth, number.near, number.measured) == ("353.4 s", 2, 3)
     assert (shape.truth, shape.near, shape.measured) == ("kubelet of worker-1", 0, 3)
-    assert [(bar.says, bar.count, bar.was) for bar in shape.distribution.bars] == [
+    assert [(bar.message, bar.count, bar.was) for bar in shape.distribution.bars] == [
         ("cp-1", 4, 0),
         ("kubelet of worker-1", 0, 3),
     ]
@@ -184,7 +184,7 @@ def test_a_choice_is_true_when_the_clusters_say_so(room, choice_lesson):
 
     assert (before.truth, before.measured) == ("", 0)
     assert (after.truth, after.near, after.measured) == ("New pods replace them.", 1, 2)
-    assert [bar.says for bar in after.distribution.bars if bar.is_true] == ["New pods replace them."]
+    assert [bar.message for bar in after.distribution.bars if bar.is_true] == ["New pods replace them."]
     assert shown(room, choice_lesson).misconceptions == (("pods-move", 1),)
 
 

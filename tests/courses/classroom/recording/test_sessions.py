@@ -73,7 +73,7 @@ def test_a_session_begins_once_however_many_come(room):
 @pytest.mark.parametrize(("seconds", "begins"), [(-5, False), (5, True)])
 def test_shortly_after_its_end_none_begins_by_itself(room, seconds, begins):
     session = sessions.begin(classroom=room)
-    sessions.add_bookmark(session=session, says="the end")
+    sessions.add_bookmark(session=session, message="the end")
     sessions.end(session=session)
     ended_ago(session, limits.SESSION_REST_SECONDS + seconds)
 
@@ -104,7 +104,7 @@ def test_the_oldest_session_goes_when_there_are_too_many(room, monkeypatch):
     made = []
     for day in (3, 2, 1):
         session = sessions.begin(classroom=room)
-        sessions.add_bookmark(session=session, says="here")
+        sessions.add_bookmark(session=session, message="here")
         sessions.end(session=session)
         made.append(begun_ago(session, days=day).pk)
 
@@ -250,13 +250,13 @@ def test_what_happened_stands_in_order_with_its_place(room, number_lesson, choic
         attempt=1,
         branch="A",
         at=110_400_000,
-        says="why?",
+        message="why?",
     )
-    sessions.add_bookmark_at_second(session=session, says="the beginning", second=0)
+    sessions.add_bookmark_at_second(session=session, message="the beginning", second=0)
 
     placed = replay.track_events(session)
 
-    assert [each.event.says for each in placed] == [
+    assert [each.event.message for each in placed] == [
         "the beginning",
         "Amara joined.",
         "The class goes to 0.1 One choice.",
@@ -278,7 +278,7 @@ def test_who_comes_in_together_is_said_in_one_sentence(room):
         second = 300 if nickname == "Femi" else number
         Membership.objects.filter(learner=owner).update(joined=session.begun + timedelta(seconds=second))
 
-    assert [event.says for event in events.events_of(session)] == [
+    assert [event.message for event in events.events_of(session)] == [
         "Amara, Birk, Chidi, Dora and 1 more joined within a minute.",
         "Femi joined.",
     ]
@@ -300,15 +300,15 @@ def test_bookmarks_have_a_limit_and_go(room, monkeypatch):
     monkeypatch.setattr("courses.classroom.recording.sessions.SESSION_MARKS_MAX", 2)
     session = sessions.begin(classroom=room)
     marks = [
-        sessions.add_bookmark(session=session, says="one"),
-        sessions.add_bookmark(session=session, says="two"),
+        sessions.add_bookmark(session=session, message="one"),
+        sessions.add_bookmark(session=session, message="two"),
     ]
 
     with pytest.raises(Refused):
-        sessions.add_bookmark(session=session, says="three")
+        sessions.add_bookmark(session=session, message="three")
     sessions.remove_bookmark(session=session, mark_id=marks[0].pk)
 
-    assert [event.says for event in session.events.all()] == ["two"]
+    assert [event.message for event in session.events.all()] == ["two"]
 
 
 def test_a_bookmark_lies_within_its_session(room):
@@ -316,7 +316,7 @@ def test_a_bookmark_lies_within_its_session(room):
     sessions.end(
         session=session, at=session.begun + timedelta(seconds=30)
     ) if session.events.exists() else None
-    mark = sessions.add_bookmark_at_second(session=session, says="far", second=10_000)
+    mark = sessions.add_bookmark_at_second(session=session, message="far", second=10_000)
 
     assert mark.at <= timezone.now()
 
@@ -331,7 +331,7 @@ def test_what_is_noted_has_a_limit(room, monkeypatch):
     monkeypatch.setattr("courses.classroom.recording.sessions.SESSION_NOTED_MAX", 3)
     sessions.begin(classroom=room)
     for _number in range(5):
-        sessions.record(classroom_id=room.pk, kind=events.CLOCK, says=events.HELD)
+        sessions.record(classroom_id=room.pk, kind=events.CLOCK, message=events.HELD)
 
     assert SessionEvent.objects.count() == 3
 
@@ -376,7 +376,7 @@ def test_a_second_that_is_none_is_not_found(room, signed_in, at):
 def test_bookmarks_are_set_and_removed_from_the_replay(room, signed_in):
     session = begun_ago(sessions.begin(classroom=room), minutes=2)
 
-    answer = signed_in.post(address(room, session, "bookmark/"), {"says": "the <b>cut</b>", "at": 60})
+    answer = signed_in.post(address(room, session, "bookmark/"), {"message": "the <b>cut</b>", "at": 60})
     mark = session.events.get()
     page = signed_in.get(answer["Location"]).content.decode()
     signed_in.post(address(room, session, f"bookmark/{mark.pk}/remove/"), {"at": 60})
@@ -388,19 +388,19 @@ def test_bookmarks_are_set_and_removed_from_the_replay(room, signed_in):
 
 
 def test_the_console_bookmarks_this_moment_and_ends_the_session(room, signed_in):
-    signed_in.post(f"/teach/classes/{room.pk}/bookmark/", {"says": "now"})
+    signed_in.post(f"/teach/classes/{room.pk}/bookmark/", {"message": "now"})
     session = ClassSession.objects.get()
 
     signed_in.post(address(room, session, "end/"))
 
     session.refresh_from_db()
     assert session.ended is not None
-    assert [event.says for event in session.events.all()] == ["now"]
+    assert [event.message for event in session.events.all()] == ["now"]
 
 
 def test_a_running_session_is_not_removed_an_ended_one_is(room, signed_in):
     session = sessions.begin(classroom=room)
-    sessions.add_bookmark(session=session, says="here")
+    sessions.add_bookmark(session=session, message="here")
 
     signed_in.post(address(room, session, "remove/"))
     assert ClassSession.objects.exists()
@@ -416,7 +416,7 @@ def test_a_session_of_another_class_is_not_found(room, other_room, signed_in):
     for page in (address(other_room, session), address(room, session)):
         assert signed_in.get(page).status_code == 404
     for rest in ("end/", "name/", "remove/", "bookmark/", "bookmark/1/remove/"):
-        assert signed_in.post(address(room, session, rest), {"says": "x"}).status_code == 404
+        assert signed_in.post(address(room, session, rest), {"message": "x"}).status_code == 404
         assert signed_in.get(address(room, session, rest)).status_code == 405
     assert Client().get(address(other_room, session)).status_code == 302
 

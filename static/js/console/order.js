@@ -10,7 +10,8 @@ export function keysToMove(now, wanted) {
   const ends = [];
   const before = kept.map((key, index) => {
     const at = /** @type {number} */ (place.get(key));
-    let low = 0, high = ends.length;
+    let low = 0,
+      high = ends.length;
     while (low < high) {
       const middle = (low + high) >> 1;
       if (/** @type {number} */ (place.get(kept[ends[middle]])) < at) low = middle + 1;
@@ -20,7 +21,8 @@ export function keysToMove(now, wanted) {
     return low > 0 ? ends[low - 1] : -1;
   });
   const stays = new Set();
-  for (let index = ends.length ? ends[ends.length - 1] : -1; index >= 0; index = before[index]) stays.add(kept[index]);
+  for (let index = ends.length ? ends[ends.length - 1] : -1; index >= 0; index = before[index])
+    stays.add(kept[index]);
   return new Set(wanted.filter((key) => !stays.has(key)));
 }
 

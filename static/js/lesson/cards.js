@@ -20,7 +20,7 @@ const cards = () => lists().flatMap((list) => [...list.children]);
 const chosen = () => root()?.querySelector('[aria-pressed="true"]')?.closest('li') ?? null;
 const indexOf = (card) => card.querySelector('input').value;
 const textOf = (card) => card.querySelector('.card').textContent.trim();
-const cardAt = (target) => target instanceof Element ? target.closest('[data-places] > li') : null;
+const cardAt = (target) => (target instanceof Element ? target.closest('[data-places] > li') : null);
 
 /** Show the cards in this order, and keep it until it is checked. @param {Element[]} order */
 function lay(order) {
@@ -41,7 +41,9 @@ export function restoreCards() {
     places = order.split(',');
   if (question && of === tries && places.length === cards().length)
     lay(cards().sort((one, other) => places.indexOf(indexOf(one)) - places.indexOf(indexOf(other))));
-  press((choice.text && choice.tries === tries && cards().find((card) => textOf(card) === choice.text)) || null);
+  press(
+    (choice.text && choice.tries === tries && cards().find((card) => textOf(card) === choice.text)) || null,
+  );
 }
 
 /** Move a card to a place; those between make room. @param {Element} card @param {number} place */
@@ -70,8 +72,10 @@ function choose(card) {
 /** @param {Element | null} chosen */
 function press(chosen) {
   choice = { text: chosen ? textOf(chosen) : '', tries: root()?.dataset.tries };
-  for (const card of cards()) card.querySelector('.card')?.setAttribute('aria-pressed', String(card === chosen));
-  for (const button of root()?.querySelectorAll('[data-move]') ?? []) button.toggleAttribute('disabled', !chosen);
+  for (const card of cards())
+    card.querySelector('.card')?.setAttribute('aria-pressed', String(card === chosen));
+  for (const button of root()?.querySelectorAll('[data-move]') ?? [])
+    button.toggleAttribute('disabled', !chosen);
 }
 
 /** For screen readers. @param {string} text */
@@ -98,7 +102,11 @@ document.addEventListener('keydown', (event) => {
 
 // A finger scrolls the page, so only a mouse drags.
 document.addEventListener('pointerdown', ({ target, pointerType, button, clientX: x, clientY: y }) => {
-  const card = pointerType === 'mouse' && button === 0 && /** @type {Element} */ (target).closest('.card') && cardAt(target);
+  const card =
+    pointerType === 'mouse' &&
+    button === 0 &&
+    /** @type {Element} */ (target).closest('.card') &&
+    cardAt(target);
   held = card ? { card, x, y, isDragged: false } : null;
 });
 document.addEventListener('pointermove', ({ buttons, clientX: x, clientY: y }) => {

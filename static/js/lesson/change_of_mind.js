@@ -38,5 +38,7 @@ export function keepAnswer(form) {
 function speaksAgainst(form, point, { begun, measured, undecided }) {
   const { seconds, against } = form.dataset;
   if (seconds === undefined) return !measured.choice && JSON.parse(against ?? '[]').includes(point.message);
-  return begun !== null && !measured.number && undecided >= point.at && point.at - begun > Number(seconds) * 1e6;
+  return (
+    begun !== null && !measured.number && undecided >= point.at && point.at - begun > Number(seconds) * 1e6
+  );
 }

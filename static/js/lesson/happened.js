@@ -40,7 +40,12 @@ function entry({ at, after, event, message }) {
   button.dataset.go = String(at);
   if (event === 'command') button.className = 'you';
   time.textContent = clock(after);
-  if (event === 'command') sentence.append(...message.split(/(?<!\S)((?=\S*-)\S{2,24}(?!\S)|-[^\s=]{1,22})/).map((text, place) => (place % 2 ? whole(text) : text)));
+  if (event === 'command')
+    sentence.append(
+      ...message
+        .split(/(?<!\S)((?=\S*-)\S{2,24}(?!\S)|-[^\s=]{1,22})/)
+        .map((text, place) => (place % 2 ? whole(text) : text)),
+    );
   else sentence.textContent = message;
   button.append(time, sentence);
   item.append(button);

@@ -79,7 +79,8 @@ document.addEventListener('input', (event) => {
   if (event.target instanceof HTMLInputElement && event.target.type === 'range') paintScale(event.target);
 });
 document.addEventListener('change', (event) => {
-  if (/** @type {Element} */ (event.target).closest('[data-picks]')) dispatch('sandbox:picks', picksOf(strip()));
+  if (/** @type {Element} */ (event.target).closest('[data-picks]'))
+    dispatch('sandbox:picks', picksOf(strip()));
 });
 document.addEventListener('sandbox:see', (event) => {
   if (!pick(strip(), /** @type {CustomEvent} */ (event).detail.of)) return;
@@ -96,9 +97,14 @@ document.addEventListener('click', (event) => {
   }
   const at = /** @type {Element} */ (event.target).closest('[data-go]')?.getAttribute('data-go');
   if (at) dispatch('sandbox:send', { do: 'go', at: Number(at) });
-  const file = /** @type {Element} */ (event.target).closest('[data-edit]')?.closest('.file')?.querySelector('pre');
+  const file = /** @type {Element} */ (event.target)
+    .closest('[data-edit]')
+    ?.closest('.file')
+    ?.querySelector('pre');
   if (file) dispatch('sandbox:edit', file.textContent);
-  const keep = /** @type {HTMLElement | null} */ (/** @type {Element} */ (event.target).closest('[data-keep]'));
+  const keep = /** @type {HTMLElement | null} */ (
+    /** @type {Element} */ (event.target).closest('[data-keep]')
+  );
   if (keep) keepAnswer(/** @type {HTMLElement} */ (keep.closest('[data-change]')));
   const cause = /** @type {Element} */ (event.target).closest('[data-cause]')?.getAttribute('data-cause');
   if (cause) dispatch('sandbox:send', { do: 'say', line: cause });
@@ -141,16 +147,19 @@ document.body.addEventListener('htmx:afterSettle', ({ target }) => {
   if (before.sent) showAnswer();
   if (verdict?.passed && !strip()?.dataset.passed && (late += 1) <= LATE_MAX) refresh();
   // If the old steps had the focus and the learner has not moved on, the current one gets it.
-  if (before.held && document.activeElement === document.body) focusOn(answerShown() ?? strip()?.querySelector('.step.is-current') ?? strip());
+  if (before.held && document.activeElement === document.body)
+    focusOn(answerShown() ?? strip()?.querySelector('.step.is-current') ?? strip());
 });
 document.body.addEventListener('htmx:oobAfterSwap', ({ target }) => {
   if (/** @type {Element} */ (target).id === 'class-bar-fault') refresh(); // a fault for the whole class, or undoing it, changes the step
 });
 document.body.addEventListener('htmx:responseError', (event) => {
-  if (isForm(event)) showError(t('The server could not save this. Your answer is still here; send it again.'));
+  if (isForm(event))
+    showError(t('The server could not save this. Your answer is still here; send it again.'));
 });
 document.body.addEventListener('htmx:sendError', (event) => {
-  if (isForm(event)) showError(t('The server could not be reached. Your answer is still here; send it again.'));
+  if (isForm(event))
+    showError(t('The server could not be reached. Your answer is still here; send it again.'));
 });
 addEventListener('resize', paintRun);
 if (root) {
@@ -181,7 +190,9 @@ function refresh() {
     isAsking = false;
     if (pendingRequests().length) return refresh();
     // @ts-ignore htmx is a classic script
-    window.htmx.ajax('GET', address, { target: '#strip', swap: 'outerHTML' }).catch(() => setTimeout(refresh, RETRY_AFTER));
+    window.htmx
+      .ajax('GET', address, { target: '#strip', swap: 'outerHTML' })
+      .catch(() => setTimeout(refresh, RETRY_AFTER));
   }, REFRESH_AFTER);
 }
 
@@ -194,7 +205,9 @@ const pendingRequests = () => [...document.querySelectorAll('body.htmx-request, 
 /** The first step on the screen, and its distance from the top of the story. */
 function firstVisible() {
   const top = story()?.getBoundingClientRect().top ?? 0;
-  const first = [...(strip()?.querySelectorAll('.step') ?? [])].find((each) => each.getBoundingClientRect().bottom > top + 1);
+  const first = [...(strip()?.querySelectorAll('.step') ?? [])].find(
+    (each) => each.getBoundingClientRect().bottom > top + 1,
+  );
   return { id: first?.id ?? '', from: first ? first.getBoundingClientRect().top - top : 0 };
 }
 
@@ -202,7 +215,11 @@ function firstVisible() {
 function keepInPlace() {
   const place = story(),
     first = document.getElementById(before.visible.id);
-  if (place && first) place.scrollBy(0, first.getBoundingClientRect().top - place.getBoundingClientRect().top - before.visible.from);
+  if (place && first)
+    place.scrollBy(
+      0,
+      first.getBoundingClientRect().top - place.getBoundingClientRect().top - before.visible.from,
+    );
 }
 
 /** Focus the heading of a step, or a text. @param {Element | null} step */
@@ -236,12 +253,16 @@ function goToTask() {
 
 /** Show the result of the experiment, or the part that is missing for it. */
 function goToResult() {
-  goTo(currentPart() ?? document.getElementById('step-3') ?? strip()?.querySelector('.step.is-current') ?? null);
+  goTo(
+    currentPart() ?? document.getElementById('step-3') ?? strip()?.querySelector('.step.is-current') ?? null,
+  );
 }
 
 /** What the page says to the answer that was just sent; null if the next step says it. */
 function answerShown() {
-  const answers = [...(strip()?.querySelectorAll(`form[action="${before.sent}"] :is(.holds, .misread, .error)`) ?? [])];
+  const answers = [
+    ...(strip()?.querySelectorAll(`form[action="${before.sent}"] :is(.holds, .misread, .error)`) ?? []),
+  ];
   return answers.findLast((each) => each.checkVisibility()) ?? null;
 }
 
@@ -312,7 +333,8 @@ function paintHappened() {
 
 function paintTask() {
   const list = /** @type {HTMLElement | null} */ (strip()?.querySelector('[data-parts]') ?? null);
-  if (list && verdict) paintParts(list, verdict, points, { isPassed: Boolean(strip()?.dataset.passed), hasActed: step() > 2 });
+  if (list && verdict)
+    paintParts(list, verdict, points, { isPassed: Boolean(strip()?.dataset.passed), hasActed: step() > 2 });
   followTask?.();
 }
 
@@ -326,7 +348,12 @@ function tellNews(earlier, verdict) {
 }
 
 function paintChange() {
-  offerChange(/** @type {HTMLFormElement[]} */ ([...(strip()?.querySelectorAll('[data-change]') ?? [])]), verdict, points, now);
+  offerChange(
+    /** @type {HTMLFormElement[]} */ ([...(strip()?.querySelectorAll('[data-change]') ?? [])]),
+    verdict,
+    points,
+    now,
+  );
 }
 
 /** @param {{kind: string, text: string}} line */

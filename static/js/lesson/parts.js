@@ -17,9 +17,13 @@ export function paintParts(list, verdict, points, { isPassed, hasActed }) {
       shown = isPassed ? 'done' : state,
       isOpen = shown === 'working' || shown === 'missed' || (shown === 'todo' && hasActed);
     part.setAttribute('data-state', shown);
-    if (shown === 'todo' || shown === 'working' || shown === 'missed') part.setAttribute('aria-current', 'step');
+    if (shown === 'todo' || shown === 'working' || shown === 'missed')
+      part.setAttribute('aria-current', 'step');
     else part.removeAttribute('aria-current');
-    write(part.querySelector('[data-when]'), shown === 'done' ? whenDone(state === 'done' ? at : null, points) : '');
+    write(
+      part.querySelector('[data-when]'),
+      shown === 'done' ? whenDone(state === 'done' ? at : null, points) : '',
+    );
     write(part.querySelector('[data-stands]'), isOpen ? message : '');
     part.querySelector('[data-undo]')?.remove();
     if (isOpen && at !== null) part.append(wayBack(at, shown === 'missed'));
@@ -42,7 +46,8 @@ export function newsOf(list, before, verdict) {
 function whenDone(at, points) {
   const event = points.findIndex((point) => point.at === at && point.event !== 'command'), // a command at the same instant may have come later
     known = event < 0 ? points : points.slice(0, event),
-    command = at === null ? undefined : known.findLast((point) => point.event === 'command' && point.at <= at);
+    command =
+      at === null ? undefined : known.findLast((point) => point.event === 'command' && point.at <= at);
   const after = command && at !== null ? (at - command.at) / 1e6 : 0;
   return after < AT_ONCE ? t('done') : t('done after {seconds} s', { seconds: decimal(after, 1) });
 }

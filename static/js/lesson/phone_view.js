@@ -57,7 +57,9 @@ export function setUpPhoneView(root, goToTask, goToResult) {
     if (!command) return;
     event.preventDefault();
     openKubectl();
-    requestAnimationFrame(() => requestAnimationFrame(() => type(root.querySelector('[data-kubectl] textarea'), command)));
+    requestAnimationFrame(() =>
+      requestAnimationFrame(() => type(root.querySelector('[data-kubectl] textarea'), command)),
+    );
   });
   root.addEventListener('sandbox:projection', () => setTimeout(place, 200), { once: true });
   new ResizeObserver(place).observe(scroller);
@@ -76,7 +78,10 @@ export function setUpPhoneView(root, goToTask, goToResult) {
 const stepNow = () => document.getElementById('strip')?.dataset.step ?? '';
 
 /** The part of the task that the learner works on now. */
-const partDue = () => document.querySelector('#step-2.is-current [data-parts] > :is([data-state="todo"], [data-state="working"], [data-state="missed"])');
+const partDue = () =>
+  document.querySelector(
+    '#step-2.is-current [data-parts] > :is([data-state="todo"], [data-state="working"], [data-state="missed"])',
+  );
 
 /** A copy of the text in which each command is a link, which can break into lines as a button cannot. @param {Element} text */
 function withLinks(text) {
@@ -105,7 +110,9 @@ function type(input, command) {
 /** The machine that the part due names. @param {HTMLElement} root */
 function machineOfTask(root) {
   const words = partDue()?.textContent?.split(/[^\w-]+/) ?? [];
-  return [...root.querySelectorAll('[data-see^="machines/"]')].find((each) => words.includes(each.getAttribute('data-see')?.slice(9) ?? ''));
+  return [...root.querySelectorAll('[data-see^="machines/"]')].find((each) =>
+    words.includes(each.getAttribute('data-see')?.slice(9) ?? ''),
+  );
 }
 
 /** The shape to show: the machine that the task names, or else the first one that can be picked, or that the article mentions. @param {HTMLElement} root */
@@ -113,7 +120,9 @@ function shapeInText(root) {
   const machine = machineOfTask(root);
   if (machine) return machine;
   const picks = document.querySelector('[data-picks]')?.getAttribute('data-picks')?.trim().split(/\s+/) ?? [];
-  const words = [...document.querySelectorAll('.story [data-shape]')].map((word) => word.getAttribute('data-shape') ?? '');
+  const words = [...document.querySelectorAll('.story [data-shape]')].map(
+    (word) => word.getAttribute('data-shape') ?? '',
+  );
   const things = [...root.querySelectorAll(':is([data-see^="machines/"], [data-see^="components/"])')];
   for (const pattern of [...picks, ...words]) {
     const thing = things.find((each) => matchesReference(pattern, each.getAttribute('data-see') ?? ''));

@@ -36,7 +36,9 @@ export function picksOf(strip) {
   const place = strip?.querySelector('[data-picks]');
   if (!place) return null;
   const among = (place.getAttribute('data-picks') ?? '').trim().split(/\s+/);
-  const field = /** @type {HTMLInputElement | HTMLSelectElement | null} */ (place.querySelector('select, input:checked'));
+  const field = /** @type {HTMLInputElement | HTMLSelectElement | null} */ (
+    place.querySelector('select, input:checked')
+  );
   return { among, picked: field?.value || null };
 }
 

@@ -9,12 +9,17 @@ const LONG = 34; // characters of a headline that needs smaller letters
  * @param {HTMLElement} root the stage @param {HTMLElement | null} place for the line in the story; it carries the result as JSON
  * @param {boolean} isInStory */
 export function paintResult(root, place, isInStory) {
-  const [headline, line] = ['result', 'result-line'].map((name) => /** @type {HTMLElement} */ (root.querySelector(`[data-part="${name}"]`)));
+  const [headline, line] = ['result', 'result-line'].map(
+    (name) => /** @type {HTMLElement} */ (root.querySelector(`[data-part="${name}"]`)),
+  );
   const shown = /** @type {any} */ ({});
   root.dispatchEvent(new CustomEvent('sandbox:where', { detail: shown }));
   const target = isInStory ? place : line;
   const width = isInStory ? (place?.clientWidth ?? 0) : root.clientWidth - 56; // the margins of the stage
-  const drawn = place && !shown.past && width > 0 ? resultLine(shown.projection, JSON.parse(place.dataset.result ?? ''), width) : null;
+  const drawn =
+    place && !shown.past && width > 0
+      ? resultLine(shown.projection, JSON.parse(place.dataset.result ?? ''), width)
+      : null;
   if (target && drawn) render(target, [drawn]);
   const isOnStage = !isInStory && drawn !== null;
   root.classList.toggle('has-result', isOnStage);

@@ -26,7 +26,9 @@ export function restoreAnswers(strip, chosen) {
 
 /** @param {HTMLElement | null} strip */
 const fieldsOf = (strip) =>
-  /** @type {(HTMLInputElement | HTMLSelectElement)[]} */ ([...(strip?.querySelectorAll('input, select') ?? [])]);
+  /** @type {(HTMLInputElement | HTMLSelectElement)[]} */ ([
+    ...(strip?.querySelectorAll('input, select') ?? []),
+  ]);
 
 /** @param {HTMLInputElement | HTMLSelectElement} field */
 const placeOf = (field) => `${field.form?.getAttribute('action')} ${field.name}`;

@@ -18,7 +18,13 @@ const PITCH = INNER / COLUMNS;
 const FIGURES = [0, 62, 128, 230]; // where each begins; the last two have long names
 const LINES = 3; // under a pod
 
-const WORDS = { ready: 'Ready', leaving: t('leaving'), late: t('heartbeat late'), dead: t('dead'), ended: t('ended') };
+const WORDS = {
+  ready: 'Ready',
+  leaving: t('leaving'),
+  late: t('heartbeat late'),
+  dead: t('dead'),
+  ended: t('ended'),
+};
 const POD_STATES = { late: 'unknown', dead: 'stopped', ended: 'stopped' };
 
 /** The machines that are not ready, or else the number of machines. It changes seldom, because screen readers announce it. */
@@ -29,7 +35,9 @@ export function summary(machines, notDrawn) {
     count === 1 ? t('1 server is ready.') : t('{count} servers are ready.', { count }),
     ...troubled.map(({ name, state }) => `${name}: ${WORDS[state]}.`),
     notDrawn > 0 ? t('Not drawn: {count} more.', { count: notDrawn }) : '',
-  ].join(' ').trim();
+  ]
+    .join(' ')
+    .trim();
 }
 
 /** @param {any[]} machines @param {number} lease in seconds @param {string} servedBy the ID of a process */
@@ -55,7 +63,12 @@ function picture(machine, rows, lease, isYours) {
   const free = slots.slice(machine.classes.length);
   return tag(
     'svg',
-    { key: address, class: `picture ${state}`, viewBox: `-1 -1 ${WIDTH + 2} ${height + 2}`, 'data-process': machine.name },
+    {
+      key: address,
+      class: `picture ${state}`,
+      viewBox: `-1 -1 ${WIDTH + 2} ${height + 2}`,
+      'data-process': machine.name,
+    },
     drawMachine({
       name: shortened(machine.name, INNER - 100, 14, true),
       row: { role: 'worker' },
@@ -103,7 +116,8 @@ function pod({ id, name, members, from }, machine, place) {
       'g',
       { key: `name/${id}`, 'data-class': id },
       lines.map((words, line) => below(line, words, state === 'stopped' ? 'caption' : 'strong')),
-      hasMoved && below(lines.length, t('was on {name}', { name: shortened(from, PITCH - 46, 11) }), 'caption'),
+      hasMoved &&
+        below(lines.length, t('was on {name}', { name: shortened(from, PITCH - 46, 11) }), 'caption'),
     ),
   ];
 }
@@ -114,17 +128,34 @@ export const asText = (machines, servedBy) =>
     tag(
       'section',
       { key: machine.address },
-      tag('h2', null, joinLabel(machine.name, WORDS[machine.state], machine.id === servedBy && t('served you this page'))),
+      tag(
+        'h2',
+        null,
+        joinLabel(machine.name, WORDS[machine.state], machine.id === servedBy && t('served you this page')),
+      ),
       tag('p', null, origin(machine)),
       machine.lease_left !== null && tag('p', null, leaseWords(machine).filter(Boolean).join(': ')),
-      !machine.ended && tag('p', null, joinLabel(...figures(machine).map(([name, value]) => `${name}: ${value}`), people(machine))),
+      !machine.ended &&
+        tag(
+          'p',
+          null,
+          joinLabel(...figures(machine).map(([name, value]) => `${name}: ${value}`), people(machine)),
+        ),
       !machine.ended &&
         machine.class_count > 0 &&
         tag(
           'ul',
           null,
           machine.classes.map(({ id, name, members, from }) =>
-            tag('li', { key: id }, joinLabel(name, t('members: {members}', { members }), from && t('was on {name}', { name: from }))),
+            tag(
+              'li',
+              { key: id },
+              joinLabel(
+                name,
+                t('members: {members}', { members }),
+                from && t('was on {name}', { name: from }),
+              ),
+            ),
           ),
           hidden(machine) > 0 && tag('li', { key: 'more' }, t('{rest} more', { rest: hidden(machine) })),
         ),
@@ -134,7 +165,11 @@ export const asText = (machines, servedBy) =>
 const hidden = (machine) => machine.class_count - machine.classes.length;
 
 const origin = ({ address, release, age, ended }) =>
-  joinLabel(address, age !== null && !ended && t('up {age}', { age: roughly(age) }), t('release {release}', { release }));
+  joinLabel(
+    address,
+    age !== null && !ended && t('up {age}', { age: roughly(age) }),
+    t('release {release}', { release }),
+  );
 
 const people = ({ people: count }) =>
   count === 1 ? t('1 person without a class') : t('{count} people without a class', { count: whole(count) });
@@ -155,7 +190,9 @@ function leaseWords({ state, ended, lease_left: left }) {
 
 function roughly(seconds) {
   if (seconds < 3600) return inMinutes(seconds < 60 ? seconds : seconds - (seconds % 60));
-  return seconds < 48 * 3600 ? t('{hours} h', { hours: Math.floor(seconds / 3600) }) : t('{days} d', { days: Math.floor(seconds / 86400) });
+  return seconds < 48 * 3600
+    ? t('{hours} h', { hours: Math.floor(seconds / 3600) })
+    : t('{days} d', { days: Math.floor(seconds / 86400) });
 }
 
 /** The names of a Deployment's pods differ at the end, so keep that. */
@@ -171,5 +208,8 @@ function wrapped(name, width, lines) {
   let count = words.length;
   while (count > 1 && textWidth(words.slice(0, count).join(' '), 11, true) > width) count -= 1;
   const rest = words.slice(count).join(' ');
-  return [truncate(words.slice(0, count).join(' '), width, 11, true), ...(rest ? wrapped(rest, width, lines - 1) : [])];
+  return [
+    truncate(words.slice(0, count).join(' '), width, 11, true),
+    ...(rest ? wrapped(rest, width, lines - 1) : []),
+  ];
 }

@@ -29,12 +29,17 @@ function show(state) {
 function showStale() {
   const time = new Date(heard).toLocaleTimeString(document.documentElement.lang, { hourCycle: 'h23' });
   root.classList.add('is-stale');
-  render(part('summary'), [t('Connection lost. This page shows how things were at {time}. Trying again.', { time })]);
+  render(part('summary'), [
+    t('Connection lost. This page shows how things were at {time}. Trying again.', { time }),
+  ]);
 }
 
 async function refresh() {
   const begun = Date.now();
-  const answer = await fetch(root.dataset.operators ?? '', { redirect: 'manual', signal: AbortSignal.timeout(WAIT_MAX) }).catch(() => null);
+  const answer = await fetch(root.dataset.operators ?? '', {
+    redirect: 'manual',
+    signal: AbortSignal.timeout(WAIT_MAX),
+  }).catch(() => null);
   if (answer?.type === 'opaqueredirect' || answer?.status === 403) return location.reload(); // no longer an operator
   const state = answer?.ok && (await answer.json().catch(() => null));
   if (state) show(state);

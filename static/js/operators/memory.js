@@ -12,7 +12,8 @@ export function remember(before, processes, now) {
     const ended = machine.ended ?? now;
     const state = machine.state === 'late' || machine.state === 'dead' ? 'dead' : 'ended';
     if (now - ended < KEPT) machines.set(machine.address, { ...machine, state, ended });
-    for (const pod of machine.classes) if (!machine.ended || !pods.has(pod.id)) pods.set(pod.id, { pod, machine });
+    for (const pod of machine.classes)
+      if (!machine.ended || !pods.has(pod.id)) pods.set(pod.id, { pod, machine });
   }
   for (const process of processes) {
     const classes = process.classes.map((pod) => {

@@ -36,7 +36,9 @@ export function createActions(page, show) {
   /** Handlers by the first word of data-act. The other words are the arguments. */
   const acts = {
     switch: (verb, process, controller) => {
-      const fault = controller ? { fault: 'switch_off_controller', controller } : { fault: 'switch_off', process };
+      const fault = controller
+        ? { fault: 'switch_off_controller', controller }
+        : { fault: 'switch_off', process };
       send({ do: verb === 'off' ? 'inject' : 'heal', ...fault });
       menu(null);
       page.acted = true;
@@ -76,29 +78,41 @@ export function createActions(page, show) {
       openTerminal();
       if (how !== 'unfocused') focusTerminal();
     },
-    manifest: () => loadManifestHelp().then(({ example }) => edit(page.manifest?.text ?? kept(MANIFEST) ?? example)),
+    manifest: () =>
+      loadManifestHelp().then(({ example }) => edit(page.manifest?.text ?? kept(MANIFEST) ?? example)),
     add: () => {
       const counts = {};
       for (const { role, zone } of Object.values(page.projection.tables.machines ?? {}))
         if (role === 'worker') counts[zone] = (counts[zone] ?? 0) + 1;
-      send({ do: 'add_worker', zone: Object.keys(counts).sort((one, other) => counts[one] - counts[other])[0] ?? 'a' });
+      send({
+        do: 'add_worker',
+        zone: Object.keys(counts).sort((one, other) => counts[one] - counts[other])[0] ?? 'a',
+      });
     },
     break: () => {
-      page.picks = { among: Object.keys(page.projection.tables.machines ?? {}).map((name) => `machines/${name}`), picked: null };
+      page.picks = {
+        among: Object.keys(page.projection.tables.machines ?? {}).map((name) => `machines/${name}`),
+        picked: null,
+      };
       show.toast(t('Click a machine, and choose what happens to it. Going back in time undoes it.'));
     },
     history: () => {
       acts.axis('whole');
       /** @type {HTMLElement | null} */ (page.root.querySelector('[data-scrub]'))?.focus();
-      show.toast(t('Drag along the timeline, or use the arrow keys. What you do in the past starts another branch.'));
+      show.toast(
+        t('Drag along the timeline, or use the arrow keys. What you do in the past starts another branch.'),
+      );
     },
     idea: (name) => {
-      const leader = Object.values(page.projection.tables.components ?? {}).find(({ program, leads }) => program === 'etcd' && leads);
+      const leader = Object.values(page.projection.tables.components ?? {}).find(
+        ({ program, leads }) => program === 'etcd' && leads,
+      );
       if (name === 'scale') run('kubectl scale deployment web --replicas=5 -n shop');
       else applyFault('inject', 'power_off', name === 'leader' ? (leader?.machine ?? 'cp-1') : 'worker-2');
       approach();
     },
-    step: (what, way) => (what === 'cause' ? stepToCause(way === 'back') : send({ do: 'step', what, back: way === 'back' })),
+    step: (what, way) =>
+      what === 'cause' ? stepToCause(way === 'back') : send({ do: 'step', what, back: way === 'back' }),
     go: (at) => send({ do: 'go', at: Number(at) }),
     live: () => send({ do: 'live' }),
     until: (what) => send({ do: 'run_until', what }),
@@ -134,7 +148,11 @@ export function createActions(page, show) {
     back,
     evidence: (number) => {
       toggleEvidence(page, Number(number));
-      requestAnimationFrame(() => requestAnimationFrame(() => page.root.querySelector('[data-behind]')?.closest('li')?.scrollIntoView({ block: 'start' })));
+      requestAnimationFrame(() =>
+        requestAnimationFrame(() =>
+          page.root.querySelector('[data-behind]')?.closest('li')?.scrollIntoView({ block: 'start' }),
+        ),
+      );
     },
     caused: (number) => showCaused(page, Number(number)),
     chain: () => toggleConsequences(page),
@@ -160,7 +178,8 @@ export function createActions(page, show) {
       page.unfolded = !page.unfolded;
       page.routineTimers = { rows: null, asked: 0 };
     },
-    'read-before': (number) => Object.assign(page.reading, { before: Number(number), answer: null, asked: 0 }),
+    'read-before': (number) =>
+      Object.assign(page.reading, { before: Number(number), answer: null, asked: 0 }),
     'copy-yaml': () =>
       navigator.clipboard?.writeText(page.reading.answer?.view.text ?? '').then(
         () => show.say(t('Copied.')),
@@ -209,7 +228,8 @@ export function createActions(page, show) {
     menu(null);
     if (!isSent) return;
     if (page.variant === 'full') Object.assign(page, { picks: null, toastUntil: 0 }); // "Break something" is done
-    if (document.activeElement?.closest('[data-invitation]')) // the button is about to disappear
+    if (document.activeElement?.closest('[data-invitation]'))
+      // the button is about to disappear
       focus(page.root.querySelector(`[data-see="machines/${machine}"]`));
     page.acted = true;
     see(process ? `components/${machine}/${process}` : `machines/${machine}`);
@@ -219,7 +239,11 @@ export function createActions(page, show) {
   /** Select a thing and ask for its causes. @param {string} reference @param {Element | null} origin */
   function see(reference, origin = null, isDeeper = false) {
     if (reference.startsWith('tiles/')) return openTile(reference.slice('tiles/'.length));
-    const told = new CustomEvent('sandbox:see', { detail: { of: reference }, bubbles: true, cancelable: true });
+    const told = new CustomEvent('sandbox:see', {
+      detail: { of: reference },
+      bubbles: true,
+      cancelable: true,
+    });
     if (origin && !page.root.dispatchEvent(told)) return; // a lesson uses it as a pick
     const letter = origin?.closest('[data-branch]')?.getAttribute('data-branch'); // in a comparison, show that branch alone
     if (letter) showOnly(page, send, letter);
@@ -229,7 +253,8 @@ export function createActions(page, show) {
     ask(reference);
     if (!origin || letter) return;
     menu(reference.startsWith('machines/') ? reference.slice('machines/'.length) : null, origin);
-    if (page.variant === 'lesson' && !reference.startsWith('machines/')) Object.assign(page, { detailed: true, tab: '' }); // shows the causes
+    if (page.variant === 'lesson' && !reference.startsWith('machines/'))
+      Object.assign(page, { detailed: true, tab: '' }); // shows the causes
     if (page.variant === 'full' && page.tab === 'kubectl') page.tab = ''; // the causes stand in the same place
     page.root.dataset.sheet = 'because';
   }
@@ -274,7 +299,9 @@ export function createActions(page, show) {
     const before = page.menu,
       box = page.part('menu');
     page.menu =
-      machine && page.mayAct && page.hasProjection && rowOf(page.projection, 'machines', machine) ? machine : null;
+      machine && page.mayAct && page.hasProjection && rowOf(page.projection, 'machines', machine)
+        ? machine
+        : null;
     page.redraw();
     if (page.menu) {
       if (before !== page.menu)
@@ -344,15 +371,16 @@ export function createActions(page, show) {
       return page.menu
         ? menu(null)
         : page.openTile
-        ? openTile(page.openTile)
-        : page.asked.trail.length
-          ? back()
-          : page.tab
-            ? tab(page.tab)
-            : (page.selected = null);
+          ? openTile(page.openTile)
+          : page.asked.trail.length
+            ? back()
+            : page.tab
+              ? tab(page.tab)
+              : (page.selected = null);
     if (name === 'because') return reference && see(reference);
     if (name === 'faults') return machine && menu(machine, thing);
-    if (name === 'recent') return show.say(recentEvents(page.projection, instantAt(page.head, performance.now())));
+    if (name === 'recent')
+      return show.say(recentEvents(page.projection, instantAt(page.head, performance.now())));
     if (name === 'keys') return acts.keys();
     if (name === 'kubectl') return tab('kubectl');
     if (name === 'timers' || name === 'legend')
@@ -373,7 +401,9 @@ export function createActions(page, show) {
   /** Go to the previous or next link of the open chain. Without one, go to the previous or next event. @param {boolean} isBack */
   function stepToCause(isBack) {
     const now = page.seek ?? page.projection.at;
-    const links = (page.asked.answer?.links ?? []).map((link) => link.at).filter((at) => (isBack ? at < now : at > now));
+    const links = (page.asked.answer?.links ?? [])
+      .map((link) => link.at)
+      .filter((at) => (isBack ? at < now : at > now));
     if (links.length) acts.go(isBack ? Math.max(...links) : Math.min(...links));
     else send({ do: 'step', what: 'cause', back: isBack });
   }
@@ -381,12 +411,19 @@ export function createActions(page, show) {
   /** Run what was entered on the command line. @param {string} text */
   const kubectl = (text) => loadCommandLine().then((line) => line.enter(text));
 
-  let commandLine = /** @type {ReturnType<typeof import('./command_line.js').createCommandLine> | null} */ (null);
+  let commandLine = /** @type {ReturnType<typeof import('./command_line.js').createCommandLine> | null} */ (
+    null
+  );
   let commandLineLoads = /** @type {Promise<NonNullable<typeof commandLine>> | null} */ (null);
-  const loadCommandLine = () => (commandLineLoads ??= import('./command_line.js').then((module) => (commandLine = module.createCommandLine(page, run))));
+  const loadCommandLine = () =>
+    (commandLineLoads ??= import('./command_line.js').then(
+      (module) => (commandLine = module.createCommandLine(page, run)),
+    ));
 
-  let manifestHelp = /** @type {Promise<ReturnType<typeof import('./manifest_help.js').createManifestHelp>> | null} */ (null);
-  const loadManifestHelp = () => (manifestHelp ??= import('./manifest_help.js').then((module) => module.createManifestHelp(page)));
+  let manifestHelp =
+    /** @type {Promise<ReturnType<typeof import('./manifest_help.js').createManifestHelp>> | null} */ (null);
+  const loadManifestHelp = () =>
+    (manifestHelp ??= import('./manifest_help.js').then((module) => module.createManifestHelp(page)));
 
   /** Handle a key on the command line. Without an event, only get ready. @param {KeyboardEvent | null} event */
   function type(event) {
@@ -403,7 +440,8 @@ export function createActions(page, show) {
     const line = withNames(typed.replace(/^k(?=\s|$)/, 'kubectl').replace(/(?<=\s)[—–](?=[a-z])/g, '--')); // phones turn two hyphens into a dash
     const { isSent, id } = sendToKubectl('kubectl', line, { line }, shown);
     const request = line.replace(/(^|\s)(-n|--namespace|--as)(=|\s+)?\S+/g, '').trim();
-    if (isSent && !page.readingVerbs.some((verb) => new RegExp(`^(kubectl\\s+)?${verb}\\b`).test(request))) goOn(id);
+    if (isSent && !page.readingVerbs.some((verb) => new RegExp(`^(kubectl\\s+)?${verb}\\b`).test(request)))
+      goOn(id);
     return id;
   }
 
@@ -430,7 +468,14 @@ export function createActions(page, show) {
   function sendToKubectl(verb, line, content, shown = `$ ${line}`) {
     const id = Math.random().toString(36).slice(2, 14);
     const isSent = !page.place && page.send({ do: verb, id, ...content }); // keys in this order: see protocol.py
-    page.printed.push({ id, line, shown, text: isSent ? null : unsentText(page), isDone: !isSent, since: performance.now() });
+    page.printed.push({
+      id,
+      line,
+      shown,
+      text: isSent ? null : unsentText(page),
+      isDone: !isSent,
+      since: performance.now(),
+    });
     page.printed.splice(0, page.printed.length - PRINTED_MAX);
     showPrompt();
     page.redraw();
@@ -454,9 +499,15 @@ export function createActions(page, show) {
   function withNames(typed) {
     const [line] = typed.split(/\s--\s/, 1); // what follows is a command for a container
     if (!TAKES_PODS.test(line)) return typed;
-    const names = Object.entries(page.projection.tables.pods ?? {}).map(([key, row]) => [row.nickname, key.split('/')[1]]);
+    const names = Object.entries(page.projection.tables.pods ?? {}).map(([key, row]) => [
+      row.nickname,
+      key.split('/')[1],
+    ]);
     const byNickname = new Map(/** @type {[string, string][]} */ (names));
-    return line.replace(/(?<=\s)[a-z]+(?=\s|$)/g, (word) => byNickname.get(word) ?? word) + typed.slice(line.length);
+    return (
+      line.replace(/(?<=\s)[a-z]+(?=\s|$)/g, (word) => byNickname.get(word) ?? word) +
+      typed.slice(line.length)
+    );
   }
 
   /** Choose the watcher, the etcd member or the filter that the drawer shows. */
@@ -470,7 +521,10 @@ export function createActions(page, show) {
   /** Handle a key on the dock that moves in time. Returns false for other keys. @param {KeyboardEvent} event */
   function scrub(event) {
     const end = endOf(page),
-      at = mayTravel(page) && page.hasProjection ? instantForKey(event, page.seek ?? Math.min(instantAt(page.head, performance.now()), end), end) : null;
+      at =
+        mayTravel(page) && page.hasProjection
+          ? instantForKey(event, page.seek ?? Math.min(instantAt(page.head, performance.now()), end), end)
+          : null;
     if (at === null) return false;
     page.seek = at;
     page.redraw();

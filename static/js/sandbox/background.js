@@ -69,6 +69,7 @@ function notesOf(geometry, machines, hasTraffic) {
     { x: 16, y: worker + 16, words: t('Workers'), strong: true },
     { x: 16, y: worker + 31, words: machinesSaid(count('worker')) },
     { x: 16, y: worker + 45, words: zones === 1 ? t('1 zone') : t('{count} zones', { count: zones }) },
-    hasTraffic && geometry.lanes.length && { x: 16, y: geometry.lanes[0] - 22, words: t('Shop traffic'), strong: true },
+    hasTraffic &&
+      geometry.lanes.length && { x: 16, y: geometry.lanes[0] - 22, words: t('Shop traffic'), strong: true },
   ].filter(Boolean);
 }

@@ -48,7 +48,11 @@ export function createCommandLine(page, run) {
 
   /** Run the next command of several, unless one of them still runs. */
   function goOn() {
-    while (queue.length && !page.printed.some(({ id, line, isDone }) => id === awaited && !isDone && !IN_BACKGROUND.test(line))) awaited = begin(/** @type {string} */ (queue.shift()));
+    while (
+      queue.length &&
+      !page.printed.some(({ id, line, isDone }) => id === awaited && !isDone && !IN_BACKGROUND.test(line))
+    )
+      awaited = begin(/** @type {string} */ (queue.shift()));
   }
 
   /** @param {string} line @returns {string} its id */
@@ -58,12 +62,19 @@ export function createCommandLine(page, run) {
     else if (place?.folder && /^exit\b/.test(line)) leave();
     else if (place?.folder) return runInside(place, line, `${page.sign} ${line}`);
     else if (shell && line.match(INTERACTIVE)) {
-      place = { exec: shell[1].replace(INTERACTIVE, ''), shell: shell[2], folder: '', moved: '', isRemoved: false };
+      place = {
+        exec: shell[1].replace(INTERACTIVE, ''),
+        shell: shell[2],
+        folder: '',
+        moved: '',
+        isRemoved: false,
+      };
       return runInside(place, 'cd .', `$ ${line}`);
     } else if (EDIT.test(line)) return (edited = run(`${line.replace(EDIT, '$1get')} -o yaml`, `$ ${line}`));
     else {
       const id = run(line);
-      if (/\b(run|debug)\b/.test(line) && line.match(INTERACTIVE)) opened = { id, isRemoved: /\s--rm\b/.test(line) };
+      if (/\b(run|debug)\b/.test(line) && line.match(INTERACTIVE))
+        opened = { id, isRemoved: /\s--rm\b/.test(line) };
       return id;
     }
     return '';
@@ -81,7 +92,11 @@ export function createCommandLine(page, run) {
 
   /** Leave the shell of a container. */
   function leave() {
-    if (place?.isRemoved) run(place.exec.replace('kubectl exec', 'kubectl delete pod').replace(/ -c \S+/, ''), `${page.sign} exit`);
+    if (place?.isRemoved)
+      run(
+        place.exec.replace('kubectl exec', 'kubectl delete pod').replace(/ -c \S+/, ''),
+        `${page.sign} exit`,
+      );
     place = null;
     page.sign = '$';
     page.redraw();
@@ -103,7 +118,8 @@ export function createCommandLine(page, run) {
       page.root.dispatchEvent(new CustomEvent('sandbox:edit', { detail: text }));
       answer.text = t('It is in the editor. “Apply” saves it.');
     }
-    if (answer.shown?.includes(' # ')) answer.text = answer.text.replace(/\n?command terminated with exit code \d+$/, ''); // a shell would not say it
+    if (answer.shown?.includes(' # '))
+      answer.text = answer.text.replace(/\n?command terminated with exit code \d+$/, ''); // a shell would not say it
     goOn();
   }
 
@@ -141,12 +157,32 @@ export function createCommandLine(page, run) {
     page.lineHelp = tag(
       'div',
       { key: 'help', class: 'line-help' },
-      tag('button', { type: 'button', class: 'key', 'data-act': 'prompt:press:ArrowUp', 'aria-label': t('Earlier command') }, '↑'),
-      tag('button', { type: 'button', class: 'key', 'data-act': 'prompt:press:Tab', 'aria-label': t('Complete the word (Tab)') }, 'Tab'),
+      tag(
+        'button',
+        {
+          type: 'button',
+          class: 'key',
+          'data-act': 'prompt:press:ArrowUp',
+          'aria-label': t('Earlier command'),
+        },
+        '↑',
+      ),
+      tag(
+        'button',
+        {
+          type: 'button',
+          class: 'key',
+          'data-act': 'prompt:press:Tab',
+          'aria-label': t('Complete the word (Tab)'),
+        },
+        'Tab',
+      ),
       tag(
         'p',
         { class: 'choices', role: 'status', 'aria-label': t('Completions') },
-        words.map((word) => tag('button', { key: word, type: 'button', 'data-act': `prompt:complete:${word}` }, word)),
+        words.map((word) =>
+          tag('button', { key: word, type: 'button', 'data-act': `prompt:complete:${word}` }, word),
+        ),
       ),
     );
     page.redraw();
@@ -167,14 +203,16 @@ export function createCommandLine(page, run) {
     const typed = field();
     if (typed?.value.slice(0, typed.selectionStart) !== line) return; // something else was typed meanwhile
     const common = commonBeginning(words);
-    if (common.length > lastWord(line).length || words.length === 1) complete(common, words.length > 1 || /[=/]$/.test(common) ? '' : ' ');
+    if (common.length > lastWord(line).length || words.length === 1)
+      complete(common, words.length > 1 || /[=/]$/.test(common) ? '' : ' ');
     asked = typed.value.slice(0, typed.selectionStart);
     choose(words.length > 1 ? words : []);
   });
   page.root.addEventListener('sandbox:printed', hear);
   page.root.addEventListener('keydown', (event) => {
     const isOnChoice = /** @type {Element} */ (event.target).matches('.choices button');
-    if (isOnChoice && event.key.length === 1 && event.key !== ' ' && !event.ctrlKey && !event.metaKey) field().focus(); // who goes on typing
+    if (isOnChoice && event.key.length === 1 && event.key !== ' ' && !event.ctrlKey && !event.metaKey)
+      field().focus(); // who goes on typing
   });
 
   /** Handle a key on the command line. Returns whether it did. @param {KeyboardEvent} event */
@@ -183,7 +221,8 @@ export function createCommandLine(page, run) {
       { key: name, ctrlKey, altKey, metaKey, shiftKey } = event;
     const before = line.value.slice(0, line.selectionStart);
     if (altKey || metaKey || event.isComposing) return false;
-    if (ctrlKey && name === 'c' && line.selectionStart === line.selectionEnd && !getSelection()?.toString()) interrupt();
+    if (ctrlKey && name === 'c' && line.selectionStart === line.selectionEnd && !getSelection()?.toString())
+      interrupt();
     else if (ctrlKey && name === 'd' && place?.folder && !line.value) leave();
     else if (ctrlKey && name === 'l') clear();
     else if (ctrlKey && name === 'u') line.setRangeText('', 0, line.selectionStart, 'end');
@@ -203,7 +242,9 @@ export function createCommandLine(page, run) {
   /** Forget what was typed and the commands that wait. If nothing was typed, end the commands that run, except those in the background. */
   function interrupt() {
     queue = [];
-    if (!field().value) for (const { line, isDone } of page.printed) if (!isDone && !IN_BACKGROUND.test(line)) page.send({ do: 'interrupt', line });
+    if (!field().value)
+      for (const { line, isDone } of page.printed)
+        if (!isDone && !IN_BACKGROUND.test(line)) page.send({ do: 'interrupt', line });
     write('');
     choose([]);
     [step, draft, asked] = [history.length, '', ''];
@@ -251,5 +292,9 @@ function isUnfinished(text) {
   const word = text.match(/<<-?\s*["']?(\w+)/)?.[1];
   if (word) return !new RegExp(`\\n\\s*${word}\\s*$`).test(text);
   const bare = text.replace(/\\[^\n]|'[^']*'|"(?:\\.|[^"\\])*"/g, '_');
-  return /['"]/.test(bare) || OPERATOR_AT_END.test(bare) || (bare.match(BLOCK)?.length ?? 0) > (bare.match(BLOCK_END)?.length ?? 0);
+  return (
+    /['"]/.test(bare) ||
+    OPERATOR_AT_END.test(bare) ||
+    (bare.match(BLOCK)?.length ?? 0) > (bare.match(BLOCK_END)?.length ?? 0)
+  );
 }

@@ -11,7 +11,12 @@ let isLoading = false;
 let lostFocus = /** @type {string | null} */ (null); // reference of the thing that had the focus before the stages were replaced
 
 /** @param {import('./page.js').Page} page */
-export const areBothShown = (page) => page.beside !== null && page.beside.letter !== page.branch && page.isSideBySide && page.depth.level === 'map' && drawing !== null;
+export const areBothShown = (page) =>
+  page.beside !== null &&
+  page.beside.letter !== page.branch &&
+  page.isSideBySide &&
+  page.depth.level === 'map' &&
+  drawing !== null;
 
 /** Start or end a comparison, as the server says. @param {import('./page.js').Page} page @param {any} message */
 export function receiveCompared(page, message) {
@@ -22,13 +27,15 @@ export function receiveCompared(page, message) {
 /** Apply the changes of the compared branch, which are part of a frame. @param {import('./page.js').Page} page @param {any} change */
 export function updateCompared(page, change) {
   const before = page.beside;
-  if (before && before.letter === change?.branch && change.number >= before.projection.number) page.beside = { letter: change.branch, projection: applyFrame(before.projection, change) };
+  if (before && before.letter === change?.branch && change.number >= before.projection.number)
+    page.beside = { letter: change.branch, projection: applyFrame(before.projection, change) };
 }
 
 /** Handle C and "Side by side": start comparing, show both branches again, or stop.
  * @param {import('./page.js').Page} page @param {(action: any) => void} send @param {(message: string) => void} toast @param {string} [letter] */
 export function compare(page, send, toast, letter) {
-  if (page.beside && !letter) return page.isSideBySide ? send({ do: 'compare', with: null }) : void (page.isSideBySide = true);
+  if (page.beside && !letter)
+    return page.isSideBySide ? send({ do: 'compare', with: null }) : void (page.isSideBySide = true);
   const { branch: current, branches } = page;
   const own = branches.find((branch) => branch.letter === current);
   const others = branches.filter((branch) => branch.letter !== current);
@@ -67,7 +74,10 @@ export function drawComparison(page, now) {
   const shows = areBothShown(page);
   if (shows !== page.root.classList.contains('comparing')) {
     const here = document.activeElement;
-    lostFocus = here?.closest('.stage') && page.root.contains(here) ? (here.closest('[data-see]')?.getAttribute('data-see') ?? '') : null;
+    lostFocus =
+      here?.closest('.stage') && page.root.contains(here)
+        ? (here.closest('[data-see]')?.getAttribute('data-see') ?? '')
+        : null;
   }
   page.root.classList.toggle('comparing', shows);
   page.part('compare').hidden = page.part('axis').hidden = !shows;
@@ -81,8 +91,12 @@ export function drawComparison(page, now) {
 
 /** Focus the same thing on the new stage as soon as it is drawn. */
 function refocus(page, areBoth) {
-  const ground = areBoth ? page.part('compare').querySelector(`[data-branch="${page.branch}"]`) : page.part('things');
-  const thing = ground?.querySelector(`[data-see="${CSS.escape(lostFocus ?? '')}"]`) ?? ground?.querySelector('[data-see]');
+  const ground = areBoth
+    ? page.part('compare').querySelector(`[data-branch="${page.branch}"]`)
+    : page.part('things');
+  const thing =
+    ground?.querySelector(`[data-see="${CSS.escape(lostFocus ?? '')}"]`) ??
+    ground?.querySelector('[data-see]');
   if (!(thing instanceof SVGElement)) {
     page.redraw();
     return;

@@ -25,7 +25,10 @@ export function fitInRow(programs, room, ways, { crowns = false, facts = false }
       const name = textWidth(nameOf(program, way.short), way.size, !way.plain);
       return (
         2 * way.pad +
-        Math.max(name + (crowns && mayLead(program) ? CROWN : 0), facts ? textWidth(FACTS[program] ?? '', 11) : 0)
+        Math.max(
+          name + (crowns && mayLead(program) ? CROWN : 0),
+          facts ? textWidth(FACTS[program] ?? '', 11) : 0,
+        )
       );
     });
   const sum = (widths) => widths.reduce((all, width) => all + width, 0);

@@ -7,7 +7,11 @@
 export function parseDeepLink(search) {
   const asked = new URLSearchParams(search);
   if (!/^\d{1,15}$/.test(asked.get('at') ?? '')) return null;
-  return { at: Number(asked.get('at')), of: (asked.get('of') ?? '').slice(0, 300), branch: (asked.get('branch') ?? '').slice(0, 1) };
+  return {
+    at: Number(asked.get('at')),
+    of: (asked.get('of') ?? '').slice(0, 300),
+    branch: (asked.get('branch') ?? '').slice(0, 1),
+  };
 }
 
 /** Go to the target when the first projection arrives. Selects the thing at once and again after the jump, and removes the query from the
@@ -18,7 +22,8 @@ export function followDeepLink(page, arrival, select) {
   page.root.addEventListener(
     'sandbox:projection',
     () => {
-      if (arrival.branch && arrival.branch !== page.branch) page.send({ do: 'branch', branch: arrival.branch });
+      if (arrival.branch && arrival.branch !== page.branch)
+        page.send({ do: 'branch', branch: arrival.branch });
       page.send({ do: 'go', at: arrival.at });
       selectTarget();
       page.root.addEventListener('sandbox:projection', selectTarget, { once: true });

@@ -43,10 +43,14 @@ export const isPlace = (reference) => /^(components|links)\//.test(reference);
 /** @param {import('./page.js').Page} page @param {string} level @param {string} of */
 export function openDepth(page, level, of) {
   if (!['map', 'inside', 'messages', 'bytes'].includes(level)) return;
-  const wanted = level === 'map' ? MAP : /** @type {Depth} */ ({ level, of: of || (level === 'bytes' && focusedMessage()) || placeOf(page) });
+  const wanted =
+    level === 'map'
+      ? MAP
+      : /** @type {Depth} */ ({ level, of: of || (level === 'bytes' && focusedMessage()) || placeOf(page) });
   if (wanted.level === page.depth.level && wanted.of === page.depth.of) return;
   if (level === 'map') return goBack(page, stepsDown());
-  if (page.depth.level === 'map') page.openedFrom = document.activeElement?.closest('[data-see]')?.getAttribute('data-see') ?? '';
+  if (page.depth.level === 'map')
+    page.openedFrom = document.activeElement?.closest('[data-see]')?.getAttribute('data-see') ?? '';
   page.trail = [...page.trail, page.depth].slice(-TRAIL_MOST);
   history.pushState({ depth: wanted, trail: page.trail, steps: stepsDown() + 1 }, '');
   showDepth(page, wanted);
@@ -113,7 +117,8 @@ function showCrumbs({ variant }, crumbs) {
 
 /** Focus the thing from which the depth was opened. */
 function focusOpener(page) {
-  const thing = page.openedFrom && page.root.querySelector(`.stage [data-see="${CSS.escape(page.openedFrom)}"]`);
+  const thing =
+    page.openedFrom && page.root.querySelector(`.stage [data-see="${CSS.escape(page.openedFrom)}"]`);
   (thing || page.root.querySelector('.stage [data-see][tabindex="0"]'))?.focus({ preventScroll: true });
 }
 
@@ -126,7 +131,11 @@ export function moveWindow(page, last) {
 }
 
 /** Reference of the focused message, or an empty string. */
-const focusedMessage = () => document.activeElement?.closest('[data-act^="depth:bytes:"]')?.getAttribute('data-act')?.slice('depth:bytes:'.length) ?? '';
+const focusedMessage = () =>
+  document.activeElement
+    ?.closest('[data-act^="depth:bytes:"]')
+    ?.getAttribute('data-act')
+    ?.slice('depth:bytes:'.length) ?? '';
 
 /** Add or remove a lifeline. @param {import('./page.js').Page} page @param {string} address */
 export function toggleLine(page, address) {
@@ -153,10 +162,16 @@ function updateDepth(page, what) {
 /** What a shortcut opens: the focused, open or selected thing, or else the leader of etcd. */
 function placeOf(page) {
   const focused = document.activeElement?.closest('[data-see]')?.getAttribute('data-see') ?? '';
-  const known = [focused, page.depth.of, page.trail.findLast(({ of }) => isPlace(of))?.of ?? '', page.selected ?? ''].find(isPlace);
+  const known = [
+    focused,
+    page.depth.of,
+    page.trail.findLast(({ of }) => isPlace(of))?.of ?? '',
+    page.selected ?? '',
+  ].find(isPlace);
   if (known) return known;
   const components = Object.entries(page.projection.tables.components ?? {});
-  const [key] = components.find(([, row]) => row.program === 'etcd' && row.leads) ?? components.find(([, row]) => row.program === 'etcd') ?? ['cp-1/etcd'];
+  const [key] = components.find(([, row]) => row.program === 'etcd' && row.leads) ??
+    components.find(([, row]) => row.program === 'etcd') ?? ['cp-1/etcd'];
   return `components/${key}`;
 }
 
@@ -189,11 +204,22 @@ export function drawDepth(page, now) {
   box.hidden = !isOpen;
   if (!isOpen) return render(box, []);
   const words = t('Loading.');
-  const sticks = [...box.querySelectorAll('[data-stick]')].filter((part) => !part.contains(document.activeElement) && part.scrollHeight - part.scrollTop - part.clientHeight < AT_END);
+  const sticks = [...box.querySelectorAll('[data-stick]')].filter(
+    (part) =>
+      !part.contains(document.activeElement) &&
+      part.scrollHeight - part.scrollTop - part.clientHeight < AT_END,
+  );
   const were = new Set(box.querySelectorAll('[data-stick], [data-newest-right]'));
   const keepFocus = drawing?.focusKeeper(box);
-  render(box, drawing && page.componentView ? drawing.trees(page, now, box.clientWidth - SCROLLBAR, box.clientHeight) : [tag('p', { key: 'waiting', class: 'waiting' }, words)]);
+  render(
+    box,
+    drawing && page.componentView
+      ? drawing.trees(page, now, box.clientWidth - SCROLLBAR, box.clientHeight)
+      : [tag('p', { key: 'waiting', class: 'waiting' }, words)],
+  );
   keepFocus?.();
-  for (const part of box.querySelectorAll('[data-stick]')) if (sticks.includes(part) || !were.has(part)) part.scrollTop = part.scrollHeight; // the newest entry
-  for (const part of box.querySelectorAll('[data-newest-right]')) if (!were.has(part)) part.scrollLeft = part.scrollWidth;
+  for (const part of box.querySelectorAll('[data-stick]'))
+    if (sticks.includes(part) || !were.has(part)) part.scrollTop = part.scrollHeight; // the newest entry
+  for (const part of box.querySelectorAll('[data-newest-right]'))
+    if (!were.has(part)) part.scrollLeft = part.scrollWidth;
 }

@@ -42,17 +42,23 @@ export function listen(root, doing) {
     if (form.matches('[data-manifest]')) return doing.apply();
     const field = /** @type {HTMLTextAreaElement} */ (form.elements.namedItem('line'));
     if (field.value.trim()) doing.kubectl(field.value.trim());
-    else /** @type {HTMLElement | null} */ (root.querySelector('[data-part=turning]:not([hidden]) [data-continue]'))?.click(); // Enter alone goes on
+    else
+      /** @type {HTMLElement | null} */ (
+        root.querySelector('[data-part=turning]:not([hidden]) [data-continue]')
+      )?.click(); // Enter alone goes on
     field.value = '';
   });
   root.addEventListener('change', (event) => {
     const field = /** @type {Element} */ (event.target);
-    if (field instanceof HTMLSelectElement && field.dataset.choose) doing.choose(field.dataset.choose, field.value);
+    if (field instanceof HTMLSelectElement && field.dataset.choose)
+      doing.choose(field.dataset.choose, field.value);
   });
   root.addEventListener('input', (event) => {
     const field = /** @type {Element} */ (event.target);
-    if (field instanceof HTMLInputElement && field.matches('[data-filter]')) doing.choose('events', field.value);
-    if (field.matches('[data-manifest] textarea')) doing.write(/** @type {HTMLTextAreaElement} */ (field).value);
+    if (field instanceof HTMLInputElement && field.matches('[data-filter]'))
+      doing.choose('events', field.value);
+    if (field.matches('[data-manifest] textarea'))
+      doing.write(/** @type {HTMLTextAreaElement} */ (field).value);
   });
   root.addEventListener('keydown', (event) => onKey(root, event, doing));
   root.addEventListener('focusin', (event) => {

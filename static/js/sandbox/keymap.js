@@ -21,7 +21,14 @@ export const LETTERS = {
 };
 
 /** Single characters that run an action, written as in data-act. */
-export const ACTS = { B: 'because-turn', 1: 'depth:map', 2: 'depth:inside', 3: 'depth:messages', 4: 'depth:bytes', c: 'compare' };
+export const ACTS = {
+  B: 'because-turn',
+  1: 'depth:map',
+  2: 'depth:inside',
+  3: 'depth:messages',
+  4: 'depth:bytes',
+  c: 'compare',
+};
 
 /** Whether single-character shortcuts are active. They are by default. */
 export const areLettersOn = () => kept(SETTING) !== 'off';

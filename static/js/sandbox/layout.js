@@ -82,7 +82,9 @@ function wide(control, zones, width, height) {
   const workerHeight = Math.min(band.worker, WORKER_MAX);
   geometry.rail.y = band.rail;
   geometry.bus.y = bus;
-  placeInRow(geometry, control, 14, band.top, (machine, place) => controlPlaneMachine(geometry, machine, place, band.control));
+  placeInRow(geometry, control, 14, band.top, (machine, place) =>
+    controlPlaneMachine(geometry, machine, place, band.control),
+  );
   zonesInARow(geometry, zones, bus + 8 + band.toZones, workerY, workerHeight, 14, 8, 7);
   geometry.lanes = [0, 1, 2].map((row) => workerY + workerHeight + band.lane + row * band.pitch);
   geometry.lanesTop = workerY + workerHeight + 2;

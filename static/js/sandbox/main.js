@@ -102,13 +102,21 @@ function startStage(root, linked) {
   }
 
   const doing = createActions(page, { toast, say, geometry: () => geometry });
-  const socket = linked(root.dataset.still ?? root.dataset.socket ?? '', () => ({ since: page.hasProjection ? page.projection.number : null, stream: page.stream, printed: page.printedLast }), {
-    message: (message) => receive(page, message, { fly, toast }),
-    state: (state) => {
-      Object.assign(page.link, state);
-      page.redraw();
+  const socket = linked(
+    root.dataset.still ?? root.dataset.socket ?? '',
+    () => ({
+      since: page.hasProjection ? page.projection.number : null,
+      stream: page.stream,
+      printed: page.printedLast,
+    }),
+    {
+      message: (message) => receive(page, message, { fly, toast }),
+      state: (state) => {
+        Object.assign(page.link, state);
+        page.redraw();
+      },
     },
-  });
+  );
   page.send = socket.send;
   document.addEventListener('visibilitychange', () => sendDetailLevel(page));
   if (!page.isStill) followHistory(page);
@@ -130,7 +138,12 @@ function startStage(root, linked) {
       { once: true },
     );
   root.addEventListener('sandbox:where', (event) =>
-    Object.assign(/** @type {CustomEvent} */ (event).detail, { sandbox: page.full.split('/')[2] ?? '', of: page.selected ?? '', projection: page.projection, past: page.past }),
+    Object.assign(/** @type {CustomEvent} */ (event).detail, {
+      sandbox: page.full.split('/')[2] ?? '',
+      of: page.selected ?? '',
+      projection: page.projection,
+      past: page.past,
+    }),
   );
   root.addEventListener('sandbox:act', (event) => doing.act(/** @type {CustomEvent} */ (event).detail, root));
   root.addEventListener('sandbox:edit', (event) => doing.edit(/** @type {CustomEvent} */ (event).detail));
@@ -154,7 +167,8 @@ function startStage(root, linked) {
   // Reading a size while drawing would compute the layout once more.
   const sizes = Object.fromEntries(SIZED.map((name) => [name, sizeOf(part(name))]));
   const resized = new ResizeObserver((entries) => {
-    for (const { target } of entries) sizes[/** @type {HTMLElement} */ (target).dataset.part ?? ''] = sizeOf(target);
+    for (const { target } of entries)
+      sizes[/** @type {HTMLElement} */ (target).dataset.part ?? ''] = sizeOf(target);
     page.redraw();
   });
   for (const name of SIZED) resized.observe(part(name));
@@ -186,13 +200,22 @@ function startStage(root, linked) {
       mayBuild: mayAct && page.variant === 'full',
     });
     page.isEndSeen &&= page.over;
-    const point = page.hasProjection && !page.menu ? (turningPoint.pointNow(page) ?? turningPoint.endNow(page)) : null;
+    const point =
+      page.hasProjection && !page.menu ? (turningPoint.pointNow(page) ?? turningPoint.endNow(page)) : null;
     page.standsAt = point?.number ?? '';
     if (!point) page.hiddenPoint = '';
     const isHidden = point?.number === page.hiddenPoint;
-    const place = point && !isHidden && point.event !== 'end' && turningPoint.placeOf(point, geometry, page.projection);
-    render(part('things'), [...drawn.trees, place && turningPoint.veil(place, width, Math.max(geometry.height, height))]);
-    turningPoint.show(part('turning'), isHidden ? null : point, place, { mayMove: mayTravel(page), isHeld: page.isHeld, scroller: part('scroller') });
+    const place =
+      point && !isHidden && point.event !== 'end' && turningPoint.placeOf(point, geometry, page.projection);
+    render(part('things'), [
+      ...drawn.trees,
+      place && turningPoint.veil(place, width, Math.max(geometry.height, height)),
+    ]);
+    turningPoint.show(part('turning'), isHidden ? null : point, place, {
+      mayMove: mayTravel(page),
+      isHeld: page.isHeld,
+      scroller: part('scroller'),
+    });
     if (page.hasProjection) ensureTabStop(root);
   }
 
@@ -221,7 +244,8 @@ function startStage(root, linked) {
     sendDetailLevel(page);
     drawPanels(page, wall, now, sizes, { ask: doing.ask, say });
     restoreFocus(root);
-    if (!page.head.paused) drawAt(wall + (motion.isQuiet() ? REDRAW_QUIET : page.head.speed > 1 ? REDRAW : REDRAW_REAL_TIME));
+    if (!page.head.paused)
+      drawAt(wall + (motion.isQuiet() ? REDRAW_QUIET : page.head.speed > 1 ? REDRAW : REDRAW_REAL_TIME));
     if (!page.link.open) drawAt(wall + REDRAW_LOST);
     for (const until of [page.link.until, page.toastUntil, page.sureUntil]) if (until) drawAt(until + 1);
   }
@@ -243,7 +267,9 @@ function invitationOf(page) {
     Object.values(projection.tables.machines ?? {}).some(isDown);
   root.classList.toggle('acted', acted);
   const isLesson = variant === 'lesson';
-  const [fault, name, process] = (root.dataset.invitation ?? (isLesson ? '' : 'power_off:worker-2')).split(':');
+  const [fault, name, process] = (root.dataset.invitation ?? (isLesson ? '' : 'power_off:worker-2')).split(
+    ':',
+  );
   if (acted || !fault || !page.hasProjection || !page.mayAct) return null;
   const machine = rowOf(projection, 'machines', name) ? name : 'worker-1';
   if (isLesson && root.dataset.step === '1') return null; // the prediction comes first
@@ -262,7 +288,9 @@ function invitationOf(page) {
 /** What the Because panel of a new sandbox shows first: a ready pod. Empty if something was already done. @param {any} projection */
 function firstQuestion(projection) {
   const { machines = {}, pods = {} } = projection.tables;
-  const acted = rowOf(projection, 'metrics', 'shop')?.act !== undefined || Object.values(machines).some((row) => !row.power || !row.cable);
+  const acted =
+    rowOf(projection, 'metrics', 'shop')?.act !== undefined ||
+    Object.values(machines).some((row) => !row.power || !row.cable);
   const ready = Object.keys(pods).filter((key) => key.startsWith('shop/') && pods[key].ready);
   return acted || !ready.length ? '' : `pods/${ready.sort().at(-1)}`;
 }

@@ -28,12 +28,27 @@ const helpTrees = ({ place, about, fields }) =>
   tag(
     'div',
     { key: 'help', class: 'help', lang: 'en' },
-    (place || about) && tag('div', null, tag('b', null, place), about && [' ', tag('code', null, about.type), ` ${about.help}`]),
+    (place || about) &&
+      tag(
+        'div',
+        null,
+        tag('b', null, place),
+        about && [' ', tag('code', null, about.type), ` ${about.help}`],
+      ),
     tag(
       'ul',
       { 'aria-label': t('Fields that can stand at the cursor') },
       fields.map(({ name, type, help, needed }) =>
-        tag('li', { key: name }, tag('button', { type: 'button', class: classes(needed && 'needed'), 'data-act': `field:${name}` }, name), tag('span', { title: help }, ' ', tag('code', null, type), ` ${help}`)),
+        tag(
+          'li',
+          { key: name },
+          tag(
+            'button',
+            { type: 'button', class: classes(needed && 'needed'), 'data-act': `field:${name}` },
+            name,
+          ),
+          tag('span', { title: help }, ' ', tag('code', null, type), ` ${help}`),
+        ),
       ),
     ),
   );
@@ -43,14 +58,18 @@ export function createManifestHelp(page) {
   let help = /** @type {any} */ (null), // the last answer
     timer = 0,
     asked = '';
-  const editor = () => /** @type {HTMLTextAreaElement | null} */ (page.root.querySelector('[data-manifest] textarea'));
+  const editor = () =>
+    /** @type {HTMLTextAreaElement | null} */ (page.root.querySelector('[data-manifest] textarea'));
   const before = () => editor()?.value.slice(0, editor()?.selectionStart) ?? '';
 
   /** Ask soon, unless the cursor stands where it stood. */
   function ask() {
     clearTimeout(timer);
     timer = window.setTimeout(() => {
-      const text = before().split(/^---.*$/m).at(-1) ?? '';
+      const text =
+        before()
+          .split(/^---.*$/m)
+          .at(-1) ?? '';
       if (!page.manifest || text === asked || document.activeElement !== editor()) return;
       asked = text;
       page.send({ do: 'fields', text });
@@ -72,7 +91,13 @@ export function createManifestHelp(page) {
       column = (text.split('\n').at(-1) ?? '').length - begun.length,
       inner = `:\n${' '.repeat(column + 2)}`;
     const type = help.fields.find((each) => each.name === name)?.type ?? '';
-    const end = help.is_value ? '' : type.startsWith('[]') ? `${inner}- ` : /^(map|[A-Z])/.test(type) ? inner : ': ';
+    const end = help.is_value
+      ? ''
+      : type.startsWith('[]')
+        ? `${inner}- `
+        : /^(map|[A-Z])/.test(type)
+          ? inner
+          : ': ';
     area.focus();
     area.setSelectionRange(text.length - begun.length, text.length);
     document.execCommand('insertText', false, name + end); // unlike setRangeText, this can be undone

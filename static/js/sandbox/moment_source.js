@@ -15,12 +15,27 @@ function savedCauses(still, of) {
   const kept = still.because.answers[of];
   return kept
     ? { ...kept, links: kept.links.map((place) => still.because.links[place]) }
-    : { kind: 'because', of, title: '', links: [], missing: t('This was not saved with the moment. Choose “Continue from here” to ask the cluster.') };
+    : {
+        kind: 'because',
+        of,
+        title: '',
+        links: [],
+        missing: t('This was not saved with the moment. Choose “Continue from here” to ask the cluster.'),
+      };
 }
 
 /** The saved consequences of a change. @param {Still} still @param {string} of */
 const savedConsequences = (still, of) =>
-  still.caused?.[of] ?? { kind: 'caused', of, title: t('What did this cause?'), message: '', total: 0, counts: [], tree: null, missing: t('This was not saved with the moment. Choose “Continue from here” to ask the cluster.') };
+  still.caused?.[of] ?? {
+    kind: 'caused',
+    of,
+    title: t('What did this cause?'),
+    message: '',
+    total: 0,
+    counts: [],
+    tree: null,
+    missing: t('This was not saved with the moment. Choose “Continue from here” to ask the cluster.'),
+  };
 
 /** Has the interface of connect() in socket.js.
  * @param {string} name @param {() => number | null} _since
@@ -34,7 +49,8 @@ export function connect(name, _since, tell) {
   return {
     /** @param {any} action @returns {boolean} whether it was heard */
     send(action) {
-      if (action.do === 'read' && action.what === 'timers') queueMicrotask(() => tell.message({ kind: 'read', what: 'timers', view: { timers: [] } })); // routine timers are not saved
+      if (action.do === 'read' && action.what === 'timers')
+        queueMicrotask(() => tell.message({ kind: 'read', what: 'timers', view: { timers: [] } })); // routine timers are not saved
       if (action.do === 'caused') queueMicrotask(() => tell.message(savedConsequences(still, action.of)));
       if (action.do === 'why') queueMicrotask(() => tell.message(savedCauses(still, action.of)));
       return true;

@@ -64,7 +64,7 @@ export function animateEnter(element, { motion, at }) {
 export function animateMove(element, from, to, motion) {
   if (motion !== 'travel' || quiet.matches || !element.animate || !mayMove()) return;
   startAnimation(
-      element,
+    element,
     { transform: [`translate(${from[0]}px,${from[1]}px)`, `translate(${to[0]}px,${to[1]}px)`] },
     { duration: 600, easing: 'ease-in-out' },
   );
@@ -87,7 +87,8 @@ function animateRequest(element) {
 /** Fade out and remove an element. */
 export function animateLeave(element, { motion }) {
   if (motion === 'pass') for (const animation of element.getAnimations()) animation.cancel();
-  if (!motion || motion === 'pass' || !element.animate || !element.isConnected || !mayMove()) return element.remove();
+  if (!motion || motion === 'pass' || !element.animate || !element.isConnected || !mayMove())
+    return element.remove();
   element.setAttribute('data-leaving', '');
   const fade = startAnimation(element, { opacity: [1, 0] }, { duration: 150 });
   fade.onfinish = fade.oncancel = () => element.remove();

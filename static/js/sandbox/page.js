@@ -10,7 +10,9 @@ import { MAP } from './depth.js';
 export function pageOf(root) {
   const variant = root.dataset.variant ?? 'full',
     narrow = matchMedia('(max-width: 719px)'),
-    parts = Object.fromEntries(Array.from(root.querySelectorAll('[data-part]'), (part) => [part.getAttribute('data-part'), part]));
+    parts = Object.fromEntries(
+      Array.from(root.querySelectorAll('[data-part]'), (part) => [part.getAttribute('data-part'), part]),
+    );
   return {
     root,
     variant,
@@ -102,13 +104,26 @@ export function pageOf(root) {
     member: '', // the chosen etcd member
     sought: '', // the filter of the events
     /** `lag`: milliseconds behind the server, relative to the fastest message. */
-    link: { open: false, lostAt: performance.now(), nextAt: 0, final: '', refusal: '', caughtUp: '', until: 0, least: Infinity, lag: 0, lagWords: '', lagSaidAt: -Infinity },
+    link: {
+      open: false,
+      lostAt: performance.now(),
+      nextAt: 0,
+      final: '',
+      refusal: '',
+      caughtUp: '',
+      until: 0,
+      least: Infinity,
+      lag: 0,
+      lagWords: '',
+      lagSaidAt: -Infinity,
+    },
     stream: /** @type {string | null} */ (null), // id of the stream to which the next frames belong
     printedLast: /** @type {number | null} */ (null), // number of the last kubectl answer
     detailLevel: 'map', // the level of detail requested from the server
     sign: '$', // before the command line
     lineHelp: /** @type {import('./tag.js').Tree | null} */ (null), // below the command line; command_line.js makes it
-    printed: /** @type {{id: string, line: string, shown?: string, text: string | null, isDone: boolean, since: number, before?: string}[]} */ ([]), // `text` is null until something was printed
+    printed:
+      /** @type {{id: string, line: string, shown?: string, text: string | null, isDone: boolean, since: number, before?: string}[]} */ ([]), // `text` is null until something was printed
     announced: { number: 0, wall: 0 },
   };
 }

@@ -43,7 +43,8 @@ export function drawPanels(page, wall, now, sizes, doing) {
   if (asked.of && change && change !== asked.change && wall - asked.at > WHY_AGAIN) doing.ask(asked.of, true); // the thing has changed since the answer
   render(part('counter'), counter.trees(projection, now));
   page.root.classList.toggle('detailed', page.detailed);
-  const isNew = variant === 'full' && page.mayAct && page.hasProjection && !page.root.classList.contains('acted');
+  const isNew =
+    variant === 'full' && page.mayAct && page.hasProjection && !page.root.classList.contains('acted');
   part('ideas').hidden = !isNew;
   if (isNew) render(part('ideas'), ideas.trees(hasShop(projection)));
   render(part('metrics'), metrics.trees(projection, page.samples, isPhone ? 'phone' : variant));
@@ -52,12 +53,19 @@ export function drawPanels(page, wall, now, sizes, doing) {
     page.routineTimers.asked = wall;
     page.send({ do: 'read', what: 'timers', of: 'all' });
   }
-  render(part('timers'), timers.trees(projection, now, room, page.unfolded || isPhone, page.routineTimers.rows, mayTravel(page)));
-  render(part('because'), because.trees(asked, projection, mayTravel(page) && !page.isStill, page.isStill, evidenceModule(page)));
+  render(
+    part('timers'),
+    timers.trees(projection, now, room, page.unfolded || isPhone, page.routineTimers.rows, mayTravel(page)),
+  );
+  render(
+    part('because'),
+    because.trees(asked, projection, mayTravel(page) && !page.isStill, page.isStill, evidenceModule(page)),
+  );
   drawTabs(page, now, isPhone, sizes.legend.width > 0);
   drawDrawer(page, isPhone, wall, now);
   drawDock(page, wall, now, isPhone, sizes.timeline);
-  if (page.menu) render(part('menu'), faultmenu.trees(projection, page.faults, page.menu, variant === 'full'));
+  if (page.menu)
+    render(part('menu'), faultmenu.trees(projection, page.faults, page.menu, variant === 'full'));
   drawConnection(page, wall);
   drawBranch(page);
   for (const button of document.querySelectorAll('[data-stage-head] [data-depth]'))
@@ -79,13 +87,18 @@ function drawDock(page, wall, now, isPhone, { width, height }) {
       end: page.past ? page.end : now,
       prediction: page.prediction,
       whole: page.whole,
-      held: page.held ?? (past && page.span && page.span[0] <= stands && stands <= page.span[1] ? page.span : null), // keep the span while dragging, so that the axis does not move
+      held:
+        page.held ??
+        (past && page.span && page.span[0] <= stands && stands <= page.span[1] ? page.span : null), // keep the span while dragging, so that the axis does not move
       mayAct: mayTravel(page),
       beside: page.beside?.letter ?? null,
     };
     const { from, to } = timeline.axisOf(projection, stands, width, isPhone, about);
     page.span = [from, to];
-    render(part('timeline'), timeline.trees(projection, stands, width, height, isPhone, { ...about, held: page.span }));
+    render(
+      part('timeline'),
+      timeline.trees(projection, stands, width, height, isPhone, { ...about, held: page.span }),
+    );
   }
   render(
     part('transport'),
@@ -134,7 +147,13 @@ function drawTabs(page, now, isPhone, hasLegend) {
         ...records,
         ['legend', t('Legend')],
       ]
-    : [...prompt, ...records, ['events', t('Events')], ['table', t('Table')], ...(hasLegend ? [] : [['legend', t('Legend')]])];
+    : [
+        ...prompt,
+        ...records,
+        ['events', t('Events')],
+        ['table', t('Table')],
+        ...(hasLegend ? [] : [['legend', t('Legend')]]),
+      ];
   render(part('tabs'), [
     !isPhone && tag('b', { key: 'title' }, t('Open below')),
     ...names.map(([name, words]) =>
@@ -152,7 +171,11 @@ function drawTabs(page, now, isPhone, hasLegend) {
     ),
     variant === 'lesson' &&
       page.full !== '' &&
-      tag('a', { key: 'full', class: 'full-link', href: page.full, 'data-full': '' }, isPhone ? t('Full view') : t('Full sandbox')),
+      tag(
+        'a',
+        { key: 'full', class: 'full-link', href: page.full, 'data-full': '' },
+        isPhone ? t('Full view') : t('Full sandbox'),
+      ),
     variant === 'full' &&
       !isPhone &&
       tag('span', { key: 'note', class: 'note' }, t('Going back in time undoes everything you do here.')),
@@ -164,7 +187,8 @@ let records = /** @type {typeof import('./drawer/records.js') | 'coming' | null}
 let recordDrawn = /** @type {any} */ (null); // the record that is drawn
 
 function recordTrees(page, tab, wall, now) {
-  if (records && records !== 'coming') return tab === 'table' ? records.twinTrees(page.projection, now) : records.recordTrees(page, tab, wall);
+  if (records && records !== 'coming')
+    return tab === 'table' ? records.twinTrees(page.projection, now) : records.recordTrees(page, tab, wall);
   if (!records) {
     records = 'coming';
     import('./drawer/records.js').then(async (module) => {
@@ -190,20 +214,41 @@ function drawDrawer(page, isPhone, wall, now) {
       grows = page.printed.some(({ text, isDone }) => text !== null && !isDone), // then nobody who reads above is disturbed
       isAtEnd = !grows || body.scrollHeight - body.scrollTop - body.clientHeight < LINE_HEIGHT;
     const answer = page.printed.find(({ id }) => id === page.manifest?.id)?.text;
-    render(body, [page.mayAct && page.manifest && manifest.trees(page.manifest, answer), ...terminal.trees(page.printed, page.mayAct ? '' : page.mayMove ? t('This copy is read-only. Work in a fork to type commands.') : t('Watching. Only the owner can type here.'), page.head.paused, page, wall)]);
+    render(body, [
+      page.mayAct && page.manifest && manifest.trees(page.manifest, answer),
+      ...terminal.trees(
+        page.printed,
+        page.mayAct
+          ? ''
+          : page.mayMove
+            ? t('This copy is read-only. Work in a fork to type commands.')
+            : t('Watching. Only the owner can type here.'),
+        page.head.paused,
+        page,
+        wall,
+      ),
+    ]);
     if (isAtEnd && body.textContent !== before) body.scrollTop = body.scrollHeight; // the newest output and the prompt
   } else if (open === 'legend')
     render(body, [tag('div', { key: 'legend', class: 'legend folded' }, legend.trees())]);
   else render(body, events.trees(page.projection, page.sought));
 }
 
-function statusLine({ stopped, hasProjection, place, link, searching, approaching, over, isStill, past, seek }, wall, isPhone) {
+function statusLine(
+  { stopped, hasProjection, place, link, searching, approaching, over, isStill, past, seek },
+  wall,
+  isPhone,
+) {
   if (isStill) return { kind: 'still', message: t('This is a saved moment.') };
   if (stopped) return { kind: 'away', message: t('Stopped.') };
   if (!hasProjection || (link.open && place)) return { kind: 'away', message: t('Waiting for the cluster.') };
   if (!link.open)
-    return { kind: 'away', message: t('Not connected for {seconds} s.', { seconds: Math.round((wall - link.lostAt) / 1000) }) };
-  if (seek !== null) return { kind: 'seek', message: t('Going to the cluster at {instant}.', { instant: inSeconds(seek) }) };
+    return {
+      kind: 'away',
+      message: t('Not connected for {seconds} s.', { seconds: Math.round((wall - link.lostAt) / 1000) }),
+    };
+  if (seek !== null)
+    return { kind: 'seek', message: t('Going to the cluster at {instant}.', { instant: inSeconds(seek) }) };
   if (over) return { kind: 'over', message: t('Nothing more will happen by itself.') };
   if (past && !searching && !approaching) return { kind: 'past', message: t('Past. Press L to go live.') };
   const lag = lagText(link, wall, isPhone);
@@ -241,14 +286,17 @@ function drawConnection(page, wall) {
       ? link.caughtUp
       : isLost &&
         t('Connection lost. The picture shows {instant} and is {seconds} s old. {trying}', {
-            seconds: Math.round((wall - link.lostAt) / 1000),
-            instant: inSeconds(page.projection.at),
-            trying,
-          })) ||
+          seconds: Math.round((wall - link.lostAt) / 1000),
+          instant: inSeconds(page.projection.at),
+          trying,
+        })) ||
     (page.undone &&
-      t('The server could not finish this command, so it was undone: {line}. The cluster is paused at the moment before it.', {
-        line: page.undone.length > UNDONE_SHOWN ? `${page.undone.slice(0, UNDONE_SHOWN)}…` : page.undone,
-      }));
+      t(
+        'The server could not finish this command, so it was undone: {line}. The cluster is paused at the moment before it.',
+        {
+          line: page.undone.length > UNDONE_SHOWN ? `${page.undone.slice(0, UNDONE_SHOWN)}…` : page.undone,
+        },
+      ));
   if (!link.open && !page.head.paused && hasProjection)
     page.head = startPlayhead(instantAt(page.head, wall), wall, page.head.speed, true); // stop the clock at the last known instant
   if (wall > link.until) link.until = 0;
@@ -266,7 +314,10 @@ function drawConnection(page, wall) {
 function waitingText({ place, link }) {
   if (link.final || link.refusal) return link.final || link.refusal;
   if (place)
-    return t('This server is full. You are number {place} in the queue. Keep this page open: your cluster starts by itself when a place is free.', { place });
+    return t(
+      'This server is full. You are number {place} in the queue. Keep this page open: your cluster starts by itself when a place is free.',
+      { place },
+    );
   return t('The cluster is starting. It appears as soon as it is running.');
 }
 
@@ -277,7 +328,11 @@ function lagText(link, wall, isPhone) {
       seconds = decimal(link.lag / 1000, 1);
     link.lag = 0;
     if (isBehind) link.lagSaidAt = wall;
-    link.lagWords = !isBehind ? '' : isPhone ? t('{seconds} s behind', { seconds }) : t('{seconds} s behind; nothing is lost.', { seconds });
+    link.lagWords = !isBehind
+      ? ''
+      : isPhone
+        ? t('{seconds} s behind', { seconds })
+        : t('{seconds} s behind; nothing is lost.', { seconds });
   }
   return link.lagWords;
 }

@@ -22,7 +22,13 @@ export function updatePlayhead(head, frame, wall) {
   // When paused, show exactly the server's time. Otherwise never go back behind what was shown.
   const floor = paused ? frame.at : Math.max(frame.at, instantAt(head, wall));
   const ahead = floor - frame.at;
-  return { at: frame.at, wall, speed, paused, floor: ahead > 1000 * aheadMax(speed) * speed ? frame.at : floor };
+  return {
+    at: frame.at,
+    wall,
+    speed,
+    paused,
+    floor: ahead > 1000 * aheadMax(speed) * speed ? frame.at : floor,
+  };
 }
 
 /** The instant to display at wall time `wall`. @param {Playhead} head @param {number} wall @returns {number} */

@@ -10,15 +10,25 @@ export const EMPTY = { tables: {}, at: 0, number: 0 };
 
 /** Read the complete projection that a new page receives. @param {any} message @returns {Projection} */
 export function readProjection({ tables, at, number }) {
-  const rows = Object.entries(tables).flatMap(([table, all]) => Object.entries(all).map(([key, fields]) => [table, key, fields]));
-  const empty = Object.fromEntries(Object.keys(tables).filter((table) => !FORBIDDEN.has(table)).map((table) => [table, {}]));
-  return rows.every(isSafeRow) ? { tables, at, number } : applyFrame({ tables: empty, at, number }, { rows: /** @type {any} */ (rows), at, number });
+  const rows = Object.entries(tables).flatMap(([table, all]) =>
+    Object.entries(all).map(([key, fields]) => [table, key, fields]),
+  );
+  const empty = Object.fromEntries(
+    Object.keys(tables)
+      .filter((table) => !FORBIDDEN.has(table))
+      .map((table) => [table, {}]),
+  );
+  return rows.every(isSafeRow)
+    ? { tables, at, number }
+    : applyFrame({ tables: empty, at, number }, { rows: /** @type {any} */ (rows), at, number });
 }
 
 /** Names with a special meaning in JavaScript. Rows that contain one are ignored. */
 const FORBIDDEN = new Set(['__proto__', 'constructor', 'prototype']);
 const isSafeRow = ([table, key, fields]) =>
-  !FORBIDDEN.has(table) && !FORBIDDEN.has(key) && !(fields && Object.keys(fields).some((name) => FORBIDDEN.has(name)));
+  !FORBIDDEN.has(table) &&
+  !FORBIDDEN.has(key) &&
+  !(fields && Object.keys(fields).some((name) => FORBIDDEN.has(name)));
 
 /** @param {Projection} projection @param {Frame} frame @returns {Projection} */
 export function applyFrame(projection, frame) {
@@ -39,7 +49,8 @@ export function applyFrame(projection, frame) {
 export function rowsOf(projection, table) {
   const rows = projection.tables[table];
   if (!rows) return [];
-  const found = sorted.get(rows) ?? Object.entries(rows).sort(([one], [other]) => collator.compare(one, other));
+  const found =
+    sorted.get(rows) ?? Object.entries(rows).sort(([one], [other]) => collator.compare(one, other));
   sorted.set(rows, found);
   return [...found];
 }

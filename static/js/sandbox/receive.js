@@ -24,7 +24,8 @@ export function receive(page, message, show) {
   else if (message.kind === 'component_view') receiveView(page, message);
   else if (message.kind === 'read') receiveRecord(page, message);
   else if (message.kind === 'printed') receiveOutput(page, message);
-  else if (message.kind === 'completions' || message.kind === 'fields') emit(page, `sandbox:${message.kind}`, message);
+  else if (message.kind === 'completions' || message.kind === 'fields')
+    emit(page, `sandbox:${message.kind}`, message);
   else if (message.kind === 'branches') receiveBranches(page, message);
   else if (message.kind === 'beside') receiveCompared(page, message);
   else if (message.kind === 'seek') page.seek = message.at;
@@ -33,7 +34,8 @@ export function receive(page, message, show) {
   else if (message.kind === 'stopped') {
     page.stopped = message.message;
     page.mayAct = page.mayMove = false;
-  } else if (message.kind === 'error' && message.id) receiveOutput(page, { id: message.id, line: '', text: message.message, print: undefined });
+  } else if (message.kind === 'error' && message.id)
+    receiveOutput(page, { id: message.id, line: '', text: message.message, print: undefined });
   else if (message.kind === 'error' && page.hasProjection) {
     page.acted = false;
     page.seek = null;
@@ -110,7 +112,10 @@ function receiveBranches(page, { current, branches }) {
 
 /** Reset what belongs to the old connection. */
 function onNewSocket(page) {
-  fillMissingAnswers(page, t('The connection was lost before the answer arrived. If it does not appear, enter the command again.'));
+  fillMissingAnswers(
+    page,
+    t('The connection was lost before the answer arrived. If it does not appear, enter the command again.'),
+  );
   page.detailLevel = 'map';
   page.link.least = Infinity;
   if (page.depth.level !== 'map') page.send(componentViewRequest(page));
@@ -152,7 +157,8 @@ function receiveFrame(page, message, fly) {
   page.samples = addSample(page.samples, page.projection);
   fly(message.messages ?? []);
   if (message.verdict) emit(page, 'sandbox:verdict', message.verdict);
-  if (message.rows.some(([table]) => table === 'turning_points')) emit(page, 'sandbox:turning-points', pointsOf(page.projection));
+  if (message.rows.some(([table]) => table === 'turning_points'))
+    emit(page, 'sandbox:turning-points', pointsOf(page.projection));
   emit(page, 'sandbox:frame', message);
 }
 
@@ -168,12 +174,14 @@ function receiveCauses(page, message) {
 function receiveRecord(page, message) {
   const { reading } = page;
   if (message.what === 'timers') page.routineTimers.rows = message.view.timers;
-  else if (message.what === reading.what && message.of === reading.of && message.before === reading.before) reading.answer = message;
+  else if (message.what === reading.what && message.of === reading.of && message.before === reading.before)
+    reading.answer = message;
 }
 
 /** Fill in `message` for commands whose answer was lost. If an answer does arrive, it replaces the text. */
 function fillMissingAnswers(page, message) {
-  for (const each of page.printed) if (!each.isDone) Object.assign(each, { text: each.text ?? message, isDone: true });
+  for (const each of page.printed)
+    if (!each.isDone) Object.assign(each, { text: each.text ?? message, isDone: true });
 }
 
 function receiveOutput(page, { id, line, text, more = false, failed = false, print }) {

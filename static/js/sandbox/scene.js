@@ -27,7 +27,11 @@ export function scene(projection, now, geometry, seats, eye) {
     hops: lanes.hops,
     places: pods.places,
     trees: [
-      ...shapes.background.draw(geometry, eye.mayBuild, backgroundOf(projection, now, geometry, machines, pods.waiting)),
+      ...shapes.background.draw(
+        geometry,
+        eye.mayBuild,
+        backgroundOf(projection, now, geometry, machines, pods.waiting),
+      ),
       ...lanes.drawn.map(shapes.lane.draw),
       ...machines.flatMap(([name, row]) =>
         shapes.machine.draw({

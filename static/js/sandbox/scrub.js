@@ -34,7 +34,10 @@ export function listenForScrubbing(root, page, go) {
     const at = (moved) => {
       const x = moved.clientX - timeline.getBoundingClientRect().left;
       isDragged ||= Math.abs(moved.clientX - event.clientX) > NEAR / 3;
-      return Math.min(Math.max((!isDragged && markedNear(timeline, axis, x)) || instantAt(axis, x), 0), endOf(page));
+      return Math.min(
+        Math.max((!isDragged && markedNear(timeline, axis, x)) || instantAt(axis, x), 0),
+        endOf(page),
+      );
     };
     const move = (moved) => {
       page.scrub = at(moved);
@@ -68,7 +71,9 @@ export const endOf = (page) => (page.past ? page.end : Math.max(page.projection.
 /** The instant of the command or turning point that is drawn near `x`, or null. @param {Element} timeline @param {import('./panels/axis.js').Axis} axis @param {number} x */
 function markedNear(timeline, axis, x) {
   const far = (at) => Math.abs(placeOf(axis, at) - x);
-  const marked = [...timeline.querySelectorAll('[data-at]')].map((mark) => Number(mark.getAttribute('data-at')));
+  const marked = [...timeline.querySelectorAll('[data-at]')].map((mark) =>
+    Number(mark.getAttribute('data-at')),
+  );
   return marked.filter((at) => far(at) <= NEAR).sort((one, other) => far(one) - far(other))[0] ?? null;
 }
 

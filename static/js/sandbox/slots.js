@@ -39,7 +39,15 @@ export function slotsOf(geometry, node, used) {
   const inARow = strip.room < 200 ? 3 : 4; // with their names below
   const big = style === 'full' && used <= inARow;
   const tight = strip.room < 130;
-  const r = big ? 22 : style === 'full' ? (used > 5 ? 13 : 14.5) : (used > 4 && style === 'small') || tight ? 12 : 15.5;
+  const r = big
+    ? 22
+    : style === 'full'
+      ? used > 5
+        ? 13
+        : 14.5
+      : (used > 4 && style === 'small') || tight
+        ? 12
+        : 15.5;
   const pitch = big
     ? strip.room / inARow
     : tight

@@ -34,12 +34,22 @@ export function machineState(projection, name, row) {
 export function componentState(projection, now, row) {
   const machine = rowOf(projection, 'machines', row.machine) ?? { power: true };
   const on = row.running && machine.power;
-  let word = !on ? (machine.power ? (row.word === 'off' ? t('off') : t('crashed')) : t('stopped')) : row.frozen ? t('frozen') : row.word ?? '';
+  let word = !on
+    ? machine.power
+      ? row.word === 'off'
+        ? t('off')
+        : t('crashed')
+      : t('stopped')
+    : row.frozen
+      ? t('frozen')
+      : (row.word ?? '');
   let behind = false;
   if (on && !row.frozen) {
     if (row.program === 'kubelet') {
       const renewed = rowOf(projection, 'nodes', row.machine)?.renewed;
-      word = renewed ? t('{duration} ago', { duration: inSeconds(Math.max(now - renewed, 0)) }) : word || t('starting');
+      word = renewed
+        ? t('{duration} ago', { duration: inSeconds(Math.max(now - renewed, 0)) })
+        : word || t('starting');
     } else if (row.program === 'runtime') {
       word = t('{count} running', {
         count: rowsOf(projection, 'pods').filter(
@@ -74,7 +84,9 @@ export function beliefAndTaints(projection, name, row) {
   if (!node) return { belief: null, chips: [] };
   const kubelet = rowOf(projection, 'components', `${name}/kubelet`);
   const well = row.power && row.cable && (!kubelet || (kubelet.running && !kubelet.frozen));
-  const heard = node.renewed ? t('last heartbeat at {instant}', { instant: inSeconds(node.renewed) }) : t('no heartbeat yet');
+  const heard = node.renewed
+    ? t('last heartbeat at {instant}', { instant: inSeconds(node.renewed) })
+    : t('no heartbeat yet');
   const { word } = machineState(projection, name, row);
   const believed = `Ready=${node.ready}`;
   const brief = t('changed at {instant}', { instant: inSeconds(node.since) });
@@ -90,7 +102,10 @@ export function beliefAndTaints(projection, name, row) {
             believed,
             node.ready,
           ],
-          since: node.ready === 'True' ? [heard, t('heartbeat at {instant}', { instant: inSeconds(node.renewed ?? 0) })] : since,
+          since:
+            node.ready === 'True'
+              ? [heard, t('heartbeat at {instant}', { instant: inSeconds(node.renewed ?? 0) })]
+              : since,
           so: well ? '' : word, // for headers without room for the state
         };
   const effects = {};
@@ -99,7 +114,12 @@ export function beliefAndTaints(projection, name, row) {
     (effects[key.replace('node.kubernetes.io/', '')] ??= []).push(effect);
   }
   const chips = Object.entries(effects).map(([key, list]) => ({
-    words: [`${key}: ${[...new Set(list)].join(', ')}`, `${key}: ${list[list.length - 1]}`, key, list[list.length - 1]],
+    words: [
+      `${key}: ${[...new Set(list)].join(', ')}`,
+      `${key}: ${list[list.length - 1]}`,
+      key,
+      list[list.length - 1],
+    ],
     kind: 'wait',
   }));
   if (node.unschedulable) chips.unshift({ words: [t('cordoned')], kind: 'plain' });

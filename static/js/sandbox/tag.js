@@ -22,7 +22,8 @@ export const textLine = (x, y, words, className = '') => tag('text', { x, y, cla
 /** The first text that fits into a width in px. If none fits, the last one is truncated.
  * @param {string[]} ways longest first @param {number} width @param {number} size */
 export const firstThatFits = (ways, width, size, bold = false) =>
-  ways.find((words) => textWidth(words, size, bold) <= width) ?? truncate(ways[ways.length - 1], width, size, bold);
+  ways.find((words) => textWidth(words, size, bold) <= width) ??
+  truncate(ways[ways.length - 1], width, size, bold);
 
 /** Truncate a text to a width in px. @param {string} words @param {number} width @param {number} size */
 export function truncate(words, width, size, bold = false) {
@@ -66,7 +67,8 @@ export const classes = (...names) => names.filter(Boolean).join(' ');
 export const joinLabel = (...parts) => parts.filter(Boolean).join(', ');
 
 /** Whether a shape can be picked as a prediction, for screen readers. @param {string | false} pick */
-export const pickLabel = (pick) => (pick === 'picked' ? t('your prediction') : pick ? t('can be picked') : '');
+export const pickLabel = (pick) =>
+  pick === 'picked' ? t('your prediction') : pick ? t('can be picked') : '';
 
 /** Microseconds as "41.2 s". @param {number} duration */
 export const inSeconds = (duration, digits = 1) => `${decimal(duration / 1e6, digits)} s`;
@@ -82,7 +84,9 @@ export function inMinutes(seconds) {
   const all = Math.floor(seconds),
     minutes = Math.floor(all / 60);
   if (!minutes) return t('{seconds} s', { seconds: all });
-  return all % 60 ? t('{minutes} min {seconds} s', { minutes, seconds: all % 60 }) : t('{minutes} min', { minutes });
+  return all % 60
+    ? t('{minutes} min {seconds} s', { minutes, seconds: all % 60 })
+    : t('{minutes} min', { minutes });
 }
 
 /** A rate per second, with one decimal below ten. @param {number} rate */

@@ -29,7 +29,9 @@ export function lanesOf(projection, geometry, pods) {
           from: 0, // where its requests come from
           rate: counts.rate,
           // a stopped pod answers nothing, even if it did within the last ten seconds
-          failing: Boolean(rowOf(projection, 'pods', pod)?.stopped) || (counts.failed > 0 && counts.failed >= counts.rate * 0.5),
+          failing:
+            Boolean(rowOf(projection, 'pods', pod)?.stopped) ||
+            (counts.failed > 0 && counts.failed >= counts.rate * 0.5),
         }));
       const sources =
         from === 'users'
@@ -59,11 +61,18 @@ export function lanesOf(projection, geometry, pods) {
         taps: mergeTaps(all),
       });
     });
-  return { drawn: drawn.map((lane) => ({ ...lane, taps: lane.taps.map((tap) => ({ ...tap, isSaid: hasRoom(tap, drawn) })) })), hops };
+  return {
+    drawn: drawn.map((lane) => ({
+      ...lane,
+      taps: lane.taps.map((tap) => ({ ...tap, isSaid: hasRoom(tap, drawn) })),
+    })),
+    hops,
+  };
 }
 
 /** The nearest of some positions, or 0. @param {number[]} all @param {number} x */
-const nearest = (all, x) => all.reduce((best, each) => (Math.abs(each - x) < Math.abs(best - x) ? each : best), all[0] ?? 0);
+const nearest = (all, x) =>
+  all.reduce((best, each) => (Math.abs(each - x) < Math.abs(best - x) ? each : best), all[0] ?? 0);
 
 /** Merge the connections of pods that share a tile. */
 function mergeTaps(taps) {

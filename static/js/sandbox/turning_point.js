@@ -24,8 +24,12 @@ export const pointsOf = (projection, recorded = {}) =>
  * @param {{projection: any, head: {paused: boolean}, standsAt: string}} page */
 export function pointNow({ projection, head, standsAt }) {
   if (!head.paused) return null;
-  const found = pointsOf(projection).filter((point) => isAt(point, projection.at)).pop();
-  return found && found.event !== 'command' && (found.at === projection.at || found.number === standsAt) ? found : null;
+  const found = pointsOf(projection)
+    .filter((point) => isAt(point, projection.at))
+    .pop();
+  return found && found.event !== 'command' && (found.at === projection.at || found.number === standsAt)
+    ? found
+    : null;
 }
 
 /** Whether a clock that is paused at `now` stands at this turning point. It moves a little when kubectl reads something there.
@@ -37,7 +41,16 @@ export const isAt = ({ at }, now) => at <= now && now - at < READ_WITHIN;
  * @param {{projection: any, over: boolean, isEndSeen: boolean, variant: string}} page @returns {TurningPoint | null} */
 export function endNow({ projection, over, isEndSeen, variant }) {
   const last = over && !isEndSeen && variant === 'lesson' && pointsOf(projection).pop();
-  return last && last.event !== 'command' ? { ...last, number: 'end', event: 'end', of: '', after: projection.at - last.at + last.after, message: t('Nothing more will happen by itself.') } : null;
+  return last && last.event !== 'command'
+    ? {
+        ...last,
+        number: 'end',
+        event: 'end',
+        of: '',
+        after: projection.at - last.at + last.after,
+        message: t('Nothing more will happen by itself.'),
+      }
+    : null;
 }
 
 /** The rectangle on the stage where it happened, or null if the stage does not show it. Pods stand for their machines, and for a failed
@@ -51,8 +64,11 @@ export function placeOf({ of, event }, geometry, projection) {
     const component = geometry.components[name];
     return component ? { ...component, machine: geometry.machines[words[0]] } : null;
   }
-  const place = geometry.machines[kind === 'pods' ? (rowOf(projection, 'pods', name)?.node ?? '') : name] ?? null;
-  return place && event === 'request_failed' && geometry.lanes.length ? { ...place, height: geometry.lanes[0] - place.y } : place;
+  const place =
+    geometry.machines[kind === 'pods' ? (rowOf(projection, 'pods', name)?.node ?? '') : name] ?? null;
+  return place && event === 'request_failed' && geometry.lanes.length
+    ? { ...place, height: geometry.lanes[0] - place.y }
+    : place;
 }
 
 /** The area of the shop's traffic. */
@@ -81,20 +97,49 @@ export function show(box, point, place, { mayMove, isHeld, scroller }) {
   box.dataset.point = point?.number ?? '';
   if (!point) return;
   render(box, [
-    tag('button', { key: 'hide', type: 'button', class: 'hide', 'data-act': 'hide-point', 'aria-label': t('Hide this sentence') }, '×'),
-    tag('p', { key: 'message', class: 'message-text', lang: 'en' }, point.message.replace(/\b-(?=\d)/g, '\u2011')), // worker-2 stays in one line
+    tag(
+      'button',
+      {
+        key: 'hide',
+        type: 'button',
+        class: 'hide',
+        'data-act': 'hide-point',
+        'aria-label': t('Hide this sentence'),
+      },
+      '×',
+    ),
+    tag(
+      'p',
+      { key: 'message', class: 'message-text', lang: 'en' },
+      point.message.replace(/\b-(?=\d)/g, '\u2011'),
+    ), // worker-2 stays in one line
     isHeld && tag('p', { key: 'held', class: 'held' }, t('Your instructor goes on with the whole class.')),
     mayMove &&
       tag(
         'p',
         { key: 'ways', class: 'ways' },
-        tag('button', { type: 'button', class: 'button primary', 'data-act': point.event === 'end' ? 'story' : 'next', 'data-continue': '' }, point.event === 'end' ? t('Back to the lesson') : t('Continue')),
-        point.event !== 'end' && tag('button', { type: 'button', class: 'link-button', 'data-act': 'again' }, t('See it again, slowly')),
+        tag(
+          'button',
+          {
+            type: 'button',
+            class: 'button primary',
+            'data-act': point.event === 'end' ? 'story' : 'next',
+            'data-continue': '',
+          },
+          point.event === 'end' ? t('Back to the lesson') : t('Continue'),
+        ),
+        point.event !== 'end' &&
+          tag(
+            'button',
+            { type: 'button', class: 'link-button', 'data-act': 'again' },
+            t('See it again, slowly'),
+          ),
       ),
   ]);
   if (isNew && place) bringIntoView(place, box.offsetHeight, scroller);
   stand(box, place, scroller);
-  if (isNew && (document.activeElement === document.body || document.activeElement instanceof SVGElement)) // not from a text that is being typed
+  if (isNew && (document.activeElement === document.body || document.activeElement instanceof SVGElement))
+    // not from a text that is being typed
     /** @type {HTMLElement | null} */ (box.querySelector('[data-continue]'))?.focus({ preventScroll: true });
 }
 

@@ -7,13 +7,16 @@ const gettext = globalThis.django?.gettext ?? ((sentence) => sentence);
  * @param {string} sentence @param {Record<string, any>} [values] @returns {string} */
 export const t = (sentence, values) => {
   const said = gettext(sentence);
-  return values ? said.replace(/\{(\w+)\}/g, (whole, name) => (name in values ? String(values[name]) : whole)) : said;
+  return values
+    ? said.replace(/\{(\w+)\}/g, (whole, name) => (name in values ? String(values[name]) : whole))
+    : said;
 };
 
 const language = globalThis.document?.documentElement.lang || 'en';
 
 /** A number with a fixed number of decimals. @param {number} value @param {number} digits */
-export const decimal = (value, digits) => (language === 'en' ? value.toFixed(digits) : (decimals[digits] ??= formatWith(digits))(value));
+export const decimal = (value, digits) =>
+  language === 'en' ? value.toFixed(digits) : (decimals[digits] ??= formatWith(digits))(value);
 
 // toLocaleString would make a new format for each number, which takes longer than drawing it.
 /** A number with up to three decimals. @type {(value: number) => string} */
@@ -25,4 +28,8 @@ export const whole = new Intl.NumberFormat(language).format;
 /** @type {Record<number, (value: number) => string>} */
 const decimals = {};
 const formatWith = (digits) =>
-  new Intl.NumberFormat(language, { minimumFractionDigits: digits, maximumFractionDigits: digits, useGrouping: false }).format;
+  new Intl.NumberFormat(language, {
+    minimumFractionDigits: digits,
+    maximumFractionDigits: digits,
+    useGrouping: false,
+  }).format;

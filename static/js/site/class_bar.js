@@ -87,11 +87,14 @@ document.body.addEventListener('htmx:oobAfterSwap', () => {
 
 // The socket may replace a part while a response to its form is pending. The socket's version wins: it gets every answer, and htmx
 // would look for the target starting from a form that no longer exists.
-line?.addEventListener('htmx:beforeRequest', ({ target }) => target?.addEventListener('htmx:beforeSwap', unlessGone));
+line?.addEventListener('htmx:beforeRequest', ({ target }) =>
+  target?.addEventListener('htmx:beforeSwap', unlessGone),
+);
 
 /** @param {Event} event */
 function unlessGone(event) {
-  if (!(/** @type {Element} */ (event.target).isConnected)) /** @type {CustomEvent} */ (event).detail.shouldSwap = false;
+  if (!(/** @type {Element} */ (event.target).isConnected))
+    /** @type {CustomEvent} */ (event).detail.shouldSwap = false;
 }
 
 // Messages from joining, such as the personal code, stay until they are closed.
@@ -116,7 +119,8 @@ function whereOnStage() {
  * @param {HTMLDetailsElement} form */
 function prepare(form) {
   const where = whereOnStage();
-  for (const [name, value] of Object.entries(where)) form.querySelector(`[data-hand-${name}]`)?.setAttribute('value', value);
+  for (const [name, value] of Object.entries(where))
+    form.querySelector(`[data-hand-${name}]`)?.setAttribute('value', value);
   /** @type {HTMLElement | null} */ (form.querySelector('[name="message"]'))?.focus();
 }
 
@@ -134,8 +138,11 @@ hand?.addEventListener('htmx:afterRequest', (event) => {
 document.addEventListener('keydown', (event) => {
   if (!hand || event.defaultPrevented) return;
   if (event.key === 'Escape' && hand.open) close();
-  const isTyping = /** @type {Element} */ (event.target).closest?.('input, textarea, select, [contenteditable]');
-  if (event.key !== 'h' || event.ctrlKey || event.metaKey || event.altKey || isTyping || !areLettersOn()) return;
+  const isTyping = /** @type {Element} */ (event.target).closest?.(
+    'input, textarea, select, [contenteditable]',
+  );
+  if (event.key !== 'h' || event.ctrlKey || event.metaKey || event.altKey || isTyping || !areLettersOn())
+    return;
   event.preventDefault();
   hand.open = true;
   prepare(hand);

@@ -1,30 +1,30 @@
 // @ts-check
 /** Tells on the class console and the projector when the connection is lost, and how old the page is. */
 
-import { openSocket } from "../sandbox/heartbeat.js";
-import { t } from "../sandbox/words.js";
+import { openSocket } from '../sandbox/heartbeat.js';
+import { t } from '../sandbox/words.js';
 
 /** @type {any} */ (window).htmx.createWebSocket = openSocket;
 
-const noticeElement = () => document.querySelector("[data-connection-state]");
+const noticeElement = () => document.querySelector('[data-connection-state]');
 
 // Close codes after which htmx does not reconnect. A new page shows what the user may see now.
 const TRY_AGAIN = 4013; // the page was silent for too long, or the user's rights changed
 const GONE = 4404; // the class ended, or the user no longer teaches it
 
-document.body.addEventListener("htmx:wsClose", (event) => {
+document.body.addEventListener('htmx:wsClose', (event) => {
   const { code, target } = /** @type {CustomEvent} */ (event).detail.event;
   if (code === TRY_AGAIN || code === GONE) return location.reload();
-  if (document.body.classList.contains("is-stale")) return; // another attempt failed
+  if (document.body.classList.contains('is-stale')) return; // another attempt failed
   const heard = new Date(Date.now() - performance.now() + target.heardAt);
-  const time = heard.toLocaleTimeString(document.documentElement.lang, { hourCycle: "h23" });
-  showNotice(t("Connection lost. This page shows how things were at {time}. Trying again.", { time }));
+  const time = heard.toLocaleTimeString(document.documentElement.lang, { hourCycle: 'h23' });
+  showNotice(t('Connection lost. This page shows how things were at {time}. Trying again.', { time }));
 });
-document.body.addEventListener("htmx:wsOpen", () => showNotice(""));
+document.body.addEventListener('htmx:wsOpen', () => showNotice(''));
 
 /** @param {string} text */
 function showNotice(text) {
-  document.body.classList.toggle("is-stale", text !== "");
+  document.body.classList.toggle('is-stale', text !== '');
   const place = noticeElement();
   if (place) place.textContent = text;
 }

@@ -16,7 +16,9 @@ const root = document.querySelector('[data-stage]');
 
 const act = (words) => root?.dispatchEvent(new CustomEvent('sandbox:act', { detail: words }));
 
-document.addEventListener('sandbox:turning-points', (event) => paint(/** @type {CustomEvent} */ (event).detail));
+document.addEventListener('sandbox:turning-points', (event) =>
+  paint(/** @type {CustomEvent} */ (event).detail),
+);
 place?.querySelector('[data-guess]')?.addEventListener('submit', (event) => {
   event.preventDefault();
   keep(GUESS, String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('guess') ?? ''));
@@ -45,7 +47,11 @@ function runLine({ at, after }, width) {
   const shown = { projection: null };
   root?.dispatchEvent(new CustomEvent('sandbox:where', { detail: shown }));
   const guess = kept(GUESS); // empty if the visitor made none
-  return resultLine(shown.projection, { begun: at - after, at, until: at, after: guess ? Number(guess) : null, later: null }, width);
+  return resultLine(
+    shown.projection,
+    { begun: at - after, at, until: at, after: guess ? Number(guess) : null, later: null },
+    width,
+  );
 }
 
 /** @param {TurningPoint} point */
@@ -59,7 +65,11 @@ function entry({ after, message }) {
 
 /** "5 min 56 s. You said 30 s." @param {number} seconds */
 function answerText(seconds) {
-  const guess = /** @type {HTMLInputElement | null} */ (place?.querySelector(`[name="guess"][value="${kept(GUESS)}"]`));
+  const guess = /** @type {HTMLInputElement | null} */ (
+    place?.querySelector(`[name="guess"][value="${kept(GUESS)}"]`)
+  );
   const truth = `${inMinutes(seconds)}.`;
-  return guess ? `${truth} ${t('You said {guess}.', { guess: guess.nextElementSibling?.textContent })}` : truth;
+  return guess
+    ? `${truth} ${t('You said {guess}.', { guess: guess.nextElementSibling?.textContent })}`
+    : truth;
 }

@@ -4,7 +4,8 @@
 document.body.addEventListener('htmx:afterSwap', (event) => {
   const cell = /** @type {HTMLElement} */ (/** @type {any} */ (event).detail.requestConfig?.elt);
   if (!cell?.matches('a.grade')) return;
-  for (const other of document.querySelectorAll('a.grade[aria-current]')) other.removeAttribute('aria-current');
+  for (const other of document.querySelectorAll('a.grade[aria-current]'))
+    other.removeAttribute('aria-current');
   cell.setAttribute('aria-current', 'true');
   history.replaceState(null, '', cell.getAttribute('href') ?? '');
   const side = document.getElementById('made-of');

@@ -9,7 +9,9 @@ document.addEventListener('sandbox:see', (event) => {
 });
 
 form?.addEventListener('submit', () => {
-  const clock = /** @type {HTMLElement | null} */ (document.querySelector('[data-stage]:not(.loading) [data-clock]'));
+  const clock = /** @type {HTMLElement | null} */ (
+    document.querySelector('[data-stage]:not(.loading) [data-clock]')
+  );
   if (clock?.dataset.at) fill('at', clock.dataset.at);
   fill('of', selected);
 });

@@ -52,8 +52,24 @@ const podRow = (state, shape) => ({
   ...STATES[state],
 });
 
-const machine = (more) => ({ role: 'worker', zone: 'a', power: true, cable: true, slow: false, since: 0, change: 1, ...more });
-const node = (more) => ({ ready: 'True', taints: [], unschedulable: false, since: 60e6, renewed: NOW - 3.1e6, ...more });
+const machine = (more) => ({
+  role: 'worker',
+  zone: 'a',
+  power: true,
+  cable: true,
+  slow: false,
+  since: 0,
+  change: 1,
+  ...more,
+});
+const node = (more) => ({
+  ready: 'True',
+  taints: [],
+  unschedulable: false,
+  since: 60e6,
+  renewed: NOW - 3.1e6,
+  ...more,
+});
 const UNREACHABLE = ['node.kubernetes.io/unreachable:NoSchedule', 'node.kubernetes.io/unreachable:NoExecute'];
 
 /** Four workers: as it should be, without power, cut off, cut off and tainted. */
@@ -77,7 +93,14 @@ const WORKERS = {
       [1, 2, 3, 4].flatMap((number) =>
         ['kubelet', 'runtime', 'kube-proxy'].map((program) => [
           `worker-${number}/${program}`,
-          { machine: `worker-${number}`, program, running: number !== 2, frozen: false, leads: false, word: '' },
+          {
+            machine: `worker-${number}`,
+            program,
+            running: number !== 2,
+            frozen: false,
+            leads: false,
+            word: '',
+          },
         ]),
       ),
     ),
@@ -107,9 +130,27 @@ const TIMES = {
   tables: {
     machines: { 'worker-2': machine({ power: false, since: 60e6 }), 'worker-3': machine({}) },
     timers: {
-      lease: { text: 'kubelet of worker-4: lease', armed: NOW - 9.4e6, due: NOW + 30.6e6, then: 'Then nothing by itself. Renews it each 10 s.', tied: false },
-      elm: { text: 'elm: tolerates unreachable', armed: NOW - 2e6, due: NOW + 298e6, then: 'Then taint eviction deletes elm.', tied: true },
-      out: { text: 'Lease of worker-2', armed: NOW - 53.1e6, due: NOW - 13.1e6, then: 'Nothing followed: the grace decides.', tied: false },
+      lease: {
+        text: 'kubelet of worker-4: lease',
+        armed: NOW - 9.4e6,
+        due: NOW + 30.6e6,
+        then: 'Then nothing by itself. Renews it each 10 s.',
+        tied: false,
+      },
+      elm: {
+        text: 'elm: tolerates unreachable',
+        armed: NOW - 2e6,
+        due: NOW + 298e6,
+        then: 'Then taint eviction deletes elm.',
+        tied: true,
+      },
+      out: {
+        text: 'Lease of worker-2',
+        armed: NOW - 53.1e6,
+        due: NOW - 13.1e6,
+        then: 'Nothing followed: the grace decides.',
+        tied: false,
+      },
     },
     bands: {
       acts: { segments: [[60e6, 60e6, 'act', 'You cut the power']] },
@@ -123,36 +164,117 @@ const TIMES = {
   },
 };
 
-const picture = (width, height, box, ...trees) => tag('svg', { width, height, viewBox: box, class: 'picture specimen-picture' }, ...trees);
-const pods = { big: { x: 0, y: 0, r: 22, big: true, labelY: 37 }, little: { x: 0, y: 0, r: 15.5, big: false, labelY: 27.5 } };
+const picture = (width, height, box, ...trees) =>
+  tag('svg', { width, height, viewBox: box, class: 'picture specimen-picture' }, ...trees);
+const pods = {
+  big: { x: 0, y: 0, r: 22, big: true, labelY: 37 },
+  little: { x: 0, y: 0, r: 15.5, big: false, labelY: 27.5 },
+};
 
 const pod = (form) => (state, shape) => {
   const row = podRow(state, Number(shape));
   const face = { ...podState(WORKERS, NOW, row), ...(state === 'starting' ? { left: 0.72 } : {}) };
-  return [picture(84, 78, '-42 -32 84 78', shapes.pod.draw({ ...plain(`${form}/${state}/${shape}`), row, place: pods[form], ...face }))];
+  return [
+    picture(
+      84,
+      78,
+      '-42 -32 84 78',
+      shapes.pod.draw({ ...plain(`${form}/${state}/${shape}`), row, place: pods[form], ...face }),
+    ),
+  ];
 };
 
-const plain = (key) => ({ key, selected: false, lit: false, fresh: false, pick: /** @type {false} */ (false), motion: '' });
+const plain = (key) => ({
+  key,
+  selected: false,
+  lit: false,
+  fresh: false,
+  pick: /** @type {false} */ (false),
+  motion: '',
+});
 
 function component(key, { program, word, message = word, on = true, behind = false, ...row }, looks = {}) {
-  const place = { x: 5, y: 5, width: 122, height: 46, size: program === 'controller-manager' ? 11.5 : 13, pad: 9, called: firstThatFits([nameOf(program), nameOf(program, true)], 104, 11.5, true), crownBelow: program === 'controller-manager', fact: true, nameY: 18, factY: 36 };
-  return [picture(132, 56, '0 0 132 56', shapes.component.draw({ ...plain(key), row: { program, word, machine: 'cp-1', leads: false, frozen: false, ...row }, place, word: message, on, behind, ...looks }))];
+  const place = {
+    x: 5,
+    y: 5,
+    width: 122,
+    height: 46,
+    size: program === 'controller-manager' ? 11.5 : 13,
+    pad: 9,
+    called: firstThatFits([nameOf(program), nameOf(program, true)], 104, 11.5, true),
+    crownBelow: program === 'controller-manager',
+    fact: true,
+    nameY: 18,
+    factY: 36,
+  };
+  return [
+    picture(
+      132,
+      56,
+      '0 0 132 56',
+      shapes.component.draw({
+        ...plain(key),
+        row: { program, word, machine: 'cp-1', leads: false, frozen: false, ...row },
+        place,
+        word: message,
+        on,
+        behind,
+        ...looks,
+      }),
+    ),
+  ];
 }
 
 /** A worker as the scene draws it, cut out of the stage. */
 function worker(name) {
-  const machines = Object.entries(WORKERS.tables.machines).map(([each, row]) => ({ name: each, role: row.role, zone: row.zone }));
+  const machines = Object.entries(WORKERS.tables.machines).map(([each, row]) => ({
+    name: each,
+    role: row.role,
+    zone: row.zone,
+  }));
   const geometry = computeLayout(machines, 1120, 590),
     place = geometry.machines[name];
-  const eye = { selected: null, lit: null, invitation: null, mayAct: true, mayBuild: false, picks: null, picked: null };
-  const drawn = scene(WORKERS, NOW, geometry, assignSlots(podsOrTiles(WORKERS, NOW), {}), /** @type {any} */ (eye));
-  const theirs = drawn.trees.filter((tree) => new RegExp(`/${name}\\b`).test(tree?.key ?? '') || on(name, tree?.key ?? ''));
-  return [picture(place.width + 12, place.height + 12, `${place.x - 6} ${place.y - 6} ${place.width + 12} ${place.height + 12}`, ...theirs)];
+  const eye = {
+    selected: null,
+    lit: null,
+    invitation: null,
+    mayAct: true,
+    mayBuild: false,
+    picks: null,
+    picked: null,
+  };
+  const drawn = scene(
+    WORKERS,
+    NOW,
+    geometry,
+    assignSlots(podsOrTiles(WORKERS, NOW), {}),
+    /** @type {any} */ (eye),
+  );
+  const theirs = drawn.trees.filter(
+    (tree) => new RegExp(`/${name}\\b`).test(tree?.key ?? '') || on(name, tree?.key ?? ''),
+  );
+  return [
+    picture(
+      place.width + 12,
+      place.height + 12,
+      `${place.x - 6} ${place.y - 6} ${place.width + 12} ${place.height + 12}`,
+      ...theirs,
+    ),
+  ];
 }
 
 const on = (name, key) => WORKERS.tables.pods[key.replace(/^pods\//, '')]?.node === name;
 
-const STANDS = { now: NOW, speed: 1, paused: false, mayAct: true, phone: false, asking: false, running: false, full: '' };
+const STANDS = {
+  now: NOW,
+  speed: 1,
+  paused: false,
+  mayAct: true,
+  phone: false,
+  asking: false,
+  running: false,
+  full: '',
+};
 const MESSAGES = {
   live: 'Live. The picture follows the cluster.',
   past: 'Past. Press L to return to now.',
@@ -168,32 +290,91 @@ const DRAWERS = {
   machine: worker,
   lineage: () => {
     const [from, to] = [-90, 90].map((x) => ({ ...pods.big, x, labelY: 37 }));
-    const old = podRow('ending', 2), born = podRow('ready', 2);
+    const old = podRow('ending', 2),
+      born = podRow('ready', 2);
     return [
-      picture(320, 112, '-160 -64 320 112',
+      picture(
+        320,
+        112,
+        '-160 -64 320 112',
         shapes.lineage.draw({ key: 'ash', from, to, said: true }),
-        shapes.pod.draw({ ...plain('elm'), row: { ...old, nickname: 'elm' }, place: from, ...podState(WORKERS, NOW, old) }),
-        shapes.pod.draw({ ...plain('ash'), row: { ...born, nickname: 'ash' }, place: to, ...podState(WORKERS, NOW, born), fresh: true })),
+        shapes.pod.draw({
+          ...plain('elm'),
+          row: { ...old, nickname: 'elm' },
+          place: from,
+          ...podState(WORKERS, NOW, old),
+        }),
+        shapes.pod.draw({
+          ...plain('ash'),
+          row: { ...born, nickname: 'ash' },
+          place: to,
+          ...podState(WORKERS, NOW, born),
+          fresh: true,
+        }),
+      ),
     ];
   },
   lane: () => {
     const tap = { pod: 'a', x: 180, top: 8, rate: 13, failing: false, isSaid: true };
-    const lane = { key: 'users>web', title: 'to frontend', titled: true, pace: 0, app: 1, y: 44, labelX: 0, from: 76, sumX: 380, rate: 13, sources: [110], taps: [tap, { ...tap, pod: 'b', x: 300, rate: 0, failing: true }] };
+    const lane = {
+      key: 'users>web',
+      title: 'to frontend',
+      titled: true,
+      pace: 0,
+      app: 1,
+      y: 44,
+      labelX: 0,
+      from: 76,
+      sumX: 380,
+      rate: 13,
+      sources: [110],
+      taps: [tap, { ...tap, pod: 'b', x: 300, rate: 0, failing: true }],
+    };
     return [picture(400, 64, '-6 0 400 64', shapes.lane.draw(lane))];
   },
   timers: () => timers.trees(TIMES, NOW, 9, false),
   link: (kind) => [picture(18, 18, '-9 -9 18 18', link(kind))],
   bands: (_, box) => timeline.trees(TIMES, NOW, box.clientWidth, box.clientHeight, false),
-  focus: (look) => component(look, { program: LOOKS[look], word: '' }, look === 'pointed' ? { pick: look } : { [look]: true }),
-  live: (kind) => transport.trees({ ...STANDS, paused: kind === 'paused', line: { kind: kind === 'paused' ? 'live' : kind, message: MESSAGES[kind] } }).filter((tree) => tree && tree.key === 'live'),
-  chip: (kind) => chips(kind === 'wait' ? { words: ['unreachable: NoSchedule'], kind } : { words: ['cordoned'], kind }),
-  invitation: () => [picture(220, 44, '0 0 220 44', ...shapes.strip.draw({ ...strip(), invitation: { act: '', words: 'Cut the power of worker-2', short: 'Cut the power', isPower: true } }))],
+  focus: (look) =>
+    component(
+      look,
+      { program: LOOKS[look], word: '' },
+      look === 'pointed' ? { pick: look } : { [look]: true },
+    ),
+  live: (kind) =>
+    transport
+      .trees({
+        ...STANDS,
+        paused: kind === 'paused',
+        line: { kind: kind === 'paused' ? 'live' : kind, message: MESSAGES[kind] },
+      })
+      .filter((tree) => tree && tree.key === 'live'),
+  chip: (kind) =>
+    chips(kind === 'wait' ? { words: ['unreachable: NoSchedule'], kind } : { words: ['cordoned'], kind }),
+  invitation: () => [
+    picture(
+      220,
+      44,
+      '0 0 220 44',
+      ...shapes.strip.draw({
+        ...strip(),
+        invitation: { act: '', words: 'Cut the power of worker-2', short: 'Cut the power', isPower: true },
+      }),
+    ),
+  ],
 };
 
-const strip = () => ({ name: 'worker-2', place: { x: 5, y: 2, width: 206, height: 56, lines: 2, gap: 5 }, belief: null, chips: /** @type {any[]} */ ([]), invitation: /** @type {any} */ (null) });
+const strip = () => ({
+  name: 'worker-2',
+  place: { x: 5, y: 2, width: 206, height: 56, lines: 2, gap: 5 },
+  belief: null,
+  chips: /** @type {any[]} */ ([]),
+  invitation: /** @type {any} */ (null),
+});
 const chips = (chip) => [picture(220, 22, '0 0 220 22', ...shapes.strip.draw({ ...strip(), chips: [chip] }))];
 
-const each = (kind, ...parts) => parts.reduce((names, part) => names.flatMap((name) => part.map((more) => `${name}:${more}`)), [kind]);
+const each = (kind, ...parts) =>
+  parts.reduce((names, part) => names.flatMap((name) => part.map((more) => `${name}:${more}`)), [kind]);
 const ALL_STATES = Object.keys(STATES);
 
 /** Every specimen, in the order of the reference images. */
@@ -207,7 +388,11 @@ const SPECIMENS = [
   ...each('focus', ['selected', 'lit', 'pointed']),
   ...each('chip', ['wait', 'plain']),
   'invitation',
-  ...each('message', ['request', 'response', 'watch', 'raft', 'probe', 'traffic'], ['way', 'done', 'refused', 'lost']),
+  ...each(
+    'message',
+    ['request', 'response', 'watch', 'raft', 'probe', 'traffic'],
+    ['way', 'done', 'refused', 'lost'],
+  ),
   ...each('component', Object.keys(COMPONENTS)),
   ...each('machine', Object.keys(WORKERS.tables.machines)),
   'timers',
@@ -221,9 +406,13 @@ function begin() {
   const patterns = document.createElement('div');
   patterns.className = 'visually-hidden';
   sheet.append(patterns);
-  render(patterns, [tag('svg', { width: 0, height: 0, 'aria-hidden': 'true' }, shapes.background.patterns())]);
+  render(patterns, [
+    tag('svg', { width: 0, height: 0, 'aria-hidden': 'true' }, shapes.background.patterns()),
+  ]);
   for (const name of SPECIMENS) {
-    const figure = document.createElement('figure'), box = document.createElement('div'), caption = document.createElement('figcaption');
+    const figure = document.createElement('figure'),
+      box = document.createElement('div'),
+      caption = document.createElement('figcaption');
     figure.dataset.draw = caption.textContent = name;
     box.className = 'drawn';
     figure.append(box, caption);

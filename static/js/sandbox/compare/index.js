@@ -20,22 +20,37 @@ const seats = {};
 
 /** Both branches, in alphabetical order. @param {import('../page.js').Page} page @returns {[Half, Half]} */
 function halvesOf({ branch: current, branches, projection, beside }) {
-  const half = (letter, shown) => ({ letter, branch: branches.find((branch) => branch.letter === letter), projection: shown });
+  const half = (letter, shown) => ({
+    letter,
+    branch: branches.find((branch) => branch.letter === letter),
+    projection: shown,
+  });
   const both = [half(current, projection), half(beside?.letter ?? '', beside?.projection)];
   return /** @type {[Half, Half]} */ (both.sort((one, other) => order.compare(one.letter, other.letter)));
 }
 
 /** "Only A, Side by side, Only B" in the page header. @param {import('../page.js').Page} page */
 export function drawHead(page) {
-  for (const box of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-compare-head]'))) {
+  for (const box of /** @type {NodeListOf<HTMLElement>} */ (
+    document.querySelectorAll('[data-compare-head]')
+  )) {
     box.hidden = page.beside === null;
     if (box.hidden) continue;
     const [left, right] = halvesOf(page);
-    const choice = (act, words, isOn) => tag('button', { key: act, type: 'button', 'data-act': act, 'aria-pressed': String(isOn) }, words);
+    const choice = (act, words, isOn) =>
+      tag('button', { key: act, type: 'button', 'data-act': act, 'aria-pressed': String(isOn) }, words);
     render(box, [
-      choice(`only:${left.letter}`, t('Only {branch}', { branch: left.letter }), !page.isSideBySide && page.branch === left.letter),
+      choice(
+        `only:${left.letter}`,
+        t('Only {branch}', { branch: left.letter }),
+        !page.isSideBySide && page.branch === left.letter,
+      ),
       choice('side-by-side', t('Side by side'), page.isSideBySide),
-      choice(`only:${right.letter}`, t('Only {branch}', { branch: right.letter }), !page.isSideBySide && page.branch === right.letter),
+      choice(
+        `only:${right.letter}`,
+        t('Only {branch}', { branch: right.letter }),
+        !page.isSideBySide && page.branch === right.letter,
+      ),
     ]);
   }
 }
@@ -70,15 +85,30 @@ function stage(page, half, now, width, height, index, fork) {
   const isWhole = (metrics?.ready ?? 0) >= (metrics?.desired ?? 0);
   return tag(
     'section',
-    { key: half.letter, class: 'half stage', 'data-branch': half.letter, 'aria-label': t('Branch {branch}', { branch: half.letter }) },
+    {
+      key: half.letter,
+      class: 'half stage',
+      'data-branch': half.letter,
+      'aria-label': t('Branch {branch}', { branch: half.letter }),
+    },
     tag(
       'h3',
       { key: 'head' },
       tag('b', null, half.letter),
       tag('span', { class: 'which' }, whichOf(half, fork)),
-      metrics?.desired ? tag('strong', { class: isWhole ? '' : 'wait', 'data-ready': '' }, t('{ready} of {desired} ready', { ready: metrics.ready, desired: metrics.desired })) : null,
+      metrics?.desired
+        ? tag(
+            'strong',
+            { class: isWhole ? '' : 'wait', 'data-ready': '' },
+            t('{ready} of {desired} ready', { ready: metrics.ready, desired: metrics.desired }),
+          )
+        : null,
     ),
-    tag('div', { key: 'scroller', class: 'half-scroller' }, width > 0 ? [picture(page, half, now, width, Math.max(height, STAGE_LEAST), index)] : []),
+    tag(
+      'div',
+      { key: 'scroller', class: 'half-scroller' },
+      width > 0 ? [picture(page, half, now, width, Math.max(height, STAGE_LEAST), index)] : [],
+    ),
   );
 }
 
@@ -94,20 +124,38 @@ function picture(page, half, now, width, height, index) {
     .map(([name, row]) => ({ name, role: row.role, zone: row.zone }))
     .sort((one, other) => order.compare(one.name, other.name));
   const geometry = computeLayout(machines, width, height);
-  seats[half.letter] = assignSlots(Object.entries(half.projection.tables.pods ?? {}), seats[half.letter] ?? {});
-  const eye = { selected: null, lit: page.lit, picks: null, invitation: null, mayAct: false, mayBuild: false };
+  seats[half.letter] = assignSlots(
+    Object.entries(half.projection.tables.pods ?? {}),
+    seats[half.letter] ?? {},
+  );
+  const eye = {
+    selected: null,
+    lit: page.lit,
+    picks: null,
+    invitation: null,
+    mayAct: false,
+    mayBuild: false,
+  };
   const drawn = scene(half.projection, now, geometry, seats[half.letter], eye);
   const trees = index === 0 ? drawn.trees : drawn.trees.filter((tree) => tree && tree.tag !== 'defs'); // pattern ids must be unique on a page
   return tag(
     'svg',
-    { key: 'picture', class: 'picture', width, height: Math.max(geometry.height, height), role: 'group', 'aria-label': t('Branch {branch}: machines, components and pods.', { branch: half.letter }) },
+    {
+      key: 'picture',
+      class: 'picture',
+      width,
+      height: Math.max(geometry.height, height),
+      role: 'group',
+      'aria-label': t('Branch {branch}: machines, components and pods.', { branch: half.letter }),
+    },
     tag('g', { class: 'things' }, trees),
   );
 }
 
 function table(halves, now) {
   const [left, right] = halves;
-  const cell = (value, note, index) => tag('td', { key: String(index) }, value, note ? tag('span', { class: 'note' }, ` ${note}`) : null);
+  const cell = (value, note, index) =>
+    tag('td', { key: String(index) }, value, note ? tag('span', { class: 'note' }, ` ${note}`) : null);
   return tag(
     'section',
     { key: 'numbers', class: 'numbers' },
@@ -115,7 +163,18 @@ function table(halves, now) {
       'table',
       null,
       tag('caption', null, t('Differences')),
-      tag('thead', null, tag('tr', null, tag('td', null), tag('th', { scope: 'col' }, left.letter), tag('th', { scope: 'col' }, right.letter), tag('th', { scope: 'col' }, t('difference')))),
+      tag(
+        'thead',
+        null,
+        tag(
+          'tr',
+          null,
+          tag('td', null),
+          tag('th', { scope: 'col' }, left.letter),
+          tag('th', { scope: 'col' }, right.letter),
+          tag('th', { scope: 'col' }, t('difference')),
+        ),
+      ),
       tag(
         'tbody',
         null,
@@ -139,7 +198,11 @@ const findings = ([left, right], now) =>
     { key: 'seen', class: 'seen', 'aria-live': 'off' },
     tag('h3', null, t('Summary')),
     sentences(left, right, now).map((sentence, index) => tag('p', { key: String(index) }, sentence)),
-    tag('p', { key: 'how', class: 'quiet' }, t('Press C to stop comparing. Click an item to show only its branch.')),
+    tag(
+      'p',
+      { key: 'how', class: 'quiet' },
+      t('Press C to stop comparing. Click an item to show only its branch.'),
+    ),
   );
 
 /** Clicking or dragging on the axis moves in time. */

@@ -14,13 +14,17 @@ function shortSoFar({ projection }, now) {
 }
 
 /** The track of running pods, over everything recorded in the branch. @param {Half} half @param {number} now @returns {any[]} */
-export const upOf = ({ branch, projection }, now) => ((branch?.end ?? 0) > now && branch.bands?.up ? branch.bands.up : projection.tables.bands?.up)?.segments ?? [];
+export const upOf = ({ branch, projection }, now) =>
+  ((branch?.end ?? 0) > now && branch.bands?.up ? branch.bands.up : projection.tables.bands?.up)?.segments ??
+  [];
 
 /** Total recorded time with too few pods, and whether the shortage has ended. @param {Half} half @param {number} now */
 export function shortInAll(half, now) {
   const segments = upOf(half, now),
     end = Math.max(half.branch?.end ?? 0, now);
-  const ahead = segments.filter(([, to, state]) => state !== 'ok' && (to ?? end) > now).reduce((sum, [from, to]) => sum + (to ?? end) - Math.max(from, now), 0);
+  const ahead = segments
+    .filter(([, to, state]) => state !== 'ok' && (to ?? end) > now)
+    .reduce((sum, [from, to]) => sum + (to ?? end) - Math.max(from, now), 0);
   return { lasts: shortSoFar(half, now) + ahead, isOver: segments.at(-1)?.[2] !== 'waiting', end };
 }
 
@@ -38,7 +42,10 @@ function leftBehind({ projection }) {
 export function rows(left, right, now) {
   const halves = [left, right];
   const desired = halves.map(({ projection }) => rowOf(projection, 'tally', 'run')?.desired ?? 0);
-  const pods = desired[0] === desired[1] ? t('Fewer than {desired} pods running', { desired: desired[0] }) : t('Fewer pods running than desired');
+  const pods =
+    desired[0] === desired[1]
+      ? t('Fewer than {desired} pods running', { desired: desired[0] })
+      : t('Fewer pods running than desired');
   const tally = (name) => halves.map(({ projection }) => rowOf(projection, 'tally', 'run')?.[name] ?? 0);
   const failed = halves.map(({ projection }) => rowOf(projection, 'metrics', 'shop')?.failed ?? 0);
   const so = halves.map((half) => shortSoFar(half, now));
@@ -46,30 +53,54 @@ export function rows(left, right, now) {
   const left_ = halves.map(leftBehind);
   const dead = [...new Set(left_.flatMap((each) => each.dead))].sort();
   const names = [left.letter, right.letter];
-  const count = (key, title, values, notes = ['', '']) => ({ key, title, values: values.map(grouped), notes, difference: moreOrFewer(values, names) });
-  const time = (key, title, values, notes = ['', '']) => ({ key, title, values: values.map((value) => inSeconds(value)), notes, difference: moreOrLess(values.map(tenths), names, (tenth) => inSeconds(tenth * 1e5)) });
-  return /** @type {Row[]} */ ([
-    time('so-far', t('{pods}, so far', { pods }), so),
-    inAll(
-      time(
-        'in-all',
-        t('{pods}, in total', { pods }),
-        all.map(({ lasts }) => lasts),
-        all.map(({ isOver, end }) => (isOver ? '' : t('still ongoing at {end}, the end of the record', { end: inSeconds(end) }))),
+  const count = (key, title, values, notes = ['', '']) => ({
+    key,
+    title,
+    values: values.map(grouped),
+    notes,
+    difference: moreOrFewer(values, names),
+  });
+  const time = (key, title, values, notes = ['', '']) => ({
+    key,
+    title,
+    values: values.map((value) => inSeconds(value)),
+    notes,
+    difference: moreOrLess(values.map(tenths), names, (tenth) => inSeconds(tenth * 1e5)),
+  });
+  return /** @type {Row[]} */ (
+    [
+      time('so-far', t('{pods}, so far', { pods }), so),
+      inAll(
+        time(
+          'in-all',
+          t('{pods}, in total', { pods }),
+          all.map(({ lasts }) => lasts),
+          all.map(({ isOver, end }) =>
+            isOver ? '' : t('still ongoing at {end}, the end of the record', { end: inSeconds(end) }),
+          ),
+        ),
+        all.every(({ isOver }) => isOver),
       ),
-      all.every(({ isOver }) => isOver),
-    ),
-    count('failed', t('Requests failed'), failed),
-    count('anew', t('Pods recreated'), tally('anew')),
-    count('refused', t('Writes refused'), tally('refused')),
-    dead.length > 0 &&
-      count(
-        'left',
-        t('Pod objects left on {machines}', { machines: dead.join(', ') }),
-        left_.map((each) => each.count),
-        left_.map(({ count: there, going }) => (!there ? '' : going === there ? t('Terminating') : going ? t('{going} Terminating', { going }) : t('believed Running'))),
-      ),
-  ].filter(Boolean));
+      count('failed', t('Requests failed'), failed),
+      count('anew', t('Pods recreated'), tally('anew')),
+      count('refused', t('Writes refused'), tally('refused')),
+      dead.length > 0 &&
+        count(
+          'left',
+          t('Pod objects left on {machines}', { machines: dead.join(', ') }),
+          left_.map((each) => each.count),
+          left_.map(({ count: there, going }) =>
+            !there
+              ? ''
+              : going === there
+                ? t('Terminating')
+                : going
+                  ? t('{going} Terminating', { going })
+                  : t('believed Running'),
+          ),
+        ),
+    ].filter(Boolean)
+  );
 }
 
 /** The difference is unknown while the shortage lasts in one of the branches. @param {Row} row @param {boolean} areOver */
@@ -81,10 +112,14 @@ const grouped = (number) => String(number).replace(/\B(?=(\d{3})+$)/g, '\u202f')
 function moreOrFewer([one, other], [, name]) {
   if (one === other) return t('none');
   const much = grouped(Math.abs(other - one));
-  return other > one ? t('{much} more in {branch}', { much, branch: name }) : t('{much} fewer in {branch}', { much, branch: name });
+  return other > one
+    ? t('{much} more in {branch}', { much, branch: name })
+    : t('{much} fewer in {branch}', { much, branch: name });
 }
 
 function moreOrLess([one, other], [, name], said) {
   if (one === other) return t('none');
-  return other > one ? t('{much} more in {branch}', { much: said(other - one), branch: name }) : t('{much} less in {branch}', { much: said(one - other), branch: name });
+  return other > one
+    ? t('{much} more in {branch}', { much: said(other - one), branch: name })
+    : t('{much} less in {branch}', { much: said(one - other), branch: name });
 }

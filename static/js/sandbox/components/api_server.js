@@ -5,11 +5,22 @@ import { decimal, t } from '../words.js';
 
 /** @param {any} view */
 export const draw = (view) => [
-  tag('section', { key: 'pipeline', class: 'pipeline', 'aria-label': t('The pipeline, with the last requests') }, heads(view), ...view.requests.map((request) => rowOf(request, view))),
+  tag(
+    'section',
+    { key: 'pipeline', class: 'pipeline', 'aria-label': t('The pipeline, with the last requests') },
+    heads(view),
+    ...view.requests.map((request) => rowOf(request, view)),
+  ),
   tag(
     'div',
     { key: 'below', class: 'facets' },
-    card('refused', t('Last refused requests'), view.refused.length ? view.refused.map(refusal) : [nothing(t('Nothing has been refused since this process started.'))]),
+    card(
+      'refused',
+      t('Last refused requests'),
+      view.refused.length
+        ? view.refused.map(refusal)
+        : [nothing(t('Nothing has been refused since this process started.'))],
+    ),
     card('watches', t('Watches'), view.watches.map(watch)),
     card('clients', t('Clients'), view.clients.map(client)),
   ),
@@ -20,7 +31,9 @@ const heads = (view) =>
     'div',
     { key: 'heads', class: 'pipe heads' },
     tag('h3', null, t('The pipeline'), tag('small', null, t('newest request first'))),
-    ...view.stages.map((name, place) => tag('span', { key: name, class: 'stage-name' }, `${place + 1} ${name}`)),
+    ...view.stages.map((name, place) =>
+      tag('span', { key: name, class: 'stage-name' }, `${place + 1} ${name}`),
+    ),
     tag('span', { key: 'out', class: 'stage-name' }, t('answer')),
   );
 
@@ -29,8 +42,14 @@ const short = (request) => `${request.verb} ${request.where}${request.what ? ` $
 
 function rowOf(request, view) {
   const waits = request.code === 0;
-  const answer = waits ? t('waiting for {time}', { time: inMs(request.took) }) : `${request.code}${request.reason ? ` ${request.reason}` : ''}, ${inMs(request.took)}`;
-  const end = request.refused ? t('refused at {stage}', { stage: view.stages[request.reached] }) : waits ? t('waiting at {stage}', { stage: view.stages[request.reached] }) : t('passed');
+  const answer = waits
+    ? t('waiting for {time}', { time: inMs(request.took) })
+    : `${request.code}${request.reason ? ` ${request.reason}` : ''}, ${inMs(request.took)}`;
+  const end = request.refused
+    ? t('refused at {stage}', { stage: view.stages[request.reached] })
+    : waits
+      ? t('waiting at {stage}', { stage: view.stages[request.reached] })
+      : t('passed');
   return tag(
     'div',
     {
@@ -42,8 +61,19 @@ function rowOf(request, view) {
       role: 'button',
       'aria-label': `${inSeconds(request.asked, 3)}, ${request.client}, ${short(request)}: ${end}, ${answer}`,
     },
-    tag('span', { class: 'who', title: `${request.user}, ${request.client}` }, tag('span', { class: 'when', 'data-act': `go:${request.asked}` }, inSeconds(request.asked, 2)), tag('b', null, short(request))),
-    ...view.stages.map((name, place) => tag('span', { key: name, class: classes('step-mark', stateAt(request, place)) }, tag('i', null, signAt(request, place)))),
+    tag(
+      'span',
+      { class: 'who', title: `${request.user}, ${request.client}` },
+      tag('span', { class: 'when', 'data-act': `go:${request.asked}` }, inSeconds(request.asked, 2)),
+      tag('b', null, short(request)),
+    ),
+    ...view.stages.map((name, place) =>
+      tag(
+        'span',
+        { key: name, class: classes('step-mark', stateAt(request, place)) },
+        tag('i', null, signAt(request, place)),
+      ),
+    ),
     tag('span', { key: 'out', class: 'answer' }, answer),
   );
 }
@@ -58,16 +88,30 @@ function stateAt(request, place) {
 
 const signAt = (request, place) => ({ stopped: '▬', skipped: '–', never: '' })[stateAt(request, place)] ?? '';
 
-const card = (key, title, children) => tag('section', { key, class: `facet ${key}` }, tag('h3', null, title), tag('ul', null, children));
+const card = (key, title, children) =>
+  tag('section', { key, class: `facet ${key}` }, tag('h3', null, title), tag('ul', null, children));
 const nothing = (words) => tag('li', { key: 'none', class: 'none' }, words);
 
 const refusal = (request) =>
-  tag('li', { key: `${request.asked}/${request.client}` }, tag('span', { class: 'when', 'data-act': `go:${request.asked}` }, inSeconds(request.asked)), tag('b', null, `${request.code} ${request.reason}`), tag('span', null, `${short(request)}, ${request.client}${request.plugin ? `, ${request.plugin}` : ''}`));
+  tag(
+    'li',
+    { key: `${request.asked}/${request.client}` },
+    tag('span', { class: 'when', 'data-act': `go:${request.asked}` }, inSeconds(request.asked)),
+    tag('b', null, `${request.code} ${request.reason}`),
+    tag('span', null, `${short(request)}, ${request.client}${request.plugin ? `, ${request.plugin}` : ''}`),
+  );
 
 const watch = (row) =>
   tag(
     'li',
-    { key: `${row.client}/${row.kind}/${row.selection}`, 'data-see': `components/${row.client}`, 'data-walk': '', tabindex: -1, role: 'button', 'aria-label': t('{client} watches {kind} from revision {since}', row) },
+    {
+      key: `${row.client}/${row.kind}/${row.selection}`,
+      'data-see': `components/${row.client}`,
+      'data-walk': '',
+      tabindex: -1,
+      role: 'button',
+      'aria-label': t('{client} watches {kind} from revision {since}', row),
+    },
     tag('b', null, row.client),
     tag('span', null, `${row.kind}${row.selection ? ` (${row.selection})` : ''}`),
     tag('code', null, t('rev {since}', row)),
@@ -76,7 +120,14 @@ const watch = (row) =>
 const client = (row) =>
   tag(
     'li',
-    { key: row.client, 'data-see': `components/${row.client}`, 'data-walk': '', tabindex: -1, role: 'button', 'aria-label': t('{client}: {requests} requests in 10 s, {watches} watches', row) },
+    {
+      key: row.client,
+      'data-see': `components/${row.client}`,
+      'data-walk': '',
+      tabindex: -1,
+      role: 'button',
+      'aria-label': t('{client}: {requests} requests in 10 s, {watches} watches', row),
+    },
     tag('b', null, row.client),
     tag('span', null, row.waiting ? t('{waiting} waiting', row) : ''),
     tag('code', null, t('{requests} in 10 s', row)),

@@ -16,16 +16,40 @@ export const draw = (view, { page }) => {
       step('previous', view.previous, t('Previous message')),
       tag('span', null, inSeconds(view.row.sent, 4)),
       tag('b', null, view.row.message),
-      view.row.outcome !== 'done' && tag('span', { class: `outcome is-${view.row.outcome}` }, outcomes()[view.row.outcome]),
+      view.row.outcome !== 'done' &&
+        tag('span', { class: `outcome is-${view.row.outcome}` }, outcomes()[view.row.outcome]),
       step('next', view.next, t('Next message')),
-      tag('button', { key: 'go', type: 'button', class: 'link-button', 'data-act': `go:${view.row.sent}` }, t('Go to this instant')),
-      view.row.because > 0 && tag('button', { key: 'why', type: 'button', class: 'link-button', 'data-act': `why:change/${view.row.because}` }, t('Why was it sent?')),
+      tag(
+        'button',
+        { key: 'go', type: 'button', class: 'link-button', 'data-act': `go:${view.row.sent}` },
+        t('Go to this instant'),
+      ),
+      view.row.because > 0 &&
+        tag(
+          'button',
+          { key: 'why', type: 'button', class: 'link-button', 'data-act': `why:change/${view.row.because}` },
+          t('Why was it sent?'),
+        ),
     ),
     tag(
       'div',
       { key: 'both', class: 'both' },
-      tag('div', { key: 'hex', class: 'hex', 'data-hex': '', role: 'img', 'aria-label': t('{size} bytes, in hexadecimal and as text', view) }, ...rows(bytes, lit)),
-      tag('ol', { key: 'fields', class: 'fields', 'aria-label': t('Decoded fields') }, ...view.fields.map((field) => fieldOf(field, lit))),
+      tag(
+        'div',
+        {
+          key: 'hex',
+          class: 'hex',
+          'data-hex': '',
+          role: 'img',
+          'aria-label': t('{size} bytes, in hexadecimal and as text', view),
+        },
+        ...rows(bytes, lit),
+      ),
+      tag(
+        'ol',
+        { key: 'fields', class: 'fields', 'aria-label': t('Decoded fields') },
+        ...view.fields.map((field) => fieldOf(field, lit)),
+      ),
     ),
     tag(
       'p',
@@ -33,20 +57,43 @@ export const draw = (view, { page }) => {
       tag('b', null, t('Simplified')),
       ' ',
       view.upstream,
-      bytes.length < view.size && ` ${t('The first {shown} of {size} bytes are shown.', { shown: bytes.length, size: view.size })}`,
+      bytes.length < view.size &&
+        ` ${t('The first {shown} of {size} bytes are shown.', { shown: bytes.length, size: view.size })}`,
     ),
   ];
 };
 
 const outcomes = () => ({ way: t('on its way'), lost: t('lost'), refused: t('refused') });
 
-const step = (key, id, words) => tag('button', { key, type: 'button', class: 'step', 'data-act': id ? `depth:bytes:message/${id}` : null, disabled: !id, 'aria-label': words, title: words }, key === 'next' ? '›' : '‹');
+const step = (key, id, words) =>
+  tag(
+    'button',
+    {
+      key,
+      type: 'button',
+      class: 'step',
+      'data-act': id ? `depth:bytes:message/${id}` : null,
+      disabled: !id,
+      'aria-label': words,
+      title: words,
+    },
+    key === 'next' ? '›' : '‹',
+  );
 
 function fieldOf(field, lit) {
   const isLit = lit && lit[0] === field.from && lit[1] === field.to;
   return tag(
     'li',
-    { key: String(field.from), class: classes(isLit && 'lit'), style: { '--depth': field.depth }, 'data-bytes': `${field.from}-${field.to}`, 'data-walk': '', tabindex: -1, role: 'button', 'aria-label': `${field.name} ${field.value}, ${t('bytes {from} to {to}', { from: field.from, to: field.to - 1 })}` },
+    {
+      key: String(field.from),
+      class: classes(isLit && 'lit'),
+      style: { '--depth': field.depth },
+      'data-bytes': `${field.from}-${field.to}`,
+      'data-walk': '',
+      tabindex: -1,
+      role: 'button',
+      'aria-label': `${field.name} ${field.value}, ${t('bytes {from} to {to}', { from: field.from, to: field.to - 1 })}`,
+    },
     tag('span', { class: 'name' }, field.name),
     tag('span', { class: 'value' }, field.value),
     tag('span', { class: 'offset' }, `${field.from}`),
@@ -65,8 +112,16 @@ function rows(bytes, lit) {
         'div',
         { key: String(first), class: 'hexline' },
         tag('span', { key: 'at', class: 'at' }, first.toString(16).padStart(4, '0')),
-        tag('span', { key: 'codes', class: 'codes', 'data-first': first }, ...pieces(part.map(code), from, to, ' ')),
-        tag('span', { key: 'letters', class: 'letters', 'data-first': first }, ...pieces(part.map(letter), from, to, '')),
+        tag(
+          'span',
+          { key: 'codes', class: 'codes', 'data-first': first },
+          ...pieces(part.map(code), from, to, ' '),
+        ),
+        tag(
+          'span',
+          { key: 'letters', class: 'letters', 'data-first': first },
+          ...pieces(part.map(letter), from, to, ''),
+        ),
       ),
     );
   }
@@ -90,7 +145,9 @@ function pieces(words, from, to, between) {
 
 /** The smallest field that contains a byte. @param {any[]} fields @param {number} offset @returns {[number, number] | null} */
 export function fieldAt(fields, offset) {
-  const holding = fields.filter(({ at, to }) => at <= offset && offset < to).sort((one, other) => one.to - one.at - (other.to - other.at));
+  const holding = fields
+    .filter(({ at, to }) => at <= offset && offset < to)
+    .sort((one, other) => one.to - one.at - (other.to - other.at));
   return holding.length ? [holding[0].from, holding[0].to] : null;
 }
 
@@ -101,5 +158,8 @@ export function byteAt(element, x) {
   const { left, width } = line.getBoundingClientRect(),
     count = line.textContent?.length ?? 1;
   const letter = Math.floor(((x - left) / width) * count);
-  return Number(line.getAttribute('data-first')) + (line.classList.contains('codes') ? Math.floor(letter / 3) : letter);
+  return (
+    Number(line.getAttribute('data-first')) +
+    (line.classList.contains('codes') ? Math.floor(letter / 3) : letter)
+  );
 }

@@ -11,7 +11,11 @@ export const believesFirst = true;
 
 /** @param {any} view @param {{time: number, page: import('../page.js').Page}} eye */
 export const draw = (view, { time: now, page }) => [
-  tag('div', { key: 'cards', class: 'controllers' }, view.controllers.map((each) => card(each, now, page))),
+  tag(
+    'div',
+    { key: 'cards', class: 'controllers' },
+    view.controllers.map((each) => card(each, now, page)),
+  ),
   tag('div', { key: 'lease', class: 'inside-column' }, leadership(view.lease, now)),
 ];
 
@@ -20,13 +24,38 @@ function card(each, now, page) {
   return tag(
     'section',
     { key: each.name, class: each.on ? (each.works ? 'card' : 'card idle') : 'card off' },
-    tag('h3', null, tag('span', { class: 'name' }, each.name), switchOf(page, 'controller-manager', each.name)),
+    tag(
+      'h3',
+      null,
+      tag('span', { class: 'name' }, each.name),
+      switchOf(page, 'controller-manager', each.name),
+    ),
     tag('p', { class: 'facts' }, facts(each)),
     each.gap && steps(each.gap, now),
-    each.later.map((row) => tag('div', { key: row.key, class: 'later' }, waitBar(t('{key}: back-off after {failures} failures', row), row.due, now, Math.max(row.due - now, 1e6)))),
+    each.later.map((row) =>
+      tag(
+        'div',
+        { key: row.key, class: 'later' },
+        waitBar(
+          t('{key}: back-off after {failures} failures', row),
+          row.due,
+          now,
+          Math.max(row.due - now, 1e6),
+        ),
+      ),
+    ),
     plan ? planItem(plan, page) : tag('p', { class: 'empty' }, t('It has no recent plans.')),
     earlier.length > 0 &&
-      tag('details', null, tag('summary', null, earlier.length === 1 ? t('1 earlier plan') : t('{count} earlier plans', { count: earlier.length })), earlier.map((one) => planItem(one, page))),
+      tag(
+        'details',
+        null,
+        tag(
+          'summary',
+          null,
+          earlier.length === 1 ? t('1 earlier plan') : t('{count} earlier plans', { count: earlier.length }),
+        ),
+        earlier.map((one) => planItem(one, page)),
+      ),
   );
 }
 
@@ -35,7 +64,12 @@ function facts({ on, works, pending, working, expected, keys }) {
   if (!works) return t('on standby: only the leader runs it');
   const words = [pending ? t('{pending} due', { pending }) : t('nothing due')];
   if (working) words.push(t('working on {keys}', { keys: keys.slice(0, working).join(', ') }));
-  if (expected) words.push(expected === 1 ? t('waiting to see 1 of its own writes') : t('waiting to see {count} of its own writes', { count: expected }));
+  if (expected)
+    words.push(
+      expected === 1
+        ? t('waiting to see 1 of its own writes')
+        : t('waiting to see {count} of its own writes', { count: expected }),
+    );
   return words.join(' · ');
 }
 
@@ -44,14 +78,31 @@ const planItem = (plan, page) =>
     'div',
     { key: String(plan.change), class: 'plan' },
     tag('p', null, called(page, plan.message)),
-    plan.compared.length > 0 && tag('p', { class: 'compared' }, plan.compared.map(([what, wanted, seen]) => t('{what}: wanted {wanted}, saw {seen}', { what, wanted, seen })).join('; ')),
-    plan.steps.length > 0 && tag('p', { class: 'steps-of' }, plan.steps.map(([count, verb, resource, name]) => `${count > 1 ? `${count} × ` : ''}${verb} ${resource}${name ? ` ${name}` : ''}`).join(', ')),
+    plan.compared.length > 0 &&
+      tag(
+        'p',
+        { class: 'compared' },
+        plan.compared
+          .map(([what, wanted, seen]) => t('{what}: wanted {wanted}, saw {seen}', { what, wanted, seen }))
+          .join('; '),
+      ),
+    plan.steps.length > 0 &&
+      tag(
+        'p',
+        { class: 'steps-of' },
+        plan.steps
+          .map(
+            ([count, verb, resource, name]) =>
+              `${count > 1 ? `${count} × ` : ''}${verb} ${resource}${name ? ` ${name}` : ''}`,
+          )
+          .join(', '),
+      ),
     tag('p', { class: 'links' }, instantButton(plan.at), whyButton(plan.change)),
   );
 
 /** Add the nickname of each pod to its name. @param {import('../page.js').Page} page @param {string} sentence */
-const called = (page, sentence) => sentence.replace(/\b[a-z0-9-]+\/[a-z0-9][a-z0-9.-]*[a-z0-9]\b/g, (key) => {
+const called = (page, sentence) =>
+  sentence.replace(/\b[a-z0-9-]+\/[a-z0-9][a-z0-9.-]*[a-z0-9]\b/g, (key) => {
     const row = page.projection.tables.pods?.[key];
     return row ? fullName(key, row) : key;
   });
-

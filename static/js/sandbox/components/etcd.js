@@ -10,17 +10,37 @@ import { sequence } from './sequence.js';
 export const aside = (view) =>
   view.terms.filter(Boolean).length > 0 && [
     tag('span', { key: 'message' }, t('Colours show terms:')),
-    ...view.terms.filter(Boolean).map((term) => tag('span', { key: `term${term}`, class: 'swatch' }, tag('i', { class: termOf(term) }), t('term {term}', { term }))),
+    ...view.terms
+      .filter(Boolean)
+      .map((term) =>
+        tag(
+          'span',
+          { key: `term${term}`, class: 'swatch' },
+          tag('i', { class: termOf(term) }),
+          t('term {term}', { term }),
+        ),
+      ),
   ];
 
 /** @param {any} view @param {{now: number, width: number, height: number}} eye */
 export const draw = (view, eye) => [
-  tag('section', { key: 'logs', class: 'logs', 'data-newest-right': '', 'aria-label': t('The log of each member') }, columns(view), ...view.members.map((member) => memberOf(member, view))),
+  tag(
+    'section',
+    { key: 'logs', class: 'logs', 'data-newest-right': '', 'aria-label': t('The log of each member') },
+    columns(view),
+    ...view.members.map((member) => memberOf(member, view)),
+  ),
   tag(
     'section',
     { key: 'sequence-pane', class: 'sequence-pane', 'data-stick': '' },
     tag('h3', null, t('The messages'), tag('small', null, t('from top to bottom'))),
-    view.sequence ? sequence(view.sequence, { ...eye, named: 'machine' }) : tag('p', { key: 'fast', class: 'absent' }, t('The cluster is running too fast to show individual messages. Slow down or pause to see them.')),
+    view.sequence
+      ? sequence(view.sequence, { ...eye, named: 'machine' })
+      : tag(
+          'p',
+          { key: 'fast', class: 'absent' },
+          t('The cluster is running too fast to show individual messages. Slow down or pause to see them.'),
+        ),
   ),
 ];
 
@@ -33,9 +53,29 @@ function columns(view) {
       'h3',
       null,
       t('The log, by index'),
-      tag('span', { class: 'pager' },
-        tag('button', { type: 'button', 'data-act': `depth-window:${Math.max(view.indexes[0] - 1, 1)}`, 'aria-label': t('Earlier entries'), disabled: view.indexes[0] <= 1 }, '‹'),
-        tag('button', { type: 'button', 'data-act': `depth-window:${last + view.indexes.length >= view.newest ? 0 : last + view.indexes.length}`, 'aria-label': t('Later entries'), disabled: last >= view.newest }, '›'),
+      tag(
+        'span',
+        { class: 'pager' },
+        tag(
+          'button',
+          {
+            type: 'button',
+            'data-act': `depth-window:${Math.max(view.indexes[0] - 1, 1)}`,
+            'aria-label': t('Earlier entries'),
+            disabled: view.indexes[0] <= 1,
+          },
+          '‹',
+        ),
+        tag(
+          'button',
+          {
+            type: 'button',
+            'data-act': `depth-window:${last + view.indexes.length >= view.newest ? 0 : last + view.indexes.length}`,
+            'aria-label': t('Later entries'),
+            disabled: last >= view.newest,
+          },
+          '›',
+        ),
       ),
     ),
     ...view.indexes.map((index) => tag('span', { key: String(index), class: 'index' }, String(index))),
@@ -47,10 +87,21 @@ function memberOf(member, view) {
   const leads = member.role === 'leader';
   return tag(
     'div',
-    { key: name, style: { '--cells': view.indexes.length }, class: classes('log-row', here && 'here', !member.runs && 'stopped', member.cut && 'cutoff') },
+    {
+      key: name,
+      style: { '--cells': view.indexes.length },
+      class: classes('log-row', here && 'here', !member.runs && 'stopped', member.cut && 'cutoff'),
+    },
     tag(
       'div',
-      { class: 'member', 'data-see': `components/${name}/etcd`, 'data-walk': '', tabindex: -1, role: 'button', 'aria-label': `${t('etcd on {machine}', { machine: name })}, ${memberState(member)}` },
+      {
+        class: 'member',
+        'data-see': `components/${name}/etcd`,
+        'data-walk': '',
+        tabindex: -1,
+        role: 'button',
+        'aria-label': `${t('etcd on {machine}', { machine: name })}, ${memberState(member)}`,
+      },
       tag('b', null, t('etcd on {machine}', { machine: name })),
       leads && tag('svg', { class: 'crownbox', viewBox: '-1 -1 17 12', 'aria-hidden': 'true' }, crown(0, 0)),
       tag('span', { key: 'standing' }, memberState(member)),
@@ -58,7 +109,8 @@ function memberOf(member, view) {
     ),
     ...cells.map((cell, place) => cellOf(cell, view.indexes[place])),
     member.runs && tag('div', { key: 'under', class: 'under' }, ...commitBar(member, view)),
-    dropped.length > 0 && tag('div', { key: 'dropped', class: 'under drops' }, ...droppedEntries(member, view)),
+    dropped.length > 0 &&
+      tag('div', { key: 'dropped', class: 'under drops' }, ...droppedEntries(member, view)),
   );
 }
 
@@ -66,7 +118,11 @@ function memberOf(member, view) {
 function memberState(member) {
   if (!member.runs) return t('not running');
   const words = [
-    member.role === 'leader' ? t('leader of term {term}', member) : member.role === 'follower' ? t('follower in term {term}', member) : t('{role} in term {term}', member),
+    member.role === 'leader'
+      ? t('leader of term {term}', member)
+      : member.role === 'follower'
+        ? t('follower in term {term}', member)
+        : t('{role} in term {term}', member),
     member.vote && member.vote !== member.name && t('voted for {vote}', member),
     member.frozen && t('frozen'),
     member.cut && t('cable unplugged'),
@@ -76,7 +132,10 @@ function memberState(member) {
 
 function cellOf(cell, index) {
   if (!cell) return tag('span', { key: `cell${index}`, class: 'entry none' });
-  const words = cell.state === 'coming' ? t('entry {index} of term {term}, {what}, not here yet', { ...cell, index }) : t('entry {index} of term {term}, {what}', { ...cell, index });
+  const words =
+    cell.state === 'coming'
+      ? t('entry {index} of term {term}, {what}, not here yet', { ...cell, index })
+      : t('entry {index} of term {term}, {what}', { ...cell, index });
   return tag(
     'span',
     {
@@ -103,12 +162,33 @@ function commitBar(member, { indexes }) {
     isNarrow = indexes.length - coming < NOTE_CELLS; // no room beside the bar: put the note below it
   const all = done === indexes.length;
   return [
-    done > 0 && tag('div', { key: 'bar', class: 'bar', style: { 'grid-column': `1 / span ${done}` } }, tag('span', null, all || done < 3 ? t('committed') : t('committed up to here'), ' ', tag('i', null, '▲'))),
-    done === 0 && member.commit < (indexes[0] ?? 0) && tag('div', { key: 'before', class: 'note', style: { 'grid-column': '1 / span 4' } }, t('committed up to {commit}, before these entries', member)),
+    done > 0 &&
+      tag(
+        'div',
+        { key: 'bar', class: 'bar', style: { 'grid-column': `1 / span ${done}` } },
+        tag(
+          'span',
+          null,
+          all || done < 3 ? t('committed') : t('committed up to here'),
+          ' ',
+          tag('i', null, '▲'),
+        ),
+      ),
+    done === 0 &&
+      member.commit < (indexes[0] ?? 0) &&
+      tag(
+        'div',
+        { key: 'before', class: 'note', style: { 'grid-column': '1 / span 4' } },
+        t('committed up to {commit}, before these entries', member),
+      ),
     coming >= 0 &&
       tag(
         'div',
-        { key: 'coming', class: classes('note', isNarrow && 'below'), style: { 'grid-column': isNarrow ? '1 / -1' : `${coming + 2} / -1` } },
+        {
+          key: 'coming',
+          class: classes('note', isNarrow && 'below'),
+          style: { 'grid-column': isNarrow ? '1 / -1' : `${coming + 2} / -1` },
+        },
         member.coming > 0
           ? t('{coming} on their way from {leader}', member)
           : member.reached
@@ -131,17 +211,46 @@ function droppedEntries(member, { indexes }) {
     ...shown.map((entry, place) =>
       tag(
         'span',
-        { key: `drop${entry.index}`, class: 'entry dropped', style: { 'grid-column': `${column + place}` }, 'data-see': entry.change ? `change/${entry.change}` : null, 'data-walk': '', tabindex: -1, role: 'button', 'aria-label': t('entry {index} of term {term}, {what}, was never committed', entry), title: entry.full },
+        {
+          key: `drop${entry.index}`,
+          class: 'entry dropped',
+          style: { 'grid-column': `${column + place}` },
+          'data-see': entry.change ? `change/${entry.change}` : null,
+          'data-walk': '',
+          tabindex: -1,
+          role: 'button',
+          'aria-label': t('entry {index} of term {term}, {what}, was never committed', entry),
+          title: entry.full,
+        },
         tag('b', null, t('term {term}', entry)),
         tag('s', null, entry.what),
       ),
     ),
     tag(
       'p',
-      { key: 'words', class: classes('drop-words', isLeft && 'left'), style: { 'grid-column': isLeft ? `1 / ${column}` : `${after} / -1` } },
-      tag('span', null, many ? t('{name} wrote these entries, but they were never committed.', member) : t('{name} wrote this entry, but it was never committed.', member)),
+      {
+        key: 'words',
+        class: classes('drop-words', isLeft && 'left'),
+        style: { 'grid-column': isLeft ? `1 / ${column}` : `${after} / -1` },
+      },
+      tag(
+        'span',
+        null,
+        many
+          ? t('{name} wrote these entries, but they were never committed.', member)
+          : t('{name} wrote this entry, but it was never committed.', member),
+      ),
       ' ',
-      tag('small', null, going ? t('Entries of the leader replace them. No client received a confirmation.') : t('Dropped at {at} and replaced by entries of {leader}. No client received a confirmation.', { at: inSeconds(first.at), leader: first.leader })),
+      tag(
+        'small',
+        null,
+        going
+          ? t('Entries of the leader replace them. No client received a confirmation.')
+          : t('Dropped at {at} and replaced by entries of {leader}. No client received a confirmation.', {
+              at: inSeconds(first.at),
+              leader: first.leader,
+            }),
+      ),
     ),
   ];
 }

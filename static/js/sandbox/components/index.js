@@ -18,7 +18,15 @@ import { beliefs, head } from './parts.js';
 
 /** Drawing code by component.
  * @type {Record<string, {draw: (view: any, eye: any) => any[], aside?: (view: any) => any, believesFirst?: boolean}>} */
-const INSIDE = { etcd, 'api-server': apiServer, scheduler, 'controller-manager': controllerManager, kubelet, runtime, 'kube-proxy': kubeProxy };
+const INSIDE = {
+  etcd,
+  'api-server': apiServer,
+  scheduler,
+  'controller-manager': controllerManager,
+  kubelet,
+  runtime,
+  'kube-proxy': kubeProxy,
+};
 
 const LEVELS = { messages, bytes };
 
@@ -28,7 +36,11 @@ export function listen(page) {
     if (page.depth.level !== 'bytes' || !page.componentView?.view.fields) return;
     const field = event.target.closest?.('[data-bytes]')?.getAttribute('data-bytes');
     const offset = field || event.type === 'focusin' ? -1 : bytes.byteAt(event.target, event.clientX);
-    const lit = field ? field.split('-').map(Number) : offset >= 0 ? bytes.fieldAt(page.componentView.view.fields, offset) : null;
+    const lit = field
+      ? field.split('-').map(Number)
+      : offset >= 0
+        ? bytes.fieldAt(page.componentView.view.fields, offset)
+        : null;
     if (String(lit) === String(page.litBytes) || (!lit && event.type === 'focusin')) return;
     page.litBytes = lit;
     page.redraw();
@@ -49,15 +61,21 @@ export function focusKeeper(box) {
 /** @param {import('../page.js').Page} page @param {number} now @param {number} width @param {number} height */
 export function trees(page, now, width, height) {
   const { view, of, level, at } = page.componentView;
-  const drawing = level !== 'inside' ? LEVELS[level] : of.startsWith('links/') ? link : INSIDE[of.split('/')[2]];
+  const drawing =
+    level !== 'inside' ? LEVELS[level] : of.startsWith('links/') ? link : INSIDE[of.split('/')[2]];
   const isThere = drawing && !view.absent;
   return [
-    head(view, crumbsOf({ level, of }), [isThere && drawing.aside?.(view), level === 'inside' && of.startsWith('components/') && switchOf(page, of.split('/')[2])]),
+    head(view, crumbsOf({ level, of }), [
+      isThere && drawing.aside?.(view),
+      level === 'inside' && of.startsWith('components/') && switchOf(page, of.split('/')[2]),
+    ]),
     drawing?.believesFirst && beliefs(view),
     tag(
       'div',
       { key: `${level}:${of}`, class: `depth-body ${level}` },
-      view.absent ? tag('p', { key: 'absent', class: 'absent' }, view.absent) : (drawing?.draw(view, { now: at, time: now, width, height, page }) ?? []),
+      view.absent
+        ? tag('p', { key: 'absent', class: 'absent' }, view.absent)
+        : (drawing?.draw(view, { now: at, time: now, width, height, page }) ?? []),
     ),
     !drawing?.believesFirst && beliefs(view),
   ];

@@ -22,8 +22,22 @@ const podTable = (pods, now, page) =>
       : tag(
           'table',
           { class: 'three' },
-          tag('thead', null, tag('tr', null, [t('Pod'), t('The API stores'), t('The kubelet believes'), t('On the machine')].map((head) => tag('th', { key: head, scope: 'col' }, head)))),
-          tag('tbody', null, pods.map((row) => podRow(row, now, page))),
+          tag(
+            'thead',
+            null,
+            tag(
+              'tr',
+              null,
+              [t('Pod'), t('The API stores'), t('The kubelet believes'), t('On the machine')].map((head) =>
+                tag('th', { key: head, scope: 'col' }, head),
+              ),
+            ),
+          ),
+          tag(
+            'tbody',
+            null,
+            pods.map((row) => podRow(row, now, page)),
+          ),
         ),
   );
 
@@ -41,31 +55,54 @@ function podRow(row, now, page) {
       own ? kubeletState(own) : t('does not know it'),
       own?.containers.map((each) => containerLine(each, now)),
     ),
-    tag('td', { 'data-head': t('On the machine') }, runs.length ? runs.map(([name, state]) => `${name}: ${state}`).join(', ') : t('nothing')),
+    tag(
+      'td',
+      { 'data-head': t('On the machine') },
+      runs.length ? runs.map(([name, state]) => `${name}: ${state}`).join(', ') : t('nothing'),
+    ),
   );
 }
 
 const storedState = (stored) =>
-  stored.deleting ? t('marked for deletion, due at {time}', { time: inSeconds(stored.deleting) }) : `${stored.phase}, ${stored.ready ? t('ready') : t('not ready')}`;
+  stored.deleting
+    ? t('marked for deletion, due at {time}', { time: inSeconds(stored.deleting) })
+    : `${stored.phase}, ${stored.ready ? t('ready') : t('not ready')}`;
 
-const kubeletState = (own) => (own.ending ? t('terminating within {time}', { time: inSeconds(own.grace) }) : own.ready ? t('should run; ready') : t('should run; not ready'));
+const kubeletState = (own) =>
+  own.ending
+    ? t('terminating within {time}', { time: inSeconds(own.grace) })
+    : own.ready
+      ? t('should run; ready')
+      : t('should run; not ready');
 
 const containerLine = (each, now) =>
   tag(
     'div',
     { key: each.name, class: 'container-line' },
-    tag('span', { class: 'stage-word' }, `${each.name}: ${each.stage}${each.restarts ? `, ${t('{count} restarts', { count: each.restarts })}` : ''}${each.exit !== null ? `, ${t('exit code {code}', { code: each.exit })}` : ''}${each.reason ? `, ${each.reason}` : ''}`),
-    each.retries !== null && waitBar(t('back-off'), each.retries, now, Math.max(each.retries - each.waits_since, 1)),
+    tag(
+      'span',
+      { class: 'stage-word' },
+      `${each.name}: ${each.stage}${each.restarts ? `, ${t('{count} restarts', { count: each.restarts })}` : ''}${each.exit !== null ? `, ${t('exit code {code}', { code: each.exit })}` : ''}${each.reason ? `, ${each.reason}` : ''}`,
+    ),
+    each.retries !== null &&
+      waitBar(t('back-off'), each.retries, now, Math.max(each.retries - each.waits_since, 1)),
     each.probes.map((probe) => tag('div', { key: probe.kind, class: 'probe' }, probeLine(probe, now))),
   );
 
 function probeLine(probe, now) {
-  const last = probe.last === null ? t('no result yet') : probe.last ? t('passed') : t('failed {row} of {needs}', probe);
-  const plus = tag('svg', { viewBox: '-6 -6 12 12', class: probe.last === false ? 'plus failed' : 'plus', 'aria-hidden': 'true' }, tag('path', { d: 'M-1.5 -5h3v3.5H5v3H1.5V5h-3V1.5H-5v-3h3.5z' }));
+  const last =
+    probe.last === null ? t('no result yet') : probe.last ? t('passed') : t('failed {row} of {needs}', probe);
+  const plus = tag(
+    'svg',
+    { viewBox: '-6 -6 12 12', class: probe.last === false ? 'plus failed' : 'plus', 'aria-hidden': 'true' },
+    tag('path', { d: 'M-1.5 -5h3v3.5H5v3H1.5V5h-3V1.5H-5v-3h3.5z' }),
+  );
   return [
     plus,
     tag('span', null, t('{kind} probe: {last}', { kind: probe.kind, last })),
-    probe.next !== null ? waitBar(t('next'), probe.next, now, probe.period) : tag('span', { class: 'settled' }, t('stable, every {period}', { period: inSeconds(probe.period) })),
+    probe.next !== null
+      ? waitBar(t('next'), probe.next, now, probe.period)
+      : tag('span', { class: 'settled' }, t('stable, every {period}', { period: inSeconds(probe.period) })),
   ];
 }
 
@@ -76,4 +113,15 @@ const duties = (timers, now) =>
     timers.map(([word, due]) => tag('div', { key: word }, waitBar(word, due, now, 10.4e6))),
   );
 
-const explanation = () => section(t('How it works'), '', tag('p', { class: 'note' }, t('A kubelet acts on the last pods it received. If its watch is interrupted, it keeps them running, and restarts them, until it receives new ones.')));
+const explanation = () =>
+  section(
+    t('How it works'),
+    '',
+    tag(
+      'p',
+      { class: 'note' },
+      t(
+        'A kubelet acts on the last pods it received. If its watch is interrupted, it keeps them running, and restarts them, until it receives new ones.',
+      ),
+    ),
+  );

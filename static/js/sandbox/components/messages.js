@@ -15,12 +15,26 @@ export const draw = (view, eye) => [
   tag(
     'section',
     { key: 'sequence-pane', class: 'sequence-pane', 'data-stick': '', 'aria-label': t('Messages') },
-    view.rows.length === 0 && tag('p', { key: 'none', class: 'absent' }, t('No message was sent between these components. The record begins at {at} s.', { at: decimal(view.since / 1e6, 1) })),
+    view.rows.length === 0 &&
+      tag(
+        'p',
+        { key: 'none', class: 'absent' },
+        t('No message was sent between these components. The record begins at {at} s.', {
+          at: decimal(view.since / 1e6, 1),
+        }),
+      ),
     sequence(view, { now: eye.now, width: eye.width, apart: APART, digits: DIGITS, named: 'program' }),
   ),
 ];
 
-const named = () => ({ raft: t('Raft'), request: t('Requests'), response: t('Responses'), watch: t('Watch events'), probe: t('Probes'), traffic: t('App traffic') });
+const named = () => ({
+  raft: t('Raft'),
+  request: t('Requests'),
+  response: t('Responses'),
+  watch: t('Watch events'),
+  probe: t('Probes'),
+  traffic: t('App traffic'),
+});
 
 /** Buttons that filter by kind. If none is selected, all kinds are shown. */
 function kinds(view, chosen) {
@@ -31,7 +45,12 @@ function kinds(view, chosen) {
     ...Object.entries(view.kinds).map(([kind, count]) =>
       tag(
         'button',
-        { key: kind, type: 'button', 'data-act': `depth-kind:${kind}`, 'aria-pressed': String(chosen.length === 0 || chosen.includes(kind)) },
+        {
+          key: kind,
+          type: 'button',
+          'data-act': `depth-kind:${kind}`,
+          'aria-pressed': String(chosen.length === 0 || chosen.includes(kind)),
+        },
         tag('svg', { viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, glyph(kind, 'done')),
         `${names[kind]} ${count}`,
       ),
@@ -47,14 +66,35 @@ function lines(view) {
     'div',
     { key: 'lines', class: 'lines', role: 'group', 'aria-label': t('Lifelines') },
     ...present.map((address) =>
-      tag('button', { key: address, type: 'button', class: 'chip', 'data-act': `depth-line:${address}`, 'aria-label': t('Remove {program}', { program: programName(address) }) }, programName(address), tag('span', { 'aria-hidden': 'true' }, ' ×')),
+      tag(
+        'button',
+        {
+          key: address,
+          type: 'button',
+          class: 'chip',
+          'data-act': `depth-line:${address}`,
+          'aria-label': t('Remove {program}', { program: programName(address) }),
+        },
+        programName(address),
+        tag('span', { 'aria-hidden': 'true' }, ' ×'),
+      ),
     ),
     present.length < LINES_MOST &&
       tag(
         'details',
         { key: 'add', class: 'add' },
         tag('summary', null, t('Add a lifeline')),
-        tag('div', null, ...others.map((address) => tag('button', { key: address, type: 'button', class: 'link-button', 'data-act': `depth-line:${address}` }, programName(address)))),
+        tag(
+          'div',
+          null,
+          ...others.map((address) =>
+            tag(
+              'button',
+              { key: address, type: 'button', class: 'link-button', 'data-act': `depth-line:${address}` },
+              programName(address),
+            ),
+          ),
+        ),
       ),
   );
 }

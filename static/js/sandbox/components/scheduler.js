@@ -13,7 +13,12 @@ export const believesFirst = true;
 /** @param {any} view @param {{time: number, page: import('../page.js').Page}} eye */
 export const draw = (view, { time: now, page }) => [
   tag('div', { key: 'left', class: 'inside-column' }, queues(view, now, page), leadership(view.lease, now)),
-  tag('div', { key: 'right', class: 'inside-column wide' }, snapshot(view.nodes), decisions(view.decisions, page)),
+  tag(
+    'div',
+    { key: 'right', class: 'inside-column wide' },
+    snapshot(view.nodes),
+    decisions(view.decisions, page),
+  ),
 ];
 
 function queues({ queues, lease }, now, page) {
@@ -23,7 +28,11 @@ function queues({ queues, lease }, now, page) {
     ['back-off', t('Back-off'), t('waits after an attempt')],
     ['unschedulable', t('Unschedulable'), t('waits for a change')],
   ];
-  const note = lease.leads ? (total === 1 ? t('1 pod') : t('{count} pods', { count: total })) : t('on standby, queues nothing');
+  const note = lease.leads
+    ? total === 1
+      ? t('1 pod')
+      : t('{count} pods', { count: total })
+    : t('on standby, queues nothing');
   return section(
     t('Pods waiting for a node'),
     note,
@@ -34,8 +43,16 @@ function queues({ queues, lease }, now, page) {
         tag(
           'div',
           { key: name, class: queues[name].length ? 'queue' : 'queue none' },
-          tag('dt', null, tag('b', null, words), tag('small', null, meaning), tag('span', { class: 'count' }, String(queues[name].length))),
-          groupByReason(queues[name]).map((rows) => tag('dd', { key: rows[0].pod }, queuedPods(rows, name, now, page))),
+          tag(
+            'dt',
+            null,
+            tag('b', null, words),
+            tag('small', null, meaning),
+            tag('span', { class: 'count' }, String(queues[name].length)),
+          ),
+          groupByReason(queues[name]).map((rows) =>
+            tag('dd', { key: rows[0].pod }, queuedPods(rows, name, now, page)),
+          ),
         ),
       ),
     ),
@@ -56,10 +73,26 @@ function queuedPods(rows, place, now, page) {
   const row = rows.reduce((one, other) => (other.due < one.due ? other : one));
   const attempts = row.attempts === 1 ? t('1 attempt') : t('{count} attempts', { count: row.attempts });
   return [
-    rows.map((each) => tag('span', { key: each.pod, class: 'queued' }, podButton(page, each.pod), rows.length === 1 && tag('span', null, each.attempts ? attempts : t('not tried yet')), whyButton(each.change))),
-    row.refused_by.length > 0 && tag('p', null, t('refused by {plugins}', { plugins: row.refused_by.join(', ') })),
-    row.waits_for.length > 0 && tag('p', null, t('retried after: {events}', { events: row.waits_for.join(', ') })),
-    row.due !== null && waitBar(place === 'unschedulable' ? t('retried anyway') : t('next attempt'), row.due, now, place === 'unschedulable' ? FLUSH : BACK_OFF_MOST),
+    rows.map((each) =>
+      tag(
+        'span',
+        { key: each.pod, class: 'queued' },
+        podButton(page, each.pod),
+        rows.length === 1 && tag('span', null, each.attempts ? attempts : t('not tried yet')),
+        whyButton(each.change),
+      ),
+    ),
+    row.refused_by.length > 0 &&
+      tag('p', null, t('refused by {plugins}', { plugins: row.refused_by.join(', ') })),
+    row.waits_for.length > 0 &&
+      tag('p', null, t('retried after: {events}', { events: row.waits_for.join(', ') })),
+    row.due !== null &&
+      waitBar(
+        place === 'unschedulable' ? t('retried anyway') : t('next attempt'),
+        row.due,
+        now,
+        place === 'unschedulable' ? FLUSH : BACK_OFF_MOST,
+      ),
   ];
 }
 
@@ -72,24 +105,68 @@ const snapshot = (nodes) =>
       : tag(
           'div',
           { class: 'scroll', tabindex: 0, role: 'group', 'aria-label': t('Its cached view of the nodes') },
-          tag('table', { class: 'rooms' },
-          tag('thead', null, tag('tr', null, [t('Node'), t('CPU requested'), t('Memory'), t('Pods'), t('Taints')].map((head) => tag('th', { key: head, scope: 'col' }, head)))),
-          tag('tbody', null, nodes.map(nodeRow))),
+          tag(
+            'table',
+            { class: 'rooms' },
+            tag(
+              'thead',
+              null,
+              tag(
+                'tr',
+                null,
+                [t('Node'), t('CPU requested'), t('Memory'), t('Pods'), t('Taints')].map((head) =>
+                  tag('th', { key: head, scope: 'col' }, head),
+                ),
+              ),
+            ),
+            tag('tbody', null, nodes.map(nodeRow)),
+          ),
         ),
   );
 
 function nodeRow({ node, believed, so, assumed }) {
   const shown = believed ?? so,
     differs = JSON.stringify(believed) !== JSON.stringify(so);
-  if (!shown) return tag('tr', { key: node }, tag('th', { scope: 'row' }, node), tag('td', { colspan: 4 }, t('not known')));
+  if (!shown)
+    return tag(
+      'tr',
+      { key: node },
+      tag('th', { scope: 'row' }, node),
+      tag('td', { colspan: 4 }, t('not known')),
+    );
   return tag(
     'tr',
     { key: node, class: differs ? 'differs' : null },
     tag('th', { scope: 'row' }, node),
-    tag('td', null, meter(shown.used_cpu, shown.cpu, so?.used_cpu), tag('span', null, t('{used} of {all}', { used: cores(shown.used_cpu), all: cores(shown.cpu) }))),
-    tag('td', null, meter(shown.used_memory, shown.memory, so?.used_memory), tag('span', null, t('{used} of {all}', { used: gibi(shown.used_memory), all: gibi(shown.memory) }))),
-    tag('td', null, assumed.length ? t('{count}, {assumed} assumed', { count: shown.pods, assumed: assumed.length }) : String(shown.pods)),
-    tag('td', { class: 'taints' }, [shown.unschedulable && t('cordoned'), ...shown.taints.map((taint) => taint.replace(/^node\.kubernetes\.io\//, ''))].filter(Boolean).join(', ') || '–'),
+    tag(
+      'td',
+      null,
+      meter(shown.used_cpu, shown.cpu, so?.used_cpu),
+      tag('span', null, t('{used} of {all}', { used: cores(shown.used_cpu), all: cores(shown.cpu) })),
+    ),
+    tag(
+      'td',
+      null,
+      meter(shown.used_memory, shown.memory, so?.used_memory),
+      tag('span', null, t('{used} of {all}', { used: gibi(shown.used_memory), all: gibi(shown.memory) })),
+    ),
+    tag(
+      'td',
+      null,
+      assumed.length
+        ? t('{count}, {assumed} assumed', { count: shown.pods, assumed: assumed.length })
+        : String(shown.pods),
+    ),
+    tag(
+      'td',
+      { class: 'taints' },
+      [
+        shown.unschedulable && t('cordoned'),
+        ...shown.taints.map((taint) => taint.replace(/^node\.kubernetes\.io\//, '')),
+      ]
+        .filter(Boolean)
+        .join(', ') || '–',
+    ),
   );
 }
 
@@ -100,7 +177,9 @@ const meter = (used, all, so) =>
     { class: 'meter', viewBox: '0 0 100 8', 'aria-hidden': 'true', preserveAspectRatio: 'none' },
     tag('rect', { class: 'room', x: 0, y: 1, width: 100, height: 6 }),
     tag('rect', { class: 'used', x: 0, y: 1, width: (100 * used) / Math.max(all, 1), height: 6 }),
-    so !== undefined && so !== used && tag('path', { class: 'so', d: `M${(100 * so) / Math.max(all, 1)} 0V8` }),
+    so !== undefined &&
+      so !== used &&
+      tag('path', { class: 'so', d: `M${(100 * so) / Math.max(all, 1)} 0V8` }),
   );
 
 const cores = (thousandths) => plain(thousandths / 1000);
@@ -116,18 +195,53 @@ const decisions = (all, page) =>
         index === 0 ? 'div' : 'details',
         { key: String(each.change), class: 'decision' },
         index === 0
-          ? tag('div', { class: 'line' }, podButton(page, each.pod), tag('span', { class: 'outcome' }, outcome(each)), instantButton(each.at), whyButton(each.change))
-          : tag('summary', { class: 'line' }, tag('b', null, nameOf(page, each.pod)), tag('span', { class: 'outcome' }, outcome(each)), tag('span', { class: 'when' }, inSeconds(each.at))),
-        index > 0 && tag('div', { class: 'line links' }, podButton(page, each.pod), instantButton(each.at), whyButton(each.change)),
+          ? tag(
+              'div',
+              { class: 'line' },
+              podButton(page, each.pod),
+              tag('span', { class: 'outcome' }, outcome(each)),
+              instantButton(each.at),
+              whyButton(each.change),
+            )
+          : tag(
+              'summary',
+              { class: 'line' },
+              tag('b', null, nameOf(page, each.pod)),
+              tag('span', { class: 'outcome' }, outcome(each)),
+              tag('span', { class: 'when' }, inSeconds(each.at)),
+            ),
+        index > 0 &&
+          tag(
+            'div',
+            { class: 'line links' },
+            podButton(page, each.pod),
+            instantButton(each.at),
+            whyButton(each.change),
+          ),
         each.message && tag('p', null, each.message),
         each.scores.length > 0 && table(each),
-        each.refusals.length > 0 && tag('ul', { class: 'refusals' }, each.refusals.map(([node, plugin, reason]) => tag('li', { key: node + plugin }, t('{node} refused by {plugin}: {reason}', { node, plugin, reason })))),
+        each.refusals.length > 0 &&
+          tag(
+            'ul',
+            { class: 'refusals' },
+            each.refusals.map(([node, plugin, reason]) =>
+              tag(
+                'li',
+                { key: node + plugin },
+                t('{node} refused by {plugin}: {reason}', { node, plugin, reason }),
+              ),
+            ),
+          ),
       ),
     ),
   );
 
 const outcome = (each) =>
-  each.kind === 'PodScheduledTo' ? t('to {node}', each) : each.kind === 'BindingFailed' ? t('binding to {node} failed', each) : t('no node fits');
+  each.kind === 'PodScheduledTo'
+    ? t('to {node}', each)
+    : each.kind === 'BindingFailed'
+      ? t('binding to {node} failed', each)
+      : t('no node fits');
 
 const table = ({ node, plugins, scores }) =>
   tag(
@@ -136,7 +250,17 @@ const table = ({ node, plugins, scores }) =>
     tag(
       'table',
       { class: 'scores' },
-      tag('thead', null, tag('tr', null, tag('th', { key: 'node', scope: 'col' }, t('Node')), plugins.map((name) => tag('th', { key: `plugin ${name}`, scope: 'col' }, name)), tag('th', { key: 'total', scope: 'col' }, t('Total')))),
+      tag(
+        'thead',
+        null,
+        tag(
+          'tr',
+          null,
+          tag('th', { key: 'node', scope: 'col' }, t('Node')),
+          plugins.map((name) => tag('th', { key: `plugin ${name}`, scope: 'col' }, name)),
+          tag('th', { key: 'total', scope: 'col' }, t('Total')),
+        ),
+      ),
       tag(
         'tbody',
         null,
@@ -145,7 +269,9 @@ const table = ({ node, plugins, scores }) =>
             'tr',
             { key: row.node, class: row.node === node ? 'chosen' : null },
             tag('th', { scope: 'row' }, row.node, row.node === node && tag('small', null, t('chosen'))),
-            row.parts.map(([score, weight], index) => tag('td', { key: String(index) }, weight === 1 ? String(score) : `${score} × ${weight}`)),
+            row.parts.map(([score, weight], index) =>
+              tag('td', { key: String(index) }, weight === 1 ? String(score) : `${score} × ${weight}`),
+            ),
             tag('td', { key: 'total', class: 'total' }, String(row.total)),
           ),
         ),

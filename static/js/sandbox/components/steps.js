@@ -14,28 +14,45 @@ export function steps({ what, points }, now) {
   const x = (at) => (WIDE * (at - from)) / span,
     y = (count) => HIGH - 2 - ((HIGH - 6) * count) / most;
   const ends = points.map(([, ...counts], index) => [points[index + 1]?.[0] ?? now, ...counts]);
-  const line = (side) => points.map((point, index) => `${index ? 'V' : `M${x(point[0]).toFixed(1)} `}${y(point[side]).toFixed(1)}H${x(ends[index][0]).toFixed(1)}`).join('');
+  const line = (side) =>
+    points
+      .map(
+        (point, index) =>
+          `${index ? 'V' : `M${x(point[0]).toFixed(1)} `}${y(point[side]).toFixed(1)}H${x(ends[index][0]).toFixed(1)}`,
+      )
+      .join('');
   const [, wanted, seen] = points[points.length - 1];
   return tag(
     'figure',
     { class: 'steps-chart' },
     tag(
       'svg',
-      { viewBox: `0 0 ${WIDE} ${HIGH}`, preserveAspectRatio: 'none', role: 'img', 'aria-label': t('{what}: {wanted} and {seen} now', { what, wanted, seen }) },
-      points.map(([at, want, see], index) =>
-        want !== see &&
-        tag('rect', {
-          key: `gap${at}`,
-          class: 'gap',
-          x: x(at).toFixed(1),
-          width: Math.max(x(ends[index][0]) - x(at), 0.6).toFixed(1),
-          y: y(Math.max(want, see)).toFixed(1),
-          height: Math.abs(y(want) - y(see)).toFixed(1),
-        }),
+      {
+        viewBox: `0 0 ${WIDE} ${HIGH}`,
+        preserveAspectRatio: 'none',
+        role: 'img',
+        'aria-label': t('{what}: {wanted} and {seen} now', { what, wanted, seen }),
+      },
+      points.map(
+        ([at, want, see], index) =>
+          want !== see &&
+          tag('rect', {
+            key: `gap${at}`,
+            class: 'gap',
+            x: x(at).toFixed(1),
+            width: Math.max(x(ends[index][0]) - x(at), 0.6).toFixed(1),
+            y: y(Math.max(want, see)).toFixed(1),
+            height: Math.abs(y(want) - y(see)).toFixed(1),
+          }),
       ),
       tag('path', { class: 'seen', d: line(2) }),
       tag('path', { class: 'wanted', d: line(1) }),
     ),
-    tag('figcaption', null, tag('span', null, what), tag('b', null, wanted === seen ? String(seen) : t('{seen} of {wanted}', { seen, wanted }))),
+    tag(
+      'figcaption',
+      null,
+      tag('span', null, what),
+      tag('b', null, wanted === seen ? String(seen) : t('{seen} of {wanted}', { seen, wanted })),
+    ),
   );
 }

@@ -13,7 +13,13 @@ const DRAWN = { yaml, revisions, watch, raft };
 export function trees(page, tab) {
   const { reading } = page;
   if (!reading.of)
-    return [tag('p', { key: 'empty', class: 'empty' }, t('Select a pod, a node or a component to see its stored record.'))];
+    return [
+      tag(
+        'p',
+        { key: 'empty', class: 'empty' },
+        t('Select a pod, a node or a component to see its stored record.'),
+      ),
+    ];
   const view = reading.answer?.view;
   if (!view) return [tag('p', { key: 'empty', class: 'empty' }, t('Loading.'))];
   const { head = [], body = [] } = view.absent ? {} : DRAWN[tab].draw(view, page);
@@ -25,10 +31,15 @@ export function trees(page, tab) {
       tag('span', { class: 'instant' }, t('as of {time}', { time: inSeconds(reading.answer.at) })),
       view.choices && chooser(tab, view),
       head,
-      reading.before > 0 && tag('button', { type: 'button', class: 'link-button', 'data-act': 'read-before:0' }, t('Newest')),
+      reading.before > 0 &&
+        tag('button', { type: 'button', class: 'link-button', 'data-act': 'read-before:0' }, t('Newest')),
     ),
     view.note && tag('p', { key: 'note', class: 'record-note' }, view.note),
-    tag('div', { key: `${reading.what} ${reading.of} ${reading.before}`, class: 'record' }, view.absent ? tag('p', { class: 'empty' }, view.absent) : body),
+    tag(
+      'div',
+      { key: `${reading.what} ${reading.of} ${reading.before}`, class: 'record' },
+      view.absent ? tag('p', { class: 'empty' }, view.absent) : body,
+    ),
   ];
 }
 
@@ -41,12 +52,16 @@ const chooser = (tab, view) =>
     tag(
       'select',
       { 'data-choose': tab, value: view.of },
-      view.choices.map((choice) => tag('option', { key: choice, value: choice, selected: choice === view.of }, named(choice))),
+      view.choices.map((choice) =>
+        tag('option', { key: choice, value: choice, selected: choice === view.of }, named(choice)),
+      ),
     ),
   );
 
 /** "watchers/worker-2/kubelet/pods" as "kubelet of worker-2: pods". @param {string} choice */
 function named(choice) {
   const [, machine, program, resource] = choice.split('/');
-  return resource ? t('{program} of {machine}: {resource}', { program, machine, resource }) : t('{program} of {machine}', { program, machine });
+  return resource
+    ? t('{program} of {machine}: {resource}', { program, machine, resource })
+    : t('{program} of {machine}', { program, machine });
 }

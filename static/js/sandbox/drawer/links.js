@@ -14,13 +14,21 @@ const WRITERS = {
 
 /** @param {string} user */
 export const writer = (user) =>
-  user.startsWith('system:node:') ? t('the kubelet of {machine}', { machine: user.slice(12) }) : (WRITERS[user] ?? user.replace(/^system:/, ''));
+  user.startsWith('system:node:')
+    ? t('the kubelet of {machine}', { machine: user.slice(12) })
+    : (WRITERS[user] ?? user.replace(/^system:/, ''));
 
 /** A time as a button that moves the timeline there. */
 export const when = (at) =>
   at === null || at === undefined
     ? tag('span', { class: 'at' }, '–')
-    : tag('button', { type: 'button', class: 'at', 'data-act': `go:${at}`, title: t('Go to this instant') }, inSeconds(at, 3));
+    : tag(
+        'button',
+        { type: 'button', class: 'at', 'data-act': `go:${at}`, title: t('Go to this instant') },
+        inSeconds(at, 3),
+      );
 
 export const why = (change) =>
-  change !== null && change !== undefined && tag('button', { type: 'button', class: 'why', 'data-act': `why:change/${change}` }, t('why'));
+  change !== null &&
+  change !== undefined &&
+  tag('button', { type: 'button', class: 'why', 'data-act': `why:change/${change}` }, t('why'));

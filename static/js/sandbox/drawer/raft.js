@@ -14,7 +14,17 @@ export function draw(view) {
       tag(
         'table',
         { key: 'log', class: 'raftlog' },
-        tag('thead', null, tag('tr', null, [t('Index'), t('Term'), t('What'), t('Written by'), t('State'), t('Why')].map((head, index) => tag('th', { key: String(index), scope: 'col' }, head)))),
+        tag(
+          'thead',
+          null,
+          tag(
+            'tr',
+            null,
+            [t('Index'), t('Term'), t('What'), t('Written by'), t('State'), t('Why')].map((head, index) =>
+              tag('th', { key: String(index), scope: 'col' }, head),
+            ),
+          ),
+        ),
         tag(
           'tbody',
           null,
@@ -23,7 +33,11 @@ export function draw(view) {
               'tr',
               { key: String(entry.index), class: entry.state },
               tag('td', { class: 'index' }, String(entry.index)),
-              tag('td', null, tag('span', { class: `term term-${((entry.term - 1) % 6) + 1}` }, t('term {term}', entry))),
+              tag(
+                'td',
+                null,
+                tag('span', { class: `term term-${((entry.term - 1) % 6) + 1}` }, t('term {term}', entry)),
+              ),
               tag('td', { class: 'what' }, entry.what),
               tag('td', null, entry.by ? writer(entry.by) : ''),
               tag('td', { class: 'state' }, words[entry.state]),
@@ -32,8 +46,19 @@ export function draw(view) {
           ),
         ),
       ),
-      view.more && tag('button', { key: 'more', type: 'button', class: 'link-button', 'data-act': `read-before:${last}` }, t('Older entries')),
-      !view.more && view.offset > 0 && tag('p', { key: 'offset', class: 'empty' }, t('A snapshot replaces the entries up to {offset}.', view)),
+      view.more &&
+        tag(
+          'button',
+          { key: 'more', type: 'button', class: 'link-button', 'data-act': `read-before:${last}` },
+          t('Older entries'),
+        ),
+      !view.more &&
+        view.offset > 0 &&
+        tag(
+          'p',
+          { key: 'offset', class: 'empty' },
+          t('A snapshot replaces the entries up to {offset}.', view),
+        ),
     ],
   };
 }

@@ -22,7 +22,8 @@ export function loadStyles(page) {
  * @param {import('../page.js').Page} page @param {string} tab */
 function subjectOf(page, tab) {
   const { selected } = page;
-  const machine = selected?.startsWith('machines/') || selected?.startsWith('nodes/') ? selected.split('/')[1] : '';
+  const machine =
+    selected?.startsWith('machines/') || selected?.startsWith('nodes/') ? selected.split('/')[1] : '';
   if (tab === 'watch') {
     if (page.watcher) return page.watcher;
     if (selected?.startsWith('components/')) return selected;
@@ -31,7 +32,9 @@ function subjectOf(page, tab) {
   if (tab === 'raft') {
     if (page.member) return page.member;
     if (selected?.endsWith('/etcd')) return selected;
-    const leader = Object.entries(page.projection.tables.components ?? {}).find(([, row]) => row.program === 'etcd' && row.leads);
+    const leader = Object.entries(page.projection.tables.components ?? {}).find(
+      ([, row]) => row.program === 'etcd' && row.leads,
+    );
     return `components/${leader ? leader[0] : 'cp-1/etcd'}`;
   }
   const asked = page.asked.of ?? '';
@@ -43,7 +46,8 @@ function requestRecord(page, tab, wall) {
   const { reading } = page,
     what = RECORDS[tab],
     of = subjectOf(page, tab);
-  if (what !== reading.what || of !== reading.of) Object.assign(reading, { what, of, before: 0, answer: null, asked: 0, number: -1 });
+  if (what !== reading.what || of !== reading.of)
+    Object.assign(reading, { what, of, before: 0, answer: null, asked: 0, number: -1 });
   if (!of || !page.hasProjection || !page.link.open) return;
   const isNews = page.projection.number !== reading.number && wall - reading.asked > AGAIN;
   const isLost = !reading.answer && wall - reading.asked > WAITING;
@@ -60,7 +64,8 @@ let last = { answer: /** @type {any} */ (null), tab: '', of: '', trees: /** @typ
 export function recordTrees(page, tab, wall) {
   requestRecord(page, tab, wall);
   const { answer, of } = page.reading;
-  if (last.answer !== answer || last.tab !== tab || last.of !== of || !last.trees.length) last = { answer, tab, of, trees: trees(page, tab) };
+  if (last.answer !== answer || last.tab !== tab || last.of !== of || !last.trees.length)
+    last = { answer, tab, of, trees: trees(page, tab) };
   return last.trees;
 }
 

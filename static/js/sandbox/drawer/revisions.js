@@ -9,18 +9,33 @@ export function draw(view) {
   const last = view.revisions.at(-1)?.revision;
   return {
     head: [
-      tag('span', { key: 'count' }, view.count === 1 ? t('1 revision') : t('{count} revisions', { count: view.count })),
-      view.compacted > 0 && tag('span', { key: 'compacted' }, t('etcd has compacted the revisions before {revision}', { revision: view.compacted })),
+      tag(
+        'span',
+        { key: 'count' },
+        view.count === 1 ? t('1 revision') : t('{count} revisions', { count: view.count }),
+      ),
+      view.compacted > 0 &&
+        tag(
+          'span',
+          { key: 'compacted' },
+          t('etcd has compacted the revisions before {revision}', { revision: view.compacted }),
+        ),
     ],
     body: [
       tag('ol', { key: 'list', class: 'revisions' }, view.revisions.map(revision)),
-      view.more && tag('button', { key: 'more', type: 'button', class: 'link-button', 'data-act': `read-before:${last}` }, t('Older revisions')),
+      view.more &&
+        tag(
+          'button',
+          { key: 'more', type: 'button', class: 'link-button', 'data-act': `read-before:${last}` },
+          t('Older revisions'),
+        ),
     ],
   };
 }
 
 function revision(each) {
-  const verb = { created: t('created'), updated: t('changed'), deleted: t('deleted') }[each.verb] ?? each.verb;
+  const verb =
+    { created: t('created'), updated: t('changed'), deleted: t('deleted') }[each.verb] ?? each.verb;
   const by = each.by ? t('{verb} by {writer}', { verb, writer: writer(each.by) }) : verb;
   const isLong = each.verb === 'created' || each.whole || each.fields.length > 12;
   const list = tag('ul', { key: 'fields', class: 'fieldlist' }, each.fields.map(field));
@@ -37,9 +52,16 @@ function revision(each) {
       !each.kept && tag('span', { class: 'gone' }, t('compacted in etcd')),
     ),
     isLong && each.fields.length > 0
-      ? tag('details', null, tag('summary', null, t('{count} fields', { count: each.fields.length + each.more })), list)
+      ? tag(
+          'details',
+          null,
+          tag('summary', null, t('{count} fields', { count: each.fields.length + each.more })),
+          list,
+        )
       : each.fields.length > 0 && list,
-    each.fields.length === 0 && each.verb === 'updated' && tag('p', { class: 'empty' }, t('Only the revision changed.')),
+    each.fields.length === 0 &&
+      each.verb === 'updated' &&
+      tag('p', { class: 'empty' }, t('Only the revision changed.')),
     each.more > 0 && tag('p', { class: 'empty' }, t('and {count} more fields', { count: each.more })),
   );
 }

@@ -16,7 +16,16 @@ const table = (key, caption, heads, rows) =>
     'table',
     { key, 'data-twin': key },
     tag('caption', null, rows.length ? caption : t('{caption}: none', { caption })),
-    rows.length > 0 && tag('thead', null, tag('tr', null, heads.map((head) => tag('th', { key: head, scope: 'col' }, head)))),
+    rows.length > 0 &&
+      tag(
+        'thead',
+        null,
+        tag(
+          'tr',
+          null,
+          heads.map((head) => tag('th', { key: head, scope: 'col' }, head)),
+        ),
+      ),
     tag(
       'tbody',
       null,
@@ -24,14 +33,17 @@ const table = (key, caption, heads, rows) =>
         tag(
           'tr',
           { key: name },
-          cells.map((cell, index) => (index ? tag('td', { key: String(index) }, cell) : tag('th', { key: 'name', scope: 'row' }, cell))),
+          cells.map((cell, index) =>
+            index ? tag('td', { key: String(index) }, cell) : tag('th', { key: 'name', scope: 'row' }, cell),
+          ),
         ),
       ),
     ),
   );
 
 /** A button that asks for the causes of a thing. */
-const why = (reference, words) => tag('button', { type: 'button', class: 'link-button', 'data-act': `why:${reference}` }, words);
+const why = (reference, words) =>
+  tag('button', { type: 'button', class: 'link-button', 'data-act': `why:${reference}` }, words);
 const english = (words) => tag('span', { lang: 'en' }, words);
 
 /** @param {any} projection @param {number} now @returns {any[]} */
@@ -41,14 +53,28 @@ export function trees(projection, now) {
     tag(
       'div',
       { key: 'twin', class: 'twin' },
-      table('machines', t('Machines'), [t('Machine'), t('Zone'), t('Actual state'), t('The cluster believes'), t('Taints')], machines.map((each) => machine(projection, ...each))),
+      table(
+        'machines',
+        t('Machines'),
+        [t('Machine'), t('Zone'), t('Actual state'), t('The cluster believes'), t('Taints')],
+        machines.map((each) => machine(projection, ...each)),
+      ),
       table(
         'pods',
         t('Pods'),
         [t('Pod'), t('App'), t('Node'), t('Actual state'), t('The cluster believes')],
         rowsOf(projection, 'pods').map(([key, row]) => {
           const { word, believed } = podState(projection, now, row);
-          return [key, [why(`pods/${key}`, fullName(key, row)), row.app, row.node || t('no node yet'), word, believed || t('the same')]];
+          return [
+            key,
+            [
+              why(`pods/${key}`, fullName(key, row)),
+              row.app,
+              row.node || t('no node yet'),
+              word,
+              believed || t('the same'),
+            ],
+          ];
         }),
       ),
       table(
@@ -57,7 +83,12 @@ export function trees(projection, now) {
         [t('Component'), t('Machine'), t('Actual state'), t('Leads')],
         rowsOf(projection, 'components').map(([key, row]) => [
           key,
-          [why(`components/${key}`, row.program), row.machine, componentState(projection, now, row).word, row.leads ? t('yes') : t('no')],
+          [
+            why(`components/${key}`, row.program),
+            row.machine,
+            componentState(projection, now, row).word,
+            row.leads ? t('yes') : t('no'),
+          ],
         ]),
       ),
       table(
@@ -66,7 +97,12 @@ export function trees(projection, now) {
         [t('Service'), t('Address'), t('Ready pods'), t('Pods not ready')],
         rowsOf(projection, 'services').map(([key, row]) => [
           key,
-          [why(`services/${key}`, key), row.cluster_ip ?? '', named(projection, row.ready), named(projection, row.not_ready)],
+          [
+            why(`services/${key}`, key),
+            row.cluster_ip ?? '',
+            named(projection, row.ready),
+            named(projection, row.not_ready),
+          ],
         ]),
       ),
       table(
@@ -84,7 +120,22 @@ export function trees(projection, now) {
         [t('Time'), t('What happened')],
         latest(projection)
           .slice(0, EVENTS_SHOWN)
-          .map((event) => [String(event.number), [inSeconds(event.at), tag('button', { type: 'button', class: 'link-button', lang: 'en', 'data-act': `why:change/${event.number}` }, event.text)]]),
+          .map((event) => [
+            String(event.number),
+            [
+              inSeconds(event.at),
+              tag(
+                'button',
+                {
+                  type: 'button',
+                  class: 'link-button',
+                  lang: 'en',
+                  'data-act': `why:change/${event.number}`,
+                },
+                event.text,
+              ),
+            ],
+          ]),
       ),
     ),
   ];
@@ -106,4 +157,5 @@ function machine(projection, name, row) {
 }
 
 /** Nicknames of a Service's pods. */
-const named = (projection, keys) => (keys ?? []).map((key) => projection.tables.pods?.[key]?.nickname ?? key).join(', ') || t('none');
+const named = (projection, keys) =>
+  (keys ?? []).map((key) => projection.tables.pods?.[key]?.nickname ?? key).join(', ') || t('none');

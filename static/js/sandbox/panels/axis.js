@@ -15,7 +15,7 @@ export const placeOf = ({ from, to, left, right }, at) =>
 
 /** The instant at an x position. @param {Axis} axis @param {number} x */
 export const instantAt = ({ from, to, left, right }, x) =>
-  Math.round(from + (Math.min(Math.max((x - left) / (right - left), 0), 1) * (to - from)));
+  Math.round(from + Math.min(Math.max((x - left) / (right - left), 0), 1) * (to - from));
 
 /** The visible span. It begins at the last command, and grows in steps. Before the first command, it is the last 40 s.
  * @param {{acts: number[], now: number, end: number, whole: boolean}} given  acts: the commands; end: of the record; whole: show all of it */
@@ -29,6 +29,7 @@ export function span({ acts, now, end, whole }) {
 /** The instants of the ticks, counted from the start and far enough apart for their labels. @param {Axis} axis @param {number} room px a tick */
 export function ticksOf({ from, to, left, right }, room) {
   const most = Math.max(Math.floor((right - left) / room), 1);
-  const step = STEPS.find((each) => (to - from) / each <= most) ?? Math.ceil((to - from) / most / STEPS[11]) * STEPS[11];
+  const step =
+    STEPS.find((each) => (to - from) / each <= most) ?? Math.ceil((to - from) / most / STEPS[11]) * STEPS[11];
   return Array.from({ length: Math.floor((to - from) / step) }, (_, index) => from + (index + 1) * step);
 }

@@ -7,9 +7,36 @@ import { t } from '../words.js';
 export function trees({ branch: current, branches }, mayTravel) {
   if (!branches.find((branch) => branch.letter === current)?.instructors) return [];
   const own = branches.filter((branch) => !branch.instructors).at(-1); // the latest one: an undone fault is still in force in older branches
-  if (!own) return [tag('span', { key: 'message' }, t("This is your instructor's branch {shown}. It does not count for the lesson, and you deleted your own. Start over to get a new one.", { shown: current }))];
+  if (!own)
+    return [
+      tag(
+        'span',
+        { key: 'message' },
+        t(
+          "This is your instructor's branch {shown}. It does not count for the lesson, and you deleted your own. Start over to get a new one.",
+          { shown: current },
+        ),
+      ),
+    ];
   return [
-    tag('span', { key: 'message' }, t("This is your instructor's branch {shown}. Your own branch {own} counts for the lesson.", { shown: current, own: own.letter })),
-    tag('button', { key: 'back', type: 'button', class: 'button', 'data-act': `branch:${own.letter}`, disabled: mayTravel ? null : true }, t('Back to branch {own}', { own: own.letter })),
+    tag(
+      'span',
+      { key: 'message' },
+      t("This is your instructor's branch {shown}. Your own branch {own} counts for the lesson.", {
+        shown: current,
+        own: own.letter,
+      }),
+    ),
+    tag(
+      'button',
+      {
+        key: 'back',
+        type: 'button',
+        class: 'button',
+        'data-act': `branch:${own.letter}`,
+        disabled: mayTravel ? null : true,
+      },
+      t('Back to branch {own}', { own: own.letter }),
+    ),
   ];
 }

@@ -29,15 +29,25 @@ export function trees(asked, projection, mayGo, isStill, drawing) {
         { class: 'empty', 'data-because': '' },
         asked.of
           ? t('Searching the record.')
-          : t('Select a machine, a component or a pod to see the causes of its state, step by step back to what you did.'),
+          : t(
+              'Select a machine, a component or a pod to see the causes of its state, step by step back to what you did.',
+            ),
       ),
     ];
   }
   const first = because.links[0];
   return [
     heading(asked.trail.length, first && !isStill ? first.number : 0, tree !== null),
-    tag('p', { key: 'said', class: 'visually-hidden', role: 'status', lang: 'en' }, tree ? (tree.answer?.title ?? '') : announcement(because)),
-    ...(tree ? drawing?.caused(tree.answer, mayGo) ?? [tag('p', { key: 'wait', class: 'empty' }, t('Searching the record.'))] : explanation(asked, projection, mayGo, isStill, drawing)),
+    tag(
+      'p',
+      { key: 'said', class: 'visually-hidden', role: 'status', lang: 'en' },
+      tree ? (tree.answer?.title ?? '') : announcement(because),
+    ),
+    ...(tree
+      ? (drawing?.caused(tree.answer, mayGo) ?? [
+          tag('p', { key: 'wait', class: 'empty' }, t('Searching the record.')),
+        ])
+      : explanation(asked, projection, mayGo, isStill, drawing)),
   ];
 }
 
@@ -55,11 +65,27 @@ function explanation(asked, projection, mayGo, isStill, drawing) {
     because.missing && tag('p', { key: 'missing', class: 'empty', lang: 'en' }, because.missing),
     MAY_WAIT.test(because.of) &&
       !isStill &&
-      tag('button', { key: 'waiting', type: 'button', class: 'link-button', 'data-act': `why:waiting/${because.of}`, 'data-waiting': '' }, t('Why has nothing happened yet?')),
+      tag(
+        'button',
+        {
+          key: 'waiting',
+          type: 'button',
+          class: 'link-button',
+          'data-act': `why:waiting/${because.of}`,
+          'data-waiting': '',
+        },
+        t('Why has nothing happened yet?'),
+      ),
     HAS_OWNERS.test(because.of) &&
       tag(
         'button',
-        { key: 'owners', type: 'button', class: 'link-button', 'data-act': `graph:${because.of}`, 'aria-haspopup': 'dialog' },
+        {
+          key: 'owners',
+          type: 'button',
+          class: 'link-button',
+          'data-act': `graph:${because.of}`,
+          'aria-haspopup': 'dialog',
+        },
         t('Owners and owned objects'),
       ),
   ];
@@ -73,7 +99,11 @@ function question(because, projection) {
     pod &&
       tag(
         'svg',
-        { class: `pod ${pod.stopped ? 'stopped' : 'ready'} app${((pod.shape - 1) % 8) + 1}`, viewBox: '-24 -24 48 48', 'aria-hidden': 'true' },
+        {
+          class: `pod ${pod.stopped ? 'stopped' : 'ready'} app${((pod.shape - 1) % 8) + 1}`,
+          viewBox: '-24 -24 48 48',
+          'aria-hidden': 'true',
+        },
         tag('path', { class: 'face', d: outline(pod.shape, 20) }),
         nick(nameInside(pod), 20),
       ),
@@ -102,7 +132,12 @@ function chainLink(each, isOpen, mayGo, isStill, drawing) {
     { key: String(each.number), class: each.glyph },
     tag(
       'button',
-      { type: 'button', class: 'sentence', 'data-act': `why:change/${each.number}`, 'data-link': each.number },
+      {
+        type: 'button',
+        class: 'sentence',
+        'data-act': `why:change/${each.number}`,
+        'data-link': each.number,
+      },
       tag('svg', { viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, link(each.glyph)),
       tag('span', { class: 'message-text' }, each.message),
       each.detail && tag('span', { class: 'detail' }, each.detail),
@@ -111,15 +146,29 @@ function chainLink(each, isOpen, mayGo, isStill, drawing) {
     more &&
       tag(
         'button',
-        { type: 'button', class: 'more', 'data-act': `evidence:${each.number}`, 'aria-expanded': String(isOpen), 'data-evidence': each.number },
+        {
+          type: 'button',
+          class: 'more',
+          'data-act': `evidence:${each.number}`,
+          'aria-expanded': String(isOpen),
+          'data-evidence': each.number,
+        },
         drawing.label(tables, beside),
       ),
     each.glyph === 'you' &&
       mayGo &&
-      tag('button', { type: 'button', class: 'more undo', 'data-act': `go:${Math.max(each.at - 1, 0)}`, 'data-undo': '' }, t('Undo: go back to just before it')),
+      tag(
+        'button',
+        { type: 'button', class: 'more undo', 'data-act': `go:${Math.max(each.at - 1, 0)}`, 'data-undo': '' },
+        t('Undo: go back to just before it'),
+      ),
     each.glyph === 'you' &&
       !isStill &&
-      tag('button', { type: 'button', class: 'more', 'data-act': `caused:${each.number}`, 'data-caused': each.number }, t('What did this cause?')),
+      tag(
+        'button',
+        { type: 'button', class: 'more', 'data-act': `caused:${each.number}`, 'data-caused': each.number },
+        t('What did this cause?'),
+      ),
     isOpen && more && drawing.behind(tables, beside, mayGo),
   );
 }
@@ -127,7 +176,17 @@ function chainLink(each, isOpen, mayGo, isStill, drawing) {
 /** A time that moves the timeline there, or plain text. @param {number} at @param {boolean} mayGo */
 export const instantButton = (at, mayGo) =>
   mayGo
-    ? tag('button', { type: 'button', class: 'at', 'data-act': `go:${at}`, title: t('Show this instant'), 'aria-label': t('Show the cluster at {instant}', { instant: inSeconds(at) }) }, inSeconds(at))
+    ? tag(
+        'button',
+        {
+          type: 'button',
+          class: 'at',
+          'data-act': `go:${at}`,
+          title: t('Show this instant'),
+          'aria-label': t('Show the cluster at {instant}', { instant: inSeconds(at) }),
+        },
+        inSeconds(at),
+      )
     : tag('span', { class: 'at' }, inSeconds(at));
 
 /** The answer for screen readers: the question, the length of the chain, and its first cause. */
@@ -148,9 +207,17 @@ const heading = (depth, number = 0, isTree = false) =>
       number > 0 &&
         tag(
           'button',
-          { type: 'button', class: 'link-button', 'data-act': isTree ? 'chain' : `caused:${number}`, title: 'Shift+B', 'data-turn': '' },
+          {
+            type: 'button',
+            class: 'link-button',
+            'data-act': isTree ? 'chain' : `caused:${number}`,
+            title: 'Shift+B',
+            'data-turn': '',
+          },
           isTree ? t('Because') : t('What it caused'),
         ),
-      depth > 0 && !isTree && tag('button', { type: 'button', class: 'link-button', 'data-act': 'back' }, t('Back')),
+      depth > 0 &&
+        !isTree &&
+        tag('button', { type: 'button', class: 'link-button', 'data-act': 'back' }, t('Back')),
     ),
   );

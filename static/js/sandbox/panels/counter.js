@@ -9,12 +9,19 @@ export function trees(projection, now) {
   const row = rowOf(projection, 'metrics', 'shop');
   if (!row || row.answered === undefined) return [];
   if (row.act === undefined)
-    return [tag('strong', { key: 'figure' }, `${row.success ?? 100} %`), tag('span', { key: 'of' }, t('of visitors get their page'))];
+    return [
+      tag('strong', { key: 'figure' }, `${row.success ?? 100} %`),
+      tag('span', { key: 'of' }, t('of visitors get their page')),
+    ];
   const [answered, failed] = row.before ?? [0, 0],
     errors = row.failed - failed,
     all = row.answered - answered + errors;
   return [
-    tag('strong', { key: 'figure', 'data-since': Math.round(now - row.act) }, clock(Math.max(now - row.act, 0))),
+    tag(
+      'strong',
+      { key: 'figure', 'data-since': Math.round(now - row.act) },
+      clock(Math.max(now - row.act, 0)),
+    ),
     tag('span', { key: 'of', lang: 'en' }, afterWords(row.did ?? '')),
     all > 0 &&
       tag(

@@ -22,4 +22,9 @@ export function dialogNamed(name, setUp) {
 
 /** The title of the dialog `name`, and its Close button. @param {string} name @param {string} title */
 export const dialogHeader = (name, title) =>
-  tag('header', null, tag('h2', { id: `${name}-title` }, title), tag('button', { type: 'button', class: 'button', 'data-close': '' }, t('Close')));
+  tag(
+    'header',
+    null,
+    tag('h2', { id: `${name}-title` }, title),
+    tag('button', { type: 'button', class: 'button', 'data-close': '' }, t('Close')),
+  );

@@ -20,8 +20,23 @@ export function trees(projection, sought = '') {
     tag(
       'div',
       { key: 'filter', class: 'filter' },
-      tag('label', null, tag('span', null, t('Filter')), tag('input', { 'data-filter': '', value: sought, placeholder: t('node, warning, you, #418'), spellcheck: 'false', autocomplete: 'off' })),
-      tag('span', { class: 'empty', role: 'status' }, t('{found} of {all} events', { found: found.length, all: all.length })),
+      tag(
+        'label',
+        null,
+        tag('span', null, t('Filter')),
+        tag('input', {
+          'data-filter': '',
+          value: sought,
+          placeholder: t('node, warning, you, #418'),
+          spellcheck: 'false',
+          autocomplete: 'off',
+        }),
+      ),
+      tag(
+        'span',
+        { class: 'empty', role: 'status' },
+        t('{found} of {all} events', { found: found.length, all: all.length }),
+      ),
     ),
     tag(
       'ol',
@@ -35,7 +50,11 @@ export function trees(projection, sought = '') {
             { type: 'button', 'data-act': `why:change/${event.number}`, 'data-event': event.number },
             tag('time', null, `${decimal(event.at / 1e6, 3)} s`),
             tag('span', { class: 'number' }, `#${event.number}`),
-            tag('span', { class: 'kind', lang: event.kind === 'act' ? null : 'en' }, event.kind === 'act' ? t('you') : event.kind),
+            tag(
+              'span',
+              { class: 'kind', lang: event.kind === 'act' ? null : 'en' },
+              event.kind === 'act' ? t('you') : event.kind,
+            ),
             tag('span', { class: 'text', lang: 'en' }, event.text),
           ),
         ),
@@ -45,4 +64,5 @@ export function trees(projection, sought = '') {
 }
 
 /** The text that the filter searches. */
-const lineOf = (event) => `${event.kind === 'act' ? 'you' : event.kind} ${event.type} #${event.number} ${event.text}`.toLowerCase();
+const lineOf = (event) =>
+  `${event.kind === 'act' ? 'you' : event.kind} ${event.type} #${event.number} ${event.text}`.toLowerCase();

@@ -20,13 +20,21 @@ const NAMES = {
 /** @param {any[]} tables @param {any[]} beside @returns {string} */
 export function label(tables, beside) {
   const names = [...new Set(tables.map(({ kind }) => NAMES[kind]?.() ?? kind))];
-  if (beside.length) names.push(beside.length === 1 ? t('1 other cause') : t('{count} other causes', { count: beside.length }));
+  if (beside.length)
+    names.push(
+      beside.length === 1 ? t('1 other cause') : t('{count} other causes', { count: beside.length }),
+    );
   return names.join(', ');
 }
 
 /** The evidence of a link: its other causes, and tables. */
 export const behind = (tables, beside, mayGo) =>
-  tag('div', { key: 'behind', class: 'behind', 'data-behind': '' }, beside.length > 0 && otherCauses(beside, mayGo), tables.map(table));
+  tag(
+    'div',
+    { key: 'behind', class: 'behind', 'data-behind': '' },
+    beside.length > 0 && otherCauses(beside, mayGo),
+    tables.map(table),
+  );
 
 const otherCauses = (beside, mayGo) =>
   tag(
@@ -36,7 +44,9 @@ const otherCauses = (beside, mayGo) =>
     tag(
       'ul',
       { class: 'beside' },
-      beside.map((each) => tag('li', { key: String(each.number) }, sentence(each), instantButton(each.at, mayGo))),
+      beside.map((each) =>
+        tag('li', { key: String(each.number) }, sentence(each), instantButton(each.at, mayGo)),
+      ),
     ),
   );
 
@@ -63,8 +73,28 @@ function table(each, place) {
         tag(
           'table',
           null,
-          tag('thead', null, tag('tr', null, each.head.map((cell, column) => tag('th', { key: String(column), scope: 'col' }, cell)))),
-          tag('tbody', null, each.rows.map((row, number) => tag('tr', { key: String(number), class: number === each.mark ? 'marked' : null }, row.map((cell, column) => tag(column ? 'td' : 'th', { key: String(column), scope: column ? null : 'row' }, cell))))),
+          tag(
+            'thead',
+            null,
+            tag(
+              'tr',
+              null,
+              each.head.map((cell, column) => tag('th', { key: String(column), scope: 'col' }, cell)),
+            ),
+          ),
+          tag(
+            'tbody',
+            null,
+            each.rows.map((row, number) =>
+              tag(
+                'tr',
+                { key: String(number), class: number === each.mark ? 'marked' : null },
+                row.map((cell, column) =>
+                  tag(column ? 'td' : 'th', { key: String(column), scope: column ? null : 'row' }, cell),
+                ),
+              ),
+            ),
+          ),
         ),
       ),
     each.notes.map((note, number) => tag('p', { key: `note-${number}` }, note)),
@@ -76,28 +106,51 @@ export function before(because, mayGo) {
   const waits = because.waits ?? [],
     absent = because.absent ?? [];
   return [
-    because.message && tag('p', { key: 'message', class: 'answer', lang: 'en', 'data-message': '' }, because.message),
-    because.tables?.length > 0 && tag('div', { key: 'tables', class: 'behind', lang: 'en' }, because.tables.map(table)),
+    because.message &&
+      tag('p', { key: 'message', class: 'answer', lang: 'en', 'data-message': '' }, because.message),
+    because.tables?.length > 0 &&
+      tag('div', { key: 'tables', class: 'behind', lang: 'en' }, because.tables.map(table)),
     absent.length + waits.length > 0 &&
       tag(
         'details',
-        { key: 'waits', class: 'waits', lang: 'en', 'data-waits': '', ...(because.of.startsWith('waiting') ? { open: true } : null) },
-        tag('summary', null, [absent.length > 0 && missingText(absent), waits.length > 0 && timersText(waits)].filter(Boolean).join(', ')),
+        {
+          key: 'waits',
+          class: 'waits',
+          lang: 'en',
+          'data-waits': '',
+          ...(because.of.startsWith('waiting') ? { open: true } : null),
+        },
+        tag(
+          'summary',
+          null,
+          [absent.length > 0 && missingText(absent), waits.length > 0 && timersText(waits)]
+            .filter(Boolean)
+            .join(', '),
+        ),
         absent.length > 0 && processes(absent, mayGo),
         waits.length > 0 && timers(waits),
       ),
   ];
 }
 
-const missingText = ({ length }) => (length === 1 ? t('1 process is missing') : t('{count} processes are missing', { count: length }));
-const timersText = ({ length }) => (length === 1 ? t('1 timer is running') : t('{count} timers are running', { count: length }));
+const missingText = ({ length }) =>
+  length === 1 ? t('1 process is missing') : t('{count} processes are missing', { count: length });
+const timersText = ({ length }) =>
+  length === 1 ? t('1 timer is running') : t('{count} timers are running', { count: length });
 
 const processes = (absent, mayGo) =>
   tag(
     'ul',
     { key: 'absent', class: 'absent', 'data-absent': '' },
     absent.map((each) =>
-      tag('li', { key: each.process }, tag('b', null, each.process), tag('span', null, each.so), tag('small', null, t('believed: {what}', { what: each.believed })), each.since !== null && instantButton(each.since, mayGo)),
+      tag(
+        'li',
+        { key: each.process },
+        tag('b', null, each.process),
+        tag('span', null, each.so),
+        tag('small', null, t('believed: {what}', { what: each.believed })),
+        each.since !== null && instantButton(each.since, mayGo),
+      ),
     ),
   );
 
@@ -106,7 +159,14 @@ const timers = (waits) =>
     'ul',
     { key: 'timers', 'data-timers': '' },
     waits.map((each) =>
-      tag('li', { key: `${each.owner} ${each.timer}`, class: each.yours ? 'yours' : null }, tag('b', null, each.timer), tag('span', { class: 'at' }, t('ends at {instant}', { instant: inSeconds(each.due) })), tag('span', { class: 'then' }, each.then), tag('small', null, each.owner)),
+      tag(
+        'li',
+        { key: `${each.owner} ${each.timer}`, class: each.yours ? 'yours' : null },
+        tag('b', null, each.timer),
+        tag('span', { class: 'at' }, t('ends at {instant}', { instant: inSeconds(each.due) })),
+        tag('span', { class: 'then' }, each.then),
+        tag('small', null, each.owner),
+      ),
     ),
   );
 
@@ -115,9 +175,18 @@ export function caused(answer, mayGo) {
   if (!answer) return null;
   if (!answer.tree) return [tag('p', { key: 'none', class: 'empty', lang: 'en' }, answer.missing)];
   return [
-    tag('div', { key: 'question', class: 'question', lang: 'en' }, tag('h3', { 'data-caused-title': '' }, answer.title), tag('p', { class: 'answer', 'data-caused-total': answer.total }, answer.message)),
+    tag(
+      'div',
+      { key: 'question', class: 'question', lang: 'en' },
+      tag('h3', { 'data-caused-title': '' }, answer.title),
+      tag('p', { class: 'answer', 'data-caused-total': answer.total }, answer.message),
+    ),
     answer.counts.length > 0 &&
-      tag('ul', { key: 'counts', class: 'counts', lang: 'en' }, answer.counts.map(([kind, count]) => tag('li', { key: kind }, tag('b', null, count), ` ${kind}`))),
+      tag(
+        'ul',
+        { key: 'counts', class: 'counts', lang: 'en' },
+        answer.counts.map(([kind, count]) => tag('li', { key: kind }, tag('b', null, count), ` ${kind}`)),
+      ),
     tag('ul', { key: 'tree', class: 'tree', lang: 'en', 'data-tree': '' }, [treeNode(answer.tree, mayGo)]),
   ];
 }
@@ -134,10 +203,22 @@ function treeNode(each, mayGo) {
         'ul',
         null,
         each.groups.map(([kind, count, first, last]) =>
-          tag('li', { key: kind, class: 'folded' }, tag('span', { class: 'message-text' }, `${count} ${kind}`), instantButton(first, mayGo), last > first && tag('span', { class: 'until' }, t('last at {instant}', { instant: inSeconds(last) }))),
+          tag(
+            'li',
+            { key: kind, class: 'folded' },
+            tag('span', { class: 'message-text' }, `${count} ${kind}`),
+            instantButton(first, mayGo),
+            last > first &&
+              tag('span', { class: 'until' }, t('last at {instant}', { instant: inSeconds(last) })),
+          ),
         ),
         each.children.map((child) => treeNode(child, mayGo)),
-        each.more > 0 && tag('li', { key: 'more', class: 'folded' }, tag('span', { class: 'message-text' }, t('and {count} more', { count: each.more }))),
+        each.more > 0 &&
+          tag(
+            'li',
+            { key: 'more', class: 'folded' },
+            tag('span', { class: 'message-text' }, t('and {count} more', { count: each.more })),
+          ),
       ),
   );
 }

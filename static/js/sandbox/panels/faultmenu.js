@@ -49,7 +49,8 @@ const statesOf = (fault, isInForce) => (fault.hidden ? [false, true] : [isInForc
 const linesOf = (fault, name, program, isInForce) =>
   statesOf(fault, isInForce).map((each) => menuLine(fault, name, program, each));
 
-const isOfAMachine = (fault) => String(fault.needs ?? 'machine').includes('machine') || !String(fault.needs).length;
+const isOfAMachine = (fault) =>
+  String(fault.needs ?? 'machine').includes('machine') || !String(fault.needs).length;
 
 /** Switches that turn a component off on every machine, or on again. */
 function switches(projection, faults, name) {
@@ -80,7 +81,11 @@ function menuLine(fault, name, program, isInForce) {
     program,
     group: program ? fault.label : '',
     label: fault.label,
-    preview: !isInForce ? fault.preview : fault.hidden ? t('Has no effect on a machine without this fault.') : t('Ends the fault. Its consequences remain.'),
+    preview: !isInForce
+      ? fault.preview
+      : fault.hidden
+        ? t('Has no effect on a machine without this fault.')
+        : t('Ends the fault. Its consequences remain.'),
     act: `${isInForce ? 'heal' : 'inject'}:${target}`,
     words: isInForce ? healLabel(fault, program) : fault.label,
     message: isInForce ? healLabel(fault, program) : program,
@@ -171,6 +176,10 @@ export function trees(projection, faults, name, mayBuild = false) {
         ),
       lines.length === 0 && tag('p', { class: 'empty' }, t('No actions are available for this machine.')),
     ),
-    tag('p', { key: 'foot', class: 'foot' }, t('To end a fault, open this menu again. To undo it, go back in time.')),
+    tag(
+      'p',
+      { key: 'foot', class: 'foot' },
+      t('To end a fault, open this menu again. To undo it, go back in time.'),
+    ),
   ];
 }

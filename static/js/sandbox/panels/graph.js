@@ -22,9 +22,20 @@ export async function open(page, reference, see) {
     const drawing = new DOMParser().parseFromString(text, 'image/svg+xml').documentElement;
     const [, , width] = (drawing.getAttribute('viewBox') ?? '').split(' ');
     drawing.setAttribute('width', width);
-    draw(dialogue, said(drawing, 'title'), said(drawing, 'desc'), `${address}&file=svg`, document.importNode(drawing, true));
+    draw(
+      dialogue,
+      said(drawing, 'title'),
+      said(drawing, 'desc'),
+      `${address}&file=svg`,
+      document.importNode(drawing, true),
+    );
   } catch {
-    draw(dialogue, t('Owners'), t('There is no connection, so nothing was drawn. Try again when it is back.'), '');
+    draw(
+      dialogue,
+      t('Owners'),
+      t('There is no connection, so nothing was drawn. Try again when it is back.'),
+      '',
+    );
   }
   return undefined;
 }
@@ -35,7 +46,10 @@ const said = (drawing, name) => drawing.querySelector(name)?.textContent ?? '';
 const box = (see) =>
   dialogNamed('graph', (made) =>
     made.addEventListener('click', (event) => {
-      const reference = /** @type {Element} */ (event.target).closest('a[href*="#see="]')?.getAttribute('href')?.split('#see=')[1];
+      const reference = /** @type {Element} */ (event.target)
+        .closest('a[href*="#see="]')
+        ?.getAttribute('href')
+        ?.split('#see=')[1];
       if (!reference) return;
       event.preventDefault();
       made.close();

@@ -16,7 +16,11 @@ const rows = () => [
   [['Alt+Left', 'Alt+Right'], t('previous and next interesting event'), false],
   [['Tab'], t('on the command line: complete the word'), false],
   [['Up', 'Down'], t('on the command line: earlier and later commands; Ctrl+R searches them'), false],
-  [['Ctrl+C', 'Ctrl+L'], t('on the command line: drop the line, or end what runs; clear the terminal'), false],
+  [
+    ['Ctrl+C', 'Ctrl+L'],
+    t('on the command line: drop the line, or end what runs; clear the terminal'),
+    false,
+  ],
   [['[', ']'], t('previous and next cause'), true],
   [['L'], t('go live'), true],
   [['-', '='], t('slower, faster'), true],

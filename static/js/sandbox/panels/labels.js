@@ -12,8 +12,12 @@ const APART = 10, // px between two labels
 /** Where a predicted time stands, and the one to which it was changed. @param {number} begun @param {number | null} after @param {number | null} later
  * both in seconds @returns {{at: number, message: string}[]} */
 export const predictionMarks = (begun, after, later) => [
-  ...(after === null ? [] : [{ at: begun + after * 1e6, message: t('you said {number}', { number: inMinutes(after) }) }]),
-  ...(later === null ? [] : [{ at: begun + later * 1e6, message: t('then {number}', { number: inMinutes(later) }) }]),
+  ...(after === null
+    ? []
+    : [{ at: begun + after * 1e6, message: t('you said {number}', { number: inMinutes(after) }) }]),
+  ...(later === null
+    ? []
+    : [{ at: begun + later * 1e6, message: t('then {number}', { number: inMinutes(later) }) }]),
 ];
 
 /** Labels on the first line that has room, the most important first. One that would touch another on every line is left out.
@@ -25,7 +29,9 @@ export function placeLabels(labels, lines, left, right) {
     const { words, x, side = 0, kind = '', isCut } = label,
       isBold = kind !== '';
     for (const [index, y] of lines.entries()) {
-      const room = isCut ? Math.min(right, ...taken[index].map(([start]) => start)) - x - APART : right - left;
+      const room = isCut
+        ? Math.min(right, ...taken[index].map(([start]) => start)) - x - APART
+        : right - left;
       if (room < Math.min(textWidth(words, SIZE, isBold), READABLE)) continue;
       const message = truncate(words, room, SIZE, isBold),
         wide = textWidth(message, SIZE, isBold);

@@ -16,15 +16,31 @@ export function trees({ text, key, help }, answer) {
       tag(
         'ol',
         { 'aria-hidden': 'true' },
-        Array.from({ length: lines }, (_, index) => tag('li', { class: classes(index + 1 === wrong && 'wrong') }, index + 1)),
+        Array.from({ length: lines }, (_, index) =>
+          tag('li', { class: classes(index + 1 === wrong && 'wrong') }, index + 1),
+        ),
       ),
       tag(
         'textarea',
-        { name: 'manifest', rows: lines, wrap: 'off', spellcheck: 'false', autocapitalize: 'off', autocomplete: 'off', 'aria-label': t('Manifest'), 'aria-invalid': String(wrong > 0) },
+        {
+          name: 'manifest',
+          rows: lines,
+          wrap: 'off',
+          spellcheck: 'false',
+          autocapitalize: 'off',
+          autocomplete: 'off',
+          'aria-label': t('Manifest'),
+          'aria-invalid': String(wrong > 0),
+        },
         text, // only a new editor takes it; later, the browser keeps what is typed
       ),
     ),
     help,
-    tag('p', { key: 'apply' }, tag('span', null, t('Or press Ctrl+Enter.')), tag('button', { type: 'submit', class: 'apply' }, t('Apply'))),
+    tag(
+      'p',
+      { key: 'apply' },
+      tag('span', null, t('Or press Ctrl+Enter.')),
+      tag('button', { type: 'submit', class: 'apply' }, t('Apply')),
+    ),
   );
 }

@@ -20,7 +20,14 @@ export async function open(message) {
         'div',
         null,
         dialogHeader('moment', t('Link to this moment')),
-        tag('p', null, t('Anyone with the link can look at your cluster at {at} and ask why. It includes the commands that you gave.', { at })),
+        tag(
+          'p',
+          null,
+          t(
+            'Anyone with the link can look at your cluster at {at} and ask why. It includes the commands that you gave.',
+            { at },
+          ),
+        ),
         field('link', t('Link'), link, copied),
         field('frame', t('Code to embed it in a page'), frame, copied),
         tag('p', { class: 'copied', role: 'status' }, said(copied)),
@@ -52,7 +59,11 @@ const field = (name, words, value, copied) =>
     { class: 'line' },
     tag('label', { for: `moment-${name}` }, words),
     tag('input', { id: `moment-${name}`, 'data-field': name, readonly: true, value, spellcheck: 'false' }),
-    tag('button', { type: 'button', class: 'button', 'data-copy': name }, copied?.done && copied.name === name ? t('Copied') : t('Copy')),
+    tag(
+      'button',
+      { type: 'button', class: 'button', 'data-copy': name },
+      copied?.done && copied.name === name ? t('Copied') : t('Copy'),
+    ),
   );
 
 /** Copy a field: with the clipboard API on secure connections, or else with execCommand. If both fail, the text stays selected.
@@ -72,6 +83,9 @@ async function copied(dialogue, name) {
 const box = () =>
   dialogNamed('moment', () => {
     const sheet = document.createElement('link');
-    Object.assign(sheet, { rel: 'stylesheet', href: new URL('../../../css/moment.css', import.meta.url).href });
+    Object.assign(sheet, {
+      rel: 'stylesheet',
+      href: new URL('../../../css/moment.css', import.meta.url).href,
+    });
     document.head.append(sheet);
   });

@@ -21,7 +21,12 @@ export function nextAnnouncement(projection, last, wall) {
   const { text } = fresh.reduce((best, event) => (weight(event) >= weight(best) ? event : best)); // the earliest of equally important events
   const more = fresh.length - 1;
   return {
-    message: more === 0 ? text : more === 1 ? t('{text}; and one more event', { text }) : t('{text}; and {count} more events', { text, count: more }),
+    message:
+      more === 0
+        ? text
+        : more === 1
+          ? t('{text}; and one more event', { text })
+          : t('{text}; and {count} more events', { text, count: more }),
     last: { number: fresh[0].number, wall },
   };
 }
@@ -33,6 +38,8 @@ export function recentEvents(projection, now) {
     .slice(0, 8)
     .reverse();
   return events.length
-    ? events.map((event) => t('At {instant}: {what}.', { instant: inSeconds(event.at), what: event.text })).join(' ')
+    ? events
+        .map((event) => t('At {instant}: {what}.', { instant: inSeconds(event.at), what: event.text }))
+        .join(' ')
     : t('At {instant}: no events in the last ten seconds.', { instant: inSeconds(now) });
 }

@@ -21,24 +21,58 @@ export function resultLine(projection, { begun, at, until, after, later }, width
     last = passed[passed.length - 1];
   const end = after === null ? (last?.at ?? until) : at;
   const yours = predictionMarks(begun, after, later);
-  const axis = { from: start, to: Math.max(end, ...yours.map((mark) => mark.at), start + 1), left: 6, right: width - 2 };
+  const axis = {
+    from: start,
+    to: Math.max(end, ...yours.map((mark) => mark.at), start + 1),
+    left: 6,
+    right: width - 2,
+  };
   const x = (instant) => placeOf(axis, instant);
   const waits = passed.filter((point) => point.wait);
   const named = waits.map((point, index) => {
     const from = waits[index - 1]?.at ?? start;
     return { words: `${lasting(point.at - from)} ${point.wait}`, x: (x(from) + x(point.at)) / 2 };
   });
-  const names = placeLabels(named, width < NARROW ? named.map((_, index) => 54 + index * PITCH) : [54], 0, width),
+  const names = placeLabels(
+      named,
+      width < NARROW ? named.map((_, index) => 54 + index * PITCH) : [54],
+      0,
+      width,
+    ),
     foot = Math.max(38, ...names.map((name) => name?.attributes.y ?? 0)); // of the lowest line
-  const runs = visitors.filter(([first, final]) => final >= start && first <= end).map((run) => partOf(run, start, end)),
+  const runs = visitors
+      .filter(([first, final]) => final >= start && first <= end)
+      .map((run) => partOf(run, start, end)),
     errors = errorWords(runs, start, end);
   const said = yours.map((mark) => ({ words: mark.message, x: x(mark.at), kind: 'yours' }));
-  const reached = last && { words: last.message.replace(/\.$/, ''), x: x(end), side: end < axis.to ? 0 : 1, kind: 'now' };
+  const reached = last && {
+    words: last.message.replace(/\.$/, ''),
+    x: x(end),
+    side: end < axis.to ? 0 : 1,
+    kind: 'now',
+  };
   return tag(
     'svg',
-    { class: 'result-picture', width, height: foot + 42, role: 'img', 'aria-label': [...named.map(({ words }) => words), errors].join('. ') },
+    {
+      class: 'result-picture',
+      width,
+      height: foot + 42,
+      role: 'img',
+      'aria-label': [...named.map(({ words }) => words), errors].join('. '),
+    },
     tag('g', { class: 'labels' }, placeLabels([...said, reached], [12], 0, width)),
-    [start, ...waits.map((point) => point.at), end].map((from, index, all) => all[index + 1] > from && tag('rect', { key: String(from), class: 'wait', x: x(from), y: 20, width: x(all[index + 1]) - x(from), height: 16 })),
+    [start, ...waits.map((point) => point.at), end].map(
+      (from, index, all) =>
+        all[index + 1] > from &&
+        tag('rect', {
+          key: String(from),
+          class: 'wait',
+          x: x(from),
+          y: 20,
+          width: x(all[index + 1]) - x(from),
+          height: 16,
+        }),
+    ),
     yours.map((mark) => tag('path', { class: 'yours', d: `M${x(mark.at)} 16V40` })),
     tag('path', { class: 'end', d: `M${x(end)} 16V40` }),
     tag('circle', { class: 'act', cx: x(start), cy: 28, r: 5 }),
@@ -64,12 +98,17 @@ function errorWords(runs, start, end) {
   if (!count) return t('All visitors got their page.');
   const over = failing[failing.length - 1][1];
   return over - start < (end - start) / 2
-    ? t('{count} visitors got an error, all of them in the first {time}.', { count, time: inMinutes(Math.ceil((over - start) / 1e6)) })
+    ? t('{count} visitors got an error, all of them in the first {time}.', {
+        count,
+        time: inMinutes(Math.ceil((over - start) / 1e6)),
+      })
     : t('{count} visitors got an error.', { count });
 }
 
 /** How long a wait was: "5 min", "1.6 s", "12 ms". @param {number} duration */
 function lasting(duration) {
   if (duration < 1e6) return t('{number} ms', { number: Math.round(duration / 1e3) });
-  return duration < 1e7 ? t('{seconds} s', { seconds: plain(Math.round(duration / 1e5) / 10) }) : inMinutes(Math.round(duration / 1e6));
+  return duration < 1e7
+    ? t('{seconds} s', { seconds: plain(Math.round(duration / 1e5) / 10) })
+    : inMinutes(Math.round(duration / 1e6));
 }

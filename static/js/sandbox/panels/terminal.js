@@ -15,8 +15,27 @@ export const trees = (lines, refusal, isPaused, { sign, lineHelp: help }, now) =
     'div',
     { key: 'printed', class: 'printed', role: 'log', 'aria-label': t('kubectl output') },
     lines.map(({ id, line, shown, text, isDone, since }, index) => [
-      tag('pre', { key: `${index}`, lang: 'en', ...(COLUMNS.test(text ?? '') && { class: 'columns', tabindex: 0 }) }, tag('b', null, shown ?? `$ ${line}`), text !== '' && `\n${text ?? (isPaused ? t('The clock is paused. The answer appears when you resume.') : '…')}`),
-      !isDone && now - since > LONG && !refusal && tag('button', { key: `stop${index}`, type: 'button', class: 'stop', 'data-act': `stop:${id}`, 'aria-label': t('Stop {line}', { line }) }, t('Stop')),
+      tag(
+        'pre',
+        { key: `${index}`, lang: 'en', ...(COLUMNS.test(text ?? '') && { class: 'columns', tabindex: 0 }) },
+        tag('b', null, shown ?? `$ ${line}`),
+        text !== '' &&
+          `\n${text ?? (isPaused ? t('The clock is paused. The answer appears when you resume.') : '…')}`,
+      ),
+      !isDone &&
+        now - since > LONG &&
+        !refusal &&
+        tag(
+          'button',
+          {
+            key: `stop${index}`,
+            type: 'button',
+            class: 'stop',
+            'data-act': `stop:${id}`,
+            'aria-label': t('Stop {line}', { line }),
+          },
+          t('Stop'),
+        ),
     ]),
   ),
   refusal

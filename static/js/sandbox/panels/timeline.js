@@ -31,12 +31,23 @@ export function trees(projection, now, width, height, phone, about = {}) {
     begun = acts[0]?.at === from ? acts[0] : null; // the command that the timeline begins with
   const since = (at) => clock(at - from);
   const isRecent = !begun && !about.whole && !past; // no command was given yet
-  const said = prediction.filter(({ at }) => at >= from).map(({ at, message }) => ({ words: at > to ? `${message} →` : message, x: x(at), kind: 'yours' }));
+  const said = prediction
+    .filter(({ at }) => at >= from)
+    .map(({ at, message }) => ({ words: at > to ? `${message} →` : message, x: x(at), kind: 'yours' }));
   const above = isRecent
     ? [{ words: steadyLabel(known.visitors, from), x: left, side: -1 }]
-    : [...said, ...acts.filter((act) => act !== begun).reverse().map(({ at, message }) => ({ words: message, x: x(at), kind: 'yours' }))];
+    : [
+        ...said,
+        ...acts
+          .filter((act) => act !== begun)
+          .reverse()
+          .map(({ at, message }) => ({ words: message, x: x(at), kind: 'yours' })),
+      ];
   const below = isRecent
-    ? [{ words: t('now'), x: right, side: 1 }, { words: t('{seconds} s ago', { seconds: Math.round((now - from) / 1e6) }), x: left, side: -1 }]
+    ? [
+        { words: t('now'), x: right, side: 1 },
+        { words: t('{seconds} s ago', { seconds: Math.round((now - from) / 1e6) }), x: left, side: -1 },
+      ]
     : [
         { words: since(now), x: x(now), kind: 'now' },
         { words: since(to), x: right, side: 1 },
@@ -60,26 +71,60 @@ export function trees(projection, now, width, height, phone, about = {}) {
         'aria-valuemax': Math.round(end / 1e5) / 10,
         'aria-valuenow': Math.round(now / 1e5) / 10,
         'aria-valuetext': [
-          past ? t('At {instant}, in the past; the record ends at {end}', { instant: inSeconds(now), end: inSeconds(end) }) : t('At {instant}, live', { instant: inSeconds(now) }),
+          past
+            ? t('At {instant}, in the past; the record ends at {end}', {
+                instant: inSeconds(now),
+                end: inSeconds(end),
+              })
+            : t('At {instant}, live', { instant: inSeconds(now) }),
           ...known.points.filter((point) => isAt(point, now)).map(({ message }) => message),
         ].join('. '),
       },
       tag('g', { key: 'visitors', class: 'visitors' }, visitorMarks(known.visitors, axis, top, tall)),
-      past && tag('rect', { key: 'veil', class: 'veil', x: x(now), y: top - 2, width: Math.max(right - x(now), 0), height: tall + 4 }),
+      past &&
+        tag('rect', {
+          key: 'veil',
+          class: 'veil',
+          x: x(now),
+          y: top - 2,
+          width: Math.max(right - x(now), 0),
+          height: tall + 4,
+        }),
       tag('path', { key: 'rest', class: 'rest', d: `M${left} ${line}H${right}` }),
       tag('path', { key: 'line', class: 'line', d: `M${left} ${line}H${x(now)}` }),
-      branchRows.map((each, index) => branchOf(each, branch, about, line + BRANCH_PITCH * (index + 1), axis, now)),
-      prediction.filter(({ at }) => at >= from && at <= to).map(({ at }) => tag('path', { key: `yours ${at}`, class: 'yours', d: `M${x(at)} ${top - 1}V${line + 5}` })),
+      branchRows.map((each, index) =>
+        branchOf(each, branch, about, line + BRANCH_PITCH * (index + 1), axis, now),
+      ),
+      prediction
+        .filter(({ at }) => at >= from && at <= to)
+        .map(({ at }) =>
+          tag('path', { key: `yours ${at}`, class: 'yours', d: `M${x(at)} ${top - 1}V${line + 5}` }),
+        ),
       tag('g', { key: 'above', class: 'labels' }, placeLabels(above, [top - (phone ? 4 : 9)], left, right)),
       tag('g', { key: 'below', class: 'labels' }, placeLabels(below, [foot], left, right)),
-      tag('path', { key: 'head', class: 'playhead', d: `M${x(now)} ${line}V${top}M${x(now) - 5} ${top - 5}h10v6l-5 5-5-5z` }),
-      acts.map(({ at, message }) => tag('circle', { key: `act ${at}`, class: 'act', cx: x(at), cy: line, r: 5, 'data-at': at }, tag('title', { lang: 'en' }, message))),
+      tag('path', {
+        key: 'head',
+        class: 'playhead',
+        d: `M${x(now)} ${line}V${top}M${x(now) - 5} ${top - 5}h10v6l-5 5-5-5z`,
+      }),
+      acts.map(({ at, message }) =>
+        tag(
+          'circle',
+          { key: `act ${at}`, class: 'act', cx: x(at), cy: line, r: 5, 'data-at': at },
+          tag('title', { lang: 'en' }, message),
+        ),
+      ),
       known.points
         .filter(({ at }) => at >= from && at <= to)
         .map((point) =>
           tag(
             'path',
-            { key: `point ${point.number}`, class: isAt(point, now) ? 'point here' : 'point', d: `M${x(point.at)} ${line - 6}l6 6-6 6-6-6z`, 'data-at': point.at },
+            {
+              key: `point ${point.number}`,
+              class: isAt(point, now) ? 'point here' : 'point',
+              d: `M${x(point.at)} ${line - 6}l6 6-6 6-6-6z`,
+              'data-at': point.at,
+            },
             tag('title', { lang: 'en' }, `${since(point.at)} ${point.message}`),
           ),
         ),
@@ -94,7 +139,14 @@ const ownBranch = ({ branch = 'A', branches = [] }) => branches.find(({ letter }
 export function axisOf(projection, now, width, phone, about) {
   const { past = false, branches = [], whole = false, end = now } = about;
   const last = whole ? Math.max(now, ...branches.map((each) => each.end)) : past ? end : now;
-  const [from, to] = about.held ?? span({ acts: knownOf(projection, ownBranch(about), past).acts.map(({ at }) => at), now, end: last, whole });
+  const [from, to] =
+    about.held ??
+    span({
+      acts: knownOf(projection, ownBranch(about), past).acts.map(({ at }) => at),
+      now,
+      end: last,
+      whole,
+    });
   const margin = phone ? 14 : 28;
   return { from, to, left: branches.length > 1 && !phone ? 98 : margin, right: width - margin };
 }
@@ -114,7 +166,11 @@ function branchOf(branch, current, about, y, axis, now) {
   const from = placeOf(axis, branch.forked_at),
     to = Math.max(placeOf(axis, end), from + 2);
   const words = branch.parent
-    ? t('branch {letter}, forked from {parent} at {instant}', { letter: branch.letter, parent: branch.parent, instant: inSeconds(branch.forked_at) })
+    ? t('branch {letter}, forked from {parent} at {instant}', {
+        letter: branch.letter,
+        parent: branch.parent,
+        instant: inSeconds(branch.forked_at),
+      })
     : t('branch {letter}', { letter: branch.letter });
   const room = axis.right - to - 12;
   return tag(
@@ -129,10 +185,16 @@ function branchOf(branch, current, about, y, axis, now) {
       'data-act': isShown ? null : `branch:${branch.letter}`,
     },
     tag('rect', { class: 'hit', x: 0, y: y - BRANCH_PITCH / 2, width: axis.right, height: BRANCH_PITCH }),
-    tag('text', { class: 'letter', x: axis.left - 10, y: y + 4, 'text-anchor': 'end' }, branch.letter === about.beside ? t('{letter}, compared', { letter: branch.letter }) : branch.letter),
+    tag(
+      'text',
+      { class: 'letter', x: axis.left - 10, y: y + 4, 'text-anchor': 'end' },
+      branch.letter === about.beside ? t('{letter}, compared', { letter: branch.letter }) : branch.letter,
+    ),
     branch.parent && tag('path', { class: 'fork', d: `M${from} ${y - BRANCH_PITCH / 2}V${y}` }),
     tag('path', { class: 'line', d: `M${from} ${y}H${to}` }),
     tag('path', { class: 'stop', d: `M${to} ${y - 3}V${y + 3}` }),
-    branch.first !== '' && room > 60 && tag('text', { class: 'first', x: to + 7, y: y + 4 }, truncate(branch.first, room, SIZE)),
+    branch.first !== '' &&
+      room > 60 &&
+      tag('text', { class: 'first', x: to + 7, y: y + 4 }, truncate(branch.first, room, SIZE)),
   );
 }

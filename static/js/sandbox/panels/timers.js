@@ -12,7 +12,10 @@ const FOLDED = 'routine'; // the row with the number of routine timers
 export function trees(projection, now, room, unfolded, routine = null, mayAct = true) {
   const timers = rowsOf(projection, 'timers')
     .filter(([key, timer]) => key !== FOLDED && timer.due > now - KEPT)
-    .sort(([key, one], [otherKey, other]) => rank(one, now) - rank(other, now) || compareTimers(one, other, now) || (key < otherKey ? -1 : 1));
+    .sort(
+      ([key, one], [otherKey, other]) =>
+        rank(one, now) - rank(other, now) || compareTimers(one, other, now) || (key < otherKey ? -1 : 1),
+    );
   const tied = timers.some(([, timer]) => timer.tied);
   const count = projection.tables.timers?.[FOLDED]?.count ?? 0;
   const wheels = unfolded && routine ? routine.map((timer, index) => [`wheel/${index}`, timer]) : [];
@@ -31,11 +34,22 @@ export function trees(projection, now, room, unfolded, routine = null, mayAct = 
       { key: 'list', class: 'timers' },
       shown.map(([key, timer]) => draw(key, timer, now, mayAct)),
     ),
-    wheels.length > 0 && tag('ul', { key: 'wheels', class: 'timers wheels' }, wheels.map(([key, timer]) => draw(key, timer, now, mayAct))),
+    wheels.length > 0 &&
+      tag(
+        'ul',
+        { key: 'wheels', class: 'timers wheels' },
+        wheels.map(([key, timer]) => draw(key, timer, now, mayAct)),
+      ),
     (rest > 0 || count > 0 || unfolded) &&
       tag(
         'button',
-        { key: 'more', type: 'button', class: 'link-button', 'data-act': 'unfold-timers', 'aria-expanded': String(unfolded) },
+        {
+          key: 'more',
+          type: 'button',
+          class: 'link-button',
+          'data-act': 'unfold-timers',
+          'aria-expanded': String(unfolded),
+        },
         unfolded ? t('Show fewer') : foldLabel(rest, count),
       ),
   ];
@@ -50,7 +64,8 @@ function foldLabel(rest, count) {
 
 /** Order: timers started by an action, then other waits, then node monitoring, which has a fixed order. */
 const rank = (timer, now) => (timer.tied ? (timer.due < now ? 1 : 0) : timer.kind === 'watch' ? 3 : 2);
-const compareTimers = (one, other, now) => (rank(one, now) === 3 ? (one.text < other.text ? -1 : 1) : one.due - other.due);
+const compareTimers = (one, other, now) =>
+  rank(one, now) === 3 ? (one.text < other.text ? -1 : 1) : one.due - other.due;
 
 /** The number of running timers, for the phone's tab. @param {any} projection @param {number} now */
 export const count = (projection, now) =>
@@ -71,12 +86,24 @@ function draw(key, timer, now, mayAct) {
     left < 0
       ? tag(
           'button',
-          { type: 'button', class: 'left out', 'data-act': mayAct ? `go:${timer.due}` : null, disabled: !mayAct, title: t('Go to its end') },
+          {
+            type: 'button',
+            class: 'left out',
+            'data-act': mayAct ? `go:${timer.due}` : null,
+            disabled: !mayAct,
+            title: t('Go to its end'),
+          },
           t('ended {time} ago', { time: inSeconds(-left) }),
         )
       : tag(
           'button',
-          { type: 'button', class: 'left', 'data-act': mayAct ? `timer-end:${timer.due}` : null, disabled: !mayAct, title: t('Run to its end') },
+          {
+            type: 'button',
+            class: 'left',
+            'data-act': mayAct ? `timer-end:${timer.due}` : null,
+            disabled: !mayAct,
+            title: t('Run to its end'),
+          },
           inSeconds(left),
         ),
     left >= 0 &&

@@ -13,12 +13,19 @@ const SINGLE_MAX = 120e6; // microseconds; on a longer axis, served visitors are
 export function knownOf(projection, branch, past) {
   const { bands = {}, visitors = {} } = projection.tables;
   const acts = new Map();
-  for (const [at, , state, message] of [...(branch?.bands.acts?.segments ?? []), ...(bands.acts?.segments ?? [])])
+  for (const [at, , state, message] of [
+    ...(branch?.bands.acts?.segments ?? []),
+    ...(bands.acts?.segments ?? []),
+  ])
     if (state === 'act') acts.set(`${at} ${message}`, { at, message });
   return {
     acts: [...acts.values()].sort((one, other) => one.at - other.at),
-    points: pointsOf(projection, past ? branch?.turning_points : {}).filter(({ event }) => event !== 'command'),
-    visitors: (past && branch?.bands.visitors?.segments) || Object.values(visitors).map(({ start, end, served, failed }) => [start, end, served, failed]),
+    points: pointsOf(projection, past ? branch?.turning_points : {}).filter(
+      ({ event }) => event !== 'command',
+    ),
+    visitors:
+      (past && branch?.bands.visitors?.segments) ||
+      Object.values(visitors).map(({ start, end, served, failed }) => [start, end, served, failed]),
   };
 }
 
@@ -30,9 +37,13 @@ export function visitorMarks(runs, axis, y, tall) {
   const strokes = { band: '', served: '', failed: '' }; // in this order, errors are never hidden
   runs.forEach(([start, end, served, failed], index) => {
     if (end < axis.from || start > axis.to) return;
-    for (const at of instantsOf(start, end, failed, axis)) strokes.failed += `M${placeOf(axis, at).toFixed(1)} ${y}v${tall}`;
-    if (areSingle) for (const at of instantsOf(start, end, served, axis)) strokes.served += `M${placeOf(axis, at).toFixed(1)} ${y}v${short}`;
-    else if (served) strokes.band += `M${placeOf(axis, start).toFixed(1)} ${y}H${placeOf(axis, runs[index + 1]?.[0] ?? end).toFixed(1)}v${short}H${placeOf(axis, start).toFixed(1)}z`;
+    for (const at of instantsOf(start, end, failed, axis))
+      strokes.failed += `M${placeOf(axis, at).toFixed(1)} ${y}v${tall}`;
+    if (areSingle)
+      for (const at of instantsOf(start, end, served, axis))
+        strokes.served += `M${placeOf(axis, at).toFixed(1)} ${y}v${short}`;
+    else if (served)
+      strokes.band += `M${placeOf(axis, start).toFixed(1)} ${y}H${placeOf(axis, runs[index + 1]?.[0] ?? end).toFixed(1)}v${short}H${placeOf(axis, start).toFixed(1)}z`;
   });
   return Object.entries(strokes).map(([kind, d]) => d !== '' && tag('path', { key: kind, class: kind, d }));
 }
@@ -44,7 +55,10 @@ function instantsOf(start, end, count, axis) {
   const pace = (end - start) / Math.max(count - 1, 1) || 1;
   const first = Math.max(Math.ceil((axis.from - start) / pace), 0),
     last = Math.min(Math.floor((axis.to - start) / pace), count - 1);
-  const step = Math.max(Math.ceil((last - first) / Math.max(placeOf(axis, end) - placeOf(axis, start), 1)), 1);
+  const step = Math.max(
+    Math.ceil((last - first) / Math.max(placeOf(axis, end) - placeOf(axis, start), 1)),
+    1,
+  );
   const instants = [];
   for (let index = first; index <= last; index += step) instants.push(start + index * pace);
   return instants;

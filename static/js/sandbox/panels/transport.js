@@ -22,7 +22,14 @@ export function trees(transport) {
       'div',
       { key: 'buttons', class: 'buttons' },
       button('previous', BACK, t('Previous event (Alt+left)'), off, 'square'),
-      button(paused ? 'play' : 'pause', paused ? PLAY : PAUSE, paused ? t('Play (Space)') : t('Pause (Space)'), off, 'round', 'play'),
+      button(
+        paused ? 'play' : 'pause',
+        paused ? PLAY : PAUSE,
+        paused ? t('Play (Space)') : t('Pause (Space)'),
+        off,
+        'round',
+        'play',
+      ),
       nextButton(running, seconds, off),
     ),
     seconds > 0 && paces(seconds, off),
@@ -31,7 +38,16 @@ export function trees(transport) {
       { key: 'menus', class: 'menus' },
       transport.detailed !== null &&
         transport.detailed !== undefined &&
-        tag('button', { key: 'details', type: 'button', 'data-act': 'details', 'aria-expanded': String(transport.detailed) }, t('Details')),
+        tag(
+          'button',
+          {
+            key: 'details',
+            type: 'button',
+            'data-act': 'details',
+            'aria-expanded': String(transport.detailed),
+          },
+          t('Details'),
+        ),
       moreMenu(transport, off, mayAct ? null : true),
     ),
     tag(
@@ -53,16 +69,20 @@ export function trees(transport) {
           ? t('Clock is locked.')
           : t('Your instructor controls the clock.')
         : kind === 'past' && mayAct
-        ? tag('button', { type: 'button', class: 'link-button', 'data-act': 'live' }, phone ? t('Past. Go live') : line.message)
-        : !mayAct && kind === 'live'
-          ? t('Watching. Only the owner can make changes.')
-          : kind === 'paused'
-            ? phone
-              ? t('Paused')
-              : t('Paused. Press Space to resume.')
-            : phone && kind === 'live'
-              ? t('Live')
-              : line.message,
+          ? tag(
+              'button',
+              { type: 'button', class: 'link-button', 'data-act': 'live' },
+              phone ? t('Past. Go live') : line.message,
+            )
+          : !mayAct && kind === 'live'
+            ? t('Watching. Only the owner can make changes.')
+            : kind === 'paused'
+              ? phone
+                ? t('Paused')
+                : t('Paused. Press Space to resume.')
+              : phone && kind === 'live'
+                ? t('Live')
+                : line.message,
     ),
   ];
 }
@@ -70,7 +90,15 @@ export function trees(transport) {
 const button = (act, path, words, off, className, key = act) =>
   tag(
     'button',
-    { key, type: 'button', class: className, 'data-act': act, disabled: off, 'aria-label': words, title: words },
+    {
+      key,
+      type: 'button',
+      class: className,
+      'data-act': act,
+      disabled: off,
+      'aria-label': words,
+      title: words,
+    },
     tag('svg', { viewBox: '-10 -10 20 20', 'aria-hidden': 'true' }, tag('path', { d: path })),
   );
 
@@ -83,7 +111,9 @@ const nextButton = (running, seconds, off) =>
       class: 'next',
       'data-act': 'next',
       disabled: off,
-      title: seconds ? t('Run to the next turning point, and show it slowly (Alt+right)') : t('Jump to the next turning point (Alt+right)'),
+      title: seconds
+        ? t('Run to the next turning point, and show it slowly (Alt+right)')
+        : t('Jump to the next turning point (Alt+right)'),
     },
     running ? t('Running…') : t('Next event'),
   );
@@ -97,7 +127,18 @@ const paces = (seconds, off) =>
       [4, t('Normal'), t('At most 4 seconds to the next event')],
       [2, t('Fast'), t('At most 2 seconds to the next event')],
     ].map(([each, words, title]) =>
-      tag('button', { key: String(each), type: 'button', 'data-act': `seconds:${each}`, disabled: off, 'aria-pressed': String(each === seconds), title }, words),
+      tag(
+        'button',
+        {
+          key: String(each),
+          type: 'button',
+          'data-act': `seconds:${each}`,
+          disabled: off,
+          'aria-pressed': String(each === seconds),
+          title,
+        },
+        words,
+      ),
     ),
   );
 
@@ -122,18 +163,18 @@ const speeds = (speed, off) =>
   );
 
 /** The menu with less frequent actions: speeds, run until something happens, axis, branches, start over. */
-function moreMenu({ speed, asking, keeps = false, branches = [], current = 'A', beside = null, whole = false, full = '' }, off, mayNot) {
+function moreMenu(
+  { speed, asking, keeps = false, branches = [], current = 'A', beside = null, whole = false, full = '' },
+  off,
+  mayNot,
+) {
   const item = (act, words, extra = {}) =>
     tag('button', { key: act, type: 'button', 'data-act': act, disabled: off, ...extra }, words);
   const others = branches.filter(({ letter }) => letter !== current);
   return tag(
     'details',
     { key: 'more', class: 'more', 'data-more': '' },
-    tag(
-      'summary',
-      { 'aria-label': t('More about time'), title: t('More about time') },
-      t('More'),
-    ),
+    tag('summary', { 'aria-label': t('More about time'), title: t('More about time') }, t('More')),
     tag(
       'div',
       { class: 'sheet' },
@@ -147,20 +188,32 @@ function moreMenu({ speed, asking, keeps = false, branches = [], current = 'A', 
       item('until:ready', t('all pods of the shop are ready')),
       item('until:quiet', t('all timers that you caused have ended')),
       tag('h3', { key: 'axis' }, t('Timeline')),
-      item(`axis:${whole ? 'near' : 'whole'}`, whole ? t('Show the last few minutes') : t('Show the whole history'), { disabled: null }),
+      item(
+        `axis:${whole ? 'near' : 'whole'}`,
+        whole ? t('Show the last few minutes') : t('Show the whole history'),
+        { disabled: null },
+      ),
       others.length > 0 && tag('h3', { key: 'branches' }, t('Branches')),
       others.map(({ letter }) =>
         letter === beside
           ? item('compare:', t('Stop comparing with branch {letter}', { letter }), { disabled: mayNot })
           : item(`compare:${letter}`, t('Compare with branch {letter}', { letter }), { disabled: mayNot }),
       ),
-      !keeps && others.map(({ letter }) => item(`drop-branch:${letter}`, t('Delete branch {letter}', { letter }), { disabled: mayNot })),
+      !keeps &&
+        others.map(({ letter }) =>
+          item(`drop-branch:${letter}`, t('Delete branch {letter}', { letter }), { disabled: mayNot }),
+        ),
       !keeps && tag('h3', { key: 'over' }, t('From the beginning')),
-      !keeps && item(asking ? 'start-over-yes' : 'start-over', asking ? t('Sure? Deletes all branches.') : t('Start over'), {
-        class: asking ? 'sure' : null,
-        disabled: mayNot,
-        title: t('The same cluster from its beginning'),
-      }),
+      !keeps &&
+        item(
+          asking ? 'start-over-yes' : 'start-over',
+          asking ? t('Sure? Deletes all branches.') : t('Start over'),
+          {
+            class: asking ? 'sure' : null,
+            disabled: mayNot,
+            title: t('The same cluster from its beginning'),
+          },
+        ),
     ),
   );
 }

@@ -68,8 +68,19 @@ export function draw(geometry, mayBuild, { stubs, zones, notes, tray }) {
       stubs.map((stub) =>
         tag(
           'g',
-          { key: stub.key, class: classes('stub', stub.broken && 'broken', stub.cable && 'opens'), ...(stub.cable && opening(stub)) },
-          stub.cable && tag('rect', { class: 'hit', x: stub.x - 8, y: stub.from, width: 16, height: stub.to - stub.from }),
+          {
+            key: stub.key,
+            class: classes('stub', stub.broken && 'broken', stub.cable && 'opens'),
+            ...(stub.cable && opening(stub)),
+          },
+          stub.cable &&
+            tag('rect', {
+              class: 'hit',
+              x: stub.x - 8,
+              y: stub.from,
+              width: 16,
+              height: stub.to - stub.from,
+            }),
           tag('path', { class: stub.strong ? 'strong' : '', d: `M${stub.x} ${stub.from}V${stub.to}` }),
           stub.broken &&
             tag('path', {

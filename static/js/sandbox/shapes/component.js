@@ -37,7 +37,12 @@ export function draw({ key, row, place, word, on, behind, selected, lit, pick })
         lit && 'lit',
         pick,
       ),
-      'aria-label': joinLabel(t('{program} on {machine}', { program: nameOf(row.program), machine: row.machine }), word, row.leads && t('leader'), pickLabel(pick)),
+      'aria-label': joinLabel(
+        t('{program} on {machine}', { program: nameOf(row.program), machine: row.machine }),
+        word,
+        row.leads && t('leader'),
+        pickLabel(pick),
+      ),
     },
     tag('rect', { class: 'ring', x: x - 3, y: y - 3, width: width + 6, height: height + 6, rx: 7 }),
     tag('rect', { class: 'frame', x, y, width, height, rx: 4 }),
@@ -55,7 +60,12 @@ export function draw({ key, row, place, word, on, behind, selected, lit, pick })
             { x: x + width - pad, y: nameY, class: 'fact', 'text-anchor': 'end' },
             firstThatFits(waysOf(word), width - 2 * pad - textWidth(called, size, true) - 4, 11),
           )
-        : textLine(x + pad, y + place.factY, firstThatFits(waysOf(word), width - 2 * pad - taken, 11), 'fact')),
+        : textLine(
+            x + pad,
+            y + place.factY,
+            firstThatFits(waysOf(word), width - 2 * pad - taken, 11),
+            'fact',
+          )),
     behind && place.fact && eye(x + width - 11, y + height - 11),
     row.leads &&
       crown(

@@ -6,7 +6,8 @@ import { cross } from '../glyphs.js';
 const DOT_SPEED = 260; // px per second
 
 /** The number of requests on the way to the pods of a lane at the same time. @param {any} lane @param {number} pace */
-export const passingOn = (lane, pace) => lane.taps.reduce((sum, tap) => sum + dotsTo(tap, lane, pace).count, 0);
+export const passingOn = (lane, pace) =>
+  lane.taps.reduce((sum, tap) => sum + dotsTo(tap, lane, pace).count, 0);
 
 /** How many requests are on the way to a pod, and how long each takes. They begin at the visitors or at the next pod that sends any. */
 function dotsTo(tap, { from, y }, pace) {
@@ -45,7 +46,12 @@ export function draw({ key, title, app, y, labelX, from, sumX, rate, sources, ta
   return tag(
     'g',
     { key: `traffic/${key}`, class: `lane app${app}`, 'data-lane': key },
-    titled && tag('text', { class: 'title', x: labelX, y: y + 4 }, truncate(title, from ? from - labelX - 6 : 84, 11)),
+    titled &&
+      tag(
+        'text',
+        { class: 'title', x: labelX, y: y + 4 },
+        truncate(title, from ? from - labelX - 6 : 84, 11),
+      ),
     count > 1 &&
       tag('path', {
         class: 'flow',
@@ -65,7 +71,9 @@ export function draw({ key, title, app, y, labelX, from, sumX, rate, sources, ta
               transform: `translate(${tap.x} ${tap.top + 4})`,
             })
           : tag('path', { class: 'head', d: `M${tap.x} ${tap.top}l4 7h-8z` }),
-        tap.isSaid && !tap.failing && tag('text', { class: 'rate', x: tap.x + 7, y: tap.top + 14 }, formatRate(tap.rate)),
+        tap.isSaid &&
+          !tap.failing &&
+          tag('text', { class: 'rate', x: tap.x + 7, y: tap.top + 14 }, formatRate(tap.rate)),
       ),
     ),
     sources.map((x) => tag('circle', { key: `from${x}`, class: 'source', cx: x, cy: y, r: 3.6 })),

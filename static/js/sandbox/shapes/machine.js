@@ -55,7 +55,8 @@ export function draw({ name, row, place, word, lost, selected, lit, pick, invite
       tag('rect', { class: 'ring', x: -3, y: -3, width: width + 6, height: height + 6, rx: 8 }),
       tag('rect', { class: 'frame', width, height, rx: 6 }),
       textLine(place.nameX ?? 10, headY, name, size < 14 ? 'name less' : 'name'),
-      isSaid && tag('text', { x: end, y: headY, class: large ? 'state' : 'state less', 'text-anchor': 'end' }, said),
+      isSaid &&
+        tag('text', { x: end, y: headY, class: large ? 'state' : 'state less', 'text-anchor': 'end' }, said),
     ),
     hasKnob &&
       tag(

@@ -75,7 +75,10 @@ export function draw({ key, row, place, state, word, believed, left, fresh, sele
   const inside = nameInside(row);
   const hatched = state === 'ending' || state === 'unknown';
   const room = Math.min(big ? LABEL_MAX_BIG : LABEL_MAX, (place.pitch ?? LABEL_MAX_BIG) - 3);
-  const label = big && state !== 'ready' ? word : firstThatFits(big ? [row.app] : [row.nickname, row.app], room * SQUEEZED_MAX, 11);
+  const label =
+    big && state !== 'ready'
+      ? word
+      : firstThatFits(big ? [row.app] : [row.nickname, row.app], room * SQUEEZED_MAX, 11);
   return tag(
     'g',
     {
@@ -179,7 +182,9 @@ export const aggregate = ({ node, count, place }) =>
       key: `more/${node}`,
       class: 'pod more',
       at: [place.x, place.y],
-      'aria-label': node ? t('{count} more pods on {node}', { count, node }) : t('{count} more pods without a node', { count }),
+      'aria-label': node
+        ? t('{count} more pods on {node}', { count, node })
+        : t('{count} more pods without a node', { count }),
       role: 'img',
     },
     tag('path', { class: 'face', d: outline(2, place.r) }),

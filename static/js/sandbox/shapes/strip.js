@@ -26,11 +26,7 @@ export function draw({ name, place, belief, chips, invitation }) {
         },
         tag('rect', { width, height: tall, rx: 4 }),
         eye(13, lines > 1 ? 11 : 9.5),
-        tag(
-          'text',
-          { x: 24, y: lines > 1 ? 14 : 13.5 },
-          firstThatFits(belief.words, width - 30, 11),
-        ),
+        tag('text', { x: 24, y: lines > 1 ? 14 : 13.5 }, firstThatFits(belief.words, width - 30, 11)),
         lines > 1 &&
           tag(
             'text',

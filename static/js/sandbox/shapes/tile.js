@@ -22,7 +22,16 @@ export function draw({ tile, place, selected, lit, isOpen }) {
       'data-state': state,
       'data-count': count,
       at: [x, y],
-      class: classes('pod', 'thing', 'tile', state, appOf(shape), big ? 'big' : 'little', selected && 'selected', lit && 'lit'),
+      class: classes(
+        'pod',
+        'thing',
+        'tile',
+        state,
+        appOf(shape),
+        big ? 'big' : 'little',
+        selected && 'selected',
+        lit && 'lit',
+      ),
       role: 'button',
       tabindex: -1,
       'aria-expanded': String(isOpen),
@@ -46,9 +55,25 @@ export function draw({ tile, place, selected, lit, isOpen }) {
 export function drawOpen({ tile, box, rest, pods }, selected) {
   return tag(
     'g',
-    { key: `open/${tile.key}`, class: 'opentile', motion: 'fade', role: 'group', 'aria-label': t('{count} pods of {app}', tile) },
+    {
+      key: `open/${tile.key}`,
+      class: 'opentile',
+      motion: 'fade',
+      role: 'group',
+      'aria-label': t('{count} pods of {app}', tile),
+    },
     tag('rect', { class: 'frame', ...box, rx: 8 }),
-    textLine(box.x + 10, box.y + 18, truncate(`${tile.count} ${tile.app}, ${tile.word}${rest ? ` (+${rest})` : ''}`, box.width - 20, 11, true), 'title'),
+    textLine(
+      box.x + 10,
+      box.y + 18,
+      truncate(
+        `${tile.count} ${tile.app}, ${tile.word}${rest ? ` (+${rest})` : ''}`,
+        box.width - 20,
+        11,
+        true,
+      ),
+      'title',
+    ),
     pods.map(({ key, row, x, y }) =>
       tag(
         'g',
@@ -56,7 +81,14 @@ export function drawOpen({ tile, box, rest, pods }, selected) {
           key: `pods/${key}`,
           'data-see': `pods/${key}`,
           'data-state': tile.state,
-          class: classes('pod', 'thing', 'speck', tile.state, appOf(row.shape), selected === `pods/${key}` && 'selected'),
+          class: classes(
+            'pod',
+            'thing',
+            'speck',
+            tile.state,
+            appOf(row.shape),
+            selected === `pods/${key}` && 'selected',
+          ),
           transform: `translate(${x} ${y})`,
           role: 'button',
           tabindex: -1,

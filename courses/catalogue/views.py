@@ -26,7 +26,7 @@ def home(request: HttpRequest) -> HttpResponse:
     first = reports.first_open(on_path, steps, skipped) or reports.first_open(course.lessons, steps, skipped)
     return render(
         request,
-        "courses/home.html",
+        "courses/catalogue/home.html",
         {
             "course": course,
             "modules": course.modules,
@@ -61,19 +61,19 @@ def lessons(request: HttpRequest) -> HttpResponse:
         "marks": reports.marks_of(owner),
         "incidents": incidents.earned_marks(owner),
     }
-    return render(request, "courses/lessons.html", context)
+    return render(request, "courses/catalogue/lessons.html", context)
 
 
 @require_safe
 def search_lessons(request: HttpRequest) -> HttpResponse:
     query = request.GET.get("q", "")[: search.LETTERS_MAX]
-    return render(request, "courses/search.html", {"query": query, "found": search.find(query)})
+    return render(request, "courses/catalogue/search.html", {"query": query, "found": search.find(query)})
 
 
 @require_safe
 def sources(request: HttpRequest) -> HttpResponse:
     """The sources of all lessons."""
-    return render(request, "courses/sources.html", {"modules": catalogue.current().course.modules})
+    return render(request, "courses/catalogue/sources.html", {"modules": catalogue.current().course.modules})
 
 
 @require_safe
@@ -82,7 +82,7 @@ def what_next(request: HttpRequest) -> HttpResponse:
     course = catalogue.current().course
     if course.what_next is None:
         raise Http404("The course does not say what comes next.")
-    return render(request, "courses/what_next.html", {"next": course.what_next})
+    return render(request, "courses/catalogue/what_next.html", {"next": course.what_next})
 
 
 @login_required
@@ -90,7 +90,7 @@ def what_next(request: HttpRequest) -> HttpResponse:
 def notes(request: HttpRequest, module: str, slug: str) -> HttpResponse:
     """Notes for instructors: the lesson with all its answers."""
     _course, found = catalogue.lesson_or_404(module, slug)
-    return render(request, "courses/notes.html", {"lesson": found, "faults": fault_buttons(found)})
+    return render(request, "courses/catalogue/notes.html", {"lesson": found, "faults": fault_buttons(found)})
 
 
 @never_cache
@@ -109,10 +109,10 @@ def handout(request: HttpRequest, module: str, slug: str = "") -> HttpResponse:
             if request.user.is_authenticated or steps.get(lesson.number) == Step.DONE
         ],
     }
-    return render(request, "courses/handout.html", context)
+    return render(request, "courses/catalogue/handout.html", context)
 
 
 @require_safe
 def not_simulated(request: HttpRequest) -> HttpResponse:
     context = {"packages": simplifications.package_notes(), "stored": KINDS_WITHOUT_EFFECT}
-    return render(request, "courses/not_simulated.html", context)
+    return render(request, "courses/catalogue/not_simulated.html", context)

@@ -32,4 +32,4 @@ def render_part(lesson: Lesson, part: str) -> str:
     """Render a part of a lesson's text in the site's default language."""
     shown = {"lesson": lesson, "LANGUAGE_CODE": settings.LANGUAGE_CODE}
     with translation.override(settings.LANGUAGE_CODE):
-        return render_to_string(f"courses/_{part}.html", shown)
+        return render_to_string(f"courses/lesson/_{part}.html", shown)

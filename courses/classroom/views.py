@@ -29,7 +29,7 @@ def teach(request: HtmxRequest) -> HttpResponse:
         "classrooms": rights.classrooms_of(request.user),
         "makes_classes": request.user.has_perm(accounts.CREATE_CLASSES),
     }
-    return render(request, "courses/teach.html", context)
+    return render(request, "courses/classroom/teach.html", context)
 
 
 @never_cache
@@ -46,7 +46,9 @@ def class_new(request: HtmxRequest) -> HttpResponse:
             form.add_error("name", str(refusal))
         else:
             return redirect("courses:class", class_id=created.pk)
-    return render(request, "courses/class_new.html", {"form": form}, status=400 if form.errors else 200)
+    return render(
+        request, "courses/classroom/class_new.html", {"form": form}, status=400 if form.errors else 200
+    )
 
 
 @login_required
@@ -79,7 +81,7 @@ def watch_learner(request: HtmxRequest, learner_id: str) -> HttpResponse:
         "row": row,
         "socket": f"/ws/sandboxes/{glance['sandbox_id']}/",
     }
-    return render(request, "courses/watch_learner.html", context)
+    return render(request, "courses/classroom/watch_learner.html", context)
 
 
 @login_required

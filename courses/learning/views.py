@@ -40,7 +40,7 @@ def lesson(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
         "socket": f"/ws/lessons/{module}/{slug}/",
         "preview": preview,
     }
-    return render(request, "courses/lesson.html", context)
+    return render(request, "courses/lesson/page.html", context)
 
 
 @never_cache
@@ -48,7 +48,7 @@ def lesson(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
 def strip(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
     """The current strip. The page requests it when the cluster reports progress."""
     _course, found = catalogue.lesson_or_404(module, slug)
-    return render(request, "courses/_strip.html", {**strip_context(request, found), "oob": True})
+    return render(request, "courses/lesson/_strip.html", {**strip_context(request, found), "oob": True})
 
 
 @require_POST
@@ -139,7 +139,7 @@ def strip_response(
     """
     if request.htmx:
         context = {**strip_context(request, found), **forms, "oob": True}
-        return render(request, "courses/_strip.html", context)
+        return render(request, "courses/lesson/_strip.html", context)
     if "is_hint_early" in forms:
         messages.info(
             request,
@@ -166,7 +166,9 @@ def review(request: HtmxRequest) -> HttpResponse:
         reviews.record_answer(owner=owner, asked=asked, is_right=chosen.is_right, now=now)
         context = {"asked": asked, "chosen": chosen}
     due = reviews.due_questions(owner, now)
-    return render(request, "courses/review.html", {"asked": due[0] if due else None, "due": due, **context})
+    return render(
+        request, "courses/lesson/review.html", {"asked": due[0] if due else None, "due": due, **context}
+    )
 
 
 @never_cache
@@ -183,12 +185,12 @@ def skip(request: HtmxRequest, module: str) -> HttpResponse:
         raise Http404(f"The module {module} has no questions.")
     context: dict[str, object] = {"module": found, "asked": asked}
     if data is None or not all(form.is_valid() for _lesson, _quiz, form in asked):
-        return render(request, "courses/skip.html", context)
+        return render(request, "courses/lesson/skip.html", context)
     answers = [(lesson, quiz.choices[form.cleaned_data["choice"]]) for lesson, quiz, form in asked]
     helpful = known.grade_test(owner=owner_of(request.session), module=found, answers=answers)
     if helpful:
         right = sum(chosen.is_right for _lesson, chosen in answers)
-        return render(request, "courses/skip.html", {**context, "helpful": helpful, "right": right})
+        return render(request, "courses/lesson/skip.html", {**context, "helpful": helpful, "right": right})
     messages.success(request, _("All answers are right. You can skip %(module)s.") % {"module": found.title})
     return redirect(f"{reverse('courses:lessons')}#module-{found.number}")
 
@@ -203,7 +205,7 @@ def again(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
         "spec": catalogue.current().clusters[found.cluster],
         "socket": f"/ws/lessons/{module}/{slug}/again/",
     }
-    return render(request, "courses/gradebook/again.html", context)
+    return render(request, "courses/lesson/again.html", context)
 
 
 @never_cache
@@ -211,7 +213,7 @@ def again(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
 def again_strip(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
     """The current strip. The page requests it when the task is passed."""
     _course, found = catalogue.lesson_or_404(module, slug)
-    return render(request, "courses/gradebook/_again_strip.html", _again_context(request, found))
+    return render(request, "courses/lesson/_again_strip.html", _again_context(request, found))
 
 
 def _again_context(request: HtmxRequest, found: Lesson) -> dict[str, object]:
@@ -245,7 +247,7 @@ async def incident(request: HtmxRequest, module: str, slug: str, is_again: bool 
             pass
     prediction = await Prediction.objects.filter(learner=owner, lesson=found.number).afirst()
     context["report"] = incidents.report_of(solved, found, prediction)
-    return await sync_to_async(render)(request, "courses/_incident.html", context)
+    return await sync_to_async(render)(request, "courses/lesson/_incident.html", context)
 
 
 @never_cache
@@ -259,7 +261,7 @@ def post_mortem(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
         raise Http404(_("Solve the incident first. Then you find its post-mortem here."))
     strip = reports.strip_of(owner, found)
     context = {"lesson": found, "solved": solved, "report": strip.incident, "chain": strip.chain}
-    return render(request, "courses/post_mortem.html", context)
+    return render(request, "courses/lesson/post_mortem.html", context)
 
 
 @require_POST

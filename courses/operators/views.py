@@ -24,7 +24,7 @@ from k8sarch.sharding.process import process
 @login_required
 def page(request: HttpRequest) -> HttpResponse:
     first = {**state_or_403(request), "served_by": str(process.id or "")}
-    return render(request, "courses/operators.html", {"first": first, "is_sharded": settings.IS_SHARDED})
+    return render(request, "courses/operators/page.html", {"first": first, "is_sharded": settings.IS_SHARDED})
 
 
 @never_cache

@@ -40,7 +40,7 @@ def empty_strip(context: template.Context) -> SafeString:
     made = caches["template_fragments"].get(key)
     if made is None:
         given = {str(name): value for name, value in context.flatten().items()}
-        made = render_to_string("courses/_strip.html", {**given, "csrf_token": TOKEN})
+        made = render_to_string("courses/lesson/_strip.html", {**given, "csrf_token": TOKEN})
         caches["template_fragments"].set(key, made, timeout=None)
     return mark_safe(made.replace(TOKEN, str(context["csrf_token"])))
 

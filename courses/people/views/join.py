@@ -71,7 +71,7 @@ def restore_page(
     )
     if request.user.is_authenticated or not has_worked:
         del form.fields["is_mine"]
-    return render(request, "courses/people/restore.html", {"form": form, **more}, status=status)
+    return render(request, "courses/accounts/restore.html", {"form": form, **more}, status=status)
 
 
 @never_cache
@@ -86,11 +86,11 @@ def join(request: HttpRequest) -> HttpResponse:
             "is_mine_first": bool(mine.get("memberships")) and not code,
             **mine,
         }
-        return render(request, "courses/join.html", context)
+        return render(request, "courses/accounts/join.html", context)
     owner = known_owner(request.session) or new_owner()  # a refused learner must not get a session
     if seconds := join_limits.seconds_to_wait(request):
         context = {"form": JoinForm(request.POST), "minutes_to_wait": math.ceil(seconds / 60)}
-        answer = render(request, "courses/join.html", context, status=429)
+        answer = render(request, "courses/accounts/join.html", context, status=429)
         answer.headers["Retry-After"] = str(seconds)
         return answer
     form = JoinForm(request.POST)
@@ -127,7 +127,7 @@ def join(request: HttpRequest) -> HttpResponse:
             return redirect("courses:lesson", module=lesson.module_slug, slug=lesson.slug)
     return render(
         request,
-        "courses/join.html",
+        "courses/accounts/join.html",
         {"form": form, **own_classes(owner)},
         status=status,
     )

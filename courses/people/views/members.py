@@ -36,7 +36,7 @@ def page(request: HttpRequest, found: Membership, **refused: object) -> HttpResp
         "has_code": found.learner.user_id is None and not found.is_rehearsal,
         **refused,
     }
-    return render(request, "courses/people/member.html", context, status=400 if refused else 200)
+    return render(request, "courses/accounts/member.html", context, status=400 if refused else 200)
 
 
 def merge_candidates(found: Membership) -> QuerySet[Membership]:

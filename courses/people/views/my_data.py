@@ -33,7 +33,7 @@ def page(request: HttpRequest, confirm: ConfirmForm) -> HttpResponse:
         "why_not": own_data.why_not_removable(request.user),
         "confirm": confirm,
     }
-    return render(request, "courses/people/mine.html", context, status=400 if confirm.errors else 200)
+    return render(request, "courses/accounts/mine.html", context, status=400 if confirm.errors else 200)
 
 
 @never_cache

@@ -31,26 +31,26 @@ def forgotten(request: HttpRequest) -> HttpResponse:
     form = ForgotPasswordForm(request.POST or None)
     if request.method != "POST" or not form.is_valid():
         return render(
-            request, "courses/people/forgotten.html", {"form": form}, status=400 if form.errors else 200
+            request, "courses/accounts/forgotten.html", {"form": form}, status=400 if form.errors else 200
         )
     keys = (f"mail/{rate_limits.network_of(request)}", f"mail/{form.cleaned_data['email'].lower()[:254]}")
     if all(rate_limits.tries_of(key) < PASSWORD_MAILS_MAX for key in keys):
         form.save(
             request=request,
             use_https=request.is_secure(),
-            subject_template_name="courses/people/mail_subject.txt",
-            email_template_name="courses/people/mail.txt",
+            subject_template_name="courses/accounts/mail_subject.txt",
+            email_template_name="courses/accounts/mail.txt",
         )
     for key in keys:
         rate_limits.add_try(key, PASSWORD_MAIL_WINDOW_SECONDS)
-    return render(request, "courses/people/mail_sent.html")
+    return render(request, "courses/accounts/mail_sent.html")
 
 
 class NewPasswordView(auth.PasswordResetConfirmView):
     """Choose a password with a link. The link works once and disappears from the address bar immediately."""
 
     form_class = NewPasswordForm
-    template_name = "courses/people/password_new.html"
+    template_name = "courses/accounts/password_new.html"
     success_url = reverse_lazy("courses:sign_in")
 
     def form_valid(self, form: Any) -> HttpResponse:
@@ -87,7 +87,7 @@ class ChangePasswordView(auth.PasswordChangeView):
     """Change the password. All other browsers are signed out."""
 
     form_class = ChangePasswordForm
-    template_name = "courses/people/password.html"
+    template_name = "courses/accounts/password.html"
     success_url = reverse_lazy("courses:mine")
 
     def form_valid(self, form: Any) -> HttpResponse:

@@ -30,10 +30,10 @@ def sign_in(request: HttpRequest) -> HttpResponse:
     if not url_has_allowed_host_and_scheme(target, {request.get_host()}, require_https=request.is_secure()):
         target = ""
     if request.method != "POST":
-        return render(request, "courses/sign_in.html", {"form": SignInForm(request), "next": target})
+        return render(request, "courses/accounts/sign_in.html", {"form": SignInForm(request), "next": target})
     if not password_slots.acquire(timeout=PASSWORD_WAIT_SECONDS):
         context = {"form": SignInForm(request), "next": target, "is_busy": True}
-        answer = render(request, "courses/sign_in.html", context, status=429)
+        answer = render(request, "courses/accounts/sign_in.html", context, status=429)
         answer.headers["Retry-After"] = str(PASSWORD_WAIT_SECONDS)
         return answer
     try:
@@ -42,7 +42,7 @@ def sign_in(request: HttpRequest) -> HttpResponse:
     finally:
         password_slots.release()
     if not is_right:
-        return render(request, "courses/sign_in.html", {"form": form, "next": target}, status=400)
+        return render(request, "courses/accounts/sign_in.html", {"form": form, "next": target}, status=400)
     sign_in_user(request, form.get_user())
     teaches = request.user.has_perm(accounts.CREATE_CLASSES) or rights.classrooms_of(request.user).exists()
     return redirect(target or ("courses:teach" if teaches else "courses:lessons"))
@@ -73,6 +73,6 @@ def sign_out(request: HttpRequest) -> HttpResponse:
 def locked_out(request: HttpRequest, response: object = None, credentials: object = None) -> HttpResponse:
     """The response of django-axes after too many wrong passwords."""
     context = {"form": SignInForm(request), "next": "", "is_locked": True}
-    answer = render(request, "courses/sign_in.html", context, status=429)
+    answer = render(request, "courses/accounts/sign_in.html", context, status=429)
     answer.headers["Retry-After"] = str(int(settings.AXES_COOLOFF_TIME * 3600))
     return answer

@@ -37,7 +37,7 @@ def page(request: HttpRequest, found: Classroom, **more: object) -> HttpResponse
         "joining": JoiningForm(),
         **more,
     }
-    return render(request, "courses/people/team.html", context, status=400 if more else 200)
+    return render(request, "courses/classroom/team.html", context, status=400 if more else 200)
 
 
 @login_required

@@ -1,4 +1,4 @@
-# Three servers on one machine, behind Caddy. README.md says what belongs into the file .env.
+# Three servers on one machine, behind Caddy. docs/how-to/compose.md says what belongs into the file .env.
 name: k8sarch
 
 x-k8sarch: &k8sarch
@@ -11,10 +11,10 @@ x-k8sarch: &k8sarch
   security_opt: ["no-new-privileges:true"]
 
 x-settings: &settings
-  DATABASE_URL: postgres://k8sarch:${POSTGRES_PASSWORD:?see deploy/README.md}@postgres/k8sarch
+  DATABASE_URL: postgres://k8sarch:${POSTGRES_PASSWORD:?see docs/how-to/compose.md}@postgres/k8sarch
   K8SARCH_CHANNELS: redis://valkey:6379
-  K8SARCH_SECRET_KEY: ${K8SARCH_SECRET_KEY:?see deploy/README.md}
-  K8SARCH_HOSTS: ${SITE:?see deploy/README.md}
+  K8SARCH_SECRET_KEY: ${K8SARCH_SECRET_KEY:?see docs/how-to/compose.md}
+  K8SARCH_HOSTS: ${SITE:?see docs/how-to/compose.md}
   K8SARCH_TLS: "1"
   K8SARCH_PROXIES: ${SUBNET:-172.29.80.0/24}
   K8SARCH_LEAVES_WITHIN: ${K8SARCH_LEAVES_WITHIN:-7200}

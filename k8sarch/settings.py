@@ -1,7 +1,7 @@
 """Settings of the site, for a laptop, a classroom, a server and the tests.
 
-This file need not be edited. Environment variables contain what differs between installations; HOSTING.md
-explains all of them:
+This file need not be edited. Environment variables contain what differs between installations;
+docs/reference/settings.md explains all of them:
 
 - K8SARCH_DATA: folder of the database, the secret key and the static files; `var/` by default
 - K8SARCH_DEBUG: 1 for Django's debug pages
@@ -78,7 +78,7 @@ METER_FILE = env.text("K8SARCH_METER")
 CLASSROOM_HOSTS = env.hosts("K8SARCH_HOSTS")
 ALLOWED_HOSTS = ["127.0.0.1", "localhost", *CLASSROOM_HOSTS]
 
-# All users come by https, through a proxy in front of this server (HOSTING.md).
+# All users come by https, through a proxy in front of this server (docs/how-to/tls-proxy.md).
 IS_TLS = env.is_on("K8SARCH_TLS")
 # The networks of the proxies whose X-Forwarded-For and X-Forwarded-Proto are trusted.
 TRUSTED_PROXIES = env.networks("K8SARCH_PROXIES")

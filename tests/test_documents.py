@@ -54,7 +54,7 @@ def words_of(document: str) -> tuple[set[str], set[str]]:
 
 
 @pytest.mark.parametrize(
-    "document", ["ARCHITECTURE.md", "CONTRIBUTING.md", "HOSTING.md", "README.md", "docs/protocol.md"]
+    "document", ["ARCHITECTURE.md", "CONTRIBUTING.md", "README.md", "docs/reference/protocol.md"]
 )
 def test_every_file_in_a_document_exists(document):
     _, paths = words_of(document)

@@ -33,7 +33,7 @@ def test_a_story_names_its_rule_and_demands_something(path):
 
 
 def behaviour() -> str:
-    """BEHAVIOUR.md: each rule, where it comes from, and the story that holds us to it."""
+    """The reference page that lists each rule, where it comes from, and the story that holds us to it."""
     lines = [
         "# Behaviour",
         "",
@@ -59,12 +59,12 @@ def behaviour() -> str:
             if ": " in line
             for key, text in [line.lstrip("# ").split(": ", 1)]
         }
-        lines.append(f"| {head['rule']} | {head['source']} | [{path.stem}](tests/stories/{name}) |")
+        lines.append(f"| {head['rule']} | {head['source']} | [{path.stem}](../../tests/stories/{name}) |")
     return "\n".join(lines) + "\n"
 
 
-def test_behaviour_md_names_every_story(request):
-    path = Path(__file__).parent.parent / "BEHAVIOUR.md"
+def test_behaviour_reference_names_every_story(request):
+    path = Path(__file__).parent.parent / "docs/reference/behaviour.md"
     if request.config.getoption("--rewrite"):
         path.write_text(behaviour())
 

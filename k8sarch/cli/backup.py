@@ -30,7 +30,7 @@ def sqlite_folder() -> Path:
     from k8sarch.settings import DATA_DIR, IS_SHARDED
 
     if IS_SHARDED:
-        sys.exit("The data is in PostgreSQL (DATABASE_URL). Use pg_dump and pg_restore; see HOSTING.md.")
+        sys.exit("The data is in PostgreSQL (DATABASE_URL). Use pg_dump and pg_restore.")
     return DATA_DIR
 
 

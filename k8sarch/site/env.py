@@ -23,7 +23,7 @@ HOST_NAME = re.compile(r"[a-z0-9.-]+|\[[0-9a-f:.]+\]")
 READ = {"K8SARCH_NO_VENV", "K8SARCH_CHROMIUM", "K8SARCH_CLUSTERS"}
 SECRET_LETTERS_MIN = 50  # as `check --deploy` asks
 ADDRESS_WANTED = "the host and port at which the other processes reach this one, such as 10.0.0.7:8000"
-NOTHING = "Nothing was started; HOSTING.md explains each setting."
+NOTHING = "Nothing was started; docs/reference/settings.md explains each setting."
 
 
 def refuse(name: str, found: str, wants: str) -> NoReturn:

@@ -1,4 +1,4 @@
-"""docs/protocol.md is up to date, and describes what a sandbox really sends. `--rewrite` writes the page."""
+"""The protocol reference is up to date, and describes what a sandbox really sends. `--rewrite` writes it."""
 
 import re
 
@@ -21,7 +21,7 @@ from tests.sandbox.test_host import Viewer, cookie_of
 from tests.support.access import MESSAGES
 from tests.support.servers import ROOT
 
-PAGE = ROOT / "docs" / "protocol.md"
+PAGE = ROOT / "docs" / "reference" / "protocol.md"
 WITHOUT_CAUSE = {"queue", "stopped", "beat"}  # a full server, a deleted sandbox, a silent one
 
 INTRODUCTION = f"""\

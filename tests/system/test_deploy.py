@@ -39,9 +39,9 @@ def rendered(folder):
     return list(yaml.safe_load_all(done.stdout))
 
 
-def overlay_of_the_readme(folder):
-    """Write the overlay that the README gives to operators, beside a copy of the base."""
-    text = (DEPLOY / "README.md").read_text(encoding="utf-8")
+def documented_overlay(folder):
+    """Write the overlay that the documentation gives to operators, beside a copy of the base."""
+    text = (ROOT / "docs/how-to/kubernetes.md").read_text(encoding="utf-8")
     shutil.copytree(BASE, folder / "base")
     overlay = folder / "overlays" / "school"
     overlay.mkdir(parents=True)
@@ -79,7 +79,7 @@ def kubectl(tmp_path):
 @pytest.mark.slow
 @pytest.mark.parametrize("overlay", ["demo", "readme"])
 def test_an_overlay_is_valid_by_the_published_schemas(overlay, tmp_path):
-    documents = rendered(DEMO if overlay == "demo" else overlay_of_the_readme(tmp_path))
+    documents = rendered(DEMO if overlay == "demo" else documented_overlay(tmp_path))
 
     assert {"Namespace", "Secret", "Deployment", "Job"} <= {document["kind"] for document in documents}
     for document in documents:
@@ -106,7 +106,7 @@ def test_the_demo_runs_in_the_simulated_cluster_and_can_be_upgraded(kubectl, tmp
     assert running() == first
     assert kubectl("get", "deployment/k8sarch", "-o", "jsonpath={.spec.replicas}") == "3"
 
-    # The upgrade of the README: a new image changes the template of the Job, which is immutable.
+    # The documented upgrade: a new image changes the template of the Job, which is immutable.
     upgraded = shutil.copytree(DEPLOY / "kubernetes", tmp_path / "kubernetes") / "overlays" / "demo"
     kustomization = upgraded / "kustomization.yaml"
     kustomization.write_text(kustomization.read_text().replace("newTag: dev", "newTag: next"))

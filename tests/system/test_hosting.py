@@ -1,4 +1,4 @@
-"""What HOSTING.md promises: a clean check, proxies that are believed or not, backup while it runs,
+"""What the hosting guides promise: a clean check, proxies that are believed or not, backup while it runs,
 restore."""
 
 import os
@@ -183,9 +183,9 @@ def test_tls_without_a_proxy_is_refused_and_a_slip_in_a_name_is_told(tmp_path):
     assert told.returncode == 0 and "Did you mean K8SARCH_PROXIES?" in told.stderr
 
 
-def test_every_setting_stands_in_the_page_about_hosting():
+def test_every_setting_is_documented():
     source = (ROOT / "k8sarch" / "settings.py").read_text(encoding="utf-8")
-    page = (ROOT / "HOSTING.md").read_text(encoding="utf-8")
+    page = (ROOT / "docs/reference/settings.md").read_text(encoding="utf-8")
     named = set(re.findall(r'"(K8SARCH_[A-Z_]+[A-Z])"', source))
     named |= {f"K8SARCH_KEEP_{name.upper()}" for name in site.KEPT_DAYS}
 

@@ -1,5 +1,5 @@
 # The servers of k8sarch. An overlay adds the namespace, the image, and the Secret k8sarch with DATABASE_URL,
-# K8SARCH_CHANNELS and K8SARCH_SECRET_KEY. See deploy/README.md.
+# K8SARCH_CHANNELS and K8SARCH_SECRET_KEY. See docs/how-to/kubernetes.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -1,6 +1,6 @@
 """Builds the messages that show a sandbox: whole projections after a jump, and frames with the changes.
 
-`docs/protocol.md` describes them.
+`docs/reference/protocol.md` describes them.
 """
 
 from typing import Any

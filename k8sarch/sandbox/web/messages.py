@@ -1,4 +1,4 @@
-"""Describes every message between a page and its sandbox. `docs/protocol.md` is generated from it.
+"""Describes every message between a page and its sandbox. `docs/reference/protocol.md` is generated from it.
 
 After a change here run `pytest tests/sandbox/test_protocol_page.py --rewrite`. The same tests fail when
 a message is missing here.

@@ -1,4 +1,4 @@
-"""Reads requests from the messages of a page. `docs/protocol.md` lists all messages."""
+"""Reads requests from the messages of a page. `docs/reference/protocol.md` lists all messages."""
 
 import re
 from collections.abc import Mapping

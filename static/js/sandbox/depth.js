@@ -10,7 +10,7 @@ import { tag } from './tag.js';
 import { t } from './words.js';
 
 /** @typedef {{level: 'map' | 'inside' | 'messages' | 'bytes', of: string, last?: number, between?: string[], kinds?: string[]}} Depth  `of`: a reference; empty on the map;
- *  last, between and kinds: what of it is shown, see docs/protocol.md */
+ *  last, between and kinds: what of it is shown, see docs/reference/protocol.md */
 
 const SCROLLBAR = 16; // px left free, so that one scrollbar does not cause a second one
 const TRAIL_MOST = 20,

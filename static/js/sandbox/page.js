@@ -29,7 +29,7 @@ export function pageOf(root) {
     head: startPlayhead(0, performance.now(), 1, true),
     hasProjection: false, // a projection has arrived
     place: 0, // place in the queue of a full server; 0 if not queued
-    /** Position in time and the branches; see docs/protocol.md. */
+    /** Position in time and the branches; see docs/reference/protocol.md. */
     past: false,
     end: 0, // of the branch, when in the past
     branch: 'A', // the current one

@@ -2,8 +2,8 @@
 machine does not change the verdict.
 
 Yardsticks: one entry of a bare heap loop of (instant, order, function, argument) tuples; one `orjson.dumps`
-of a Pod; one frame sent by a bare Daphne consumer. Peer figures are those published in DECISIONS.md (a
-Kubernetes-in-the-browser library, measured once).
+of a Pod; one frame sent by a bare Daphne consumer. Peer figures were measured once, with the Kubernetes
+simulator `@ngrok/webernetes` 0.3.5 on Node 20.
 
 A figure is the middle of several measurements, in a process that is warm and whose collector is set as the
 server sets it.

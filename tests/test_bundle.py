@@ -32,11 +32,11 @@ def test_every_module_of_the_stage_is_held_once_after_what_it_imports():
 
 def test_a_module_becomes_a_door_to_the_same_module():
     files = bundle_files(ENTRY, BUNDLE, read)
-    door = files["js/sandbox/shapes/pod.js"]
+    door = files["js/sandbox/stage/shapes/pod.js"]
 
     assert door.startswith("import { m") and "from '../bundle.js';" in door
     for name in re.findall(
-        r"^export (?:const|function) (\w+)", read("js/sandbox/shapes/pod.js"), re.MULTILINE
+        r"^export (?:const|function) (\w+)", read("js/sandbox/stage/shapes/pod.js"), re.MULTILINE
     ):
         assert name in door
     assert "export" not in files[ENTRY]

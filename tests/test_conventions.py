@@ -20,7 +20,7 @@ from k8sarch.cluster.kubectl.verbs import VERBS
 from k8sarch.cluster.scheduler.plugins import PLUGINS as SCHEDULER_PLUGINS
 from tests.support.servers import ROOT
 
-SHAPES = ROOT / "static" / "js" / "sandbox" / "shapes"
+SHAPES = ROOT / "static" / "js" / "sandbox" / "stage" / "shapes"
 
 # Folders that are lists: the list stands in __init__.py. A file that is not on it serves one that is.
 LISTS = (
@@ -336,9 +336,9 @@ def test_every_fact_has_a_description():
 # ── the page ──
 
 
-@pytest.mark.parametrize("name", ["projection.js", "scene.js", "layout.js"])
+@pytest.mark.parametrize("name", ["state/projection.js", "stage/scene.js", "stage/layout.js"])
 def test_a_pure_module_does_not_know_the_page(name):
-    source = (SHAPES.parent / name).read_text(encoding="utf-8")
+    source = (SHAPES.parents[1] / name).read_text(encoding="utf-8")
     code = re.sub(r"/\*.*?\*/|//[^\n]*", "", source, flags=re.DOTALL)
 
     assert re.findall(r"\b(document|window)\b", code) == []

@@ -57,7 +57,7 @@ def copy_machine(tables: dict, original: str, name: str) -> None:
 
 DRAW = """
 async ([picture, selected, mayAct, pace]) => {
-  const at = (name) => import(`/static/js/sandbox/${name}.js`);
+  const at = (name) => import(`/static/js/sandbox/stage/${name}.js`);
   const [{ scene }, { computeLayout }, { assignSlots }, { render }, { setLetterWidths }, { measureLetters }, { podsOrTiles }] =
     await Promise.all(['scene', 'layout', 'slots', 'svg', 'tag', 'letter_widths', 'pod_tiles'].map(at));
   const box = document.querySelector('.scroller'), svg = document.querySelector('.picture');

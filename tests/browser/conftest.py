@@ -75,7 +75,7 @@ def static_address() -> Iterator[str]:
 
 @pytest.fixture(scope="module")
 def ask(chromium: Browser, static_address: str) -> Iterator[Ask]:
-    """`ask("projection.js", "(module, given) => …", given)`: what the function returns, in a bare page."""
+    """`ask("stage/scene.js", "(module, given) => …", given)`: what the function returns, in a bare page."""
     context = chromium.new_context()
     page = context.new_page()
     page.goto(f"{static_address}/static/js/sandbox/")

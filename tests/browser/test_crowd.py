@@ -98,8 +98,8 @@ def lane_dots(page: Page, **eye: object) -> int:
     """How many requests are seen on their way along the lane of 2 requests a second, 450 px long."""
     return page.evaluate(
         """async ([pace, rate]) => {
-          const lane = await import('/static/js/sandbox/shapes/lane.js');
-          const { render } = await import('/static/js/sandbox/svg.js');
+          const lane = await import('/static/js/sandbox/stage/shapes/lane.js');
+          const { render } = await import('/static/js/sandbox/stage/svg.js');
           await Promise.all(document.getAnimations().map((each) => each.finished));
           const tap = { pod: 'a', x: 550, top: 8, rate, failing: false, isSaid: true };
           const group = document.querySelector('.picture').appendChild(document.createElementNS('http://www.w3.org/2000/svg', 'g'));

@@ -64,7 +64,7 @@ def test_the_keys_are_told_and_single_letters_can_be_switched_off_for_good(site,
     expect(keys).to_be_visible()
     named = keys.locator("kbd").all_inner_texts()
     heard = page.evaluate("""async () => {
-        const { ACTS, LETTERS } = await import('/static/js/sandbox/keymap.js');
+        const { ACTS, LETTERS } = await import('/static/js/sandbox/actions/keymap.js');
         return [...Object.keys(LETTERS), ...Object.keys(ACTS)];
     }""")
     assert not {letter.upper() for letter in heard} - set(named), "every letter that is heard is told"

@@ -20,9 +20,9 @@ pytestmark = pytest.mark.browser
 
 
 SCENE = """
-    const layout = await import('/static/js/sandbox/layout.js'), tables = given.picture.tables;
-    const slots = await import('/static/js/sandbox/slots.js');
-    const routes = await import('/static/js/sandbox/routes.js');
+    const layout = await import('/static/js/sandbox/stage/layout.js'), tables = given.picture.tables;
+    const slots = await import('/static/js/sandbox/stage/slots.js');
+    const routes = await import('/static/js/sandbox/stage/routes.js');
     const machines = Object.entries(tables.machines).map(([name, { role, zone }]) => ({ name, role, zone }));
     const geometry = layout.computeLayout(machines, given.width ?? 1120, given.height ?? 590);
     const seats = slots.assignSlots(Object.entries(tables.pods), {});
@@ -37,7 +37,7 @@ SCENE = """
 def drawn(ask: Ask, picture: dict, result: str, **given: object) -> Any:
     """What the expression `result` says of the drawing of `picture`."""
     call = f"async (module, given) => {{ {SCENE} return {result}; }}"
-    return ask("scene.js", call, {"picture": picture, **given})
+    return ask("stage/scene.js", call, {"picture": picture, **given})
 
 
 # projection.js
@@ -45,7 +45,7 @@ def drawn(ask: Ask, picture: dict, result: str, **given: object) -> Any:
 
 def test_a_frame_merges_fields_and_removes_rows_without_touching_the_old_picture(ask: Ask) -> None:
     result = ask(
-        "projection.js",
+        "state/projection.js",
         """(module) => {
         const pods = { 'shop/a': { node: '', ready: false }, 'shop/b': {} };
         const before = { tables: { pods }, at: 1, number: 1 };
@@ -68,7 +68,7 @@ def test_a_frame_merges_fields_and_removes_rows_without_touching_the_old_picture
 
 def test_rows_come_in_the_order_in_which_people_count(ask: Ask) -> None:
     keys = ask(
-        "projection.js",
+        "state/projection.js",
         """(module) => {
         const machines = { 'worker-10': {}, 'worker-2': {}, 'cp-1': {} };
         return module.rowsOf({ tables: { machines } }, 'machines').map(([key]) => key);
@@ -82,14 +82,16 @@ def test_rows_come_in_the_order_in_which_people_count(ask: Ask) -> None:
 
 
 def test_the_clock_runs_on_between_frames_at_the_cluster_s_speed(ask: Ask) -> None:
-    at = ask("playhead.js", "(module) => module.instantAt(module.startPlayhead(5e6, 1000, 10, false), 1250)")
+    at = ask(
+        "state/playhead.js", "(module) => module.instantAt(module.startPlayhead(5e6, 1000, 10, false), 1250)"
+    )
 
     assert at == 7_500_000
 
 
 def test_a_late_frame_does_not_take_the_clock_back(ask: Ask) -> None:
     at = ask(
-        "playhead.js",
+        "state/playhead.js",
         """(module) => {
         const head = module.updatePlayhead(module.startPlayhead(0, 0, 1, false), { at: 900_000 }, 1000);
         return [module.instantAt(head, 1000), module.instantAt(head, 1050), module.instantAt(head, 1200)];
@@ -101,7 +103,7 @@ def test_a_late_frame_does_not_take_the_clock_back(ask: Ask) -> None:
 
 def test_a_pause_stands_where_the_server_stands(ask: Ask) -> None:
     at = ask(
-        "playhead.js",
+        "state/playhead.js",
         """(module) => {
         const head = module.updatePlayhead(module.startPlayhead(0, 0, 1, false), { at: 900_000, paused: true }, 1000);
         return [module.instantAt(head, 1000), module.instantAt(head, 9000)];
@@ -113,7 +115,7 @@ def test_a_pause_stands_where_the_server_stands(ask: Ask) -> None:
 
 def test_without_a_word_from_the_server_the_clock_waits(ask: Ask) -> None:
     last, later = ask(
-        "playhead.js",
+        "state/playhead.js",
         """(module) => {
         const head = module.startPlayhead(0, 0, 1, false);
         return [module.instantAt(head, module.AHEAD_MAX), module.instantAt(head, module.AHEAD_MAX + 60_000)];
@@ -124,7 +126,9 @@ def test_without_a_word_from_the_server_the_clock_waits(ask: Ask) -> None:
 
 
 def test_a_quick_clock_does_not_run_minutes_ahead_of_a_slow_server(ask: Ask) -> None:
-    at = ask("playhead.js", "(module) => module.instantAt(module.startPlayhead(0, 0, 300, false), 3000)")
+    at = ask(
+        "state/playhead.js", "(module) => module.instantAt(module.startPlayhead(0, 0, 300, false), 3000)"
+    )
 
     assert at == 300 * 0.4e6
 
@@ -161,7 +165,7 @@ def test_machines_of_every_cluster_stand_apart_and_on_the_stage(
         for number in range(workers)
     ]
     geometry = ask(
-        "layout.js",
+        "stage/layout.js",
         "(module, given) => module.computeLayout(given.machines, given.width, 590)",
         {"machines": machines, "width": width},
     )
@@ -186,7 +190,7 @@ def test_machines_of_every_cluster_stand_apart_and_on_the_stage(
 
 def test_a_pod_keeps_its_slot_when_its_neighbours_go(ask: Ask) -> None:
     seats = ask(
-        "slots.js",
+        "stage/slots.js",
         """(module) => {
         const pod = (bound) => ({ node: 'worker-1', bound });
         const first = module.assignSlots([['a', pod(1)], ['b', pod(2)], ['c', pod(3)]], {});
@@ -270,7 +274,7 @@ def test_a_lost_machine_shows_what_is_so_and_what_is_believed(ask: Ask) -> None:
 def test_each_state_of_a_pod_has_its_own_face(ask: Ask, fields: dict, state: str) -> None:
     pod = next(iter(HEALTHY["tables"]["pods"].values()))
     found = ask(
-        "states.js",
+        "stage/states.js",
         "(module, given) => module.podState(given.picture, 40e6, given.pod)",
         {"picture": HEALTHY, "pod": {**pod, **fields}},
     )
@@ -281,7 +285,7 @@ def test_each_state_of_a_pod_has_its_own_face(ask: Ask, fields: dict, state: str
 def test_a_terminating_pod_counts_down_its_own_grace_period(ask: Ask) -> None:
     pod = next(iter(HEALTHY["tables"]["pods"].values()))
     found = ask(
-        "states.js",
+        "stage/states.js",
         "(module, given) => module.podState(given.picture, 40e6, given.pod)",
         {"picture": HEALTHY, "pod": {**pod, "deleting": 30_000_000, "grace": 100_000_000}},
     )
@@ -331,7 +335,8 @@ def test_a_word_of_the_prose_names_one_shape_or_many(
     ask: Ask, pattern: str, reference: str, lit: bool
 ) -> None:
     assert (
-        ask("scene.js", "(module, given) => module.matchesReference(...given)", [pattern, reference]) is lit
+        ask("stage/scene.js", "(module, given) => module.matchesReference(...given)", [pattern, reference])
+        is lit
     )
 
 
@@ -340,7 +345,7 @@ def test_a_word_of_the_prose_names_one_shape_or_many(
 
 def test_drawing_twice_changes_nothing_and_what_stays_is_never_touched(ask: Ask) -> None:
     changes = ask(
-        "svg.js",
+        "stage/svg.js",
         """async (module) => {
         const item = (key, x) => ({ tag: 'g', key, attributes: { 'data-x': x }, children: [`item ${key}`] });
         const list = document.createElementNS('http://www.w3.org/2000/svg', 'svg');
@@ -378,7 +383,7 @@ def test_paper_and_stage_agree_on_the_state_of_a_pod(ask: Ask, picture: dict) ->
     rows = [*picture["tables"]["pods"].values(), *({**pod, **each} for each in fields)]
     call = "(module, given) => given.rows.map((row) => module.podState(given.picture, given.picture.at, row).state)"
 
-    assert ask("states.js", call, {"picture": picture, "rows": rows}) == [state_of(row) for row in rows]
+    assert ask("stage/states.js", call, {"picture": picture, "rows": rows}) == [state_of(row) for row in rows]
 
 
 # counter.js, metrics.js
@@ -476,8 +481,8 @@ def test_the_end_is_told_on_the_stage_only_if_something_followed_the_command(ask
         return module.endNow({ projection, over: true, isEndSeen: false, variant: 'lesson' })?.message ?? null;
     }"""
 
-    assert ask("turning_point.js", end, "pods_ready") == "Nothing more will happen by itself."
-    assert ask("turning_point.js", end, "command") is None
+    assert ask("stage/turning_point.js", end, "pods_ready") == "Nothing more will happen by itself."
+    assert ask("stage/turning_point.js", end, "command") is None
 
 
 def test_where_a_part_stands_can_contain_code(ask: Ask) -> None:
@@ -516,4 +521,4 @@ def test_where_a_part_stands_can_contain_code(ask: Ask) -> None:
 def test_a_pasted_text_is_split_where_a_shell_would_run_a_command(
     ask: Ask, text: str, commands: list[str]
 ) -> None:
-    assert ask("command_line.js", "({ commandsIn }, text) => commandsIn(text)", text) == commands
+    assert ask("panels/command_line.js", "({ commandsIn }, text) => commandsIn(text)", text) == commands

@@ -75,7 +75,10 @@ def test_keys_lead_through_the_past_and_no_further(
     ask: Ask, key: str, shift: bool, leads_to: float | None
 ) -> None:
     event = {"key": key, "shiftKey": shift}
-    assert ask("scrub.js", "(module, event) => module.instantForKey(event, 50e6, 55e6)", event) == leads_to
+    assert (
+        ask("actions/scrub.js", "(module, event) => module.instantForKey(event, 50e6, 55e6)", event)
+        == leads_to
+    )
 
 
 def test_the_mark_of_a_prediction_counts_from_the_event_of_its_question(ask: Ask) -> None:

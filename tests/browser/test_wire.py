@@ -124,7 +124,7 @@ def test_rows_named_after_javascripts_own_are_refused(site, new_page):
     page.goto(f"{site.address}/not-simulated/")
     kept = page.evaluate(
         """async () => {
-          const { readProjection, applyFrame } = await import('/static/js/sandbox/projection.js');
+          const { readProjection, applyFrame } = await import('/static/js/sandbox/state/projection.js');
           const evil = JSON.parse('{"pods": {"__proto__": {"hit": 1}, "a": {"x": 1}}, "__proto__": {"b": {"hit": 1}}}');
           const first = readProjection({ tables: evil, at: 0, number: 1 });
           const rows = JSON.parse('[["pods", "__proto__", {"hit": 1}], ["__proto__", "hit", {"x": 1}], ["pods", "constructor", {"x": 1}],'

@@ -250,7 +250,7 @@ async def test_the_code_of_a_page_that_is_let_go_is_one_that_the_server_can_send
     protocol.sendClose(code=TRY_AGAIN)  # raises for most codes, which would stop the clock of all clusters
 
     assert sent == [TRY_AGAIN]
-    assert TRY_AGAIN < 4400  # from there on static/js/sandbox/socket.js takes it for a refusal
+    assert TRY_AGAIN < 4400  # from there on static/js/sandbox/connection/socket.js takes it for a refusal
 
 
 # A real socket that never reads

@@ -44,7 +44,7 @@ the server its answer in `kind`.
 
 `k8sarch/sandbox/web/protocol.py` reads requests, and `web/consumers.py` carries them out.
 `engine/frames.py` makes projections and frames, and `engine/connections.py` sends them.
-In the page, `static/js/sandbox/actions.js` sends and `static/js/sandbox/receive.js` receives.
+In the page, `static/js/sandbox/actions/` sends and `static/js/sandbox/connection/receive.js` receives.
 
 The sockets of a class (`courses/routing.py`) send HTML instead, which htmx puts into the page.
 

@@ -41,7 +41,7 @@ def frame(number: int, *rows: list, **more: Any) -> dict[str, Any]:
 
 
 def patched(tables: dict, patch: list) -> dict:
-    """What a page has after these rows, as static/js/sandbox/projection.js does it."""
+    """What a page has after these rows, as static/js/sandbox/state/projection.js does it."""
     tables = {name: {key: dict(row) for key, row in rows.items()} for name, rows in tables.items()}
     for table, key, fields in patch:
         if fields is None:

@@ -1,7 +1,7 @@
 """The URL to which an offer leads.
 
 `?at=MICROSECONDS&of=REFERENCE&branch=LETTER` on the page of a lesson or sandbox opens the cluster at that
-time with that thing selected (static/js/sandbox/deep_link.js).
+time with that thing selected (static/js/sandbox/actions/deep_link.js).
 """
 
 from uuid import UUID

@@ -1,8 +1,8 @@
 // @ts-check
 /** The cards of the step "Explain". The learner drags one, moves it by the arrow keys or the buttons, or chooses two to exchange them. The
  * form sends the cards in the order of the page; the first places form the answer. */
-import { keep, kept } from '../sandbox/storage.js';
-import { t } from '../sandbox/words.js';
+import { keep, kept } from '../sandbox/state/storage.js';
+import { t } from '../sandbox/i18n.js';
 
 const DRAG_FROM = 5; // px that the pointer moves before a click becomes a drag
 

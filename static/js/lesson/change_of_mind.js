@@ -1,11 +1,11 @@
 // @ts-check
 /** Offers to change a prediction at a turning point that speaks against it, once at each. Nobody has to answer. */
-import { isAt } from '../sandbox/turning_point.js';
-import { inMinutes } from '../sandbox/tag.js';
-import { t } from '../sandbox/words.js';
+import { isAt } from '../sandbox/stage/turning_point.js';
+import { inMinutes } from '../sandbox/stage/tag.js';
+import { t } from '../sandbox/i18n.js';
 
 /** @typedef {import('./parts.js').Verdict} Verdict
- * @typedef {import('../sandbox/turning_point.js').TurningPoint} TurningPoint */
+ * @typedef {import('../sandbox/stage/turning_point.js').TurningPoint} TurningPoint */
 
 const answered = /** @type {Set<string>} */ (new Set()); // turning points at which the learner has answered
 

@@ -1,9 +1,9 @@
 // @ts-check
 /** The list "What has happened": the learner's commands and the turning points after them. A click goes to that moment. */
-import { clock } from '../sandbox/tag.js';
-import { isAt } from '../sandbox/turning_point.js';
+import { clock } from '../sandbox/stage/tag.js';
+import { isAt } from '../sandbox/stage/turning_point.js';
 
-/** @typedef {import('../sandbox/turning_point.js').TurningPoint} TurningPoint */
+/** @typedef {import('../sandbox/stage/turning_point.js').TurningPoint} TurningPoint */
 
 /** Update the list. Returns whether it has an entry.
  * @param {Element} list @param {TurningPoint[]} points @param {number} now */

@@ -10,7 +10,7 @@ import { listHappened } from './happened.js';
 import { paintResult } from './result.js';
 import { newsOf, paintParts } from './parts.js';
 import { keepAnswer, offerChange } from './change_of_mind.js';
-import { t } from '../sandbox/words.js';
+import { t } from '../sandbox/i18n.js';
 
 const REFRESH_AFTER = 400; // milliseconds; the server saves the cluster's report first
 const SPACE = 32; // px above what is scrolled to
@@ -27,7 +27,7 @@ let before = { visible: { id: '', from: 0 }, open: /** @type {string[]} */ ([]),
 let now = 0; // cluster time in microseconds
 let isHeld = false; // an instructor controls the clock
 let drawn = '';
-let points = /** @type {import('../sandbox/turning_point.js').TurningPoint[]} */ ([]);
+let points = /** @type {import('../sandbox/stage/turning_point.js').TurningPoint[]} */ ([]);
 /** Answers that were selected but not sent when the strip was refreshed. */
 let chosen = /** @type {[string, string][]} */ ([]);
 let isTerminalOpened = false;

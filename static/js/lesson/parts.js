@@ -1,10 +1,10 @@
 // @ts-check
 /** The parts of a task: which are done, where the next one stands, and the way back if it has become impossible. */
-import { decimal, t } from '../sandbox/words.js';
+import { decimal, t } from '../sandbox/i18n.js';
 
 /** @typedef {{state: 'todo' | 'working' | 'done' | 'missed', message: string, at: number | null}} PartState
  * @typedef {{passed: boolean, parts: PartState[], measured: Record<string, any>, begun: number | null, undecided: number, explained: boolean}} Verdict
- * @typedef {import('../sandbox/turning_point.js').TurningPoint} TurningPoint */
+ * @typedef {import('../sandbox/stage/turning_point.js').TurningPoint} TurningPoint */
 
 const AT_ONCE = 0.05; // seconds
 

@@ -1,7 +1,7 @@
 // @ts-check
 /** The prediction: the number on its scale, the pick on the stage, and its mark on the timeline. */
 import { predictionMarks } from '../sandbox/panels/labels.js';
-import { t } from '../sandbox/words.js';
+import { t } from '../sandbox/i18n.js';
 
 /** A prediction, as the server sends it: seconds after the event, the number to which it was changed, when the event happened, and a shape.
  * @typedef {{after: number | null, later: number | null, unit: string, begun: number | null, shape: string}} Kept */

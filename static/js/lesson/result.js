@@ -1,7 +1,7 @@
 // @ts-check
 /** Shows the result of the run: on the stage in place of counter and timeline, or in the story where the stage is only a strip. */
 import { resultLine } from '../sandbox/panels/result.js';
-import { render } from '../sandbox/svg.js';
+import { render } from '../sandbox/stage/svg.js';
 
 const LONG = 34; // characters of a headline that needs smaller letters
 

@@ -1,10 +1,10 @@
 // @ts-check
 /** Draws processes and classes with the shapes of the stage, and says the same as text. Pure. */
-import { patterns } from '../sandbox/shapes/background.js';
-import { draw as drawMachine } from '../sandbox/shapes/machine.js';
-import { aggregate, draw as drawPod } from '../sandbox/shapes/pod.js';
-import { inMinutes, inSeconds, joinLabel, tag, textLine, textWidth, truncate } from '../sandbox/tag.js';
-import { t, whole } from '../sandbox/words.js';
+import { patterns } from '../sandbox/stage/shapes/background.js';
+import { draw as drawMachine } from '../sandbox/stage/shapes/machine.js';
+import { aggregate, draw as drawPod } from '../sandbox/stage/shapes/pod.js';
+import { inMinutes, inSeconds, joinLabel, tag, textLine, textWidth, truncate } from '../sandbox/stage/tag.js';
+import { t, whole } from '../sandbox/i18n.js';
 
 // Sizes in px before a machine is scaled to its column.
 const WIDTH = 340;

@@ -1,9 +1,9 @@
 // @ts-check
 /** The operators' page. It asks for the state of the site each second, because a socket would end with its server. */
-import { measureLetters } from '../sandbox/letter_widths.js';
-import { render } from '../sandbox/svg.js';
-import { setLetterWidths } from '../sandbox/tag.js';
-import { t } from '../sandbox/words.js';
+import { measureLetters } from '../sandbox/stage/letter_widths.js';
+import { render } from '../sandbox/stage/svg.js';
+import { setLetterWidths } from '../sandbox/stage/tag.js';
+import { t } from '../sandbox/i18n.js';
 import { asText, pictures, summary } from './drawing.js';
 import { remember } from './memory.js';
 

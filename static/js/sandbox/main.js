@@ -8,30 +8,30 @@
  * Events that the root element accepts: "sandbox:send" sends its detail to the server. "sandbox:act" does what a button with that data-act
  * does. "sandbox:edit" opens its detail, a manifest, in the editor. "sandbox:where" gets its detail filled with {sandbox, of, projection, past}: the sandbox's id, the selection and what is shown. "sandbox:prediction" and
  * "sandbox:picks" ({among: references, picked}) are drawn; prediction.js describes the first. */
-import { rowOf } from './projection.js';
-import { instantAt } from './playhead.js';
-import { computeLayout } from './layout.js';
-import { podsOrTiles, SINGLE_MAX } from './pod_tiles.js';
-import { assignSlots } from './slots.js';
-import { route, trafficRoute } from './routes.js';
-import * as turningPoint from './turning_point.js';
-import { scene } from './scene.js';
-import { render } from './svg.js';
-import * as motion from './motion.js';
-import { t } from './words.js';
-import { parseDeepLink, followDeepLink } from './deep_link.js';
-import { sendDetailLevel } from './detail_level.js';
-import { connect } from './socket.js';
-import { restoreFocus, listen, ensureTabStop } from './gestures.js';
-import { listenForScrubbing } from './scrub.js';
-import { mayTravel, pageOf } from './page.js';
-import { receive } from './receive.js';
-import { createActions } from './actions.js';
-import { drawPanels } from './panels.js';
-import { drawComparison } from './comparison.js';
-import { drawDepth, followHistory } from './depth.js';
-import { measureLetters } from './letter_widths.js';
-import { setLetterWidths, tag } from './tag.js';
+import { rowOf } from './state/projection.js';
+import { instantAt } from './state/playhead.js';
+import { computeLayout } from './stage/layout.js';
+import { podsOrTiles, SINGLE_MAX } from './stage/pod_tiles.js';
+import { assignSlots } from './stage/slots.js';
+import { route, trafficRoute } from './stage/routes.js';
+import * as turningPoint from './stage/turning_point.js';
+import { scene } from './stage/scene.js';
+import { render } from './stage/svg.js';
+import * as motion from './stage/motion.js';
+import { t } from './i18n.js';
+import { parseDeepLink, followDeepLink } from './actions/deep_link.js';
+import { sendDetailLevel } from './connection/detail_level.js';
+import { connect } from './connection/socket.js';
+import { restoreFocus, listen, ensureTabStop } from './actions/gestures.js';
+import { listenForScrubbing } from './actions/scrub.js';
+import { mayTravel, pageOf } from './state/page.js';
+import { receive } from './connection/receive.js';
+import { createActions } from './actions/index.js';
+import { drawPanels } from './panels/index.js';
+import { drawComparison } from './compare/comparison.js';
+import { drawDepth, followHistory } from './components/depth.js';
+import { measureLetters } from './stage/letter_widths.js';
+import { setLetterWidths, tag } from './stage/tag.js';
 import * as legend from './panels/legend.js';
 
 const REDRAW_LEAST = 40,
@@ -257,7 +257,7 @@ function startStage(root, linked) {
   page.redraw();
 }
 
-/** The highlighted first action, until the user has done something. @param {import('./page.js').Page} page */
+/** The highlighted first action, until the user has done something. @param {import('./state/page.js').Page} page */
 function invitationOf(page) {
   const { projection, root, variant } = page;
   const isDown = (row) => !row.power && row.role !== 'outside' && row.since > 0;
@@ -315,6 +315,7 @@ for (const root of /** @type {NodeListOf<HTMLElement>} */ (document.querySelecto
     continue;
   }
   setLetterWidths(measureLetters(root));
-  if (root.dataset.still) import('./moment_source.js').then((still) => startStage(root, still.connect));
+  if (root.dataset.still)
+    import('./connection/moment_source.js').then((still) => startStage(root, still.connect));
   else startStage(root, connect);
 }

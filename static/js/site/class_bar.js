@@ -1,10 +1,10 @@
 // @ts-check
 /** The class bar of a learner: follows the instructor to a lesson, raises a hand, and folds into one row on a phone. htmx updates its
  * parts. The bar can be read and answered without this file. */
-import { areLettersOn } from '../sandbox/keymap.js';
-import { openSocket } from '../sandbox/heartbeat.js';
-import { keep, kept } from '../sandbox/storage.js';
-import { t } from '../sandbox/words.js';
+import { areLettersOn } from '../sandbox/actions/keymap.js';
+import { openSocket } from '../sandbox/connection/heartbeat.js';
+import { keep, kept } from '../sandbox/state/storage.js';
+import { t } from '../sandbox/i18n.js';
 
 /** @type {any} */ (window).htmx.createWebSocket = openSocket;
 

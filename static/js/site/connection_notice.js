@@ -1,8 +1,8 @@
 // @ts-check
 /** Tells on the class console and the projector when the connection is lost, and how old the page is. */
 
-import { openSocket } from '../sandbox/heartbeat.js';
-import { t } from '../sandbox/words.js';
+import { openSocket } from '../sandbox/connection/heartbeat.js';
+import { t } from '../sandbox/i18n.js';
 
 /** @type {any} */ (window).htmx.createWebSocket = openSocket;
 

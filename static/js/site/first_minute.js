@@ -1,12 +1,12 @@
 // @ts-check
 /** The first minute of the home page: guess, cut the power, and see how long the shop takes to heal. */
-import { keep, kept } from '../sandbox/storage.js';
+import { keep, kept } from '../sandbox/state/storage.js';
 import { resultLine } from '../sandbox/panels/result.js';
-import { render } from '../sandbox/svg.js';
-import { clock, inMinutes } from '../sandbox/tag.js';
-import { t } from '../sandbox/words.js';
+import { render } from '../sandbox/stage/svg.js';
+import { clock, inMinutes } from '../sandbox/stage/tag.js';
+import { t } from '../sandbox/i18n.js';
 
-/** @typedef {import('../sandbox/turning_point.js').TurningPoint} TurningPoint */
+/** @typedef {import('../sandbox/stage/turning_point.js').TurningPoint} TurningPoint */
 
 const GUESS = 'k8sarch-first-guess';
 const CUT = 'inject:power_off:worker-2';

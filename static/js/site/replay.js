@@ -2,7 +2,7 @@
 /** Replays a session. The slider holds the current second; the track, the list, the forms and the address follow it, and htmx loads the
  * tiles. Without this file the slider is a form and every event a link. */
 
-import { t } from '../sandbox/words.js';
+import { t } from '../sandbox/i18n.js';
 
 const PERIOD = 500; // milliseconds between two steps while playing
 const REST = 200; // minimum milliseconds between two requests while dragging; the last position is always requested

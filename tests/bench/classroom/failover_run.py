@@ -37,7 +37,7 @@ SETTLE = 3.0  # between two failures, after everybody is back
 SETTLES_WITHIN = 180.0  # otherwise the run ends
 CLICK_EACH = 15.0
 GOES_ON_WITHIN = 15.0
-# as a page does it: static/js/sandbox/heartbeat.js and socket.js
+# as a page does it: static/js/sandbox/connection/heartbeat.js and socket.js
 SILENCE_MAX, FIRST_WAIT, LONGEST_WAIT = 8.0, 0.5, 10.0
 SERVER_FAILURES = {"kill": 8, "terminate": 4, "freeze": 1}  # weights
 FAILURES = {**SERVER_FAILURES, "restart PostgreSQL": 1, "restart Valkey": 1}

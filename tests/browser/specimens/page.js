@@ -1,19 +1,19 @@
 // @ts-check
 /** Draws every shape and state of the stage once, with the stage's own modules, from a small made-up picture. */
-import { podsOrTiles } from '/static/js/sandbox/pod_tiles.js';
-import { nameOf } from '/static/js/sandbox/component_names.js';
-import { link, message } from '/static/js/sandbox/glyphs.js';
-import { measureLetters } from '/static/js/sandbox/letter_widths.js';
-import { computeLayout } from '/static/js/sandbox/layout.js';
+import { podsOrTiles } from '/static/js/sandbox/stage/pod_tiles.js';
+import { nameOf } from '/static/js/sandbox/stage/component_names.js';
+import { link, message } from '/static/js/sandbox/stage/glyphs.js';
+import { measureLetters } from '/static/js/sandbox/stage/letter_widths.js';
+import { computeLayout } from '/static/js/sandbox/stage/layout.js';
 import * as timeline from '/static/js/sandbox/panels/timeline.js';
 import * as timers from '/static/js/sandbox/panels/timers.js';
 import * as transport from '/static/js/sandbox/panels/transport.js';
-import { scene } from '/static/js/sandbox/scene.js';
-import * as shapes from '/static/js/sandbox/shapes/index.js';
-import { assignSlots } from '/static/js/sandbox/slots.js';
-import { podState } from '/static/js/sandbox/states.js';
-import { render } from '/static/js/sandbox/svg.js';
-import { firstThatFits, setLetterWidths, tag } from '/static/js/sandbox/tag.js';
+import { scene } from '/static/js/sandbox/stage/scene.js';
+import * as shapes from '/static/js/sandbox/stage/shapes/index.js';
+import { assignSlots } from '/static/js/sandbox/stage/slots.js';
+import { podState } from '/static/js/sandbox/stage/states.js';
+import { render } from '/static/js/sandbox/stage/svg.js';
+import { firstThatFits, setLetterWidths, tag } from '/static/js/sandbox/stage/tag.js';
 
 const NOW = 112e6;
 const NAMES = {

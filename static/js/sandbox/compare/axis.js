@@ -1,8 +1,8 @@
 // @ts-check
 /** The time axis of a comparison: running pods and answered requests of both branches, with actions above. What is recorded after the
  * playhead is dotted. Pure. */
-import { truncate, inSeconds, tag, textWidth } from '../tag.js';
-import { t } from '../words.js';
+import { truncate, inSeconds, tag, textWidth } from '../stage/tag.js';
+import { t } from '../i18n.js';
 import { upOf } from './numbers.js';
 import { unknownInBoth } from './sentences.js';
 

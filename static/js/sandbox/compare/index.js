@@ -1,12 +1,12 @@
 // @ts-check
 /** Compares two branches: two small stages, a table of differences, a summary, and a shared time axis. */
-import { computeLayout } from '../layout.js';
-import { rowOf } from '../projection.js';
-import { scene } from '../scene.js';
-import { assignSlots } from '../slots.js';
-import { render } from '../svg.js';
-import { inSeconds, tag } from '../tag.js';
-import { t } from '../words.js';
+import { computeLayout } from '../stage/layout.js';
+import { rowOf } from '../state/projection.js';
+import { scene } from '../stage/scene.js';
+import { assignSlots } from '../stage/slots.js';
+import { render } from '../stage/svg.js';
+import { inSeconds, tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 import * as axis from './axis.js';
 import { rows } from './numbers.js';
 import { forkOf, sentences } from './sentences.js';
@@ -18,7 +18,7 @@ const STAGE_LEAST = 300; // px
 /** Slots of the pods, by branch. @type {Record<string, any>} */
 const seats = {};
 
-/** Both branches, in alphabetical order. @param {import('../page.js').Page} page @returns {[Half, Half]} */
+/** Both branches, in alphabetical order. @param {import('../state/page.js').Page} page @returns {[Half, Half]} */
 function halvesOf({ branch: current, branches, projection, beside }) {
   const half = (letter, shown) => ({
     letter,
@@ -29,7 +29,7 @@ function halvesOf({ branch: current, branches, projection, beside }) {
   return /** @type {[Half, Half]} */ (both.sort((one, other) => order.compare(one.letter, other.letter)));
 }
 
-/** "Only A, Side by side, Only B" in the page header. @param {import('../page.js').Page} page */
+/** "Only A, Side by side, Only B" in the page header. @param {import('../state/page.js').Page} page */
 export function drawHead(page) {
   for (const box of /** @type {NodeListOf<HTMLElement>} */ (
     document.querySelectorAll('[data-compare-head]')
@@ -55,7 +55,7 @@ export function drawHead(page) {
   }
 }
 
-/** @param {import('../page.js').Page} page @param {number} now */
+/** @param {import('../state/page.js').Page} page @param {number} now */
 export function draw(page, now) {
   const box = page.part('compare'),
     halves = halvesOf(page),
@@ -75,7 +75,7 @@ export function draw(page, now) {
   if (halves.some(({ letter }) => !box.querySelector(`[data-branch="${letter}"] svg`))) page.redraw(); // the elements now have a size
 }
 
-/** Remove the comparison, so that keyboard navigation does not find it. @param {import('../page.js').Page} page */
+/** Remove the comparison, so that keyboard navigation does not find it. @param {import('../state/page.js').Page} page */
 export function clear(page) {
   for (const part of [page.part('compare'), page.part('axis')]) if (part.firstChild) render(part, []);
 }

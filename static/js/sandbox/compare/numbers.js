@@ -1,10 +1,10 @@
 // @ts-check
 /** Computes the table of differences between two branches at one instant, from recorded facts. Pure. */
-import { rowOf } from '../projection.js';
-import { inSeconds } from '../tag.js';
-import { t } from '../words.js';
+import { rowOf } from '../state/projection.js';
+import { inSeconds } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
-/** @typedef {{letter: string, branch: any, projection: import('../projection.js').Projection}} Half  one of the two: its letter, what the server tells of the branch, its projection
+/** @typedef {{letter: string, branch: any, projection: import('../state/projection.js').Projection}} Half  one of the two: its letter, what the server tells of the branch, its projection
  *  @typedef {{key: string, title: string, values: [string, string], notes: [string, string], difference: string}} Row */
 
 /** Time until `now` with fewer running pods than desired. @param {Half} half @param {number} now */

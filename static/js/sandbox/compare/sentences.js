@@ -1,7 +1,7 @@
 // @ts-check
 /** Summarises the differences between two branches. The sentences state recorded facts, never causes. Pure. */
-import { inSeconds } from '../tag.js';
-import { t } from '../words.js';
+import { inSeconds } from '../stage/tag.js';
+import { t } from '../i18n.js';
 import { shortInAll, upOf } from './numbers.js';
 
 /** @typedef {import('./numbers.js').Half} Half */

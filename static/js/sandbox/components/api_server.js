@@ -1,7 +1,7 @@
 // @ts-check
 /** Inside an API server: the request pipeline, watches with their revisions, and clients with their request rates. Pure. */
-import { classes, inSeconds, tag } from '../tag.js';
-import { decimal, t } from '../words.js';
+import { classes, inSeconds, tag } from '../stage/tag.js';
+import { decimal, t } from '../i18n.js';
 
 /** @param {any} view */
 export const draw = (view) => [

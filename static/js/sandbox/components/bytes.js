@@ -1,11 +1,11 @@
 // @ts-check
 /** A message as bytes: a hex dump beside the decoded fields. Pointing at a field highlights its bytes, and the reverse. Pure. */
-import { classes, inSeconds, tag } from '../tag.js';
-import { t } from '../words.js';
+import { classes, inSeconds, tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 const COLUMNS = 16;
 
-/** @param {any} view @param {{page: import('../page.js').Page}} eye */
+/** @param {any} view @param {{page: import('../state/page.js').Page}} eye */
 export const draw = (view, { page }) => {
   const bytes = new TextEncoder().encode(view.text),
     lit = page.litBytes;

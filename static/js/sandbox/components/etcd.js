@@ -1,8 +1,8 @@
 // @ts-check
 /** Inside an etcd member: the Raft log of every member, committed and discarded entries, and the messages between members. Pure. */
-import { crown } from '../glyphs.js';
-import { classes, inSeconds, tag } from '../tag.js';
-import { t } from '../words.js';
+import { crown } from '../stage/glyphs.js';
+import { classes, inSeconds, tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 import { termOf } from './parts.js';
 import { sequence } from './sequence.js';
 

@@ -1,8 +1,8 @@
 // @ts-check
 /** Draws the current depth. Each component has a file that exports `draw(view, {now, width, height, page}) → trees` and optionally
  * `aside(view)`, shown to the right of the facts. */
-import { tag } from '../tag.js';
-import { crumbsOf } from '../depth.js';
+import { tag } from '../stage/tag.js';
+import { crumbsOf } from './depth.js';
 import * as apiServer from './api_server.js';
 import * as bytes from './bytes.js';
 import * as controllerManager from './controller_manager.js';
@@ -30,7 +30,7 @@ const INSIDE = {
 
 const LEVELS = { messages, bytes };
 
-/** Highlight the bytes of the field under the pointer, and the field of the byte under it. @param {import('../page.js').Page} page */
+/** Highlight the bytes of the field under the pointer, and the field of the byte under it. @param {import('../state/page.js').Page} page */
 export function listen(page) {
   const light = (/** @type {any} */ event) => {
     if (page.depth.level !== 'bytes' || !page.componentView?.view.fields) return;
@@ -58,7 +58,7 @@ export function focusKeeper(box) {
   return () => later.find((each) => each.isConnected)?.focus({ preventScroll: true });
 }
 
-/** @param {import('../page.js').Page} page @param {number} now @param {number} width @param {number} height */
+/** @param {import('../state/page.js').Page} page @param {number} now @param {number} width @param {number} height */
 export function trees(page, now, width, height) {
   const { view, of, level, at } = page.componentView;
   const drawing =

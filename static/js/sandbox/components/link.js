@@ -1,7 +1,7 @@
 // @ts-check
 /** A network cable: latency, delayed messages, connections and recent messages. Pure. */
-import { classes, inSeconds, tag } from '../tag.js';
-import { decimal, t } from '../words.js';
+import { classes, inSeconds, tag } from '../stage/tag.js';
+import { decimal, t } from '../i18n.js';
 import { sequence } from './sequence.js';
 
 const APART = 200,

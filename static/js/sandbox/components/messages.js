@@ -1,15 +1,15 @@
 // @ts-check
 /** A sequence diagram of the messages between selected components. Pure. */
-import { message as glyph } from '../glyphs.js';
-import { tag } from '../tag.js';
-import { decimal, t } from '../words.js';
+import { message as glyph } from '../stage/glyphs.js';
+import { tag } from '../stage/tag.js';
+import { decimal, t } from '../i18n.js';
 import { sequence, programName } from './sequence.js';
 
 const APART = 200, // px between lifelines
   DIGITS = 3;
 const LINES_MOST = 8;
 
-/** @param {any} view @param {{now: number, width: number, page: import('../page.js').Page}} eye */
+/** @param {any} view @param {{now: number, width: number, page: import('../state/page.js').Page}} eye */
 export const draw = (view, eye) => [
   tag('div', { key: 'choice', class: 'choice' }, kinds(view, eye.page.depth.kinds ?? []), lines(view)),
   tag(

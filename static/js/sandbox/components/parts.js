@@ -1,7 +1,7 @@
 // @ts-check
 /** Parts that all depths share: the line of facts, and the differences between belief and fact. Pure. */
-import { tag } from '../tag.js';
-import { t } from '../words.js';
+import { tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 /** CSS class for the colour of a Raft term. @param {number} term */
 export const termOf = (term) => (term > 0 ? `term${((term - 1) % 6) + 1}` : '');

@@ -1,7 +1,7 @@
 // @ts-check
 /** Inside the container runtime: container states, sandboxes, images and pulls. Pure. */
-import { inSeconds, tag } from '../tag.js';
-import { t } from '../words.js';
+import { inSeconds, tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 import { section, podButton, waitBar, whyButton } from './widgets.js';
 
 const AT = { absent: [60, 44], created: [220, 44], running: [380, 44], exited: [540, 44] };
@@ -9,7 +9,7 @@ const AT = { absent: [60, 44], created: [220, 44], running: [380, 44], exited: [
 /** Show differences between belief and fact above the drawing. */
 export const believesFirst = true;
 
-/** @param {any} view @param {{time: number, page: import('../page.js').Page}} eye */
+/** @param {any} view @param {{time: number, page: import('../state/page.js').Page}} eye */
 export const draw = (view, { time: now, page }) => [
   tag(
     'div',

@@ -1,7 +1,7 @@
 // @ts-check
 /** Inside a scheduler: its queues, its cached view of the nodes, and its last decisions with their scores. Pure. */
-import { inSeconds, tag } from '../tag.js';
-import { decimal, plain, t } from '../words.js';
+import { inSeconds, tag } from '../stage/tag.js';
+import { decimal, plain, t } from '../i18n.js';
 import { instantButton, leadership, nameOf, section, podButton, waitBar, whyButton } from './widgets.js';
 
 const BACK_OFF_MOST = 10e6,
@@ -10,7 +10,7 @@ const BACK_OFF_MOST = 10e6,
 /** Show differences between belief and fact above the drawing. */
 export const believesFirst = true;
 
-/** @param {any} view @param {{time: number, page: import('../page.js').Page}} eye */
+/** @param {any} view @param {{time: number, page: import('../state/page.js').Page}} eye */
 export const draw = (view, { time: now, page }) => [
   tag('div', { key: 'left', class: 'inside-column' }, queues(view, now, page), leadership(view.lease, now)),
   tag(

@@ -1,8 +1,8 @@
 // @ts-check
 /** A sequence diagram, from top to bottom: one lifeline per component, one row per message or event. Pure. */
-import { message as glyph } from '../glyphs.js';
-import { classes, truncate, inSeconds, textLine, tag } from '../tag.js';
-import { t } from '../words.js';
+import { message as glyph } from '../stage/glyphs.js';
+import { classes, truncate, inSeconds, textLine, tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 import { termOf } from './parts.js';
 
 const ROW = 23,

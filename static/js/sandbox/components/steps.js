@@ -1,7 +1,7 @@
 // @ts-check
 /** A chart of desired and observed counts over time. Differences are hatched. Pure. */
-import { tag } from '../tag.js';
-import { t } from '../words.js';
+import { tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 const WIDE = 240,
   HIGH = 40;

@@ -1,13 +1,13 @@
 // @ts-check
 /** Elements that the views of components share: pods by nickname, waits as bars, times and causes as links, and the on/off switch. Pure. */
-import { inSeconds, tag } from '../tag.js';
-import { t } from '../words.js';
+import { inSeconds, tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
-/** The nickname of a pod, or the last part of its key. @param {import('../page.js').Page} page @param {string} key */
+/** The nickname of a pod, or the last part of its key. @param {import('../state/page.js').Page} page @param {string} key */
 export const nameOf = (page, key) =>
   page.projection.tables.pods?.[key]?.nickname ?? key.split('/').pop() ?? key;
 
-/** A pod's nickname as a button that asks for its causes. @param {import('../page.js').Page} page @param {string} key */
+/** A pod's nickname as a button that asks for its causes. @param {import('../state/page.js').Page} page @param {string} key */
 export function podButton(page, key) {
   const row = page.projection.tables.pods?.[key];
   return tag(
@@ -80,7 +80,7 @@ export const leadership = (lease, now) =>
   );
 
 /** A button that switches the component off on every machine, or on again.
- * @param {import('../page.js').Page} page @param {string} program @param {string} controller */
+ * @param {import('../state/page.js').Page} page @param {string} program @param {string} controller */
 export function switchOf(page, program, controller = '') {
   const isOff = Boolean(page.projection.tables.switches?.[controller ? `${program}/${controller}` : program]);
   const act = `switch:${isOff ? 'on' : 'off'}:${program}${controller ? `:${controller}` : ''}`;

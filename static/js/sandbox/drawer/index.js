@@ -1,7 +1,7 @@
 // @ts-check
 /** The record tabs of the drawer (YAML, revisions, watch, Raft). Pure. */
-import { inSeconds, tag } from '../tag.js';
-import { t } from '../words.js';
+import { inSeconds, tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 import * as raft from './raft.js';
 import * as revisions from './revisions.js';
 import * as watch from './watch.js';
@@ -9,7 +9,7 @@ import * as yaml from './yaml.js';
 
 const DRAWN = { yaml, revisions, watch, raft };
 
-/** @param {import('../page.js').Page} page @param {string} tab @returns {any[]} */
+/** @param {import('../state/page.js').Page} page @param {string} tab @returns {any[]} */
 export function trees(page, tab) {
   const { reading } = page;
   if (!reading.of)

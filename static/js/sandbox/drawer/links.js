@@ -1,7 +1,7 @@
 // @ts-check
 /** Links from a record to the timeline and to its causes. Pure. */
-import { inSeconds, tag } from '../tag.js';
-import { t } from '../words.js';
+import { inSeconds, tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 /** Readable names of Kubernetes users. */
 const WRITERS = {

@@ -1,7 +1,7 @@
 // @ts-check
 /** The Raft log of an etcd member, newest entry first. Pure. */
-import { tag } from '../tag.js';
-import { t } from '../words.js';
+import { tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 import { why, writer } from './links.js';
 
 /** @param {any} view */

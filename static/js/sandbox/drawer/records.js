@@ -7,7 +7,7 @@ const RECORDS = { yaml: 'document', revisions: 'revisions', watch: 'watch', raft
 const AGAIN = 700, // milliseconds between requests while the cluster changes
   WAITING = 2500; // milliseconds after which an unanswered request is repeated
 
-/** Load the stylesheet of the records. Resolves when it is loaded. @param {import('../page.js').Page} page */
+/** Load the stylesheet of the records. Resolves when it is loaded. @param {import('../state/page.js').Page} page */
 export function loadStyles(page) {
   const sheet = document.createElement('link');
   sheet.rel = 'stylesheet';
@@ -19,7 +19,7 @@ export function loadStyles(page) {
 }
 
 /** The subject of a tab: the chosen watcher or member, or else the selected thing.
- * @param {import('../page.js').Page} page @param {string} tab */
+ * @param {import('../state/page.js').Page} page @param {string} tab */
 function subjectOf(page, tab) {
   const { selected } = page;
   const machine =
@@ -41,7 +41,7 @@ function subjectOf(page, tab) {
   return selected ?? (asked.startsWith('change/') ? '' : asked);
 }
 
-/** Request the record of the open tab if it is due. @param {import('../page.js').Page} page @param {string} tab @param {number} wall */
+/** Request the record of the open tab if it is due. @param {import('../state/page.js').Page} page @param {string} tab @param {number} wall */
 function requestRecord(page, tab, wall) {
   const { reading } = page,
     what = RECORDS[tab],
@@ -60,7 +60,7 @@ function requestRecord(page, tab, wall) {
 let last = { answer: /** @type {any} */ (null), tab: '', of: '', trees: /** @type {any[]} */ ([]) };
 
 /** The drawing of a record. Returns the same array if nothing has changed.
- * @param {import('../page.js').Page} page @param {string} tab @param {number} wall @returns {any[]} */
+ * @param {import('../state/page.js').Page} page @param {string} tab @param {number} wall @returns {any[]} */
 export function recordTrees(page, tab, wall) {
   requestRecord(page, tab, wall);
   const { answer, of } = page.reading;

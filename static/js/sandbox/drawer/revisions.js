@@ -1,7 +1,7 @@
 // @ts-check
 /** The stored revisions of an object, newest first: author, time, and changed fields as a diff. Pure. */
-import { tag } from '../tag.js';
-import { t } from '../words.js';
+import { tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 import { when, why, writer } from './links.js';
 
 /** @param {any} view */

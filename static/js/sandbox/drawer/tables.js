@@ -1,11 +1,11 @@
 // @ts-check
 /** The stage as tables, for screen readers and for people who prefer text. Pure. */
 import { latest } from '../panels/events.js';
-import { fullName } from '../pod_names.js';
-import { rowsOf } from '../projection.js';
-import { componentState, podState, machineState } from '../states.js';
-import { inSeconds, tag } from '../tag.js';
-import { t } from '../words.js';
+import { fullName } from '../stage/pod_names.js';
+import { rowsOf } from '../state/projection.js';
+import { componentState, podState, machineState } from '../stage/states.js';
+import { inSeconds, tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 const EVENTS_SHOWN = 20;
 

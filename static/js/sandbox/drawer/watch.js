@@ -1,11 +1,11 @@
 // @ts-check
 /** The events of one watch, newest first. Events that the watcher has not received yet are above a line. Pure. */
-import { fullName } from '../pod_names.js';
-import { tag } from '../tag.js';
-import { t } from '../words.js';
+import { fullName } from '../stage/pod_names.js';
+import { tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 import { when, why } from './links.js';
 
-/** @param {any} view @param {import('../page.js').Page} page */
+/** @param {any} view @param {import('../state/page.js').Page} page */
 export function draw(view, page) {
   const late = view.events.filter((event) => !event.seen),
     seen = view.events.filter((event) => event.seen);

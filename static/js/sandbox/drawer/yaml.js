@@ -1,7 +1,7 @@
 // @ts-check
 /** An object as YAML, highlighted by weight and brightness rather than by colour alone. Pure. */
-import { tag } from '../tag.js';
-import { t } from '../words.js';
+import { tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 const LINE = /^(\s*(?:- )*)([^\s:#"][^:]*|"(?:[^"\\]|\\.)*")(:)(?: (.*))?$/;
 

@@ -1,7 +1,7 @@
 // @ts-check
 /** The note shown on an instructor's branch: which branch counts for the lesson, and a way back to it. Pure. */
-import { tag } from '../tag.js';
-import { t } from '../words.js';
+import { tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 /** @param {{branch: string, branches: {letter: string, parent: string | null, instructors?: boolean}[]}} page @param {boolean} mayTravel */
 export function trees({ branch: current, branches }, mayTravel) {

@@ -1,12 +1,12 @@
 // @ts-check
 /** The Because panel: the recorded chain of causes from the selected thing back to an action. Clicking a sentence asks for its own causes,
  * clicking a time moves the timeline there. evidence.js draws evidence and consequences. Pure. */
-import { nameInside } from '../pod_names.js';
-import { rowByReference } from '../projection.js';
-import { link } from '../glyphs.js';
-import { nick, outline } from '../shapes/pod.js';
-import { inSeconds, tag } from '../tag.js';
-import { t } from '../words.js';
+import { nameInside } from '../stage/pod_names.js';
+import { rowByReference } from '../state/projection.js';
+import { link } from '../stage/glyphs.js';
+import { nick, outline } from '../stage/shapes/pod.js';
+import { inSeconds, tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 /** @typedef {{of: string | null, answer: any, trail: string[], opened: number, tree: {of: string, answer: any} | null}} Asked  `opened`: the link whose evidence is
  *  shown, 0 for none; `tree`: what a change caused, while that is shown instead of the chain */

@@ -1,8 +1,8 @@
 // @ts-check
 /** The line above the stage of a lesson: how the visitors of the shop fare, and the time since the learner's last command. Pure. */
-import { rowOf } from '../projection.js';
-import { clock, tag } from '../tag.js';
-import { t } from '../words.js';
+import { rowOf } from '../state/projection.js';
+import { clock, tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 /** @param {any} projection @param {number} now */
 export function trees(projection, now) {

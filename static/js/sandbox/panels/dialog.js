@@ -1,7 +1,7 @@
 // @ts-check
 /** What the modal dialogs of the stage share. Loaded with the first of them. */
-import { tag } from '../tag.js';
-import { t } from '../words.js';
+import { tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 /** The dialog with the class `name`. It is created at the first call, and then passed to `setUp`.
  * @param {string} name @param {(made: HTMLDialogElement) => void} setUp @returns {HTMLDialogElement} */

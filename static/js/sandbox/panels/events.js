@@ -1,7 +1,7 @@
 // @ts-check
 /** The list of events in the drawer: cluster time, number, sentence. Pure. */
-import { tag } from '../tag.js';
-import { decimal, t } from '../words.js';
+import { tag } from '../stage/tag.js';
+import { decimal, t } from '../i18n.js';
 
 const SHOWN_MAX = 60;
 

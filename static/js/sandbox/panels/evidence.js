@@ -1,9 +1,9 @@
 // @ts-check
 /** Evidence behind the links of a chain, running timers, missing processes, and the tree of consequences. Loaded with its stylesheet when
  * an answer first arrives. Pure. */
-import { link } from '../glyphs.js';
-import { inSeconds, tag } from '../tag.js';
-import { t } from '../words.js';
+import { link } from '../stage/glyphs.js';
+import { inSeconds, tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 import { instantButton } from './causes.js';
 
 /** Labels of the buttons that open a table. */

@@ -1,9 +1,9 @@
 // @ts-check
 /** The fault menu of a machine: available faults with their immediate effect, and the end of active ones. Pure. */
-import { rowsOf } from '../projection.js';
-import { PROGRAMS } from '../layout.js';
-import { tag } from '../tag.js';
-import { t } from '../words.js';
+import { rowsOf } from '../state/projection.js';
+import { PROGRAMS } from '../stage/layout.js';
+import { tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 /** Tells from a machine's state whether a fault is active. Fault names come from the server. */
 const SIGNS = [

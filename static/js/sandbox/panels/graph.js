@@ -1,8 +1,8 @@
 // @ts-check
 /** A dialog with the owners of an object, drawn by the server. Clicking a box selects it on the stage. Loaded when first needed. */
-import { render } from '../svg.js';
-import { tag } from '../tag.js';
-import { t } from '../words.js';
+import { render } from '../stage/svg.js';
+import { tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 import { dialogHeader, dialogNamed } from './dialog.js';
 
 const sheet = document.createElement('link');

@@ -1,7 +1,7 @@
 // @ts-check
 /** Things worth trying in a new sandbox. They disappear after the first command. Pure. */
-import { tag } from '../tag.js';
-import { t } from '../words.js';
+import { tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 /** @param {boolean} hasShop */
 export const trees = (hasShop) => [

@@ -1,9 +1,9 @@
 // @ts-check
 /** The dialog with all keyboard shortcuts. Loaded when first needed. */
-import { areLettersOn, setLetters } from '../keymap.js';
-import { render } from '../svg.js';
-import { tag } from '../tag.js';
-import { t } from '../words.js';
+import { areLettersOn, setLetters } from '../actions/keymap.js';
+import { render } from '../stage/svg.js';
+import { tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 import { dialogHeader, dialogNamed } from './dialog.js';
 
 /** Keys, their effect, and whether they are single characters, which can be switched off. */

@@ -1,7 +1,7 @@
 // @ts-check
 /** Places labels above and below a line without overlaps. Pure. */
-import { inMinutes, tag, textWidth, truncate } from '../tag.js';
-import { t } from '../words.js';
+import { inMinutes, tag, textWidth, truncate } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 export const SIZE = 12; // px
 const APART = 10, // px between two labels

@@ -1,8 +1,8 @@
 // @ts-check
 /** The legend: shapes are kinds of messages, fills are outcomes. Pure. */
-import { crown, eye, message } from '../glyphs.js';
-import { tag } from '../tag.js';
-import { t } from '../words.js';
+import { crown, eye, message } from '../stage/glyphs.js';
+import { tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 const KINDS = [
   ['request', t('request')],

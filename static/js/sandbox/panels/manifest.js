@@ -1,7 +1,7 @@
 // @ts-check
 /** The editor for a manifest, above the terminal. Pure. */
-import { classes, tag } from '../tag.js';
-import { t } from '../words.js';
+import { classes, tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 /** @param {{text: string, key: string, help?: any}} manifest @param {string | null | undefined} answer kubectl's answer to it */
 export function trees({ text, key, help }, answer) {

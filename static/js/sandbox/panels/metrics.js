@@ -1,8 +1,8 @@
 // @ts-check
 /** The four figures above the stage and their small charts. Pure. */
-import { rowsOf } from '../projection.js';
-import { inSeconds, formatRate, tag } from '../tag.js';
-import { t, whole } from '../words.js';
+import { rowsOf } from '../state/projection.js';
+import { inSeconds, formatRate, tag } from '../stage/tag.js';
+import { t, whole } from '../i18n.js';
 
 const SHOWN = 60e6; // cluster time that a chart covers
 const CURVE_LEAST = 6e6; // shorter charts are not drawn

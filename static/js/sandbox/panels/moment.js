@@ -1,8 +1,8 @@
 // @ts-check
 /** The dialog with the link to a moment. It copies the link if the browser allows it. Loaded when first needed. */
-import { render } from '../svg.js';
-import { inSeconds, tag } from '../tag.js';
-import { t } from '../words.js';
+import { render } from '../stage/svg.js';
+import { inSeconds, tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 import { dialogHeader, dialogNamed } from './dialog.js';
 
 const FRAME = { width: 960, height: 760 }; // initial size of an embedded frame, in px

@@ -2,8 +2,8 @@
 /** Announces events to screen readers: at most one sentence every few seconds, the most important first, with the number of the others.
  * Pure. */
 import { latest } from './events.js';
-import { inSeconds } from '../tag.js';
-import { t } from '../words.js';
+import { inSeconds } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 const EACH = 4000; // milliseconds between two announcements
 const WEIGHT = { leader: 4, node: 4, pod: 2, act: 1 };

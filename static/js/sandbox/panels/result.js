@@ -1,7 +1,7 @@
 // @ts-check
 /** The result of a run as one line, from the command to the end: the predicted time and the true one, and what the cluster waited for. Pure. */
-import { inMinutes, tag } from '../tag.js';
-import { plain, t } from '../words.js';
+import { inMinutes, tag } from '../stage/tag.js';
+import { plain, t } from '../i18n.js';
 import { placeOf } from './axis.js';
 import { placeLabels, predictionMarks } from './labels.js';
 import { knownOf, visitorMarks } from './tracks.js';
@@ -12,7 +12,7 @@ const NARROW = 560, // px; below, the names of the waits need several lines
 /** @typedef {{begun: number, at: number, until: number, after: number | null, later: number | null}} Result  see StripState.result in courses/learning/reports.py */
 
 /** @param {any} projection @param {Result} result @param {number} width
- * @returns {import('../tag.js').Tree | null} null if a later command has made the result out of date */
+ * @returns {import('../stage/tag.js').Tree | null} null if a later command has made the result out of date */
 export function resultLine(projection, { begun, at, until, after, later }, width) {
   const { acts, points, visitors } = knownOf(projection, null, false);
   if (acts.some((act) => act.at > until)) return null;

@@ -1,13 +1,13 @@
 // @ts-check
 /** kubectl commands and their output. Pure. */
-import { tag } from '../tag.js';
-import { t } from '../words.js';
+import { tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 const COLUMNS = /^.*\S {3,}\S/; // in the first line: its columns must stay below each other
 
 const LONG = 1000; // milliseconds until a command can be stopped
 
-/** @param {import('../page.js').Page['printed']} lines @param {string} refusal why commands are not allowed, or an empty string
+/** @param {import('../state/page.js').Page['printed']} lines @param {string} refusal why commands are not allowed, or an empty string
  *  @param {boolean} isPaused whether the clock is paused, which delays answers
  *  @param {{sign: string, lineHelp: any}} prompt what stands before the line and below it @param {number} now real milliseconds */
 export const trees = (lines, refusal, isPaused, { sign, lineHelp: help }, now) => [

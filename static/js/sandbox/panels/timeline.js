@@ -2,9 +2,9 @@
 /** The timeline: a mark for each visitor, the turning points since the last command, the prediction, and branches. Pure.
  *
  * What was recorded after the shown instant remains visible, but dimmed. scrub.js handles dragging and keys. */
-import { clock, inSeconds, tag, truncate } from '../tag.js';
-import { t } from '../words.js';
-import { isAt } from '../turning_point.js';
+import { clock, inSeconds, tag, truncate } from '../stage/tag.js';
+import { t } from '../i18n.js';
+import { isAt } from '../stage/turning_point.js';
 import { placeOf, span, ticksOf } from './axis.js';
 import { SIZE, placeLabels } from './labels.js';
 import { knownOf, visitorMarks } from './tracks.js';

@@ -1,8 +1,8 @@
 // @ts-check
 /** Running timers: a bar with the owner, the time left, and a sentence that starts with "Then". Pure. */
-import { rowsOf } from '../projection.js';
-import { inSeconds, tag } from '../tag.js';
-import { t } from '../words.js';
+import { rowsOf } from '../state/projection.js';
+import { inSeconds, tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 const KEPT = 60e6; // how long an expired timer stays visible
 const FOLDED = 'routine'; // the row with the number of routine timers

@@ -1,13 +1,13 @@
 // @ts-check
 /** What the timeline knows of the past, and of the recorded future: commands, turning points and visitors. Pure. */
-import { pointsOf } from '../turning_point.js';
-import { tag } from '../tag.js';
+import { pointsOf } from '../stage/turning_point.js';
+import { tag } from '../stage/tag.js';
 import { placeOf } from './axis.js';
 
 const SINGLE_MAX = 120e6; // microseconds; on a longer axis, served visitors are a band
 
 /** @typedef {[number, number, number, number]} Run  visitors in a row: instants of the first and the last, how many were served, how many got an error
- *  @typedef {{acts: {at: number, message: string}[], points: import('../turning_point.js').TurningPoint[], visitors: Run[]}} Known */
+ *  @typedef {{acts: {at: number, message: string}[], points: import('../stage/turning_point.js').TurningPoint[], visitors: Run[]}} Known */
 
 /** @param {any} projection @param {any} branch the shown branch, as the server describes it @param {boolean} past @returns {Known} */
 export function knownOf(projection, branch, past) {

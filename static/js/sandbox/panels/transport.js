@@ -1,7 +1,7 @@
 // @ts-check
 /** The playback controls: play, pause, steps, speed, clock and status. Pure. */
-import { inSeconds, tag } from '../tag.js';
-import { plain, t } from '../words.js';
+import { inSeconds, tag } from '../stage/tag.js';
+import { plain, t } from '../i18n.js';
 
 export const SPEEDS = [0.1, 0.5, 1, 10, 60, 300, 1000];
 const PLAY = 'M-4-7L7 0L-4 7Z',

@@ -1,0 +1,181 @@
+// @ts-check
+/** The states of machines, components, nodes and pods as text, both real and as the cluster believes them. Uses the words of Kubernetes
+ * where they exist. Pure. */
+import { rowOf, rowsOf } from '../state/projection.js';
+import { inSeconds } from './tag.js';
+import { t } from '../i18n.js';
+
+const GRACE = 30e6; // default terminationGracePeriodSeconds of a pod
+
+/** The real state of a machine. Unknown until the first projection arrives. */
+export function machineState(projection, name, row) {
+  if (!projection.number) return { word: '', lost: false };
+  const lost = !row.power || !row.cable;
+  const node = rowOf(projection, 'nodes', name);
+  const word = !row.power
+    ? t('no power')
+    : !row.cable
+      ? t('no network')
+      : row.slow
+        ? t('slow')
+        : !node
+          ? row.role === 'worker'
+            ? t('no Node yet')
+            : t('runs')
+          : node.ready === 'True'
+            ? 'Ready'
+            : node.ready === 'False'
+              ? 'NotReady'
+              : 'Unknown';
+  return { word, lost };
+}
+
+/** The current fact about a component, and whether it works with outdated rules. */
+export function componentState(projection, now, row) {
+  const machine = rowOf(projection, 'machines', row.machine) ?? { power: true };
+  const on = row.running && machine.power;
+  let word = !on
+    ? machine.power
+      ? row.word === 'off'
+        ? t('off')
+        : t('crashed')
+      : t('stopped')
+    : row.frozen
+      ? t('frozen')
+      : (row.word ?? '');
+  let behind = false;
+  if (on && !row.frozen) {
+    if (row.program === 'kubelet') {
+      const renewed = rowOf(projection, 'nodes', row.machine)?.renewed;
+      word = renewed
+        ? t('{duration} ago', { duration: inSeconds(Math.max(now - renewed, 0)) })
+        : word || t('starting');
+    } else if (row.program === 'runtime') {
+      word = t('{count} running', {
+        count: rowsOf(projection, 'pods').filter(
+          ([, pod]) => pod.node === row.machine && !pod.stopped && pod.phase === 'Running',
+        ).length,
+      });
+    } else if (row.program === 'kube-proxy') {
+      behind = !areRulesCurrent(projection, row.machine);
+      word = behind ? t('behind') : row.word && row.word !== 'Running' ? word : t('in step');
+    }
+  }
+  return { word, on, behind };
+}
+
+/** Whether a node's proxy rules match the ready pods of its Services. */
+function areRulesCurrent(projection, machine) {
+  const rules = rowOf(projection, 'proxies', machine)?.rules;
+  if (!rules) return true;
+  return rowsOf(projection, 'services').every(([key, service]) => {
+    const ready = service.ready
+      .map((pod) => rowOf(projection, 'pods', pod)?.ip)
+      .filter(Boolean)
+      .sort()
+      .join();
+    return !(key in rules) || [...rules[key]].sort().join() === ready;
+  });
+}
+
+/** What the cluster believes of a worker, if that is wrong, and the node's taints. */
+export function beliefAndTaints(projection, name, row) {
+  const node = rowOf(projection, 'nodes', name);
+  if (!node) return { belief: null, chips: [] };
+  const kubelet = rowOf(projection, 'components', `${name}/kubelet`);
+  const well = row.power && row.cable && (!kubelet || (kubelet.running && !kubelet.frozen));
+  const heard = node.renewed
+    ? t('last heartbeat at {instant}', { instant: inSeconds(node.renewed) })
+    : t('no heartbeat yet');
+  const { word } = machineState(projection, name, row);
+  const believed = `Ready=${node.ready}`;
+  const brief = t('changed at {instant}', { instant: inSeconds(node.since) });
+  const since = [`${brief}; ${heard}`, heard, brief];
+  const belief =
+    well && node.ready === 'True'
+      ? null
+      : {
+          of: believed,
+          words: [
+            t('cluster believes {state}', { state: believed }),
+            t('believed {what}', { what: believed }),
+            believed,
+            node.ready,
+          ],
+          since:
+            node.ready === 'True'
+              ? [heard, t('heartbeat at {instant}', { instant: inSeconds(node.renewed ?? 0) })]
+              : since,
+          so: well ? '' : word, // for headers without room for the state
+        };
+  const effects = {};
+  for (const taint of node.taints ?? []) {
+    const [key, effect] = taint.split(':');
+    (effects[key.replace('node.kubernetes.io/', '')] ??= []).push(effect);
+  }
+  const chips = Object.entries(effects).map(([key, list]) => ({
+    words: [
+      `${key}: ${[...new Set(list)].join(', ')}`,
+      `${key}: ${list[list.length - 1]}`,
+      key,
+      list[list.length - 1],
+    ],
+    kind: 'wait',
+  }));
+  if (node.unschedulable) chips.unshift({ words: [t('cordoned')], kind: 'plain' });
+  return { belief, chips };
+}
+
+const WORDS = {
+  ready: 'Running',
+  starting: t('starting'),
+  notready: t('not ready'),
+  backoff: t('back-off'),
+  completed: 'Completed',
+  ending: 'Terminating',
+  stopped: t('stopped'),
+  unknown: 'Unknown',
+};
+
+/** The state of a pod. `believed` is what the cluster thinks, if that differs; `left` is the part of the ring to draw. */
+export function podState(projection, now, row) {
+  const said = row.word || row.phase;
+  const machine = row.node ? rowOf(projection, 'machines', row.node) : null;
+  if (row.deleting !== null && row.deleting !== undefined) {
+    const grace = row.grace ?? GRACE;
+    const rest = row.deleting + grace - now;
+    const hopeful = rest > 0 && !row.stopped;
+    return {
+      state: 'ending',
+      word: hopeful ? t('ends in {seconds} s', { seconds: Math.ceil(rest / 1e6) }) : 'Terminating',
+      left: hopeful ? rest / grace : 0,
+      believed: row.stopped ? 'Terminating' : '',
+    };
+  }
+  if (/succeeded|completed/i.test(`${row.phase} ${said}`))
+    return { state: 'completed', word: WORDS.completed, left: 0, believed: '' };
+  if (row.stopped)
+    return {
+      state: 'stopped',
+      word: WORDS.stopped,
+      left: 0,
+      believed: row.ready ? 'Running' : said === 'stopped' ? 'Unknown' : said,
+    };
+  if (/back-?off|error|failed/i.test(said)) return { state: 'backoff', word: said, left: 0, believed: '' };
+  if (row.phase === 'Unknown') return { state: 'unknown', word: WORDS.unknown, left: 0, believed: '' };
+  if (row.ready)
+    return { state: 'ready', word: said, left: 1, believed: machine && !machine.cable ? 'Running' : '' };
+  if (row.phase === 'Running' && !/start/i.test(said))
+    return {
+      state: 'notready',
+      word: machine && !machine.cable ? t('running, cut off') : WORDS.notready,
+      left: 0,
+      believed: machine && !machine.cable ? t('not ready') : '',
+    };
+  return {
+    state: 'starting',
+    word: row.node ? WORDS.starting : 'Pending',
+    left: row.node ? 0.72 : 0,
+    believed: '',
+  };
+}

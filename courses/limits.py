@@ -118,7 +118,7 @@ moment. While an instructor talks, nobody makes progress.
 """
 
 ACTIONS_KEPT = 40
-"""Latest actions kept for each learner. The rules in `classroom/console/needs.py` read them, and a console
+"""Latest actions kept for each learner. The rules in `learning/needs.py` read them, and a console
 lists them.
 """
 

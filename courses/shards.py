@@ -16,7 +16,7 @@ from django.http import HttpRequest, parse_cookie
 
 from courses.classroom import presence
 from courses.classroom.class_bar.state import membership_of
-from courses.classroom.recording.recorder import recorder
+from courses.classroom.recorder import recorder
 from courses.models import Classroom, Help, Membership
 from courses.rehearsal import rehearsals
 from k8sarch.sandbox import api as sandboxes

@@ -2,7 +2,8 @@
 
 from django.urls import path
 
-from courses.catalogue import views as catalogue
+from courses import views
+from courses.accounts.views import join, members, my_data, passwords, sign_in, team
 from courses.classroom import views as classroom
 from courses.classroom.class_bar import views as line
 from courses.classroom.console import views as console
@@ -14,7 +15,6 @@ from courses.classroom.recording import views as recording
 from courses.gradebook import views as gradebook
 from courses.learning import views as learning
 from courses.operators import views as operators
-from courses.people.views import join, members, my_data, passwords, sign_in, team
 from courses.rehearsal import views as rehearsal
 
 app_name = "courses"
@@ -24,8 +24,8 @@ CLASS = "teach/classes/<int:class_id>/"
 SESSION = f"{CLASS}sessions/<int:session_id>/"
 
 everybody = [
-    path("", catalogue.home, name="home"),
-    path("not-simulated/", catalogue.not_simulated, name="not_simulated"),
+    path("", views.home, name="home"),
+    path("not-simulated/", views.not_simulated, name="not_simulated"),
 ]
 
 accounts = [
@@ -40,15 +40,15 @@ accounts = [
 ]
 
 learners = [
-    path("lessons/", catalogue.lessons, name="lessons"),
-    path("search/", catalogue.search_lessons, name="search"),
+    path("lessons/", views.lessons, name="lessons"),
+    path("search/", views.search_lessons, name="search"),
     path("review/", learning.review, name="review"),
     path("skip/<slug:module>/", learning.skip, name="skip"),
-    path("sources/", catalogue.sources, name="sources"),
-    path("what-next/", catalogue.what_next, name="what_next"),
-    path(f"{LESSON}notes/", catalogue.notes, name="notes"),
-    path(f"{LESSON}handout/", catalogue.handout, name="handout"),
-    path("handouts/<slug:module>/", catalogue.handout, name="module_handout"),
+    path("sources/", views.sources, name="sources"),
+    path("what-next/", views.what_next, name="what_next"),
+    path(f"{LESSON}notes/", views.notes, name="notes"),
+    path(f"{LESSON}handout/", views.handout, name="handout"),
+    path("handouts/<slug:module>/", views.handout, name="module_handout"),
     path(LESSON, learning.lesson, name="lesson"),
     path(f"{LESSON}strip/", learning.strip, name="strip"),
     path(f"{LESSON}predict/", learning.predict, name="predict"),

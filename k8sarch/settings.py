@@ -225,7 +225,7 @@ LOGIN_REDIRECT_URL = "courses:teach"
 SANDBOX_MAY_WATCH = "courses.rights.may_watch"
 SANDBOX_RIGHT_IN_COPY = "courses.classroom.help.copies.right_in_copy"
 # Whether a person belongs to the school. Other visitors may use only a part of the running clusters.
-SANDBOX_IS_MEMBER = "courses.people.accounts.is_member"
+SANDBOX_IS_MEMBER = "courses.people.users.is_member"
 # The page that a sandbox belongs to, if any. Its owner's commands go to the WebSocket of that page.
 SANDBOX_PAGE = "courses.learning.reports.lesson_url_of"
 # The shard of a request, and who sends it.
@@ -237,7 +237,7 @@ AXES_FAILURE_LIMIT = 8
 AXES_COOLOFF_TIME = 0.25  # hours
 AXES_RESET_ON_SUCCESS = True
 AXES_VERBOSE = False
-AXES_LOCKOUT_CALLABLE = "courses.people.views.sign_in.locked_out"
+AXES_LOCKOUT_CALLABLE = "courses.accounts.views.sign_in.locked_out"
 
 # This cookie is all that identifies a learner without an account, so it must last for more than a term. With
 # TLS, browsers restrict a cookie with this prefix to this host, this path and https.
@@ -273,7 +273,7 @@ EMAIL_USE_TLS = not EMAIL_USE_SSL and not env.is_on("K8SARCH_MAIL_PLAIN")
 EMAIL_TIMEOUT = 10
 DEFAULT_FROM_EMAIL = env.text("K8SARCH_MAIL_FROM", "k8sarch@localhost")
 
-# For how many days data are kept (courses/people/retention.py); 0 means forever. `manage.py remove_old`
+# For how many days data are kept (courses/accounts/retention.py); 0 means forever. `manage.py remove_old`
 # applies this.
 KEPT_DAYS = {
     name: env.number(f"K8SARCH_KEEP_{name.upper()}", days)

@@ -12,7 +12,7 @@ from django.views import defaults
 from django.views.i18n import JavaScriptCatalog
 
 from courses import preview
-from courses.people.views.passwords import limit_password_checks
+from courses.accounts.views.passwords import limit_password_checks
 
 HOST_SHOWN = 80  # characters of an unknown host name
 

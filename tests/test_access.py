@@ -24,7 +24,7 @@ from courses.classroom import classes
 from courses.classroom.help import copies
 from courses.classroom.projector import spotlight
 from courses.models import ClassFault, Classroom, Help, Offer, Spotlight
-from courses.people.accounts import allow_creating_classes
+from courses.people.users import allow_creating_classes
 from k8sarch.asgi import application
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox import routing as sandbox_routing

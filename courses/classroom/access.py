@@ -5,8 +5,8 @@ from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 
 from courses import rights
+from courses.classroom import team
 from courses.models import Classroom, Membership
-from courses.people import team
 
 
 def own_class_or_404(request: HttpRequest, class_id: int) -> Classroom:

@@ -12,11 +12,11 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from courses import rights
 from courses.classroom import classes, pace
 from courses.classroom.access import own_class_or_404
-from courses.classroom.console.parts import part_response
 from courses.classroom.forms import ClassForm, JoiningForm, PaceForm
+from courses.classroom.parts import part_response
 from courses.errors import Refused
 from courses.learning import reports
-from courses.people import accounts
+from courses.people import users
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.site.htmx import HtmxRequest
 
@@ -27,14 +27,14 @@ from k8sarch.site.htmx import HtmxRequest
 def teach(request: HtmxRequest) -> HttpResponse:
     context = {
         "classrooms": rights.classrooms_of(request.user),
-        "makes_classes": request.user.has_perm(accounts.CREATE_CLASSES),
+        "makes_classes": request.user.has_perm(users.CREATE_CLASSES),
     }
     return render(request, "courses/classroom/teach.html", context)
 
 
 @never_cache
 @login_required
-@permission_required(accounts.CREATE_CLASSES, raise_exception=True)
+@permission_required(users.CREATE_CLASSES, raise_exception=True)
 @require_http_methods(["GET", "HEAD", "POST"])
 def class_new(request: HtmxRequest) -> HttpResponse:
     form = ClassForm(request.POST or None)

@@ -16,15 +16,15 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from courses import catalogue
+from courses.classroom import team
 from courses.classroom.access import led_class_or_403, own_class_or_404
-from courses.classroom.addresses import reachable_url
+from courses.classroom.public_urls import reachable_url
 from courses.errors import Refused
 from courses.gradebook import assignments, certificates, evidence, export
 from courses.gradebook.forms import AssignmentForm, CertificateForm, GradebookForm, HolderForm, TakeBackForm
 from courses.gradebook.grades import ASSIGNED, BEGUN, REHEARSAL, Gradebook, gradebook_of
 from courses.limits import CERTIFICATES_SHOWN
 from courses.models import Classroom, MarkKind
-from courses.people import team
 from courses.qr import qr_svg
 from k8sarch.sandbox.web.identity import known_owner, owner_of
 from k8sarch.site.htmx import HtmxRequest

@@ -15,9 +15,9 @@ from django.utils.translation import gettext as _
 from courses import catalogue
 from courses.catalogue.lesson import Lesson
 from courses.classroom import pace
-from courses.classroom.console.activity import QUEUE
 from courses.classroom.faults import class_events
 from courses.learning import mastery, progress
+from courses.learning.activity import QUEUE
 from courses.learning.attention import Attention
 from courses.learning.forms import LookForm, PredictionForm
 from courses.limits import ATTENTION_WRITTEN_SECONDS, TRAVEL_COUNTS_SECONDS

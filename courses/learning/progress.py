@@ -32,7 +32,7 @@ from django.utils import timezone
 from courses import notices
 from courses.catalogue import shapes
 from courses.catalogue.lesson import Hint, Lesson, Predict, Question, Quiz
-from courses.classroom.console import activity
+from courses.learning import activity
 from courses.learning.chain_cards import Card, first_mistake, solution
 from courses.limits import HINT_WAIT_SECONDS
 from courses.models import (

@@ -16,9 +16,8 @@ from django.utils.translation import gettext as _
 from courses import catalogue
 from courses.catalogue import shapes
 from courses.catalogue.lesson import Hint, Lesson, Question, Quiz
-from courses.classroom.console import needs
 from courses.formats import tenths
-from courses.learning import incidents
+from courses.learning import incidents, needs
 from courses.learning.chain_cards import Card, first_mistake, solution
 from courses.learning.incidents import Report
 from courses.learning.progress import TRIES_BEFORE_SOLUTION, facts_of, seconds_until_hint

@@ -35,7 +35,7 @@ class LessonProgress(models.Model):
     it before predicting, so no prediction counts any more. `hints`: how many are open, the last one since
     `hint_opened`. `looked`: what hints asked the learner to look at, and the learner did look at.
     `active_seconds`: how long the lesson's page was open and in use. `need`: the help that the latest actions
-    suggest, found by `classroom/console/needs.py`; {} for none.
+    suggest, found by `learning/needs.py`; {} for none.
     """
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="progress")

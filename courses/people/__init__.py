@@ -1,1 +1,1 @@
-"""Accounts, instructors, personal codes, and how long data is kept."""
+"""Who a request comes from: users, browser sessions, personal codes, and limits on wrong codes."""

@@ -17,8 +17,8 @@ from django.contrib.sessions.models import Session
 from django.core.signing import BadSignature, TimestampSigner
 from django.utils import timezone
 
-from courses.people.accounts import is_member
 from courses.people.personal_codes import current_owner
+from courses.people.users import is_member
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.web.identity import OWNER
 

@@ -11,10 +11,10 @@ from django.db.models import F
 from django.utils.crypto import constant_time_compare, salted_hmac
 from django.utils.translation import gettext as _
 
+from courses.accounts import merging
 from courses.classroom.classes import ALPHABET, normalize_code
 from courses.errors import Refused
 from courses.models import Learner, MergedLearner
-from courses.people import merging
 from k8sarch.database.prepared import Prepared
 
 DIGITS = str.maketrans(ALPHABET, "0123456789abcdefghijklmnopqrstuv")

@@ -18,6 +18,7 @@ from django.contrib.auth.models import AnonymousUser
 from django.utils.translation import gettext as _
 
 from courses import catalogue, notices
+from courses.accounts import own_data
 from courses.catalogue.lesson import Lesson
 from courses.errors import Refused
 from courses.limits import (
@@ -28,7 +29,6 @@ from courses.limits import (
     REHEARSALS_AT_ONCE,
 )
 from courses.models import Classroom, Membership
-from courses.people import own_data
 from courses.rehearsal.person import Failures, Person
 from courses.rehearsal.temperaments import TEMPERAMENTS
 

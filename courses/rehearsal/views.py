@@ -7,7 +7,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
 from courses.classroom.access import own_class_or_404
-from courses.classroom.console.parts import part_response
+from courses.classroom.parts import part_response
 from courses.errors import Refused
 from courses.rehearsal import rehearsals
 from courses.rehearsal.forms import RehearsalForm

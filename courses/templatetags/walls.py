@@ -6,7 +6,7 @@ from django import template
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString, mark_safe
 
-from courses.classroom.console.glyph import Box
+from courses.classroom.wall.glyph import Box
 
 register = template.Library()
 

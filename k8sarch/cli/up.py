@@ -76,13 +76,13 @@ def run(arguments: list[str]) -> int:
     from twisted.internet.task import LoopingCall
 
     from courses import catalogue, preview
-    from courses.catalogue import warming
-    from courses.limits import VISITOR_CHECK_SECONDS
-    from courses.people.retention import (
+    from courses.accounts.retention import (
         remove_idle_visitors,
         remove_surplus_failures,
         remove_surplus_visitors,
     )
+    from courses.catalogue import warming
+    from courses.limits import VISITOR_CHECK_SECONDS
     from k8sarch.asgi import BODY_REFUSAL, application, router
     from k8sarch.cluster import release
     from k8sarch.sandbox.engine.host import host

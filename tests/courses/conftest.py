@@ -11,7 +11,7 @@ from django.test import Client
 
 from courses import catalogue
 from courses.classroom import classes
-from courses.people import accounts
+from courses.people import users
 from k8sarch.cluster import Change
 from k8sarch.sandbox.checks import CHECKS, EFFECTS, LINKS, MEASURES, Evidence, Measured, PartState
 from k8sarch.sandbox.checks.evidence import done, todo
@@ -87,7 +87,7 @@ def number_lesson(short_course):
 def teacher(name: str) -> User:
     """An account that can create classes."""
     user = get_user_model().objects.create_user(name, password=PASSWORD)
-    accounts.allow_creating_classes(user)
+    users.allow_creating_classes(user)
     return user
 
 

@@ -4,9 +4,9 @@ import pytest
 from django.test import Client
 
 from courses import rights
+from courses.accounts.views.sign_in import password_slots
 from courses.classroom import classes
 from courses.models import Classroom, Learner
-from courses.people.views.sign_in import password_slots
 from tests.courses.conftest import PASSWORD
 
 pytestmark = pytest.mark.django_db
@@ -114,7 +114,7 @@ def test_a_wrong_password_says_so_and_many_lock_the_door(instructor, settings):
 
 
 def test_when_all_password_slots_are_taken_the_next_is_asked_to_wait(instructor, monkeypatch):
-    monkeypatch.setattr("courses.people.views.sign_in.PASSWORD_WAIT_SECONDS", 0)
+    monkeypatch.setattr("courses.accounts.views.sign_in.PASSWORD_WAIT_SECONDS", 0)
     while password_slots.acquire(blocking=False):
         pass
     try:

@@ -12,8 +12,8 @@ from django.http import HttpResponse
 from django.test import override_settings
 from django.urls import path
 
+from courses.accounts.views import sign_in
 from courses.limits import PASSWORD_CHECKS_AT_ONCE
-from courses.people.views import sign_in
 from k8sarch.asgi import application
 from k8sarch.database import transactions
 from k8sarch.site.handlers import PAGES_AT_ONCE, Pages, StaticFiles
@@ -158,7 +158,7 @@ async def status_of(method: str, path: str) -> int:
 @pytest.mark.parametrize("path", ["/sign-in/", "/admin/login/"])
 async def test_sign_ins_that_wait_hold_up_no_other_page(path, monkeypatch):
     monkeypatch.setattr(sign_in, "PASSWORD_WAIT_SECONDS", 60)
-    monkeypatch.setattr("courses.people.views.passwords.PASSWORD_WAIT_SECONDS", 60)
+    monkeypatch.setattr("courses.accounts.views.passwords.PASSWORD_WAIT_SECONDS", 60)
     for _ in range(PASSWORD_CHECKS_AT_ONCE):  # as if passwords were being checked
         sign_in.password_slots.acquire()
     waiting = [asyncio.create_task(status_of("POST", path)) for _ in range(2 * PAGES_AT_ONCE)]

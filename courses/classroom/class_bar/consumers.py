@@ -14,7 +14,7 @@ from django.db import OperationalError
 
 from courses.classroom.class_bar.state import class_bar_of, parts_of, removal_notice
 from courses.classroom.consumers import INTERNAL_ERROR
-from courses.classroom.recording.recorder import recorder
+from courses.classroom.recorder import recorder
 from courses.classroom.render_thread import in_render_thread, start_rendering, stop_rendering
 from courses.limits import (
     CLASS_BAR_PERIOD_SECONDS,

@@ -14,12 +14,11 @@ from django.conf import settings
 from django.template.loader import render_to_string
 
 from courses import rights
-from courses.classroom import presence
-from courses.classroom.console import parts
+from courses.classroom import parts, presence
 from courses.classroom.console.forms import ConsoleForm
-from courses.classroom.console.wall import WALLS, Tile, Wall
 from courses.classroom.consumers import LiveClassConsumer
-from courses.classroom.recording.recorder import recorder
+from courses.classroom.recorder import recorder
+from courses.classroom.wall.tiles import WALLS, Tile, Wall
 from courses.limits import WALL_MESSAGE_CHARACTERS_MAX, WALL_UNSEEN_MAX, WALL_UNSEEN_SECONDS
 from courses.models import Classroom
 from k8sarch.sharding.process import process

@@ -14,12 +14,12 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
 from courses import catalogue, rights
-from courses.classroom import pace
+from courses.classroom import pace, parts
 from courses.classroom.access import own_class_or_404
-from courses.classroom.addresses import join_url, short_url
-from courses.classroom.console import notes, parts, selected_learner
+from courses.classroom.console import notes, selected_learner
 from courses.classroom.console.forms import ClassLessonForm, ConsoleForm, NoteForm
-from courses.classroom.console.wall import wall_of
+from courses.classroom.public_urls import join_url, short_url
+from courses.classroom.wall.tiles import wall_of
 from courses.errors import Refused
 from courses.learning import reports
 from courses.limits import ACTIONS_KEPT

@@ -10,10 +10,10 @@ from django.views.decorators.http import require_POST, require_safe
 
 from courses import catalogue
 from courses.classroom.access import own_class_or_404
-from courses.classroom.console.parts import part_response
 from courses.classroom.faults import class_events, class_faults
 from courses.classroom.faults.forms import ClassFaultForm, fault_buttons, fault_for_all, spec_of
 from courses.classroom.faults.recoveries import with_names
+from courses.classroom.parts import part_response
 from courses.classroom.predictions.boards import lesson_of
 from courses.errors import Refused
 from courses.models import ClassFault

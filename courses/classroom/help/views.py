@@ -17,9 +17,9 @@ from django.views.decorators.http import require_POST, require_safe
 
 from courses import catalogue
 from courses.classroom.access import member_or_404, own_class_or_404
-from courses.classroom.console.parts import part_response
 from courses.classroom.help import copies, hands, offers
 from courses.classroom.help.forms import OFFER_FORMS, MomentForm, NoteForm, OfferForm, PointerForm
+from courses.classroom.parts import part_response
 from courses.errors import Refused
 from courses.formats import in_seconds
 from courses.models import Classroom, Hand, Help, Membership, Offer

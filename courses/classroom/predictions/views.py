@@ -10,7 +10,7 @@ from django.views.decorators.http import require_POST
 from courses import catalogue
 from courses.catalogue.lesson import Lesson
 from courses.classroom.access import own_class_or_404
-from courses.classroom.console.parts import part_response
+from courses.classroom.parts import part_response
 from courses.classroom.predictions import boards
 from courses.classroom.predictions.forms import BoardForm
 from courses.errors import Refused

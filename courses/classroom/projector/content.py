@@ -14,10 +14,10 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from courses import catalogue
-from courses.classroom.console.wall import WALLS, Wall, wall_of
 from courses.classroom.faults.recoveries import recovery_of
 from courses.classroom.help import offers
 from courses.classroom.predictions import boards
+from courses.classroom.wall.tiles import WALLS, Wall, wall_of
 from courses.models import Board, ClassFault, Classroom, FaultOutcome, Offer, Spotlight
 
 JOIN, BOARD, CURVES, SPOTLIGHT, QUESTION = "join", "board", "curves", "spotlight", "question"

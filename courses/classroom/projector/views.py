@@ -9,15 +9,14 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
-from courses.classroom import classes
+from courses.classroom import classes, parts
 from courses.classroom.access import member_or_404, own_class_or_404
-from courses.classroom.addresses import join_url
-from courses.classroom.console import parts
-from courses.classroom.console.parts import part_response
+from courses.classroom.parts import part_response
 from courses.classroom.projector import spotlight
 from courses.classroom.projector.consumers import render_content, sign_url
 from courses.classroom.projector.content import current_content
 from courses.classroom.projector.forms import SpotlightForm
+from courses.classroom.public_urls import join_url
 from courses.errors import Refused
 from courses.models import Spotlight
 from k8sarch.site.htmx import HtmxRequest

@@ -11,11 +11,11 @@ from django.db.models import Count, Q, QuerySet
 from django.utils import timezone
 
 from courses import catalogue
-from courses.classroom.console import needs
-from courses.classroom.console.glyph import Box, boxes
-from courses.classroom.console.wall import describe_cluster, describe_progress_age
 from courses.classroom.recording.events import MARK, Event, events_of
 from courses.classroom.recording.frames import MemberState, unpack
+from courses.classroom.wall.glyph import Box, boxes
+from courses.classroom.wall.tiles import describe_cluster, describe_progress_age
+from courses.learning import needs
 from courses.models import Classroom, ClassSession, Membership, SessionFrame, Step
 
 ROWS = {MARK: 0, "fault": 1, "reveal": 1, "board": 1, "lesson": 1, "pace": 1, "clock": 1, "question": 1}

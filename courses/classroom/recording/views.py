@@ -11,7 +11,7 @@ from django.views.decorators.http import require_POST, require_safe
 
 from courses import formats
 from courses.classroom.access import own_class_or_404
-from courses.classroom.console.parts import part_response
+from courses.classroom.parts import part_response
 from courses.classroom.recording import replay, sessions
 from courses.classroom.recording.forms import BookmarkForm, ReplayForm, SessionForm
 from courses.errors import Refused

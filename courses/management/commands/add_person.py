@@ -10,7 +10,7 @@ from django.contrib.auth.models import User
 from django.core.exceptions import ValidationError
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
-from courses.people import accounts
+from courses.people import users
 
 
 class Command(BaseCommand):
@@ -33,8 +33,8 @@ class Command(BaseCommand):
             User(username=name, email=email).clean_fields(exclude=["password"])
         except ValidationError as error:
             raise CommandError("; ".join(error.messages)) from error
-        user, is_new = accounts.add_person(name=name, email=email, is_instructor=options["instructor"])
-        may = "can create classes" if user.has_perm(accounts.CREATE_CLASSES) else "cannot create classes"
+        user, is_new = users.add_person(name=name, email=email, is_instructor=options["instructor"])
+        may = "can create classes" if user.has_perm(users.CREATE_CLASSES) else "cannot create classes"
         self.stdout.write(f"{'New account' if is_new else 'Account'} {user.get_username()}: {may}.")
-        self.stdout.write(f"Choose a password at {address.rstrip('/')}{accounts.password_url(user)}")
+        self.stdout.write(f"Choose a password at {address.rstrip('/')}{users.password_url(user)}")
         self.stdout.write("The link works once, for three days.")

@@ -6,7 +6,7 @@ from typing import Any
 
 from django.core.management.base import BaseCommand, CommandParser
 
-from courses.people.retention import RULES
+from courses.accounts.retention import RULES
 
 
 class Command(BaseCommand):

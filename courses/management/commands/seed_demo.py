@@ -14,7 +14,7 @@ from django.db import transaction
 
 from courses.classroom import classes
 from courses.models import Classroom
-from courses.people import accounts
+from courses.people import users
 
 CLASS_NAME = "Demo class"
 PASSWORD_FILE = "demo-instructor.txt"
@@ -28,17 +28,17 @@ class Command(BaseCommand):
     def handle(self, *args: object, **options: object) -> None:
         path = Path(settings.DATA_DIR) / PASSWORD_FILE
         with transaction.atomic():
-            instructor, is_new = get_user_model().objects.get_or_create(username=accounts.DEMO_INSTRUCTOR)
+            instructor, is_new = get_user_model().objects.get_or_create(username=users.DEMO_INSTRUCTOR)
             if is_new:
                 password = secrets.token_urlsafe(9)
                 instructor.set_password(password)
                 instructor.save()
                 save_password(path, password)
-                accounts.allow_creating_classes(instructor)
+                users.allow_creating_classes(instructor)
             taught = Classroom.objects.filter(instructors=instructor).order_by("pk").first()
             taught = taught or classes.create(instructor=instructor, name=CLASS_NAME)
         answer = {
-            "instructor": accounts.DEMO_INSTRUCTOR if instructor.is_active else None,
+            "instructor": users.DEMO_INSTRUCTOR if instructor.is_active else None,
             "password": path.read_text().strip() if path.exists() else None,
             "class": taught.name,
             "join_code": taught.join_code_shown,

@@ -3,9 +3,9 @@
 import pytest
 from django.test import Client
 
+from courses.accounts import merging
 from courses.learning import known
 from courses.models import KnownModule, Learner, LessonProgress, Mark
-from courses.people import merging
 
 pytestmark = pytest.mark.django_db
 

@@ -7,10 +7,10 @@ import pytest
 from django.test import Client
 from django.utils import timezone
 
+from courses.accounts import merging, retention
 from courses.learning import progress, reviews
 from courses.limits import REVIEWS_A_DAY
 from courses.models import Learner, LessonProgress, QuizAnswer, Review
-from courses.people import merging, retention
 
 OWNER = "a" * 32
 DAY = timedelta(days=1)

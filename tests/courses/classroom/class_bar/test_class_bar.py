@@ -13,7 +13,7 @@ from courses.classroom.class_bar.state import SLOTS
 from courses.classroom.faults import class_faults
 from courses.classroom.help import copies, offers
 from courses.classroom.projector import spotlight
-from courses.classroom.recording.recorder import recorder
+from courses.classroom.recorder import recorder
 from courses.limits import LINES_A_PERSON
 from courses.models import Help, Membership, Offer, OfferKind, Spotlight
 from courses.notices import refresh_class

@@ -10,7 +10,7 @@ from django.utils import timezone
 from courses import rights
 from courses.classroom import classes
 from courses.classroom.console import notes
-from courses.classroom.console.wall import wall_of
+from courses.classroom.wall.tiles import wall_of
 from courses.errors import Refused
 from courses.learning import progress
 from courses.limits import NOTES_MAX, WALL_UNSEEN_MAX

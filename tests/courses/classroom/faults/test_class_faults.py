@@ -9,9 +9,8 @@ from asgiref.sync import sync_to_async
 from django.test import Client
 
 from courses import catalogue
-from courses.classroom import pace
+from courses.classroom import pace, parts
 from courses.classroom.class_bar.state import class_bar_of
-from courses.classroom.console import parts
 from courses.classroom.faults import class_faults
 from courses.classroom.faults.forms import ClassFaultForm, fault_buttons, fault_for_all, spec_of
 from courses.classroom.faults.recoveries import recovery_of

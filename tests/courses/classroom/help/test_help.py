@@ -10,14 +10,13 @@ from asgiref.sync import sync_to_async
 from channels.testing import WebsocketCommunicator
 from django.test import Client
 
-from courses.classroom import classes
+from courses.classroom import classes, team
 from courses.classroom.class_bar.state import class_bar_of
 from courses.classroom.help import copies
 from courses.classroom.projector import content as projector
 from courses.classroom.projector import spotlight
 from courses.errors import Refused
 from courses.models import Hand, Help, Membership, Offer, OfferAnswer, OfferKind, Spotlight
-from courses.people import team
 from k8sarch.asgi import application
 from k8sarch.cluster import ClusterSpec, command_from
 from k8sarch.sandbox import api as sandboxes

@@ -8,9 +8,9 @@ from django.utils import timezone
 
 from courses import limits
 from courses.classroom import classes, pace
+from courses.classroom.recorder import AttendedClass, Recorder
 from courses.classroom.recording import events, replay, sessions
 from courses.classroom.recording.frames import MemberState, current_frame, pack, unpack, without_clocks
-from courses.classroom.recording.recorder import AttendedClass, Recorder
 from courses.errors import Refused
 from courses.learning import progress
 from courses.models import ClassSession, Hand, LessonProgress, Membership, SessionEvent, SessionFrame

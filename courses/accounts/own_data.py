@@ -14,13 +14,13 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses import notices
+from courses.accounts.relations import related_rows, row_data
+from courses.classroom import team
 from courses.classroom.classes import copies_for_help
 from courses.classroom.help import copies
 from courses.classroom.recording import frames
 from courses.errors import Refused
 from courses.models import Certificate, Classroom, Learner, Membership, SessionFrame
-from courses.people import team
-from courses.people.relations import related_rows, row_data
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web import open_sockets
 

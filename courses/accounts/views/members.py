@@ -10,12 +10,13 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from courses.accounts import merging
+from courses.accounts.forms import ConfirmForm, MergeForm, NicknameForm
 from courses.classroom import classes
 from courses.classroom.access import member_or_404, own_class_or_404
 from courses.errors import Refused
 from courses.models import Membership
-from courses.people import merging, personal_codes
-from courses.people.forms import ConfirmForm, MergeForm, NicknameForm
+from courses.people import personal_codes
 
 
 @never_cache

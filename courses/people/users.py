@@ -14,8 +14,8 @@ from django.urls import reverse
 from django.utils.encoding import force_bytes
 from django.utils.http import urlsafe_base64_encode
 
+from courses.accounts import merging
 from courses.models import Learner
-from courses.people import merging
 from k8sarch.database.prepared import Prepared
 
 CREATE_CLASSES = "courses.add_classroom"

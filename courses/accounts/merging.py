@@ -13,6 +13,7 @@ from django.db import IntegrityError, models, transaction
 from django.utils.translation import gettext as _
 
 from courses import notices, rights
+from courses.accounts.relations import related_rows
 from courses.classroom import pace
 from courses.errors import Refused
 from courses.models import (
@@ -31,7 +32,6 @@ from courses.models import (
     Review,
     TaskPass,
 )
-from courses.people.relations import related_rows
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web import open_sockets
 

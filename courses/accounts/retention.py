@@ -23,7 +23,8 @@ from django.utils import timezone
 from django.utils.functional import Promise
 from django.utils.translation import gettext_lazy as _
 
-from courses.classroom import classes
+from courses.accounts import own_data
+from courses.classroom import classes, team
 from courses.limits import (
     FAILED_SIGN_INS_MAX,
     VISITOR_IDLE_SECONDS,
@@ -62,7 +63,7 @@ from courses.models import (
     Spotlight,
     TaskPass,
 )
-from courses.people import accounts, own_data, team
+from courses.people import users
 from k8sarch.gateway.models import ClientKey
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import (
@@ -308,7 +309,7 @@ def old_accounts(before: datetime) -> Iterator[Expired]:
         | Q(learner__progress__progressed__gte=before)
         | Q(learner__reviews__reviewed__gte=before)
     )
-    stays = Q(is_staff=True) | Q(is_superuser=True) | Q(username=accounts.DEMO_INSTRUCTOR)
+    stays = Q(is_staff=True) | Q(is_superuser=True) | Q(username=users.DEMO_INSTRUCTOR)
     is_in_class = Q(classrooms__isnull=False) | Q(learner__memberships__isnull=False)
     for user in User.objects.exclude(pk__in=User.objects.filter(used | stays | is_in_class).values("pk")):
         learner = Learner.objects.filter(user=user).first()

@@ -15,6 +15,13 @@ from django.core.management import call_command
 from django.db import models
 from django.utils import timezone
 
+from courses.accounts import retention
+from courses.accounts.retention import (
+    RULES,
+    remove_idle_visitors,
+    remove_surplus_failures,
+    remove_surplus_visitors,
+)
 from courses.classroom import classes
 from courses.classroom.help import copies
 from courses.learning import progress
@@ -32,13 +39,7 @@ from courses.models import (
     Offer,
     QuizAnswer,
 )
-from courses.people import accounts, retention
-from courses.people.retention import (
-    RULES,
-    remove_idle_visitors,
-    remove_surplus_failures,
-    remove_surplus_visitors,
-)
+from courses.people import users
 from k8sarch.cluster import ClusterSpec
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import Moment, SandboxRecord, TapeLine
@@ -210,7 +211,7 @@ def test_a_class_that_is_used_stays_and_so_does_one_that_was_just_made(room, oth
 
 def test_accounts_go_when_the_operator_says_so_but_for_who_is_needed(settings, room, instructor):
     settings.KEPT_DAYS = {**site.KEPT_DAYS, "accounts": 30}
-    for name in ("gone", "learns", "signed_in", accounts.DEMO_INSTRUCTOR):
+    for name in ("gone", "learns", "signed_in", users.DEMO_INSTRUCTOR):
         User.objects.create_user(name)
     User.objects.create_superuser("operator")
     Learner.objects.create(id="a" * 32, user=User.objects.get(username="learns"))
@@ -224,7 +225,7 @@ def test_accounts_go_when_the_operator_says_so_but_for_who_is_needed(settings, r
 
     assert {user.username for user in User.objects.all()} == {
         *("learns", "signed_in", "operator"),
-        *(accounts.DEMO_INSTRUCTOR, instructor.username),
+        *(users.DEMO_INSTRUCTOR, instructor.username),
     }
     assert Learner.objects.get().pk == "a" * 32
     assert Certificate.objects.get().learner is None, "its link is shown to others still"

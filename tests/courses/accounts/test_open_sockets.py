@@ -10,9 +10,9 @@ from django.contrib.auth.models import AnonymousUser, User
 from django.test import Client
 
 from courses import rights
-from courses.classroom import classes
+from courses.accounts import own_data
+from courses.classroom import classes, team
 from courses.models import Membership
-from courses.people import own_data, team
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.limits import SOCKETS_A_PERSON
 from k8sarch.sandbox.web import open_sockets

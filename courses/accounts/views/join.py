@@ -10,12 +10,12 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
 from courses import catalogue
+from courses.accounts.forms import JoinForm, LeaveForm, PersonalCodeForm
 from courses.classroom import classes, pace
 from courses.errors import Refused
 from courses.gradebook import assignments
 from courses.learning import known, reports
 from courses.people import join_limits, personal_codes
-from courses.people.forms import JoinForm, LeaveForm, PersonalCodeForm
 from k8sarch.sandbox.web import open_sockets
 from k8sarch.sandbox.web.identity import OWNER, known_owner, new_owner, owner_of
 

@@ -10,12 +10,12 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from courses.accounts.forms import AddInstructorForm, ConfirmForm, InstructorForm
+from courses.classroom import team
 from courses.classroom.access import led_class_or_403, own_class_or_404
 from courses.classroom.forms import JoiningForm
 from courses.errors import Refused
 from courses.models import Classroom
-from courses.people import team
-from courses.people.forms import AddInstructorForm, ConfirmForm, InstructorForm
 from courses.rehearsal import rehearsals
 
 

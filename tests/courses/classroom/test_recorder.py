@@ -6,9 +6,9 @@ import pytest
 from asgiref.sync import sync_to_async
 
 from courses.classroom import classes
+from courses.classroom.recorder import AttendedClass, Recorder, recorder
 from courses.classroom.recording import sessions
 from courses.classroom.recording.frames import current_frame, pack
-from courses.classroom.recording.recorder import AttendedClass, Recorder, recorder
 from courses.models import ClassSession
 from tests.courses.sockets import open_socket
 from tests.support.patience import PATIENCE

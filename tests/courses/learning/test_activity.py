@@ -8,9 +8,9 @@ from channels.testing import WebsocketCommunicator
 from django.test import Client
 
 from courses.classroom import classes
-from courses.classroom.console import activity, selected_learner
-from courses.classroom.console.activity import PendingAction
-from courses.learning import progress, reports
+from courses.classroom.console import selected_learner
+from courses.learning import activity, progress, reports
+from courses.learning.activity import PendingAction
 from courses.limits import ACTION_CHARACTERS_MAX, ACTIONS_KEPT
 from courses.models import LearnerAction, LessonProgress, Mastery, Step, TaskPass
 from tests.courses.sockets import open_socket, receive_kind

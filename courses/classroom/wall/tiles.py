@@ -13,10 +13,9 @@ from django.utils.translation import gettext as _
 
 from courses import formats
 from courses.classroom.class_cache import ClassCache
-from courses.classroom.console import needs
-from courses.classroom.console.glyph import Box, cluster_boxes
-from courses.classroom.console.sparks import Sparks
-from courses.learning import reports
+from courses.classroom.wall.glyph import Box, cluster_boxes
+from courses.classroom.wall.sparklines import Sparks
+from courses.learning import needs, reports
 from courses.learning.reports import Aggregates, LearnerRow
 from courses.limits import WALL_PERIOD_SECONDS
 from courses.models import Classroom

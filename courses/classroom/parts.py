@@ -28,11 +28,11 @@ from django.utils.safestring import SafeString
 
 from courses.classroom import pace
 from courses.classroom.console import lesson_choice, misconceptions, notes, selected_learner
-from courses.classroom.console.wall import Wall, wall_of
 from courses.classroom.faults import class_events, class_faults
 from courses.classroom.help import copies, offers
 from courses.classroom.predictions import boards
 from courses.classroom.recording import sessions
+from courses.classroom.wall.tiles import Wall, wall_of
 from courses.models import Classroom, Membership
 from courses.rehearsal import console_part
 from k8sarch.site.htmx import HtmxRequest

@@ -15,7 +15,7 @@ from asgiref.sync import sync_to_async
 from django.db import DatabaseError, transaction
 
 from courses import notices
-from courses.classroom.console import needs
+from courses.learning import needs
 from courses.limits import ACTION_CHARACTERS_MAX, ACTIONS_KEPT, ACTIONS_PERIOD_SECONDS, ACTIONS_WAITING_MAX
 from courses.models import Learner, LearnerAction, LessonProgress, Membership
 

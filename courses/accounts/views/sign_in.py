@@ -13,9 +13,9 @@ from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST
 
 from courses import rights
+from courses.accounts.forms import SignInForm
 from courses.limits import PASSWORD_CHECKS_AT_ONCE, PASSWORD_WAIT_SECONDS
-from courses.people import accounts
-from courses.people.forms import SignInForm
+from courses.people import users
 from k8sarch.sandbox.web import open_sockets
 from k8sarch.sandbox.web.identity import OWNER, owner_of
 
@@ -44,7 +44,7 @@ def sign_in(request: HttpRequest) -> HttpResponse:
     if not is_right:
         return render(request, "courses/accounts/sign_in.html", {"form": form, "next": target}, status=400)
     sign_in_user(request, form.get_user())
-    teaches = request.user.has_perm(accounts.CREATE_CLASSES) or rights.classrooms_of(request.user).exists()
+    teaches = request.user.has_perm(users.CREATE_CLASSES) or rights.classrooms_of(request.user).exists()
     return redirect(target or ("courses:teach" if teaches else "courses:lessons"))
 
 
@@ -56,7 +56,7 @@ def sign_in_user(request: HttpRequest, user: User) -> None:
     """
     before = open_sockets.session_name(request.session)
     login(request, user)
-    request.session[OWNER] = accounts.owner_after_sign_in(browser=owner_of(request.session), user=user)
+    request.session[OWNER] = users.owner_after_sign_in(browser=owner_of(request.session), user=user)
     open_sockets.give_own_name(request.session)
     open_sockets.end([before])
 

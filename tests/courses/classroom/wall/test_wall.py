@@ -9,10 +9,10 @@ from asgiref.sync import sync_to_async
 from django.utils import timezone
 
 from courses.classroom import classes
-from courses.classroom.console.glyph import GLYPH_WIDTH, boxes
-from courses.classroom.console.sparks import SPARK_WIDTH, STEP, WINDOW, Sparks
-from courses.classroom.console.wall import WALLS, wall_of
 from courses.classroom.consumers import LiveClassConsumer, seconds_until_update, updating, wall_period
+from courses.classroom.wall.glyph import GLYPH_WIDTH, boxes
+from courses.classroom.wall.sparklines import SPARK_WIDTH, STEP, WINDOW, Sparks
+from courses.classroom.wall.tiles import WALLS, wall_of
 from courses.learning import progress, reports
 from courses.limits import SPARK_POINTS
 from courses.models import Hand, LessonProgress, Step

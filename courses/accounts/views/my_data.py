@@ -9,10 +9,11 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from courses.accounts import own_data, retention
+from courses.accounts.forms import ConfirmForm
 from courses.errors import Refused
 from courses.learning import reports
-from courses.people import own_data, personal_codes, retention
-from courses.people.forms import ConfirmForm
+from courses.people import personal_codes
 from k8sarch.sandbox.web import open_sockets
 from k8sarch.sandbox.web.identity import known_owner
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from courses.classroom.console import needs
-from courses.classroom.console.needs import Action, Waiting, stuck
+from courses.learning import needs
+from courses.learning.needs import Action, Waiting, stuck
 
 PODS = Action("kubectl", "kubectl get pods -n shop")
 REPEATED = "repeated `kubectl get pods -n shop` 4 times"

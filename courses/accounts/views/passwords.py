@@ -15,10 +15,10 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods
 
+from courses.accounts.forms import ChangePasswordForm, ForgotPasswordForm, NewPasswordForm
+from courses.accounts.views.sign_in import password_slots
 from courses.limits import PASSWORD_MAIL_WINDOW_SECONDS, PASSWORD_MAILS_MAX, PASSWORD_WAIT_SECONDS
 from courses.people import rate_limits
-from courses.people.forms import ChangePasswordForm, ForgotPasswordForm, NewPasswordForm
-from courses.people.views.sign_in import password_slots
 from k8sarch.sandbox.web import open_sockets
 
 

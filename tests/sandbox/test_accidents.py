@@ -35,7 +35,7 @@ def states_after(*lines: str, accident: str = FAULTS[1]) -> list[str]:
     return [part["state"] for part in verdict["parts"]]
 
 
-def test_two_different_looks_are_needed():
+def test_examining_an_accident_needs_two_different_commands():
     assert states_after() == ["todo"]
     assert states_after(*LOOK[:2], *LOOK[:2]) == ["working"]
     assert states_after(*LOOK) == ["done", "todo"]
@@ -50,6 +50,6 @@ def test_only_the_true_cause_and_its_repair_count():
 
 
 @pytest.mark.parametrize("accident", FAULTS)
-def test_nothing_is_told_before_the_cause_is_named(accident):
+def test_repair_part_is_hidden_until_the_cause_is_named(accident):
     assert states_after(*LOOK, 'say "I do not know"', accident=accident) == ["done", "working"]
     assert states_after(*LOOK, 'say "{cause}"', accident=accident) == ["done", "done", "todo"]

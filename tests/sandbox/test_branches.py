@@ -119,7 +119,7 @@ def fresh(two_acts):
     return two_acts.copy()
 
 
-def test_a_world_that_is_gone_back_to_is_the_one_that_was_played(story):
+def test_seek_gives_the_same_cluster_as_a_full_replay(story):
     tape, end = story.sandbox.tape, story.sandbox.timeline.end
     rng = Rng(3, "instants")
     instants = [0, 1, WARM_UP - 1, WARM_UP, end - 1, *(at for at, _ in tape.lines)]
@@ -139,7 +139,7 @@ def test_a_world_that_is_gone_back_to_is_the_one_that_was_played(story):
     assert not sandbox.is_past and sandbox.cluster.now == end and sandbox.cluster.digest == cluster.digest
 
 
-def test_an_act_in_the_past_forks_and_the_old_branch_keeps_its_future(fresh):
+def test_command_in_the_past_forks_and_keeps_the_old_branch(fresh):
     sandbox = fresh.sandbox
     end, digest = sandbox.timeline.end, sandbox.cluster.digest
     cut_at = sandbox.tape.lines[0][0]
@@ -167,7 +167,7 @@ def test_an_act_in_the_past_forks_and_the_old_branch_keeps_its_future(fresh):
     assert (fresh.now, sandbox.cluster.digest, sandbox.is_past) == (fork_end, fork_digest, False)
 
 
-def test_the_fifth_future_is_refused_with_what_to_do_and_a_dropped_letter_is_free_again(fresh):
+def test_fifth_branch_is_refused_until_one_is_dropped(fresh):
     at = fresh.sandbox.tape.lines[0][0] + seconds(1)
     for letter in LETTERS[1:]:
         fresh.move(ToBranch("A"))
@@ -189,7 +189,7 @@ def test_the_fifth_future_is_refused_with_what_to_do_and_a_dropped_letter_is_fre
     assert fresh.sandbox.branch.letter == "C" and set(fresh.sandbox.timeline.branches) == set(LETTERS)
 
 
-def test_the_checkpoint_of_another_branch_is_not_taken(fresh, settings, tmp_path):
+def test_checkpoint_of_another_branch_is_not_loaded(fresh, settings, tmp_path):
     settings.DATA_DIR, settings.IS_SHARDED = tmp_path, False
     sandbox = fresh.sandbox
     end, tape = fresh.now, sandbox.tape
@@ -205,7 +205,7 @@ def test_the_checkpoint_of_another_branch_is_not_taken(fresh, settings, tmp_path
     assert checkpoints.load(ID, missing, end) is None, "a command before it is not in it"
 
 
-def test_playing_in_the_past_replays_until_the_end_and_is_live_then(fresh):
+def test_playback_in_the_past_becomes_live_at_the_end(fresh):
     sandbox = fresh.sandbox
     end, digest = sandbox.timeline.end, sandbox.cluster.digest
     fresh.move(Go(sandbox.tape.lines[0][0] - seconds(5)))
@@ -217,7 +217,7 @@ def test_playing_in_the_past_replays_until_the_end_and_is_live_then(fresh):
     assert sandbox.cluster.digest == played(sandbox.tape, fresh.now)[0].digest
 
 
-def test_a_history_that_comes_out_otherwise_stops_the_sandbox(fresh, caplog):
+def test_digest_mismatch_stops_the_sandbox(fresh, caplog):
     sandbox = fresh.sandbox
     fresh.move(Go(sandbox.timeline.end - seconds(5)))
     sandbox.branch.digest = "0" * 32
@@ -226,7 +226,7 @@ def test_a_history_that_comes_out_otherwise_stops_the_sandbox(fresh, caplog):
     assert "bug in the simulation" in sandbox.stopped
 
 
-def test_the_timeline_is_told_the_whole_past_and_the_recorded_future(fresh):
+def test_branches_message_covers_the_whole_history_while_in_the_past(fresh):
     sandbox = fresh.sandbox
     for _ in range(SEGMENTS_SHOWN):
         fresh.act("fault isolate machine=worker-1")
@@ -245,7 +245,7 @@ def test_the_timeline_is_told_the_whole_past_and_the_recorded_future(fresh):
     assert branch["first"] == "You cut the power of worker-2"
 
 
-def test_steps_go_to_causes_and_events_both_ways(fresh):
+def test_step_moves_to_causes_and_events_in_both_directions(fresh):
     sandbox = fresh.sandbox
     fresh.move(Go(sandbox.tape.lines[0][0] - 1))
     fresh.move(Step("cause", back=False))
@@ -265,7 +265,7 @@ def test_steps_go_to_causes_and_events_both_ways(fresh):
 
 
 @pytest.mark.parametrize("what", ["leader", "not_ready", "pod", "quiet", "ready"])
-def test_it_runs_until_what_is_waited_for_and_stands_there(what):
+def test_run_until_pauses_when_its_condition_holds(what):
     story = Story(())
     components = story.sandbox.projection.tables["components"]
     leader = next(row["machine"] for key, row in components.items() if row["leads"] and key.endswith("/etcd"))
@@ -289,7 +289,7 @@ def test_it_runs_until_what_is_waited_for_and_stands_there(what):
             assert what == "ready" or max(row["at"] for row in tables["events"].values()) == story.now
 
 
-def test_it_runs_until_an_instant_and_until_a_timer_ends():
+def test_run_until_stops_at_an_instant_or_a_timer():
     story = Story(ACTS[:1])
     story.worker.tick(0.0)
     at = story.now + seconds(7) + 3
@@ -309,7 +309,7 @@ def test_it_runs_until_an_instant_and_until_a_timer_ends():
             story.move(request)
 
 
-def test_the_newest_seek_wins_and_what_is_shown_stands_until_it_arrives(fresh):
+def test_latest_seek_replaces_pending_seeks(fresh):
     sandbox = fresh.sandbox
     shown = sandbox.cluster
     for at in (seconds(100), seconds(40), seconds(60), seconds(50)):
@@ -323,7 +323,7 @@ def test_the_newest_seek_wins_and_what_is_shown_stands_until_it_arrives(fresh):
     assert not sandbox.is_past
 
 
-def test_reasons_reach_the_act_in_the_past_too(fresh):
+def test_causal_chain_reaches_the_command_in_the_past(fresh):
     sandbox = fresh.move(Go(fresh.sandbox.tape.lines[0][0] + seconds(60)))
     links = fresh.worker.because(sandbox, "nodes/worker-2")["links"]
 
@@ -331,7 +331,7 @@ def test_reasons_reach_the_act_in_the_past_too(fresh):
     assert all(link["at"] <= fresh.now for link in links)
 
 
-def test_what_the_journal_no_longer_keeps_is_played_again(fresh):
+def test_changes_dropped_from_the_journal_are_replayed(fresh):
     sandbox = fresh.sandbox
     journal = sandbox.cluster.world.journal
     kept = {change.number: change for change in journal.recent()}
@@ -342,7 +342,7 @@ def test_what_the_journal_no_longer_keeps_is_played_again(fresh):
     assert again == [kept[number] for number in range(first, last + 1)]
 
 
-def test_snapshots_never_exceed_their_limit_and_stand_at_even_distances(monkeypatch):
+def test_snapshots_are_bounded_and_evenly_spaced(monkeypatch):
     most = 32
     monkeypatch.setattr(branches, "SNAPSHOT_SPACING", 1_000)
     monkeypatch.setattr(branches, "SNAPSHOTS_MAX", most)
@@ -362,7 +362,7 @@ def test_snapshots_never_exceed_their_limit_and_stand_at_even_distances(monkeypa
     assert max(ways) <= 4 * snapshots.kept[-1].work / most
 
 
-def test_a_fork_gets_no_later_snapshot_even_if_nothing_happened_in_between():
+def test_fork_inherits_no_later_snapshot_even_with_equal_work():
     snapshots, cluster = Snapshots(), Cluster(ClusterSpec(control_planes=1, workers=1))
     cluster.run(seconds(30))
     (earlier,) = WorldSnapshot([cluster]).restore()
@@ -373,7 +373,7 @@ def test_a_fork_gets_no_later_snapshot_even_if_nothing_happened_in_between():
     assert snapshots.up_to(earlier).kept == []
 
 
-def test_a_snapshot_is_taken_in_a_slice_of_its_own_on_the_way_too(fresh, monkeypatch):
+def test_snapshot_is_taken_in_its_own_slice(fresh, monkeypatch):
     sandbox = fresh.sandbox
     monkeypatch.setattr(branches, "SNAPSHOT_SPACING", 500)
     sandbox.branch.snapshots.spacing = 500
@@ -400,7 +400,7 @@ def test_a_snapshot_is_taken_in_a_slice_of_its_own_on_the_way_too(fresh, monkeyp
         assert (True, True) not in found
 
 
-def test_a_page_that_drags_the_playhead_restores_one_snapshot(fresh):
+def test_seek_restores_no_snapshot_before_its_first_slice(fresh):
     for at in range(40, 60):
         travel_requests.carry_out(fresh.worker, fresh.sandbox, Go(seconds(at)))
         assert fresh.sandbox.timeline.seek.cluster is None
@@ -426,7 +426,7 @@ def test_large_snapshots_are_further_apart(fresh, monkeypatch):
     assert work_to_the_next() > 5 * usual
 
 
-def test_a_packed_snapshot_is_the_same_world(fresh):
+def test_packed_snapshot_restores_the_same_cluster(fresh):
     snapshots = fresh.sandbox.branch.snapshots
     for _ in range(4):
         fresh.live_on(20)
@@ -444,7 +444,7 @@ def test_a_packed_snapshot_is_the_same_world(fresh):
         assert (arrived.cluster.digest, arrived.projection.tables) == (cluster.digest, projection.tables)
 
 
-def test_a_snapshot_leaves_nothing_for_pythons_collector(fresh):
+def test_snapshot_creates_no_cyclic_garbage(fresh):
     gc.collect()
     gc.disable()
     try:
@@ -454,7 +454,7 @@ def test_a_snapshot_leaves_nothing_for_pythons_collector(fresh):
         gc.enable()
 
 
-def test_all_snapshots_together_keep_within_their_limit(fresh, monkeypatch):
+def test_total_snapshot_size_is_bounded(fresh, monkeypatch):
     other = fresh.worker.open(UUID(int=8), Tape(SPEC), seconds(200))
     for step in range(6):
         fresh.worker.run_folding(other, seconds(200) + seconds(20) * step)
@@ -474,7 +474,7 @@ def test_all_snapshots_together_keep_within_their_limit(fresh, monkeypatch):
 
 
 @pytest.mark.parametrize("viewers", [0, 1])
-def test_time_goes_on_where_there_is_no_room_for_a_snapshot(fresh, monkeypatch, viewers):
+def test_clock_runs_without_room_for_a_snapshot(fresh, monkeypatch, viewers):
     sandbox = fresh.sandbox
     sandbox.viewers, sandbox.playback.target = viewers, fresh.now + seconds(10)
     monkeypatch.setattr(branches, "SNAPSHOT_SPACING", 500)
@@ -485,7 +485,7 @@ def test_time_goes_on_where_there_is_no_room_for_a_snapshot(fresh, monkeypatch, 
     assert not fresh.worker.lags(sandbox)
 
 
-def test_two_branches_stand_at_the_same_instant(fresh):
+def test_compared_branch_follows_the_current_instant(fresh):
     sandbox = fresh.sandbox
     cut_at = sandbox.tape.lines[0][0]
     end = fresh.now
@@ -513,7 +513,7 @@ def test_two_branches_stand_at_the_same_instant(fresh):
     assert sandbox.timeline.comparison is None and sandbox.timeline.branches["A"].end == end + seconds(30)
 
 
-def test_frames_tell_the_branch_beside_whole_and_then_what_changes(fresh):
+def test_compared_branch_is_sent_whole_and_then_as_patches(fresh):
     sandbox = fresh.sandbox
     fresh.move(Go(sandbox.tape.lines[0][0] + seconds(5)))
     fresh.act("heal power_off machine=worker-2")
@@ -576,14 +576,14 @@ def test_frames_tell_the_branch_beside_whole_and_then_what_changes(fresh):
         {"do": "pace", "speed": 1e300},
     ],
 )
-def test_nonsense_about_time_is_refused_with_a_sentence(content):
+def test_invalid_time_requests_are_refused(content):
     with pytest.raises(RequestError) as error:
         request_from(content)
 
     assert str(error.value).endswith(".")
 
 
-def test_live_on_the_way_to_another_branch_is_that_branches_end(fresh):
+def test_live_during_a_branch_switch_goes_to_that_branchs_end(fresh):
     fresh.move(Go(fresh.now - seconds(40)))
     fresh.act("fault power_off machine=worker-1")
     fresh.live_on(5)

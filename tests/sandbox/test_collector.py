@@ -41,7 +41,7 @@ def circle() -> weakref.ref:
         (COLLECTIONS_MAX, 0, False, True),
     ],
 )
-def test_what_was_let_go_is_found_when_it_is_time(monkeypatch, collections, closed, is_idle, is_gone):
+def test_full_collection_runs_when_idle_or_over_a_limit(monkeypatch, collections, closed, is_idle, is_gone):
     kept = Collector()
     kept.collections, kept.closed = 10, 3
     monkeypatch.setattr(collector, "collections_so_far", lambda: 10 + collections)
@@ -58,7 +58,7 @@ def test_what_was_let_go_is_found_when_it_is_time(monkeypatch, collections, clos
 
 
 @pytest.mark.django_db(transaction=True)
-async def test_a_sandbox_that_was_opened_is_looked_at_no_more_until_nobody_looks_at_any(monkeypatch):
+async def test_opened_sandbox_is_frozen_until_the_host_is_idle(monkeypatch):
     host = Host()
     record = await sync_to_async(store.create)(
         owner="a", kind=SandboxRecord.OWN, name="x", spec=ClusterSpec(workers=1, zones=1)
@@ -76,7 +76,7 @@ async def test_a_sandbox_that_was_opened_is_looked_at_no_more_until_nobody_looks
     assert gone() is None
 
 
-def test_worker_sets_the_thresholds():
+def test_worker_sets_gc_thresholds():
     gc.set_threshold(700, 10, 10)  # Python's defaults, which conftest.py has replaced
 
     Worker()

@@ -23,7 +23,7 @@ async def greeted(viewer: Viewer) -> dict:
     return await viewer.hear("projection")
 
 
-async def test_a_look_is_answered_at_once_and_again_when_it_has_changed():
+async def test_view_is_sent_at_once_and_again_on_change():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await greeted(viewer)
@@ -36,7 +36,7 @@ async def test_a_look_is_answered_at_once_and_again_when_it_has_changed():
     assert later["at"] > first["at"] and later["view"] != first["view"]
 
 
-async def test_who_only_watches_may_look_and_the_tape_stays_empty(settings):
+async def test_watcher_can_open_a_view_without_changing_the_tape(settings):
     settings.SANDBOX_MAY_WATCH = "tests.sandbox.test_host.everybody"
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("b")) as viewer:
@@ -48,7 +48,7 @@ async def test_who_only_watches_may_look_and_the_tape_stays_empty(settings):
     assert not await sync_to_async(TapeLine.objects.exists)()
 
 
-async def test_a_socket_has_one_look_and_it_ends_with_the_map_and_with_the_socket():
+async def test_socket_has_one_view_until_it_leaves_or_closes():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await greeted(viewer)
@@ -70,7 +70,7 @@ async def test_a_socket_has_one_look_and_it_ends_with_the_map_and_with_the_socke
     assert not host.views.looks and not host.views.shown and sandbox.output.messages is None
 
 
-async def test_the_same_look_of_two_viewers_is_computed_once(monkeypatch):
+async def test_view_shared_by_two_viewers_is_computed_once(monkeypatch):
     record, computed = await sandbox_of("a"), []
     view_of = component_views.view_of
 
@@ -97,7 +97,7 @@ async def test_the_same_look_of_two_viewers_is_computed_once(monkeypatch):
     assert len(computed) <= once + 1, "a second viewer of what stands still asks for no new computation"
 
 
-async def test_nobody_looks_before_the_projection():
+async def test_view_is_refused_before_hello():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await viewer.say(ETCD)
@@ -137,7 +137,7 @@ async def test_nobody_looks_before_the_projection():
         {"level": "messages", "of": "services/shop/web"},
     ],
 )
-async def test_what_cannot_be_looked_into_is_refused_in_words_and_the_look_before_stays(look):
+async def test_invalid_view_is_refused_and_the_previous_view_stays(look):
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await greeted(viewer)
@@ -152,7 +152,7 @@ async def test_what_cannot_be_looked_into_is_refused_in_words_and_the_look_befor
 
 
 @pytest.mark.parametrize("name", ["", "x", "²:a:b:0", "9" * 40, "1:a:b:0"])
-async def test_a_message_that_never_was_is_said_to_be_gone(name):
+async def test_unknown_message_is_reported_as_absent(name):
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await greeted(viewer)
@@ -162,7 +162,7 @@ async def test_a_message_that_never_was_is_said_to_be_gone(name):
     assert look["view"]["absent"]
 
 
-async def test_a_flood_of_looks_is_dropped_with_a_sentence():
+async def test_view_requests_are_rate_limited():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await greeted(viewer)
@@ -174,7 +174,7 @@ async def test_a_flood_of_looks_is_dropped_with_a_sentence():
     assert "a second" in error["message"] or "Too many questions" in error["message"]
 
 
-async def test_a_view_that_breaks_stops_nothing(monkeypatch):
+async def test_failing_view_does_not_stop_the_sandbox(monkeypatch):
     record = await sandbox_of("a")
 
     def broken(cluster, of, last):
@@ -191,7 +191,7 @@ async def test_a_view_that_breaks_stops_nothing(monkeypatch):
     assert not host.worker.sandboxes[record.id].stopped
 
 
-async def test_messages_from_before_the_look_are_played_again():
+async def test_messages_from_before_the_view_opened_are_replayed():
     record = await sync_to_async(store.create)(
         owner="a", kind=SandboxRecord.OWN, name="x", spec=ClusterSpec(workers=2, zones=1)
     )
@@ -218,7 +218,7 @@ async def test_messages_from_before_the_look_are_played_again():
     assert len(ids) == len(set(ids)) <= 2 * MESSAGES_KEPT
 
 
-async def test_at_full_speed_the_look_says_that_single_messages_cannot_be_followed():
+async def test_messages_view_is_unavailable_at_full_speed():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await greeted(viewer)
@@ -232,7 +232,7 @@ async def test_at_full_speed_the_look_says_that_single_messages_cannot_be_follow
     assert "too fast" in fast["view"]["absent"] and "rows" in slow["view"]
 
 
-async def test_a_pause_shows_single_messages_whatever_the_speed_that_is_chosen():
+async def test_messages_view_is_available_while_paused_at_any_speed():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await greeted(viewer)
@@ -247,7 +247,7 @@ async def test_a_pause_shows_single_messages_whatever_the_speed_that_is_chosen()
 
 
 @pytest.mark.parametrize("hurried", [{"do": "pace", "speed": 60}, {"do": "run_until", "what": "leader"}])
-async def test_the_clock_goes_on_when_a_cluster_hurries_whose_messages_somebody_reads(hurried):
+async def test_clock_runs_fast_while_a_messages_view_is_open(hurried):
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         began = (await greeted(viewer))["at"]

@@ -40,7 +40,7 @@ def viewer() -> Connection:
 # The budget
 
 
-def test_a_viewer_at_its_limit_is_in_step_and_one_message_more_puts_it_behind():
+def test_connection_is_behind_above_the_message_limit():
     one = viewer()
     for _ in range(UNSEEN_MAX):
         one.count_sent(10, 0.0)
@@ -50,7 +50,7 @@ def test_a_viewer_at_its_limit_is_in_step_and_one_message_more_puts_it_behind():
     assert one.is_behind
 
 
-def test_bytes_count_too():
+def test_connection_is_behind_above_the_byte_limit():
     one = viewer()
     one.count_sent(UNSEEN_BYTES_MAX, 0.0)
     assert not one.is_behind
@@ -59,7 +59,7 @@ def test_bytes_count_too():
     assert one.is_behind
 
 
-def test_it_has_caught_up_when_it_has_seen_all_and_not_sooner():
+def test_connection_catches_up_only_when_all_is_acknowledged():
     one = viewer()
     for _ in range(UNSEEN_MAX + 1):
         one.count_sent(10, 0.0)
@@ -70,7 +70,7 @@ def test_it_has_caught_up_when_it_has_seen_all_and_not_sooner():
 
 
 @given(st.lists(st.integers(-3, 40) | st.just(2**52), max_size=30))
-def test_no_count_that_a_page_may_say_breaks_the_budget(counts):
+def test_any_acknowledgement_keeps_the_counts_consistent(counts):
     one = viewer()
     for count in counts:
         one.count_sent(3, 0.0)
@@ -80,7 +80,7 @@ def test_no_count_that_a_page_may_say_breaks_the_budget(counts):
         assert one.unseen_bytes == 3 * len(one.unseen)
 
 
-def test_silence_counts_from_the_first_message_that_was_not_seen():
+def test_silence_counts_from_the_oldest_unacknowledged_message():
     one = viewer()
     assert not one.is_silent(1e9), "who was sent nothing has nothing to say"
     one.count_sent(1, 100.0)
@@ -92,7 +92,7 @@ def test_silence_counts_from_the_first_message_that_was_not_seen():
     assert not one.is_silent(100.1 + SEEN_WAIT_MAX)
 
 
-def test_a_page_that_waits_for_an_answer_is_not_silent():
+def test_connection_awaiting_a_response_is_not_silent():
     """Its acknowledgements wait, too."""
     one = viewer()
     one.count_sent(1, 0.0)
@@ -115,7 +115,7 @@ def test_a_page_that_waits_for_an_answer_is_not_silent():
         {"do": "attend", "level": ["map"]},
     ],
 )
-def test_nonsense_about_seeing_is_refused(content):
+def test_invalid_seen_and_attend_requests_are_refused(content):
     with pytest.raises(RequestError):
         request_from(content)
 
@@ -128,13 +128,13 @@ def test_nonsense_about_seeing_is_refused(content):
         {},
     ],
 )
-def test_a_hello_that_knows_nothing_of_use_is_a_newcomers(content):
+def test_hello_ignores_invalid_resume_fields(content):
     hello = request_from({"do": "hello", **content})
 
     assert (hello.since, hello.stream, hello.printed) == (None, None, None)
 
 
-def test_only_a_short_acknowledgement_is_spared_the_limit_of_commands():
+def test_only_short_acknowledgements_bypass_the_rate_limit():
     assert is_seen('{"do":"seen","number":12}')
     assert not is_seen('{"do":"seen","number":1' + " " * 60_000 + "}")
     assert not is_seen('{"do":"inject"}') and not is_seen(None)
@@ -146,7 +146,7 @@ live = pytest.mark.django_db(transaction=True)
 
 
 @live
-async def test_one_who_is_behind_is_sent_nothing_until_it_has_seen_all_and_then_the_projection():
+async def test_lagging_viewer_gets_a_projection_after_catching_up():
     record = await sandbox_of("a")
     cookie = await cookie_of("a")
     async with (
@@ -172,7 +172,7 @@ async def test_one_who_is_behind_is_sent_nothing_until_it_has_seen_all_and_then_
 
 
 @live
-async def test_what_kubectl_printed_reaches_who_was_behind_once():
+async def test_lagging_viewer_gets_missed_kubectl_output():
     record = await sandbox_of("a")
     async with Page(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as page:
         await page.say({"do": "hello"})
@@ -189,7 +189,7 @@ async def test_what_kubectl_printed_reaches_who_was_behind_once():
 
 
 @live
-async def test_who_comes_back_is_told_the_gap_and_a_stranger_to_the_stream_the_whole_projection():
+async def test_reconnect_gets_the_gap_only_for_the_same_stream():
     record = await sandbox_of("a")
     cookie = await cookie_of("a")
     async with Page(f"/ws/sandboxes/{record.id}/", cookie) as stays:
@@ -217,7 +217,7 @@ async def test_who_comes_back_is_told_the_gap_and_a_stranger_to_the_stream_the_w
 
 
 @live
-async def test_a_closer_look_is_told_what_it_missed_and_then_the_chatter():
+async def test_closer_level_receives_raft_messages():
     record = await sandbox_of("a")
     async with Page(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as page:
         await page.say({"do": "hello"})
@@ -230,7 +230,7 @@ async def test_a_closer_look_is_told_what_it_missed_and_then_the_chatter():
 
 
 @live
-async def test_what_an_act_did_is_shown_without_waiting_for_the_next_turn():
+async def test_effect_of_a_command_is_sent_before_the_next_tick():
     record = await sandbox_of("a")
     async with Page(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as page:
         await page.say({"do": "hello"})
@@ -241,7 +241,7 @@ async def test_what_an_act_did_is_shown_without_waiting_for_the_next_turn():
             pass
 
 
-async def test_the_code_of_a_page_that_is_let_go_is_one_that_the_server_can_send_and_the_page_comes_again():
+async def test_try_again_close_code_is_valid_and_allows_reconnecting():
     sent = []
     protocol = WebSocketServerProtocol()
     protocol.state = WebSocketServerProtocol.STATE_OPEN
@@ -300,7 +300,7 @@ def masked(text: str) -> bytes:
     return bytes([0x81, 0x80 | len(data)]) + b"\0\0\0\0" + data
 
 
-async def test_sockets_that_never_read_cost_bounded_memory_and_others_nothing(tmp_path: Path):
+async def test_sockets_that_never_read_use_bounded_memory(tmp_path: Path):
     """Six pages ask for the whole projection again and again and never read an answer."""
     server = Server(tmp_path).start()
     try:

@@ -71,7 +71,7 @@ def lines_of(sandbox_id) -> list[str]:
     )
 
 
-async def test_a_copy_is_the_same_cluster_to_the_byte_and_stands_still():
+async def test_copy_is_identical_and_paused():
     record = await lived((40, CUT), until=110)
     source = host.worker.sandboxes[record.id]
 
@@ -87,7 +87,7 @@ async def test_a_copy_is_the_same_cluster_to_the_byte_and_stands_still():
     )
 
 
-async def test_a_copy_of_a_living_cluster_is_played_from_its_nearest_snapshot():
+async def test_copy_of_a_running_sandbox_starts_from_the_nearest_snapshot():
     record = await lived((40, CUT), until=100)
     source = host.worker.sandboxes[record.id]
     source.branch.snapshots.take(source.cluster, source.projection)
@@ -102,7 +102,7 @@ async def test_a_copy_of_a_living_cluster_is_played_from_its_nearest_snapshot():
     assert copy.projection.tables == source.projection.tables
 
 
-async def test_a_past_moment_is_copied_without_what_was_done_later():
+async def test_copy_of_a_past_instant_omits_later_commands():
     record = await lived((40, CUT), (80, HEAL), until=90)
     reference = (await arrived(host.worker.sandboxes[record.id], Go(60 * SECOND))).cluster.digest
 
@@ -111,7 +111,7 @@ async def test_a_past_moment_is_copied_without_what_was_done_later():
     assert copy.cluster.digest == reference and copy.tape.lines == ((40 * SECOND, CUT),)
 
 
-async def test_a_moment_within_the_warm_up_is_shown_as_the_past():
+async def test_copy_within_the_warm_up_is_in_the_past():
     record = await lived(until=40)
 
     copy = await copied(record, Position(attempt=1, branch="A", at=10 * SECOND))
@@ -119,7 +119,7 @@ async def test_a_moment_within_the_warm_up_is_shown_as_the_past():
     assert copy.cluster.now == 10 * SECOND and copy.is_past and copy.timeline.end == limits.WARM_UP
 
 
-async def test_moments_of_an_attempt_that_is_over_are_kept_too():
+async def test_position_in_an_earlier_attempt_can_be_copied():
     record = await lived((40, CUT), until=60)
     position = sandboxes.position_of(record.id)
     digest = host.worker.sandboxes[record.id].cluster.digest
@@ -130,13 +130,13 @@ async def test_moments_of_an_attempt_that_is_over_are_kept_too():
     assert copy.cluster.digest == digest
 
 
-async def test_a_moment_that_is_not_kept_is_refused():
+async def test_copy_of_a_missing_branch_is_refused():
     record = await lived(until=40)
     with pytest.raises(CannotPlay, match="no longer exists"):
         await copied(record, Position(attempt=1, branch="C", at=40 * SECOND))
 
 
-async def test_what_is_done_in_a_copy_changes_nothing_of_the_source():
+async def test_commands_in_a_copy_do_not_change_the_source():
     record = await lived((40, CUT), until=60)
     source = host.worker.sandboxes[record.id]
     before = source.cluster.digest, await sync_to_async(lines_of)(record.id), source.cluster.now
@@ -149,7 +149,7 @@ async def test_what_is_done_in_a_copy_changes_nothing_of_the_source():
     assert await sync_to_async(lines_of)(copy.id) == [CUT, HEAL]
 
 
-async def test_one_person_keeps_six_copies_and_the_oldest_goes():
+async def test_oldest_copy_is_deleted_above_the_limit_per_person():
     record = await lived(until=40)
     made = [
         (await copied(record, Position(1, "A", (31 + number) * SECOND))).id
@@ -172,7 +172,7 @@ async def test_one_person_keeps_six_copies_and_the_oldest_goes():
 
 
 @pytest.mark.parametrize("is_alive", [True, False], ids=["alive", "unloaded"])
-async def test_a_fork_comes_back_as_a_branch_that_plays_to_the_same_cluster(is_alive):
+async def test_sent_fork_becomes_a_branch_with_the_same_history(is_alive):
     record = await lived((40, CUT), until=60)
     position = sandboxes.position_of(record.id)
     copy = await copied(record, position)
@@ -198,7 +198,7 @@ async def test_a_fork_comes_back_as_a_branch_that_plays_to_the_same_cluster(is_a
 
 
 @pytest.mark.parametrize("started_over", [False, True], ids=["as a branch", "as a sandbox"])
-async def test_a_fork_is_opened_with_what_was_done_while_the_clock_was_paused(started_over):
+async def test_sent_fork_includes_commands_given_while_paused(started_over):
     record = await lived((40, CUT), until=60)
     position = sandboxes.position_of(record.id)
     copy = await copied(record, position)
@@ -217,7 +217,7 @@ async def test_a_fork_is_opened_with_what_was_done_while_the_clock_was_paused(st
     assert opened.cluster.given == 4
 
 
-async def test_a_fork_that_came_back_is_durable_and_can_be_worked_in():
+async def test_sent_fork_is_durable_and_accepts_commands():
     record = await lived((40, CUT), until=60)
     position = sandboxes.position_of(record.id)
     copy = await copied(record, position)
@@ -234,7 +234,7 @@ async def test_a_fork_that_came_back_is_durable_and_can_be_worked_in():
     assert (row.shared, row.forked_at) == (1, 60 * SECOND)
 
 
-async def test_a_fork_without_news_is_not_sent():
+async def test_fork_without_commands_is_not_sent():
     record = await lived((40, CUT), until=60)
     position = sandboxes.position_of(record.id)
     copy = await copied(record, position)
@@ -244,7 +244,7 @@ async def test_a_fork_without_news_is_not_sent():
         await sandboxes.send_branch(copy=copy.id, source=record.id, position=position, name="x")
 
 
-async def test_who_started_over_gets_the_fork_as_a_sandbox_of_their_own():
+async def test_fork_becomes_a_sandbox_if_the_learner_started_over():
     record = await lived((40, CUT), until=60)
     position = sandboxes.position_of(record.id)
     copy = await copied(record, position)
@@ -262,7 +262,7 @@ async def test_who_started_over_gets_the_fork_as_a_sandbox_of_their_own():
     assert (await arrived(own, Live())).cluster.digest == copy.cluster.digest
 
 
-async def test_four_branches_are_the_limit_and_then_it_is_a_sandbox_until_those_are_used_up_too():
+async def test_forks_fill_branches_then_sandboxes_and_are_then_refused():
     record = await lived((40, CUT), until=60)
     position = sandboxes.position_of(record.id)
     copy = await copied(record, position)
@@ -282,7 +282,7 @@ async def test_four_branches_are_the_limit_and_then_it_is_a_sandbox_until_those_
     assert sum(sent.sandbox != record.id for sent in places) == own
 
 
-async def test_viewers_of_the_learners_sandbox_see_the_branch_at_once():
+async def test_viewers_see_a_sent_branch_at_once():
     record = await lived((40, CUT), until=60)
     position = sandboxes.position_of(record.id)
     copy = await copied(record, position)
@@ -298,7 +298,7 @@ async def test_viewers_of_the_learners_sandbox_see_the_branch_at_once():
     assert told["current"] == "A"
 
 
-async def test_who_may_travel_looks_and_moves_but_gives_no_command(settings):
+async def test_travel_right_allows_seeking_but_no_commands(settings):
     settings.SANDBOX_RIGHT_IN_COPY = "tests.sandbox.test_copies.a_traveller"
     record = await lived((40, CUT), until=60)
     copy = await copied(record, sandboxes.position_of(record.id))
@@ -330,14 +330,14 @@ def a_traveller(*, user, sandbox_id):
     return "travel"
 
 
-async def test_without_that_right_a_copy_is_nobodys():
+async def test_copy_is_refused_without_a_right():
     record = await lived(until=40)
     copy = await copied(record, sandboxes.position_of(record.id))
     async with Viewer(f"/ws/sandboxes/{copy.id}/", await cookie_of("user-2")) as viewer:
         assert "do not have access" in (await viewer.hear("error"))["message"]
 
 
-async def test_a_fork_of_a_dropped_branch_hangs_on_the_branch_that_has_most_in_common():
+async def test_fork_of_a_dropped_branch_gets_the_closest_parent():
     spec = ClusterSpec(workers=2, zones=1)
     first = Branch("A", Tape(spec, ((40, "a"), (50, "b"))), end=90)
     second = Branch("C", Tape(spec, ((40, "a"), (55, "c"))), end=60)
@@ -351,7 +351,7 @@ async def test_a_fork_of_a_dropped_branch_hangs_on_the_branch_that_has_most_in_c
     assert received_branches.as_branch(first, fork, "B").forked_at == 50, "the two differ since then"
 
 
-async def test_a_branch_that_comes_back_shares_no_snapshot_of_what_only_its_parent_did():
+async def test_received_branch_shares_only_snapshots_of_common_history():
     snapshots = (Snapshot(45, 1, 1, None), Snapshot(52, 2, 2, None))
     parent = Branch("A", Tape(ClusterSpec(), ((40, "a"), (50, "b"))), end=90, snapshots=Snapshots(snapshots))
     fork = received_branches.Fork(((40, "a"), (55, "c")), at=46, end=80)
@@ -359,7 +359,7 @@ async def test_a_branch_that_comes_back_shares_no_snapshot_of_what_only_its_pare
     assert [one.at for one in received_branches.as_branch(parent, fork, "B").snapshots.kept] == [45]
 
 
-async def test_an_instructors_branch_is_told_as_such_and_does_not_count():
+async def test_instructor_branch_is_flagged_and_gets_no_verdict():
     record = await lived((40, CUT), until=60)
     position = sandboxes.position_of(record.id)
     copy = await copied(record, position)

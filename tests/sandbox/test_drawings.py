@@ -43,7 +43,7 @@ def words_of(drawing) -> str:
     return " | ".join(f"{box.name} {box.fact}" for box in drawing.boxes)
 
 
-def test_a_pod_is_owned_by_a_replicaset_and_that_by_a_deployment(shop):
+def test_pod_graph_shows_replicaset_and_deployment(shop):
     cluster, projection = shop
     name, row = next((key, row) for key, row in projection.tables["pods"].items() if row["app"] == "web")
     drawing = ownership(ClusterView(cluster), projection.tables, f"pods/{name}")
@@ -57,7 +57,7 @@ def test_a_pod_is_owned_by_a_replicaset_and_that_by_a_deployment(shop):
     assert all(box.lesson or box.kind == "component" for box in drawing.boxes), "each leads back to its thing"
 
 
-def test_a_service_points_to_its_slice_and_that_to_its_pods(shop):
+def test_service_graph_shows_endpoint_slice_and_pods(shop):
     cluster, projection = shop
     drawing = ownership(ClusterView(cluster), projection.tables, "services/shop/api")
 
@@ -66,7 +66,7 @@ def test_a_service_points_to_its_slice_and_that_to_its_pods(shop):
     assert len([line for line in drawing.lines if line.kind == "watches"]) == 3
 
 
-def test_a_node_and_its_machine_show_what_runs_there(shop):
+def test_node_and_machine_graphs_show_their_pods(shop):
     cluster, projection = shop
     view = ClusterView(cluster)
     on_node = [key for key, row in projection.tables["pods"].items() if row["node"] == "worker-2"]
@@ -80,13 +80,13 @@ def test_a_node_and_its_machine_show_what_runs_there(shop):
 @pytest.mark.parametrize(
     "reference", ["pods/shop/none", "change/4", "x", "components/cp-1/etcd", "pods/" + "a" * 300]
 )
-def test_what_no_object_stands_behind_is_refused_in_words(shop, reference):
+def test_graph_of_an_unknown_object_is_refused(shop, reference):
     cluster, projection = shop
     with pytest.raises(NothingToDraw, match="No object"):
         ownership(ClusterView(cluster), projection.tables, reference)
 
 
-def test_the_printed_moment_of_a_cluster_without_the_shop_counts_no_shop_pods():
+def test_moment_drawing_without_the_shop_counts_no_shop_pods():
     cluster, projection = Cluster(ClusterSpec(app="none")), Projection()
     cluster.run(30_000_000)
     for change in cluster.take_changes():
@@ -98,7 +98,7 @@ def test_the_printed_moment_of_a_cluster_without_the_shop_counts_no_shop_pods():
 
 
 @pytest.mark.needs("Graphviz")
-def test_the_printed_moment_says_all_that_the_stage_says():
+def test_moment_drawing_shows_machines_beliefs_and_pods():
     cluster, projection = at(112, (60, "fault power_off machine=worker-2"))
     drawing = moment_drawing(projection.tables, cluster.now, "Shop")
     said = words_of(drawing)
@@ -114,7 +114,7 @@ def test_the_printed_moment_says_all_that_the_stage_says():
     assert struck == ["kubelet", "runtime", "kube-proxy"]
 
 
-def test_many_pods_stand_together_as_numbers(shop):
+def test_many_pods_are_drawn_as_counts(shop):
     cluster, projection = shop
     name, row = next(
         (key, row) for key, row in projection.tables["pods"].items() if row["node"] == "worker-1"
@@ -129,7 +129,7 @@ def test_many_pods_stand_together_as_numbers(shop):
 
 
 @pytest.mark.needs("Graphviz")
-def test_a_drawing_alone_has_colours_a_typeface_and_no_name_of_a_colour(shop):
+def test_svg_file_has_literal_colours_and_escaped_text(shop):
     cluster, projection = shop
     svg = as_file(drawing_svg(moment_drawing(projection.tables, cluster.now, "<Shop> & co"), "moment"))
 
@@ -140,7 +140,7 @@ def test_a_drawing_alone_has_colours_a_typeface_and_no_name_of_a_colour(shop):
     )
 
 
-def test_every_colour_of_a_drawing_is_a_colour_of_the_page():
+def test_drawings_and_stylesheets_use_only_colour_tokens():
     """One palette: tokens.css. The stage's sheets name its colours and write none of their own."""
     names = {name for look in LOOKS.values() for name in (look.fill, look.stroke, look.name, look.fact)} - {
         "none"
@@ -152,11 +152,11 @@ def test_every_colour_of_a_drawing_is_a_colour_of_the_page():
 
 
 @pytest.mark.parametrize("state", WORDS)
-def test_each_state_of_a_pod_has_a_look_for_each_app(state):
+def test_each_pod_state_has_a_style_for_each_app(state):
     assert {f"pod-{state}-{app}" for app in range(1, 9)} <= set(LOOKS)
 
 
-def test_apps_are_told_by_their_outline(shop):
+def test_apps_have_distinct_shapes(shop):
     _cluster, projection = shop
     looks = {row["app"]: look_of(row)[1] for row in projection.tables["pods"].values()}
 
@@ -171,7 +171,7 @@ def opened():
 
 
 @pytest.mark.django_db(transaction=True)
-def test_the_pages_are_for_whoever_may_watch(opened):
+def test_drawing_pages_require_the_right_to_watch(opened):
     client, record = opened
     for address in (f"/sandboxes/{record.id}/print/", f"/sandboxes/{record.id}/graph/?of=nodes/worker-1"):
         assert client.get(address).status_code == 200
@@ -182,7 +182,7 @@ def test_the_pages_are_for_whoever_may_watch(opened):
 
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.needs("Graphviz")
-def test_the_moment_is_a_page_and_a_file(opened):
+def test_moment_drawing_is_served_as_page_and_svg_file(opened):
     client, record = opened
     page = client.get(f"/sandboxes/{record.id}/print/").content.decode()
     file = client.get(f"/sandboxes/{record.id}/print/?file=svg")
@@ -196,7 +196,7 @@ def test_the_moment_is_a_page_and_a_file(opened):
 
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.needs("Graphviz")
-def test_a_graph_links_back_to_the_stage_and_refuses_nonsense(opened):
+def test_graph_page_links_to_the_stage_and_refuses_bad_references(opened):
     client, record = opened
     address = f"/sandboxes/{record.id}/graph/"
     graph = client.get(f"{address}?of=services/shop/web").content.decode()
@@ -210,7 +210,7 @@ def test_a_graph_links_back_to_the_stage_and_refuses_nonsense(opened):
 
 
 @pytest.mark.needs("Graphviz")
-def test_names_that_mean_something_to_graphviz_are_only_names():
+def test_graphviz_syntax_in_names_is_escaped():
     from k8sarch.diagrams import Box, Drawing
 
     name = 'a"]; b [label="x'
@@ -220,7 +220,7 @@ def test_names_that_mean_something_to_graphviz_are_only_names():
 
 
 @pytest.mark.needs("Graphviz")
-def test_what_goes_away_is_hatched_on_paper_too(shop):
+def test_terminating_pods_are_hatched(shop):
     cluster, projection = shop
     pods = {key: {**row, "deleting": cluster.now} for key, row in projection.tables["pods"].items()}
     svg = ElementTree.fromstring(

@@ -6,7 +6,7 @@ from k8sarch.cluster.outside.facts import RequestFailed
 from k8sarch.sandbox.checks.evidence import CHANGES_KEPT, CHANGES_SIZE_MAX, Evidence
 
 
-def test_a_flood_of_failed_requests_hides_neither_what_was_before_nor_what_comes_after():
+def test_flood_of_failed_requests_evicts_no_other_evidence():
     failed = RequestFailed(**dict.fromkeys(RequestFailed.__dataclass_fields__, ""))
     evidence = Evidence({}, 0)
 
@@ -20,7 +20,7 @@ def test_a_flood_of_failed_requests_hides_neither_what_was_before_nor_what_comes
     assert len(evidence.changes) <= CHANGES_KEPT
 
 
-def test_large_changes_do_not_push_out_small_ones_of_another_kind():
+def test_large_changes_do_not_evict_changes_of_another_kind():
     failed = RequestFailed(**dict.fromkeys(RequestFailed.__dataclass_fields__, ""))
     evidence = Evidence({}, 0)
 

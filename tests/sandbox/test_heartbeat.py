@@ -21,7 +21,7 @@ from tests.support.patience import PATIENCE
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 
 
-async def test_a_paused_cluster_is_quiet_and_its_socket_has_a_heartbeat(monkeypatch):
+async def test_idle_socket_gets_a_heartbeat_only_on_request(monkeypatch):
     monkeypatch.setattr(heartbeat, "BEAT_PERIOD", 0.05)
     record = await sandbox_of("a")
     address = f"/ws/sandboxes/{record.id}/"
@@ -36,7 +36,7 @@ async def test_a_paused_cluster_is_quiet_and_its_socket_has_a_heartbeat(monkeypa
 
 
 @pytest.mark.parametrize("answer", ["websocket.accept", "websocket.close"])
-async def test_a_socket_has_a_heartbeat_while_it_waits_for_an_answer(monkeypatch, answer):
+async def test_socket_gets_a_heartbeat_while_waiting_to_be_served(monkeypatch, answer):
     monkeypatch.setattr(heartbeat, "BEAT_PERIOD", 0.05)
     has_turn = asyncio.Event()
 
@@ -55,7 +55,7 @@ async def test_a_socket_has_a_heartbeat_while_it_waits_for_an_answer(monkeypatch
     assert message == {"type": "websocket.close", "code": TRY_AGAIN if "close" in answer else 1000}
 
 
-async def test_a_deferred_socket_is_accepted_at_once_and_served_after_a_takeover(monkeypatch):
+async def test_deferred_socket_is_accepted_at_once_and_served_after_failover(monkeypatch):
     monkeypatch.setattr(heartbeat, "BEAT_PERIOD", 2 * PATIENCE)
     monkeypatch.setattr(process, "pages_lost_at", float("inf"))
     served = []
@@ -78,7 +78,7 @@ async def test_a_deferred_socket_is_accepted_at_once_and_served_after_a_takeover
     assert (await line.receive_output(PATIENCE))["code"] == 1000
 
 
-async def test_only_the_first_refusal_of_a_process_announces_a_takeover():
+async def test_only_the_first_refusal_by_a_process_signals_failover():
     here, others = ThisProcess(), (uuid4(), uuid4())
     here.ownership = Ownership(dict.fromkeys(others, "release"), frozenset(), {})
     assert not here.expects_pages
@@ -92,7 +92,7 @@ async def test_only_the_first_refusal_of_a_process_announces_a_takeover():
     assert not here.expects_pages
 
 
-async def test_a_class_that_comes_without_a_request_announces_its_pages(monkeypatch):
+async def test_unrequested_shard_signals_returning_pages(monkeypatch):
     monkeypatch.setattr(process, "pages_lost_at", float("-inf"))
     monkeypatch.setattr(process, "on_ownership", [])
     monkeypatch.setattr(local_shards, "shard_arrived", Signal())  # its receivers would affect later tests
@@ -105,7 +105,7 @@ async def test_a_class_that_comes_without_a_request_announces_its_pages(monkeypa
     assert process.pages_lost_at > 0
 
 
-async def test_a_waiting_socket_may_say_hello_but_not_much_more(monkeypatch):
+async def test_waiting_socket_is_closed_above_the_byte_limit(monkeypatch):
     monkeypatch.setattr(heartbeat, "BEAT_PERIOD", 0.05)
     has_turn, heard = asyncio.Event(), []
 
@@ -126,7 +126,7 @@ async def test_a_waiting_socket_may_say_hello_but_not_much_more(monkeypatch):
     assert (last["code"], heard) == (TRY_AGAIN, [None, "hello"])
 
 
-async def test_sockets_that_a_page_gave_up_do_not_count_against_it():
+async def test_abandoned_sockets_do_not_count_against_the_limit():
     record = await sandbox_of("a")
     cookie = await cookie_of("a")
     address = f"/ws/sandboxes/{record.id}/?beat=1&page=p1"

@@ -87,7 +87,7 @@ async def sandbox_of(owner: str) -> SandboxRecord:
     )
 
 
-async def test_an_act_is_on_disk_and_in_the_projection():
+async def test_command_is_saved_and_shown_in_the_projection():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await viewer.say({"do": "hello"})
@@ -104,7 +104,7 @@ async def test_an_act_is_on_disk_and_in_the_projection():
     assert next(row[2]["power"] for row in frame["rows"] if row[:2] == ["machines", "worker-2"]) is False
 
 
-async def test_an_act_that_the_disk_refuses_is_said_and_not_done():
+async def test_command_that_cannot_be_saved_is_not_run():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await viewer.say({"do": "hello"})
@@ -121,7 +121,7 @@ async def test_an_act_that_the_disk_refuses_is_said_and_not_done():
     assert sandbox.projection.tables["machines"]["worker-2"]["power"] and not sandbox.tape.lines
 
 
-async def test_time_goes_on_for_who_comes_while_the_last_one_to_go_is_written_down():
+async def test_clock_runs_when_viewer_joins_during_final_save():
     record = await sandbox_of("a")
     cookie, path = await cookie_of("a"), f"/ws/sandboxes/{record.id}/"
     async with Viewer(path, cookie) as first, Viewer(path, cookie) as second:
@@ -146,7 +146,7 @@ async def test_time_goes_on_for_who_comes_while_the_last_one_to_go_is_written_do
             pass
 
 
-async def test_a_stranger_is_told_and_closed():
+async def test_unauthorized_socket_gets_an_error_and_is_closed():
     record = await sandbox_of("a")
     for path in (f"/ws/sandboxes/{record.id}/", f"/ws/sandboxes/{uuid4()}/"):
         async with Viewer(path, await cookie_of("b")) as viewer:
@@ -157,7 +157,7 @@ async def test_a_stranger_is_told_and_closed():
         assert (closed["type"], closed["code"]) == ("websocket.close", GONE)
 
 
-async def test_a_watcher_watches_and_cannot_drive(settings):
+async def test_watcher_can_ask_why_but_cannot_drive(settings):
     settings.SANDBOX_MAY_WATCH = "tests.sandbox.test_host.everybody"
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("b")) as viewer:
@@ -195,7 +195,7 @@ def everybody(*, user, owner):
     return True
 
 
-async def test_nonsense_gets_a_sentence_and_the_sandbox_goes_on():
+async def test_invalid_messages_get_errors_and_keep_the_socket_open():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await viewer.say({"do": "hello"})
@@ -218,7 +218,7 @@ async def test_nonsense_gets_a_sentence_and_the_sandbox_goes_on():
         assert (await viewer.hear("because"))["links"]
 
 
-async def test_a_flood_is_dropped_with_a_sentence():
+async def test_messages_are_rate_limited():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         for _ in range(COMMANDS_BURST + 20):
@@ -242,7 +242,7 @@ async def test_workers_are_added_and_removed():
     assert [name for name in machines if name.startswith("worker-")] == ["worker-2", "worker-3", "worker-4"]
 
 
-async def test_two_pages_see_the_same_and_a_page_that_comes_back_is_told_what_it_missed():
+async def test_viewers_share_frames_and_resume_with_the_missed_count():
     record = await sandbox_of("a")
     cookie = await cookie_of("a")
     async with (
@@ -262,7 +262,7 @@ async def test_two_pages_see_the_same_and_a_page_that_comes_back_is_told_what_it
     assert back["resumed"]["changes"] == back["number"] - before["number"] > 0
 
 
-async def test_who_watches_sees_where_the_driver_goes_and_a_fork_is_on_disk_before_it_is_told(settings):
+async def test_watcher_follows_the_drivers_seeks_and_forks(settings):
     settings.SANDBOX_MAY_WATCH = "tests.sandbox.test_host.everybody"
     record = await sandbox_of("a")
     async with (
@@ -304,7 +304,7 @@ async def forked(viewer: Viewer) -> dict:
     return branches
 
 
-async def test_a_sandbox_that_was_opened_for_one_answer_makes_room_for_others(monkeypatch):
+async def test_sandbox_without_viewers_makes_room_for_others(monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.engine.host.SANDBOXES_ALIVE_MAX", len(host.worker.sandboxes) + 1)
     first, second = await sandbox_of("a"), await sandbox_of("b")
     await host.open(first.id)  # as a page that prints it does: nobody joins, and nobody leaves
@@ -315,7 +315,7 @@ async def test_a_sandbox_that_was_opened_for_one_answer_makes_room_for_others(mo
     assert second.id in host.worker.sandboxes
 
 
-async def test_a_page_that_never_says_hello_leaves_nothing_in_memory():
+async def test_socket_without_hello_leaks_no_state():
     left, locks = set(host.left), set(host.locks)
     async with Viewer("/ws/home/"):
         pass
@@ -323,7 +323,7 @@ async def test_a_page_that_never_says_hello_leaves_nothing_in_memory():
     assert set(host.left) <= left and set(host.locks) <= locks
 
 
-async def test_of_many_sandboxes_that_open_at_once_one_computes_at_a_time(monkeypatch):
+async def test_opening_sandboxes_run_one_slice_per_loop_iteration(monkeypatch):
     """Otherwise a hundred slices would follow each other, and nothing else would run for half a second."""
     monkeypatch.setattr(host_module, "SLICE", 0)
     host.know_loop()
@@ -347,7 +347,7 @@ async def test_of_many_sandboxes_that_open_at_once_one_computes_at_a_time(monkey
     assert len(set(computed_in)) == len(computed_in) == 100
 
 
-async def test_an_act_that_waited_for_a_start_over_is_carried_out_in_the_new_attempt():
+async def test_command_queued_behind_start_over_runs_in_the_new_attempt():
     record = await sandbox_of("a")
     await host.open(record.id)
 
@@ -364,7 +364,7 @@ async def test_an_act_that_waited_for_a_start_over_is_carried_out_in_the_new_att
     assert lines == [(2, 0)] and sandbox.attempt == 2
 
 
-async def test_a_page_that_starts_over_again_and_again_causes_no_full_collection(monkeypatch):
+async def test_starting_over_needs_no_full_garbage_collection(monkeypatch):
     """It stops all clusters for seconds."""
     monkeypatch.setattr("k8sarch.sandbox.engine.host.START_OVER_PERIOD", 0.0)
     monkeypatch.setattr("k8sarch.sandbox.engine.host.DISMANTLED_AFTER", 0.0)
@@ -379,7 +379,7 @@ async def test_a_page_that_starts_over_again_and_again_causes_no_full_collection
     assert not before.cluster.world.machines
 
 
-async def test_the_place_of_an_attempt_that_is_over_is_not_written_into_the_next():
+async def test_stale_position_is_not_saved_into_the_next_attempt():
     record = await sandbox_of("a")
     sandbox = await host.open(record.id)
     host.worker.run_folding(sandbox, sandbox.cluster.now + 5_000_000)
@@ -392,7 +392,7 @@ async def test_the_place_of_an_attempt_that_is_over_is_not_written_into_the_next
     assert (record.attempt, record.position) == (2, 0)
 
 
-async def test_forks_without_end_are_refused_with_what_to_do(monkeypatch):
+async def test_fork_above_the_limit_per_attempt_is_refused(monkeypatch):
     monkeypatch.setattr(store, "BRANCHES_PER_ATTEMPT", 2)
     record = await sandbox_of("a")
     sandbox = await host.open(record.id)
@@ -414,7 +414,7 @@ async def test_forks_without_end_are_refused_with_what_to_do(monkeypatch):
     ("error", "said"),
     [(ValueError("a bug"), "restarting it"), (OSError("the disk is full"), "cannot save the clocks")],
 )
-async def test_time_goes_on_after_a_mistake_and_while_the_disk_is_full(monkeypatch, caplog, error, said):
+async def test_clock_runs_after_saving_fails(monkeypatch, caplog, error, said):
     monkeypatch.setattr("k8sarch.sandbox.engine.host.BEGIN_AGAIN", 0)
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
@@ -434,7 +434,7 @@ async def test_time_goes_on_after_a_mistake_and_while_the_disk_is_full(monkeypat
     assert said in caplog.text and frames[-1]["at"] > frames[0]["at"]
 
 
-async def test_what_the_record_no_longer_keeps_is_played_again_while_others_have_their_turn(monkeypatch):
+async def test_replay_for_why_yields_to_other_tasks_and_is_rate_limited(monkeypatch):
     monkeypatch.setattr(worker, "OLDER_PERIOD", float("inf"))  # between two such plays
     record = await sandbox_of("a")
     sandbox = await host.open(record.id)
@@ -460,7 +460,7 @@ async def test_what_the_record_no_longer_keeps_is_played_again_while_others_have
     assert second["links"][-1]["glyph"] != "you"  # a moment later: not again
 
 
-async def test_old_snapshots_move_to_the_disk_beside_the_frames(monkeypatch, tmp_path):
+async def test_saver_moves_old_snapshots_to_disk(monkeypatch, tmp_path):
     monkeypatch.setattr(snapshot_file, "DISK_RESERVE", 0)
     monkeypatch.setattr(host.saver, "snapshot_file", SnapshotFile(tmp_path))
     record = await sandbox_of("a")
@@ -477,7 +477,7 @@ async def test_old_snapshots_move_to_the_disk_beside_the_frames(monkeypatch, tmp
     assert isinstance(first.world, WorldSnapshot) and isinstance(newest.world, WorldSnapshot)
 
 
-async def test_the_sandbox_that_takes_longest_to_replay_gets_its_checkpoint_first(monkeypatch):
+async def test_longest_replay_gets_its_checkpoint_first(monkeypatch):
     monkeypatch.setattr(saving, "CHECKPOINT_PERIOD", 0)
     monkeypatch.setattr(saving, "CHECKPOINT_WORK", 1)
     sandboxes = [await host.open((await sandbox_of(owner)).id) for owner in "abc"]
@@ -489,7 +489,7 @@ async def test_the_sandbox_that_takes_longest_to_replay_gets_its_checkpoint_firs
     assert [each for each in host.saver.due_checkpoints() if each in sandboxes] == [second, third, first]
 
 
-async def test_a_checkpoint_is_written_when_it_saves_more_computing_than_it_takes(monkeypatch):
+async def test_checkpoint_is_written_only_when_it_saves_enough_work(monkeypatch):
     record = await sandbox_of("a")
     sandbox = await host.open(record.id)
     monkeypatch.setattr(saving, "CHECKPOINT_PERIOD", 0)
@@ -512,7 +512,7 @@ async def test_a_checkpoint_is_written_when_it_saves_more_computing_than_it_take
     assert await is_written_after(seconds=1)  # the last one is later than this
 
 
-async def test_a_checkpoint_can_be_opened_at_once_and_is_a_snapshot_too():
+async def test_checkpoint_restores_the_sandbox_and_serves_as_a_snapshot():
     record = await sandbox_of("a")
     sandbox = await host.open(record.id)
     await host.act(record.id, command_from("fault power_off machine=worker-2"))
@@ -531,7 +531,7 @@ async def test_a_checkpoint_can_be_opened_at_once_and_is_a_snapshot_too():
 
 
 @pytest.mark.parametrize(("seconds", "has_checkpoint"), [(10, False), (120, True)])
-async def test_a_sandbox_is_handed_over_without_a_checkpoint_if_replaying_is_quicker(seconds, has_checkpoint):
+async def test_handover_skips_the_checkpoint_if_replaying_is_faster(seconds, has_checkpoint):
     sandbox = await host.open((await sandbox_of("a")).id)
     host.worker.run_folding(sandbox, sandbox.cluster.now + seconds * 1_000_000)
     left = sandbox.cluster.now, sandbox.cluster.digest
@@ -543,7 +543,7 @@ async def test_a_sandbox_is_handed_over_without_a_checkpoint_if_replaying_is_qui
     assert (again.cluster.now, again.cluster.digest) == left
 
 
-async def test_a_sandbox_that_has_stopped_gets_no_checkpoint():
+async def test_stopped_sandbox_gets_no_checkpoint():
     sandbox = await host.open((await sandbox_of("a")).id)
     sandbox.stopped = "in the middle of an event"
 
@@ -552,7 +552,7 @@ async def test_a_sandbox_that_has_stopped_gets_no_checkpoint():
     assert not await sync_to_async(checkpoints.shelf().read)(sandbox.id)
 
 
-async def test_the_positions_of_a_crowd_are_saved_less_often(monkeypatch):
+async def test_positions_are_saved_less_often_under_load(monkeypatch):
     monkeypatch.setattr(saving, "CLOCKS_SAVED", 1)
     crowd = Worker()
     for record in [await sandbox_of(owner) for owner in "abcde"]:
@@ -569,7 +569,7 @@ async def test_the_positions_of_a_crowd_are_saved_less_often(monkeypatch):
     assert saved == [5, 2, 1, 4]  # all are new; the fast one and the one that was left; the fast one; all
 
 
-async def test_other_work_waits_while_the_clusters_of_a_dead_server_are_opened():
+async def test_background_work_waits_during_failover():
     records = [await sandbox_of(owner) for owner in "ab"]
     await host.start_watchdog()
     host.takeover.expected_until = 0.0
@@ -601,7 +601,7 @@ async def preloaded(*, is_expected: bool = True, seconds_later: int = 1) -> Sand
     return record
 
 
-async def test_a_preloaded_sandbox_runs_only_when_it_is_opened():
+async def test_preloaded_sandbox_runs_only_when_opened():
     record = await preloaded()
     sandbox = host.preloaded[record.id].sandbox
     assert record.id not in host.worker.sandboxes
@@ -611,7 +611,7 @@ async def test_a_preloaded_sandbox_runs_only_when_it_is_opened():
 
 
 @pytest.mark.parametrize("change", ["command", "pause"])
-async def test_a_preloaded_sandbox_is_not_used_if_its_owner_has_saved_anything_since(change):
+async def test_stale_preloaded_sandbox_is_not_used(change):
     record = await preloaded()
     rows, stale, _expiry = host.preloaded[record.id]
     if change == "command":  # at the same instant, so only the tape differs
@@ -624,15 +624,15 @@ async def test_a_preloaded_sandbox_is_not_used_if_its_owner_has_saved_anything_s
     assert record.id not in host.preloaded
 
 
-async def test_nothing_is_preloaded_after_a_false_alarm_has_ended():
+async def test_nothing_is_preloaded_when_no_failover_is_expected():
     assert (await preloaded(is_expected=False)).id not in host.preloaded
 
 
-async def test_a_command_that_its_process_may_not_have_finished_is_not_replayed_in_advance():
+async def test_sandbox_with_a_possibly_unfinished_command_is_not_preloaded():
     assert (await preloaded(seconds_later=0)).id not in host.preloaded
 
 
-async def test_a_clock_that_stopped_at_a_turning_point_stands_there_when_the_sandbox_is_opened_again():
+async def test_pause_at_a_turning_point_survives_reopening():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await viewer.say({"do": "hello"})

@@ -27,21 +27,21 @@ def marks(*lines: str) -> dict[str, tuple[bool, str]]:
     return {mark.kind: (mark.is_earned, mark.message) for mark in found}
 
 
-def test_who_looks_first_and_repairs_in_time_earns_every_mark():
+def test_inspecting_first_and_repairing_in_time_earns_every_mark():
     found = marks("run 5s", LOOK, "run 5s", REPAIR, "run 20s")
 
     assert [is_earned for is_earned, _says in found.values()] == [True, True, True]
     assert "10 s after the message" in found["evidence"][1]
 
 
-def test_evidence_that_comes_after_the_first_change_is_named():
+def test_change_before_inspection_loses_the_evidence_mark():
     assert marks(REPAIR, "run 5s", LOOK, "run 20s")["evidence"] == (
         False,
         "Your first change came 0 s after the message. You had not done this yet: List the pods.",
     )
 
 
-def test_a_program_in_a_container_is_a_look_and_no_change():
+def test_kubectl_exec_does_not_count_as_a_change():
     is_earned, _says = marks("kubectl exec deploy/api -n shop -- date", "run 1s", LOOK, "run 1s", REPAIR)[
         "evidence"
     ]
@@ -56,17 +56,17 @@ def test_a_program_in_a_container_is_a_look_and_no_change():
         ("kubectl scale deployment/db --replicas=0 -n shop", "Without your changes"),
     ],
 )
-def test_harm_is_what_would_not_have_happened_without_the_learner(harmful, message):
+def test_failures_caused_by_the_learner_lose_the_harm_mark(harmful, message):
     is_earned, said = marks(LOOK, harmful, "run 20s", REPAIR, "run 20s")["harm"]
 
     assert not is_earned and message in said
 
 
-def test_what_comes_after_the_repair_costs_no_mark():
+def test_commands_after_the_repair_lose_no_mark():
     assert marks(LOOK, REPAIR, "run 20s", "kubectl delete pods -l app=web -n shop", "run 20s")["harm"][0]
 
 
-def test_a_late_repair_and_none_are_not_in_time():
+def test_late_or_missing_repair_loses_the_time_mark():
     assert marks("run 60s", REPAIR, "run 20s")["time"][0] is False
     gone = marks("kubectl delete deployment web -n shop", "run 20s")["time"]
     assert gone == (False, "The incident is not over. The limit was 1 min.")

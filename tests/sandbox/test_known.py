@@ -77,11 +77,11 @@ def sent_after(cause: str) -> tuple[dict[str, Any], list[Any], list[Any]]:
     )
 
 
-def test_a_power_cut_and_a_pulled_cable_look_the_same():
+def test_power_cut_and_isolation_are_indistinguishable():
     assert sent_after(POWER) == sent_after(CABLE)
 
 
-def test_a_crashed_kubelet_differs_only_in_what_visitors_notice():
+def test_kubelet_crash_differs_only_in_visitor_traffic():
     crashed, _, answers = sent_after(KUBELET)
     cut, _, others = sent_after(POWER)
 
@@ -93,7 +93,7 @@ def test_a_crashed_kubelet_differs_only_in_what_visitors_notice():
     assert crashed["machines"]["worker-2"]["power"]
 
 
-def test_the_chain_of_causes_ends_where_nobody_knows_more():
+def test_causal_chain_ends_before_hidden_changes():
     worker, sandbox = opened(CABLE)
     worker.run_folding(sandbox, seconds(100))
 
@@ -104,7 +104,7 @@ def test_the_chain_of_causes_ends_where_nobody_knows_more():
     assert "hidden until the task is done" in failed["missing"]
 
 
-def test_a_page_sees_everything_when_the_task_is_done():
+def test_machines_are_revealed_when_the_task_is_done():
     worker, sandbox = opened(CABLE)
     worker.watch_task(sandbox, Asked((Part("power_cut", {"machine": "worker-3"}),)))
     frames.frame_of(sandbox, 1.0)

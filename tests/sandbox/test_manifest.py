@@ -34,12 +34,12 @@ from k8sarch.sandbox.web.manifest import command_line, with_documents
         ("1.2.3", "1.2.3"),
     ],
 )
-def test_a_value_means_what_it_means_to_kubectl(written, means):
+def test_yaml_scalars_are_parsed_as_kubectl_does(written, means):
     value = documents_in_yaml(f"x: {written}")[0]["x"]
     assert (value, type(value)) == (means, type(means))
 
 
-def test_several_documents_make_one_command_that_names_the_objects():
+def test_several_documents_make_one_command_that_names_them():
     line = command_line(
         "kind: Service\nmetadata: {name: web}\n---\n---\n"
         "kind: List\nitems:\n- {kind: Secret, metadata: {name: key}}\n- {kind: Pod, metadata: {name: a}}\n"
@@ -63,20 +63,20 @@ def test_several_documents_make_one_command_that_names_the_objects():
         (None, "at most"),
     ],
 )
-def test_what_cannot_be_read_is_refused_with_its_line(text, message):
+def test_invalid_yaml_is_refused_with_its_reason(text, message):
     with pytest.raises(RequestError) as refused:
         command_line(text)
     assert message in str(refused.value)
 
 
-def test_a_tape_with_a_manifest_can_be_uploaded():
+def test_tape_with_a_long_manifest_can_be_uploaded():
     line = command_line(f"kind: ConfigMap\nmetadata: {{name: long}}\ndata: {{text: {'x' * 20_000}}}")
     text = Tape(ClusterSpec(), ((40_000_000, line),)).text()
     assert tape_of(text.encode()).lines == ((40_000_000, line),)
 
 
 @pytest.mark.django_db
-def test_the_long_manifests_of_a_person_have_a_limit(monkeypatch):
+def test_long_manifests_are_limited_per_person(monkeypatch):
     monkeypatch.setattr(store, "MANIFESTS_LETTERS_MAX", 7_000)
     record = store.create(owner="somebody", kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec())
     branch = store.load(record.id).branches["A"]
@@ -92,7 +92,7 @@ def test_the_long_manifests_of_a_person_have_a_limit(monkeypatch):
     store.append(record.id, store.load(record.id).branches["A"], 1, long)
 
 
-def test_kubectl_reads_the_files_of_a_lesson():
+def test_kubectl_reads_lesson_files():
     files = {"one.yaml": "kind: ConfigMap\n---\nkind: Secret\n", "two.yaml": "kind: Service"}
 
     line = with_documents("kubectl apply -n shop -f one.yaml --filename=two.yaml", files)
@@ -101,18 +101,18 @@ def test_kubectl_reads_the_files_of_a_lesson():
     assert with_documents("kubectl apply -f other.yaml", files) == "kubectl apply -f other.yaml"
 
 
-def test_an_empty_document_in_a_file_is_skipped():
+def test_empty_yaml_document_is_skipped():
     files = {"one.yaml": "# A comment\n---\nkind: Pod\n---\n"}
 
     assert with_documents("kubectl apply -f one.yaml", files).endswith(' [{"kind":"Pod"}]')
 
 
-def test_an_error_names_the_file_that_has_it():
+def test_parse_error_names_its_file():
     with pytest.raises(RequestError, match=r"error parsing two\.yaml"):
         with_documents("kubectl apply -f one.yaml -f two.yaml", {"one.yaml": "kind: Pod", "two.yaml": "a: ["})
 
 
-def test_a_tape_with_a_long_script_can_be_uploaded():
+def test_tape_with_a_long_script_can_be_uploaded():
     script = command_typed(f"kubectl apply -f - <<END\nkind: ConfigMap\n{'# long' * 1_000}\nEND")
     tape = Tape(ClusterSpec(), ((31_000_000, script.line()),), end=32_000_000)
 

@@ -7,7 +7,7 @@ from k8sarch.sandbox.checks.machines import outage_lasted
 from k8sarch.sandbox.checks.measures import nobody_noticed_the_outage
 
 
-def test_the_length_of_an_outage_is_the_true_one():
+def test_checks_report_the_actual_outage_duration():
     evidence = Evidence({}, 0)
     evidence.take(Change(1, 100_000_000, (), ProcessStopped("cp-1", "api-server")))
     evidence.at = 135_000_000

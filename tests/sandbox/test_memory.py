@@ -13,7 +13,7 @@ from tests.sandbox.test_host import sandbox_of
 
 
 @pytest.mark.django_db(transaction=True)
-async def test_of_many_sandboxes_without_a_viewer_the_latest_stay(monkeypatch):
+async def test_least_recently_used_sandboxes_are_unloaded(monkeypatch):
     monkeypatch.setattr(host_module, "UNUSED_MAX", 2)
     host, names = Host(), []
     for owner in "abcd":
@@ -32,7 +32,7 @@ async def test_of_many_sandboxes_without_a_viewer_the_latest_stay(monkeypatch):
     assert (await host.open(names[0])).cluster.now >= 30_000_000, "its place was written down"
 
 
-def test_the_oldest_checkpoint_files_go_when_all_take_too_much(settings, tmp_path):
+def test_oldest_checkpoint_files_are_removed_above_the_size_limit(settings, tmp_path):
     settings.DATA_DIR = tmp_path
     names = [UUID(int=number) for number in range(4)]
     for age, name in enumerate(names):

@@ -46,7 +46,7 @@ async def kept(owner: str = "a", of: str | None = "nodes/worker-2", until: int =
     return await engine_moments.keep(host, record.id, owner, of)
 
 
-async def test_a_page_that_asks_for_a_link_gets_one_that_anybody_can_read():
+async def test_moment_link_is_public_and_embeddable():
     record = await sync_to_async(store.create)(
         owner="a", kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec(workers=2, zones=1)
     )
@@ -69,7 +69,7 @@ async def test_a_page_that_asks_for_a_link_gets_one_that_anybody_can_read():
     assert tape["Content-Disposition"].startswith("attachment")
 
 
-async def test_a_cluster_that_hides_its_machines_is_not_shared_before_the_task_is_done():
+async def test_hidden_cluster_cannot_be_shared_until_revealed():
     record = await sync_to_async(store.create)(
         owner="a",
         kind=SandboxRecord.OWN,
@@ -85,7 +85,7 @@ async def test_a_cluster_that_hides_its_machines_is_not_shared_before_the_task_i
     assert await engine_moments.keep(host, record.id, "a", None)
 
 
-async def test_the_walk_is_answered_from_what_is_kept():
+async def test_moment_stores_causal_chains_for_pods_and_machines():
     moment = await kept()
     still = moments.shown_of(moment)
     walk = still["because"]
@@ -104,7 +104,7 @@ async def test_the_walk_is_answered_from_what_is_kept():
     )
 
 
-async def test_a_moment_shows_the_same_after_its_cluster_went_on_and_was_deleted():
+async def test_moment_is_unchanged_after_its_sandbox_is_deleted():
     moment = await kept()
     before = moments.shown_of(moment)
     sandbox = host.worker.sandboxes[moment.sandbox]
@@ -117,7 +117,7 @@ async def test_a_moment_shows_the_same_after_its_cluster_went_on_and_was_deleted
     assert moments.shown_of(again) == before and before["projection"]["at"] == 120_000_000
 
 
-async def test_a_moment_of_the_past_and_of_a_fork_is_that_of_what_is_shown():
+async def test_moment_records_the_shown_instant_and_branch():
     moment = await kept()
     sandbox = host.worker.sandboxes[moment.sandbox]
     await host.travel(moment.sandbox, Go(80_000_000))
@@ -142,7 +142,7 @@ async def test_a_moment_of_the_past_and_of_a_fork_is_that_of_what_is_shown():
 @pytest.mark.parametrize(
     "damage", [lambda token: token[:-1], lambda token: "0" * 32 + token[32:], lambda token: token[:32]]
 )
-async def test_a_link_that_is_not_ours_shows_nothing(damage):
+async def test_damaged_token_returns_404(damage):
     token = moments.token_of(await kept())
     client = AsyncClient()
 
@@ -151,7 +151,7 @@ async def test_a_link_that_is_not_ours_shows_nothing(damage):
     assert (await client.post(f"/moments/{damage(token)}/play/")).status_code == 404
 
 
-async def test_a_moment_is_printed_as_it_was_kept():
+async def test_moment_can_be_printed():
     token = moments.token_of(await kept())
     client = AsyncClient()
     page = (await client.get(f"/moments/{token}/print/")).content.decode()
@@ -165,7 +165,7 @@ async def test_a_moment_is_printed_as_it_was_kept():
     assert (await client.get(f"/moments/{token[:-1]}/print/")).status_code == 404
 
 
-async def test_played_anew_it_comes_out_the_same():
+async def test_replay_of_a_moment_is_reported_as_identical():
     moment = await kept()
     address = f"/moments/{moments.token_of(moment)}/"
     client = AsyncClient()
@@ -177,7 +177,7 @@ async def test_played_anew_it_comes_out_the_same():
     assert moment.outcome == {"same": True}
 
 
-async def test_played_anew_it_tells_from_which_change_on_it_differs():
+async def test_replay_reports_the_first_differing_change():
     moment = await kept()
     prints = moments.prints_of(moment)
     number = sorted(prints)[len(prints) // 2]
@@ -193,7 +193,7 @@ async def test_played_anew_it_tells_from_which_change_on_it_differs():
     assert f"differs from change {number} on" in (await client.get(address)).content.decode()
 
 
-async def test_a_tape_that_this_release_refuses_is_told_with_its_reason():
+async def test_replay_of_a_refused_tape_reports_the_reason():
     moment = await kept()
     moment.lines = [[40_000_000, "fault power_off machine=worker-9"]]
     await moment.asave()
@@ -205,7 +205,7 @@ async def test_a_tape_that_this_release_refuses_is_told_with_its_reason():
     assert "It cannot be replayed with release" in page and "worker-9" in page
 
 
-async def test_another_release_is_said_and_the_projection_is_what_was_recorded():
+async def test_moment_of_another_release_shows_a_notice():
     moment = await kept()
     moment.release = "0123456789abcdef"
     await moment.asave()
@@ -225,7 +225,7 @@ async def played(client: AsyncClient, address: str, form: dict | None = None) ->
     return answer
 
 
-async def test_looking_around_opens_a_sandbox_of_ones_own_that_stands_there():
+async def test_continuing_a_moment_opens_an_independent_paused_sandbox():
     moment = await kept()
     client = await told_client("b")
     answer = await played(client, f"/moments/{moments.token_of(moment)}/continue/")
@@ -240,7 +240,7 @@ async def test_looking_around_opens_a_sandbox_of_ones_own_that_stands_there():
     assert len(host.worker.sandboxes[moment.sandbox].tape.lines) == 1
 
 
-async def test_looking_around_stops_at_the_number_of_sandboxes_with_its_sentence():
+async def test_continuing_a_moment_respects_the_sandbox_limit():
     moment = await kept()
     client = await told_client("b")
     address = f"/moments/{moments.token_of(moment)}/continue/"
@@ -251,7 +251,7 @@ async def test_looking_around_stops_at_the_number_of_sandboxes_with_its_sentence
     assert await SandboxRecord.objects.filter(owner="b").acount() == limits.SANDBOXES_A_PERSON
 
 
-async def test_a_moment_of_a_large_cluster_has_as_many_answers_as_there_is_time_for(monkeypatch):
+async def test_stored_answers_are_limited_by_computing_time(monkeypatch):
     moment = await kept()
     monkeypatch.setattr(engine_moments, "MOMENT_ANSWERS_SECONDS", 0.0)
     short = await engine_moments.keep(host, moment.sandbox, "a", None)
@@ -259,7 +259,7 @@ async def test_a_moment_of_a_large_cluster_has_as_many_answers_as_there_is_time_
     assert len(moments.shown_of(short)["because"]["answers"]) == 1
 
 
-async def test_a_moment_replays_no_history_for_what_nobody_selected():
+async def test_moment_without_a_selection_replays_no_history():
     moment = await kept()
     host.worker.sandboxes[moment.sandbox].cluster.world.journal.forget()
 
@@ -268,7 +268,7 @@ async def test_a_moment_replays_no_history_for_what_nobody_selected():
     assert moment.sandbox not in host.worker.replayed
 
 
-async def test_a_moment_does_not_wait_for_others_without_end(monkeypatch):
+async def test_moment_times_out_waiting_for_other_moments(monkeypatch):
     moment = await kept()
     monkeypatch.setattr(engine_moments, "MOMENT_PATIENCE", 0.0)
 
@@ -277,7 +277,7 @@ async def test_a_moment_does_not_wait_for_others_without_end(monkeypatch):
             await engine_moments.keep(host, moment.sandbox, "a", None)
 
 
-async def test_moments_have_their_limits_a_person_and_a_day(monkeypatch):
+async def test_moments_are_limited_per_person_and_per_day(monkeypatch):
     monkeypatch.setattr(moments, "MOMENTS_A_DAY", 2)
     monkeypatch.setattr(moments, "MOMENTS_A_PERSON", 3)
     moment = await kept()
@@ -291,7 +291,7 @@ async def test_moments_have_their_limits_a_person_and_a_day(monkeypatch):
     assert await Moment.objects.acount() == 3
 
 
-async def test_the_moments_of_all_people_have_a_limit_in_bytes(monkeypatch):
+async def test_total_size_of_moments_is_limited(monkeypatch):
     moment = await kept()
     assert moment.size > len(moment.shown) + len(moment.prints)
 
@@ -306,7 +306,7 @@ def is_nora(*, owner):
     return owner == "nora"
 
 
-async def test_links_of_visitors_leave_room_for_those_of_members(settings, monkeypatch):
+async def test_visitor_moments_leave_room_for_members(settings, monkeypatch):
     settings.SANDBOX_IS_MEMBER = "tests.sandbox.test_moments.is_nora"
     monkeypatch.setattr(moments, "MOMENTS_MAX", 2)
     moment = await kept()
@@ -316,7 +316,7 @@ async def test_links_of_visitors_leave_room_for_those_of_members(settings, monke
     await engine_moments.keep(host, moment.sandbox, "nora", None)
 
 
-async def test_a_tape_that_is_too_large_for_a_link_is_refused(monkeypatch):
+async def test_moment_with_an_oversized_tape_is_refused(monkeypatch):
     moment = await kept()
     monkeypatch.setattr(moments, "MOMENT_BYTES_MAX", len(moment.shown) * 2)
     line = "kubectl annotate node worker-1 a=" + "x" * 1900
@@ -327,7 +327,7 @@ async def test_a_tape_that_is_too_large_for_a_link_is_refused(monkeypatch):
         await engine_moments.keep(host, moment.sandbox, "a", None)
 
 
-async def test_what_is_too_large_for_a_link_is_refused_and_its_time_goes_on(monkeypatch):
+async def test_oversized_moment_is_refused_and_releases_the_sandbox(monkeypatch):
     monkeypatch.setattr(moments, "MOMENT_BYTES_MAX", 1000)
     with pytest.raises(moments.NoMoment, match="download the tape"):
         await kept()
@@ -335,7 +335,7 @@ async def test_what_is_too_large_for_a_link_is_refused_and_its_time_goes_on(monk
     assert not any(sandbox.is_saving for sandbox in host.worker.sandboxes.values())
 
 
-async def test_of_what_is_too_large_the_answers_least_wanted_go_first(monkeypatch):
+async def test_large_moment_drops_answers_but_keeps_the_selected_one(monkeypatch):
     whole = moments.shown_of(await kept())
     monkeypatch.setattr(moments, "MOMENT_BYTES_MAX", len(zlib.compress(orjson.dumps(whole))) * 3 // 4)
     part = moments.shown_of(await kept())
@@ -345,7 +345,7 @@ async def test_of_what_is_too_large_the_answers_least_wanted_go_first(monkeypatc
     assert part["projection"]["tables"].keys() == whole["projection"]["tables"].keys()
 
 
-async def test_who_only_watches_makes_no_link(settings):
+async def test_watcher_cannot_create_a_moment(settings):
     settings.SANDBOX_MAY_WATCH = "tests.sandbox.test_host.everybody"
     record = await sync_to_async(store.create)(
         owner="a", kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec(workers=2, zones=1)
@@ -359,7 +359,7 @@ async def test_who_only_watches_makes_no_link(settings):
 
 
 @pytest.mark.parametrize("of", [5, "", "a b", "x" * 301, ["pods"], {"of": 1}, "\0"])
-async def test_nonsense_in_the_question_is_refused(of):
+async def test_moment_with_an_invalid_reference_is_refused(of):
     record = await sync_to_async(store.create)(
         owner="a", kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec(workers=2, zones=1)
     )
@@ -370,7 +370,7 @@ async def test_nonsense_in_the_question_is_refused(of):
         assert "or not valid" in (await viewer.hear("error"))["message"]
 
 
-async def test_only_its_maker_deletes_a_moment():
+async def test_only_the_owner_can_delete_a_moment():
     moment = await kept()
     stranger, maker = await told_client("b"), await told_client("a")
     address = f"/moments/{moment.id}/delete/"
@@ -382,7 +382,7 @@ async def test_only_its_maker_deletes_a_moment():
     assert not await Moment.objects.aexists()
 
 
-async def test_forms_of_a_moment_want_the_token_against_forgery():
+async def test_moment_forms_require_a_csrf_token():
     token = moments.token_of(await kept())
     strict = Client(enforce_csrf_checks=True)
 
@@ -391,7 +391,7 @@ async def test_forms_of_a_moment_want_the_token_against_forgery():
     assert (await sync_to_async(strict.post)("/sandboxes/bring/")).status_code == 403
 
 
-async def test_a_tape_of_many_commands_leaves_others_their_turn():
+async def test_replay_of_many_commands_yields_to_other_tasks():
     lines = tuple((20_000_000 + place * 40_000, "kubectl get pods") for place in range(1_000))
     play = Play(Tape(ClusterSpec(seed=7, app="none"), lines), 61_000_000, "a")
     turns = set()
@@ -408,7 +408,7 @@ async def test_a_tape_of_many_commands_leaves_others_their_turn():
     assert len(turns - {None, 0, len(lines)}) > 5
 
 
-async def test_at_the_limit_nothing_is_computed(monkeypatch):
+async def test_moment_limit_is_checked_before_computing(monkeypatch):
     record = await sandbox_of("a")
     monkeypatch.setattr(moments, "MOMENTS_A_DAY", 0)
     asked = []
@@ -420,7 +420,7 @@ async def test_at_the_limit_nothing_is_computed(monkeypatch):
     assert asked == [] and record.id not in host.worker.sandboxes
 
 
-async def test_a_full_server_says_so_to_who_wants_a_tape(monkeypatch):
+async def test_tape_download_returns_503_on_a_full_server(monkeypatch):
     record = await sandbox_of("a")
     client = AsyncClient()
     client.cookies["k8sarch_session"] = (await cookie_of("a")).partition("=")[2]

@@ -16,7 +16,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 FORM = {"name": "Mine", "control_planes": "3", "workers": "4", "zones": "2", "shop": "on", "seed": "5"}
 
 
-def test_a_sandbox_is_opened_with_what_was_asked_for():
+def test_form_creates_a_sandbox_with_the_given_spec():
     client = Client()
     answer = client.post("/sandboxes/", FORM)
     record = SandboxRecord.objects.get()
@@ -46,14 +46,14 @@ def test_a_sandbox_is_opened_with_what_was_asked_for():
         ("name", "x" * 81),
     ],
 )
-def test_what_cannot_be_built_is_said_on_the_page(field, value):
+def test_invalid_form_shows_an_error(field, value):
     answer = Client().post("/sandboxes/", {**FORM, field: value})
 
     assert answer.status_code == 400 and b'class="error"' in answer.content
     assert not SandboxRecord.objects.exists()
 
 
-def test_one_person_keeps_as_many_as_the_limit_and_no_more():
+def test_sandboxes_are_limited_per_person():
     client = Client()
     codes = [client.post("/sandboxes/", FORM).status_code for _ in range(SANDBOXES_A_PERSON + 1)]
 
@@ -62,7 +62,7 @@ def test_one_person_keeps_as_many_as_the_limit_and_no_more():
     assert Client().post("/sandboxes/", FORM).status_code == 302
 
 
-def test_nobody_sees_or_changes_what_is_not_theirs():
+def test_sandbox_of_another_owner_returns_404():
     owner, other = Client(), Client()
     address = owner.post("/sandboxes/", FORM).url
     other.get("/sandboxes/")
@@ -79,19 +79,19 @@ def test_nobody_sees_or_changes_what_is_not_theirs():
 
 
 @pytest.mark.parametrize("method", ["get", "put", "patch", "delete", "head", "options"])
-def test_changing_takes_a_post(method):
+def test_delete_requires_post(method):
     address = Client().post("/sandboxes/", FORM).url
 
     assert getattr(Client(), method)(f"{address}delete/").status_code == 405
 
 
-def test_a_sandbox_that_is_gone_says_so():
+def test_missing_sandbox_returns_404():
     answer = Client().get(f"/sandboxes/{uuid4()}/")
 
     assert answer.status_code == 404 and b"sandbox" in answer.content
 
 
-def test_starting_over_keeps_the_machines_and_forgets_the_tape():
+def test_start_over_keeps_the_spec_and_clears_the_tape():
     client = Client()
     address = client.post("/sandboxes/", FORM).url
     record = SandboxRecord.objects.get()
@@ -106,7 +106,7 @@ def test_starting_over_keeps_the_machines_and_forgets_the_tape():
     assert after.tape.lines == () and after.tape.spec == before.tape.spec and after.position == 0
 
 
-def test_one_home_and_one_sandbox_a_lesson():
+def test_owner_has_one_home_sandbox_and_one_per_lesson():
     spec = ClusterSpec()
     first = store.get_or_create(owner="a", kind=SandboxRecord.HOME, name="Shop", spec=spec)
 

@@ -48,7 +48,7 @@ class Task:
         return [part["state"] for part in self.parts]
 
 
-def test_each_part_is_done_at_its_own_instant_and_stays_done():
+def test_parts_are_completed_in_order_and_stay_done():
     task = Task(*LONG_WAIT)
     assert task.states == ["todo"]
 
@@ -63,7 +63,7 @@ def test_each_part_is_done_at_its_own_instant_and_stays_done():
     assert first == cut and cut + seconds(300) < second < healed < third
 
 
-def test_what_came_before_the_part_before_it_does_not_count():
+def test_commands_before_the_previous_part_do_not_count():
     delete = Part("pod_deleted", {"workload": "shop/web"})
     task = Task(Part("pods_ready", {"workload": "shop/web", "count": "4"}), delete)
     pod = next(key for key in task.sandbox.projection.tables["pods"] if key.startswith("shop/web-"))
@@ -74,7 +74,7 @@ def test_what_came_before_the_part_before_it_does_not_count():
     assert task.states == ["done", "todo"]
 
 
-def test_a_part_that_can_no_longer_be_done_says_why_and_since_when():
+def test_missed_part_reports_its_reason_and_instant():
     task = Task(*LONG_WAIT)
     task.act(CUT, 60)
     healed = task.act(HEAL, 20)
@@ -84,7 +84,7 @@ def test_a_part_that_can_no_longer_be_done_says_why_and_since_when():
     assert "came back before its pods were deleted" in task.parts[-1]["message"]
 
 
-def test_something_else_than_asked_is_named_until_the_learner_does_what_was_asked():
+def test_wrong_command_misses_the_part_until_the_right_one():
     task = Task(*LONG_WAIT)
     drained = task.act(DRAIN, 5)
 
@@ -96,7 +96,7 @@ def test_something_else_than_asked_is_named_until_the_learner_does_what_was_aske
     assert task.states[0] == "done"
 
 
-def test_a_fault_for_the_whole_class_completes_no_part():
+def test_instructor_fault_completes_no_part():
     task = Task(*LONG_WAIT)
     cut = task.act(f"instructor {CUT}", 400)
 
@@ -104,7 +104,7 @@ def test_a_fault_for_the_whole_class_completes_no_part():
     assert (first["state"], first["at"]) == ("todo", cut)
 
 
-def test_in_the_past_the_parts_stay_as_they_were():
+def test_seeking_into_the_past_keeps_part_states():
     task = Task(*LONG_WAIT)
     cut = task.act(CUT, 20)
     assert task.states == ["done", "working"]
@@ -128,7 +128,7 @@ async def undone(record, at: int):
 
 @pytest.mark.asyncio
 @pytest.mark.django_db(transaction=True)
-async def test_going_back_leaves_out_the_command_and_keeps_what_was():
+async def test_undo_forks_without_the_command_and_keeps_the_old_branch():
     record = await lived((40, CUT), (80, HEAL), until=90)
 
     sandbox = await undone(record, 80 * SECOND)
@@ -142,7 +142,7 @@ async def test_going_back_leaves_out_the_command_and_keeps_what_was():
 
 @pytest.mark.asyncio
 @pytest.mark.django_db(transaction=True)
-async def test_one_can_go_back_as_often_as_one_likes_but_not_to_what_never_was():
+async def test_undo_is_repeatable_but_needs_an_existing_instant():
     record = await lived((40, CUT), until=50)
     sandbox = host.worker.sandboxes[record.id]
     for _ in range(6):

@@ -146,11 +146,11 @@ class Clock(RuleBasedStateMachine):
 
 
 Clock.TestCase.settings = settings(max_examples=200, stateful_step_count=30, deadline=None)
-test_the_clock_keeps_its_promises = Clock.TestCase
+test_playback_invariants = Clock.TestCase
 
 
 @pytest.mark.parametrize("ran", [True, False])
-def test_a_command_in_the_past_lets_time_pass_again_only_if_it_did_before(ran: bool):
+def test_leaving_the_past_restores_the_previous_pause_state(ran: bool):
     playback = Playback(0, is_paused=not ran)
     playback.visit_past()
     playback.visit_past()

@@ -14,7 +14,7 @@ from k8sarch.sandbox.projection.projection import app_of
         ({}, None, "my-first-pod"),
     ],
 )
-def test_a_pod_belongs_to_what_its_label_or_its_workload_says(labels, owner, app):
+def test_app_name_comes_from_label_owner_or_pod_name(labels, owner, app):
     owners = [{"name": owner, "controller": True}] if owner else []
     metadata = {"name": "my-first-pod", "labels": labels, "ownerReferences": owners}
 

@@ -42,11 +42,11 @@ from k8sarch.site.limits import Bucket
         ({"do": "predict", "value": 3}, Other("predict", {"do": "predict", "value": 3})),
     ],
 )
-def test_what_a_page_may_ask(content, request_):
+def test_valid_requests_are_parsed(content, request_):
     assert request_from(content) == request_
 
 
-def test_a_script_gets_the_files_of_a_lesson_that_it_names():
+def test_script_includes_the_lesson_files_that_it_names():
     files = {"web.yaml": "kind: Pod", "db.yaml": "kind: Pod"}
 
     def sent(line: str) -> str:
@@ -78,7 +78,7 @@ def test_a_script_gets_the_files_of_a_lesson_that_it_names():
         {"do": "why", "of": ["pods"]},
     ],
 )
-def test_what_makes_no_sense_is_refused_in_a_sentence(content):
+def test_invalid_requests_are_refused(content):
     with pytest.raises(RequestError) as refusal:
         request_from(content)
 
@@ -102,17 +102,17 @@ def test_what_makes_no_sense_is_refused_in_a_sentence(content):
         "é" * (MESSAGE_BYTES_MAX // 2 + 1),
     ],
 )
-def test_what_is_no_message_is_refused(text):
+def test_malformed_or_oversized_messages_are_refused(text):
     with pytest.raises(RequestError):
         content_of(text, None)
 
 
-def test_bytes_are_refused():
+def test_binary_messages_are_refused():
     with pytest.raises(RequestError):
         content_of(None, b"\x00\xff")
 
 
-def test_a_message_at_the_limit_is_read():
+def test_message_at_the_size_limit_is_accepted():
     text = '{"do": "hello", "padding": ""}'
     padded = text[:-2] + "x" * (MESSAGE_BYTES_MAX - len(text)) + '"}'
 
@@ -120,7 +120,7 @@ def test_a_message_at_the_limit_is_read():
     assert content_of(padded, None)["do"] == "hello"
 
 
-def test_a_bucket_lets_a_burst_pass_and_then_the_rate():
+def test_token_bucket_allows_a_burst_and_then_the_rate():
     bucket = Bucket(COMMANDS_A_SECOND, COMMANDS_BURST)
 
     assert [bucket.takes(100.0) for _ in range(COMMANDS_BURST + 1)] == [True] * COMMANDS_BURST + [False]

@@ -82,14 +82,14 @@ def page() -> str:
     return "\n".join(lines) + "\n"
 
 
-def test_the_page_is_up_to_date(request):
+def test_protocol_page_is_up_to_date(request):
     if request.config.getoption("--rewrite"):
         PAGE.write_text(page(), encoding="utf-8")
 
     assert PAGE.read_text(encoding="utf-8") == page()
 
 
-def test_every_request_is_described():
+def test_every_request_is_documented():
     described = [each.example for requests in REQUESTS.values() for each in requests]
 
     assert not [example for example in described if isinstance(request_from(example), Other)]
@@ -98,7 +98,7 @@ def test_every_request_is_described():
     } == MESSAGES.keys()
 
 
-def test_every_answer_is_described():
+def test_every_response_is_documented():
     paths = (ROOT / "k8sarch/sandbox").rglob("*.py")
     sources = [path.read_text(encoding="utf-8") for path in paths if path.parent.name != "checks"]
 
@@ -108,7 +108,7 @@ def test_every_answer_is_described():
 
 @pytest.mark.asyncio
 @pytest.mark.django_db(transaction=True)
-async def test_a_sandbox_answers_with_the_described_keys():
+async def test_responses_have_only_documented_keys():
     heard: dict[str, set[str]] = {}
     # without these, starting over would drop an answer that is on its way
     awaited = {"hello": "branches", "kubectl": "printed"}

@@ -38,10 +38,10 @@ def one_place(monkeypatch):
     return limited
 
 
-class TestAFullServer:
+class TestFullServer:
     pytestmark = socket_test
 
-    async def test_newcomers_are_told_their_place_and_let_in_when_one_is_free(self, one_place):
+    async def test_queued_pages_get_their_position_and_enter_in_order(self, one_place):
         await one_place()
         first, second, third = [await page_of(owner) for owner in "abc"]
         async with second, third:
@@ -61,7 +61,7 @@ class TestAFullServer:
         assert [called["place"], moved_up["place"]] == [0, 1]
         assert projection["rights"] == "drive"
 
-    async def test_nobody_overtakes_those_who_wait(self, one_place):
+    async def test_newcomer_does_not_overtake_a_called_page(self, one_place):
         await one_place()
         first, second, late = [await page_of(owner) for owner in "abc"]
         async with second, late:
@@ -76,7 +76,7 @@ class TestAFullServer:
 
         assert (answer["kind"], answer.get("place")) == ("queue", 1)
 
-    async def test_a_sandbox_has_exactly_one_place_while_it_is_opened(self, one_place):
+    async def test_opening_sandbox_takes_exactly_one_place(self, one_place):
         await one_place()
         record, seen = await sandbox_of("a"), set()
 
@@ -88,7 +88,7 @@ class TestAFullServer:
 
         assert seen == {(0, True)}
 
-    async def test_a_crowd_from_one_network_keeps_no_class_out(self, monkeypatch):
+    async def test_network_limit_does_not_apply_to_class_members(self, monkeypatch):
         monkeypatch.setattr(queue_module, "NETWORK_ALIVE_MAX", 1)
         first, second, learner = [await page_of(owner) for owner in "abc"]
         await join_class("c")
@@ -104,7 +104,7 @@ class TestAFullServer:
         assert waits["kind"] == "queue"
         assert gets_in["kind"] == "projection"
 
-    async def test_a_page_that_the_server_ends_gives_its_place_back(self):
+    async def test_cancelled_consumer_frees_its_place(self):
         """Daphne cancels the consumer of a closed page that does not end in time."""
         page = await page_of("a")
         async with page:
@@ -116,7 +116,7 @@ class TestAFullServer:
 
             assert host.room().visitors.total() == 0
 
-    async def test_one_network_of_visitors_cannot_take_all_connections(self, monkeypatch):
+    async def test_visitor_connections_are_limited_per_network(self, monkeypatch):
         monkeypatch.setattr(consumers, "SOCKETS_A_NETWORK", 2)
         first, second, third, learner = [await page_of(owner) for owner in "abcd"]
         await join_class("d")
@@ -178,7 +178,7 @@ def called(queue: Queue) -> list[str]:
     return [name for name in queue.tickets if queue.is_called(name)]
 
 
-def test_a_page_that_is_reloaded_keeps_its_place():
+def test_reloaded_page_keeps_its_position():
     queue = waiting("a", "b")
 
     queue.leave("a", "a", 100.0)
@@ -189,7 +189,7 @@ def test_a_page_that_is_reloaded_keeps_its_place():
     assert called(queue) == ["a"]
 
 
-def test_a_page_that_stays_away_loses_its_place_and_holds_nobody_up():
+def test_absent_page_is_skipped_and_then_removed():
     queue = waiting("a", "b")
 
     queue.leave("a", "a", 100.0)
@@ -200,7 +200,7 @@ def test_a_page_that_stays_away_loses_its_place_and_holds_nobody_up():
     assert list(queue.tickets) == ["b"]
 
 
-def test_who_does_not_answer_the_call_makes_way():
+def test_unanswered_call_expires():
     queue = waiting("a", "b")
 
     queue.due(Room(1), 100.0)
@@ -211,7 +211,7 @@ def test_who_does_not_answer_the_call_makes_way():
     assert called(queue) == list(queue.tickets) == ["b"]
 
 
-def test_the_queue_has_an_end(monkeypatch):
+def test_queue_length_is_limited(monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.engine.queue.QUEUE_MAX", 2)
     queue = waiting("a", "b")
 
@@ -219,7 +219,7 @@ def test_the_queue_has_an_end(monkeypatch):
     assert queue.enter("b", "another page of b", nowhere)
 
 
-def test_a_class_has_its_own_part_of_the_queue(monkeypatch):
+def test_class_members_can_enter_a_queue_full_of_visitors(monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.engine.queue.QUEUE_MAX", 2)
     queue = waiting("a", "b", network=HOSTILE)
 
@@ -227,7 +227,7 @@ def test_a_class_has_its_own_part_of_the_queue(monkeypatch):
     assert queue.enter("learner", "learner", nowhere)
 
 
-def test_learners_of_a_class_come_before_visitors():
+def test_class_members_are_called_before_visitors():
     queue = waiting("visitor", network=HOSTILE)
     queue.enter("learner", "learner", nowhere)
 
@@ -236,7 +236,7 @@ def test_learners_of_a_class_come_before_visitors():
     assert called(queue) == ["learner"]
 
 
-def test_one_network_of_visitors_gets_a_quarter_of_the_clusters_and_all_visitors_half():
+def test_visitors_get_half_of_the_places_and_a_quarter_per_network():
     room = Room(limits.SANDBOXES_ALIVE_MAX)
 
     started = dict.fromkeys((HOSTILE, OTHER, "203.0.113.0/24", ""), 0)
@@ -248,7 +248,7 @@ def test_one_network_of_visitors_gets_a_quarter_of_the_clusters_and_all_visitors
     assert list(started.values()) == [75, 75, 0, 150]
 
 
-def test_visitors_of_another_network_do_not_wait_for_those_over_their_limit():
+def test_network_at_its_limit_does_not_block_other_networks():
     queue = waiting("a", "b", network=HOSTILE)
     queue.enter("other", "other", nowhere, OTHER)
 
@@ -257,7 +257,7 @@ def test_visitors_of_another_network_do_not_wait_for_those_over_their_limit():
     assert called(queue) == ["a", "other"]
 
 
-def test_a_called_sandbox_that_is_being_opened_does_not_take_a_second_place():
+def test_opening_sandbox_does_not_take_a_second_place():
     queue = waiting("a", "b")
     queue.due(Room(1), 100.0)
 

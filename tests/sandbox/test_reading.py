@@ -27,12 +27,12 @@ HOSTILE = [
 
 
 @pytest.mark.parametrize("content", HOSTILE)
-def test_nonsense_is_refused_with_a_sentence(content):
+def test_invalid_read_and_switch_requests_are_refused(content):
     with pytest.raises(RequestError, match=r"\.$"):
         request_from(content)
 
 
-def test_a_reading_and_a_switch_are_what_they_say():
+def test_read_and_switch_requests_are_parsed():
     assert request_from({"do": "read", "what": "raft", "of": "components/cp-1/etcd", "before": 40}) == Read(
         "raft", "components/cp-1/etcd", 40
     )
@@ -46,7 +46,7 @@ def test_a_reading_and_a_switch_are_what_they_say():
 
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.asyncio
-async def test_a_drawer_reads_and_what_there_is_not_is_refused_and_nothing_changes():
+async def test_read_returns_documents_and_timers_and_refuses_unknown_ones():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await viewer.say({"do": "hello"})
@@ -69,7 +69,7 @@ async def test_a_drawer_reads_and_what_there_is_not_is_refused_and_nothing_chang
 
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.asyncio
-async def test_readings_have_a_limit_of_their_own_that_does_not_touch_the_commands():
+async def test_reads_have_their_own_rate_limit():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await viewer.say({"do": "hello"})
@@ -84,7 +84,7 @@ async def test_readings_have_a_limit_of_their_own_that_does_not_touch_the_comman
 
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.asyncio
-async def test_somebody_elses_sandbox_is_not_read():
+async def test_sandbox_of_another_owner_cannot_be_read():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("b")) as viewer:
         assert "do not have access" in (await viewer.hear("error"))["message"]

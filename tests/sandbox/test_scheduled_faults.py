@@ -61,7 +61,7 @@ async def lines_of(record) -> list[tuple[int, str]]:
     return await sync_to_async(list)(rows.values_list("at", "line"))
 
 
-async def test_every_sandbox_has_its_fault_at_the_same_instant_alive_or_not(told):
+async def test_fault_hits_loaded_and_unloaded_sandboxes_at_the_same_instant(told):
     asleep, alive = await record_of("a"), await record_of("b")
     sandbox = await host.open(alive.id)
     host.worker.run_folding(sandbox, WARM_UP + 14 * SECOND)
@@ -79,7 +79,7 @@ async def test_every_sandbox_has_its_fault_at_the_same_instant_alive_or_not(told
     assert sandbox.playback.approach is not None
 
 
-async def test_a_sandbox_that_is_being_opened_from_rows_read_before_has_its_fault_too(told):
+async def test_fault_hits_a_sandbox_that_is_being_opened(told):
     record = await record_of("a")
     async with host.lock_of(record.id):
         sandbox = await host.open_locked(record.id)  # its rows are read
@@ -91,7 +91,7 @@ async def test_a_sandbox_that_is_being_opened_from_rows_read_before_has_its_faul
     assert await lines_of(record) == [(at, GIVEN)]
 
 
-async def test_a_sandbox_that_was_removed_meanwhile_keeps_nobody_from_the_fault(told):
+async def test_deleted_sandbox_does_not_block_scheduling(told):
     gone, record = await record_of("a"), await record_of("b")
     at = await sandboxes.reserve_instant([gone.id, record.id])
     await sync_to_async(store.delete)(gone.id)
@@ -102,7 +102,7 @@ async def test_a_sandbox_that_was_removed_meanwhile_keeps_nobody_from_the_fault(
     assert await lines_of(record) == [(at, GIVEN)]
 
 
-async def test_what_comes_out_is_what_the_tape_gives(told):
+async def test_faulted_sandbox_matches_a_replay_of_its_tape(told):
     record = await record_of("a")
     at = await schedule([record], event=2)
     await until(lambda: told and not host.worker.sandboxes[record.id].is_moving)
@@ -116,7 +116,7 @@ async def test_what_comes_out_is_what_the_tape_gives(told):
     assert sandbox.projection.recovery.rates == projection.recovery.rates
 
 
-async def test_a_learner_who_is_in_the_past_or_pauses_is_brought_to_the_instant(told):
+async def test_fault_hits_a_sandbox_that_is_paused_in_the_past(told):
     record = await record_of("a")
     sandbox = await host.open(record.id)
     host.worker.run_folding(sandbox, WARM_UP + 25 * SECOND)
@@ -132,7 +132,7 @@ async def test_a_learner_who_is_in_the_past_or_pauses_is_brought_to_the_instant(
     assert sandbox.tape.lines == ((at, GIVEN),)
 
 
-async def test_no_sandbox_passes_an_instant_that_was_reserved():
+async def test_clock_stops_at_a_reserved_instant_until_released():
     record = await record_of("a")
     sandbox = await host.open(record.id)
     sandbox.viewers = 1
@@ -150,7 +150,7 @@ async def test_no_sandbox_passes_an_instant_that_was_reserved():
     sandbox.viewers = 0
 
 
-async def test_an_instant_that_one_has_passed_is_refused():
+async def test_reserving_a_past_instant_is_refused():
     record = await record_of("a")
     await host.open(record.id)
 
@@ -158,7 +158,7 @@ async def test_an_instant_that_one_has_passed_is_refused():
         await sandboxes.reserve_instant([record.id], WARM_UP)
 
 
-async def test_who_has_passed_an_instant_is_left_out_where_it_stands(told):
+async def test_sandbox_past_the_instant_is_skipped_and_unchanged(told):
     behind, ahead = await record_of("a"), await record_of("b")
     sandbox = await host.open(ahead.id)
     host.worker.run_folding(sandbox, WARM_UP + 300 * SECOND)
@@ -182,7 +182,7 @@ async def test_who_has_passed_an_instant_is_left_out_where_it_stands(told):
         await sandboxes.reserve_instant(ids, 60 * SECOND, leaves_out=True)
 
 
-async def test_a_server_that_died_meanwhile_finds_the_scheduled_fault_again(told):
+async def test_scheduled_fault_survives_a_server_crash(told):
     record = await record_of("a")
     at = await sandboxes.reserve_instant([record.id], 40 * SECOND)
     fault = ScheduledFault("one", at, tuple(CUT))
@@ -197,7 +197,7 @@ async def test_a_server_that_died_meanwhile_finds_the_scheduled_fault_again(told
     assert held == {record.id: (1, "A")}
 
 
-async def test_lines_that_cannot_be_carried_out_are_left_out_and_said(told):
+async def test_invalid_lines_are_skipped_and_reported(told):
     record = await record_of("a")
     at = await schedule([record], lines=[*CUT, "fault power_off machine=worker-9"])
     await until(lambda: told)
@@ -206,7 +206,7 @@ async def test_lines_that_cannot_be_carried_out_are_left_out_and_said(told):
     assert await lines_of(record) == [(at, GIVEN)]
 
 
-async def test_one_whose_rows_are_gone_keeps_no_other_from_its_scheduled_fault(told):
+async def test_loaded_sandbox_without_rows_does_not_block_the_fault(told):
     gone, other = await record_of("a"), await record_of("b")
     for record in (gone, other):
         await host.open(record.id)
@@ -223,7 +223,7 @@ async def test_one_whose_rows_are_gone_keeps_no_other_from_its_scheduled_fault(t
     assert [(each.sandbox_id, each.state) for each in told] == [(other.id, DONE)]
 
 
-async def test_where_nothing_can_be_done_it_is_refused_and_time_goes_on_as_it_was(told):
+async def test_fault_without_valid_lines_is_refused_and_releases_the_clock(told):
     record = await record_of("a")
     sandbox = await host.open(record.id)
     await schedule([record], lines=["fault power_off machine=worker-9"])
@@ -235,7 +235,7 @@ async def test_where_nothing_can_be_done_it_is_refused_and_time_goes_on_as_it_wa
     assert not await ScheduledFaultRecord.objects.aexists()
 
 
-async def test_what_a_learner_had_prepared_is_told(told):
+async def test_outcome_reports_the_learners_preparations(told):
     record = await record_of("a")
     await host.act(record.id, command_from("kubectl scale deployment web --replicas=1 -n shop"))
     await schedule([record], at=60 * SECOND)
@@ -247,7 +247,7 @@ async def test_what_a_learner_had_prepared_is_told(told):
     assert set(prepared[INSIDE]) <= {"web", "db"}
 
 
-async def test_what_is_on_its_way_out_or_down_is_not_prepared():
+async def test_preparations_ignore_terminating_and_stopped_pods():
     stays = {"operator": "Exists", "effect": "NoExecute", "tolerationSeconds": 30}
     another = {"key": "node.kubernetes.io/unreachable", "value": "of-old", "tolerationSeconds": 200}
     another["effect"] = "NoExecute"  # meant for a taint with that value, which no silent node has
@@ -267,7 +267,7 @@ async def test_what_is_on_its_way_out_or_down_is_not_prepared():
     assert "api" in prepared[IDLE] and prepared[INSIDE] == []
 
 
-async def test_what_is_said_of_a_cluster_holds_at_the_instant_itself(told, monkeypatch):
+async def test_preparations_are_read_after_all_due_events(told, monkeypatch):
     unread: list[tuple[int, int]] = []
 
     def looks(projection, cluster, lines):
@@ -288,7 +288,7 @@ async def test_what_is_said_of_a_cluster_holds_at_the_instant_itself(told, monke
     assert unread == [(0, 0)], "all that was due has happened, and is in the projection"
 
 
-async def test_a_curve_is_told_of_the_branch_with_the_fault_also_when_its_learner_went_elsewhere(told):
+async def test_recovery_curve_follows_the_faulted_branch(told):
     record = await record_of("a")
     at = await schedule([record], event=6)
     await until(lambda: told and not host.worker.sandboxes[record.id].is_moving)
@@ -306,7 +306,7 @@ async def test_a_curve_is_told_of_the_branch_with_the_fault_also_when_its_learne
     assert (await BranchRecord.objects.aget()).end >= at
 
 
-async def test_what_a_recovery_waited_for_is_told_of_the_machines_with_the_fault(told):
+async def test_recovery_marks_ignore_the_learners_own_fault(told):
     record = await record_of("a")
     sandbox = await host.open(record.id)
     await host.act(record.id, command_from("fault power_off machine=worker-1"))
@@ -330,7 +330,7 @@ async def test_what_a_recovery_waited_for_is_told_of_the_machines_with_the_fault
         (["instructor kubectl get pods"], set(), {}),
     ],
 )
-async def test_marks_are_those_of_the_machines_on_an_instructors_lines(lines, struck, came):
+async def test_recovery_marks_cover_only_nodes_that_the_instructor_affected(lines, struck, came):
     recovery = Recovery()
     for at, what, node in (
         (5, SILENT, "worker-2"),
@@ -346,7 +346,7 @@ async def test_marks_are_those_of_the_machines_on_an_instructors_lines(lines, st
     assert recovery.since(10, 0, affected_nodes(lines))[1] == came
 
 
-async def test_each_of_a_class_is_carried_out_in_a_turn_of_its_own_of_the_loop(told, monkeypatch):
+async def test_each_sandbox_gets_its_fault_in_its_own_loop_iteration(told, monkeypatch):
     records = [await record_of(owner) for owner in "abcde"]
     for record in records:
         await host.open(record.id)
@@ -393,7 +393,7 @@ def events_of(sandbox, at: int) -> list[str]:
     return [row["event"] for row in scheduled_faults.events_since(sandbox, sandbox.branch, at, ())]
 
 
-async def test_a_class_goes_from_event_to_event_and_nobody_is_lost(told):
+async def test_class_steps_to_the_same_event_from_any_position(told):
     records = [await record_of(owner) for owner in "abc"]
     at = await schedule(records)
     sandboxes_of = [await host.open(record.id) for record in records]
@@ -413,7 +413,7 @@ async def test_a_class_goes_from_event_to_event_and_nobody_is_lost(told):
     assert {each.cluster.now for each in sandboxes_of} == {was}
 
 
-async def test_a_learner_who_works_without_the_fault_is_left_alone_unless_the_clock_is_held(told):
+async def test_branch_without_the_fault_is_stepped_only_if_the_clock_is_held(told):
     record = await record_of("a")
     at = await schedule([record])
     sandbox = await host.open(record.id)
@@ -431,7 +431,7 @@ async def test_a_learner_who_works_without_the_fault_is_left_alone_unless_the_cl
     assert sandbox.cluster.now > was
 
 
-async def test_a_held_clock_runs_on_when_no_event_follows(told):
+async def test_held_clock_keeps_running_when_no_event_follows(told):
     record = await record_of("a")
     at = await schedule([record])
     sandbox = await host.open(record.id)
@@ -443,7 +443,7 @@ async def test_a_held_clock_runs_on_when_no_event_follows(told):
     assert sandbox.playback.is_over and not sandbox.playback.stands
 
 
-async def test_clusters_with_the_same_history_look_ahead_once(told):
+async def test_clusters_with_the_same_history_share_one_look_ahead(told):
     records = [await record_of(owner) for owner in "abc"]
     await host.act(records[2].id, command_from("kubectl scale deployment web --replicas=1 -n shop"))
     at = await schedule(records)

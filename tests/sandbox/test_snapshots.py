@@ -42,7 +42,7 @@ def numbers(first: int) -> WorldSnapshot:
     return WorldSnapshot(range(first, first + 50_000))
 
 
-def test_going_back_replays_less_than_half_of_the_usual_spacing():
+def test_snapshots_are_dense_on_an_idle_server():
     assert max(replays(after_four_minutes()[1])) < SNAPSHOT_SPACING / 2
 
 
@@ -58,7 +58,7 @@ def test_snapshots_are_further_apart_where_they_cost_more(monkeypatch, module, l
     assert min(replays(sandbox)[1:]) >= SNAPSHOT_SPACING
 
 
-def test_old_snapshots_take_no_memory_and_lead_to_the_same_history(file):
+def test_snapshots_on_disk_take_no_memory_and_restore_correctly(file):
     worker, sandbox = after_four_minutes()
     snapshots = sandbox.branch.snapshots
     first, *old, newest = snapshots.kept
@@ -74,7 +74,7 @@ def test_old_snapshots_take_no_memory_and_lead_to_the_same_history(file):
         assert sandbox.cluster.digest == worker.open(UUID(int=2), sandbox.tape, at).cluster.digest
 
 
-def test_the_blocks_of_a_deleted_snapshot_are_used_again(file):
+def test_blocks_of_a_deleted_snapshot_are_reused(file):
     deleted, kept = file.store(numbers(0)), file.store(numbers(1))
     size = file.size
     assert isinstance(deleted, StoredSnapshot) and deleted.length > 2 * BLOCK
@@ -86,7 +86,7 @@ def test_the_blocks_of_a_deleted_snapshot_are_used_again(file):
 
 
 @pytest.mark.parametrize(("limit", "value"), [("SNAPSHOT_FILE_BYTES_MAX", BLOCK), ("DISK_RESERVE", 2**70)])
-def test_a_snapshot_stays_in_memory_if_there_is_no_room(file, monkeypatch, limit, value):
+def test_snapshot_stays_in_memory_without_disk_space(file, monkeypatch, limit, value):
     monkeypatch.setattr(snapshot_file, limit, value)
     world = file.store(numbers(0))
 
@@ -94,5 +94,5 @@ def test_a_snapshot_stays_in_memory_if_there_is_no_room(file, monkeypatch, limit
     assert file.size == 0
 
 
-def test_a_snapshot_stays_in_memory_if_the_file_cannot_be_written(tmp_path):
+def test_snapshot_stays_in_memory_if_the_file_cannot_be_written(tmp_path):
     assert isinstance(SnapshotFile(tmp_path / "missing").store(numbers(0)), PackedSnapshot)

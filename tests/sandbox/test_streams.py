@@ -64,7 +64,7 @@ def started() -> Streams:
     return streams
 
 
-def test_news_go_out_at_once_to_who_looks_and_to_a_hidden_tab_later():
+def test_changes_are_sent_at_once_except_to_hidden_tabs():
     streams = started()
     streams.add(frame(2, NEWS), 0.1)
 
@@ -73,7 +73,7 @@ def test_news_go_out_at_once_to_who_looks_and_to_a_hidden_tab_later():
     assert levels(streams.due(HIDDEN_PERIOD)) == {HIDDEN}
 
 
-def test_routine_waits_on_the_map_and_comes_as_one_frame_without_chatter():
+def test_routine_changes_are_batched_for_the_map_without_chatter():
     streams = started()
     chatter = [["raft", "cp-1/etcd", "cp-2/etcd", 1, 2, "done", "heartbeat"]]
     for number in (2, 3, 4):
@@ -87,7 +87,7 @@ def test_routine_waits_on_the_map_and_comes_as_one_frame_without_chatter():
     assert sent["rows"] == [RENEWAL] and "messages" not in sent
 
 
-def test_a_failing_shop_waits_less_and_news_take_with_them_what_waits():
+def test_failures_are_sent_sooner_and_urgent_changes_flush_the_batch():
     streams = started()
     streams.add(frame(2, ["metrics", "shop", {"failed": 3}]), 0.1)
     streams.due(0.1)
@@ -99,7 +99,7 @@ def test_a_failing_shop_waits_less_and_news_take_with_them_what_waits():
     assert sent["rows"] == [RENEWAL, NEWS] and (sent["after"], sent["number"]) == (2, 4)
 
 
-def test_a_served_visitor_waits_for_the_next_one():
+def test_served_visitor_is_batched_with_the_next_one():
     streams = started()
     streams.add(frame(2, SERVED), VISITORS_PERIOD / 2)
     assert MAP not in levels(streams.due(VISITORS_PERIOD))
@@ -113,7 +113,7 @@ def test_a_served_visitor_waits_for_the_next_one():
     [({"end": 2, "failed": 5}, 1), ({"start": 2, "end": 2, "served": 1, "failed": 0}, 1), (SERVED[2], 10)],
     ids=["an error", "the first after errors", "a fast clock"],
 )
-def test_other_visitors_do_not_wait(fields, speed):
+def test_visitor_errors_and_fast_clocks_are_not_batched(fields, speed):
     streams = started()
     streams.add(frame(2, NEWS, speed=speed), 0.1)
     streams.due(0.1)
@@ -122,7 +122,7 @@ def test_other_visitors_do_not_wait(fields, speed):
     assert MAP in levels(streams.due(0.2))
 
 
-def test_an_idle_page_with_the_shop_receives_at_most_100_bytes_a_second():
+def test_idle_page_receives_at_most_100_bytes_per_second():
     worker, streams = Worker(), Streams()
     sandbox = worker.open(uuid4(), Tape(ClusterSpec()), 0)
     sandbox.viewers, begun = 1, sandbox.cluster.now
@@ -144,7 +144,7 @@ def test_an_idle_page_with_the_shop_receives_at_most_100_bytes_a_second():
     assert 0 < received / 60 <= 100
 
 
-def test_a_kept_frame_is_text_and_does_not_change_with_its_rows():
+def test_stored_frame_is_unaffected_by_later_mutation():
     streams, fields = Streams(), {"ready": False}
     streams.add(frame(1, ["pods", "shop/web-x", fields]), 0.0)
     fields["ready"] = True
@@ -152,7 +152,7 @@ def test_a_kept_frame_is_text_and_does_not_change_with_its_rows():
     assert streams.gap(0, 0.0)["rows"] == [NEWS]
 
 
-def test_a_change_of_pace_is_news_and_is_said_once():
+def test_pace_change_is_sent_at_once_and_only_once():
     streams = started()
     streams.add(frame(1, paused=True), 0.1)
     streams.add(frame(1, paused=True), 0.1)
@@ -161,7 +161,7 @@ def test_a_change_of_pace_is_news_and_is_said_once():
     assert sent["paused"] is True and "speed" not in sent
 
 
-def test_at_a_level_where_nobody_looks_nothing_waits_and_its_pace_is_said_again():
+def test_level_without_viewers_buffers_nothing_and_resends_the_pace():
     streams = started()
     streams.add(frame(2, NEWS, paused=True), 0.1)
     streams.due(0.1)
@@ -186,7 +186,7 @@ ROWS = st.lists(
 @pytest.mark.slow
 @given(st.lists(ROWS, max_size=8), st.integers(0, 8))
 @settings(max_examples=200)
-def test_folded_frames_and_gaps_lead_to_the_same_projection_as_every_frame(patches, cut):
+def test_merged_frames_and_gaps_give_the_same_projection(patches, cut):
     streams, whole, at_cut = Streams(), {"pods": {}, "traffic": {}}, {"pods": {}, "traffic": {}}
     for number, rows in enumerate(patches, 1):
         whole = patched(whole, rows)
@@ -204,7 +204,7 @@ def test_folded_frames_and_gaps_lead_to_the_same_projection_as_every_frame(patch
     assert gap is not None or not patches
 
 
-def test_the_gap_is_kept_for_two_thousand_rows_and_two_minutes_and_no_longer():
+def test_gap_is_limited_by_rows_and_age():
     streams = Streams()
     for number in range(1, KEPT_ROWS_MAX + 1):
         streams.add(frame(number, NEWS), 0.0)
@@ -218,7 +218,7 @@ def test_the_gap_is_kept_for_two_thousand_rows_and_two_minutes_and_no_longer():
     assert streams.gap(KEPT_ROWS_MAX + 3, 0.0) is None, "nobody has seen what was never sent"
 
 
-def test_frames_in_which_only_the_clock_moves_are_kept_as_one():
+def test_clock_only_frames_are_merged():
     streams = Streams()
     for number in range(1, 101):
         streams.add(frame(number, *[NEWS] * (number == 50)), number / 20)
@@ -227,7 +227,7 @@ def test_frames_in_which_only_the_clock_moves_are_kept_as_one():
     assert [streams.gap(since, 5.0)["rows"] for since in (0, 20, 49, 50, 80)] == [[NEWS]] * 3 + [[]] * 2
 
 
-def test_after_a_jump_nothing_old_is_replayed():
+def test_restart_discards_old_frames():
     streams = started()
     before = streams.id
     streams.restart()
@@ -235,7 +235,7 @@ def test_after_a_jump_nothing_old_is_replayed():
     assert streams.id != before and streams.gap(1, 0.0) is None and streams.due(99.0) == []
 
 
-def test_answers_of_kubectl_are_numbered_and_kept_for_who_was_away():
+def test_kubectl_output_is_numbered_and_kept_for_reconnects():
     streams = Streams()
     first, second = (streams.numbered({"kind": "printed", "text": text}) for text in "ab")
 
@@ -245,7 +245,7 @@ def test_answers_of_kubectl_are_numbered_and_kept_for_who_was_away():
 
 
 @pytest.mark.parametrize("app", ["shop", "none"])
-def test_an_idle_sandbox_costs_next_to_nothing_and_one_that_loses_a_machine_tells_it_at_once(app):
+def test_idle_sandbox_sends_little_but_a_fault_is_sent_at_once(app):
     worker, streams = Worker(), Streams()
     sandbox = worker.open(uuid4(), Tape(ClusterSpec(seed=7, app=app)), 0)
     sandbox.viewers = 1
@@ -269,7 +269,7 @@ def beside(number: int, *rows: list) -> dict[str, Any]:
     return {"branch": "B", "rows": [list(row) for row in rows], "at": number, "number": number}
 
 
-def test_what_frames_tell_of_the_branch_beside_is_folded_with_them_and_nothing_of_it_is_lost():
+def test_patches_of_the_compared_branch_are_merged_without_loss():
     streams = started()
     streams.add(
         frame(2, RENEWAL, beside=beside(20, ["pods", "shop/web-x", {"ready": False, "node": "a"}])), 0.1
@@ -290,7 +290,7 @@ def test_what_frames_tell_of_the_branch_beside_is_folded_with_them_and_nothing_o
     assert [sent["beside"]["rows"] for sent in [streams.gap(1, 0.3)]] == [told[MAP]["rows"]]
 
 
-def test_news_of_the_branch_beside_do_not_wait():
+def test_changes_of_the_compared_branch_are_sent_at_once():
     streams = started()
     streams.add(frame(2, beside=beside(20, NEWS)), 0.1)
 

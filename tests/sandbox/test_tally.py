@@ -49,7 +49,7 @@ class History:
         return next(at for at, message in self.said if at > after and all(word in message for word in words))
 
 
-def test_a_shop_that_opens_costs_nothing_yet():
+def test_startup_counts_no_downtime():
     history = History(until=seconds(40))
 
     assert history.run_row == {
@@ -58,7 +58,7 @@ def test_a_shop_that_opens_costs_nothing_yet():
     assert history.up == [[8_073_580, None, "ok", "7 of 7"]]
 
 
-def test_a_dead_worker_costs_from_the_cut_until_the_last_of_the_new_pods_is_ready():
+def test_power_cut_counts_until_the_last_replacement_is_ready():
     history = History((seconds(60), "fault power_off machine=worker-2"), until=seconds(480))
     created = history.when("api", ": created", after=seconds(60))
     api_ready = history.when("pod shop/api", ": ready", after=created)
@@ -73,7 +73,7 @@ def test_a_dead_worker_costs_from_the_cut_until_the_last_of_the_new_pods_is_read
     ]
 
 
-def test_before_it_is_over_the_cost_is_told_by_when_it_began():
+def test_ongoing_downtime_is_reported_by_its_start():
     history = History((seconds(60), "fault power_off machine=worker-2"), until=seconds(150))
 
     assert (history.run_row["below"], history.run_row["below_since"], history.run_row["up"]) == (
@@ -83,7 +83,7 @@ def test_before_it_is_over_the_cost_is_told_by_when_it_began():
     )
 
 
-def test_a_cable_that_is_joined_in_time_costs_as_long_as_it_was_cut_and_no_pod():
+def test_short_isolation_counts_its_duration_and_no_new_pod():
     history = History(
         (seconds(60), "fault isolate machine=worker-2"),
         (seconds(70), "heal isolate machine=worker-2"),
@@ -93,13 +93,13 @@ def test_a_cable_that_is_joined_in_time_costs_as_long_as_it_was_cut_and_no_pod()
     assert (history.run_row["below"], history.run_row["anew"]) == (seconds(10), 0)
 
 
-def test_what_the_cluster_believes_of_a_silent_kubelet_takes_no_pod_down():
+def test_kubelet_crash_counts_no_pod_as_down():
     history = History((seconds(60), "fault kill_process machine=worker-2 process=kubelet"), until=seconds(80))
 
     assert history.run_row["up"] == 7 and history.run_row["below"] == 0
 
 
-def test_more_replicas_are_missing_until_they_are_ready_and_deleted_ones_count_no_more():
+def test_scaling_and_deleting_count_until_new_pods_are_ready():
     history = History(
         (seconds(60), "kubectl scale deployment web --replicas=5 -n shop"),
         (seconds(80), "kubectl delete pod -n shop -l app=db"),
@@ -113,7 +113,7 @@ def test_more_replicas_are_missing_until_they_are_ready_and_deleted_ones_count_n
     assert (history.run_row["anew"], history.run_row["desired"], history.run_row["up"]) == (3, 9, 9)
 
 
-def test_a_pod_without_a_deployment_does_not_hide_that_one_is_missing():
+def test_bare_pod_does_not_hide_a_missing_replica():
     history = History(
         (seconds(60), "kubectl run extra --image=nginx -n shop"),
         (seconds(80), "kubectl delete pod -n shop -l app=db"),
@@ -124,7 +124,7 @@ def test_a_pod_without_a_deployment_does_not_hide_that_one_is_missing():
     assert history.run_row["below"] > seconds(1)
 
 
-def test_writes_that_were_refused_are_counted_and_conflicts_that_are_tried_again_are_not():
+def test_refused_writes_are_counted_except_conflicts():
     history = History(
         (seconds(60), "kubectl create deployment web --image=web -n nowhere"),
         # AlreadyExists
@@ -137,7 +137,7 @@ def test_writes_that_were_refused_are_counted_and_conflicts_that_are_tried_again
 
 
 @pytest.mark.parametrize("at", [20, 150, 412])
-def test_the_tally_of_a_snapshot_goes_on_as_if_nothing_had_been(at):
+def test_tally_continues_unchanged_from_a_snapshot(at):
     cut = (seconds(60), "fault power_off machine=worker-2")
     whole = History(cut, until=seconds(480))
     parts = History(*([cut] if at > 60 else []), until=seconds(at))
@@ -150,7 +150,7 @@ def test_the_tally_of_a_snapshot_goes_on_as_if_nothing_had_been(at):
     assert parts.run_row == whole.run_row and parts.up == whole.up
 
 
-def test_a_toleration_can_be_given_to_the_pods_of_a_deployment():
+def test_patched_toleration_reaches_the_new_pods():
     history = History((seconds(35), TOLERATE), until=seconds(70))
     pods = [
         change.fact.document

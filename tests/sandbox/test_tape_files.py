@@ -38,7 +38,7 @@ def upload(content: bytes | str, name: str = "mine.txt") -> dict:
     return {"file": SimpleUploadedFile(name, data), "title": "Brought"}
 
 
-async def test_what_goes_out_comes_in_again_and_is_the_same():
+async def test_downloaded_tape_uploads_to_an_identical_sandbox():
     record = await sync_to_async(store.create)(
         owner="a",
         kind=SandboxRecord.OWN,
@@ -69,7 +69,7 @@ def record_spec(record: SandboxRecord) -> ClusterSpec:
     return spec_from(record.spec)
 
 
-async def test_a_tape_of_another_release_or_another_history_says_so():
+async def test_upload_reports_another_release_and_a_different_digest():
     text = f"{HEAD.decode()}release 0123456789abcdef\nend 40.000000s\ndigest {'0' * 32}\n@31.000000s {CUT}\n"
     client = await told_client("a")
     answer = await client.post("/sandboxes/bring/", upload(text))
@@ -78,7 +78,7 @@ async def test_a_tape_of_another_release_or_another_history_says_so():
     assert "another release, 0123456789abcdef" in page and "The replay differs" in page
 
 
-async def test_what_a_command_says_may_hold_the_breaks_of_other_alphabets():
+async def test_commands_may_contain_unicode_line_breaks():
     body = orjson.dumps({"kind": "ConfigMap", "data": {"a": "one\u2028two\u0085three\x0cfour"}}).decode()
     line = f"api 1 POST /api/v1/namespaces/default/configmaps application/json {body}"
     tape = Tape(ClusterSpec(), ((1_000_000, line),), "ab", 2_000_000, "c" * 32)
@@ -173,7 +173,7 @@ HOSTILE = {
 
 
 @pytest.mark.parametrize("name", HOSTILE)
-async def test_what_is_hostile_is_refused_at_once_with_its_line_and_reason(name):
+async def test_hostile_tape_is_refused_with_line_and_reason(name):
     content, reason = HOSTILE[name]
 
     with pytest.raises(TapeError, match=reason):
@@ -183,7 +183,7 @@ async def test_what_is_hostile_is_refused_at_once_with_its_line_and_reason(name)
 @pytest.mark.parametrize(
     "name", ["nothing", "a picture", "too large", "a million lines", "backwards", "a billion workers"]
 )
-async def test_a_refusal_stands_on_the_page_and_nothing_is_made(name):
+async def test_refused_upload_shows_an_error_and_creates_nothing(name):
     client = await told_client("a")
     answer = await client.post("/sandboxes/bring/", upload(HOSTILE[name][0]))
 
@@ -191,20 +191,20 @@ async def test_a_refusal_stands_on_the_page_and_nothing_is_made(name):
     assert not await SandboxRecord.objects.aexists() and not await TapeLine.objects.aexists()
 
 
-async def test_a_form_without_a_file_is_answered():
+async def test_upload_without_a_file_returns_400():
     client = await told_client("a")
     for data in ({}, {"title": "x"}, {"file": "text", "title": "x"}, {"title": "x" * 81}):
         assert (await client.post("/sandboxes/bring/", data)).status_code == 400
 
 
-async def test_markup_in_a_tape_is_shown_and_not_obeyed():
+async def test_markup_in_a_tape_is_escaped():
     client = await told_client("a")
     answer = await client.post("/sandboxes/bring/", upload(HEAD + b"@1s <script>alert(1)</script>\n"))
 
     assert "&lt;script&gt;" in answer.content.decode() and "<script>alert" not in answer.content.decode()
 
 
-async def test_a_tape_at_every_limit_is_played():
+async def test_tape_with_the_maximum_number_of_commands_is_replayed():
     lines = b"".join(
         b"@%ds kubectl get pods\n" % (31 + place // 100) for place in range(limits.TAPE_LINES_MAX)
     )
@@ -216,7 +216,7 @@ async def test_a_tape_at_every_limit_is_played():
     assert await TapeLine.objects.filter(branch__sandbox=record).acount() == limits.TAPE_LINES_MAX
 
 
-async def test_a_tape_that_computes_too_long_is_ended_and_says_how_far_it_came(monkeypatch):
+async def test_replay_above_the_time_limit_is_aborted(monkeypatch):
     monkeypatch.setattr(replays, "PLAY_SECONDS_MAX", 0.05)
     client = await told_client("a")
     answer = await client.post("/sandboxes/bring/", upload(HEAD + b"end 86400s\n"))
@@ -225,7 +225,7 @@ async def test_a_tape_that_computes_too_long_is_ended_and_says_how_far_it_came(m
     assert not await SandboxRecord.objects.aexists()
 
 
-async def test_a_slice_ends_after_the_event_that_used_it_up(monkeypatch):
+async def test_slice_ends_after_the_event_that_exhausts_it(monkeypatch):
     monkeypatch.setattr(replays, "SLICE", 0)
     spec, until = ClusterSpec(), 60_000_000
     play, same = replays.Play(Tape(spec), until, "a", cluster=Cluster(spec)), Cluster(spec)
@@ -237,7 +237,7 @@ async def test_a_slice_ends_after_the_event_that_used_it_up(monkeypatch):
     assert (play.cluster.now, play.cluster.digest) == (same.now, same.digest)
 
 
-async def test_a_command_that_cannot_be_carried_out_is_named():
+async def test_upload_error_names_the_failing_command():
     client = await told_client("a")
     answer = await client.post("/sandboxes/bring/", upload(HEAD + b"@31s fault power_off machine=worker-7\n"))
 
@@ -262,7 +262,7 @@ async def test_a_command_that_cannot_be_carried_out_is_named():
         "kubectl scale deployment web --replicas=1000000000 -n shop",
     ],
 )
-async def test_strange_commands_harm_nobody(line):
+async def test_unusual_commands_do_not_crash_the_replay(line):
     client = await told_client("a")
     answer = await client.post("/sandboxes/bring/", upload(HEAD + f"@31s {line}\nend 60s\n".encode()))
     if answer.status_code == 302 and "playing" in answer.url:
@@ -278,7 +278,7 @@ async def test_strange_commands_harm_nobody(line):
         assert "a bug stopped" not in answer.content.decode()
 
 
-async def test_one_person_plays_one_tape_at_a_time_and_all_together_as_many_as_the_limit(monkeypatch):
+async def test_replays_are_limited_per_person_and_in_total(monkeypatch):
     monkeypatch.setattr(replays, "PLAYS_WAITING_MAX", 2)
     others = replays.Plays()
 
@@ -300,7 +300,7 @@ async def test_one_person_plays_one_tape_at_a_time_and_all_together_as_many_as_t
     assert first.digest == second.digest and not first.refusal and others.of(first.id, "b") is None
 
 
-async def test_tapes_of_visitors_keep_back_no_class_and_those_of_one_network_no_other(monkeypatch):
+async def test_replay_queue_favours_members_and_is_fair_between_networks(monkeypatch):
     monkeypatch.setattr(replays, "PLAYS_A_NETWORK", 3)
     monkeypatch.setattr(replays, "PLAYS_WAITING_MAX", 4)
     others, ended = replays.Plays(), []
@@ -326,7 +326,7 @@ async def test_tapes_of_visitors_keep_back_no_class_and_those_of_one_network_no_
     assert ended.index("member") < ended.index("neighbour") < ended.index("c")
 
 
-async def test_a_play_outlives_the_page_that_asked_for_it():
+async def test_replay_outlives_its_request_and_keeps_its_language():
     others, said = replays.Plays(), []
 
     async def then(play):
@@ -342,7 +342,7 @@ async def test_a_play_outlives_the_page_that_asked_for_it():
     assert said == ["Montag"]
 
 
-async def test_tapes_and_plays_of_other_people_are_not_there():
+async def test_tapes_and_replays_of_other_owners_return_404():
     record = await sync_to_async(store.create)(
         owner="a", kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec(control_planes=1, workers=1, zones=1)
     )
@@ -359,7 +359,7 @@ async def nothing(play):
     """Nothing comes of it."""
 
 
-async def test_sandboxes_a_person_holds_for_tapes_too():
+async def test_upload_respects_the_sandbox_limit():
     client = await told_client("a")
     for _ in range(limits.SANDBOXES_A_PERSON):
         await client.post("/sandboxes/bring/", upload(HEAD))
@@ -369,7 +369,7 @@ async def test_sandboxes_a_person_holds_for_tapes_too():
     assert await SandboxRecord.objects.acount() == limits.SANDBOXES_A_PERSON
 
 
-async def test_only_post_brings_and_only_get_takes():
+async def test_upload_requires_post_and_a_csrf_token():
     client = await told_client("a")
     assert (await client.get("/sandboxes/bring/")).status_code == 405
     assert (
@@ -377,5 +377,5 @@ async def test_only_post_brings_and_only_get_takes():
     ).status_code == 403
 
 
-async def test_the_instant_of_a_file_is_said_as_a_tape_says_it():
+async def test_last_allowed_instant_is_formatted_as_on_a_tape():
     assert format_instant(limits.TAPE_FILE_INSTANT_MAX) == "86400.000000s"

@@ -19,7 +19,7 @@ LINES = {
 }
 
 
-async def test_every_line_is_answered_under_its_own_id(monkeypatch):
+async def test_every_line_gets_a_response_with_its_id(monkeypatch):
     monkeypatch.setattr(consumers, "COMMANDS_A_SECOND", 0)  # the allowance is not filled up again
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:

@@ -50,7 +50,7 @@ def rows_of(sandbox: Sandbox) -> dict:
         ((40, "kubectl set image deployment/web web=nosuch -n shop"),),
     ],
 )
-def test_every_armed_timer_has_a_sentence_that_begins_with_then(acts):
+def test_every_timer_describes_its_consequence(acts):
     sandbox = sandbox_at(35)
     poor = []
     for at in range(36, 70):
@@ -78,7 +78,7 @@ def test_every_armed_timer_has_a_sentence_that_begins_with_then(acts):
         "kubectl set image deployment/web web=nosuch -n shop",
     ],
 )
-def test_what_is_only_counted_is_what_turns_by_itself_and_waits_for_nothing_that_is_struck(line):
+def test_only_unaffected_routine_timers_are_omitted(line):
     sandbox = sandbox_at(40, *([(40, line)] if line else []))
     telling = TimerWatcher(sandbox.cluster)
     for at in range(41, 71):
@@ -92,7 +92,7 @@ def test_what_is_only_counted_is_what_turns_by_itself_and_waits_for_nothing_that
         assert len(timers) < count == len(running)
 
 
-def test_looking_at_the_timers_leaves_the_history_as_it_is():
+def test_reading_timers_does_not_change_the_history():
     looked, left = sandbox_at(36), sandbox_at(36)
     for at in range(37, 50):
         run(looked, at)
@@ -103,7 +103,7 @@ def test_looking_at_the_timers_leaves_the_history_as_it_is():
     assert looked.cluster.digest == left.cluster.digest
 
 
-def test_a_healthy_cluster_shows_the_watch_over_its_nodes_and_counts_the_rest():
+def test_healthy_cluster_lists_node_leases_and_counts_the_rest():
     rows = rows_of(sandbox_at(40))
 
     assert {f"lease/worker-{number}" for number in (1, 2, 3, 4)} <= set(rows)
@@ -111,7 +111,7 @@ def test_a_healthy_cluster_shows_the_watch_over_its_nodes_and_counts_the_rest():
     assert rows["routine"]["count"] > 40
 
 
-def test_evictions_are_tied_to_the_act_and_name_their_pod_and_nothing_is_said_twice():
+def test_eviction_timers_are_tied_to_the_command_and_name_their_pods():
     sandbox = sandbox_at(120, (40, "fault power_off machine=worker-2"))
     rows = rows_of(sandbox)
     tied = [row for row in rows.values() if row.get("tied")]
@@ -125,7 +125,7 @@ def test_evictions_are_tied_to_the_act_and_name_their_pod_and_nothing_is_said_tw
     assert len(texts) == len(set(texts))
 
 
-def test_a_wait_that_an_act_began_is_tied_and_the_watch_over_healthy_nodes_is_not():
+def test_back_off_is_tied_to_the_command_but_healthy_leases_are_not():
     sandbox = sandbox_at(50, (40, "kubectl run boom --image=crasher -n shop"))
     tied = {key: row for key, row in rows_of(sandbox).items() if row.get("tied")}
 
@@ -133,7 +133,7 @@ def test_a_wait_that_an_act_began_is_tied_and_the_watch_over_healthy_nodes_is_no
     assert not any(key.startswith("lease/") for key in tied)
 
 
-def test_a_lease_that_ran_out_keeps_its_line_for_a_minute():
+def test_expired_lease_stays_listed_for_a_minute():
     sandbox = sandbox_at(90, (40, "fault power_off machine=worker-2"))
     assert rows_of(sandbox)["lease/worker-2"]["due"] < sandbox.cluster.now
 
@@ -141,7 +141,7 @@ def test_a_lease_that_ran_out_keeps_its_line_for_a_minute():
     assert "lease/worker-2" not in rows_of(sandbox)
 
 
-def test_the_same_look_twice_sends_nothing_and_a_standing_clock_costs_no_look():
+def test_timer_patches_are_incremental_and_throttled():
     sandbox = sandbox_at(40)
     timers = Timers()
 
@@ -154,7 +154,7 @@ def test_the_same_look_twice_sends_nothing_and_a_standing_clock_costs_no_look():
     assert 0 < len(patch) < len(known) * 2
 
 
-def test_clients_of_a_struck_api_server_are_one_row():
+def test_clients_of_a_failed_api_server_share_one_row():
     sandbox = sandbox_at(42, (40, "fault power_off machine=cp-1"))
     rows = rows_of(sandbox)
 
@@ -162,7 +162,7 @@ def test_clients_of_a_struck_api_server_are_one_row():
 
 
 @pytest.mark.parametrize("restarts", [False, True])
-def test_processes_that_wait_for_the_lease_of_an_ended_leader_show_when_they_may_take_it(restarts):
+def test_candidates_show_when_the_old_leaders_lease_expires(restarts):
     leader = ClusterView(sandbox_at(39).cluster).holder("kube-scheduler")
     struck = f"kill_process machine={leader} process=scheduler"
     sandbox = sandbox_at(45, (40, f"fault {struck}"), *([(43, f"heal {struck}")] if restarts else []))

@@ -47,7 +47,7 @@ def rows_after(*acts: tuple[str, int]) -> list[dict]:
     return list(projection.turning_points.rows.values())
 
 
-def test_a_dead_worker_has_the_turning_points_of_its_lesson():
+def test_power_cut_has_the_expected_turning_points():
     rows = rows_after((CUT, 400))
     usual = [row for row in rows if stop_at(row, ())]
 
@@ -59,7 +59,7 @@ def test_a_dead_worker_has_the_turning_points_of_its_lesson():
     assert {row["event"] for row in rows} <= EVENTS | {"command"}
 
 
-def test_a_disk_that_moves_has_turning_points():
+def test_disk_attach_and_detach_are_turning_points():
     claim = {"spec": {"storageClassName": "network-disk", "accessModes": ["ReadWriteOnce"]}}
     claim["spec"]["resources"] = {"requests": {"storage": "1Gi"}}
     volumes = [{"name": "data", "ephemeral": {"volumeClaimTemplate": claim}}]
@@ -72,7 +72,7 @@ def test_a_disk_that_moves_has_turning_points():
     assert disks[0]["of"] == disks[1]["of"]
 
 
-def test_each_command_begins_anew_and_reading_is_no_command():
+def test_only_writing_commands_start_a_new_sequence():
     rows = rows_after(
         ("kubectl scale deployment web --replicas=4 -n shop", 10),
         ("kubectl get pods -n shop", 1),
@@ -84,7 +84,7 @@ def test_each_command_begins_anew_and_reading_is_no_command():
     assert [row["event"] for row in rows if stop_at(row, ())] == ["command", "shop_complete"] * 2
 
 
-def test_a_command_that_fails_at_once_is_no_command():
+def test_failed_command_starts_no_sequence():
     """Otherwise the turning points of its lesson would speak of what it did not do."""
     other = json.dumps({"spec": {"selector": {"matchLabels": {"app": "other"}}}})
     rows = rows_after(
@@ -132,7 +132,7 @@ class Clock:
 
 
 @pytest.mark.parametrize("real_seconds", [4, 0])
-def test_the_clock_stops_at_every_turning_point_and_says_when_none_follows(real_seconds):
+def test_clock_stops_at_each_turning_point_and_reports_the_end(real_seconds):
     clock = Clock()
     clock.act(CUT)
 
@@ -144,7 +144,7 @@ def test_the_clock_stops_at_every_turning_point_and_says_when_none_follows(real_
     assert clock.sandbox.playback.is_over
 
 
-def test_a_worker_without_free_memory_is_a_turning_point():
+def test_memory_shortage_is_a_turning_point():
     rows = rows_after(
         ("kubectl run full --image=polinux/stress --command -- stress --vm 1 --vm-bytes 7530M", 20)
     )
@@ -152,7 +152,7 @@ def test_a_worker_without_free_memory_is_a_turning_point():
     assert [row["event"] for row in rows if stop_at(row, ())] == ["command", "memory_short"]
 
 
-def test_a_lesson_names_its_own_with_its_own_words():
+def test_lesson_defines_its_own_turning_points_and_messages():
     clock = Clock(Named("entry_left", "machines/worker-2", "Nobody comes in there."), Named("pod_evicted"))
     clock.act(CUT)
 
@@ -171,7 +171,7 @@ def test_a_lesson_names_its_own_with_its_own_words():
         ("kubectl label", "kubectl  -n shop label deployment web a=b"),
     ],
 )
-def test_a_time_after_a_command_is_a_turning_point_too(command, line):
+def test_delay_after_a_command_can_be_a_turning_point(command, line):
     clock = Clock(Named(TIME, "", "Half a minute.", 30, command), Named("shop_complete"))
     begun = clock.act(line)
 
@@ -180,7 +180,7 @@ def test_a_time_after_a_command_is_a_turning_point_too(command, line):
     assert clock.point["message"] == "Half a minute."
 
 
-def test_frames_bring_each_turning_point_at_its_instant():
+def test_patches_deliver_the_same_turning_points_as_the_projection():
     clock = Clock(Named(TIME, "", "Five seconds.", 5, "power_off"), Named("request_failed"))
     sandbox, shown = clock.sandbox, {}
     clock.act(CUT)
@@ -195,7 +195,7 @@ def test_frames_bring_each_turning_point_at_its_instant():
     assert {row["event"] for row in shown.values()} == {"command", TIME, "request_failed"}
 
 
-def test_what_others_did_before_the_learner_came_is_no_turning_point():
+def test_commands_of_the_warm_up_are_not_turning_points():
     cluster, projection = Cluster(ClusterSpec(seed=7, past=("@12s kubectl cordon worker-3",))), Projection()
 
     while cluster.run(seconds(40), events_max=4_000):
@@ -206,7 +206,7 @@ def test_what_others_did_before_the_learner_came_is_no_turning_point():
     assert not projection.turning_points.rows
 
 
-def test_a_command_on_the_way_changes_what_comes():
+def test_command_during_an_approach_changes_the_next_turning_point():
     clock = Clock(Named("node_unknown"), Named("leader_elected"))
     clock.act(CUT)
     travel_requests.carry_out(clock.worker, clock.sandbox, Approach(4))
@@ -224,7 +224,7 @@ def test_a_command_on_the_way_changes_what_comes():
     assert clock.point["event"] == "leader_elected"
 
 
-def test_the_last_second_is_seen_again_slower():
+def test_last_second_can_be_replayed_more_slowly():
     clock = Clock(Named("node_unknown"))
     clock.act(CUT)
     clock.approach()
@@ -243,7 +243,7 @@ def test_the_last_second_is_seen_again_slower():
 
 
 @pytest.mark.parametrize("is_halted", [False, True])
-def test_kubectl_reads_while_the_clock_stands(is_halted):
+def test_kubectl_answers_while_paused_but_not_while_halted(is_halted):
     clock = Clock(Named("node_unknown"))
     clock.act(CUT)
     clock.approach()
@@ -260,7 +260,7 @@ def test_kubectl_reads_while_the_clock_stands(is_halted):
 
 
 @pytest.mark.parametrize("line", [CUT, "kubectl label node worker-1 disk=fast"])
-def test_kubectl_reads_on_a_jump_to_the_next_turning_point_and_where_none_follows(line):
+def test_kubectl_answers_during_a_jump_to_the_next_turning_point(line):
     clock = Clock(Named("node_unknown"))
     clock.act(line)
     travel_requests.carry_out(clock.worker, clock.sandbox, Approach(0))
@@ -272,7 +272,7 @@ def test_kubectl_reads_on_a_jump_to_the_next_turning_point_and_where_none_follow
     assert not clock.sandbox.output.kubectl
 
 
-def test_a_cluster_that_jumps_to_catch_up_with_its_class_has_missed_nothing():
+def test_jumping_to_catch_up_gives_the_same_state_as_running():
     jumps, runs = Clock(), Clock()
     for clock, spent in ((jumps, 1000.0), (runs, 0.0)):
         clock.act(CUT)
@@ -295,7 +295,7 @@ def test_a_cluster_that_jumps_to_catch_up_with_its_class_has_missed_nothing():
     assert one.cluster.digest == other.cluster.digest
 
 
-def test_a_task_brings_its_turning_points():
+def test_task_sets_its_turning_points():
     clock = Clock()
     named = (Named("shop_complete"),)
     clock.worker.watch_task(
@@ -305,5 +305,5 @@ def test_a_task_brings_its_turning_points():
     assert clock.sandbox.turning_points == named
 
 
-def test_every_usual_event_can_be_named():
+def test_default_events_are_known_events():
     assert USUAL < EVENTS

@@ -27,7 +27,7 @@ def give(record: SandboxRecord, count: int) -> None:
         store.append(record.id, store.load(record.id).branches["A"], 1, "kubectl get pods")
 
 
-def test_a_visitor_at_the_limit_starts_over_to_go_on(record):
+def test_visitor_at_the_command_limit_must_start_over(record):
     give(record, 3)
     with pytest.raises(store.TooMany, match="have 3 commands"):
         give(record, 1)
@@ -39,14 +39,14 @@ def test_a_visitor_at_the_limit_starts_over_to_go_on(record):
     assert TapeLine.objects.count() == 1
 
 
-def test_a_visitor_keeps_the_latest_attempts(record):
+def test_visitor_keeps_only_the_latest_attempts(record):
     for _ in range(5):
         store.start_over(record.id)
 
     assert list(BranchRecord.objects.values_list("attempt", flat=True)) == [4, 5, 6]
 
 
-def test_a_member_of_a_class_keeps_more(record):
+def test_class_member_has_higher_limits(record):
     join_class("a")
     give(record, 4)
     for _ in range(5):
@@ -56,7 +56,7 @@ def test_a_member_of_a_class_keeps_more(record):
     assert BranchRecord.objects.count() == 6
 
 
-def test_a_member_of_a_class_cannot_fill_the_disk(record, monkeypatch):
+def test_class_member_limits_are_enforced(record, monkeypatch):
     monkeypatch.setattr(store, "MEMBER_COMMANDS_MAX", 5)
     monkeypatch.setattr(store, "MEMBER_ATTEMPTS_MAX", 4)
     join_class("a")

@@ -22,7 +22,7 @@ class Shop:
         return list(self.projection.tables["visitors"].values())
 
 
-def test_a_calm_hour_is_one_run_and_an_outage_a_run_for_each_turn():
+def test_visitor_runs_split_only_when_the_outcome_changes():
     shop = Shop()
     shop.run(600)
     assert len(shop.runs) == 1 and shop.runs[0]["served"] > 1_000
@@ -34,7 +34,7 @@ def test_a_calm_hour_is_one_run_and_an_outage_a_run_for_each_turn():
     assert all(one != other for one, other in zip(outcomes, outcomes[1:], strict=False))
 
 
-def test_an_outage_of_hours_stays_small_and_no_visitor_is_forgotten():
+def test_visitor_runs_are_bounded_and_keep_their_totals():
     projection = Projection()
     for number in range(10_000):
         projection.totals[number % 2] += 1

@@ -49,7 +49,7 @@ def die_in_a_step(folder, sandbox_id: UUID, commands: int, doing: str) -> None:
     process.communicate()
 
 
-def test_a_step_that_computes_too_long_is_interrupted(tmp_path):
+def test_long_step_is_interrupted(tmp_path):
     dog = Watchdog(seconds_max=0.05)
     assert dog.open(tmp_path) is None
 
@@ -60,13 +60,13 @@ def test_a_step_that_computes_too_long_is_interrupted(tmp_path):
     assert interrupted.value.place == Place(ID, "A", 3, 41)
 
 
-def test_a_process_that_was_killed_in_a_stuck_step_leaves_its_place(tmp_path):
+def test_stuck_step_is_found_after_the_process_is_killed(tmp_path):
     die_in_a_step(tmp_path, ID, 3, NEVER_ENDS)
 
     assert Watchdog().open(tmp_path) == Place(ID, "A", 3, 50_000_000)
 
 
-def test_a_process_that_was_killed_in_a_good_step_blames_no_command_unless_it_happens_again(tmp_path):
+def test_normal_step_is_blamed_only_after_a_second_kill(tmp_path):
     die_in_a_step(tmp_path, ID, 3, WAITS)
     assert Watchdog().open(tmp_path) is None
     assert Watchdog().open(tmp_path) is None
@@ -78,7 +78,7 @@ def test_a_process_that_was_killed_in_a_good_step_blames_no_command_unless_it_ha
 
 @pytest.mark.django_db
 @pytest.mark.parametrize("is_saved_later", [False, True])
-def test_a_step_that_another_process_found_stuck_is_undone_unless_it_has_ended(is_saved_later):
+def test_step_reported_as_stuck_is_undone_unless_it_finished(is_saved_later):
     record = store.create(owner="a", kind=SandboxRecord.OWN, name="A", spec=ClusterSpec())
     store.append(record.id, store.load(record.id).branches["A"], 7, "kubectl get pods")
     StuckStep.objects.create(sandbox=record, branch="A", commands=1, at=7, seen=timezone.now())
@@ -92,7 +92,7 @@ def test_a_step_that_another_process_found_stuck_is_undone_unless_it_has_ended(i
 
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.asyncio
-async def test_a_command_that_takes_too_long_is_undone_and_the_page_says_so(monkeypatch):
+async def test_slow_command_is_undone_and_reported(monkeypatch):
     record = await sandbox_of("a")
     first = "kubectl scale deployment web --replicas=4 -n shop"
     add = {"op": "add", "path": "/metadata/annotations", "value": {"a": "b"}}

@@ -33,7 +33,7 @@ def words(said) -> str:
     return said if isinstance(said, str) else ""
 
 
-def test_no_answer_gives_a_nickname_without_the_name_of_the_pod(lost):
+def test_pod_nickname_always_comes_with_the_pod_name(lost):
     worker, sandbox = lost
     keys = list(sandbox.projection.nicknames)
     nicknames = {key.removeprefix("shop/"): said for key, said in sandbox.projection.nicknames.items()}
@@ -49,7 +49,7 @@ def test_no_answer_gives_a_nickname_without_the_name_of_the_pod(lost):
             assert not re.search(alone, words(answer))
 
 
-def test_what_was_typed_is_quoted_as_typed(lost):
+def test_typed_commands_are_quoted_without_nicknames(lost):
     _, sandbox = lost
     key = next(key for key in sandbox.projection.nicknames if key.startswith("shop/web-"))
     typed = f"You typed: kubectl delete pod {key}"
@@ -58,7 +58,7 @@ def test_what_was_typed_is_quoted_as_typed(lost):
     assert sandbox.projection.called(f"{key} is late") == f"{sandbox.projection.name_of(key)} is late"
 
 
-def test_a_replacement_is_told_in_the_words_of_the_house(lost):
+def test_chain_of_a_replacement_names_old_and_new_pod(lost):
     worker, sandbox = lost
     pods = sandbox.projection.tables["pods"]
     key = next(key for key, pod in pods.items() if pod["replaces"])
@@ -74,7 +74,7 @@ def test_a_replacement_is_told_in_the_words_of_the_house(lost):
     assert f"Taint eviction deleted {old}: 300 s of toleration ended" in sentences
 
 
-def test_what_the_act_caused_counts_the_new_pods(lost):
+def test_effects_of_a_power_cut_count_the_new_pods(lost):
     worker, sandbox = lost
     command = worker.because(sandbox, "machines/worker-2")["command"]
     tree = worker.caused(sandbox, f"change/{command}")
@@ -83,7 +83,7 @@ def test_what_the_act_caused_counts_the_new_pods(lost):
     assert tree["tree"]["message"] == "You cut the power of worker-2"
 
 
-def test_in_the_past_the_answer_is_that_of_the_past(lost):
+def test_why_in_the_past_answers_for_that_instant(lost):
     worker, sandbox = lost
     end = sandbox.cluster.now
     worker.go(sandbox, end - seconds(380))
@@ -101,7 +101,7 @@ def test_in_the_past_the_answer_is_that_of_the_past(lost):
             list(worker.share_out([sandbox], float("inf")))
 
 
-def test_what_is_asked_is_a_short_word():
+def test_why_and_caused_requests_validate_their_reference():
     assert request_from({"do": "why", "of": "field/nodes/worker-1/spec.taints"}) == Why(
         "field/nodes/worker-1/spec.taints"
     )
@@ -119,14 +119,14 @@ def test_what_is_asked_is_a_short_word():
 @pytest.mark.parametrize(
     "of", ["change/0", "change/x", "pods/shop/none", "change/" + "9" * 390, "../../etc", "change/-5"]
 )
-def test_nonsense_gets_a_sentence(lost, of):
+def test_unknown_reference_is_reported_as_missing(lost, of):
     worker, sandbox = lost
 
     assert worker.caused(sandbox, of)["missing"]
     assert worker.because(sandbox, of)["missing"]
 
 
-def test_what_the_journal_no_longer_keeps_is_played_again_once_in_a_while():
+def test_replay_of_dropped_changes_is_rate_limited():
     worker = Worker()
     sandbox = worker.open(UUID(int=8), Tape(ClusterSpec(seed=7)), WARM_UP)
     line = "fault power_off machine=worker-2"

@@ -40,7 +40,7 @@ def lost_worker():
     return worker, sandbox
 
 
-def test_a_new_sandbox_is_shown_with_its_shop_running():
+def test_new_sandbox_opens_with_the_shop_running():
     _, sandbox = opened()
 
     assert sandbox.cluster.now == WARM_UP
@@ -48,7 +48,7 @@ def test_a_new_sandbox_is_shown_with_its_shop_running():
     assert {row["ready"] for row in sandbox.projection.tables["nodes"].values()} == {"True"}
 
 
-def test_a_cluster_with_a_longer_past_opens_when_its_learner_arrives():
+def test_sandbox_opens_after_its_custom_warm_up():
     spec = spec_from({"workers": 2, "warm_up": 45, "past": ["@40s kubectl cordon worker-2"]})
 
     sandbox = Worker().open(UUID(int=1), Tape(spec), 0)
@@ -58,7 +58,7 @@ def test_a_cluster_with_a_longer_past_opens_when_its_learner_arrives():
     assert sandbox.projection.tables["nodes"]["worker-2"]["unschedulable"]
 
 
-def test_the_projection_tells_what_is_so_from_what_is_believed():
+def test_projection_separates_reality_from_belief():
     worker, sandbox = opened()
     act(worker, sandbox, "fault power_off machine=worker-2")
     worker.run_folding(sandbox, sandbox.cluster.now + seconds(10))
@@ -69,7 +69,7 @@ def test_the_projection_tells_what_is_so_from_what_is_believed():
     assert tables["metrics"]["shop"]["success"] < 100
 
 
-def test_a_failed_request_of_a_visitor_is_shown_on_its_way_to_a_pod_of_the_dead_worker():
+def test_failed_request_is_shown_as_lost_on_its_way_to_the_pod():
     worker, sandbox = opened()
     sandbox.viewers = 1
     act(worker, sandbox, "fault power_off machine=worker-2")
@@ -83,7 +83,7 @@ def test_a_failed_request_of_a_visitor_is_shown_on_its_way_to_a_pod_of_the_dead_
     assert (source, outcome, pod["node"]) == ("users", "lost", "worker-2")
 
 
-def test_the_list_of_events_has_the_first_request_that_fails_at_a_pod_and_not_every_one(lost_worker):
+def test_event_list_omits_repeated_request_failures(lost_worker):
     _, sandbox = lost_worker
     listed = [row["text"] for row in sandbox.projection.tables["events"].values() if "Request" in row["text"]]
     failed = sandbox.projection.tables["metrics"]["shop"]["failed"]
@@ -92,7 +92,7 @@ def test_the_list_of_events_has_the_first_request_that_fails_at_a_pod_and_not_ev
     assert len(listed) < failed / 4
 
 
-def test_pods_of_a_dead_worker_are_replaced_by_new_ones_with_new_names(lost_worker):
+def test_pods_of_a_dead_worker_get_replacements_with_new_nicknames(lost_worker):
     _, sandbox = lost_worker
     pods = sandbox.projection.tables["pods"]
     replaced = {key: pod for key, pod in pods.items() if pod["deleting"] is not None}
@@ -105,7 +105,7 @@ def test_pods_of_a_dead_worker_are_replaced_by_new_ones_with_new_names(lost_work
     assert len(names) == len(set(names))
 
 
-def test_the_chain_behind_a_new_pod_reaches_the_click(lost_worker):
+def test_chain_of_a_replacement_pod_reaches_the_command(lost_worker):
     worker, sandbox = lost_worker
     key = next(key for key, pod in sandbox.projection.tables["pods"].items() if pod["replaces"])
 
@@ -116,14 +116,14 @@ def test_the_chain_behind_a_new_pod_reaches_the_click(lost_worker):
     assert [link["number"] for link in links] == sorted((link["number"] for link in links), reverse=True)
 
 
-def test_no_sentence_of_a_chain_names_a_pod_without_its_nickname(lost_worker):
+def test_chains_do_not_show_raw_pod_keys(lost_worker):
     worker, sandbox = lost_worker
     for key in sandbox.projection.tables["pods"]:
         for link in worker.because(sandbox, f"pods/{key}")["links"]:
             assert key not in link["message"] + link["detail"]
 
 
-def test_a_thing_that_is_not_there_has_no_chain_and_a_sentence(lost_worker):
+def test_unknown_reference_has_no_chain(lost_worker):
     worker, sandbox = lost_worker
 
     for of in ("pods/shop/nobody", "change/999999999", "change/x", "nothing", ""):
@@ -131,7 +131,7 @@ def test_a_thing_that_is_not_there_has_no_chain_and_a_sentence(lost_worker):
         assert answer["links"] == [] and answer["missing"]
 
 
-def test_a_frame_holds_only_what_changed():
+def test_frame_contains_only_changes():
     worker, sandbox = opened()
     sandbox.viewers = 1
     worker.tick(0.05)
@@ -148,7 +148,7 @@ def test_a_frame_holds_only_what_changed():
     assert ["machines", "worker-3"] not in [row[:2] for row in frame["rows"]]
 
 
-def test_an_unwatched_sandbox_stands_still_and_a_watched_one_follows_its_speed():
+def test_clock_runs_at_its_speed_only_while_watched():
     worker, sandbox = opened()
     begun = sandbox.cluster.now
     worker.tick(0.5)
@@ -163,7 +163,7 @@ def test_an_unwatched_sandbox_stands_still_and_a_watched_one_follows_its_speed()
 
 
 @pytest.mark.parametrize(("is_held", "goes_on"), [(False, False), (True, True)])
-def test_the_clock_of_an_incident_waits_for_its_learner_unless_an_instructor_holds_it(is_held, goes_on):
+def test_incident_starts_paused_unless_the_clock_is_held(is_held, goes_on):
     worker = Worker()
     tape = Tape(ClusterSpec(seed=7, hidden="machines"))
     sandbox = worker.open(ID, tape, 0, is_held=is_held)
@@ -173,7 +173,7 @@ def test_the_clock_of_an_incident_waits_for_its_learner_unless_an_instructor_hol
     assert (sandbox.cluster.now > WARM_UP) is goes_on
 
 
-def test_each_command_comes_after_the_one_before_although_the_clock_is_paused():
+def test_commands_get_increasing_instants_while_paused():
     worker, sandbox = opened()
     sandbox.viewers = 1
     sandbox.playback.pause(sandbox.cluster.now)
@@ -188,7 +188,7 @@ def test_each_command_comes_after_the_one_before_although_the_clock_is_paused():
     assert given == [WARM_UP, WARM_UP + 1]
 
 
-def test_searching_stops_at_the_next_change_of_a_node_pod_or_leader():
+def test_search_for_an_event_stops_at_the_node_change():
     worker, sandbox = opened()
     sandbox.viewers = 1
     act(worker, sandbox, "fault power_off machine=worker-2")
@@ -203,7 +203,7 @@ def test_searching_stops_at_the_next_change_of_a_node_pod_or_leader():
     assert sandbox.cluster.now == last["at"]
 
 
-def test_between_two_pieces_of_a_tick_a_sandbox_may_be_closed_or_held_and_then_stands():
+def test_sandbox_closed_or_saving_during_a_tick_does_not_advance():
     worker = Worker()
     closed, held, sound = (worker.open(UUID(int=number), Tape(SPEC), 0) for number in (1, 2, 3))
     for sandbox in (closed, held, sound):
@@ -222,7 +222,7 @@ def test_between_two_pieces_of_a_tick_a_sandbox_may_be_closed_or_held_and_then_s
     assert set(told) == {held.id, sound.id}
 
 
-def test_a_bug_stops_one_sandbox_and_says_so(caplog):
+def test_bug_stops_only_its_own_sandbox(caplog):
     worker = Worker()
     broken = worker.open(UUID(int=1), Tape(SPEC), 0)
     sound = worker.open(UUID(int=2), Tape(SPEC), 0)
@@ -236,7 +236,7 @@ def test_a_bug_stops_one_sandbox_and_says_so(caplog):
     assert frames.get(sound.id, {}).get("stopped") is None
 
 
-def test_a_sandbox_opened_from_its_tape_comes_out_the_same():
+def test_sandbox_reopened_from_its_tape_is_identical():
     worker, sandbox = opened()
     for line, wait in (
         ("fault power_off machine=worker-2", 70),
@@ -251,7 +251,7 @@ def test_a_sandbox_opened_from_its_tape_comes_out_the_same():
     assert again.projection.tables == sandbox.projection.tables
 
 
-def test_a_checkpoint_drops_old_routine_changes_unless_they_are_causes():
+def test_checkpoint_drops_old_routine_changes_except_causes():
     worker, sandbox = opened()
     act(worker, sandbox, "fault power_off machine=worker-2")
     worker.run_folding(sandbox, sandbox.cluster.now + seconds(600))
@@ -265,7 +265,7 @@ def test_a_checkpoint_drops_old_routine_changes_unless_they_are_causes():
     assert all(numbers.issuperset(change.because) for change in kept)
 
 
-def test_a_checkpoint_runs_on_as_the_straight_run(settings, tmp_path):
+def test_run_from_a_checkpoint_equals_an_uninterrupted_run(settings, tmp_path):
     settings.DATA_DIR, settings.IS_SHARDED = tmp_path, False
     worker, sandbox = opened()
     act(worker, sandbox, "fault power_off machine=worker-2")
@@ -289,7 +289,7 @@ def compute_long(worker: Worker, sandbox: Sandbox) -> None:
             pass
 
 
-def test_a_sandbox_rests_after_a_long_slice_and_its_neighbour_goes_on():
+def test_resting_sandbox_does_not_delay_others():
     worker, busy = opened()
     neighbour = worker.open(UUID(int=8), Tape(SPEC, ()), 0)
     busy.viewers = neighbour.viewers = 1
@@ -300,7 +300,7 @@ def test_a_sandbox_rests_after_a_long_slice_and_its_neighbour_goes_on():
     assert busy.cluster.now == stood and neighbour.cluster.now > went
 
 
-def test_sandboxes_with_long_slices_rest_together_and_their_neighbour_goes_on():
+def test_sandboxes_with_long_slices_rest_together():
     worker, one = opened()
     other, neighbour = (worker.open(UUID(int=number), Tape(SPEC, ()), 0) for number in (8, 9))
     for sandbox in (one, other, neighbour):
@@ -314,7 +314,7 @@ def test_sandboxes_with_long_slices_rest_together_and_their_neighbour_goes_on():
     assert other.cluster.now == stood and neighbour.cluster.now > went
 
 
-def test_no_history_is_replayed_while_a_sandbox_rests():
+def test_resting_sandbox_may_not_replay_history():
     worker, sandbox = opened()
     sandbox.rests_until = float("inf")
     assert not worker.may_replay(sandbox)
@@ -323,7 +323,7 @@ def test_no_history_is_replayed_while_a_sandbox_rests():
     assert worker.may_replay(sandbox)
 
 
-def test_many_answers_at_one_instant_come_in_slices(monkeypatch):
+def test_many_events_at_one_instant_are_settled_in_slices(monkeypatch):
     """A command after them would compute all of them at once."""
     worker, sandbox = opened()
     for _ in range(20):
@@ -361,7 +361,7 @@ def test_foreign_or_damaged_checkpoints_are_refused(settings, tmp_path):
     assert checkpoints.load(ID, tape, now) is None
 
 
-def test_a_checkpoint_without_a_table_of_this_release_is_refused(settings, tmp_path):
+def test_checkpoint_with_a_missing_table_is_refused(settings, tmp_path):
     settings.DATA_DIR, settings.IS_SHARDED = tmp_path, False
     _, sandbox = opened()
     checkpoints.write(ID, checkpoints.take(sandbox.cluster, sandbox.projection, sandbox.tape))
@@ -372,7 +372,7 @@ def test_a_checkpoint_without_a_table_of_this_release_is_refused(settings, tmp_p
     assert checkpoints.load(ID, sandbox.tape, sandbox.cluster.now) is None
 
 
-def test_a_restart_runs_on_to_the_last_change_that_somebody_saw():
+def test_reopening_catches_up_to_the_last_change_seen():
     worker, sandbox = opened()
     saved = sandbox.cluster.now
     worker.run_folding(sandbox, saved + seconds(5))
@@ -383,7 +383,7 @@ def test_a_restart_runs_on_to_the_last_change_that_somebody_saw():
     assert again.cluster.digest == digest
 
 
-def test_every_fault_of_the_menu_says_what_it_does():
+def test_every_fault_in_the_menu_has_a_label_and_preview():
     assert [fault["name"] for fault in fault_menu()] == [
         "power_off",
         "kill_process",
@@ -403,7 +403,7 @@ def test_every_fold_is_a_method_of_the_projection():
     )
 
 
-def test_a_frame_that_breaks_stops_its_sandbox_alone_and_says_so_once():
+def test_failing_frame_stops_only_its_sandbox_and_is_reported_once():
     worker = Worker()
     broken, other = [worker.open(UUID(int=number), Tape(SPEC), 0) for number in (1, 2)]
     broken.viewers = other.viewers = 1
@@ -427,7 +427,7 @@ def step_by_step(steps):
 
 
 @pytest.mark.slow
-def test_a_long_tape_is_taken_in_in_steps_and_comes_out_the_same():
+def test_long_tape_is_opened_in_steps_with_the_same_result():
     tape = Tape(SPEC, ((seconds(40), "fault power_off machine=worker-2"),))
     whole = Worker().open(ID, tape, seconds(300))
 
@@ -437,14 +437,14 @@ def test_a_long_tape_is_taken_in_in_steps_and_comes_out_the_same():
     assert sandbox.cluster.digest == whole.cluster.digest
 
 
-def test_a_cluster_of_a_new_kind_is_warmed_up_in_steps():
+def test_new_spec_is_warmed_up_in_steps():
     """Anybody can upload a tape whose first half minute takes a minute to compute."""
     taken, _sandbox = step_by_step(Worker().opening(ID, Tape(SPEC), 0))
 
     assert taken > 20
 
 
-def test_warm_clusters_that_are_large_make_room_for_others(monkeypatch):
+def test_template_cache_is_limited_by_size(monkeypatch):
     worker = Worker()
     first, second = ClusterSpec(workers=1, seed=1), ClusterSpec(workers=1, seed=2)
     worker.template(first).finish()
@@ -456,7 +456,7 @@ def test_warm_clusters_that_are_large_make_room_for_others(monkeypatch):
     assert kept.is_ready and list(worker.templates.values()) == [kept]
 
 
-def test_reasons_of_one_sandbox_have_a_budget_that_fills_again():
+def test_budget_for_why_requests_refills():
     budget = reasons_budget()
     budget.has_room(100.0)
 
@@ -466,7 +466,7 @@ def test_reasons_of_one_sandbox_have_a_budget_that_fills_again():
     assert (spent, later) == (False, True)
 
 
-def test_in_a_crowd_quiet_clusters_take_turns_without_losing_time_and_who_is_acted_on_has_every_turn():
+def test_idle_sandboxes_take_turns_but_an_active_one_runs_every_tick():
     worker = Worker()
     crowd = [worker.open(UUID(int=number), Tape(SPEC), 0) for number in range(1, 31)]
     for sandbox in crowd:
@@ -481,7 +481,7 @@ def test_in_a_crowd_quiet_clusters_take_turns_without_losing_time_and_who_is_act
     assert {round(each.waited, 2) for each in crowd} == {0.3}  # granted when it is run
 
 
-def test_in_a_crowd_a_cluster_has_fewer_and_fewer_turns_after_its_command():
+def test_turns_become_rarer_after_a_command_under_load():
     worker = Worker()
     crowd = [worker.open(UUID(int=number), Tape(SPEC), 0) for number in range(100)]
     for sandbox in crowd:
@@ -497,7 +497,7 @@ def test_in_a_crowd_a_cluster_has_fewer_and_fewer_turns_after_its_command():
     assert ticks == [1, 2, 4, 8, 10, 20, 30, 40]
 
 
-def test_in_a_takeover_a_quiet_cluster_has_one_turn_a_second_and_takes_no_snapshot():
+def test_failover_throttles_idle_sandboxes_and_suspends_snapshots():
     worker, sandbox = opened()
     sandbox.viewers, worker.is_taking_over = 1, True
     worker.run_folding(sandbox, sandbox.cluster.now + seconds(120))
@@ -509,7 +509,7 @@ def test_in_a_takeover_a_quiet_cluster_has_one_turn_a_second_and_takes_no_snapsh
     assert worker.wants_snapshot(sandbox)
 
 
-def test_routine_messages_are_left_out_unless_a_viewer_gets_them():
+def test_routine_messages_are_recorded_only_when_wanted():
     frames, recorded, digests = {}, {}, set()
     for has_chatter in (True, False):
         worker, sandbox = opened()
@@ -525,7 +525,7 @@ def test_routine_messages_are_left_out_unless_a_viewer_gets_them():
     assert recorded[False] < recorded[True] and len(digests) == 1
 
 
-def test_in_a_crowd_every_fast_cluster_gets_frames_and_a_quiet_one_makes_up_for_a_missed_turn():
+def test_fast_sandboxes_get_frames_and_skipped_ones_run_next():
     worker = Worker()
     crowd = [worker.open(UUID(int=number), Tape(SPEC), 0) for number in range(12)]
     for sandbox in crowd:
@@ -540,14 +540,14 @@ def test_in_a_crowd_every_fast_cluster_gets_frames_and_a_quiet_one_makes_up_for_
     assert len(behind) > 1 and set(behind) <= set(worker.whose_turn(0.05, 1e9))
 
 
-def test_a_page_that_claims_to_have_seen_the_future_cannot_make_the_server_compute_it(monkeypatch):
+def test_catching_up_to_a_claimed_change_is_limited(monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.engine.worker.CATCH_UP_SPENT", 0)
     sandbox = Worker().open(UUID(int=1), Tape(SPEC), 0, since=10**9)
 
     assert sandbox.cluster.now == WARM_UP
 
 
-def test_a_search_ends_if_a_slice_has_ended_at_its_instant():
+def test_search_for_the_current_instant_ends():
     worker = Worker()
     sandbox = worker.open(UUID(int=1), Tape(ClusterSpec()), 0)
     sandbox.playback.run_until(sandbox.cluster.now)

@@ -70,7 +70,7 @@ def kill(process: str, *machines: int) -> list[str]:
     ],
     ids=str,
 )
-def test_the_control_plane_is_writable_when_a_client_can_write(control_planes, faults):
+def test_writable_matches_whether_a_client_can_write(control_planes, faults):
     shown = Shown(control_planes)
     assert shown.writable and shown.can_write()
 
@@ -86,7 +86,7 @@ def test_the_control_plane_is_writable_when_a_client_can_write(control_planes, f
     assert shown.writable and shown.can_write()
 
 
-def test_a_full_database_is_writable_again_when_its_alarm_is_disarmed():
+def test_full_etcd_is_writable_after_its_alarm_is_disarmed():
     shown = Shown(1, etcd_quota=1)
     fill = "while kubectl create configmap $((n += 1)) --from-file=large; do true; done"
     shown.give(f'shell "seq 100000 130000 > large; {fill}"')
@@ -99,7 +99,7 @@ def test_a_full_database_is_writable_again_when_its_alarm_is_disarmed():
     assert shown.writable and shown.can_write()
 
 
-def test_the_figure_turns_at_the_instant_of_the_crash():
+def test_writable_changes_at_the_instant_of_the_crash():
     shown = Shown(1)
     shown.give(kill("api-server", 1)[0])
 
@@ -107,7 +107,7 @@ def test_the_figure_turns_at_the_instant_of_the_crash():
     assert shown.projection.tables["metrics"]["shop"]["servers"] == 0
 
 
-def test_a_scheduler_that_was_frozen_for_a_moment_still_leads():
+def test_briefly_frozen_scheduler_still_leads():
     shown = Shown(control_planes=1)
 
     shown.give("fault freeze machine=cp-1 process=scheduler")
@@ -118,7 +118,7 @@ def test_a_scheduler_that_was_frozen_for_a_moment_still_leads():
     assert shown.projection.tables["components"]["cp-1/scheduler"]["word"] == "leads"
 
 
-def test_members_of_etcd_show_their_term_from_the_second_election_on():
+def test_etcd_members_show_their_term_after_the_second_election():
     shown = Shown(control_planes=3)
     components = shown.projection.tables["components"]
     words = {key: row["word"] for key, row in components.items() if row["program"] == "etcd"}

@@ -32,7 +32,7 @@ def sandbox(owner):
     return store.create(owner=owner, kind=SandboxRecord.HOME, name="Shop", spec=ClusterSpec())
 
 
-async def test_a_refused_write_is_undone_alone_and_the_others_are_kept():
+async def test_refused_write_is_rolled_back_alone():
     first, second, third = [await sync_to_async(sandbox)(owner) for owner in "abc"]
     writing = Writing()
 
@@ -49,7 +49,7 @@ async def test_a_refused_write_is_undone_alone_and_the_others_are_kept():
     assert names == ["one", "Shop", "three"]
 
 
-async def test_a_sandbox_that_is_gone_refuses_its_own_writer_alone():
+async def test_write_to_a_deleted_sandbox_fails_alone():
     record = await sync_to_async(sandbox)("a")
     gone = await sync_to_async(sandbox)("b")
     await sync_to_async(store.delete)(gone.id)
@@ -65,7 +65,7 @@ async def test_a_sandbox_that_is_gone_refuses_its_own_writer_alone():
     assert answers[1] is None
 
 
-def test_what_is_written_together_begins_and_commits_once():
+def test_batched_writes_share_one_transaction():
     records = [sandbox(owner) for owner in "abc"]
 
     with CaptureQueriesContext(

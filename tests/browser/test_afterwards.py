@@ -70,9 +70,7 @@ def downloaded(page: Page, name: str) -> bytes:
     return Path(download.value.path()).read_bytes()
 
 
-def test_a_lesson_from_its_assignment_to_the_gradebook_and_a_certificate(
-    new_page: Callable[..., Page], site: Server
-):
+def test_assigned_lesson_reaches_the_gradebook_and_a_certificate(new_page: Callable[..., Page], site: Server):
     teacher, learner = new_page(), new_page()
     sign_in(teacher, site)
     teacher.get_by_role("link", name="Gradebook").click()

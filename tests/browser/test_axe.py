@@ -90,7 +90,9 @@ def instructor_cookies(chromium: Browser, site: Server) -> list[Cookie]:
 
 
 @pytest.mark.parametrize("address", PLAIN)
-def test_a_page_that_everybody_reaches(address: str, site: Server, page: Page, instructor_cookies):
+def test_page_without_parameters_has_no_axe_violations(
+    address: str, site: Server, page: Page, instructor_cookies
+):
     if not is_page(page, f"{site.address}/{address}"):
         page.context.add_cookies(instructor_cookies)
         assert is_page(page, f"{site.address}/teach/")
@@ -99,7 +101,7 @@ def test_a_page_that_everybody_reaches(address: str, site: Server, page: Page, i
         assert not found, "\n".join(found)
 
 
-def test_every_page_that_is_about_something(site: Server, new_page):
+def test_pages_with_parameters_have_no_axe_violations(site: Server, new_page):
     """A class with its projector and a learner's cluster, a sandbox, a moment and its frame, a lesson."""
     learner, instructor = new_page(), new_page()
     join(learner, site, "Axel")
@@ -164,7 +166,7 @@ def test_every_page_that_is_about_something(site: Server, new_page):
 
 
 @pytest.mark.parametrize("address", ["/", LESSON])
-def test_a_page_at_a_turning_point(address: str, site: Server, page: Page):
+def test_turning_point_has_no_axe_violations(address: str, site: Server, page: Page):
     page.goto(site.address + address)
     stage = Stage(page).wait_until_live()
     stage.inject("power_off", "worker-2")
@@ -174,7 +176,7 @@ def test_a_page_at_a_turning_point(address: str, site: Server, page: Page):
     assert not found, "\n".join(found)
 
 
-def test_a_sandbox_in_each_of_its_states(site: Server, page: Page):
+def test_sandbox_states_have_no_axe_violations(site: Server, page: Page):
     stage = open_new(page, site)
     stage.inject("power_off", "worker-2")
     expect(stage.belief("worker-2")).to_be_visible()

@@ -29,7 +29,7 @@ def ask(stage: Stage, reference: str) -> None:
     stage.root.locator(f"[data-because='{reference}']").wait_for()
 
 
-def test_a_click_on_the_name_of_a_pod_asks_about_the_pod(page, site):
+def test_clicking_a_pod_label_shows_its_causes(page, site):
     stage = open_new(page, site)
     pod = sorted(stage.pods_on("worker-2"))[0]
 
@@ -38,7 +38,7 @@ def test_a_click_on_the_name_of_a_pod_asks_about_the_pod(page, site):
     expect(stage.root.locator(f"[data-because='{pod}']")).to_be_visible()
 
 
-def test_the_chain_is_walked_to_the_act_with_its_evidence_and_back_in_time(lost):
+def test_causal_chain_shows_evidence_and_leads_back_to_the_command(lost):
     panel = lost.root.locator("[data-part='because']")
     ask(lost, sorted(lost.pods_on("worker-2"))[0])
     expect(lost.because.last).to_contain_text(ACT)
@@ -71,7 +71,7 @@ def test_the_chain_is_walked_to_the_act_with_its_evidence_and_back_in_time(lost)
     assert lost.now < end - NOTICED
 
 
-def test_what_an_act_caused_is_a_tree_with_a_count_and_the_way_back(lost):
+def test_effects_of_a_command_are_shown_as_a_tree(lost):
     panel = lost.root.locator("[data-part='because']")
     ask(lost, "machines/worker-2")
     panel.locator("[data-caused]").click()
@@ -96,7 +96,7 @@ def test_what_an_act_caused_is_a_tree_with_a_count_and_the_way_back(lost):
     expect(lost.because.last).to_contain_text(ACT)
 
 
-def test_an_answer_is_told_politely_and_a_phone_shows_it(lost):
+def test_causes_are_announced_and_usable_on_a_phone(lost):
     ask(lost, "machines/worker-2")
     said = lost.root.locator("[data-part='because'] [role='status']")
     expect(said).to_contain_text("Why is worker-2 without power?")

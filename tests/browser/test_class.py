@@ -120,7 +120,7 @@ class Console:
         expect(state).to_contain_text("4 of 4 clusters have arrived")
 
 
-def test_a_class_from_joining_to_the_gradebook(
+def test_class_runs_from_joining_to_the_gradebook(
     school: Server, new_page: Callable[..., Page], tmp_path, take_pictures
 ):
     console = Console(new_page(color_scheme="dark"), school)

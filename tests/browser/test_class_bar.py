@@ -62,7 +62,7 @@ def hand_out(console: Page, kind: str, button: str, **fields: str) -> None:
     expect(form.locator("[name=message]")).to_have_value("")
 
 
-def test_gathering_brings_every_page_to_the_lesson_once(console, learner, site):
+def test_gathering_redirects_each_page_to_the_lesson_once(console, learner, site):
     amara = learner("Gathered")
     amara.goto(f"{site.address}/sandboxes/")
     expect(amara.locator("#class-bar-pace")).to_contain_text("Your class is at 6.1 The long wait")
@@ -78,7 +78,7 @@ def test_gathering_brings_every_page_to_the_lesson_once(console, learner, site):
     amara.wait_for_url(f"**{LESSON}")
 
 
-def test_in_a_locked_class_the_transport_is_readable_and_not_the_learners(console, learner, site):
+def test_locked_class_disables_the_learners_playback_controls(console, learner, site):
     amara = learner("Locked")
     amara.goto(f"{site.address}{LESSON}")
     stage = Stage(amara).wait_until_live()
@@ -101,7 +101,7 @@ def test_in_a_locked_class_the_transport_is_readable_and_not_the_learners(consol
     stage.pause()
 
 
-def test_a_question_is_asked_answered_and_revealed_on_all_screens(console, learner, site):
+def test_question_is_asked_answered_and_revealed_on_all_screens(console, learner, site):
     amara, birk = learner("Asked"), learner("Phone", viewport=PHONE)
     for page in (amara, birk):
         page.goto(f"{site.address}{LESSON}")
@@ -123,7 +123,7 @@ def test_a_question_is_asked_answered_and_revealed_on_all_screens(console, learn
     expect(amara.locator("#class-bar-offer")).to_be_hidden()
 
 
-def test_what_the_socket_says_stands_when_an_older_answer_comes_late(console, learner, site):
+def test_late_response_does_not_overwrite_a_newer_socket_update(console, learner, site):
     amara = learner("Late")
     hand_out(
         console, "A question", "Ask the class", message="Who binds?", choices="The kubelet\n*The scheduler"
@@ -146,7 +146,7 @@ def test_what_the_socket_says_stands_when_an_older_answer_comes_late(console, le
     expect(amara.locator("#class-bar-offer")).to_be_hidden()
 
 
-def test_a_hand_is_raised_with_a_key_about_what_is_selected(console, learner, site):
+def test_hand_is_raised_by_keyboard_and_lowered(console, learner, site):
     amara = learner("Handy")
     amara.goto(f"{site.address}{LESSON}")
     stage = Stage(amara).wait_until_live()
@@ -167,7 +167,7 @@ def test_a_hand_is_raised_with_a_key_about_what_is_selected(console, learner, si
     expect(console.locator(".tile", has_text="Handy")).not_to_contain_text("hand raised at")
 
 
-def test_on_a_phone_the_line_is_one_row_that_opens(console, learner, site):
+def test_class_bar_collapses_to_one_row_on_a_phone(console, learner, site):
     amara = learner("Folded", viewport=PHONE)
     amara.goto(f"{site.address}{LESSON}")
     Stage(amara).wait_until_live()
@@ -198,7 +198,7 @@ def test_on_a_phone_the_line_is_one_row_that_opens(console, learner, site):
     pace(console, "Work freely")
 
 
-def test_a_pointer_opens_the_learners_own_cluster_at_that_instant(console, learner, site):
+def test_pointer_opens_the_learners_cluster_at_its_instant(console, learner, site):
     amara = learner("Pointed")
     amara.goto(f"{site.address}{LESSON}")
     Stage(amara).wait_until_live()

@@ -10,7 +10,7 @@ from tests.browser.people import join, sign_in
 from tests.browser.test_pages_whole import troubles
 
 
-def test_a_fault_for_all_reaches_projector_and_learner(new_page, site):
+def test_class_fault_reaches_projector_and_learner(new_page, site):
     console, learner = new_page(viewport=DESKTOP), new_page(viewport=PHONE)
     sign_in(console, site)
     console.locator("#class-lesson summary").click()

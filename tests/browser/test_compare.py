@@ -91,7 +91,7 @@ def seconds(text: str) -> float:
     return float(re.match(r"[\d.]+", text)[0])
 
 
-def test_two_futures_of_one_cut_side_by_side(futures, take_pictures):
+def test_comparison_shows_both_branches_and_their_difference(futures, take_pictures):
     futures.press_on_stage("c")
     a, b = futures.half("A"), futures.half("B")
     expect(b.locator("svg.picture")).to_be_visible()
@@ -116,7 +116,7 @@ def test_two_futures_of_one_cut_side_by_side(futures, take_pictures):
     expect(seen).to_contain_text("worker-2 becomes Ready=Unknown at")
 
 
-def test_axe_finds_nothing_in_the_comparison(futures):
+def test_comparison_has_no_axe_violations(futures):
     futures.press_on_stage("c")
     expect(futures.half("A").locator("svg.picture")).to_be_visible()
     found = troubles(futures.page)
@@ -126,7 +126,7 @@ def test_axe_finds_nothing_in_the_comparison(futures):
     assert not found, "\n".join(found)
 
 
-def test_both_stand_at_one_instant_and_go_together(futures):
+def test_compared_branches_move_in_time_together(futures):
     futures.press_on_stage("c")
     expect(futures.half("A").locator("svg.picture")).to_be_visible()
     axis = futures.stage.root.locator("[data-part='axis']")
@@ -150,7 +150,7 @@ def test_both_stand_at_one_instant_and_go_together(futures):
     expect(futures.half("B").locator("[data-see='machines/worker-2']")).to_contain_text("no power")
 
 
-def test_with_the_keyboard_alone_two_branches_are_compared_walked_and_left(futures):
+def test_comparison_works_by_keyboard(futures):
     page, root = futures.page, futures.stage.root
     futures.press_on_stage("c")
     expect(futures.half("A").locator("svg.picture")).to_be_visible()
@@ -175,14 +175,14 @@ def test_with_the_keyboard_alone_two_branches_are_compared_walked_and_left(futur
     expect(page.locator(".stage-head [data-compare-head]")).to_be_hidden()
 
 
-def test_one_branch_alone_has_nothing_to_be_compared_with(site, page):
+def test_comparison_needs_two_branches(site, page):
     stage = open_new(page, site)
     Futures(stage).press_on_stage("c")
 
     expect(stage.root.locator("[data-part='toast']")).to_contain_text("only one branch")
 
 
-def test_only_one_of_two_is_shown_by_the_head_and_the_other_stays_beside(futures):
+def test_header_switches_between_one_branch_and_both(futures):
     futures.press_on_stage("c")
     expect(futures.half("A").locator("svg.picture")).to_be_visible()
     head = futures.page.locator(".stage-head [data-compare-head]")
@@ -196,7 +196,7 @@ def test_only_one_of_two_is_shown_by_the_head_and_the_other_stays_beside(futures
     expect(futures.half("A").locator("[data-ready]")).to_have_text("5 of 7 ready")
 
 
-def test_on_a_phone_the_two_stand_over_each_other(futures):
+def test_compared_branches_are_stacked_on_a_phone(futures):
     page: Page = futures.page
     futures.press_on_stage("c")
     expect(futures.half("A").locator("svg.picture")).to_be_visible()

@@ -20,7 +20,9 @@ def small_site(tmp_path_factory: pytest.TempPathFactory, monkeypatch: pytest.Mon
     server.stop()
 
 
-def test_a_full_server_says_so_and_lets_the_next_one_in(small_site: Server, new_page: Callable[..., Page]):
+def test_full_server_shows_the_queue_and_admits_the_next_page(
+    small_site: Server, new_page: Callable[..., Page]
+):
     first, second = new_page(), new_page()
     first.goto(small_site.address)
     expect(first.locator("[data-stage]:not(.loading)")).to_be_visible()
@@ -53,7 +55,7 @@ def silent(site: Server) -> Iterator[Callable[[], None]]:
         turned()
 
 
-def test_every_page_notices_a_silent_server_and_comes_back(
+def test_pages_detect_an_unresponsive_server_and_reconnect(
     site: Server, new_page: Callable[..., Page], silent: Callable[[], None]
 ):
     learner, instructor = new_page(), new_page()

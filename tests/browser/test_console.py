@@ -25,7 +25,7 @@ LESSON = "/lessons/a-worker-dies/the-long-wait/"
         ("", "a b", "a b"),
     ],
 )
-def test_as_few_tiles_move_as_can(ask: Any, now: str, wanted: str, moves: str | int):
+def test_reordering_moves_the_fewest_tiles(ask: Any, now: str, wanted: str, moves: str | int):
     moved = ask(
         "../console/order.js",
         "(module, [now, wanted]) => [...module.keysToMove(now, wanted)]",
@@ -38,7 +38,7 @@ def test_as_few_tiles_move_as_can(ask: Any, now: str, wanted: str, moves: str | 
         assert moved == moves.split()
 
 
-def test_the_side_follows_and_what_is_typed_stays(site, new_page, take_pictures):
+def test_sidebar_updates_without_losing_typed_text(site, new_page, take_pictures):
     instructor, amara, birk = new_page(), new_page(), new_page()
     join(amara, site, "Console Amara")
     sign_in(instructor, site)
@@ -72,7 +72,7 @@ def test_the_side_follows_and_what_is_typed_stays(site, new_page, take_pictures)
     take_pictures(instructor, "console")
 
 
-def test_what_is_done_in_the_full_sandbox_of_a_lesson_shows_on_the_console(site, new_page):
+def test_activity_in_the_full_sandbox_shows_on_the_console(site, new_page):
     instructor, nuru = new_page(), new_page()
     join(nuru, site, "Console Nuru")
     sign_in(instructor, site)
@@ -108,7 +108,7 @@ TELL = """(tile) => {
 }"""
 
 
-def test_a_click_counts_though_news_come_while_the_button_is_down(site, new_page):
+def test_click_works_when_an_update_arrives_during_mousedown(site, new_page):
     instructor, edo = new_page(), new_page()
     join(edo, site, "Console Edo")
     instructor.add_init_script(HEAR)
@@ -134,7 +134,7 @@ def test_a_click_counts_though_news_come_while_the_button_is_down(site, new_page
     expect(tile).to_be_visible()  # the console stays beside it
 
 
-def test_three_ways_to_show_a_class_stand_in_its_address(site, new_page):
+def test_wall_layout_and_selection_are_kept_in_the_url(site, new_page):
     instructor, cleo = new_page(), new_page()
     join(cleo, site, "Console Cleo")
     sign_in(instructor, site)
@@ -156,7 +156,7 @@ def test_three_ways_to_show_a_class_stand_in_its_address(site, new_page):
     expect(instructor.locator(".wall-side")).to_contain_text("Choose a tile")
 
 
-def test_the_lesson_of_the_class_is_chosen_in_the_head(site, new_page):
+def test_class_lesson_is_chosen_in_the_header(site, new_page):
     instructor: Page = new_page()
     sign_in(instructor, site)
     lesson = instructor.locator("#class-lesson")
@@ -169,7 +169,7 @@ def test_the_lesson_of_the_class_is_chosen_in_the_head(site, new_page):
     expect(lesson.locator("summary")).to_have_text("6.1 The long wait")
 
 
-def test_the_pages_of_a_class_are_in_sight_on_its_console(site, new_page):
+def test_console_links_to_the_class_pages(site, new_page):
     dora, instructor = new_page(), new_page()
     join(dora, site, "Console Dora")
     sign_in(instructor, site)

@@ -29,7 +29,7 @@ def test_every_pod_is_drawn_or_counted(pods, bare: Page, static_address):
 
 @pytest.mark.parametrize("face", FACES)
 @pytest.mark.parametrize("width", STAGES)
-def test_the_words_of_a_crowd_fit(width, face, bare: Page, static_address):
+def test_text_fits_with_many_pods(width, face, bare: Page, static_address):
     stage_width, height = STAGES[width]
     draw(
         bare, static_address, crowded(recorded("node-lost"), 500), width=stage_width, height=height, face=face
@@ -38,7 +38,7 @@ def test_the_words_of_a_crowd_fit(width, face, bare: Page, static_address):
     assert bare.evaluate(TROUBLES) == []
 
 
-def test_a_tile_keeps_its_place_when_another_comes(bare: Page, static_address):
+def test_tile_keeps_its_slot_when_another_appears(bare: Page, static_address):
     picture = crowded(recorded("healthy"), 120)
     places = bare.evaluate  # the same seats are carried from drawing to drawing
     draw(bare, static_address, picture, width=1120, height=590, face=FACES[1])
@@ -58,7 +58,7 @@ def test_a_tile_keeps_its_place_when_another_comes(bare: Page, static_address):
     assert {key: after[key] for key in before} == before
 
 
-def test_a_tile_opens_and_shows_its_pods_by_name(site, page):
+def test_tile_expands_to_show_its_pods(site, page):
     stage = open_new(page, site, workers=4)
     stage.press("tab:kubectl")
     page.locator("[data-kubectl] textarea").fill("kubectl scale deployment web -n shop --replicas=80")
@@ -80,7 +80,7 @@ def test_a_tile_opens_and_shows_its_pods_by_name(site, page):
     expect(pods).to_have_count(0)
 
 
-def test_at_most_twelve_things_move_at_once(new_page, static_address):
+def test_at_most_twelve_animations_run_at_once(new_page, static_address):
     page = new_page(reduced_motion="no-preference")
     draw(page, static_address, recorded("healthy"), width=1120, height=590, face=FACES[1])
     moving = page.evaluate("""async () => {
@@ -114,14 +114,14 @@ def lane_dots(page: Page, **eye: object) -> int:
 
 
 @pytest.mark.parametrize(("pace", "rate", "dots"), [(1, 2, 4), (0.5, 2, 2), (0, 2, 0)])
-def test_single_requests_pass_along_their_lane_and_up_to_the_pod(pace, rate, dots, bare, static_address):
+def test_requests_are_animated_along_their_lane(pace, rate, dots, bare, static_address):
     draw(bare, static_address, recorded("healthy"), width=1120, height=590, face=FACES[1])
 
     assert lane_dots(bare, pace=pace, rate=rate) == [dots, dots, 0]
 
 
 @pytest.mark.parametrize(("rate", "seen"), [(0.7, True), (40, False)])
-def test_more_than_24_requests_at_once_are_a_rate(rate, seen, bare: Page, static_address):
+def test_more_than_24_concurrent_requests_are_not_animated(rate, seen, bare: Page, static_address):
     picture = recorded("healthy")
     for lane in picture["tables"]["traffic"].values():
         for counts in lane["per_pod"].values():

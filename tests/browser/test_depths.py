@@ -45,7 +45,7 @@ def opened(site: Server, page: Page) -> Callable[..., Depths]:
     return fresh
 
 
-def test_a_partition_of_the_leader_shows_the_entry_that_never_had_a_majority(opened, take_pictures):
+def test_isolated_etcd_leader_shows_its_uncommitted_entry(opened, take_pictures):
     stage = opened(seed=7)
     depth = stage.depth
     start = 30 + PATIENCE  # the clock runs from 30 s while the page loads
@@ -89,7 +89,7 @@ def test_a_partition_of_the_leader_shows_the_entry_that_never_had_a_majority(ope
     expect(stage.because.first).to_contain_text("drops entr")
 
 
-def test_the_keyboard_walks_from_the_map_to_the_bytes_and_back(opened, take_pictures):
+def test_keyboard_navigates_from_the_map_to_the_bytes_and_back(opened, take_pictures):
     stage = opened()
     page, depth = stage.page, stage.depth
     stage.look("components/cp-2/etcd")
@@ -134,7 +134,7 @@ def test_the_keyboard_walks_from_the_map_to_the_bytes_and_back(opened, take_pict
     expect(stage.thing("components/cp-2/etcd")).to_be_focused()
 
 
-def test_the_focus_goes_to_the_next_entry_when_its_own_leaves_the_log(opened):
+def test_focus_moves_on_when_its_entry_leaves_the_log(opened):
     stage = opened()
     stage.look("components/cp-2/etcd")
     expect(stage.depth.locator(".log-row .entry.held")).to_have_count(30)
@@ -147,7 +147,7 @@ def test_the_focus_goes_to_the_next_entry_when_its_own_leaves_the_log(opened):
     assert re.match(r"entry \d+ of term \d", stage.focused)
 
 
-def test_clicks_walk_the_same_way_and_the_header_says_where_one_is(opened):
+def test_mouse_navigates_the_levels_and_updates_the_breadcrumbs(opened):
     stage = opened()
     page, depth, crumbs = stage.page, stage.depth, stage.page.locator("ol.crumbs")
     stage.thing("components/cp-1/api-server").dblclick()
@@ -185,7 +185,7 @@ def test_clicks_walk_the_same_way_and_the_header_says_where_one_is(opened):
     expect(crumbs).not_to_contain_text("api-server")
 
 
-def test_a_depth_goes_back_in_time_with_the_cluster_and_shows_the_messages_of_then(opened):
+def test_component_view_follows_seeks_in_time(opened):
     stage = opened()
     depth = stage.depth
     stage.look("components/cp-2/etcd")
@@ -205,7 +205,7 @@ def test_a_depth_goes_back_in_time_with_the_cluster_and_shows_the_messages_of_th
     expect(depth.locator(".index").last).not_to_have_text(str(then))
 
 
-def test_two_viewers_look_into_different_things_at_once(opened):
+def test_two_pages_show_different_component_views(opened):
     stage = opened()
     page = stage.page
     other_page = page.context.new_page()
@@ -226,7 +226,7 @@ def test_two_viewers_look_into_different_things_at_once(opened):
     expect(stage.depth.locator(".logs")).to_be_visible()
 
 
-def test_what_does_not_run_says_why_and_comes_back(opened):
+def test_view_of_a_stopped_component_explains_why_and_recovers(opened):
     stage = opened()
     stage.look("components/cp-1/api-server")
     expect(stage.depth.locator(".pipeline")).to_be_visible()
@@ -237,7 +237,7 @@ def test_what_does_not_run_says_why_and_comes_back(opened):
     expect(stage.depth.locator(".pipeline")).to_be_visible()
 
 
-def test_on_a_phone_a_depth_fits_between_header_and_sheet(site, new_page):
+def test_component_view_fits_a_phone(site, new_page):
     page = new_page(viewport={"width": 390, "height": 844})
     open_new(page, site)
     stage = Depths(page)
@@ -249,7 +249,7 @@ def test_on_a_phone_a_depth_fits_between_header_and_sheet(site, new_page):
     expect(stage.depth).to_be_hidden()
 
 
-def test_the_back_button_leaves_the_depth_and_not_the_sandbox(opened):
+def test_back_button_closes_the_view_before_leaving_the_sandbox(opened):
     stage = opened()
     page, address = stage.page, stage.page.url
     stage.look("components/cp-1/etcd")

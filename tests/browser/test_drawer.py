@@ -22,7 +22,7 @@ def open_tab(stage: Stage, tab: str) -> Locator:
     return drawer
 
 
-def test_yaml_and_revisions_are_of_what_is_selected_and_follow_it(site, page):
+def test_yaml_and_revisions_follow_the_selection(site, page):
     stage = open_new(page, site)
     pod = sorted(stage.pods_on("worker-1") or stage.pods_on("worker-3"))[0]
     drawer = open_tab(stage, "yaml")
@@ -49,7 +49,7 @@ def test_yaml_and_revisions_are_of_what_is_selected_and_follow_it(site, page):
     expect(stage.root.locator("[data-part='because']")).to_contain_text("kubectl label pod")
 
 
-def test_a_revision_leads_to_its_instant_and_back(site, page):
+def test_revision_links_to_its_instant(site, page):
     stage = open_new(page, site)
     stage.thing("machines/worker-1").locator(".frame").click(position={"x": 20, "y": 10})
     page.keyboard.press("Escape")
@@ -60,7 +60,7 @@ def test_a_revision_leads_to_its_instant_and_back(site, page):
     stage.until("at => Math.abs(Number(document.querySelector('[data-clock]').dataset.at) - at) < 20000", at)
 
 
-def test_a_watcher_that_is_cut_off_has_its_missed_events_above_the_line(site, page):
+def test_isolated_watcher_shows_its_missed_events(site, page):
     stage = open_new(page, site)
     pod = sorted(pod for pod in stage.pods_on("worker-2") if "/api-" in pod)[0]
     stage.inject("isolate", "worker-2")
@@ -78,7 +78,7 @@ def test_a_watcher_that_is_cut_off_has_its_missed_events_above_the_line(site, pa
     expect(drawer.locator(".late")).to_have_count(0)
 
 
-def test_a_raft_log_is_that_of_the_chosen_member(site, page):
+def test_raft_log_shows_the_chosen_member_and_pages(site, page):
     stage = open_new(page, site)
     drawer = open_tab(stage, "raft")
     expect(drawer.locator("tbody tr").first).to_contain_text(re.compile("put|empty|delete"))
@@ -93,7 +93,7 @@ def test_a_raft_log_is_that_of_the_chosen_member(site, page):
     expect(drawer.locator("td.index").first).not_to_have_text(str(oldest - 1))
 
 
-def test_events_are_filtered_by_words(site, page):
+def test_events_are_filtered_by_text(site, page):
     stage = open_new(page, site)
     stage.inject("power_off", "worker-2")
     drawer = open_tab(stage, "events")
@@ -105,7 +105,7 @@ def test_events_are_filtered_by_words(site, page):
     expect(drawer).to_contain_text(re.compile(r"0 of \d+ events"))
 
 
-def test_a_closed_drawer_asks_for_nothing(site, page):
+def test_closed_drawer_sends_no_read_requests(site, page):
     said = []
     page.on("websocket", lambda socket: socket.on("framesent", lambda text: said.append(str(text))))
     stage = open_new(page, site)
@@ -118,7 +118,7 @@ def test_a_closed_drawer_asks_for_nothing(site, page):
     assert [text for text in said if '"read"' in text]
 
 
-def test_records_stand_in_the_sheet_of_a_phone(site, new_page):
+def test_drawer_tabs_fit_a_phone(site, new_page):
     page = new_page(viewport=PHONE)
     stage = open_new(page, site)
     stage.thing(sorted(stage.pods)[0]).click()
@@ -133,7 +133,7 @@ def test_records_stand_in_the_sheet_of_a_phone(site, new_page):
         assert page.evaluate("() => document.documentElement.scrollWidth <= innerWidth")
 
 
-def test_axe_finds_nothing_in_any_record(site, page):
+def test_drawer_tabs_have_no_axe_violations(site, page):
     stage = open_new(page, site)
     stage.thing("machines/worker-1").locator(".frame").click(position={"x": 20, "y": 10})
     page.keyboard.press("Escape")

@@ -13,7 +13,7 @@ ACTS = ("depth:map", "depth:inside", "depth:messages", "depth:bytes", "recent", 
 TOOLS = ("add", "break", "terminal", "history", "futures", "moment")
 
 
-def test_the_head_names_the_cluster_and_offers_each_act_once(site, page):
+def test_header_names_the_cluster_and_shows_each_action_once(site, page):
     open_new(page, site, name="Shop")
 
     expect(page.locator(".crumbs [aria-current]")).to_have_text("Shop3 control-plane machines, 4 workers")
@@ -28,7 +28,7 @@ def test_the_head_names_the_cluster_and_offers_each_act_once(site, page):
     expect(page.locator(".head-menu [data-pin='dark']")).to_be_visible()
 
 
-def test_on_a_phone_the_acts_stand_in_the_menu(site, new_page):
+def test_header_actions_move_into_the_menu_on_a_phone(site, new_page):
     page = new_page(viewport=PHONE)
     open_new(page, site)
 
@@ -39,7 +39,7 @@ def test_on_a_phone_the_acts_stand_in_the_menu(site, new_page):
     expect(page.locator(".head-menu nav")).to_be_hidden()
 
 
-def test_all_of_the_head_is_on_the_screen_for_a_member_of_a_class(site, page):
+def test_header_of_a_class_member_fits_every_width(site, page):
     join(page, site, "Head Ama")
     open_new(page, site, name="A cluster whose name is as long as its learner likes")
 
@@ -49,14 +49,14 @@ def test_all_of_the_head_is_on_the_screen_for_a_member_of_a_class(site, page):
             expect(page.locator(part), f"{part} at {width} px").to_be_in_viewport(ratio=1)
 
 
-def test_read_aloud_tells_the_last_ten_seconds(site, page):
+def test_read_aloud_fills_the_narration(site, page):
     stage = open_new(page, site)
     stage.pause()
     page.get_by_role("button", name="Read aloud").click()
     expect(stage.root.locator("[data-part='narration']")).not_to_be_empty()
 
 
-def test_the_keys_are_told_and_single_letters_can_be_switched_off_for_good(site, page):
+def test_shortcuts_are_listed_and_letter_keys_can_be_disabled(site, page):
     stage = open_new(page, site)
     keys = page.get_by_role("dialog", name="Keyboard shortcuts")
     stage.thing("machines/worker-1").focus()
@@ -87,7 +87,7 @@ def test_the_keys_are_told_and_single_letters_can_be_switched_off_for_good(site,
     expect(keys).to_be_hidden()
 
 
-def test_the_keys_close_on_a_click_beside_them(site, page: Page):
+def test_shortcuts_dialog_closes_on_an_outside_click(site, page: Page):
     open_new(page, site)
     page.get_by_role("button", name="? Keys").click()
     keys = page.get_by_role("dialog", name="Keyboard shortcuts")

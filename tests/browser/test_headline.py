@@ -23,7 +23,7 @@ def answer(page: Page, quiz: str) -> None:
     expect(form.locator(".holds")).to_be_attached()
 
 
-def test_a_worker_dies_and_its_pods_are_replaced(site, new_page, take_pictures):
+def test_worker_dies_and_its_pods_are_replaced(site, new_page, take_pictures):
     learner, instructor = new_page(), new_page()
     join(learner, site, "Headline Amara")
     sign_in(instructor, site)

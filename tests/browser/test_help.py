@@ -43,7 +43,7 @@ def nickname_of(page: Page, site: Server) -> str:
     return re.search(r"Amara \d+", page.request.get(f"{site.address}/join/").text())[0]
 
 
-def test_a_raised_hand_is_opened_forked_and_sent_back(learner, new_page, site, take_pictures):
+def test_raised_hand_is_opened_forked_and_sent_back(learner, new_page, site, take_pictures):
     stands, teacher = Stage(learner).now, new_page()
     opened_console(teacher, site, nickname_of(learner, site))
 
@@ -76,7 +76,7 @@ def test_a_raised_hand_is_opened_forked_and_sent_back(learner, new_page, site, t
     expect(Stage(learner).thing("machines/worker-2").locator("text=no power")).to_have_count(0)
 
 
-def test_the_room_sees_a_cluster_for_as_long_as_its_learner_agrees(learner, new_page, site, take_pictures):
+def test_spotlight_shows_a_cluster_only_while_its_learner_agrees(learner, new_page, site, take_pictures):
     teacher = new_page()
     nickname = nickname_of(learner, site)
     opened_console(teacher, site, nickname)

@@ -25,7 +25,7 @@ def back(page: Page, stage: Stage) -> None:
     expect(stage.root.locator("[data-part='depth']")).to_be_hidden()
 
 
-def test_in_a_partition_the_kubelet_and_kube_proxy_believe_what_is_no_longer_so(site, page):
+def test_isolated_kubelet_and_kube_proxy_show_stale_state(site, page):
     stage = open_new(page, site)
     pod = next(pod for pod in sorted(stage.pods_on("worker-2")) if "/api-" in pod)
     name = stage.thing(pod).locator("text.nick").text_content()
@@ -56,7 +56,7 @@ def test_in_a_partition_the_kubelet_and_kube_proxy_believe_what_is_no_longer_so(
     expect(depth.locator(".endpoint.gone")).to_have_count(0)
 
 
-def test_the_scheduler_shows_its_score_table_and_without_it_pods_wait(site, page):
+def test_scheduler_shows_its_scores_and_can_be_switched_off(site, page):
     stage = open_new(page, site)
     leader = stage.root.locator("[data-see$='/scheduler'][aria-label*='lead']").first.get_attribute(
         "data-see"
@@ -87,7 +87,7 @@ def test_the_scheduler_shows_its_score_table_and_without_it_pods_wait(site, page
         expect(stage.thing(f"components/{machine}/scheduler")).not_to_contain_text("off")
 
 
-def test_one_controller_is_switched_off_and_the_others_go_on(site, page):
+def test_one_controller_can_be_switched_off(site, page):
     stage = open_new(page, site)
     leader = stage.root.locator("[data-see$='/controller-manager'][aria-label*='lead']").first.get_attribute(
         "data-see"
@@ -105,7 +105,7 @@ def test_one_controller_is_switched_off_and_the_others_go_on(site, page):
     expect(depth.locator(".card.off")).to_have_count(0)
 
 
-def test_the_ribbon_tells_waits_and_unfolds_to_the_turns_of_the_wheels(site, page):
+def test_timers_panel_lists_expands_and_runs_to_a_timer(site, page):
     stage = open_new(page, site)
     timers = stage.root.locator("[data-part='timers']")
     expect(timers.locator("[data-timer]", has_text="Grace period for worker-2")).to_contain_text(
@@ -130,7 +130,7 @@ def test_the_ribbon_tells_waits_and_unfolds_to_the_turns_of_the_wheels(site, pag
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_on_a_phone_nothing_of_an_organ_is_wider_than_the_screen(site, new_page, scheme):
+def test_component_views_fit_a_phone(site, new_page, scheme):
     page = new_page(viewport=PHONE, color_scheme=scheme)
     stage = open_new(page, site)
     for place in ("worker-2/kubelet", "worker-2/kube-proxy", "worker-2/runtime"):
@@ -145,7 +145,7 @@ def test_on_a_phone_nothing_of_an_organ_is_wider_than_the_screen(site, new_page,
         page.locator("[data-part='depth'] [data-act='depth:map']").first.click()
 
 
-def test_axe_finds_nothing_inside_any_organ(site, page):
+def test_component_views_have_no_axe_violations(site, page):
     stage = open_new(page, site)
     stage.inject("isolate", "worker-2")
     for place in (

@@ -61,7 +61,7 @@ def walk_to(page: Page, reference: str) -> None:
     raise AssertionError(f"the arrows do not lead to {reference}")
 
 
-def test_the_headline_experiment_by_keyboard_alone(site: Server, page: Page):
+def test_headline_experiment_works_by_keyboard(site: Server, page: Page):
     page.goto(f"{site.address}/sandboxes/")
     tab_to(page, "form.machines button")
     page.keyboard.press("Enter")
@@ -105,7 +105,7 @@ def test_the_headline_experiment_by_keyboard_alone(site: Server, page: Page):
     expect(stage.thing("machines/worker-2")).not_to_have_accessible_name(WITHOUT_POWER)
 
 
-def test_arrows_reach_every_part_of_the_picture(site: Server, page: Page):
+def test_arrow_keys_reach_every_shape(site: Server, page: Page):
     page.goto(f"{site.address}/sandboxes/")
     page.get_by_role("button", name="Create sandbox").click()
     stage = Stage(page).wait_until_live()
@@ -116,7 +116,7 @@ def test_arrows_reach_every_part_of_the_picture(site: Server, page: Page):
     assert page.evaluate(REACHED) == []
 
 
-def test_the_ear_is_told_one_sentence_at_a_time_and_can_ask_for_ten_seconds(site: Server, page: Page):
+def test_narration_is_throttled_and_available_on_request(site: Server, page: Page):
     page.goto(f"{site.address}/sandboxes/")
     page.get_by_role("button", name="Create sandbox").click()
     stage = Stage(page).wait_until_live()
@@ -142,7 +142,7 @@ def test_the_ear_is_told_one_sentence_at_a_time_and_can_ask_for_ten_seconds(site
     expect(stage.root.locator("[data-part='narration']")).to_contain_text(" s")
 
 
-def test_the_table_says_what_the_picture_shows(site: Server, page: Page):
+def test_table_tab_matches_the_stage(site: Server, page: Page):
     page.goto(f"{site.address}/sandboxes/")
     page.get_by_role("button", name="Create sandbox").click()
     stage = Stage(page).wait_until_live()

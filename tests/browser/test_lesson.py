@@ -108,7 +108,7 @@ def at(page: Page, site: Server) -> Callable[[str], Lesson]:
     return lambda path: Lesson(page, site, path).wait_until_live()
 
 
-def test_a_lesson_from_prediction_to_three_marks_by_mouse(at):
+def test_lesson_can_be_completed_by_mouse(at):
     lesson = at(LESSON)
     page, strip = lesson.page, lesson.strip
     invitation = lesson.stage.root.locator("svg [data-invitation]")
@@ -173,7 +173,7 @@ def test_a_lesson_from_prediction_to_three_marks_by_mouse(at):
     assert row.locator(".is-earned").all_inner_texts() == ["predicted", "experiment checked", "explained"]
 
 
-def test_a_step_with_two_parts_stays_in_view_until_both_are_done(at):
+def test_step_with_two_parts_stays_in_view_until_both_are_done(at):
     lesson = at(LOOP)
     strip, stage = lesson.strip, lesson.stage
     instruction = strip.get_by_text("When five are ready, delete one of them")
@@ -206,7 +206,7 @@ def test_a_step_with_two_parts_stays_in_view_until_both_are_done(at):
     assert lesson.page.evaluate("document.documentElement.scrollHeight <= innerHeight")
 
 
-def test_who_does_something_else_is_told_and_can_go_back_to_before_it(at):
+def test_wrong_command_is_explained_and_can_be_undone(at):
     lesson = at(LESSON)
     strip, stage = lesson.strip, lesson.stage
     strip.get_by_text("New pods replace them").click()
@@ -224,7 +224,7 @@ def test_who_does_something_else_is_told_and_can_go_back_to_before_it(at):
     expect(part).to_have_attribute("data-state", "done")
 
 
-def test_a_prediction_can_be_changed_when_its_time_has_passed_and_the_first_one_counts(at):
+def test_overdue_prediction_can_be_changed_and_keeps_its_first_value(at):
     lesson = at(LESSON)
     strip, stage = lesson.strip, lesson.stage
     strip.locator("input[type=range]").fill("30")
@@ -254,7 +254,7 @@ def test_a_prediction_can_be_changed_when_its_time_has_passed_and_the_first_one_
     assert change.count() == 0
 
 
-def test_an_answer_that_is_late_finds_the_strip_and_so_does_what_the_cluster_told_meanwhile(at):
+def test_late_prediction_response_still_updates_the_steps(at):
     lesson = at(LESSON)
     page, strip = lesson.page, lesson.strip
     page.route("**/predict/", answer := Late())
@@ -270,7 +270,7 @@ def test_an_answer_that_is_late_finds_the_strip_and_so_does_what_the_cluster_tol
     assert lesson.marks() == {"predicted"}
 
 
-def test_a_server_that_saves_late_holds_no_lesson_up(at):
+def test_lesson_advances_despite_stale_refresh_responses(at):
     lesson = at(LESSON)
     lesson.strip.get_by_text("New pods replace them").click()
     lesson.predict()
@@ -295,7 +295,7 @@ def test_a_server_that_saves_late_holds_no_lesson_up(at):
     lesson.go_on_to(4)
 
 
-def test_a_lesson_by_keyboard_alone(at):
+def test_lesson_can_be_completed_by_keyboard(at):
     lesson = at(ELECTION)
     page, strip = lesson.page, lesson.strip
     press = page.keyboard.press
@@ -351,7 +351,7 @@ def test_a_lesson_by_keyboard_alone(at):
     assert lesson.marks() == {"predicted", "experiment checked", "explained"}
 
 
-def test_cards_are_dragged_kept_over_a_reload_and_corrected_one_at_a_time(at):
+def test_cards_can_be_dragged_survive_a_reload_and_are_checked(at):
     lesson = at(LESSON)
     strip, stage = lesson.strip, lesson.stage
     strip.get_by_text("New pods replace them").click()
@@ -401,7 +401,7 @@ def test_cards_are_dragged_kept_over_a_reload_and_corrected_one_at_a_time(at):
     expect(strip.locator(".quiz[open]")).to_have_count(1)
 
 
-def test_who_acts_first_is_told_that_the_prediction_is_closed(at):
+def test_prediction_closes_after_the_first_command(at):
     lesson = at(LESSON)
 
     lesson.stage.inject("power_off", "worker-2")
@@ -412,7 +412,7 @@ def test_who_acts_first_is_told_that_the_prediction_is_closed(at):
     assert lesson.marks() == set()
 
 
-def test_a_box_on_the_picture_is_picked_by_a_click_and_asks_nothing_else(at):
+def test_clicking_a_shape_picks_it_for_the_prediction(at):
     lesson = at(LOOP)
     box = lesson.stage.thing("components/cp-1/scheduler")
 
@@ -429,7 +429,7 @@ def test_a_box_on_the_picture_is_picked_by_a_click_and_asks_nothing_else(at):
     expect(box).to_have_class(re.compile("selected"))
 
 
-def test_hints_come_one_at_a_time_and_open_when_one_has_looked(at):
+def test_hints_unlock_one_at_a_time(at):
     lesson = at(LESSON)
     strip = lesson.strip
     strip.get_by_text("New pods replace them").click()
@@ -449,7 +449,7 @@ def test_hints_come_one_at_a_time_and_open_when_one_has_looked(at):
     expect(strip.locator(".hints form p")).to_contain_text("worker-2")
 
 
-def test_words_and_shapes_light_up_together_both_ways(at):
+def test_hovering_highlights_both_word_and_shape(at):
     lesson = at(LESSON)
     word = lesson.page.locator(".story [data-shape='machines/worker-2']").first
     box = lesson.stage.thing("machines/worker-2")
@@ -460,7 +460,7 @@ def test_words_and_shapes_light_up_together_both_ways(at):
     expect(word).to_have_class(re.compile(r"\blit\b"))
 
 
-def test_a_word_of_the_trade_is_explained_where_it_stands_first_by_key_too(at):
+def test_glossary_popover_opens_by_keyboard(at):
     lesson = at(LESSON)
     word = lesson.page.locator(".gloss").first
 
@@ -473,7 +473,7 @@ def test_a_word_of_the_trade_is_explained_where_it_stands_first_by_key_too(at):
     expect(pop_up).to_have_count(0)
 
 
-def test_a_lesson_without_javascript(new_page, site):
+def test_lesson_works_without_javascript(new_page, site):
     lesson = Lesson(new_page(java_script_enabled=False), site, LESSON)
     page, strip = lesson.page, lesson.strip
 
@@ -492,7 +492,7 @@ def test_a_lesson_without_javascript(new_page, site):
     assert not page.locator(".lesson-stage").is_visible()
 
 
-def test_a_lesson_on_a_phone_stands_on_one_screen(new_page, site):
+def test_lesson_fits_one_phone_screen(new_page, site):
     lesson = Lesson(new_page(viewport=PHONE, has_touch=True), site, LESSON).wait_until_live()
     page = lesson.page
     places = [page.locator(name).bounding_box() for name in (".lesson-stage", "#story", ".dock")]
@@ -527,7 +527,7 @@ def test_a_lesson_on_a_phone_stands_on_one_screen(new_page, site):
     assert entry.bounding_box()["y"] + entry.bounding_box()["height"] <= tops[-1]
 
 
-def test_on_a_phone_the_last_event_leads_back_to_the_part_that_is_missing(new_page, site):
+def test_last_turning_point_links_to_the_open_part_on_a_phone(new_page, site):
     lesson = Lesson(new_page(viewport=PHONE, has_touch=True), site, LESSON).wait_until_live()
     page, stage = lesson.page, lesson.stage
     lesson.strip.get_by_text("New pods replace them").tap()
@@ -545,7 +545,7 @@ def test_on_a_phone_the_last_event_leads_back_to_the_part_that_is_missing(new_pa
     )
 
 
-def test_cards_are_put_in_order_by_touch(new_page, site):
+def test_cards_can_be_ordered_by_touch(new_page, site):
     lesson = Lesson(new_page(viewport=PHONE, has_touch=True), site, LESSON).wait_until_live()
     strip = lesson.strip
     strip.get_by_text("New pods replace them").tap()
@@ -572,7 +572,7 @@ def test_cards_are_put_in_order_by_touch(new_page, site):
     expect(strip.locator(".quiz .holds")).to_be_in_viewport(ratio=1)
 
 
-def test_a_lesson_on_paper_has_its_questions_and_not_their_answers(new_page, site, chromium: Browser):
+def test_printed_lesson_shows_questions_without_answers(new_page, site, chromium: Browser):
     lesson = Lesson(new_page(java_script_enabled=False), site, LESSON)
     page, strip = lesson.page, lesson.strip
     strip.locator(".quiz summary").first.click()

@@ -393,7 +393,7 @@ def pod_name(reader: Reader, placeholder: re.Match[str]) -> str:
 
 
 @pytest.mark.parametrize("number", [lesson.number for lesson in catalogue.current().lessons])
-def test_a_lesson_is_possible_as_it_is_written(page: Page, site: Server, number: str):
+def test_lesson_can_be_completed_as_written(page: Page, site: Server, number: str):
     lesson = catalogue.current().numbered(number)
     reader = Reader(page, site, f"/lessons/{lesson.module_slug}/{lesson.slug}/")
     reader.wait_until_live()

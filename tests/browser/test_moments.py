@@ -76,7 +76,7 @@ def elsewhere() -> Iterator[list]:
     server.server_close()
 
 
-def test_a_second_browser_without_a_cookie_sees_the_identical_picture(site, page, new_page, take_pictures):
+def test_moment_link_shows_the_same_stage_to_another_browser(site, page, new_page, take_pictures):
     stage = broken(page, site)
     at = stage.now
     link = link_of(page)
@@ -98,7 +98,7 @@ def test_a_second_browser_without_a_cookie_sees_the_identical_picture(site, page
     take_pictures(other, "moment")
 
 
-def test_the_link_is_copied_where_the_browser_lets_it_and_selected_where_not(site, page, new_page):
+def test_link_is_copied_or_selected_without_a_clipboard(site, page, new_page):
     broken(page, site)
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     link = link_of(page)
@@ -118,7 +118,7 @@ def test_the_link_is_copied_where_the_browser_lets_it_and_selected_where_not(sit
     assert other.evaluate("() => getSelection().toString()").startswith(site.address)
 
 
-def test_why_is_walked_in_a_moment_without_a_cluster(site, page, new_page):
+def test_causal_chains_work_in_a_moment(site, page, new_page):
     stage = broken(page, site)
     reference = sorted(stage.pods_on("worker-2"))[0]
     stage.thing(reference).click()
@@ -143,7 +143,7 @@ def test_why_is_walked_in_a_moment_without_a_cluster(site, page, new_page):
     expect(moment.root.locator("[data-because-title]")).to_contain_text("worker-3")
 
 
-def test_a_frame_in_a_page_of_another_site_shows_the_same_and_needs_no_cookie(
+def test_embedded_moment_works_on_another_site_without_cookies(
     site, page, new_page, elsewhere, take_pictures
 ):
     broken(page, site)
@@ -167,7 +167,7 @@ def test_a_frame_in_a_page_of_another_site_shows_the_same_and_needs_no_cookie(
     assert frame.locator("form").count() == 0
 
 
-def test_it_is_played_anew_and_gone_on_from(site, page, new_page):
+def test_moment_can_be_replayed_and_continued(site, page, new_page):
     stage = broken(page, site)
     at, link, expected = stage.now, link_of(page), drawn(page)
     other = new_page()
@@ -186,7 +186,7 @@ def test_it_is_played_anew_and_gone_on_from(site, page, new_page):
     expect(stage.thing("machines/worker-3")).not_to_have_accessible_name(WITHOUT_POWER)
 
 
-def test_a_tape_goes_out_as_a_file_and_comes_in_again(site, page, new_page, tmp_path):
+def test_tape_can_be_downloaded_and_imported(site, page, new_page, tmp_path):
     stage = broken(page, site)
     at, expected = stage.now, drawn(page)
     page.goto(f"{site.address}/sandboxes/")
@@ -210,7 +210,7 @@ def test_a_tape_goes_out_as_a_file_and_comes_in_again(site, page, new_page, tmp_
     expect(other.locator(".error")).to_contain_text("line 5")
 
 
-def test_on_a_phone_the_moment_is_whole(site, page, new_page):
+def test_moment_page_fits_a_phone(site, page, new_page):
     broken(page, site)
     link = link_of(page)
     phone = new_page(viewport=PHONE)

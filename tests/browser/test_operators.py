@@ -37,7 +37,9 @@ def write(site: Server) -> Iterator[Callable[[str], object]]:
         )
 
 
-def test_a_class_goes_from_a_dead_server_to_another(site: Server, page: Page, new_page, write, take_pictures):
+def test_page_shows_a_class_moving_from_a_dead_server(
+    site: Server, page: Page, new_page, write, take_pictures
+):
     learner = new_page()
     join(learner, site, "Opal")
     learner.goto(site.address + LESSON)

@@ -10,7 +10,7 @@ from tests.browser.test_sandbox import open_new
 pytestmark = pytest.mark.browser
 
 
-def test_the_owners_of_a_pod_are_drawn_and_each_box_leads_to_its_thing(site, page):
+def test_owner_graph_links_back_to_the_stage(site, page):
     stage = open_new(page, site, seed=7)
     stage.pause()
     pod = next(pod for pod in stage.pods if "/web-" in pod)
@@ -25,7 +25,7 @@ def test_the_owners_of_a_pod_are_drawn_and_each_box_leads_to_its_thing(site, pag
     expect(stage.root.locator("[data-because-title]")).to_contain_text("worker-")
 
 
-def test_a_link_of_a_drawing_opens_the_stage_at_the_thing(site, page):
+def test_url_fragment_selects_an_object(site, page):
     open_new(page, site, seed=7)
     page.goto(f"{page.url}#see=nodes/worker-3")
     page.reload()
@@ -34,7 +34,7 @@ def test_a_link_of_a_drawing_opens_the_stage_at_the_thing(site, page):
     expect(stage.root.locator("[data-because-title]")).to_contain_text("worker-3")
 
 
-def test_a_moment_is_printed_from_the_menu(site, page, take_pictures):
+def test_moment_is_printed_from_the_menu(site, page, take_pictures):
     stage = open_new(page, site, name="Shop", seed=7)
     stage.pause()
     page.get_by_label("Menu", exact=True).first.click()

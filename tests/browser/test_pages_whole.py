@@ -64,7 +64,7 @@ def judge_on_phone(page: Page) -> None:
 
 
 @pytest.mark.parametrize("name", OPEN)
-def test_an_open_page_is_whole(name, site, page, take_pictures):
+def test_public_page_is_accessible_and_fits_a_phone(name, site, page, take_pictures):
     answer = page.goto(site.address + OPEN[name])
     assert answer.status == (404 if name == "missing" else 200)
     assert page.locator("h1").count() == 1
@@ -78,7 +78,7 @@ def test_an_open_page_is_whole(name, site, page, take_pictures):
         judge_on_phone(page)
 
 
-def test_a_sandbox_with_everything_open_is_whole(site, page, take_pictures):
+def test_sandbox_with_open_panels_is_accessible_and_fits_a_phone(site, page, take_pictures):
     stage = open_new(page, site)
     stage.inject("power_off", "worker-2")
     expect(stage.belief("worker-2")).to_be_visible()
@@ -89,7 +89,7 @@ def test_a_sandbox_with_everything_open_is_whole(site, page, take_pictures):
     judge(page)
 
 
-def test_the_instructors_pages_are_whole(site, page, take_pictures):
+def test_instructor_pages_are_accessible_and_fit_a_phone(site, page, take_pictures):
     sign_in(page, site)
     address = page.url
     judge_on_phone(page)
@@ -109,7 +109,7 @@ def test_the_instructors_pages_are_whole(site, page, take_pictures):
             judge_on_phone(page)
 
 
-def test_without_javascript_every_lesson_can_be_read_and_predicted(site, new_page):
+def test_lessons_can_be_read_and_predicted_without_javascript(site, new_page):
     page = new_page(java_script_enabled=False)
     page.goto(f"{site.address}/lessons/")
     addresses = page.locator(".lesson-list a").all()
@@ -135,7 +135,7 @@ def test_without_javascript_every_lesson_can_be_read_and_predicted(site, new_pag
 
 
 @pytest.mark.parametrize("name", [name for name in OPEN if name != "lesson"])
-def test_without_javascript_a_page_says_all_it_has_to_say(name, site, new_page):
+def test_public_page_has_content_without_javascript(name, site, new_page):
     page = new_page(java_script_enabled=False)
     page.goto(site.address + OPEN[name])
 

@@ -42,7 +42,7 @@ def account(page: Page, site: Server, name: str, *options: str) -> None:
     page.get_by_role("button", name="Sign in", exact=True).click()
 
 
-def test_a_class_is_taught_by_two(new_page: Callable[..., Page], site: Server):
+def test_second_instructor_is_added_and_removed(new_page: Callable[..., Page], site: Server):
     lead, second = new_page(), new_page()
     account(second, site, "nora", "--email", "nora@school.example")
     second.goto(f"{site.address}/teach/")
@@ -63,7 +63,7 @@ def test_a_class_is_taught_by_two(new_page: Callable[..., Page], site: Server):
     expect(second.get_by_role("heading", name="Page not found")).to_be_visible()
 
 
-def test_an_open_page_of_a_deleted_class_goes_away(new_page: Callable[..., Page], site: Server):
+def test_open_console_closes_when_its_class_is_deleted(new_page: Callable[..., Page], site: Server):
     settings = new_page()
     sign_in(settings, site)
     settings.goto(f"{site.address}/teach/classes/new/")
@@ -80,7 +80,7 @@ def test_an_open_page_of_a_deleted_class_goes_away(new_page: Callable[..., Page]
     expect(console.get_by_role("heading", name="Page not found")).to_be_visible()
 
 
-def test_a_learner_signs_in_takes_all_along_and_removes_it(new_page: Callable[..., Page], site: Server):
+def test_learner_signs_in_downloads_and_deletes_their_data(new_page: Callable[..., Page], site: Server):
     phone, desk = new_page(viewport=PHONE), new_page()
     join(phone, site, "Yaw on the phone")
     account(phone, site, "yaw")
@@ -106,7 +106,7 @@ def test_a_learner_signs_in_takes_all_along_and_removes_it(new_page: Callable[..
     expect(phone.get_by_text("Yaw on the phone")).to_have_count(0)
 
 
-def test_a_learner_comes_back_on_other_devices(new_page: Callable[..., Page], site: Server):
+def test_learner_returns_on_other_devices(new_page: Callable[..., Page], site: Server):
     """On the phone with the personal code; on a laptop without it, until the instructor merges the two."""
     desk, phone, laptop, instructor = new_page(), new_page(viewport=PHONE), new_page(), new_page()
     join(desk, site, "Zola")

@@ -12,7 +12,7 @@ PICTURE = Path(__file__).parents[2] / "docs" / "sandbox.png"
 BYTES_MAX = 300_000
 
 
-def test_the_picture_of_the_readme_shows_a_lost_node(site, new_page, request):
+def test_readme_picture_shows_a_lost_node(site, new_page, request):
     page = new_page(reduced_motion="no-preference")
     stage = open_new(page, site, name="Shop", seed=7)
     stage.run_at(10)

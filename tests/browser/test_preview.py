@@ -17,7 +17,7 @@ from tests.support.servers import ROOT
 pytestmark = pytest.mark.browser
 
 
-def test_a_saved_lesson_appears_and_an_error_leaves_the_last_good_version(tmp_path, new_page):
+def test_preview_reloads_and_keeps_the_last_valid_version(tmp_path, new_page):
     shutil.copytree(CONTENT, tmp_path / "content")
     [file] = tmp_path.glob("content/*/00-the-loop/05-*.md")
     text = file.read_text(encoding="utf-8")

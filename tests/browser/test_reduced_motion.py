@@ -13,7 +13,7 @@ MOVING = """() => document.getAnimations().filter((one) => one.playState === 'ru
   .filter((frame) => frame.transform && frame.transform !== 'none').length"""
 
 
-def test_nothing_moves_messages_are_numbered_and_listed_and_states_cross_fade(site: Server, new_page):
+def test_reduced_motion_numbers_messages_and_only_fades(site: Server, new_page):
     page = new_page(reduced_motion="reduce")
     page.add_init_script(
         """globalThis.played = [];
@@ -37,7 +37,7 @@ def test_nothing_moves_messages_are_numbered_and_listed_and_states_cross_fade(si
     assert max(duration for _, duration in played) <= 160, "cross-fades take 150 ms"
 
 
-def test_under_forced_colours_every_state_keeps_its_outline_and_word(site: Server, new_page):
+def test_forced_colours_keep_outlines_and_pressed_states(site: Server, new_page):
     page = new_page(forced_colors="active")
     stage = open_new(page, site)
     stage.inject("power_off", "worker-2")
@@ -57,7 +57,7 @@ def test_under_forced_colours_every_state_keeps_its_outline_and_word(site: Serve
     )
 
 
-def test_more_contrast_darkens_what_is_quiet(site: Server, new_page):
+def test_more_contrast_darkens_muted_text(site: Server, new_page):
     page: Page = new_page(contrast="more")
     open_new(page, site, workers=2, zones=1)
 
@@ -71,7 +71,7 @@ def test_more_contrast_darkens_what_is_quiet(site: Server, new_page):
     assert quiet == ink
 
 
-def test_paper_gets_the_picture_and_its_reasons_and_no_buttons(site: Server, page: Page):
+def test_print_shows_stage_and_causes_without_controls(site: Server, page: Page):
     stage = open_new(page, site)
     stage.inject("power_off", "worker-2")
     stage.because.first.wait_for()

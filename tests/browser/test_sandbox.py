@@ -43,7 +43,7 @@ def opened(site: Server, page: Page) -> Callable[..., Stage]:
 # Home
 
 
-def test_home_lets_a_visitor_guess_and_see_the_shop_heal(site, page, take_pictures):
+def test_home_page_takes_a_guess_and_shows_the_recovery(site, page, take_pictures):
     page.goto(site.address)
     stage = Stage(page).wait_until_live()
     counter, noticed = stage.root.locator("[data-part='counter']"), page.locator("[data-noticed]")
@@ -69,7 +69,7 @@ def test_home_lets_a_visitor_guess_and_see_the_shop_heal(site, page, take_pictur
     expect(Stage(page).wait_until_live().thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
 
 
-def test_on_a_phone_the_cut_leads_to_the_cluster(site, new_page):
+def test_home_page_scrolls_to_the_cluster_on_a_phone(site, new_page):
     page = new_page(viewport=PHONE)
     page.goto(site.address)
     stage = Stage(page).wait_until_live()
@@ -89,7 +89,7 @@ def test_on_a_phone_the_cut_leads_to_the_cluster(site, new_page):
 
 
 @pytest.mark.parametrize("members", [1, 3, 5])
-def test_a_control_plane_of_one_three_or_five_is_built_and_votes(members, opened, take_pictures):
+def test_control_plane_of_each_size_has_a_quorum(members, opened, take_pictures):
     stage = opened(control_plane=members, workers=8 if members == 5 else 2, zones=3 if members == 5 else 1)
 
     assert stage.root.locator("[data-see^='machines/cp-']").count() == members
@@ -100,7 +100,7 @@ def test_a_control_plane_of_one_three_or_five_is_built_and_votes(members, opened
     take_pictures(stage.page, f"sandbox-{members}")
 
 
-def test_with_the_shop_there_are_visitors_and_web_pods_to_ask_for(opened):
+def test_sandbox_with_the_shop_shows_traffic_and_suggestions(opened):
     stage = opened()
 
     expect(stage.root.get_by_role("button", name="Ask for five web pods")).to_be_visible()
@@ -108,7 +108,7 @@ def test_with_the_shop_there_are_visitors_and_web_pods_to_ask_for(opened):
     expect(stage.root).to_contain_text("Shop traffic")
 
 
-def test_without_the_shop_no_request_pays(opened):
+def test_sandbox_without_the_shop_shows_no_traffic(opened):
     stage = opened(shop=False)
 
     expect(stage.root.locator("[data-part='metrics']")).to_contain_text("No shop runs here")
@@ -118,7 +118,7 @@ def test_without_the_shop_no_request_pays(opened):
     assert not stage.pods
 
 
-def test_a_worker_comes_and_goes(opened):
+def test_worker_is_added_and_removed(opened):
     stage = opened(workers=2, zones=1)
     stage.press("add-worker:a")
     added = stage.thing("machines/worker-3")
@@ -132,7 +132,7 @@ def test_a_worker_comes_and_goes(opened):
 # Time
 
 
-def test_time_stands_runs_and_leaps(opened):
+def test_pause_speed_and_continue_control_the_clock(opened):
     stage = opened()
     stood = stage.pause()
     stage.page.get_by_text("Paused. Press Space to resume.").wait_for()
@@ -152,7 +152,7 @@ def test_time_stands_runs_and_leaps(opened):
     assert stage.now > before + 38, "the clock went on to the end of the grace period"
 
 
-def test_a_new_sandbox_tells_of_a_ready_pod_until_something_was_done(opened):
+def test_new_sandbox_explains_a_pod_until_the_first_command(opened):
     stage = opened()
     question = stage.root.locator("[data-because-title]")
     expect(question).to_contain_text("ready on worker-")
@@ -164,7 +164,7 @@ def test_a_new_sandbox_tells_of_a_ready_pod_until_something_was_done(opened):
     expect(stage.root.locator("[data-part='because']")).to_contain_text("Select a machine")
 
 
-def test_start_over_asks_once_and_begins_again(opened):
+def test_start_over_asks_for_confirmation_and_resets(opened):
     stage = opened()
     stage.run_at(60)
     stage.inject("power_off", "worker-2")
@@ -177,7 +177,7 @@ def test_start_over_asks_once_and_begins_again(opened):
     expect(stage.root.locator("[data-part='because']")).to_contain_text("Select a machine")
 
 
-def test_heal_gives_back_what_a_fault_took(opened):
+def test_healing_reverts_a_fault(opened):
     stage = opened(workers=2, zones=1)
     stage.inject("isolate", "worker-1")
     expect(stage.thing("machines/worker-1")).to_contain_text("no network")
@@ -193,7 +193,7 @@ def test_heal_gives_back_what_a_fault_took(opened):
 # Asking
 
 
-def test_because_leads_from_link_to_link_and_back(opened):
+def test_causal_chain_can_be_followed_and_left_with_back(opened):
     stage = opened()
     pod = next(iter(stage.pods))
     stage.thing(pod).click()
@@ -210,7 +210,7 @@ def test_because_leads_from_link_to_link_and_back(opened):
     expect(question).to_have_text(asked)
 
 
-def test_kubectl_acts_and_the_events_tell(opened):
+def test_kubectl_commands_appear_in_the_events(opened):
     stage = opened(workers=2, zones=1)
     stage.page.get_by_role("button", name="Terminal").click()
     line = stage.root.get_by_label("kubectl command")
@@ -237,7 +237,7 @@ def test_kubectl_acts_and_the_events_tell(opened):
 # Without a mouse, without motion
 
 
-def test_the_keyboard_alone_reaches_and_does_everything(opened):
+def test_stage_is_operable_by_keyboard(opened):
     stage = opened()
     page = stage.page
     see = "document.activeElement.getAttribute('data-see')"
@@ -280,7 +280,7 @@ def test_the_keyboard_alone_reaches_and_does_everything(opened):
     expect(stage.root.locator("[data-part='narration']")).to_contain_text("You cut the power of worker-2")
 
 
-def test_with_reduced_motion_messages_stand_and_are_numbered(opened):
+def test_messages_are_static_and_numbered_with_reduced_motion(opened):
     stage = opened(workers=2, zones=1)
     stage.thing(
         "components/worker-1/kubelet"
@@ -291,7 +291,7 @@ def test_with_reduced_motion_messages_stand_and_are_numbered(opened):
     assert stage.page.evaluate(moving) == 0
 
 
-def test_with_motion_messages_travel_and_healthy_is_quiet(site, new_page):
+def test_messages_are_animated_without_reduced_motion(site, new_page):
     stage = open_new(new_page(reduced_motion="no-preference"), site, workers=2, zones=1)
     stage.press("tab:kubectl")
     line = stage.root.get_by_label("kubectl command")
@@ -307,7 +307,7 @@ def test_with_motion_messages_travel_and_healthy_is_quiet(site, new_page):
 # A server that dies
 
 
-def test_the_page_comes_back_by_itself_after_its_server_was_killed(tmp_path, new_page, take_pictures):
+def test_page_reconnects_after_its_server_is_killed(tmp_path, new_page, take_pictures):
     server = Server(tmp_path / "data").start()
     try:
         page = new_page()
@@ -355,7 +355,7 @@ def test_the_page_comes_back_by_itself_after_its_server_was_killed(tmp_path, new
 # Others
 
 
-def test_an_instructor_watches_and_cannot_drive(site, new_page, take_pictures):
+def test_instructor_can_watch_but_not_drive(site, new_page, take_pictures):
     learner, instructor = new_page(), new_page()
     join(learner, site, "Bela")
     learner.goto(site.address + LESSON)
@@ -380,7 +380,7 @@ def test_an_instructor_watches_and_cannot_drive(site, new_page, take_pictures):
     take_pictures(instructor, "watch")
 
 
-def test_nobody_else_sees_or_drives_my_sandbox(opened, site, new_page):
+def test_sandbox_is_inaccessible_to_other_people(opened, site, new_page):
     stage = opened(workers=2, zones=1)
     address = stage.page.url
     stranger = new_page()
@@ -400,7 +400,7 @@ CLOSE_CODE = """path => new Promise(resolve => {
 })"""
 
 
-def test_a_deleted_sandbox_says_so_to_whoever_still_looks(opened, site, take_pictures):
+def test_open_page_reports_that_its_sandbox_was_deleted(opened, site, take_pictures):
     stage = opened(name="Soon gone", workers=2, zones=1)
     other = stage.page.context.new_page()
     other.goto(f"{site.address}/sandboxes/")

@@ -69,7 +69,7 @@ def hour(new_page: Callable[..., Page], site: Server) -> Hour:
     return Hour(new_page, site)
 
 
-def test_what_a_class_predicted_goes_to_all_screens_and_then_what_was_so(hour):
+def test_predictions_are_shown_and_revealed_on_all_screens(hour):
     board, shown = hour.console.locator("#board-state"), hour.projector.locator("#projector-shown")
     line = hour.learner.locator("#class-bar-board")
     stage = hour.predict()
@@ -115,7 +115,7 @@ def test_what_a_class_predicted_goes_to_all_screens_and_then_what_was_so(hour):
     expect(line).to_be_hidden()
 
 
-def test_an_hour_is_looked_at_again_to_the_moment_of_a_cluster(hour):
+def test_session_replay_leads_to_a_learners_cluster(hour):
     page = hour.console
     stage = hour.predict()
     page.get_by_text("This session").click()
@@ -164,7 +164,7 @@ def test_an_hour_is_looked_at_again_to_the_moment_of_a_cluster(hour):
     expect(page.get_by_text(f"Amara's cluster at {at.removeprefix('at ')}")).to_be_visible()
 
 
-def test_a_replay_without_javascript_and_on_a_phone(new_page, site, hour):
+def test_session_replay_works_without_javascript_on_a_phone(new_page, site, hour):
     hour.predict()
     hour.console.get_by_role("link", name="Sessions", exact=True).click()
     hour.console.get_by_role("link", name="Replay").first.click()

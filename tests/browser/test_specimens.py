@@ -132,7 +132,7 @@ def differences(page: Page, theme: str) -> list[str]:
     return page.evaluate(DIFFERENCES, [seen, kept, names, across, CELL, CHANNEL, SHARE])
 
 
-def test_every_specimen_is_made_of_what_it_was_made_of(static_address, page, request):
+def test_specimen_structure_matches_the_reference(static_address, page, request):
     seen = opened(page, static_address, "light").evaluate(STRUCTURE)
     path = KEPT / "structure.json"
     if request.config.getoption("--rewrite"):
@@ -143,7 +143,7 @@ def test_every_specimen_is_made_of_what_it_was_made_of(static_address, page, req
 
 
 @pytest.mark.parametrize("theme", THEMES)
-def test_every_specimen_looks_as_it_looked(theme, static_address, page, request):
+def test_specimen_pixels_match_the_reference(theme, static_address, page, request):
     opened(page, static_address, theme)
     path = KEPT / f"{theme}.png"
     if request.config.getoption("--rewrite"):
@@ -162,7 +162,7 @@ CHANGES = {
 
 
 @pytest.mark.parametrize("change", CHANGES)
-def test_a_changed_shape_is_seen(change, static_address, page):
+def test_comparison_detects_a_changed_shape(change, static_address, page):
     """The measure itself: the same page with one module changed on its way to the browser."""
     module, old, new, named = CHANGES[change]
 
@@ -181,7 +181,7 @@ def test_a_changed_shape_is_seen(change, static_address, page):
 
 
 @pytest.mark.parametrize("theme", THEMES)
-def test_without_any_colour_every_state_can_still_be_told(theme, static_address, page):
+def test_states_are_distinguishable_in_greyscale(theme, static_address, page):
     """Within each family no two drawings are alike in grey: a badge, a hatch, a dash, an outline or a word
     tells them apart."""
     sheet, names, across, words = contact_sheet(opened(page, static_address, theme))
@@ -211,7 +211,7 @@ def test_without_any_colour_every_state_can_still_be_told(theme, static_address,
     assert alike == []
 
 
-def test_every_state_stands_on_the_sheet_for_each_app(static_address, page):
+def test_every_pod_state_has_a_specimen_for_each_app(static_address, page):
     opened(page, static_address, "light")
     for state in STATES:
         for shape in range(1, 5):

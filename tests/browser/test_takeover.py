@@ -25,7 +25,7 @@ def two_servers(tmp_path_factory: pytest.TempPathFactory) -> Iterator[SharedSite
         yield site
 
 
-def test_pages_go_on_without_a_reload_when_their_server_is_killed(
+def test_pages_continue_without_a_reload_after_failover(
     two_servers: SharedSite, new_page: Callable[..., Page], take_pictures: Callable[..., None]
 ):
     (owner, router), demo = two_servers.servers, two_servers.demo

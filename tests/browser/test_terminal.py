@@ -21,7 +21,7 @@ COVERED = """things => things.flatMap(thing => {
 })"""
 
 
-def test_a_refused_line_is_answered_and_later_answers_stay_with_their_lines(site: Server, page: Page):
+def test_output_stays_with_its_line_after_a_refused_line(site: Server, page: Page):
     stage = open_new(page, site)
     stage.press("tab:kubectl")
     prompt = stage.root.get_by_label("kubectl command")
@@ -44,7 +44,7 @@ kubectl get deployments
 """
 
 
-def test_the_command_line_completes_words_remembers_lines_and_runs_several(site: Server, page: Page):
+def test_command_line_has_completion_history_and_multiline_input(site: Server, page: Page):
     stage = open_new(page, site)
     stage.press("tab:kubectl")
     prompt, answers = stage.root.get_by_label("kubectl command"), stage.root.locator(".printed pre")
@@ -101,7 +101,7 @@ def test_the_command_line_completes_words_remembers_lines_and_runs_several(site:
 
 
 @pytest.mark.parametrize("viewport", [DESKTOP, PHONE])
-def test_a_manifest_is_written_corrected_and_applied(
+def test_manifest_is_edited_corrected_and_applied(
     site: Server, new_page: Callable[..., Page], viewport: dict[str, int]
 ):
     page = new_page(viewport=viewport)
@@ -146,7 +146,7 @@ def test_a_manifest_is_written_corrected_and_applied(
 
 
 @pytest.mark.parametrize("viewport", [DESKTOP, PHONE])
-def test_beside_a_lesson_the_open_terminal_covers_nothing_that_can_be_clicked(
+def test_terminal_in_a_lesson_covers_no_clickable_shape(
     site: Server, new_page: Callable[..., Page], viewport: dict[str, int]
 ):
     page = new_page(viewport=viewport)
@@ -164,7 +164,7 @@ def test_beside_a_lesson_the_open_terminal_covers_nothing_that_can_be_clicked(
     assert things.evaluate_all(COVERED) == []
 
 
-def test_in_a_lesson_a_line_that_fails_lets_the_clock_run_as_before(site: Server, page: Page):
+def test_failing_line_in_a_lesson_leaves_the_clock_running(site: Server, page: Page):
     page.goto(f"{site.address}{LESSON}")
     stage = Stage(page).wait_until_live()
     stage.press("details")
@@ -180,9 +180,7 @@ def test_in_a_lesson_a_line_that_fails_lets_the_clock_run_as_before(site: Server
         expect(stage.root.locator(".live")).to_have_text("Live")
 
 
-def test_the_short_name_of_a_pod_stands_for_its_name_but_not_in_a_command_for_its_container(
-    site: Server, page: Page
-):
+def test_pod_nickname_is_expanded_except_in_the_container_command(site: Server, page: Page):
     stage = open_new(page, site)
     stage.press("tab:kubectl")
     nickname = stage.root.locator("[data-see^='pods/shop/web-'] .nick").first.text_content()

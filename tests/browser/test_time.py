@@ -65,7 +65,7 @@ def lost(site, page) -> tuple[Stage, Dock, float]:
     return stage, Dock(stage), cut_at
 
 
-def test_the_past_is_dragged_and_the_future_stays_painted(lost, take_pictures):
+def test_dragging_seeks_into_the_past_and_keeps_the_future_drawn(lost, take_pictures):
     stage, dock, cut_at = lost
     end = stage.now
     dock.drag(end - 5, cut_at + 60, cut_at + 20)
@@ -87,7 +87,7 @@ def test_the_past_is_dragged_and_the_future_stays_painted(lost, take_pictures):
     assert stage.now >= end
 
 
-def test_keys_on_the_dock_walk_through_time(lost):
+def test_arrow_keys_on_the_timeline_seek(lost):
     stage, dock, cut_at = lost
     end = stage.now
     dock.timeline.focus()
@@ -105,7 +105,7 @@ def test_keys_on_the_dock_walk_through_time(lost):
     expect(dock.live).not_to_have_attribute("data-live", "past")
 
 
-def test_causes_and_events_are_stepped_to_both_ways(lost):
+def test_keys_step_to_events_and_causes(lost):
     stage, dock, _ = lost
     dock.timeline.focus()
     stage.page.keyboard.press("Alt+ArrowLeft")
@@ -130,7 +130,7 @@ def test_causes_and_events_are_stepped_to_both_ways(lost):
     expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
 
 
-def test_an_act_in_the_past_forks_and_both_branches_are_there_to_go_to(lost, take_pictures):
+def test_command_in_the_past_forks_and_both_branches_are_selectable(lost, take_pictures):
     stage, dock, cut_at = lost
     dock.drag(cut_at + 90, cut_at + 10)
     dock.expect_past(cut_at + 10)
@@ -152,7 +152,7 @@ def test_an_act_in_the_past_forks_and_both_branches_are_there_to_go_to(lost, tak
     expect(stage.thing("machines/worker-3")).to_contain_text("no network")
 
 
-def test_it_runs_until_a_node_is_not_ready(site, page):
+def test_clock_runs_until_a_node_is_not_ready(site, page):
     stage = open_new(page, site)
     stage.inject("power_off", "worker-1")
     stage.press("until:not_ready")
@@ -160,7 +160,7 @@ def test_it_runs_until_a_node_is_not_ready(site, page):
     stage.root.locator("[data-act='play']").wait_for()
 
 
-def test_who_watches_sees_the_moment_and_cannot_move_it(site, new_page):
+def test_watcher_follows_seeks_but_cannot_seek(site, new_page):
     learner, instructor = new_page(), new_page()
     join(learner, site, "Ada")
     learner.goto(site.address + LESSON)
@@ -188,7 +188,7 @@ SEND = """detail => document.querySelector('[data-stage]').dispatchEvent(
     new CustomEvent('sandbox:send', { detail }))"""
 
 
-def test_on_a_phone_the_past_is_under_a_finger(site, new_page: Callable[..., Page], take_pictures):
+def test_timeline_can_be_dragged_on_a_phone(site, new_page: Callable[..., Page], take_pictures):
     page = new_page(viewport=PHONE, has_touch=True)
     stage = open_new(page, site)
     stage.stand_at(stage.now + 60)
@@ -214,7 +214,7 @@ count();
 """
 
 
-def test_a_paused_page_draws_nothing(site, new_page):
+def test_paused_page_draws_no_frames(site, new_page):
     page = new_page(reduced_motion="no-preference")
     page.add_init_script(COUNT_RESTING_FRAMES)
     stage = open_new(page, site)

@@ -9,7 +9,7 @@ pytestmark = pytest.mark.browser
 AXIS = {"from": 40e6, "to": 140e6, "left": 98, "right": 1098}
 
 
-def test_a_place_on_the_axis_and_its_instant_are_one(ask: Ask) -> None:
+def test_axis_converts_between_positions_and_instants(ask: Ask) -> None:
     call = """(module, axis) => [40, 41.5, 90, 140].map((at) => module.instantAt(axis, module.placeOf(axis, at * 1e6)))"""
     assert ask("panels/axis.js", call, AXIS) == [40e6, 41.5e6, 90e6, 140e6]
     assert ask(
@@ -33,7 +33,7 @@ def test_a_place_on_the_axis_and_its_instant_are_one(ask: Ask) -> None:
         ({"acts": [100e6], "now": 455e6, "whole": True}, [0, 900e6]),
     ],
 )
-def test_the_axis_begins_at_the_last_command_and_grows_in_steps(ask: Ask, given: dict, span: list) -> None:
+def test_axis_starts_at_the_last_command_and_grows_in_steps(ask: Ask, given: dict, span: list) -> None:
     rest = {"end": given["now"], "whole": False}
     assert ask("panels/axis.js", "(module, given) => module.span(given)", rest | given) == span
 
@@ -42,7 +42,7 @@ MARKS = """(module, [runs, axis]) => Object.fromEntries(module.visitorMarks(runs
     .filter(Boolean).map(({ key, attributes }) => [key, attributes.d.split('M').length - 1]))"""
 
 
-def test_each_visitor_is_a_mark_and_on_a_long_axis_the_served_ones_are_bands(ask: Ask) -> None:
+def test_served_visitors_become_bands_on_a_long_axis(ask: Ask) -> None:
     runs = [[0, 10e6, 21, 0], [10.5e6, 11.5e6, 0, 3], [12e6, 700e6, 1377, 0]]
 
     def marks(seconds: int) -> dict[str, int]:
@@ -53,7 +53,7 @@ def test_each_visitor_is_a_mark_and_on_a_long_axis_the_served_ones_are_bands(ask
     assert marks(360) == {"band": 2, "failed": 3}
 
 
-def test_there_are_no_more_marks_than_pixels(ask: Ask) -> None:
+def test_visitor_marks_are_limited_to_one_per_pixel(ask: Ask) -> None:
     axis = {"from": 0, "to": 3600e6, "left": 0, "right": 900}
 
     assert ask("panels/tracks.js", MARKS, [[[0, 3600e6, 0, 7200]], axis])["failed"] <= 901
@@ -71,9 +71,7 @@ def test_there_are_no_more_marks_than_pixels(ask: Ask) -> None:
         ("a", False, None),
     ],
 )
-def test_keys_lead_through_the_past_and_no_further(
-    ask: Ask, key: str, shift: bool, leads_to: float | None
-) -> None:
+def test_seek_keys_stay_within_the_history(ask: Ask, key: str, shift: bool, leads_to: float | None) -> None:
     event = {"key": key, "shiftKey": shift}
     assert (
         ask("actions/scrub.js", "(module, event) => module.instantForKey(event, 50e6, 55e6)", event)
@@ -81,7 +79,7 @@ def test_keys_lead_through_the_past_and_no_further(
     )
 
 
-def test_the_mark_of_a_prediction_counts_from_the_event_of_its_question(ask: Ask) -> None:
+def test_prediction_mark_counts_from_the_event_of_its_question(ask: Ask) -> None:
     kept = {"after": 17, "later": 40, "unit": "s", "begun": None, "at": None, "true": None, "shape": ""}
     call = "(module, kept) => [null, 95e6].map((begun) => module.timelinePrediction(kept, begun))"
 
@@ -89,7 +87,7 @@ def test_the_mark_of_a_prediction_counts_from_the_event_of_its_question(ask: Ask
     assert ask("../lesson/prediction.js", call, kept) == [[], changed]
 
 
-def test_the_recorded_future_and_the_branches_are_drawn_and_spoken(ask: Ask) -> None:
+def test_recorded_future_and_branches_are_drawn_and_labelled(ask: Ask) -> None:
     branches = [
         {
             "letter": "A",
@@ -134,7 +132,7 @@ def test_the_recorded_future_and_the_branches_are_drawn_and_spoken(ask: Ask) -> 
     }
 
 
-def test_what_goes_on_in_one_branch_is_not_yet_less_than_in_the_other(ask: Ask) -> None:
+def test_difference_is_unknown_while_one_branch_is_recovering(ask: Ask) -> None:
     def half(letter: str, segments: list) -> dict:
         tables = {"tally": {"run": {"below": 10e6, "desired": 7}}, "bands": {"up": {"segments": segments}}}
         return {"letter": letter, "branch": {"end": 90e6}, "projection": {"tables": tables}}
@@ -155,7 +153,7 @@ RESULT = """(module, [picture, result, width]) => {
 }"""
 
 
-def test_the_result_names_the_waits_and_both_numbers(ask: Ask) -> None:
+def test_result_line_shows_prediction_waits_and_errors(ask: Ask) -> None:
     points = {
         "7": {"at": 105e6, "event": "node_unknown", "message": "Now Unknown."},
         "8": {"at": 110e6, "event": "node_tainted", "message": "A taint.", "wait": "to be sure"},
@@ -175,7 +173,7 @@ def test_the_result_names_the_waits_and_both_numbers(ask: Ask) -> None:
     assert said({**number, "begun": 10e6, "at": 20e6, "until": 30e6}) is None, "a later command"
 
 
-def test_the_result_counts_no_errors_from_before_the_command(ask: Ask) -> None:
+def test_result_line_ignores_errors_before_the_command(ask: Ask) -> None:
     visitors = {
         "1": {"start": 10e6, "end": 70e6, "served": 0, "failed": 60},
         "2": {"start": 71e6, "end": 120e6, "served": 50, "failed": 0},

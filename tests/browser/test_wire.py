@@ -65,9 +65,7 @@ def numbers_of_events(stage: Stage) -> list[str]:
     return stage.root.locator("[data-event]").evaluate_all("all => all.map(one => one.dataset.event)")
 
 
-def test_a_cut_in_the_middle_of_a_recovery_loses_nothing_and_doubles_nothing(
-    site: Server, new_page: Callable[..., Page]
-):
+def test_reconnect_neither_loses_nor_duplicates_events(site: Server, new_page: Callable[..., Page]):
     page = new_page()
     line = Line(page)
     cut = open_new(page, site)
@@ -96,7 +94,7 @@ def test_a_cut_in_the_middle_of_a_recovery_loses_nothing_and_doubles_nothing(
     assert cut.pods == whole.pods
 
 
-def test_a_page_says_what_it_has_seen_and_asks_for_less_when_nobody_looks(site, new_page):
+def test_page_acknowledges_messages_and_reports_its_visibility(site, new_page):
     page = new_page()
     page.add_init_script(
         "Object.defineProperty(Document.prototype, 'hidden', {configurable: true, get: () => globalThis.isAway ?? false})"
@@ -119,7 +117,7 @@ def test_a_page_says_what_it_has_seen_and_asks_for_less_when_nobody_looks(site, 
     assert counts == sorted(set(counts)) and counts and counts[-1] <= len(line.heard)
 
 
-def test_rows_named_after_javascripts_own_are_refused(site, new_page):
+def test_prototype_pollution_keys_are_ignored(site, new_page):
     page = new_page()
     page.goto(f"{site.address}/not-simulated/")
     kept = page.evaluate(
@@ -137,7 +135,7 @@ def test_rows_named_after_javascripts_own_are_refused(site, new_page):
     assert kept == {"keys": ["a", "c"], "hit": [None, None, None, None]}
 
 
-def test_a_page_that_falls_behind_says_by_how_much_and_that_nothing_is_lost(site, new_page):
+def test_lagging_page_shows_its_delay(site, new_page):
     page = new_page()
     stage = open_new(page, site, workers=2, zones=1)
     stage.run_at(10)

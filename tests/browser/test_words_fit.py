@@ -63,7 +63,7 @@ def bare(chromium: Browser):
 @pytest.mark.parametrize("width", STAGES)
 @pytest.mark.parametrize("size", SIZES)
 @pytest.mark.parametrize("state", ["healthy", "node-lost"])
-def test_no_text_leaves_its_shape_or_runs_over_another(state, size, width, face, bare: Page, static_address):
+def test_no_text_overflows_its_shape_or_overlaps(state, size, width, face, bare: Page, static_address):
     picture = resized(recorded(state), *SIZES[size])
     if size == "1+1" and state == "node-lost":
         picture["tables"]["machines"]["worker-1"].update(power=False, change=1)
@@ -73,7 +73,7 @@ def test_no_text_leaves_its_shape_or_runs_over_another(state, size, width, face,
     assert bare.evaluate(TROUBLES) == []
 
 
-def test_a_text_too_wide_for_its_box_is_found(bare: Page, static_address):
+def test_check_detects_overflowing_text(bare: Page, static_address):
     draw(bare, static_address, recorded("healthy"), width=1120, height=590, face=FACES[0])
     bare.evaluate("document.querySelector('.component .name').textContent = 'a name of a component too long'")
 
@@ -115,7 +115,7 @@ async ([picture, width, height, isPhone]) => {
 @pytest.mark.parametrize("face", FACES)
 @pytest.mark.parametrize("size", [(1208, 140), (560, 140), (390, 52)])
 @pytest.mark.parametrize("state", ["healthy", "node-lost"])
-def test_no_words_on_the_timeline_lie_over_others(state, size, face, bare: Page, static_address):
+def test_timeline_labels_do_not_overlap(state, size, face, bare: Page, static_address):
     picture = recorded(state)
     draw(bare, static_address, picture, width=600, height=400, face=face)
 
@@ -123,7 +123,7 @@ def test_no_words_on_the_timeline_lie_over_others(state, size, face, bare: Page,
 
 
 @pytest.mark.parametrize("face", FACES)
-def test_the_whole_legend_is_seen(face, site, page):
+def test_legend_is_not_clipped(face, site, page):
     page.route("**/css/tokens*.css", lambda route: in_face(route, face))
     page.goto(site.address + "/sandboxes/")
     page.get_by_role("button", name="Create sandbox").click()

@@ -50,7 +50,7 @@ OVERLAPS = """() => {
 }"""
 
 
-def test_at_320_px_every_page_scrolls_one_way_only(site: Server, new_page):
+def test_pages_do_not_scroll_sideways_at_320_px(site: Server, new_page):
     page = new_page(viewport={"width": 320, "height": 640})
     wider = {}
     for address in (*PLAIN, LESSON.lstrip("/")):
@@ -65,7 +65,7 @@ def test_at_320_px_every_page_scrolls_one_way_only(site: Server, new_page):
     assert wider == {}
 
 
-def test_at_320_px_a_sandbox_scrolls_one_way_only_and_nothing_lies_on_another(site: Server, new_page):
+def test_sandbox_has_no_overflow_or_overlap_at_320_px(site: Server, new_page):
     page = new_page(viewport={"width": 320, "height": 640})
     open_new(page, site)
 
@@ -74,7 +74,7 @@ def test_at_320_px_a_sandbox_scrolls_one_way_only_and_nothing_lies_on_another(si
     assert page.evaluate(OVERLAPS) == []
 
 
-def test_at_200_per_cent_everything_of_a_sandbox_can_be_reached(site: Server, new_page):
+def test_sandbox_is_usable_at_200_per_cent_zoom(site: Server, new_page):
     page = new_page(viewport={"width": 720, "height": 450})
     stage = open_new(page, site)
     for part in ("picture", "because", "timers", "transport", "timeline"):
@@ -89,7 +89,7 @@ def test_at_200_per_cent_everything_of_a_sandbox_can_be_reached(site: Server, ne
 
 
 @pytest.mark.parametrize("width, height", [(1440, 900), (390, 844)])
-def test_written_from_the_right_nothing_lies_on_another_and_drawings_keep_their_direction(
+def test_rtl_sandbox_has_no_overlap_and_keeps_the_stage_direction(
     width: int, height: int, site: Server, new_page
 ):
     page: Page = new_page(viewport={"width": width, "height": height})
@@ -122,7 +122,7 @@ def test_written_from_the_right_nothing_lies_on_another_and_drawings_keep_their_
 
 
 @pytest.mark.parametrize("address", ["/", "/lessons/", LESSON])
-def test_pages_around_are_whole_when_written_from_the_right(address: str, site: Server, page: Page):
+def test_rtl_pages_have_no_overflow_or_overlap(address: str, site: Server, page: Page):
     page.goto(site.address + address)
     if page.locator("[data-stage]").count():
         Stage(page).wait_until_live()

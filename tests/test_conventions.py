@@ -370,6 +370,27 @@ def test_every_static_file_that_a_template_names_exists():
     assert not broken, "\n".join(broken)
 
 
+def test_style_sheets_have_at_most_600_lines():
+    too_long = [
+        str(path.relative_to(ROOT))
+        for path in sorted((ROOT / "static" / "css").rglob("*.css"))
+        if len(path.read_text(encoding="utf-8").splitlines()) > 600
+    ]
+
+    assert too_long == []
+
+
+def test_every_style_sheet_in_a_folder_is_imported():
+    root = ROOT / "static" / "css"
+    imported = {
+        root / name
+        for path in root.glob("*.css")
+        for name in re.findall(r'@import "(\w+/[^"]+)";', path.read_text(encoding="utf-8"))
+    }
+
+    assert imported == set(root.glob("*/*.css"))
+
+
 def test_nothing_asks_another_host():
     broken = [
         f"{path.relative_to(ROOT)}: {match[0]}"

@@ -147,8 +147,9 @@ def test_drawings_and_stylesheets_use_only_colour_tokens():
     }
 
     assert names <= set(tokens())
-    for sheet in ("stage.css", "frame.css", "depths.css", "graph.css", "drawer.css"):
-        assert not re.findall(r"#[0-9a-fA-F]{3,8}\b", (TOKENS.parent / sheet).read_text()), sheet
+    for pattern in ("sandbox/*.css", "frame/*.css", "depths/*.css", "graph.css", "drawer.css"):
+        for sheet in TOKENS.parent.glob(pattern):
+            assert not re.findall(r"#[0-9a-fA-F]{3,8}\b", sheet.read_text()), sheet
 
 
 @pytest.mark.parametrize("state", WORDS)

@@ -8,6 +8,7 @@ class CoursesConfig(AppConfig):
     name = "courses"
 
     def ready(self) -> None:
+        from courses.classroom import receivers  # noqa: F401
         from courses.classroom.faults import class_faults
         from k8sarch.sandbox import api as sandboxes
 

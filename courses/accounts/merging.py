@@ -1,5 +1,5 @@
-"""Merge two learners into one: when somebody signs in on a browser with progress, or when an instructor
-merges a learner who joined twice.
+"""Merge two learners into one: when somebody signs in or types a personal code in a browser with progress,
+or when an instructor merges a learner who joined twice.
 
 Where both did the same thing, the better result stays: marks are never lost, the first prediction counts, and
 a right answer stays right. What belongs to a membership (hands, answers, notes) moves with it.
@@ -7,6 +7,7 @@ a right answer stays right. What belongs to a membership (hands, answers, notes)
 
 from collections.abc import Callable
 from functools import partial
+from uuid import uuid4
 
 from django.contrib.auth.models import User
 from django.db import IntegrityError, models, transaction
@@ -32,6 +33,7 @@ from courses.models import (
     Review,
     TaskPass,
 )
+from courses.people import personal_codes
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web import open_sockets
 
@@ -166,3 +168,51 @@ def move_membership(membership: Membership, new: Learner) -> None:
             except IntegrityError:  # both answered, or both raised a hand: keep the one of `new`
                 row.delete()
     membership.delete()
+
+
+@transaction.atomic
+def merge_on_sign_in(*, browser: str, user: User) -> str:
+    """Merge the anonymous learner `browser` into the learner of `user`, who signs in there. Returns the owner
+    id for the session.
+    """
+    User.objects.select_for_update().get(pk=user.pk)  # two browsers may sign in at different processes
+    of_account = Learner.objects.filter(user=user).first()
+    of_browser = Learner.objects.filter(id=browser).first()
+    if of_browser is not None and of_browser.user_id not in (None, user.pk):  # belongs to another account
+        browser = uuid4().hex
+    if of_account is None:
+        Learner.objects.update_or_create(id=browser, defaults={"user": user})
+        return browser
+    if of_account.id != browser:
+        merge(source=browser, target=of_account.id)
+    return of_account.id
+
+
+class UnknownCode(Refused):
+    """No learner without an account has this personal code."""
+
+    def __init__(self) -> None:
+        super().__init__(
+            _("Nobody has this code. Nothing was changed. If you have an account, sign in instead.")
+        )
+
+
+@transaction.atomic
+def restore_learner(*, browser: str, code: str, is_mine: bool) -> str:
+    """Let the learner `browser` continue as the one with this personal code. Returns the owner id for the
+    session. Raises UnknownCode.
+
+    The browser's earlier progress is merged only if `is_mine`, because many people use a classroom's
+    computer. If the browser is signed in, the learner with the code is merged into the account.
+    """
+    learner = personal_codes.find_learner(code)
+    if learner is None:
+        raise UnknownCode
+    if learner.pk == browser:
+        return browser
+    if Learner.objects.filter(pk=browser, user__isnull=False).exists():
+        merge(source=learner.pk, target=browser)
+        return browser
+    if is_mine:
+        merge(source=browser, target=learner.pk)
+    return learner.pk

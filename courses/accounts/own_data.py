@@ -5,7 +5,6 @@ class belongs to the class.
 """
 
 from dataclasses import asdict
-from functools import partial
 from typing import Any
 
 from django.contrib.auth.models import AnonymousUser, User
@@ -13,14 +12,12 @@ from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from courses import notices
 from courses.accounts.relations import related_rows, row_data
-from courses.classroom import team
-from courses.classroom.classes import copies_for_help
+from courses.classroom import classes
 from courses.classroom.help import copies
 from courses.classroom.recording import frames
 from courses.errors import Refused
-from courses.models import Certificate, Classroom, Learner, Membership, SessionFrame
+from courses.models import Learner, Membership, SessionFrame
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web import open_sockets
 
@@ -111,7 +108,7 @@ def why_not_removable(user: Person) -> str:
         return ""
     if user.is_staff or user.is_superuser:
         return _("This account runs the server. Only another operator can remove it.")
-    if any(team.leads(user, classroom) for classroom in user.classrooms.all()):
+    if any(classroom.is_led_by(user) for classroom in user.classrooms.all()):
         return _("You lead a class. Hand it over or delete it first.")
     return ""
 
@@ -125,17 +122,9 @@ def remove(*, owner: str, user: Person) -> None:
         refusal = why_not_removable(user)
         if refusal:
             raise Refused(refusal)
-        learner = Learner.objects.filter(id=owner).first()
-        classrooms = list(Classroom.objects.filter(memberships__learner=learner)) if learner else []
-        sandboxes.remove_all(owner)
-        if learner is not None:
-            sandboxes.remove(copies_for_help(learner.memberships.all()))
-            Certificate.objects.filter(learner=learner).delete()
-            learner.delete()
+        classes.delete_learner(owner=owner)
         if isinstance(user, User):
             sandboxes.remove_all(copies.owner_of(user))
             account = open_sockets.account_name(user.pk)
             user.delete()
             transaction.on_commit(lambda: open_sockets.end([account]))
-        for classroom in classrooms:
-            transaction.on_commit(partial(notices.refresh_class, classroom.pk))

@@ -5,7 +5,6 @@ from django.http import HttpRequest
 from django.shortcuts import get_object_or_404
 
 from courses import rights
-from courses.classroom import team
 from courses.models import Classroom, Membership
 
 
@@ -16,7 +15,7 @@ def own_class_or_404(request: HttpRequest, class_id: int) -> Classroom:
 def led_class_or_403(request: HttpRequest, class_id: int) -> Classroom:
     """A class that the user leads. Answers 403 to its other instructors, and 404 to everybody else."""
     found = own_class_or_404(request, class_id)
-    if not team.leads(request.user, found):
+    if not found.is_led_by(request.user):
         raise PermissionDenied
     return found
 

@@ -4,6 +4,7 @@ page.
 
 import secrets
 from datetime import timedelta
+from functools import partial
 from uuid import UUID
 
 from django.contrib.auth.models import User
@@ -16,11 +17,9 @@ from courses import notices
 from courses.classroom import pace
 from courses.errors import Refused
 from courses.limits import CLASSES_MAX, LEARNERS_MAX
-from courses.models import Classroom, Help, Learner, Membership
+from courses.models import Certificate, Classroom, Help, Learner, Membership
+from courses.people.codes import ALPHABET, normalize_code
 from k8sarch.sandbox import api as sandboxes
-
-ALPHABET = "ABCDEFGHJKLMNPQRSTUVWXYZ23456789"
-"""Base 32 without I, O, 0 and 1, which are misread from a projector. Eight symbols are 40 bits."""
 
 
 class NoSuchClass(Refused):
@@ -30,11 +29,6 @@ class NoSuchClass(Refused):
         super().__init__(
             _("No open class has this code. Nothing was changed. Compare it with the projector.")
         )
-
-
-def normalize_code(text: str) -> str:
-    """The code as stored: upper case, without dashes and spaces."""
-    return "".join(symbol for symbol in text.upper() if symbol.isascii() and symbol.isalnum())
 
 
 def create(*, instructor: User, name: str) -> Classroom:
@@ -145,3 +139,19 @@ def show_join_code(*, classroom: Classroom) -> None:
     classroom.joining_shown = timezone.now()
     classroom.save(update_fields=["joining_shown"])
     transaction.on_commit(lambda: notices.refresh_class(classroom.id))
+
+
+@transaction.atomic
+def delete_learner(*, owner: str) -> None:
+    """Delete a learner with their memberships, progress, sandboxes and certificates, and the instructors'
+    copies of their clusters.
+    """
+    learner = Learner.objects.filter(id=owner).first()
+    sandboxes.remove_all(owner)
+    if learner is None:
+        return
+    for class_id in learner.memberships.values_list("classroom_id", flat=True):
+        transaction.on_commit(partial(notices.refresh_class, class_id))
+    sandboxes.remove(copies_for_help(learner.memberships.all()))
+    Certificate.objects.filter(learner=learner).delete()
+    learner.delete()

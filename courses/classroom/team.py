@@ -1,11 +1,10 @@
 """Who teaches a class. All instructors have the same rights, but only the lead can add and remove
 instructors, hand the class over or end it.
 
-Nothing else changes `Classroom.instructors` and `Classroom.lead` of an existing class. If the lead's account
-is gone, every instructor counts as the lead.
+Nothing else changes `Classroom.instructors` and `Classroom.lead` of an existing class.
 """
 
-from django.contrib.auth.models import AnonymousUser, User
+from django.contrib.auth.models import User
 from django.db import transaction
 from django.db.models import Q
 from django.utils.translation import gettext as _
@@ -18,11 +17,6 @@ from courses.limits import TEACHERS_MAX
 from courses.models import Classroom
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web import open_sockets
-
-
-def leads(user: User | AnonymousUser, classroom: Classroom) -> bool:
-    """Whether `user`, an instructor of the class, is its lead."""
-    return classroom.lead_id in (None, user.pk)
 
 
 def find_account(text: str) -> User | None:

@@ -16,7 +16,6 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
 from courses import catalogue
-from courses.classroom import team
 from courses.classroom.access import led_class_or_403, own_class_or_404
 from courses.classroom.public_urls import reachable_url
 from courses.errors import Refused
@@ -55,7 +54,7 @@ def gradebook(request: HtmxRequest, class_id: int) -> HttpResponse:
                 (certificate, certificates.token_of(certificate))
                 for certificate in certificates.of_class(found)[:CERTIFICATES_SHOWN]
             ],
-            "leads": team.leads(request.user, found),
+            "leads": found.is_led_by(request.user),
         },
     )
 

@@ -14,12 +14,11 @@ from django.utils.translation import gettext as _
 
 from courses import catalogue
 from courses.catalogue.lesson import Lesson
-from courses.classroom import pace
-from courses.classroom.faults import class_events
 from courses.learning import mastery, progress
 from courses.learning.activity import QUEUE
 from courses.learning.attention import Attention
 from courses.learning.forms import LookForm, PredictionForm
+from courses.learning.signals import lesson_cluster_opened
 from courses.limits import ATTENTION_WRITTEN_SECONDS, TRAVEL_COUNTS_SECONDS
 from k8sarch.cluster import SpecError, typed_in
 from k8sarch.sandbox import api as sandboxes
@@ -88,8 +87,7 @@ class LessonConsumer(SandboxConsumer):
         self.saved = progress.saved_results(owner=self.owner, lesson=self.lesson)
         if self.saved is None:
             progress.open_lesson(owner=self.owner, lesson=self.lesson)
-        pace.apply_to_learner(self.owner)
-        class_events.include(owner=self.owner, lesson=self.lesson)
+        lesson_cluster_opened.send(LessonConsumer, owner=self.owner, lesson=self.lesson)
         return record.id
 
     async def disconnect(self, code: int) -> None:

@@ -4,6 +4,7 @@ Fields named `at` of type integer are microseconds of cluster time.
 """
 
 from django.conf import settings
+from django.contrib.auth.models import AnonymousUser, User
 from django.db import models
 from django.db.models.functions import Lower, Now
 from django.utils import timezone
@@ -60,6 +61,12 @@ class Classroom(models.Model):
 
     def __str__(self) -> str:
         return self.name
+
+    def is_led_by(self, user: User | AnonymousUser) -> bool:
+        """Whether `user`, an instructor of the class, is its lead. If the lead's account was deleted, every
+        instructor is.
+        """
+        return self.lead_id in (None, user.pk)
 
     @property
     def takes_in(self) -> bool:

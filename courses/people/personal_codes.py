@@ -9,25 +9,13 @@ access to one.
 from django.db import transaction
 from django.db.models import F
 from django.utils.crypto import constant_time_compare, salted_hmac
-from django.utils.translation import gettext as _
 
-from courses.accounts import merging
-from courses.classroom.classes import ALPHABET, normalize_code
-from courses.errors import Refused
 from courses.models import Learner, MergedLearner
+from courses.people.codes import ALPHABET, normalize_code
 from k8sarch.database.prepared import Prepared
 
 DIGITS = str.maketrans(ALPHABET, "0123456789abcdefghijklmnopqrstuv")
 """Maps the symbols of a code to the digits that `int(text, 32)` expects."""
-
-
-class NoSuchPlace(Refused):
-    """No learner without an account has this code."""
-
-    def __init__(self) -> None:
-        super().__init__(
-            _("Nobody has this code. Nothing was changed. If you have an account, sign in instead.")
-        )
 
 
 def code_of(learner_id: str, number: int = 0) -> str:
@@ -87,24 +75,3 @@ MERGED_INTO = Prepared(lambda owner: MergedLearner.objects.filter(pk=owner).valu
 def current_owner(owner: str) -> str:
     """The learner that `owner` was merged into, or `owner` itself."""
     return next((into for (into,) in MERGED_INTO.rows(owner=owner)), owner)
-
-
-@transaction.atomic
-def restore_place(*, browser: str, code: str, is_mine: bool) -> str:
-    """The owner id for a browser, which was `browser` before, after `code` was typed there.
-
-    What was done in this browser before is merged only if `is_mine`, because many people use a classroom's
-    computer. If the browser is signed in, the learner with the code is merged into the account. Raises
-    NoSuchPlace.
-    """
-    found = find_learner(code)
-    if found is None:
-        raise NoSuchPlace
-    if found.pk == browser:
-        return browser
-    if Learner.objects.filter(pk=browser, user__isnull=False).exists():
-        merging.merge(source=found.pk, target=browser)
-        return browser
-    if is_mine:
-        merging.merge(source=browser, target=found.pk)
-    return found.pk

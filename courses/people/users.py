@@ -1,10 +1,8 @@
-"""Accounts, and the learner that belongs to each.
+"""Create accounts and grant them permissions.
 
 An account is Django's `User`. The permission `courses.add_classroom` allows an account to create classes;
-`team.py` decides who teaches which. An account has one learner, in every browser where it signs in.
+`classroom/team.py` decides who teaches which. An account has one learner, in every browser where it signs in.
 """
-
-from uuid import uuid4
 
 from django.contrib.auth.models import Permission, User
 from django.contrib.auth.tokens import default_token_generator
@@ -14,7 +12,6 @@ from django.urls import reverse
 from django.utils.encoding import force_bytes
 from django.utils.http import urlsafe_base64_encode
 
-from courses.accounts import merging
 from courses.models import Learner
 from k8sarch.database.prepared import Prepared
 
@@ -64,21 +61,3 @@ def password_url(user: User) -> str:
     """
     uid = urlsafe_base64_encode(force_bytes(user.pk))
     return reverse("courses:password_new", args=[uid, default_token_generator.make_token(user)])
-
-
-@transaction.atomic
-def owner_after_sign_in(*, browser: str, user: User) -> str:
-    """The owner id for the session of `user`, who signs in on a browser that was `browser` before: the id of
-    the account's learner. What the browser did without an account is merged into it.
-    """
-    User.objects.select_for_update().get(pk=user.pk)  # two browsers may sign in at different processes
-    theirs = Learner.objects.filter(user=user).first()
-    here = Learner.objects.filter(id=browser).first()
-    if here is not None and here.user_id not in (None, user.pk):  # belongs to another account
-        browser, here = uuid4().hex, None
-    if theirs is None:
-        Learner.objects.update_or_create(id=browser, defaults={"user": user})
-        return browser
-    if theirs.id != browser:
-        merging.merge(source=browser, target=theirs.id)
-    return theirs.id

@@ -14,12 +14,11 @@ from contextlib import suppress
 from dataclasses import dataclass
 
 from asgiref.sync import sync_to_async
-from django.contrib.auth.models import AnonymousUser
 from django.utils.translation import gettext as _
 
 from courses import catalogue, notices
-from courses.accounts import own_data
 from courses.catalogue.lesson import Lesson
+from courses.classroom import classes
 from courses.errors import Refused
 from courses.limits import (
     LEARNERS_MAX,
@@ -219,6 +218,6 @@ def remove(*, classroom: Classroom) -> int:
     end(classroom=classroom)
     owners = list(classroom.memberships.filter(is_rehearsal=True).values_list("learner_id", flat=True))
     for owner in owners:
-        own_data.remove(owner=owner, user=AnonymousUser())
+        classes.delete_learner(owner=owner)
     notices.refresh_class(classroom.pk)
     return len(owners)

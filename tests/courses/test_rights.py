@@ -7,6 +7,7 @@ from courses import rights
 from courses.accounts.views.sign_in import password_slots
 from courses.classroom import classes
 from courses.models import Classroom, Learner
+from courses.people.codes import ALPHABET
 from tests.courses.conftest import PASSWORD
 
 pytestmark = pytest.mark.django_db
@@ -138,4 +139,4 @@ def test_a_new_class_belongs_to_who_made_it(signed_in, instructor):
     created = Classroom.objects.get()
     assert answer["Location"] == f"/teach/classes/{created.pk}/"
     assert (created.name, list(created.instructors.all())) == ("Wednesday course", [instructor])
-    assert set(created.join_code) <= set(classes.ALPHABET)
+    assert set(created.join_code) <= set(ALPHABET)

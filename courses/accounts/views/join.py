@@ -10,6 +10,7 @@ from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST
 
 from courses import catalogue
+from courses.accounts import merging
 from courses.accounts.forms import JoinForm, LeaveForm, PersonalCodeForm
 from courses.classroom import classes, pace
 from courses.errors import Refused
@@ -35,8 +36,8 @@ def restore(request: HttpRequest) -> HttpResponse:
     before = open_sockets.session_name(request.session)
     try:
         browser = known_owner(request.session) or new_owner()  # a wrong code must not create a session
-        owner = personal_codes.restore_place(browser=browser, **form.cleaned_data)
-    except personal_codes.NoSuchPlace as refusal:
+        owner = merging.restore_learner(browser=browser, **form.cleaned_data)
+    except merging.UnknownCode as refusal:
         join_limits.note_failure(request)
         form.add_error("code", str(refusal))
         return restore_page(request, form, status=400)

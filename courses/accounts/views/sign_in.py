@@ -13,6 +13,7 @@ from django.views.decorators.debug import sensitive_post_parameters
 from django.views.decorators.http import require_http_methods, require_POST
 
 from courses import rights
+from courses.accounts import merging
 from courses.accounts.forms import SignInForm
 from courses.limits import PASSWORD_CHECKS_AT_ONCE, PASSWORD_WAIT_SECONDS
 from courses.people import users
@@ -56,7 +57,7 @@ def sign_in_user(request: HttpRequest, user: User) -> None:
     """
     before = open_sockets.session_name(request.session)
     login(request, user)
-    request.session[OWNER] = users.owner_after_sign_in(browser=owner_of(request.session), user=user)
+    request.session[OWNER] = merging.merge_on_sign_in(browser=owner_of(request.session), user=user)
     open_sockets.give_own_name(request.session)
     open_sockets.end([before])
 

@@ -31,7 +31,7 @@ def page(request: HttpRequest, found: Classroom, **more: object) -> HttpResponse
     context = {
         "classroom": found,
         "instructors": found.instructors.order_by("username"),
-        "leads": team.leads(request.user, found),
+        "leads": found.is_led_by(request.user),
         "form": AddInstructorForm(),
         "confirm": ConfirmForm(),
         "joining": JoiningForm(),

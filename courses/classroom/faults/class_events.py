@@ -89,7 +89,7 @@ MEMBERS_WITH_FAULTS = Prepared(
 )
 
 
-def include(*, owner: str, lesson: Lesson) -> None:
+def include_latecomer(*, owner: str, lesson: Lesson) -> None:
     """Let a learner who comes late have the fault of the class too, at the same instant, and catch up.
     Nothing happens if their cluster has passed that instant.
     """

@@ -10,10 +10,10 @@ from urllib.parse import urlsplit
 from django.conf import settings
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
-from courses.classroom import classes
 from courses.errors import Refused
 from courses.limits import REHEARSAL_LEARNERS_MAX, REHEARSAL_SECONDS_MAX
 from courses.models import Classroom
+from courses.people.codes import normalize_code
 from courses.rehearsal import rehearsals
 from courses.rehearsal.browser import Browser
 from courses.rehearsal.person import Failures
@@ -35,7 +35,7 @@ class Command(BaseCommand):
 
     def handle(self, *args: Any, **options: Any) -> None:
         address = asyncio.run(running_site(options["address"]))
-        found = Classroom.objects.filter(join_code=classes.normalize_code(options["code"])).first()
+        found = Classroom.objects.filter(join_code=normalize_code(options["code"])).first()
         if found is None:
             raise CommandError("No class has this code.")
         counts = {name: max(0, options[name]) for name in TEMPERAMENTS}

@@ -11,7 +11,7 @@ from django.core.management import CommandError, call_command
 from django.test import Client
 from django.utils import timezone
 
-from courses.accounts import own_data
+from courses.accounts import merging, own_data
 from courses.accounts.relations import related_rows
 from courses.classroom import classes, team
 from courses.classroom.help import copies
@@ -215,7 +215,7 @@ def test_a_class_whose_lead_is_gone_is_led_by_who_teaches_it(room, instructor, k
     team.add(classroom=room, whom="kim")
     instructor.delete()
 
-    assert team.leads(kim, Classroom.objects.get())
+    assert Classroom.objects.get().is_led_by(kim)
 
 
 def test_an_ended_class_leaves_what_was_learned(room, signed_in, join, choice_lesson):
@@ -282,7 +282,7 @@ def test_the_better_of_two_stays(room, kim, join, choice_lesson):
     progress.commit_prediction(owner=account, lesson=choice_lesson, choice="Nothing happens.")
     LessonProgress.objects.update(active_seconds=30)
 
-    assert users.owner_after_sign_in(browser=browser, user=kim) == account
+    assert merging.merge_on_sign_in(browser=browser, user=kim) == account
 
     assert QuizAnswer.objects.get().is_right and QuizAnswer.objects.get().learner_id == account
     assert Prediction.objects.get().choice == "The pods move.", "the first one counts"
@@ -301,7 +301,7 @@ def test_what_the_browser_earned_beyond_the_account_comes_along(room, kim, choic
     Certificate.objects.create(learner_id=browser, classroom=room, holder="Kim", content={})
     step = LessonProgress.objects.get(learner=browser).step
 
-    users.owner_after_sign_in(browser=browser, user=kim)
+    merging.merge_on_sign_in(browser=browser, user=kim)
 
     together = LessonProgress.objects.get()
     assert (together.step, together.finished) == (step, finished)
@@ -320,7 +320,7 @@ def test_of_two_clusters_of_a_lesson_the_one_that_was_worked_in_stays_and_none_i
     home = store.get_or_create(owner=account, kind=SandboxRecord.HOME, name="Shop", spec=ClusterSpec(seed=7))
     store.get_or_create(owner=browser, kind=SandboxRecord.HOME, name="Shop", spec=ClusterSpec(seed=7))
 
-    users.owner_after_sign_in(browser=browser, user=kim)
+    merging.merge_on_sign_in(browser=browser, user=kim)
 
     kept = {record.id: record.kind for record in SandboxRecord.objects.filter(owner=account)}
     assert kept[new.id] == SandboxRecord.LESSON and kept[old.id] == SandboxRecord.OWN
@@ -339,7 +339,7 @@ def test_who_is_in_the_class_twice_is_there_once(room, kim):
     Hand.objects.create(membership=second, **hand)
     Note.objects.create(classroom=room, membership=second, text="asks about leases")
 
-    users.owner_after_sign_in(browser=browser, user=kim)
+    merging.merge_on_sign_in(browser=browser, user=kim)
 
     assert Membership.objects.get() == first
     assert Hand.objects.get().membership == first and Note.objects.get().membership == first
@@ -348,7 +348,7 @@ def test_who_is_in_the_class_twice_is_there_once(room, kim):
 def test_a_browser_of_somebody_else_is_not_taken_over(kim, instructor):
     Learner.objects.create(id="a" * 32, user=instructor)
 
-    assert users.owner_after_sign_in(browser="a" * 32, user=kim) != "a" * 32
+    assert merging.merge_on_sign_in(browser="a" * 32, user=kim) != "a" * 32
     assert Learner.objects.get(id="a" * 32).user == instructor
 
 

@@ -7,10 +7,10 @@ from uuid import UUID
 import pytest
 from asgiref.sync import sync_to_async
 
+from courses.accounts import merging
 from courses.classroom import classes, pace, presence, team
 from courses.classroom.recording import sessions
 from courses.models import Classroom, Learner, Membership, Pace
-from courses.people import users
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.models import SandboxRecord
@@ -269,7 +269,7 @@ def test_a_held_cluster_that_becomes_ones_own_by_a_sign_in_is_held_no_more(room,
     pace.choose_lesson(classroom=room, lesson=choice_lesson)
     pace.set_clock(classroom=room, is_paused=True)
 
-    users.owner_after_sign_in(browser=browser, user=instructor)
+    merging.merge_on_sign_in(browser=browser, user=instructor)
 
     held = {record.kind: record.held for record in SandboxRecord.objects.filter(owner=account)}
     assert held == {SandboxRecord.OWN: False, SandboxRecord.LESSON: True}

@@ -7,10 +7,11 @@ import pytest
 from django.contrib.auth.models import User
 from django.test import Client
 
+from courses.accounts import merging
 from courses.learning import progress
 from courses.limits import JOIN_TRIES_MAX
 from courses.models import Hand, Learner, Mark, Membership, MergedLearner, Prediction, QuizAnswer
-from courses.people import personal_codes, users
+from courses.people import personal_codes
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import SandboxRecord
 
@@ -139,7 +140,7 @@ def test_who_is_signed_in_adds_the_place_to_the_account(room, join):
     client.force_login(user, backend="django.contrib.auth.backends.ModelBackend")
     client.get("/join/")
     session = client.session
-    session["owner"] = users.owner_after_sign_in(browser="a" * 32, user=user)
+    session["owner"] = merging.merge_on_sign_in(browser="a" * 32, user=user)
     session.save()
 
     restore(client, code)

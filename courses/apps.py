@@ -10,6 +10,7 @@ class CoursesConfig(AppConfig):
     def ready(self) -> None:
         from courses.classroom import receivers  # noqa: F401
         from courses.classroom.faults import class_faults
+        from courses.rehearsal import console_parts  # noqa: F401
         from k8sarch.sandbox import api as sandboxes
 
         register(lessons_can_be_read)

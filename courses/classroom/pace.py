@@ -8,9 +8,7 @@ Clocks are held only while an instructor is connected and the session has not en
 
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Any
 
-from django.contrib.auth.models import AnonymousUser, User
 from django.db import transaction
 from django.db.models import Q
 from django.dispatch import receiver
@@ -26,24 +24,12 @@ from courses.models import Classroom, Membership, Pace
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox import api as sandboxes
 
-CONSOLE_LIVE = ("head_pace",)
 HOLDS = Q(pace=Pace.LOCKED) | Q(is_paused=True)
 HOLDING = Prepared(
     lambda owner: Classroom.objects.filter(HOLDS, memberships__learner=owner).exclude(lesson="")
 )
 FIELDS = ("lesson", "pace", "is_paused", "called")
 """The fields that this module writes. Another instructor may have changed them since the row was read."""
-
-
-def console_context(classroom: Classroom, user: User | AnonymousUser) -> dict[str, Any]:
-    """The context of the console's pace control."""
-    return {
-        "paces": [
-            (Pace.LOCKED, _("Brings everybody to the class's lesson. You control all clocks.")),
-            (Pace.FREE, _("Everybody chooses a lesson and controls their own clock.")),
-            (Pace.GATHERED, _("Brings everybody to the class's lesson. Learners control their own clocks.")),
-        ],
-    }
 
 
 @contextmanager

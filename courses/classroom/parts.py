@@ -1,21 +1,12 @@
-"""The console of a class consists of parts. Each has a template and a module that provides its context.
+"""The parts of an instructor's console: their protocol, and how they are rendered.
 
-The template is `templates/courses/console/_NAME.html`; it is placed in `<div id="part-NAME">`. The module
-defines `console_context(classroom, user) -> dict`. Parts in `OF_LEARNER` take the selected Membership, or
-None, as a third argument. Every template also has `classroom`, `user`, `csrf_token`, `chosen` (the selected
-Membership or None), `wall` (read when a template uses it) and `tile` (the selected learner's, or None).
-
-`CONSOLE_LIVE` names the templates of a part that are updated while the page is open. Their outermost element
-has an id and `{% if oob %}hx-swap-oob="true"{% endif %}`. They get the same context, with `oob` true. A
-template with a text field must not be listed, because an update would delete what somebody is typing.
-Contexts are computed at least once a second for each console, so use two or three queries at most.
-
-A control is a form with method, action and `hx-post`. Its view returns `part_response(...)`.
+Each feature defines its parts in a module `console_parts.py`; `console/registry.py` lists them. A control in
+a part is a form with method, action and `hx-post`. Its view returns `part_response(...)`.
 """
 
-from dataclasses import dataclass
-from types import ModuleType
-from typing import Any
+from enum import Enum, auto
+from functools import cached_property
+from typing import Any, Protocol
 
 from django.contrib import messages
 from django.contrib.auth.models import AnonymousUser, User
@@ -26,146 +17,125 @@ from django.urls import reverse
 from django.utils.functional import SimpleLazyObject
 from django.utils.safestring import SafeString
 
-from courses.classroom import pace
-from courses.classroom.console import lesson_choice, misconceptions, notes, selected_learner
-from courses.classroom.faults import class_events, class_faults
-from courses.classroom.help import copies, offers
-from courses.classroom.predictions import boards
-from courses.classroom.recording import sessions
-from courses.classroom.wall.tiles import Wall, wall_of
+from courses.classroom.wall.tiles import Tile, Wall, wall_of
 from courses.models import Classroom, Membership
-from courses.rehearsal import console_part
 from k8sarch.site.htmx import HtmxRequest
 
-Viewer = User | AnonymousUser
 
-
-@dataclass(frozen=True, slots=True)
-class Part:
-    """A part of the page, and the module that provides its context."""
-
-    name: str
-    module: ModuleType
-
-
-PARTS = (
-    Part("head_lesson", lesson_choice),
-    Part("head_event", class_events),
-    Part("head_pace", pace),
-    Part("side_learner", selected_learner),
-    Part("side_help", copies),
-    Part("side_board", boards),
-    Part("side_misconceptions", misconceptions),
-    Part("side_class_fault", class_faults),
-    Part("side_offers", offers),
-    Part("side_session", sessions),
-    Part("side_rehearsal", console_part),
-    Part("side_notes", notes),
-)
-OF_LEARNER = frozenset({"side_learner", "side_help", "side_notes"})
-OF_LESSON = frozenset({"side_class_fault"})  # their fields depend on the machines of the class's lesson
-
-
-def part_named(name: str) -> Part:
-    return next(part for part in PARTS if part.name == name)
-
-
-@dataclass(frozen=True, slots=True)
 class ConsoleState:
-    """What a console shows: the class, the selected learner, and the wall, which is read when needed."""
+    """What one console shows: the class, the instructor, and the selected learner or None.
 
-    classroom: Classroom
-    chosen: Membership | None
-    wall: Any  # a Wall, or a lazy object that becomes one
+    Without `wall`, the wall is read when a template first uses it.
+    """
+
+    def __init__(
+        self,
+        classroom: Classroom,
+        user: User | AnonymousUser,
+        chosen: Membership | None = None,
+        wall: Wall | None = None,
+    ) -> None:
+        self.classroom, self.user, self.chosen, self._wall = classroom, user, chosen, wall
+
+    @cached_property
+    def wall(self) -> Wall:
+        return self._wall or wall_of(self.classroom)
 
     @property
-    def tile(self) -> Any:
-        """The selected learner's tile, or a lazy object that becomes one."""
-        if self.chosen is None:
-            return None
-        learner_id = self.chosen.learner_id
-        return SimpleLazyObject(lambda: self.wall.tile_of(learner_id))
+    def tile(self) -> Tile | None:
+        """The tile of the selected learner."""
+        return self.wall.tile_of(self.chosen.learner_id) if self.chosen else None
 
 
-def console_state(classroom: Classroom, chosen: Membership | None, wall: Wall | None = None) -> ConsoleState:
-    return ConsoleState(classroom, chosen, wall or SimpleLazyObject(lambda: wall_of(classroom)))
+class Selection(Enum):
+    """Something that the instructor chooses on the console."""
+
+    LEARNER = auto()
+    LESSON = auto()
 
 
-def context_of(part: Part, looked: ConsoleState, user: Viewer) -> dict[str, Any]:
-    """The context for the templates of a part, except `oob` and `csrf_token`."""
-    classroom, learner = looked.classroom, looked.chosen
-    base = {
-        "classroom": classroom,
-        "user": user,
-        "chosen": learner,
-        "wall": looked.wall,
-        "tile": looked.tile,
+class ConsolePart(Protocol):
+    """A part of the console. Subclass this to inherit the defaults."""
+
+    name: str
+    """The template is `courses/console/_NAME.html`, and the page places it in `<div id="part-NAME">`."""
+
+    live_templates: tuple[str, ...]
+    """The templates within the part that are updated while the page is open.
+
+    Their outermost element has an id and `{% if oob %}hx-swap-oob="true"{% endif %}`. Do not list one with a
+    text field: an update would delete what somebody is typing.
+    """
+
+    depends_on: Selection | None = None
+    """When this selection changes, the whole part is replaced and its fields are emptied."""
+
+    def get_context(self, state: ConsoleState) -> dict[str, Any]:
+        """Return what the templates need besides `classroom`, `user`, `chosen`, `wall` and `tile`.
+
+        This runs at least once a second for each console, so use two or three queries at most.
+        """
+        return {}
+
+
+def _build_context(part: ConsolePart, state: ConsoleState) -> dict[str, Any]:
+    return {
+        "classroom": state.classroom,
+        "user": state.user,
+        "chosen": state.chosen,
+        "wall": SimpleLazyObject(lambda: state.wall),
+        "tile": SimpleLazyObject(lambda: state.tile) if state.chosen else None,
+        **part.get_context(state),
     }
-    provider = part.module.console_context
-    of_learner = (learner,) if part.name in OF_LEARNER else ()
-    return {**base, **provider(classroom, user, *of_learner)}
 
 
-def render_parts(request: HtmxRequest, looked: ConsoleState) -> dict[str, SafeString]:
-    """The HTML of every part, by name."""
-    return {part.name: render_part(request, part, looked) for part in PARTS}
-
-
-def render_part(request: HtmxRequest, part: Part, looked: ConsoleState, **more: object) -> SafeString:
-    context = {**context_of(part, looked, request.user), **more}
-    return render_to_string(template_of(part.name), context, request)
-
-
-def live_parts(looked: ConsoleState, user: Viewer, csrf_token: str) -> dict[str, str]:
-    """The HTML of everything that is updated while the page is open, by template name."""
-    found: dict[str, str] = {}
-    for part in PARTS:
-        names = live_names(part)
-        if names:
-            context = context_of(part, looked, user) | {"oob": True, "csrf_token": csrf_token}
-            found |= {name: render_to_string(template_of(name), context) for name in names}
-    return found
-
-
-def reset_parts(names: frozenset[str], looked: ConsoleState, user: Viewer, csrf_token: str) -> list[str]:
-    """These parts with empty fields, because the selected learner or the lesson changed."""
-    replacements = []
-    for part in PARTS:
-        if part.name in names:
-            context = context_of(part, looked, user) | {"csrf_token": csrf_token}
-            html = render_to_string(template_of(part.name), context)
-            replacements.append(f'<div id="part-{part.name}" hx-swap-oob="true">{html}</div>')
-    return replacements
-
-
-def live_names(part: Part) -> tuple[str, ...]:
-    """The templates of a part that are updated."""
-    return part.module.CONSOLE_LIVE
-
-
-def template_of(name: str) -> str:
+def template_path(name: str) -> str:
     return f"courses/console/_{name}.html"
+
+
+def render_part(request: HtmxRequest, part: ConsolePart, state: ConsoleState, **extra: object) -> SafeString:
+    return render_to_string(template_path(part.name), {**_build_context(part, state), **extra}, request)
+
+
+def render_live_templates(part: ConsolePart, state: ConsoleState, csrf_token: str) -> dict[str, str]:
+    """Render the live templates of a part for a WebSocket. Returns the HTML by template name."""
+    context = _build_context(part, state) | {"oob": True, "csrf_token": csrf_token}
+    return {name: render_to_string(template_path(name), context) for name in part.live_templates}
+
+
+def render_replacement(part: ConsolePart, state: ConsoleState, csrf_token: str) -> str:
+    """Render a whole part with empty fields for a WebSocket."""
+    context = _build_context(part, state) | {"csrf_token": csrf_token}
+    return _out_of_band(part, render_to_string(template_path(part.name), context))
+
+
+def _out_of_band(part: ConsolePart, html: str) -> str:
+    return f'<div id="part-{part.name}" hx-swap-oob="true">{html}</div>'
+
+
+def console_url(classroom: Classroom, chosen: Membership | None = None) -> str:
+    """The URL of the console, with that learner selected."""
+    url = reverse("courses:class", kwargs={"class_id": classroom.pk})
+    return f"{url}?learner={chosen.learner_id}" if chosen else url
 
 
 def part_response(
     request: HtmxRequest,
     classroom: Classroom,
-    name: str,
+    part: ConsolePart,
     *,
     refusal: str = "",
     chosen: Membership | None = None,
-    **more: object,
+    **extra: object,
 ) -> HttpResponse:
-    """The response to a control of the part `name`.
+    """The response to a control of `part`. `refusal` says why nothing was done.
 
-    For htmx, this is the new part, which replaces `#part-NAME`. Its fields are empty, unless `more` has a
-    `form` with errors. Without JavaScript, redirect to the console. `refusal` says why nothing was done.
+    For htmx, this is the new part. Its fields are empty, unless `extra` has a form with errors. Without
+    JavaScript, it is a redirect to the console.
     """
     if request.htmx:
-        looked = console_state(classroom, chosen)
-        html = render_part(request, part_named(name), looked, refusal=refusal, **more)
-        return HttpResponse(f'<div id="part-{name}" hx-swap-oob="true">{html}</div>')
+        state = ConsoleState(classroom, request.user, chosen)
+        return HttpResponse(_out_of_band(part, render_part(request, part, state, refusal=refusal, **extra)))
     if refusal:
         messages.error(request, refusal)
-    address = reverse("courses:class", kwargs={"class_id": classroom.pk})
-    return redirect(f"{address}?learner={chosen.learner_id}" if chosen else address)
+    return redirect(console_url(classroom, chosen))

@@ -12,6 +12,7 @@ from django.views.decorators.http import require_http_methods, require_POST, req
 from courses import rights
 from courses.classroom import classes, pace
 from courses.classroom.access import own_class_or_404
+from courses.classroom.console.console_parts import PacePart
 from courses.classroom.forms import ClassForm, JoiningForm, PaceForm
 from courses.classroom.parts import part_response
 from courses.errors import Refused
@@ -90,12 +91,12 @@ def set_pace(request: HtmxRequest, class_id: int) -> HttpResponse:
     classroom = own_class_or_404(request, class_id)
     form = PaceForm(request.POST)
     if not form.is_valid():
-        return part_response(request, classroom, "head_pace", refusal=_("Choose one of the three paces."))
+        return part_response(request, classroom, PacePart(), refusal=_("Choose one of the three paces."))
     try:
         pace.set_pace(classroom=classroom, pace=form.cleaned_data["pace"])
     except Refused as refusal:
-        return part_response(request, classroom, "head_pace", refusal=str(refusal))
-    return part_response(request, classroom, "head_pace")
+        return part_response(request, classroom, PacePart(), refusal=str(refusal))
+    return part_response(request, classroom, PacePart())
 
 
 @login_required
@@ -105,5 +106,5 @@ def set_clock(request: HtmxRequest, class_id: int) -> HttpResponse:
     try:
         pace.set_clock(classroom=classroom, is_paused=bool(request.POST.get("is_paused")))
     except Refused as refusal:
-        return part_response(request, classroom, "head_pace", refusal=str(refusal))
-    return part_response(request, classroom, "head_pace")
+        return part_response(request, classroom, PacePart(), refusal=str(refusal))
+    return part_response(request, classroom, PacePart())

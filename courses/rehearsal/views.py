@@ -10,10 +10,11 @@ from courses.classroom.access import own_class_or_404
 from courses.classroom.parts import part_response
 from courses.errors import Refused
 from courses.rehearsal import rehearsals
+from courses.rehearsal.console_parts import RehearsalPart
 from courses.rehearsal.forms import RehearsalForm
 from k8sarch.site.htmx import HtmxRequest
 
-PART = "side_rehearsal"
+PART = RehearsalPart()
 
 
 @login_required

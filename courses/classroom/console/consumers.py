@@ -16,6 +16,7 @@ from django.template.loader import render_to_string
 from courses import rights
 from courses.classroom import parts, presence
 from courses.classroom.console.forms import ConsoleForm
+from courses.classroom.console.registry import PARTS
 from courses.classroom.consumers import LiveClassConsumer
 from courses.classroom.recorder import recorder
 from courses.classroom.wall.tiles import WALLS, Tile, Wall
@@ -98,24 +99,35 @@ class ConsoleConsumer(LiveClassConsumer):
         if wall is None:
             return None
         chosen = rights.member_of(classroom, self.learner_id)
-        looked = parts.console_state(classroom, chosen, wall)
+        state = parts.ConsoleState(classroom, self.user, chosen, wall)
         live = {
-            "count": render_live_part("head_count", wall=wall),
-            "facts": render_live_part("facts", wall=wall),
-            "nobody": render_live_part("nobody", wall=wall),
-            "shown_as_tiles": render_live_part("shown_as_tiles", wall=wall),
-            **parts.live_parts(looked, self.user, self.csrf_token),
+            name: render_live_part(name, wall=wall)
+            for name in ("head_count", "facts", "nobody", "shown_as_tiles")
         }
-        changed = [html for key, html in live.items() if self.shown.get(key) != html]
+        for part in PARTS:
+            live |= parts.render_live_templates(part, state, self.csrf_token)
+        changed = [html for name, html in live.items() if self.shown.get(name) != html]
         self.shown = live
-        anew: frozenset[str] = frozenset()
+        selections = self.take_changed_selections(classroom)
+        replaced = [
+            parts.render_replacement(part, state, self.csrf_token)
+            for part in PARTS
+            if part.depends_on in selections
+        ]
+        return "".join(
+            [*replaced, *changed, *self.tiles(classroom, wall, chosen.learner_id if chosen else "")]
+        )
+
+    def take_changed_selections(self, classroom: Classroom) -> set[parts.Selection]:
+        """Return the selections that changed since the last call."""
+        changed = set()
         if self.side_of != self.learner_id:
-            self.side_of, anew = self.learner_id, parts.OF_LEARNER
+            self.side_of = self.learner_id
+            changed.add(parts.Selection.LEARNER)
         if self.lesson not in (None, classroom.lesson):
-            anew |= parts.OF_LESSON
+            changed.add(parts.Selection.LESSON)
         self.lesson = classroom.lesson
-        changed = [*parts.reset_parts(anew, looked, self.user, self.csrf_token), *changed]
-        return "".join([*changed, *self.tiles(classroom, wall, chosen.learner_id if chosen else "")])
+        return changed
 
     def tiles(self, classroom: Classroom, wall: Wall, chosen_id: str) -> list[str]:
         """First the whole wall, later the tiles that changed, appeared or disappeared, and their order if it
@@ -145,4 +157,4 @@ class ConsoleConsumer(LiveClassConsumer):
 
 def render_live_part(name: str, **context: object) -> str:
     """Render a part that htmx replaces by its id."""
-    return render_to_string(parts.template_of(name), {**context, "oob": True})
+    return render_to_string(parts.template_path(name), {**context, "oob": True})

@@ -2,29 +2,15 @@
 export.
 """
 
-from typing import Any
-
-from django.contrib.auth.models import AnonymousUser, User
+from django.contrib.auth.models import User
 from django.db import transaction
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from courses import notices
 from courses.errors import Refused
-from courses.limits import NOTES_MAX, NOTES_SHOWN
+from courses.limits import NOTES_MAX
 from courses.models import Classroom, Membership, Note
-
-CONSOLE_LIVE = ("notes_list",)
-
-
-def console_context(
-    classroom: Classroom, user: User | AnonymousUser, membership: Membership | None
-) -> dict[str, Any]:
-    """The latest notes about the selected learner, or else about the whole class."""
-    notes = notes_of(classroom)
-    if membership is not None:
-        notes = notes.filter(membership=membership)
-    return {"notes": list(notes[:NOTES_SHOWN])}
 
 
 def notes_of(classroom: Classroom) -> QuerySet[Note]:

@@ -3,18 +3,13 @@
 from collections import defaultdict
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any
 
-from django.contrib.auth.models import AnonymousUser, User
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses import formats
-from courses.models import Classroom, LearnerAction, LessonProgress, Membership, Step
+from courses.models import LearnerAction, LessonProgress, Step
 from k8sarch.sandbox import api as sandboxes
-
-CONSOLE_LIVE = ("side_learner",)
-RECENT_ACTIONS = 8
 
 
 @dataclass(frozen=True, slots=True)
@@ -23,19 +18,6 @@ class RecentAction:
 
     said: str
     ago: str
-
-
-def console_context(
-    classroom: Classroom, user: User | AnonymousUser, membership: Membership | None
-) -> dict[str, Any]:
-    """The learner's progress and latest actions, the newest first."""
-    if membership is None:
-        return {}
-    progress = LessonProgress.objects.filter(learner_id=membership.learner_id).order_by("-progressed").first()
-    return {
-        "stands": describe_progress(progress, classroom.lesson),
-        "lately": recent_actions(membership.learner_id, RECENT_ACTIONS),
-    }
 
 
 def describe_progress(progress: LessonProgress | None, class_lesson: str) -> str:

@@ -15,11 +15,13 @@ from django.views.decorators.http import require_POST, require_safe
 
 from courses import catalogue, rights
 from courses.classroom import pace, parts
-from courses.classroom.access import own_class_or_404
+from courses.classroom.access import member_or_404, own_class_or_404
 from courses.classroom.console import notes, selected_learner
+from courses.classroom.console.console_parts import LearnerPart, LessonPart, NotesPart
 from courses.classroom.console.forms import ClassLessonForm, ConsoleForm, NoteForm
+from courses.classroom.console.registry import PARTS
+from courses.classroom.help import hands
 from courses.classroom.public_urls import join_url, short_url
-from courses.classroom.wall.tiles import wall_of
 from courses.errors import Refused
 from courses.learning import reports
 from courses.limits import ACTIONS_KEPT
@@ -35,18 +37,18 @@ def class_live(request: HtmxRequest, class_id: int) -> HttpResponse:
     form = ConsoleForm(request.GET)
     form.is_valid()
     member = rights.member_of(found, form.cleaned_data.get("learner", ""))
-    looked = parts.console_state(found, member, wall_of(found))
+    state = parts.ConsoleState(found, request.user, member)
     socket = f"/ws/classes/{found.pk}/"
     context = {
         "classroom": found,
-        "wall": looked.wall,
+        "wall": state.wall,
         "chosen": member,
         "chosen_id": member.learner_id if member else "",
         "as": form.cleaned_data.get("as") or "tiles",
         "shapes": shapes(),
         "join_shown": short_url(join_url(request)),
         "is_here_only": not settings.CLASSROOM_HOSTS,
-        "parts": parts.render_parts(request, looked),
+        "parts": {part.name: parts.render_part(request, part, state) for part in PARTS},
         "socket": f"{socket}?learner={member.learner_id}" if member else socket,
     }
     return render(request, "courses/console/page.html", context)
@@ -104,9 +106,9 @@ def class_lesson(request: HtmxRequest, class_id: int) -> HttpResponse:
     form = ClassLessonForm(request.POST)
     if not form.is_valid():
         refusal = _("There is no such lesson. Nothing was changed.")
-        return parts.part_response(request, found, "head_lesson", refusal=refusal)
+        return parts.part_response(request, found, LessonPart(), refusal=refusal)
     pace.choose_lesson(classroom=found, lesson=catalogue.current().numbered(form.cleaned_data["lesson"]))
-    return parts.part_response(request, found, "head_lesson")
+    return parts.part_response(request, found, LessonPart())
 
 
 @login_required
@@ -124,7 +126,7 @@ def note(request: HtmxRequest, class_id: int) -> HttpResponse:
             notes.write(classroom=found, by=request.user, text=form.cleaned_data["text"], membership=member)
         except Refused as error:
             refusal = str(error)
-    return parts.part_response(request, found, "side_notes", refusal=refusal, chosen=member, form=form)
+    return parts.part_response(request, found, NotesPart(), refusal=refusal, chosen=member, form=form)
 
 
 @login_required
@@ -132,10 +134,19 @@ def note(request: HtmxRequest, class_id: int) -> HttpResponse:
 def note_delete(request: HtmxRequest, class_id: int, note_id: int) -> HttpResponse:
     found = own_class_or_404(request, class_id)
     notes.delete(classroom=found, note_id=note_id)
-    return parts.part_response(request, found, "side_notes", chosen=_selected_member(request, found))
+    return parts.part_response(request, found, NotesPart(), chosen=_selected_member(request, found))
 
 
 def _selected_member(request: HtmxRequest, classroom: Classroom) -> Membership | None:
     """The member that a form in the side is about."""
     form = ConsoleForm(request.POST)
     return rights.member_of(classroom, form.cleaned_data["learner"]) if form.is_valid() else None
+
+
+@login_required
+@require_POST
+def lower_hand(request: HtmxRequest, class_id: int, member_id: int) -> HttpResponse:
+    classroom = own_class_or_404(request, class_id)
+    membership = member_or_404(classroom, member_id)
+    hands.lower(membership=membership)
+    return parts.part_response(request, classroom, LearnerPart(), chosen=membership)

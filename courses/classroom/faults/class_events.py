@@ -6,11 +6,9 @@ later. Nobody waits for the others: a learner whose clock is free can go on alon
 class arrives.
 """
 
-from typing import Any
 from uuid import UUID
 
 from asgiref.sync import async_to_sync
-from django.contrib.auth.models import AnonymousUser, User
 from django.db.models import Exists, OuterRef
 from django.utils.translation import gettext as _
 
@@ -18,22 +16,12 @@ from courses import notices
 from courses.catalogue.lesson import Lesson
 from courses.classroom import pace
 from courses.classroom.faults import class_faults
-from courses.classroom.faults.recoveries import recovery_of
 from courses.classroom.predictions.boards import lesson_of
 from courses.classroom.recording import sessions
 from courses.errors import Refused
-from courses.models import ClassFault, Classroom, FaultOutcome, Membership, Pace
+from courses.models import ClassFault, Classroom, FaultOutcome, Membership
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox import api as sandboxes
-
-CONSOLE_LIVE = ("head_event",)
-
-
-def console_context(classroom: Classroom, user: User | AnonymousUser) -> dict[str, Any]:
-    """For the button "Next event": whether the class has one."""
-    is_locked = classroom.pace == Pace.LOCKED and bool(classroom.lesson)
-    class_fault = None if is_locked else current_fault(classroom)
-    return {"has_next_event": is_locked or (class_fault and not recovery_of(class_fault).is_over)}
 
 
 def current_fault(classroom: Classroom) -> ClassFault | None:

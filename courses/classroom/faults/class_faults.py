@@ -11,7 +11,7 @@ from typing import Any
 from uuid import UUID
 
 from asgiref.sync import async_to_sync
-from django.contrib.auth.models import AnonymousUser, User
+from django.contrib.auth.models import User
 from django.db import transaction
 from django.db.models import Exists, F, OuterRef, Q
 from django.db.models.functions import Now
@@ -20,8 +20,7 @@ from django.utils.translation import gettext as _
 from courses import catalogue, notices
 from courses.catalogue.lesson import Lesson
 from courses.classroom import pace
-from courses.classroom.faults.forms import FaultForAll, fault_buttons
-from courses.classroom.faults.recoveries import recovery_of
+from courses.classroom.faults.forms import FaultForAll
 from courses.classroom.predictions.boards import lesson_of
 from courses.classroom.recording import events, sessions
 from courses.errors import Refused
@@ -32,7 +31,6 @@ from courses.limits import (
     CURVE_REFRESH_SECONDS,
     CURVE_SECONDS,
     LEARNERS_MAX,
-    SPREAD_SECONDS,
 )
 from courses.models import (
     ClassFault,
@@ -46,7 +44,6 @@ from k8sarch.cluster import SpecError
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import Outcome
 
-CONSOLE_LIVE = ("side_class_fault_ready", "side_class_fault_state", "side_class_fault_acts")
 SECOND = 1_000_000
 NAME = "class_fault/"
 updated: dict[int, float] = {}  # class → monotonic time of the last update of its curves
@@ -327,28 +324,12 @@ def close(*, class_fault: ClassFault) -> None:
     notices.refresh_class(class_fault.classroom_id)
 
 
-# Template contexts
+# Queries
 
 
 def latest(classroom: Classroom) -> ClassFault | None:
     """The latest fault for the whole class, or None."""
     return ClassFault.objects.filter(classroom=classroom).order_by("-pk").first()
-
-
-def console_context(classroom: Classroom, user: User | AnonymousUser) -> dict[str, Any]:
-    """For `console/_side_class_fault.html`: the faults of the lesson, and the latest one with its curves."""
-    lesson = lesson_of(classroom)
-    context: dict[str, Any] = {"lesson": lesson}
-    if lesson is not None:
-        context["ready"] = fault_buttons(lesson)
-        owners = list(classroom.memberships.values_list("learner_id", flat=True))
-        behind, ahead = sandboxes.spread_in_lesson(owners, lesson.number)
-        if ahead - behind >= SPREAD_SECONDS * SECOND:  # in whole minutes, so that the console rarely changes
-            context["behind"], context["ahead"] = behind // (60 * SECOND), ahead // (60 * SECOND)
-    class_fault = latest(classroom)
-    if class_fault is None:
-        return {**context, "class_fault": None}
-    return {**context, **recovery_of(class_fault).console()}
 
 
 def reach_of(classroom: Classroom, lesson: Lesson) -> dict[str, int]:

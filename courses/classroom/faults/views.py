@@ -11,6 +11,7 @@ from django.views.decorators.http import require_POST, require_safe
 from courses import catalogue
 from courses.classroom.access import own_class_or_404
 from courses.classroom.faults import class_events, class_faults
+from courses.classroom.faults.console_parts import ClassFaultPart, NextEventPart
 from courses.classroom.faults.forms import ClassFaultForm, fault_buttons, fault_for_all, spec_of
 from courses.classroom.faults.recoveries import with_names
 from courses.classroom.parts import part_response
@@ -19,7 +20,7 @@ from courses.errors import Refused
 from courses.models import ClassFault
 from k8sarch.site.htmx import HtmxRequest
 
-PART = "side_class_fault"
+PART = ClassFaultPart()
 
 
 @login_required
@@ -69,8 +70,8 @@ def next_event(request: HtmxRequest, class_id: int) -> HttpResponse:
     try:
         class_events.go_on(classroom=found)
     except Refused as refusal:
-        return part_response(request, found, "head_event", refusal=str(refusal))
-    return part_response(request, found, "head_event")
+        return part_response(request, found, NextEventPart(), refusal=str(refusal))
+    return part_response(request, found, NextEventPart())
 
 
 @login_required

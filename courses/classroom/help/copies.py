@@ -17,26 +17,10 @@ from django.utils.translation import gettext as _
 
 from courses import notices, rights
 from courses.errors import Refused
-from courses.models import Classroom, Hand, Help, Membership, Offer, OfferAnswer, OfferKind, Spotlight
+from courses.models import Hand, Help, Membership, Offer, OfferAnswer, OfferKind
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import Position, Sent
 from k8sarch.sandbox.web.rights import DRIVE, TRAVEL
-
-CONSOLE_LIVE = ("side_help",)
-
-
-def console_context(
-    classroom: Classroom, user: User | AnonymousUser, chosen: Membership | None
-) -> dict[str, Any]:
-    """The selected learner's raised hand and spotlight, and this instructor's latest copy."""
-    if chosen is None:
-        return {}
-    return {
-        "hand": Hand.objects.filter(membership=chosen, lowered=None).first(),
-        "spotlight": Spotlight.objects.filter(membership=chosen, declined=None, ended=None).last(),
-        "help": Help.objects.filter(membership=chosen, by=user.pk, sandbox__isnull=False).last(),
-    }
-
 
 # Permissions
 

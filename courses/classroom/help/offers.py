@@ -11,21 +11,19 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Any
 
-from django.contrib.auth.models import AnonymousUser, User
+from django.contrib.auth.models import User
 from django.db import IntegrityError, transaction
 from django.db.models import Count
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from courses import catalogue, notices
-from courses.catalogue.lesson import Lesson
+from courses import notices
 from courses.classroom.help.forms import OFFER_FORMS, OfferForm
 from courses.classroom.predictions.distribution import Distribution, of_counts
 from courses.errors import Refused
 from courses.limits import OFFER_ASKS_SECONDS, OFFERS_AN_HOUR, OFFERS_SHOWN
 from courses.models import Classroom, Membership, Offer, OfferAnswer, OfferKind
 
-CONSOLE_LIVE = ("offers_list",)
 KINDS = (OfferKind.HINT, OfferKind.QUESTION, OfferKind.POINTER, OfferKind.SCENARIO)
 
 
@@ -41,24 +39,9 @@ class OfferRow:
     distribution: Distribution | None
 
 
-def console_context(classroom: Classroom, user: User | AnonymousUser) -> dict[str, Any]:
-    """The context for `_side_offers.html` and its list."""
-    return {
-        "offers": rows_of(classroom),
-        "offer_forms": empty_forms,
-        "offer_lessons": lessons,
-        "offer_members": lambda: members_of(classroom),
-    }
-
-
 def members_of(classroom: Classroom) -> list[Membership]:
     """Members who can receive an offer, by nickname."""
     return sorted(classroom.memberships.all(), key=lambda member: member.nickname.casefold())
-
-
-def lessons() -> tuple[Lesson, ...]:
-    """Lessons that can be offered. Only the template with the form calls this, not the live list."""
-    return catalogue.current().lessons
 
 
 def empty_forms() -> dict[str, OfferForm]:

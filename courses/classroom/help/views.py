@@ -1,4 +1,4 @@
-"""An instructor helps: copy a learner's cluster, send a fork or a pointer, make offers, lower hands."""
+"""An instructor helps: copy a learner's cluster, send a fork or a pointer, and make offers."""
 
 from typing import Any
 from urllib.parse import quote, urlencode
@@ -17,9 +17,10 @@ from django.views.decorators.http import require_POST, require_safe
 
 from courses import catalogue
 from courses.classroom.access import member_or_404, own_class_or_404
-from courses.classroom.help import copies, hands, offers
+from courses.classroom.help import copies, offers
+from courses.classroom.help.console_parts import HelpPart, OffersPart
 from courses.classroom.help.forms import OFFER_FORMS, MomentForm, NoteForm, OfferForm, PointerForm
-from courses.classroom.parts import part_response
+from courses.classroom.parts import console_url, part_response
 from courses.errors import Refused
 from courses.formats import in_seconds
 from courses.models import Classroom, Hand, Help, Membership, Offer
@@ -29,12 +30,6 @@ from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.web.identity import owner_of
 from k8sarch.sandbox.web.moment_views import playing
 from k8sarch.site.htmx import HtmxRequest
-
-
-def console_url(classroom: Classroom, learner_id: str = "") -> str:
-    """The URL of the console, with a learner selected."""
-    address = reverse("courses:class", kwargs={"class_id": classroom.pk})
-    return f"{address}?learner={learner_id}" if learner_id else address
 
 
 def own_help_or_404(request: HtmxRequest, class_id: int, help_id: int) -> Help:
@@ -54,7 +49,7 @@ async def help_open(request: HtmxRequest, class_id: int) -> HttpResponse:
     of = await sync_to_async(hand_reference)(request, membership)
     if source is None or position is None:
         messages.error(request, refusal)
-        return redirect(console_url(membership.classroom, membership.learner_id))
+        return redirect(console_url(membership.classroom, membership))
     known = await sync_to_async(copies.find_copy)(
         by=user, membership=membership, sandbox=source, position=position
     )
@@ -86,7 +81,7 @@ async def help_open(request: HtmxRequest, class_id: int) -> HttpResponse:
             return redirect(play.address)
         refusal = play.refusal
     messages.error(request, refusal)
-    return redirect(console_url(membership.classroom, membership.learner_id))
+    return redirect(console_url(membership.classroom, membership))
 
 
 def hand_reference(request: HtmxRequest, membership: Membership) -> str:
@@ -239,7 +234,7 @@ def help_point(request: HtmxRequest, class_id: int) -> HttpResponse:
         return part_response(
             request,
             membership.classroom,
-            "side_help",
+            HelpPart(),
             refusal=refusal,
             chosen=membership,
             pointed=not refusal,
@@ -249,15 +244,6 @@ def help_point(request: HtmxRequest, class_id: int) -> HttpResponse:
     else:
         messages.success(request, _("Sent. It opens that moment in the learner's own cluster."))
     return redirect("courses:help", class_id=class_id, help_id=copy.pk)
-
-
-@login_required
-@require_POST
-def lower_hand(request: HtmxRequest, class_id: int, member_id: int) -> HttpResponse:
-    classroom = own_class_or_404(request, class_id)
-    membership = get_object_or_404(Membership, pk=member_id, classroom=classroom)
-    hands.lower(membership=membership)
-    return part_response(request, classroom, "side_learner", chosen=membership)
 
 
 @login_required
@@ -273,12 +259,12 @@ def create_offer(request: HtmxRequest, class_id: int, kind: str) -> HttpResponse
         try:
             assert isinstance(request.user, User), "login_required lets nobody else in"
             _send_offer(kind, form, classroom, request.user)
-            return part_response(request, classroom, "side_offers")
+            return part_response(request, classroom, OffersPart())
         except Refused as error:
             refusal = str(error)
     filled = {**offers.empty_forms(), kind: form}
     return part_response(
-        request, classroom, "side_offers", refusal=refusal, offer_forms=filled, offer_open=kind
+        request, classroom, OffersPart(), refusal=refusal, offer_forms=filled, offer_open=kind
     )
 
 
@@ -305,8 +291,8 @@ def reveal_offer(request: HtmxRequest, class_id: int, offer_id: int) -> HttpResp
     try:
         offers.reveal(offer=get_object_or_404(Offer, pk=offer_id, classroom=classroom))
     except Refused as refusal:
-        return part_response(request, classroom, "side_offers", refusal=str(refusal))
-    return part_response(request, classroom, "side_offers")
+        return part_response(request, classroom, OffersPart(), refusal=str(refusal))
+    return part_response(request, classroom, OffersPart())
 
 
 @login_required
@@ -314,4 +300,4 @@ def reveal_offer(request: HtmxRequest, class_id: int, offer_id: int) -> HttpResp
 def withdraw_offer(request: HtmxRequest, class_id: int, offer_id: int) -> HttpResponse:
     classroom = own_class_or_404(request, class_id)
     offers.withdraw(offer=get_object_or_404(Offer, pk=offer_id, classroom=classroom))
-    return part_response(request, classroom, "side_offers")
+    return part_response(request, classroom, OffersPart())

@@ -12,7 +12,6 @@ from statistics import median
 from time import monotonic
 from typing import Any
 
-from django.contrib.auth.models import AnonymousUser, User
 from django.db import transaction
 from django.utils import timezone
 from django.utils.translation import get_language
@@ -29,8 +28,6 @@ from courses.formats import tenths
 from courses.learning import reports
 from courses.limits import BOARDS_MAX
 from courses.models import Board, Classroom, Membership, Prediction
-
-CONSOLE_LIVE = ("side_board_state",)
 
 
 @dataclass(frozen=True, slots=True)
@@ -258,15 +255,6 @@ def _describe_answer(question: Question, own: Prediction) -> str:
 
 
 # Template contexts
-
-
-def console_context(classroom: Classroom, user: User | AnonymousUser) -> dict[str, Any]:
-    """For `console/_side_board.html`: the current predictions."""
-    row = open_board(classroom.pk)
-    lesson = lesson_of(classroom)
-    if row is not None and (lesson is None or lesson.number != row.lesson):
-        lesson = catalogue.current().numbered(row.lesson) or lesson
-    return {"board": board_view(classroom, lesson, row) if lesson else None}
 
 
 def projector_context(classroom: Classroom, row: Board) -> dict[str, Any]:

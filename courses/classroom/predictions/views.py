@@ -12,11 +12,12 @@ from courses.catalogue.lesson import Lesson
 from courses.classroom.access import own_class_or_404
 from courses.classroom.parts import part_response
 from courses.classroom.predictions import boards
+from courses.classroom.predictions.console_parts import BoardPart
 from courses.classroom.predictions.forms import BoardForm
 from courses.errors import Refused
 from k8sarch.site.htmx import HtmxRequest
 
-PART = "side_board"
+PART = BoardPart()
 
 
 @login_required

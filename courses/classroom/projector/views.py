@@ -9,8 +9,10 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
-from courses.classroom import classes, parts
+from courses.classroom import classes
 from courses.classroom.access import member_or_404, own_class_or_404
+from courses.classroom.faults.console_parts import ClassFaultPart
+from courses.classroom.help.console_parts import HelpPart
 from courses.classroom.parts import part_response
 from courses.classroom.projector import spotlight
 from courses.classroom.projector.consumers import render_content, sign_url
@@ -45,7 +47,7 @@ def projector_join_code(request: HtmxRequest, class_id: int) -> HttpResponse:
     """Show how to join."""
     found = own_class_or_404(request, class_id)
     classes.show_join_code(classroom=found)
-    return parts.part_response(request, found, "side_class_fault")
+    return part_response(request, found, ClassFaultPart())
 
 
 @login_required
@@ -62,7 +64,7 @@ def spotlight_ask(request: HtmxRequest, class_id: int) -> HttpResponse:
         spotlight.ask(membership=membership, is_named=form.cleaned_data["is_named"])
     except Refused as error:
         refusal = str(error)
-    return part_response(request, classroom, "side_help", refusal=refusal, chosen=membership)
+    return part_response(request, classroom, HelpPart(), refusal=refusal, chosen=membership)
 
 
 @login_required
@@ -73,4 +75,4 @@ def spotlight_end(request: HtmxRequest, class_id: int, spotlight_id: int) -> Htt
     rows = Spotlight.objects.filter(membership__classroom=classroom).select_related("membership__learner")
     found = get_object_or_404(rows, pk=spotlight_id)
     spotlight.end(spotlight=found)
-    return part_response(request, classroom, "side_help", chosen=found.membership)
+    return part_response(request, classroom, HelpPart(), chosen=found.membership)

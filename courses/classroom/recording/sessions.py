@@ -5,9 +5,7 @@ instructor starts it. It ends when the instructor ends it, or after a long time 
 """
 
 from datetime import datetime, timedelta
-from typing import Any
 
-from django.contrib.auth.models import AnonymousUser, User
 from django.db import IntegrityError, transaction
 from django.dispatch import Signal
 from django.utils import timezone
@@ -26,12 +24,8 @@ from courses.limits import (
 )
 from courses.models import Classroom, ClassSession, SessionEvent, SessionFrame
 
-CONSOLE_LIVE = ("side_session_state",)
 session_ended = Signal()
 """Sent with `class_id` after the end of a session is committed."""
-
-LATEST_MARKS = 3
-"""Bookmarks in the console. The replay has all of them."""
 
 
 def running(classroom_id: int) -> ClassSession | None:
@@ -151,13 +145,3 @@ def add_bookmark_at_second(*, session: ClassSession, message: str, second: int) 
 @transaction.atomic
 def remove_bookmark(*, session: ClassSession, mark_id: int) -> None:
     session.events.filter(pk=mark_id, is_mark=True).delete()
-
-
-# Template context
-
-
-def console_context(classroom: Classroom, user: User | AnonymousUser) -> dict[str, Any]:
-    """For `console/_side_session.html`: the running session and its latest bookmarks."""
-    session = running(classroom.pk)
-    marks = session.events.filter(is_mark=True).order_by("-at") if session else SessionEvent.objects.none()
-    return {"session": session, "latest_marks": list(marks[:LATEST_MARKS])}

@@ -13,12 +13,13 @@ from courses import formats
 from courses.classroom.access import own_class_or_404
 from courses.classroom.parts import part_response
 from courses.classroom.recording import replay, sessions
+from courses.classroom.recording.console_parts import SessionPart
 from courses.classroom.recording.forms import BookmarkForm, ReplayForm, SessionForm
 from courses.errors import Refused
 from courses.models import ClassSession
 from k8sarch.site.htmx import HtmxRequest
 
-PART = "side_session"
+PART = SessionPart()
 
 
 def own_session_or_404(request: HtmxRequest, class_id: int, session_id: int) -> ClassSession:

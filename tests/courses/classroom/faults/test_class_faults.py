@@ -12,6 +12,7 @@ from courses import catalogue
 from courses.classroom import pace, parts
 from courses.classroom.class_bar.state import class_bar_of
 from courses.classroom.faults import class_faults
+from courses.classroom.faults.console_parts import ClassFaultPart
 from courses.classroom.faults.forms import ClassFaultForm, fault_buttons, fault_for_all, spec_of
 from courses.classroom.faults.recoveries import recovery_of
 from courses.classroom.predictions import boards
@@ -477,7 +478,7 @@ def test_what_is_clicked_stays_where_it_is_while_curves_grow(class_of_three, ins
     def sent(reached: int) -> dict[str, str]:
         curve = [[at * SECOND, 100 - at] for at in range(0, reached, 5)]
         class_fault.outcomes.update(state=FaultOutcome.DONE, curve=curve, reached=reached * SECOND)
-        return parts.live_parts(parts.console_state(room, None), instructor, "")
+        return parts.render_live_templates(ClassFaultPart(), parts.ConsoleState(room, instructor), "")
 
     before, after = sent(20), sent(40)
     state, acts = "side_class_fault_state", "side_class_fault_acts"

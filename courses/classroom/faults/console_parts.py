@@ -1,0 +1,48 @@
+"""The parts of the console for class faults."""
+
+from typing import Any
+
+from courses.classroom.faults import class_events, class_faults
+from courses.classroom.faults.forms import fault_buttons
+from courses.classroom.faults.recoveries import recovery_of
+from courses.classroom.parts import ConsolePart, ConsoleState, Selection
+from courses.classroom.predictions import boards
+from courses.formats import SECOND
+from courses.limits import SPREAD_SECONDS
+from courses.models import Pace
+from k8sarch.sandbox import api as sandboxes
+
+
+class NextEventPart(ConsolePart):
+    """The button "Next event", if the class has one."""
+
+    name = "head_event"
+    live_templates = ("head_event",)
+
+    def get_context(self, state: ConsoleState) -> dict[str, Any]:
+        is_locked = state.classroom.pace == Pace.LOCKED and bool(state.classroom.lesson)
+        class_fault = None if is_locked else class_events.current_fault(state.classroom)
+        return {"has_next_event": is_locked or (class_fault and not recovery_of(class_fault).is_over)}
+
+
+class ClassFaultPart(ConsolePart):
+    """The faults of the class's lesson, and the latest fault with its recovery curves."""
+
+    name = "side_class_fault"
+    live_templates = ("side_class_fault_ready", "side_class_fault_state", "side_class_fault_acts")
+    depends_on = Selection.LESSON
+
+    def get_context(self, state: ConsoleState) -> dict[str, Any]:
+        lesson = boards.lesson_of(state.classroom)
+        context: dict[str, Any] = {"lesson": lesson}
+        if lesson is not None:
+            context["ready"] = fault_buttons(lesson)
+            owners = list(state.classroom.memberships.values_list("learner_id", flat=True))
+            behind, ahead = sandboxes.spread_in_lesson(owners, lesson.number)
+            if ahead - behind >= SPREAD_SECONDS * SECOND:
+                # In whole minutes, so that the console rarely changes.
+                context["behind"], context["ahead"] = behind // (60 * SECOND), ahead // (60 * SECOND)
+        class_fault = class_faults.latest(state.classroom)
+        if class_fault is None:
+            return {**context, "class_fault": None}
+        return {**context, **recovery_of(class_fault).console()}

@@ -25,7 +25,7 @@ FOREIGN = ("admin/",)  # Django's own pages
 # Pages about what a story makes first: each is judged where that story is told.
 ELSEWHERE = {
     "password/new/<uidb64>/<token>/": "test_people",
-    "certificates/<str:token>/": "test_afterwards",
+    "certificates/<str:token>/": "test_gradebook",
     "lessons/<slug:module>/<slug:slug>/post-mortem/": "test_lessons_as_written",
     "teach/classes/<int:class_id>/help/<int:help_id>/": "test_help",
     "teach/classes/<int:class_id>/faults/<int:fault_id>/": "test_class_fault",

@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import DESKTOP, PHONE
 from tests.browser.people import join, sign_in
-from tests.browser.test_pages_whole import troubles
+from tests.browser.test_page_accessibility import troubles
 
 
 def test_class_fault_reaches_projector_and_learner(new_page, site):

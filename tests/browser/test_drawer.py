@@ -8,7 +8,7 @@ from playwright.sync_api import Locator, expect
 
 from tests.browser.conftest import DESKTOP, PHONE
 from tests.browser.stage import Stage
-from tests.browser.test_pages_whole import judge
+from tests.browser.test_page_accessibility import judge
 from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser

@@ -13,7 +13,7 @@ from tests.support.servers import Server
 
 from .conftest import PHONE, Late
 from .stage import CAUSES, LESSON, Stage, explain, put_in_order
-from .test_pages_whole import COLOURS_ONLY, troubles
+from .test_page_accessibility import COLOURS_ONLY, troubles
 
 ELECTION = "/lessons/etcd/electing-a-leader/"
 LOOP = "/lessons/the-loop/desired-and-observed/"

@@ -14,7 +14,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import PHONE, ROOT
 from tests.browser.people import join, sign_in
 from tests.browser.stage import LESSON, Stage
-from tests.browser.test_pages_whole import troubles
+from tests.browser.test_page_accessibility import troubles
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser

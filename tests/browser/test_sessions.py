@@ -13,7 +13,7 @@ from tests.support.servers import Server
 from .conftest import PHONE
 from .people import sign_in
 from .stage import LESSON, Stage
-from .test_pages_whole import COLOURS_ONLY, troubles
+from .test_page_accessibility import COLOURS_ONLY, troubles
 
 
 class Hour:

@@ -17,7 +17,7 @@ from .conftest import PHONE
 from .people import join, sign_in
 from .stage import LESSON, Stage, explain
 from .test_lesson import Lesson, answer_quizzes
-from .test_pages_whole import COLOURS_ONLY, troubles
+from .test_page_accessibility import COLOURS_ONLY, troubles
 
 
 def whole(page: Page) -> list[str]:

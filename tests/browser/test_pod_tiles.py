@@ -6,7 +6,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.clusters import crowded, draw, recorded
 from tests.browser.test_sandbox import open_new
-from tests.browser.test_words_fit import FACES, STAGES, TROUBLES, bare
+from tests.browser.test_text_overflow import FACES, STAGES, TROUBLES, bare
 
 pytestmark = pytest.mark.browser
 __all__ = ["bare"]

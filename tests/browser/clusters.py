@@ -1,8 +1,7 @@
-"""Recorded pictures made larger, smaller or worse, and a bare page that draws one with the stage's own
-modules.
+"""Recorded projections, resized for tests, and a page that draws one without a server.
 
-The page has no server behind it: it is what `scene` draws, in the real style sheets, so that a drawing can be
-judged at any size and in any typeface.
+The page uses the stage's own modules and style sheets, so a drawing can be checked at any size and in any
+font.
 """
 
 import copy
@@ -15,12 +14,12 @@ FIXTURES = Path(__file__).parent / "fixtures"
 
 
 def recorded(name: str) -> dict:
-    """A picture as it was recorded: "healthy" or "node-lost"."""
+    """Load the recorded projection "healthy" or "node-lost"."""
     return json.loads((FIXTURES / f"{name}.json").read_text())
 
 
 def resized(picture: dict, control_planes: int, workers: int, zones: int = 2) -> dict:
-    """The same picture with so many machines: what is too much goes, what is missing is copied."""
+    """Return a copy of the projection with so many machines, removing or copying machines as needed."""
     tables = copy.deepcopy(picture["tables"])
     for role, count in (("cp", control_planes), ("worker", workers)):
         for number in range(1, 10):
@@ -35,7 +34,7 @@ def resized(picture: dict, control_planes: int, workers: int, zones: int = 2) ->
 
 
 def drop(tables: dict, name: str) -> None:
-    """Take a machine out, with all that stands on it."""
+    """Remove a machine with its components and pods."""
     tables["machines"].pop(name, None)
     for table, field in (("components", "machine"), ("pods", "node")):
         for key in [key for key, row in tables[table].items() if row[field] == name]:
@@ -45,7 +44,7 @@ def drop(tables: dict, name: str) -> None:
 
 
 def copy_machine(tables: dict, original: str, name: str) -> None:
-    """Put a machine beside one that is there, with components of its own."""
+    """Add a copy of a machine and its components."""
     tables["machines"][name] = dict(tables["machines"][original])
     for key, row in list(tables["components"].items()):
         if row["machine"] == original:
@@ -92,7 +91,7 @@ def draw(
     selected: str = "",
     pace: float = 0,
 ) -> None:
-    """Draw `picture` on a stage of that size in that typeface; `address` serves the project's folder."""
+    """Draw `picture` on a stage of that size and font. `address` is a server of the project's folder."""
     page.route(
         "**/bare-stage",
         lambda route: route.fulfill(body=PAGE % (face, width, height), content_type="text/html"),
@@ -102,7 +101,7 @@ def draw(
 
 
 def crowded(picture: dict, pods: int, workers: int = 8) -> dict:
-    """The same picture with so many pods, evenly over apps and workers; one in twenty is not ready."""
+    """Return a copy with so many pods, spread over apps and workers. One in twenty is not ready."""
     grown = resized(picture, 3, workers, 3)
     originals = list(grown["tables"]["pods"].items())
     grown["tables"]["pods"] = {

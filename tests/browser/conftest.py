@@ -1,8 +1,7 @@
-"""A real server, and a real Chromium that looks at it.
+"""Fixtures of the browser tests: a real server and a real Chromium.
 
-Contract: everything here ends with this folder's last test. A Chromium driven by Playwright's plain functions
-keeps an event loop running in the process, under which Django's database and coroutine tests refuse to work;
-hence package scope and no wider, and no database in a browser test: it uses the pages, or asks the server.
+Playwright's synchronous API keeps an event loop running, under which Django's database and coroutine tests
+refuse to work. So these fixtures have at most package scope, and browser tests do not use the ORM.
 """
 
 import threading
@@ -40,7 +39,7 @@ expect.set_options(timeout=1000 * PATIENCE)
 
 @pytest.fixture(scope="package")
 def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
-    """The whole site, with a database of its own; `site.address` is where."""
+    """The whole site, with its own database, at `site.address`."""
     server = Server(tmp_path_factory.mktemp("site")).start()
     yield server
     server.stop()
@@ -54,17 +53,17 @@ def chromium() -> Iterator[Browser]:
         browser.close()
 
 
-class Quiet(SimpleHTTPRequestHandler):
-    """Serves files and tells nobody."""
+class QuietHandler(SimpleHTTPRequestHandler):
+    """Serve files without logging."""
 
     def log_message(self, format: str, *args: object) -> None:
-        """Nothing."""
+        """Log nothing."""
 
 
 @pytest.fixture(scope="package")
 def static_address() -> Iterator[str]:
-    """Where the project's folder is served."""
-    server = ThreadingHTTPServer(("127.0.0.1", 0), partial(Quiet, directory=str(ROOT)))
+    """The URL of a file server for the project's folder."""
+    server = ThreadingHTTPServer(("127.0.0.1", 0), partial(QuietHandler, directory=str(ROOT)))
     thread = threading.Thread(target=server.serve_forever, daemon=True)
     thread.start()
     yield f"http://127.0.0.1:{server.server_port}"
@@ -89,9 +88,11 @@ def ask(chromium: Browser, static_address: str) -> Iterator[Ask]:
     context.close()
 
 
-class Late:
-    """Answers that the server has given, and that reach the page when they are let go:
-    `page.route("**/predict/", late := Late())`."""
+class DelayedResponses:
+    """A route handler that holds responses back until `release()`.
+
+    Usage: `page.route("**/predict/", delayed := DelayedResponses())`.
+    """
 
     def __init__(self) -> None:
         self.held: list[tuple[Route, APIResponse]] = []
@@ -99,9 +100,9 @@ class Late:
     def __call__(self, route: Route) -> None:
         self.held.append((route, route.fetch(max_redirects=0)))
 
-    def let_go(self) -> None:
-        """They arrive now, in the order in which they were asked for, and the page has done what it does."""
-        assert self.held, "nothing was asked for"
+    def release(self) -> None:
+        """Deliver the responses in the order of their requests, and wait until the page has handled them."""
+        assert self.held, "no request was made"
         for route, response in self.held:
             page = route.request.frame.page
             with page.expect_event("requestfinished", lambda request, asked=route.request: request == asked):
@@ -110,15 +111,15 @@ class Late:
         self.held.clear()
 
 
-class Wrongs:
-    """What no page may do: ask another host, break the content policy, throw, or lose a part that was sent to
-    it because there is no place for it."""
+class PageErrors:
+    """Collects what no page may do: request another host, violate the Content Security Policy, throw an
+    exception, or receive an htmx fragment that has no target.
+    """
 
     def __init__(self) -> None:
         self.seen: list[str] = []
 
     def watch(self, page: Page) -> None:
-        """Note from now on every wrong that `page` does."""
         page.on("request", self.note_request)
         page.on("console", self.note_console)
         page.on("pageerror", lambda error: self.seen.append(f"threw {error}"))
@@ -129,34 +130,37 @@ class Wrongs:
             self.seen.append(f"asked {request.url}")
 
     def note_console(self, message: ConsoleMessage) -> None:
-        told = ("Content Security Policy", "htmx:oobErrorNoTarget")
-        if message.type == "error" and any(each in message.text for each in told):
+        markers = ("Content Security Policy", "htmx:oobErrorNoTarget")
+        if message.type == "error" and any(each in message.text for each in markers):
             self.seen.append(f"{message.location.get('url')}: {message.text}")
 
 
 @pytest.fixture
 def new_page(chromium: Browser) -> Iterator[Callable[..., Page]]:
-    """Opens a page of another person: `new_page(viewport=PHONE, color_scheme="dark")`, cookies of its own."""
+    """Open a page with its own cookies: `new_page(viewport=PHONE, color_scheme="dark")`.
+
+    The test fails if the page causes any `PageErrors`.
+    """
     contexts = []
-    wrongs = Wrongs()
+    errors = PageErrors()
 
     def opened(**options: object) -> Page:
         context = chromium.new_context(**{"viewport": DESKTOP, "reduced_motion": "reduce", **options})
         contexts.append(context)
         page = context.new_page()
         page.set_default_timeout(1000 * PATIENCE)
-        wrongs.watch(page)
+        errors.watch(page)
         return page
 
     yield opened
     for context in contexts:
         context.close()
-    assert not wrongs.seen, "\n".join(wrongs.seen)
+    assert not errors.seen, "\n".join(errors.seen)
 
 
 @pytest.fixture
 def page(new_page: Callable[..., Page]) -> Page:
-    """One person's page, 1440x900."""
+    """A page of 1440x900."""
     return new_page()
 
 

@@ -1,4 +1,4 @@
-"""Who comes to the site: learners of the demo class, and its instructor."""
+"""Joining the demo class as a learner, and signing in as its instructor."""
 
 from playwright.sync_api import Page, expect
 

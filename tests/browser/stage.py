@@ -1,7 +1,6 @@
-"""What a person sees of a live cluster and does to it, for the browser tests.
+"""A page object for a live cluster.
 
-Contract: every look waits for what is on the screen, never for a length of time. Instants are seconds of
-cluster time.
+Its methods wait for what is on the screen, never for a length of time. Instants are seconds of cluster time.
 """
 
 import re
@@ -12,7 +11,7 @@ from playwright.sync_api import Locator, Page, expect
 from tests.support.patience import PATIENCE
 
 LESSON = "/lessons/a-worker-dies/the-long-wait/"
-# How a new pod came about there: words of each card, in order
+# The causal chain of that lesson: some text of each card, in order
 CAUSES = (
     "You cut the power",
     "heard nothing",
@@ -29,12 +28,12 @@ IS_OVER = "document.querySelector('[data-live=over]') !== null"  # nothing more 
 
 def put_in_order(strip: Locator, words: tuple[str, ...]) -> None:
     """Exchange cards by clicks until the first ones have these words."""
-    for place, said in enumerate(words):
+    for place, text in enumerate(words):
         there = strip.locator(".card").nth(place)
-        if said not in there.inner_text():
-            strip.locator(".card", has_text=said).click()
+        if text not in there.inner_text():
+            strip.locator(".card", has_text=text).click()
             there.click()
-        expect(there).to_contain_text(said)
+        expect(there).to_contain_text(text)
 
 
 def explain(strip: Locator, words: tuple[str, ...] = CAUSES) -> None:
@@ -87,7 +86,7 @@ class Stage:
         expect(self.root.locator(f"[data-act='speed:{speed}']")).to_have_attribute("aria-pressed", "true")
 
     def pause(self) -> float:
-        """Stop the clock. Returns the instant at which it stands."""
+        """Pause the clock and return its instant."""
         self.press("pause")
         self.root.locator("[data-act='play']").wait_for()
         return self.now
@@ -144,11 +143,11 @@ class Stage:
             message = self.go_on(condition)
 
     def thing(self, reference: str) -> Locator:
-        """A shape, as "pods/shop/web-x"."""
+        """The shape of a reference such as "pods/shop/web-x"."""
         return self.root.locator(f"[data-see='{reference}']")
 
     def menu(self, machine: str) -> Locator:
-        """Open the fault menu of a machine by a click on its head line."""
+        """Open the fault menu of a machine by clicking its title."""
         menu = self.root.locator("[data-part='menu']")
         for _ in range(CLICKS):
             self.thing(f"machines/{machine}").locator(".frame").click(position={"x": 20, "y": 10})
@@ -159,7 +158,7 @@ class Stage:
         return menu
 
     def inject(self, fault: str, machine: str) -> None:
-        """Do something to a machine, or to a process ("cp-1:scheduler"), by the machine's menu."""
+        """Inject a fault into a machine or a process ("cp-1:scheduler") through the machine's menu."""
         self.menu(machine.partition(":")[0]).locator(f"[data-act='inject:{fault}:{machine}']").click()
 
     def heal(self, machine: str, words: str) -> None:
@@ -172,7 +171,7 @@ class Stage:
         self.heal("worker-2", "power")
 
     def belief(self, machine: str) -> Locator:
-        """What the cluster believes of a worker, where that is not what is so."""
+        """The label with what the cluster believes of a worker, shown while that differs from reality."""
         return self.root.locator(f"[data-belief='{machine}']")
 
     def metric(self, name: str) -> Locator:
@@ -189,7 +188,7 @@ class Stage:
         )
 
     def pods_on(self, machine: str) -> set[str]:
-        """References of the pods that are drawn on a machine, by what is said of them."""
+        """The references of the pods on a machine, according to their accessible names."""
         return set(
             self.root.locator(f"[data-see^='pods/'][aria-label*=' on {machine},']").evaluate_all(
                 "all => all.map(one => one.dataset.see)"
@@ -209,7 +208,7 @@ class Stage:
             assert message, f"nothing more happens after {passed}"
 
     def instant_of(self, text: str) -> float:
-        """When something happened, by the drawer of events, which is closed again."""
+        """Look up the instant of an event in the Events tab, and close the tab again."""
         self.press("tab:events")
         event = self.root.locator("[data-part='drawer'] li", has_text=text).first
         at = float(event.locator("time").inner_text().removesuffix(" s"))
@@ -218,5 +217,5 @@ class Stage:
 
     @property
     def acts(self) -> list[str]:
-        """The learner's own acts, oldest first, as the open events drawer tells them."""
+        """The learner's commands, oldest first. The Events tab must be open."""
         return self.root.locator("[data-part='drawer'] li.act .text").all_inner_texts()[::-1]

@@ -1,8 +1,7 @@
-"""axe finds nothing, of any weight, on any page and in both themes.
+"""No page has axe violations of any impact, in either theme.
 
-The list of pages is made from the site's own addresses: a new page is judged from the day it has one. What
-needs a name of something (a class, a sandbox, a moment) is listed in `named`; an address that is missing
-there fails.
+The pages are taken from the URL configuration, so a new page is checked automatically. A URL with parameters
+needs values in `names` or an entry in `ELSEWHERE`; otherwise the test fails.
 """
 
 import re
@@ -22,7 +21,7 @@ from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
 FOREIGN = ("admin/",)  # Django's own pages
-# Pages about what a story makes first: each is judged where that story is told.
+# Pages that need a longer set-up, and the file that checks each.
 ELSEWHERE = {
     "password/new/<uidb64>/<token>/": "test_people",
     "certificates/<str:token>/": "test_gradebook",
@@ -33,26 +32,26 @@ ELSEWHERE = {
 }
 
 
-def addresses(resolver: URLResolver | None = None, before: str = "") -> Iterator[str]:
-    """Every address of the site, as its pattern: "sandboxes/<uuid:sandbox_id>/"."""
+def url_patterns(resolver: URLResolver | None = None, before: str = "") -> Iterator[str]:
+    """Yield every URL pattern of the site, such as "sandboxes/<uuid:sandbox_id>/"."""
     for pattern in (resolver or get_resolver()).url_patterns:
         address = before + str(pattern.pattern)
         if isinstance(pattern, URLPattern):
             yield address
         else:
-            yield from addresses(pattern, address)
+            yield from url_patterns(pattern, address)
 
 
-PLAIN = [address for address in addresses() if "<" not in address and not address.startswith(FOREIGN)]
-NAMED = [address for address in addresses() if "<" in address and not address.startswith(FOREIGN)]
+PLAIN = [address for address in url_patterns() if "<" not in address and not address.startswith(FOREIGN)]
+NAMED = [address for address in url_patterns() if "<" in address and not address.startswith(FOREIGN)]
 
 
-# A theme changes only colours, so the second one is judged by these rules.
+# A theme changes only colours, so the second one is checked by these rules.
 COLOURS = {"runOnly": ["color-contrast", "link-in-text-block"]}
 
 
-def troubles(page: Page) -> list[str]:
-    """Everything that axe finds, in both themes: rule, how often, the first element."""
+def axe_violations(page: Page) -> list[str]:
+    """Return all violations in both themes, each with its rule, its count and the first element."""
     found = []
     for scheme, rules in (("light", {}), ("dark", COLOURS)):
         page.emulate_media(color_scheme=scheme)
@@ -66,19 +65,18 @@ def troubles(page: Page) -> list[str]:
 
 
 def is_page(page: Page, address: str) -> bool:
-    """Whether somebody who types this address gets a page; others are forms' targets, files, signs of life,
-    and parts of a page that htmx fetches."""
+    """Whether a GET returns a whole HTML page, and not a redirect, a file or an htmx fragment."""
     seen = page.request.get(address, max_redirects=0)
     is_html = seen.status == 200 and seen.headers["content-type"].startswith("text/html")
     return is_html and "<!doctype html>" in seen.text()[:100].lower()
 
 
-def judged(page: Page, address: str) -> list[str]:
-    """What axe finds at an address, once what is live there runs."""
+def violations_at(page: Page, address: str) -> list[str]:
+    """Open the URL, wait for its cluster if it has one, and return the violations."""
     page.goto(address)
     if page.locator("[data-stage]").count():
         Stage(page).wait_until_live()
-    return troubles(page)
+    return axe_violations(page)
 
 
 @pytest.fixture(scope="module")
@@ -97,7 +95,7 @@ def test_page_without_parameters_has_no_axe_violations(
         page.context.add_cookies(instructor_cookies)
         assert is_page(page, f"{site.address}/teach/")
     if is_page(page, f"{site.address}/{address}"):
-        found = judged(page, f"{site.address}/{address}")
+        found = violations_at(page, f"{site.address}/{address}")
         assert not found, "\n".join(found)
 
 
@@ -127,21 +125,21 @@ def test_pages_with_parameters_have_no_axe_violations(site: Server, new_page):
         "<slug:module>": "etcd",
         "<slug:plan>": "two-hours",
     }
-    found, seen, controls = troubles(learner), [], []  # the dialogue with the link
+    found, seen, controls = axe_violations(learner), [], []  # the dialogue with the link
     for pattern in NAMED:
         address = f"{site.address}/{pattern}"
         for name, value in names.items():
             address = address.replace(name, value)
         address = re.sub(r"<int:\w+>", "1", address).replace("<slug:kind>", "hint")
         is_for_teachers = pattern.startswith("teach/") or pattern.endswith("/notes/") or "handout" in pattern
-        who = instructor if is_for_teachers else learner
+        browser = instructor if is_for_teachers else learner
         if "<" in address:
             continue
-        if is_page(who, address):
+        if is_page(browser, address):
             seen.append(pattern)
-            found += judged(who, address)
-        elif who.request.get(address).status == 405:
-            controls.append(pattern)  # it is sent to, never looked at
+            found += violations_at(browser, address)
+        elif browser.request.get(address).status == 405:
+            controls.append(pattern)  # it accepts only POST
 
     assert not found, "\n".join(found)
     never_pages = (
@@ -156,13 +154,13 @@ def test_pages_with_parameters_have_no_axe_violations(site: Server, new_page):
         "play/",
     )
     parts = ("strip/", "incident/", "graph/", ".csv", ".xlsx")
-    forgotten = [
+    unchecked = [
         pattern
         for pattern in NAMED
         if pattern not in {*seen, *controls, *ELSEWHERE} and not pattern.endswith((*never_pages, *parts))
         if "<slug:quiz>" not in pattern and "<uuid:play_id>" not in pattern
     ]
-    assert not forgotten, "addresses that nobody judged: " + ", ".join(forgotten)
+    assert not unchecked, "URLs that no test checks: " + ", ".join(unchecked)
 
 
 @pytest.mark.parametrize("address", ["/", LESSON])
@@ -172,7 +170,7 @@ def test_turning_point_has_no_axe_violations(address: str, site: Server, page: P
     stage.inject("power_off", "worker-2")
     stage.arrive()
 
-    found = troubles(page)
+    found = axe_violations(page)
     assert not found, "\n".join(found)
 
 
@@ -180,23 +178,23 @@ def test_sandbox_states_have_no_axe_violations(site: Server, page: Page):
     stage = open_new(page, site)
     stage.inject("power_off", "worker-2")
     expect(stage.belief("worker-2")).to_be_visible()
-    found = troubles(page)
+    found = axe_violations(page)
     stage.stand_at(stage.now + 60)
     expect(stage.belief("worker-2")).to_contain_text("Unknown")
     stage.belief("worker-2").click()
     stage.because.first.wait_for()
-    found += troubles(page)
+    found += axe_violations(page)
     page.keyboard.press("Escape")
     stage.menu("worker-1")
-    found += troubles(page)
+    found += axe_violations(page)
     page.keyboard.press("Escape")
     for tab in page.locator("[data-part='tabs'] [data-tab]").evaluate_all(
         "all => all.map(one => one.dataset.tab)"
     ):
         stage.press(f"tab:{tab}")
-        found += [f"tab {tab}: {trouble}" for trouble in troubles(page)]
+        found += [f"tab {tab}: {violation}" for violation in axe_violations(page)]
     page.set_viewport_size(PHONE)
-    found += [f"phone: {trouble}" for trouble in troubles(page)]
+    found += [f"phone: {violation}" for violation in axe_violations(page)]
     page.set_viewport_size(DESKTOP)
 
     assert not found, "\n".join(found)

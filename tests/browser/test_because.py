@@ -1,5 +1,4 @@
-"""Reasons on the page: walked by clicking back to one's own act, with the evidence behind each link; instants
-that move the timeline; what an act caused; the keyboard; what is said to those who do not see it."""
+"""The Because panel: causal chains, their evidence and instants, effects of a command, and announcements."""
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -11,12 +10,12 @@ from tests.support.servers import Server
 pytestmark = pytest.mark.browser
 
 NOTICED = 130  # seconds after the cut by which the node is believed lost
-ACT = "You cut the power of worker-2"
+COMMAND = "You cut the power of worker-2"
 
 
 @pytest.fixture
 def lost(page: Page, site: Server) -> Stage:
-    """A cluster that noticed that worker-2 has no power, standing still."""
+    """A paused cluster that has noticed that worker-2 is gone."""
     stage = open_new(page, site)
     stage.inject("power_off", "worker-2")
     stage.stand_at(stage.now + NOTICED)
@@ -24,7 +23,7 @@ def lost(page: Page, site: Server) -> Stage:
 
 
 def ask(stage: Stage, reference: str) -> None:
-    """Select a thing by its shape and see the answer about it."""
+    """Click a shape and wait for its causes."""
     stage.thing(reference).first.click()
     stage.root.locator(f"[data-because='{reference}']").wait_for()
 
@@ -41,12 +40,12 @@ def test_clicking_a_pod_label_shows_its_causes(page, site):
 def test_causal_chain_shows_evidence_and_leads_back_to_the_command(lost):
     panel = lost.root.locator("[data-part='because']")
     ask(lost, sorted(lost.pods_on("worker-2"))[0])
-    expect(lost.because.last).to_contain_text(ACT)
+    expect(lost.because.last).to_contain_text(COMMAND)
     sentences = lost.because.locator(".message-text").all_inner_texts()
     assert "50 s of grace ended with no news of worker-2" in sentences
     assert "The kubelet of worker-2 stopped: the machine lost its power" in sentences
 
-    # What stands behind a link opens and closes, with the keyboard as well.
+    # The evidence of a link opens and closes, with the keyboard as well.
     opener = panel.locator("[data-evidence]").first
     expect(opener).to_have_attribute("aria-expanded", "false")
     opener.focus()
@@ -56,7 +55,7 @@ def test_causal_chain_shows_evidence_and_leads_back_to_the_command(lost):
     opener.click()
     expect(panel.locator("[data-behind]")).to_have_count(0)
 
-    # A sentence asks deeper; Back returns.
+    # Clicking a link shows its own causes; Back returns.
     grace = panel.locator("[data-link]", has_text="50 s of grace ended").first
     grace.click()
     expect(panel.locator("[data-because-title]")).to_have_text("Why did this happen?")
@@ -64,7 +63,7 @@ def test_causal_chain_shows_evidence_and_leads_back_to_the_command(lost):
     panel.locator("[data-act='back']").click()
     expect(panel.locator("[data-because-title]")).to_contain_text("on worker-2?")
 
-    # An instant moves the timeline there, and the step before the act shows a cluster that is whole.
+    # An instant moves the timeline there, and the step before the command shows a healthy cluster.
     end = lost.now
     panel.locator("[data-undo]").click()
     expect(lost.thing("machines/worker-2")).not_to_have_accessible_name(WITHOUT_POWER)
@@ -79,13 +78,13 @@ def test_effects_of_a_command_are_shown_as_a_tree(lost):
     expect(total).to_contain_text("changes so far")
     assert int(total.get_attribute("data-caused-total")) > 50
     tree = panel.locator("[data-tree]")
-    expect(tree.locator("> li > .sentence")).to_contain_text(ACT)
+    expect(tree.locator("> li > .sentence")).to_contain_text(COMMAND)
     expect(tree).to_contain_text("requests failed")
     expect(tree).to_contain_text("Node worker-2 became Ready=Unknown")
 
     tree.locator(".sentence", has_text="Node worker-2 became Ready=Unknown").first.click()
     expect(lost.because.first).to_contain_text("Node worker-2 became Ready=Unknown")
-    expect(lost.because.last).to_contain_text(ACT)
+    expect(lost.because.last).to_contain_text(COMMAND)
 
     lost.thing("machines/worker-2").focus()
     lost.page.keyboard.press("Shift+B")
@@ -93,14 +92,14 @@ def test_effects_of_a_command_are_shown_as_a_tree(lost):
     lost.thing("machines/worker-2").focus()
     lost.page.keyboard.press("Shift+B")
     expect(panel.locator("[data-tree]")).to_have_count(0)
-    expect(lost.because.last).to_contain_text(ACT)
+    expect(lost.because.last).to_contain_text(COMMAND)
 
 
 def test_causes_are_announced_and_usable_on_a_phone(lost):
     ask(lost, "machines/worker-2")
-    said = lost.root.locator("[data-part='because'] [role='status']")
-    expect(said).to_contain_text("Why is worker-2 without power?")
-    expect(said).to_contain_text(f"back to: {ACT}")
+    status = lost.root.locator("[data-part='because'] [role='status']")
+    expect(status).to_contain_text("Why is worker-2 without power?")
+    expect(status).to_contain_text(f"back to: {COMMAND}")
 
     lost.root.locator("[data-waiting]").click()
     expect(lost.root.locator("[data-because-title]")).to_have_text(
@@ -110,6 +109,6 @@ def test_causes_are_announced_and_usable_on_a_phone(lost):
     lost.press("back")
 
     lost.page.set_viewport_size({"width": 390, "height": 844})
-    expect(lost.because.last).to_contain_text(ACT)
+    expect(lost.because.last).to_contain_text(COMMAND)
     for button in lost.root.locator("[data-part='because'] .chain .sentence").all():
         assert button.bounding_box()["height"] >= 44

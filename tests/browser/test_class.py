@@ -1,7 +1,7 @@
-"""A whole class in six browsers: an instructor, the projector, and four learners, two of them with phones.
-They join, predict, are affected by one fault at one instant; in the middle of it the server dies and comes
-back; a hand goes up, a fork is sent back, the board is revealed, and the gradebook says what each of them
-earned.
+"""A whole class in six browsers: an instructor, the projector and four learners, two of them on phones.
+
+The learners join, predict and get a fault at the same instant. The server is killed and restarted. A hand is
+raised, a fork is sent back, the predictions are revealed, and the gradebook is exported.
 """
 
 import csv
@@ -31,8 +31,8 @@ TOLERATE = (
 
 
 @pytest.fixture
-def school(tmp_path) -> Iterator[Server]:
-    """A site of its own, for it is killed."""
+def own_site(tmp_path) -> Iterator[Server]:
+    """A separate server, because the test kills it."""
     server = Server(tmp_path).start()
     yield server
     server.stop()
@@ -46,8 +46,7 @@ class Learner:
         self.stage = Stage(page)
 
     @property
-    def line(self) -> Locator:
-        """What the class says on this page."""
+    def class_bar(self) -> Locator:
         return self.page.locator("#class-bar")
 
     def predict(self, seconds: int) -> None:
@@ -58,8 +57,8 @@ class Learner:
         strip.get_by_role("button", name="Predict", exact=True).click()
         expect(strip).to_have_attribute("data-step", "2")
 
-    def types(self, line: str) -> None:
-        """A line of kubectl, in the drawer."""
+    def run_kubectl(self, line: str) -> None:
+        """Type a `kubectl patch` command in the drawer and wait for its output."""
         field = self.stage.root.get_by_label("kubectl command")
         if not field.is_visible():
             self.stage.press("details")
@@ -92,7 +91,6 @@ class Console:
         return self.page.locator(".tile", has=self.page.get_by_role("rowheader", name=name))
 
     def choose_lesson(self, number: str) -> None:
-        """The lesson of the class."""
         self.page.locator("#class-lesson summary").click()
         self.page.locator(f"#class-lesson button[value='{number}']").click()
         expect(self.page.locator("#class-lesson summary")).to_contain_text(number)
@@ -121,20 +119,20 @@ class Console:
 
 
 def test_class_runs_from_joining_to_the_gradebook(
-    school: Server, new_page: Callable[..., Page], tmp_path, take_pictures
+    own_site: Server, new_page: Callable[..., Page], tmp_path, take_pictures
 ):
-    console = Console(new_page(color_scheme="dark"), school)
+    console = Console(new_page(color_scheme="dark"), own_site)
     projector = new_page(
         viewport={"width": 1920, "height": 1080}, storage_state=console.page.context.storage_state()
     )
     projector.goto(f"{console.page.url.partition('?')[0]}projector/")
-    expect(projector.get_by_text(school.join_code()).first).to_be_visible()
+    expect(projector.get_by_text(own_site.join_code()).first).to_be_visible()
 
     # They join, and are gathered at the lesson.
     learners = {}
     for name in GUESSES:
         page = new_page(**({"viewport": PHONE} if name in ON_PHONES else {}))
-        join(page, school, name)
+        join(page, own_site, name)
         learners[name] = Learner(page, name)
         expect(console.tile(name)).to_be_visible()
     console.choose_lesson("6.1")
@@ -142,7 +140,7 @@ def test_class_runs_from_joining_to_the_gradebook(
     for learner in learners.values():
         learner.page.wait_for_url(f"**{LESSON}*")
         learner.stage.wait_until_live()
-        expect(learner.line).to_contain_text("Your instructor brought the class here")
+        expect(learner.class_bar).to_contain_text("Your instructor brought the class here")
 
     # They predict; the room sees how, not who, and nothing of what is true.
     for name, seconds in GUESSES.items():
@@ -162,16 +160,16 @@ def test_class_runs_from_joining_to_the_gradebook(
     # Birk prepares: his pods tolerate a silent node for 30 s. Then one fault reaches all, at one instant.
     birk = learners["Birk"]
     for app in ("web", "api"):
-        birk.types(TOLERATE.format(app=app))
+        birk.run_kubectl(TOLERATE.format(app=app))
     console.class_fault("power_off", "worker-2")
     state = console.page.locator("#class-fault-state")
     expect(state).to_contain_text("in 4 of 4 clusters")
     instants = set()
     for learner in learners.values():
-        expect(learner.line).to_contain_text("Fault for the whole class at")
+        expect(learner.class_bar).to_contain_text("Fault for the whole class at")
         expect(learner.stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
         expect(learner.page.locator("[data-happened]")).to_contain_text("The instructor cut")
-        instants.add(re.search(r"whole class at ([0-9.]+ s)", learner.line.text_content())[1])
+        instants.add(re.search(r"whole class at ([0-9.]+ s)", learner.class_bar.text_content())[1])
     assert len(instants) == 1
 
     # All clusters stand at the same event, and the room reads its sentence.
@@ -190,19 +188,19 @@ def test_class_runs_from_joining_to_the_gradebook(
     amara.page.locator("#raise-hand summary").click()
     amara.page.locator("#hand-message").fill("Why does nobody notice?")
     amara.page.get_by_role("button", name="Raise hand").click()
-    expect(amara.line).to_contain_text("You raised your hand at")
+    expect(amara.class_bar).to_contain_text("You raised your hand at")
     expect(console.tile("Amara")).to_contain_text("hand raised at")
 
     # The server dies in the middle of it. Everybody is back where they were, by themselves.
     were = {name: learner.stage.now for name, learner in learners.items()}
-    school.kill()
-    school.start()
+    own_site.kill()
+    own_site.start()
     for name, learner in learners.items():
         learner.stage.wait_for_time(were[name])
         expect(learner.stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
-        expect(learner.line).to_contain_text("Fault for the whole class at")
+        expect(learner.class_bar).to_contain_text("Fault for the whole class at")
         expect(learner.page.locator("#strip .pinned")).to_contain_text(IN_MINUTES[GUESSES[name]])
-    expect(amara.line).to_contain_text("You raised your hand at")
+    expect(amara.class_bar).to_contain_text("You raised your hand at")
     expect(console.tile("Amara")).to_contain_text("hand raised at")
     expect(state).to_contain_text("in 4 of 4 clusters")
 
@@ -231,7 +229,7 @@ def test_class_runs_from_joining_to_the_gradebook(
         expect(strip.locator("[data-parts]")).to_contain_text("This was done for the whole class.")
     console.page.get_by_role("button", name="Pause all").click()
     for learner in learners.values():
-        expect(learner.line).to_contain_text("paused all clusters")
+        expect(learner.class_bar).to_contain_text("paused all clusters")
     console.tile("Amara").get_by_role("link").click()
     console.page.get_by_role("button", name="Open this moment").click()
     copy = Stage(console.page).wait_until_live()
@@ -242,11 +240,11 @@ def test_class_runs_from_joining_to_the_gradebook(
     expect(copy.thing("machines/worker-1")).to_have_accessible_name(WITHOUT_POWER)
     console.page.locator(".help-message").fill("Look at worker-1 too.")
     console.page.get_by_role("button", name="Send the fork back").click()
-    expect(amara.line).to_contain_text("Look at worker-1 too.")
-    console.open(school)
+    expect(amara.class_bar).to_contain_text("Look at worker-1 too.")
+    console.open(own_site)
     console.page.get_by_role("button", name="Resume").click()
-    expect(amara.line).not_to_contain_text("paused all clusters")
-    amara.line.get_by_role("button", name="Open the fork").click()
+    expect(amara.class_bar).not_to_contain_text("paused all clusters")
+    amara.class_bar.get_by_role("button", name="Open the fork").click()
     amara.stage.wait_until_live()
     expect(amara.stage.thing("machines/worker-1")).to_have_accessible_name(WITHOUT_POWER)
     take_pictures(amara.page, "class-fork-sent-back", at_own_size=True)
@@ -254,8 +252,8 @@ def test_class_runs_from_joining_to_the_gradebook(
     # The board is revealed on all screens.
     console.page.locator("#board-state").get_by_role("button", name="Reveal on all screens").click()
     for learner in learners.values():
-        expect(learner.line).to_contain_text("What your class predicted in 6.1.")
-        expect(learner.line).to_contain_text("The clusters showed")
+        expect(learner.class_bar).to_contain_text("What your class predicted in 6.1.")
+        expect(learner.class_bar).to_contain_text("The clusters showed")
     expect(projector.locator("body")).to_contain_text("What did the clusters show?")
     take_pictures(projector, "class-projector-board", at_own_size=True)
 

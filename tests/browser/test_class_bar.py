@@ -1,5 +1,4 @@
-"""The learner's line to the class in real browsers: gathered, locked, asked, pointed, and a hand about a
-moment."""
+"""The class bar: gathering, locking, questions, pointers and raised hands."""
 
 import re
 from collections.abc import Callable, Iterator
@@ -7,7 +6,7 @@ from collections.abc import Callable, Iterator
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import PHONE, Late
+from tests.browser.conftest import PHONE, DelayedResponses
 from tests.browser.people import join, sign_in
 from tests.browser.stage import LESSON, Stage
 from tests.support.servers import Server
@@ -17,7 +16,7 @@ HELD = "Your instructor controls the clock."
 
 @pytest.fixture
 def console(new_page: Callable[..., Page], site: Server) -> Iterator[Page]:
-    """The demo class's console, at the lesson; freely and at none again when the test is over."""
+    """The demo class's console with lesson 6.1 chosen. Offers and lesson are reset afterwards."""
     page = new_page()
     sign_in(page, site)
     page.locator(".lesson-pop summary").click()
@@ -128,19 +127,19 @@ def test_late_response_does_not_overwrite_a_newer_socket_update(console, learner
     hand_out(
         console, "A question", "Ask the class", message="Who binds?", choices="The kubelet\n*The scheduler"
     )
-    amara.route("**/class/offers/**", answer := Late())
+    amara.route("**/class/offers/**", answer := DelayedResponses())
     amara.locator("#class-bar-offer").get_by_label("The kubelet").check()
     amara.get_by_role("button", name="Answer").click()
     expect(amara.locator("#class-bar-offer")).to_contain_text("You answered: The kubelet")
-    console.route("**/reveal/", revealed := Late())
+    console.route("**/reveal/", revealed := DelayedResponses())
     console.locator("#offers-list").get_by_role("button", name="Reveal on all screens").click()
     expect(console.locator("#offers-list").get_by_role("button", name="Reveal on all screens")).to_have_count(
         0
     )
     expect(amara.locator("#class-bar-offer .is-right")).to_contain_text("The scheduler")
 
-    answer.let_go()
-    revealed.let_go()
+    answer.release()
+    revealed.release()
 
     amara.locator("#class-bar-offer").get_by_role("button", name="Close").click()
     expect(amara.locator("#class-bar-offer")).to_be_hidden()
@@ -171,7 +170,7 @@ def test_class_bar_collapses_to_one_row_on_a_phone(console, learner, site):
     amara = learner("Folded", viewport=PHONE)
     amara.goto(f"{site.address}{LESSON}")
     Stage(amara).wait_until_live()
-    line, opener = amara.locator("#class-bar"), amara.locator("#class-bar-opener")
+    bar, opener = amara.locator("#class-bar"), amara.locator("#class-bar-opener")
     expect(opener).to_be_hidden()
 
     pace(console, "Gather here")
@@ -181,7 +180,7 @@ def test_class_bar_collapses_to_one_row_on_a_phone(console, learner, site):
     expect(opener).to_have_text("1 more")
     expect(amara.locator("#class-bar-pace")).to_be_visible()
     expect(amara.locator("#class-bar-hand")).to_be_hidden()
-    assert line.bounding_box()["height"] < 50
+    assert bar.bounding_box()["height"] < 50
 
     opener.click()
     expect(amara.get_by_role("button", name="Lower hand")).to_be_visible()

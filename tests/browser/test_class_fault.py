@@ -1,5 +1,4 @@
-"""A fault for the whole class in the browser: the console's button, the projector's curves, a learner who
-goes back to the moment before."""
+"""A fault for the whole class, as the console, the projector and a learner see it."""
 
 import re
 
@@ -7,7 +6,7 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import DESKTOP, PHONE
 from tests.browser.people import join, sign_in
-from tests.browser.test_page_accessibility import troubles
+from tests.browser.test_page_accessibility import serious_violations
 
 
 def test_class_fault_reaches_projector_and_learner(new_page, site):
@@ -42,7 +41,7 @@ def test_class_fault_reaches_projector_and_learner(new_page, site):
     form = console.get_by_role("link", name="Other", exact=True).get_attribute("href")
     for address in (names, form):  # as pages of their own
         console.goto(f"{site.address}{address}")
-        assert not troubles(console)
+        assert not serious_violations(console)
     expect(learner.locator("#class-bar-fault")).to_contain_text("worker-2 lost its power")
     expect(learner.locator(".notice.success")).to_be_hidden()
 

@@ -1,5 +1,4 @@
-"""The headline experiment forked: a worker dies in two futures, in one of which pods tolerate that for 30 s
-only; both are compared side by side, with the mouse and with the keyboard alone."""
+"""Comparing two branches in which a worker dies. In one of them, the pods tolerate that for only 30 s."""
 
 import re
 
@@ -8,7 +7,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import PHONE
 from tests.browser.stage import WITHOUT_POWER, Stage
-from tests.browser.test_axe import troubles
+from tests.browser.test_axe import axe_violations
 from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
@@ -23,14 +22,14 @@ STEPS_MOST = 30  # arrows from one machine to the other branch: through what sta
 CUT, BEFORE, LATE, OVER = 70, 35, 170, 450
 
 
-class Futures:
+class Branches:
     """Branch A, in which worker-2 dies, and branch B, in which it dies too."""
 
     def __init__(self, stage: Stage) -> None:
         self.stage, self.page = stage, stage.page
 
-    def say(self, **action: object) -> None:
-        """What the page says to the server."""
+    def send(self, **action: object) -> None:
+        """Send an action to the server."""
         self.page.evaluate(
             """action => document.querySelector('[data-stage]')
                 .dispatchEvent(new CustomEvent('sandbox:send', { detail: action }))""",
@@ -39,7 +38,7 @@ class Futures:
 
     def run_until(self, at: int) -> None:
         """As fast as possible until an instant."""
-        self.say(do="run_until", what="instant", at=at * 1_000_000)
+        self.send(do="run_until", what="instant", at=at * 1_000_000)
         self.arrive(at)
 
     def arrive(self, at: int) -> None:
@@ -49,14 +48,14 @@ class Futures:
         )
 
     def go(self, at: int) -> None:
-        """Back, or on, along the branch."""
-        self.say(do="go", at=at * 1_000_000)
+        """Seek to an instant of the current branch."""
+        self.send(do="go", at=at * 1_000_000)
         self.arrive(at)
 
     def cut(self) -> None:
         """The power of worker-2 is cut at CUT."""
         self.run_until(CUT)
-        self.say(do="inject", fault="power_off", machine="worker-2")
+        self.send(do="inject", fault="power_off", machine="worker-2")
 
     def half(self, letter: str) -> Locator:
         """One of the two stages."""
@@ -73,15 +72,15 @@ class Futures:
 
 
 @pytest.fixture
-def futures(site, page) -> Futures:
+def branches(site, page) -> Branches:
     """Both branches, B shown at LATE."""
-    made = Futures(open_new(page, site))
+    made = Branches(open_new(page, site))
     made.stage.pause()
     made.cut()
     made.run_until(OVER)
     made.go(BEFORE)
     for app in ("web", "api"):
-        made.say(do="kubectl", line=TOLERATE.format(app=app))
+        made.send(do="kubectl", line=TOLERATE.format(app=app))
     made.cut()
     made.run_until(LATE)
     return made
@@ -91,9 +90,9 @@ def seconds(text: str) -> float:
     return float(re.match(r"[\d.]+", text)[0])
 
 
-def test_comparison_shows_both_branches_and_their_difference(futures, take_pictures):
-    futures.press_on_stage("c")
-    a, b = futures.half("A"), futures.half("B")
+def test_comparison_shows_both_branches_and_their_difference(branches, take_pictures):
+    branches.press_on_stage("c")
+    a, b = branches.half("A"), branches.half("B")
     expect(b.locator("svg.picture")).to_be_visible()
     expect(a.locator("[data-ready]")).to_have_text("5 of 7 ready")
     expect(b.locator("[data-ready]")).to_have_text("7 of 7 ready")
@@ -101,74 +100,74 @@ def test_comparison_shows_both_branches_and_their_difference(futures, take_pictu
     expect(b.locator("h3")).to_contain_text("kubectl patch deployment web")
     expect(a.locator("[data-see='machines/worker-2']")).to_have_accessible_name(WITHOUT_POWER)
     expect(b.locator("[data-see='machines/worker-2']")).to_have_accessible_name(WITHOUT_POWER)
-    take_pictures(futures.page, "compare")
+    take_pictures(branches.page, "compare")
 
-    so_far, in_all = futures.row("so-far"), futures.row("in-all")
+    so_far, in_all = branches.row("so-far"), branches.row("in-all")
     # In A the two pods of worker-2 are missing since the cut; evicted they are after 50 s of grace and 300 s.
     assert so_far[0] == f"{LATE - CUT:.1f} s"
     assert 340 < seconds(in_all[0]) < 365 and 70 < seconds(in_all[1]) < 95
     assert in_all[2] == f"{seconds(in_all[0]) - seconds(in_all[1]):.1f} s less in B"
-    assert futures.row("anew")[0] == "0" and futures.row("refused") == ["0", "0", "none"]
-    assert "believed Running" in futures.row("left")[0] and "Terminating" in futures.row("left")[1]
-    seen = futures.stage.root.locator(".seen")
+    assert branches.row("anew")[0] == "0" and branches.row("refused") == ["0", "0", "none"]
+    assert "believed Running" in branches.row("left")[0] and "Terminating" in branches.row("left")[1]
+    seen = branches.stage.root.locator(".seen")
     expect(seen).to_contain_text(f"B forked from A at {BEFORE:.1f} s")
     expect(seen).to_contain_text(f"shortage of pods is {in_all[2].removesuffix(' less in B')} shorter")
     expect(seen).to_contain_text("worker-2 becomes Ready=Unknown at")
 
 
-def test_comparison_has_no_axe_violations(futures):
-    futures.press_on_stage("c")
-    expect(futures.half("A").locator("svg.picture")).to_be_visible()
-    found = troubles(futures.page)
-    futures.page.set_viewport_size(PHONE)
-    found += troubles(futures.page)
+def test_comparison_has_no_axe_violations(branches):
+    branches.press_on_stage("c")
+    expect(branches.half("A").locator("svg.picture")).to_be_visible()
+    found = axe_violations(branches.page)
+    branches.page.set_viewport_size(PHONE)
+    found += axe_violations(branches.page)
 
     assert not found, "\n".join(found)
 
 
-def test_compared_branches_move_in_time_together(futures):
-    futures.press_on_stage("c")
-    expect(futures.half("A").locator("svg.picture")).to_be_visible()
-    axis = futures.stage.root.locator("[data-part='axis']")
+def test_compared_branches_move_in_time_together(branches):
+    branches.press_on_stage("c")
+    expect(branches.half("A").locator("svg.picture")).to_be_visible()
+    axis = branches.stage.root.locator("[data-part='axis']")
     expect(axis.locator("[data-act-at='70000000']")).to_have_count(1)
     expect(axis.locator("[data-act-at='70000000']")).to_contain_text("in both")
     expect(axis.locator("[data-act-at='35000000']").first).to_contain_text("B")
 
-    futures.run_until(OVER)
-    expect(futures.half("A").locator("[data-ready]")).to_have_text("7 of 7 ready")
-    assert futures.row("so-far") == futures.row("in-all")
-    futures.go(60)
-    expect(futures.half("A").locator("[data-see='machines/worker-2']")).not_to_have_accessible_name(
+    branches.run_until(OVER)
+    expect(branches.half("A").locator("[data-ready]")).to_have_text("7 of 7 ready")
+    assert branches.row("so-far") == branches.row("in-all")
+    branches.go(60)
+    expect(branches.half("A").locator("[data-see='machines/worker-2']")).not_to_have_accessible_name(
         WITHOUT_POWER
     )
-    expect(futures.stage.root.locator("[data-row='so-far'] .difference")).not_to_contain_text("in all")
-    futures.go(20)
-    expect(futures.stage.root.locator(".seen")).to_contain_text("before the fork at 35.0 s")
-    assert futures.row("anew") == ["0", "0", "none"]
+    expect(branches.stage.root.locator("[data-row='so-far'] .difference")).not_to_contain_text("in all")
+    branches.go(20)
+    expect(branches.stage.root.locator(".seen")).to_contain_text("before the fork at 35.0 s")
+    assert branches.row("anew") == ["0", "0", "none"]
     box = axis.bounding_box()
     axis.click(position={"x": box["width"] - 60, "y": 60})
-    expect(futures.half("B").locator("[data-see='machines/worker-2']")).to_contain_text("no power")
+    expect(branches.half("B").locator("[data-see='machines/worker-2']")).to_contain_text("no power")
 
 
-def test_comparison_works_by_keyboard(futures):
-    page, root = futures.page, futures.stage.root
-    futures.press_on_stage("c")
-    expect(futures.half("A").locator("svg.picture")).to_be_visible()
-    futures.half("A").locator("[data-see='machines/worker-2']").focus()
+def test_comparison_works_by_keyboard(branches):
+    page, root = branches.page, branches.stage.root
+    branches.press_on_stage("c")
+    expect(branches.half("A").locator("svg.picture")).to_be_visible()
+    branches.half("A").locator("[data-see='machines/worker-2']").focus()
     branch = "() => document.activeElement.closest('[data-branch]').dataset.branch"
     for _ in range(STEPS_MOST):
         if page.evaluate(branch) == "B":
             break
         page.keyboard.press("ArrowRight")
     assert page.evaluate(branch) == "B"
-    futures.half("A").locator("[data-see='machines/worker-2']").focus()
+    branches.half("A").locator("[data-see='machines/worker-2']").focus()
     page.keyboard.press("Enter")
     expect(page.locator(".stage-head [data-act='only:A']")).to_have_attribute("aria-pressed", "true")
     expect(root).not_to_have_class(re.compile("comparing"))
     expect(root.locator("[data-because-title]")).to_contain_text("worker-2")
-    expect(futures.stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
+    expect(branches.stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
 
-    futures.press_on_stage("c")
+    branches.press_on_stage("c")
     expect(root).to_have_class(re.compile("comparing"))
     page.keyboard.press("Escape")
     expect(root).not_to_have_class(re.compile("comparing"))
@@ -177,34 +176,34 @@ def test_comparison_works_by_keyboard(futures):
 
 def test_comparison_needs_two_branches(site, page):
     stage = open_new(page, site)
-    Futures(stage).press_on_stage("c")
+    Branches(stage).press_on_stage("c")
 
     expect(stage.root.locator("[data-part='toast']")).to_contain_text("only one branch")
 
 
-def test_header_switches_between_one_branch_and_both(futures):
-    futures.press_on_stage("c")
-    expect(futures.half("A").locator("svg.picture")).to_be_visible()
-    head = futures.page.locator(".stage-head [data-compare-head]")
+def test_header_switches_between_one_branch_and_both(branches):
+    branches.press_on_stage("c")
+    expect(branches.half("A").locator("svg.picture")).to_be_visible()
+    head = branches.page.locator(".stage-head [data-compare-head]")
     head.get_by_role("button", name="Only A").click()
-    expect(futures.stage.root).not_to_have_class(re.compile("comparing"))
-    expect(futures.stage.thing("machines/worker-2")).to_be_visible()
-    expect(futures.stage.metric("ready")).to_have_text("5 of 7")
+    expect(branches.stage.root).not_to_have_class(re.compile("comparing"))
+    expect(branches.stage.thing("machines/worker-2")).to_be_visible()
+    expect(branches.stage.metric("ready")).to_have_text("5 of 7")
     head.get_by_role("button", name="Only B").click()
-    expect(futures.stage.metric("ready")).to_have_text("7 of 7")
+    expect(branches.stage.metric("ready")).to_have_text("7 of 7")
     head.get_by_role("button", name="Side by side").click()
-    expect(futures.half("A").locator("[data-ready]")).to_have_text("5 of 7 ready")
+    expect(branches.half("A").locator("[data-ready]")).to_have_text("5 of 7 ready")
 
 
-def test_compared_branches_are_stacked_on_a_phone(futures):
-    page: Page = futures.page
-    futures.press_on_stage("c")
-    expect(futures.half("A").locator("svg.picture")).to_be_visible()
+def test_compared_branches_are_stacked_on_a_phone(branches):
+    page: Page = branches.page
+    branches.press_on_stage("c")
+    expect(branches.half("A").locator("svg.picture")).to_be_visible()
     page.set_viewport_size(PHONE)
-    a, b = futures.half("A"), futures.half("B")
-    futures.stage.until("() => document.querySelector('[data-branch] svg').clientWidth <= 390")
+    a, b = branches.half("A"), branches.half("B")
+    branches.stage.until("() => document.querySelector('[data-branch] svg').clientWidth <= 390")
     boxes = [half.bounding_box() for half in (a, b)]
 
     assert boxes[1]["y"] >= boxes[0]["y"] + boxes[0]["height"] - 1
     assert page.evaluate("() => document.documentElement.scrollWidth") <= PHONE["width"]
-    expect(futures.stage.root.locator("[data-row='in-all'] .difference")).to_contain_text("less in B")
+    expect(branches.stage.root.locator("[data-row='in-all'] .difference")).to_contain_text("less in B")

@@ -1,12 +1,11 @@
-"""Inside the organs, in a browser: during a partition belief and truth stand side by side; components and
-controllers are switched off and on; the ribbon tells every wait."""
+"""Views of the kubelet, kube-proxy, scheduler and controllers, their switches, and the timers panel."""
 
 import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import DESKTOP, PHONE
 from tests.browser.stage import Stage
-from tests.browser.test_page_accessibility import judge
+from tests.browser.test_page_accessibility import assert_accessible
 from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
@@ -116,9 +115,9 @@ def test_timers_panel_lists_expands_and_runs_to_a_timer(site, page):
     eviction = timers.locator(".tied", has_text="Then taint eviction deletes").first
     expect(eviction).to_be_visible()
     stage.press("unfold-timers")
-    wheels = timers.locator(".wheels [data-timer]")
-    expect(wheels.first).to_be_visible()
-    assert wheels.count() > 30
+    routine = timers.locator(".wheels [data-timer]")
+    expect(routine.first).to_be_visible()
+    assert routine.count() > 30
     assert all(text.startswith(("Then ", "Then, ")) for text in timers.locator(".then").all_inner_texts())
     stage.press("unfold-timers")
     expect(timers.locator(".wheels")).to_have_count(0)
@@ -156,6 +155,6 @@ def test_component_views_have_no_axe_violations(site, page):
         "worker-2/kube-proxy",
     ):
         open_inside(stage, place)
-        judge(page)
+        assert_accessible(page)
         page.set_viewport_size(DESKTOP)
         back(page, stage)

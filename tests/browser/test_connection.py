@@ -1,4 +1,4 @@
-"""What a page says of its server: full, silent, or out of disk; and that it goes on by itself."""
+"""How pages show a full or unresponsive server, and that they recover without a reload."""
 
 import signal
 from collections.abc import Callable, Iterator
@@ -40,23 +40,22 @@ def test_full_server_shows_the_queue_and_admits_the_next_page(
 
 
 @pytest.fixture
-def silent(site: Server) -> Iterator[Callable[[], None]]:
-    """`silent()`: from then on the server says nothing and closes nothing, as if a cable had been pulled; a
-    second call ends that."""
-    is_silent = False
+def toggle_frozen(site: Server) -> Iterator[Callable[[], None]]:
+    """A function that freezes the server's process without closing its sockets, or resumes it."""
+    is_frozen = False
 
-    def turned() -> None:
-        nonlocal is_silent
-        is_silent = not is_silent
-        site.process.send_signal(signal.SIGSTOP if is_silent else signal.SIGCONT)
+    def toggle() -> None:
+        nonlocal is_frozen
+        is_frozen = not is_frozen
+        site.process.send_signal(signal.SIGSTOP if is_frozen else signal.SIGCONT)
 
-    yield turned
-    if is_silent:
-        turned()
+    yield toggle
+    if is_frozen:
+        toggle()
 
 
 def test_pages_detect_an_unresponsive_server_and_reconnect(
-    site: Server, new_page: Callable[..., Page], silent: Callable[[], None]
+    site: Server, new_page: Callable[..., Page], toggle_frozen: Callable[[], None]
 ):
     learner, instructor = new_page(), new_page()
     join(learner, site, "Iris")
@@ -67,7 +66,7 @@ def test_pages_detect_an_unresponsive_server_and_reconnect(
     projector = instructor.context.new_page()
     projector.goto(f"{instructor.url.partition('?')[0]}projector/")
     states = [page.locator("[data-connection-state]") for page in (instructor, projector)]
-    banner, line = stage.root.locator("[data-part=connection]"), learner.locator("#class-bar-lost")
+    banner, bar = stage.root.locator("[data-part=connection]"), learner.locator("#class-bar-lost")
 
     stage.pause()
     for _ in range(4):  # a paused cluster is quiet for longer than a page waits for a silent server
@@ -75,13 +74,13 @@ def test_pages_detect_an_unresponsive_server_and_reconnect(
             pass
     expect(stage.root.locator("[data-part=transport]")).to_contain_text("Paused.")
 
-    silent()
+    toggle_frozen()
     expect(banner).to_contain_text("The picture shows")
-    expect(line).to_be_visible()
+    expect(bar).to_be_visible()
     for state in states:
         expect(state).to_contain_text("This page shows how things were at")
-    silent()
+    toggle_frozen()
     expect(banner).to_contain_text("Caught up")
-    expect(line).to_be_hidden()
+    expect(bar).to_be_hidden()
     for state in states:
         expect(state).to_be_empty()

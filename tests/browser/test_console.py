@@ -1,5 +1,4 @@
-"""The console in a real browser: who needs help stands first, the side follows, nothing that is typed is
-lost."""
+"""The instructor's console: order of tiles, live updates of the sidebar, and layouts of the wall."""
 
 import re
 from typing import Any
@@ -98,9 +97,9 @@ def test_activity_in_the_full_sandbox_shows_on_the_console(site, new_page):
     expect(nuru).to_have_url(site.address + LESSON)
 
 
-HEAR = """addEventListener("htmx:wsOpen", ({ detail }) => (window.line = detail.event.target));
+RECORD_SOCKET = """addEventListener("htmx:wsOpen", ({ detail }) => (window.line = detail.event.target));
 addEventListener("htmx:wsAfterMessage", ({ detail }) => (window.seen = (window.seen ?? '') + detail.message));"""
-TELL = """(tile) => {
+SEND_UPDATE = """(tile) => {
   const news = tile.cloneNode(true);
   news.setAttribute("hx-swap-oob", "true");
   news.title = "news";
@@ -111,7 +110,7 @@ TELL = """(tile) => {
 def test_click_works_when_an_update_arrives_during_mousedown(site, new_page):
     instructor, edo = new_page(), new_page()
     join(edo, site, "Console Edo")
-    instructor.add_init_script(HEAR)
+    instructor.add_init_script(RECORD_SOCKET)
     sign_in(instructor, site)
     tile = instructor.get_by_role("row").filter(has_text="Console Edo")
     tile.hover()
@@ -120,7 +119,7 @@ def test_click_works_when_an_update_arrives_during_mousedown(site, new_page):
     side.evaluate("side => side.scrollTo(0, side.scrollHeight)")
 
     instructor.mouse.down()
-    tile.evaluate(TELL)
+    tile.evaluate(SEND_UPDATE)
     instructor.mouse.up()
 
     expect(instructor).to_have_url(re.compile(r"learner=\w+"))

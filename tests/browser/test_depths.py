@@ -1,5 +1,4 @@
-"""Below the map: inside a member of etcd, the messages, the bytes of one, and back; by keyboard and by
-click."""
+"""The levels below the map (inside a component, its messages, their bytes), by keyboard and by mouse."""
 
 import re
 from collections.abc import Callable
@@ -16,7 +15,7 @@ pytestmark = pytest.mark.browser
 
 
 class Depths(Stage):
-    """A cluster on a page, and what is below its map."""
+    """A stage with its component views."""
 
     @property
     def depth(self) -> Locator:
@@ -27,8 +26,8 @@ class Depths(Stage):
         """What has the focus, as screen readers call it."""
         return self.page.evaluate("document.activeElement.getAttribute('aria-label') ?? ''")
 
-    def look(self, reference: str) -> None:
-        """Open what a component holds, by Enter on it."""
+    def open_view(self, reference: str) -> None:
+        """Open the view of a component by pressing Enter on it."""
         self.thing(reference).focus()
         self.page.keyboard.press("Enter")
         expect(self.depth).to_be_visible()
@@ -53,7 +52,7 @@ def test_isolated_etcd_leader_shows_its_uncommitted_entry(opened, take_pictures)
     leader = stage.thing("components/cp-1/etcd").or_(stage.thing("components/cp-2/etcd"))
     leader = leader.or_(stage.thing("components/cp-3/etcd")).filter(has_text="leader")
     machine = leader.get_attribute("data-see").split("/")[1]
-    stage.look(f"components/{machine}/etcd")
+    stage.open_view(f"components/{machine}/etcd")
     expect(depth.locator(".log-row.here")).to_contain_text(f"etcd on {machine}")
     expect(depth.locator(".log-row .entry.held")).to_have_count(30)
 
@@ -92,7 +91,7 @@ def test_isolated_etcd_leader_shows_its_uncommitted_entry(opened, take_pictures)
 def test_keyboard_navigates_from_the_map_to_the_bytes_and_back(opened, take_pictures):
     stage = opened()
     page, depth = stage.page, stage.depth
-    stage.look("components/cp-2/etcd")
+    stage.open_view("components/cp-2/etcd")
     expect(depth.locator(".logs")).to_be_visible()
     assert page.evaluate("document.activeElement.dataset.part") == "depth"
     stage.send(do="pause")  # else an entry may leave the log while it has the focus
@@ -111,12 +110,12 @@ def test_keyboard_navigates_from_the_map_to_the_bytes_and_back(opened, take_pict
         if " to etcd on " in stage.focused:
             break
         page.keyboard.press("ArrowDown")
-    told = stage.focused
-    assert " to etcd on " in told, "the arrows reach the messages"
+    label = stage.focused
+    assert " to etcd on " in label, "the arrows reach the messages"
 
     page.keyboard.press("Enter")
     expect(depth.locator(".hex")).to_be_visible()
-    assert depth.locator(".which b").inner_text() in told
+    assert depth.locator(".which b").inner_text() in label
     page.keyboard.press("ArrowDown")
     while "bytes " not in stage.focused:
         page.keyboard.press("ArrowDown")
@@ -136,7 +135,7 @@ def test_keyboard_navigates_from_the_map_to_the_bytes_and_back(opened, take_pict
 
 def test_focus_moves_on_when_its_entry_leaves_the_log(opened):
     stage = opened()
-    stage.look("components/cp-2/etcd")
+    stage.open_view("components/cp-2/etcd")
     expect(stage.depth.locator(".log-row .entry.held")).to_have_count(30)
     oldest = stage.depth.evaluate_handle(
         "depth => { const entry = depth.querySelector('.entry.held'); entry.focus(); return entry; }"
@@ -188,7 +187,7 @@ def test_mouse_navigates_the_levels_and_updates_the_breadcrumbs(opened):
 def test_component_view_follows_seeks_in_time(opened):
     stage = opened()
     depth = stage.depth
-    stage.look("components/cp-2/etcd")
+    stage.open_view("components/cp-2/etcd")
     stage.wait_for_time(36)
     newest = int(depth.locator(".index").last.inner_text())
 
@@ -213,8 +212,8 @@ def test_two_pages_show_different_component_views(opened):
     other = Depths(other_page)
     other.wait_until_live()
 
-    stage.look("components/cp-1/etcd")
-    other.look("links/worker-2") if other.thing("links/worker-2").count() else other.root.locator(
+    stage.open_view("components/cp-1/etcd")
+    other.open_view("links/worker-2") if other.thing("links/worker-2").count() else other.root.locator(
         "[data-act='depth:inside:links/worker-2']"
     ).first.click()
 
@@ -228,7 +227,7 @@ def test_two_pages_show_different_component_views(opened):
 
 def test_view_of_a_stopped_component_explains_why_and_recovers(opened):
     stage = opened()
-    stage.look("components/cp-1/api-server")
+    stage.open_view("components/cp-1/api-server")
     expect(stage.depth.locator(".pipeline")).to_be_visible()
 
     stage.send(do="inject", fault="power_off", machine="cp-1")
@@ -241,7 +240,7 @@ def test_component_view_fits_a_phone(site, new_page):
     page = new_page(viewport={"width": 390, "height": 844})
     open_new(page, site)
     stage = Depths(page)
-    stage.look("components/cp-2/etcd")
+    stage.open_view("components/cp-2/etcd")
 
     box = stage.depth.bounding_box()
     assert box["x"] >= 0 and box["x"] + box["width"] <= 390 and box["y"] + box["height"] <= 844
@@ -252,7 +251,7 @@ def test_component_view_fits_a_phone(site, new_page):
 def test_back_button_closes_the_view_before_leaving_the_sandbox(opened):
     stage = opened()
     page, address = stage.page, stage.page.url
-    stage.look("components/cp-1/etcd")
+    stage.open_view("components/cp-1/etcd")
     page.keyboard.press("3")
     expect(stage.depth.locator(".choice")).to_be_visible()
 

@@ -1,5 +1,4 @@
-"""The drawer's records, in a browser: YAML, revisions with differences, a watch stream, a Raft log, filtered
-events."""
+"""The tabs of the drawer: YAML, revisions, watch streams, the Raft log and events."""
 
 import re
 
@@ -8,7 +7,7 @@ from playwright.sync_api import Locator, expect
 
 from tests.browser.conftest import DESKTOP, PHONE
 from tests.browser.stage import Stage
-from tests.browser.test_page_accessibility import judge
+from tests.browser.test_page_accessibility import assert_accessible
 from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
@@ -106,30 +105,30 @@ def test_events_are_filtered_by_text(site, page):
 
 
 def test_closed_drawer_sends_no_read_requests(site, page):
-    said = []
-    page.on("websocket", lambda socket: socket.on("framesent", lambda text: said.append(str(text))))
+    sent = []
+    page.on("websocket", lambda socket: socket.on("framesent", lambda text: sent.append(str(text))))
     stage = open_new(page, site)
     stage.thing(sorted(stage.pods)[0]).click()
     at = stage.now
     stage.wait_for_time(at + 3)
-    assert not [text for text in said if '"read"' in text]
+    assert not [text for text in sent if '"read"' in text]
     open_tab(stage, "yaml")
     expect(stage.root.locator("[data-yaml]")).to_be_visible()
-    assert [text for text in said if '"read"' in text]
+    assert [text for text in sent if '"read"' in text]
 
 
 def test_drawer_tabs_fit_a_phone(site, new_page):
     page = new_page(viewport=PHONE)
     stage = open_new(page, site)
     stage.thing(sorted(stage.pods)[0]).click()
-    for tab, sign in (
+    for tab, selector in (
         ("yaml", "[data-yaml]"),
         ("revisions", ".revisions"),
         ("watch", ".stream"),
         ("raft", ".raftlog"),
     ):
         drawer = open_tab(stage, tab)
-        expect(drawer.locator(sign).first).to_be_visible()
+        expect(drawer.locator(selector).first).to_be_visible()
         assert page.evaluate("() => document.documentElement.scrollWidth <= innerWidth")
 
 
@@ -137,7 +136,7 @@ def test_drawer_tabs_have_no_axe_violations(site, page):
     stage = open_new(page, site)
     stage.thing("machines/worker-1").locator(".frame").click(position={"x": 20, "y": 10})
     page.keyboard.press("Escape")
-    for tab, sign in (
+    for tab, selector in (
         ("yaml", "[data-yaml]"),
         ("revisions", ".revisions"),
         ("watch", ".stream"),
@@ -145,5 +144,5 @@ def test_drawer_tabs_have_no_axe_violations(site, page):
     ):
         page.set_viewport_size(DESKTOP)
         drawer = open_tab(stage, tab)
-        expect(drawer.locator(sign).first).to_be_visible()
-        judge(page)
+        expect(drawer.locator(selector).first).to_be_visible()
+        assert_accessible(page)

@@ -1,4 +1,4 @@
-"""The server of a class is killed in front of its learner, its instructor and an operator."""
+"""The server of a class is killed while a learner, the instructor and an operator have pages open."""
 
 from collections.abc import Callable, Iterator
 from types import SimpleNamespace

@@ -1,6 +1,4 @@
-"""After a class: a lesson is assigned, done, done again under another seed and certified; the gradebook says
-what each cell is made of, and goes home as a file.
-"""
+"""Assignments, repeated lessons, certificates, and the gradebook with its exports."""
 
 import csv
 import re
@@ -17,14 +15,14 @@ from .conftest import PHONE
 from .people import join, sign_in
 from .stage import LESSON, Stage, explain
 from .test_lesson import Lesson, answer_quizzes
-from .test_page_accessibility import COLOURS_ONLY, troubles
+from .test_page_accessibility import COLOURS_ONLY, serious_violations
 
 
-def whole(page: Page) -> list[str]:
-    """What is wrong with a page in both themes, and whether a phone must scroll it sideways."""
-    found = list(troubles(page))
+def page_problems(page: Page) -> list[str]:
+    """Return the page's axe violations in both themes, and whether it is wider than a phone."""
+    found = list(serious_violations(page))
     page.emulate_media(color_scheme="dark")
-    found += troubles(page, COLOURS_ONLY)
+    found += serious_violations(page, COLOURS_ONLY)
     page.emulate_media(color_scheme="light")
     size = page.viewport_size
     page.set_viewport_size(PHONE)
@@ -34,8 +32,8 @@ def whole(page: Page) -> list[str]:
     return found
 
 
-def does_the_lesson(page: Page, site: Server) -> None:
-    """All three marks of the long wait."""
+def complete_lesson(page: Page, site: Server) -> None:
+    """Earn all three marks of lesson 6.1."""
     lesson = Lesson(page, site, LESSON).wait_until_live()
     strip = lesson.strip
     strip.locator("input[type=range]").fill("350")
@@ -51,8 +49,8 @@ def does_the_lesson(page: Page, site: Server) -> None:
     lesson.wait_for_step(6)
 
 
-def does_it_again(page: Page) -> None:
-    """The same task under another seed."""
+def repeat_lesson(page: Page) -> None:
+    """Do the same task with another seed."""
     page.locator("#strip").get_by_role("link", name="Do it again in a different cluster").click()
     page.get_by_role("button", name="Begin", exact=True).click()
     strip, stage = page.locator("#strip"), Stage(page).wait_until_live()
@@ -63,7 +61,7 @@ def does_it_again(page: Page) -> None:
     stage.go_on_until("document.querySelector('#strip').textContent.includes('Passed again')")
 
 
-def downloaded(page: Page, name: str) -> bytes:
+def download_export(page: Page, name: str) -> bytes:
     with page.expect_download() as download:
         page.locator(".nav").get_by_role("link", name=name, exact=True).click()
     assert download.value.suggested_filename.startswith("gradebook-demo-class-")
@@ -79,25 +77,25 @@ def test_assigned_lesson_reaches_the_gradebook_and_a_certificate(new_page: Calla
     teacher.get_by_label("Due").fill("2027-06-01T18:00")
     teacher.get_by_role("button", name="Assign").click()
     expect(teacher.locator(".assigned-rows")).to_contain_text("due 1 Jun 2027, 18:00 UTC")
-    found = whole(teacher)
+    found = page_problems(teacher)
 
     join(learner, site, "=Amara()")
     learner.goto(f"{site.address}/lessons/")
     expect(learner.locator(".asked")).to_contain_text("due 1 Jun 2027, 18:00 UTC")
-    found += whole(learner)
+    found += page_problems(learner)
     learner.goto(f"{site.address}/certificates/")
     expect(learner.locator(".earned-missing")).to_have_text(
         "missing: predicted, experiment checked, explained"
     )
-    does_the_lesson(learner, site)
-    does_it_again(learner)
-    found += whole(learner)
+    complete_lesson(learner, site)
+    repeat_lesson(learner)
+    found += page_problems(learner)
     learner.goto(f"{site.address}/certificates/")
     learner.get_by_label("Name on the certificate").fill("Amara Okafor")
-    found += whole(learner)
+    found += page_problems(learner)
     learner.get_by_role("button", name="Request the certificate").click()
     expect(learner.get_by_role("heading", name="Amara Okafor")).to_be_visible()
-    found += whole(learner)
+    found += page_problems(learner)
     certificate = learner.url
 
     teacher.locator(".nav").get_by_role("link", name="Gradebook").click()
@@ -112,15 +110,15 @@ def test_assigned_lesson_reaches_the_gradebook_and_a_certificate(new_page: Calla
     expect(side).to_contain_text(re.compile(r"different cluster \(variant \d+\), no hints; started once"))
     expect(side).to_contain_text("The cluster was started once.")
     expect(row.locator("a.grade")).to_have_attribute("aria-current", "true")
-    found += whole(teacher)
+    found += page_problems(teacher)
     teacher.reload()
     expect(side).to_contain_text("Predicted: 350 s.")
 
-    headings, *rows = csv.reader(StringIO(downloaded(teacher, "CSV").decode("utf-8-sig"), newline=""))
+    headings, *rows = csv.reader(StringIO(download_export(teacher, "CSV").decode("utf-8-sig"), newline=""))
     [mine] = [dict(zip(headings, each, strict=True)) for each in rows if each[0] == "'=Amara()"]
     assert [mine[name] for name in ("predicted", "experiment checked", "explained")] == ["yes"] * 3
     assert float(mine["Active minutes"]) > 0
-    summary = load_workbook(BytesIO(downloaded(teacher, "XLSX"))).worksheets[0]
+    summary = load_workbook(BytesIO(download_export(teacher, "XLSX"))).worksheets[0]
     assert "'=Amara()" in [cell.value for cell in summary["A"]]
 
     side.get_by_role("button", name=re.compile(r"Open it at \d+\.\d s")).first.click()

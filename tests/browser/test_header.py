@@ -1,5 +1,4 @@
-"""The head of a sandbox page: where one is, the four depths, the moment, the keys. It acts on the stage below
-it."""
+"""The header of a sandbox page: breadcrumbs, actions, the menu and keyboard shortcuts."""
 
 import pytest
 from playwright.sync_api import Page, expect
@@ -9,7 +8,7 @@ from tests.browser.people import join
 from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
-ACTS = ("depth:map", "depth:inside", "depth:messages", "depth:bytes", "recent", "keys")
+ACTIONS = ("depth:map", "depth:inside", "depth:messages", "depth:bytes", "recent", "keys")
 TOOLS = ("add", "break", "terminal", "history", "futures", "moment")
 
 
@@ -17,7 +16,7 @@ def test_header_names_the_cluster_and_shows_each_action_once(site, page):
     open_new(page, site, name="Shop")
 
     expect(page.locator(".crumbs [aria-current]")).to_have_text("Shop3 control-plane machines, 4 workers")
-    for act in ACTS:
+    for act in ACTIONS:
         expect(page.locator(f".stage-head [data-act='{act}']")).to_be_visible()
         expect(page.locator(f".menu-acts [data-act='{act}']")).to_be_hidden()
     for act in TOOLS:
@@ -63,11 +62,11 @@ def test_shortcuts_are_listed_and_letter_keys_can_be_disabled(site, page):
     page.keyboard.press("?")
     expect(keys).to_be_visible()
     named = keys.locator("kbd").all_inner_texts()
-    heard = page.evaluate("""async () => {
+    bound = page.evaluate("""async () => {
         const { ACTS, LETTERS } = await import('/static/js/sandbox/actions/keymap.js');
         return [...Object.keys(LETTERS), ...Object.keys(ACTS)];
     }""")
-    assert not {letter.upper() for letter in heard} - set(named), "every letter that is heard is told"
+    assert not {letter.upper() for letter in bound} - set(named), "every bound letter is listed"
 
     keys.get_by_role("checkbox").uncheck()
     page.keyboard.press("Escape")

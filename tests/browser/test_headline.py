@@ -1,12 +1,13 @@
-"""The headline: a learner kills a worker in a lesson, sees the cluster notice, wait and heal, and asks why;
-the instructor sees it live."""
+"""The main scenario: a learner cuts a worker's power, watches the recovery and asks why. The instructor sees
+it.
+"""
 
 from playwright.sync_api import Page, expect
 
 from tests.browser.people import join, sign_in
 from tests.browser.stage import LESSON, WITHOUT_POWER, Stage, explain
 
-GRACE = (40, 62)  # seconds from the cut to Ready=Unknown: 50 s after the last news, seen on a look each 5 s
+GRACE = (40, 62)  # seconds from the cut to Ready=Unknown: 50 s after the last news, checked every 5 s
 TOLERATION = 300
 
 

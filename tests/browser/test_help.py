@@ -1,5 +1,4 @@
-"""Help without taking over, with the real site: a raised hand is opened, worked in as a fork, and comes back
-as a branch; a cluster goes on the projector only after its learner agreed."""
+"""Helping a learner: a raised hand, a fork that is sent back, and the spotlight on the projector."""
 
 import re
 from urllib.parse import parse_qs, urlsplit
@@ -9,7 +8,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.people import join, sign_in
 from tests.browser.stage import LESSON, Stage
-from tests.browser.test_page_accessibility import troubles
+from tests.browser.test_page_accessibility import serious_violations
 from tests.support.servers import Server
 
 
@@ -23,7 +22,7 @@ def opened_console(page: Page, site: Server, nickname: str) -> str:
 
 @pytest.fixture
 def learner(new_page, site: Server):
-    """A learner's page: worker-2 lost its power, time stands, and a hand is up."""
+    """The page of a learner who has raised a hand, paused after worker-2 lost its power."""
     page = new_page()
     join(page, site, f"Amara {id(page) % 10_000}")
     page.goto(site.address + LESSON)
@@ -39,35 +38,34 @@ def learner(new_page, site: Server):
 
 
 def nickname_of(page: Page, site: Server) -> str:
-    """The nickname of who looks at this page."""
     return re.search(r"Amara \d+", page.request.get(f"{site.address}/join/").text())[0]
 
 
 def test_raised_hand_is_opened_forked_and_sent_back(learner, new_page, site, take_pictures):
-    stands, teacher = Stage(learner).now, new_page()
+    paused_at, teacher = Stage(learner).now, new_page()
     opened_console(teacher, site, nickname_of(learner, site))
 
     teacher.get_by_role("button", name="Open this moment").click()
     copy = Stage(teacher).wait_until_live()
     expect(teacher.get_by_text("read-only.")).to_be_visible()
-    assert copy.now == stands
+    assert copy.now == paused_at
     expect(teacher.locator("[data-act='play']").first).to_be_enabled()
     expect(copy.thing("machines/worker-1").locator("[data-act]")).to_have_count(0)
-    assert not troubles(teacher)
+    assert not serious_violations(teacher)
     take_pictures(teacher, "help-copy")
 
     teacher.get_by_role("button", name="Work in a fork").click()
     copy = Stage(teacher).wait_until_live()
     copy.menu("worker-2").locator("[data-act^='heal:power_off']").click()
     copy.play()
-    copy.stand_at(stands + 60)
+    copy.stand_at(paused_at + 60)
     teacher.get_by_placeholder("Message for").fill("Healed before the toleration ended.")
     teacher.get_by_role("button", name="Send the fork back").click()
     expect(teacher.get_by_text("as branch B")).to_be_visible()
 
     expect(learner.get_by_text("Your instructor sent a fork: branch B")).to_be_visible()
     expect(learner.get_by_text("Healed before the toleration ended.")).to_be_visible()
-    assert Stage(learner).now == stands, "the learner's own cluster stands where it stood"
+    assert Stage(learner).now == paused_at, "the learner's own cluster has not moved"
     take_pictures(learner, "help-learner-fork")
     learner.get_by_role("button", name="Open the fork").click()
     expect(learner.locator("[data-future='B'].shown")).to_be_visible()

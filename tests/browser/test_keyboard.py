@@ -51,12 +51,12 @@ def walk_to(page: Page, reference: str) -> None:
     thing."""
     tried: set[tuple[str, str]] = set()
     for _ in range(60):
-        looked = page.evaluate(TOWARDS, reference)
-        if looked["here"] == reference:
+        step = page.evaluate(TOWARDS, reference)
+        if step["here"] == reference:
             return
-        key = next((key for key in looked["keys"] if (looked["here"], key) not in tried), None)
-        assert key is not None, f"no arrow leads from {looked['here']} to {reference}"
-        tried.add((looked["here"], key))
+        key = next((key for key in step["keys"] if (step["here"], key) not in tried), None)
+        assert key is not None, f"no arrow leads from {step['here']} to {reference}"
+        tried.add((step["here"], key))
         page.keyboard.press(key)
     raise AssertionError(f"the arrows do not lead to {reference}")
 
@@ -122,21 +122,25 @@ def test_narration_is_throttled_and_available_on_request(site: Server, page: Pag
     stage = Stage(page).wait_until_live()
     page.evaluate(
         """() => {
-          globalThis.told = [];
+          globalThis.announcements = [];
           const place = document.querySelector("[data-part='narration']");
-          new MutationObserver(() => told.push([performance.now(), place.textContent])).observe(place, { childList: true, characterData: true, subtree: true });
+          new MutationObserver(() => announcements.push([performance.now(), place.textContent])).observe(place, { childList: true, characterData: true, subtree: true });
         }"""
     )
     stage.inject("power_off", "worker-2")
     stage.run_at(60)
     expect(stage.belief("worker-2")).to_contain_text("Unknown")
-    stage.until("() => told.length >= 2")
+    stage.until("() => announcements.length >= 2")
     stage.pause()
-    told = page.evaluate("() => told")
+    announcements = page.evaluate("() => announcements")
 
-    assert all(later[0] - sooner[0] > 3500 for sooner, later in zip(told, told[1:], strict=False)), told
-    assert "Unknown" in told[0][1] or "Unknown" in told[1][1], "what is amiss is said before what is not"
-    assert all("; and " in words or ";" not in words for _, words in told), told
+    assert all(
+        later[0] - sooner[0] > 3500 for sooner, later in zip(announcements, announcements[1:], strict=False)
+    ), announcements
+    assert "Unknown" in announcements[0][1] or "Unknown" in announcements[1][1], (
+        "what is amiss is said before what is not"
+    )
+    assert all("; and " in words or ";" not in words for _, words in announcements), announcements
     stage.thing("machines/worker-1").focus()
     page.keyboard.press("r")
     expect(stage.root.locator("[data-part='narration']")).to_contain_text(" s")

@@ -1,6 +1,4 @@
-"""A lesson from the prediction to its three marks: by mouse, by keyboard alone, without JavaScript, on a
-phone, on paper.
-"""
+"""The lesson page: by mouse, by keyboard, without JavaScript, on a phone and in print."""
 
 import re
 from collections.abc import Callable
@@ -11,9 +9,9 @@ from playwright.sync_api import Browser, Locator, Page, Route, expect
 
 from tests.support.servers import Server
 
-from .conftest import PHONE, Late
+from .conftest import PHONE, DelayedResponses
 from .stage import CAUSES, LESSON, Stage, explain, put_in_order
-from .test_page_accessibility import COLOURS_ONLY, troubles
+from .test_page_accessibility import COLOURS_ONLY, serious_violations
 
 ELECTION = "/lessons/etcd/electing-a-leader/"
 LOOP = "/lessons/the-loop/desired-and-observed/"
@@ -149,9 +147,9 @@ def test_lesson_can_be_completed_by_mouse(at):
     strip.get_by_role("link", name="Continue").click()
     expect(strip.get_by_text("What happened, and why")).to_be_in_viewport()
 
-    found = [*troubles(page)]
+    found = [*serious_violations(page)]
     page.emulate_media(color_scheme="dark")
-    found += troubles(page, COLOURS_ONLY)
+    found += serious_violations(page, COLOURS_ONLY)
     page.emulate_media(color_scheme="light")
     assert not found, "\n".join(found)
 
@@ -257,13 +255,13 @@ def test_overdue_prediction_can_be_changed_and_keeps_its_first_value(at):
 def test_late_prediction_response_still_updates_the_steps(at):
     lesson = at(LESSON)
     page, strip = lesson.page, lesson.strip
-    page.route("**/predict/", answer := Late())
+    page.route("**/predict/", answer := DelayedResponses())
     strip.get_by_text("New pods replace them").click()
     lesson.predict()
     lesson.stage.inject("power_off", "worker-2")
     lesson.stage.arrive()  # the cluster's act asks for a fresh strip
 
-    answer.let_go()
+    answer.release()
 
     lesson.wait_for_step(3)
     expect(strip.locator(".pinned")).to_contain_text("New pods replace them")

@@ -19,7 +19,7 @@ from k8sarch.sandbox.web.trial import Trial
 from tests.support.servers import Server
 
 from .stage import explain as explain_cards
-from .test_axe import troubles
+from .test_axe import serious_violations
 from .test_lesson import Lesson
 
 pytestmark = pytest.mark.browser
@@ -134,8 +134,8 @@ def map_of_the_machine(reader: Reader) -> None:
     reader.close_drawer()
     new = reader.stage.root.locator("[data-see^='pods/default/hello-']").first
     causes = reader.ask_why(str(new.get_attribute("data-see")))
-    said = " ".join(causes)
-    assert all(author in said for author in ("kubelet", "scheduler", "ReplicaSet", "You")), said
+    text = " ".join(causes)
+    assert all(author in text for author in ("kubelet", "scheduler", "ReplicaSet", "You")), text
 
 
 def the_front_door(reader: Reader) -> None:
@@ -274,15 +274,15 @@ def three_silences(reader: Reader) -> None:
     reader.stage.press("next")
     for _ in range(3):
         reader.go_on_until("worker-2 is now Unknown")
-        said = ""
+        text = ""
         for line in (
             "ssh worker-2 systemctl status kubelet",
             "ipmitool -H worker-2-bmc chassis power status",
         ):
             answer = reader.type(line)
             expect(answer).to_contain_text(re.compile("Active: |Power is |No route"))
-            said += answer.inner_text()
-        cause, repair = next(found for evidence, *found in CAUSES if evidence in said)
+            text += answer.inner_text()
+        cause, repair = next(found for evidence, *found in CAUSES if evidence in text)
         # one event, because the steps may be replaced between the two halves of a real click
         reader.strip.locator("button:visible", has_text=cause).dispatch_event("click")
         reader.do_to("worker-2", repair)
@@ -412,4 +412,4 @@ def test_lesson_can_be_completed_as_written(page: Page, site: Server, number: st
         expect(reader.strip.locator(".incident-marks dd")).to_have_count(4)
         reader.strip.get_by_role("link", name="Post-mortem to keep").click()
         expect(reader.page.locator(".post-mortem-chain li")).not_to_have_count(0)
-        assert troubles(reader.page) == []
+        assert serious_violations(reader.page) == []

@@ -1,5 +1,4 @@
-"""A moment as a link: made by one person, opened by another who has no cookie, asked why, put into a page of
-another site, played anew, gone on from; and the tape as a file, out and in."""
+"""Moments in the browser: sharing, embedding, replaying and continuing. Download and import of tapes."""
 
 import threading
 from collections.abc import Iterator
@@ -14,15 +13,14 @@ from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
 
-# What is drawn of each thing: its state, what is said of it, and its words; not where, for a page may be
-# lower.
+# The state, label and text of each shape. Not its position, which depends on the height of the page.
 DRAWN = """root => [...root.querySelectorAll('[data-see]')].map(one => [
     one.dataset.see, one.dataset.state ?? '', one.getAttribute('class').replace(' selected', ''), one.getAttribute('aria-label'),
     [...one.querySelectorAll('text')].map(text => text.textContent).join('|'),
 ]).sort().map(String)"""
 
 
-SAID = """root => [...root.querySelectorAll('[data-see]')].map(one =>
+LABELS = """root => [...root.querySelectorAll('[data-see]')].map(one =>
     `${one.dataset.see} ${one.dataset.state ?? ''} ${one.getAttribute('aria-label')}`).sort()"""
 
 
@@ -31,8 +29,8 @@ def drawn(page: Page | Frame) -> list[str]:
     return page.locator("[data-part='things']").evaluate(DRAWN)
 
 
-def broken(page: Page, site) -> Stage:
-    """A sandbox whose worker-2 has had no power for two minutes, standing still."""
+def open_after_power_cut(page: Page, site) -> Stage:
+    """Open a sandbox and pause it two minutes after worker-2 lost its power."""
     stage = open_new(page, site)
     stage.inject("power_off", "worker-2")
     stage.stand_at(stage.now + 120)
@@ -52,11 +50,11 @@ def link_of(page: Page) -> str:
 
 
 @pytest.fixture
-def elsewhere() -> Iterator[list]:
+def other_site() -> Iterator[list]:
     """A page of another site: [its address, the HTML that it serves]."""
     page = ["", ""]
 
-    class Elsewhere(BaseHTTPRequestHandler):
+    class Handler(BaseHTTPRequestHandler):
         """Serves that page."""
 
         def do_GET(self) -> None:
@@ -66,9 +64,9 @@ def elsewhere() -> Iterator[list]:
             self.wfile.write(f"<!doctype html><title>Elsewhere</title>{page[1]}".encode())
 
         def log_message(self, *_: object) -> None:
-            """Nobody reads it."""
+            """Log nothing."""
 
-    server = ThreadingHTTPServer(("127.0.0.1", 0), Elsewhere)
+    server = ThreadingHTTPServer(("127.0.0.1", 0), Handler)
     page[0] = f"http://127.0.0.1:{server.server_port}/"
     threading.Thread(target=server.serve_forever, daemon=True).start()
     yield page
@@ -77,7 +75,7 @@ def elsewhere() -> Iterator[list]:
 
 
 def test_moment_link_shows_the_same_stage_to_another_browser(site, page, new_page, take_pictures):
-    stage = broken(page, site)
+    stage = open_after_power_cut(page, site)
     at = stage.now
     link = link_of(page)
     expected = drawn(page)
@@ -99,7 +97,7 @@ def test_moment_link_shows_the_same_stage_to_another_browser(site, page, new_pag
 
 
 def test_link_is_copied_or_selected_without_a_clipboard(site, page, new_page):
-    broken(page, site)
+    open_after_power_cut(page, site)
     page.context.grant_permissions(["clipboard-read", "clipboard-write"])
     link = link_of(page)
     assert page.evaluate("() => navigator.clipboard.readText()") == link
@@ -119,7 +117,7 @@ def test_link_is_copied_or_selected_without_a_clipboard(site, page, new_page):
 
 
 def test_causal_chains_work_in_a_moment(site, page, new_page):
-    stage = broken(page, site)
+    stage = open_after_power_cut(page, site)
     reference = sorted(stage.pods_on("worker-2"))[0]
     stage.thing(reference).click()
     stage.root.locator(f"[data-because='{reference}']").wait_for()
@@ -144,22 +142,22 @@ def test_causal_chains_work_in_a_moment(site, page, new_page):
 
 
 def test_embedded_moment_works_on_another_site_without_cookies(
-    site, page, new_page, elsewhere, take_pictures
+    site, page, new_page, other_site, take_pictures
 ):
-    broken(page, site)
+    open_after_power_cut(page, site)
     page.locator(".toolbar [data-act='moment']").click()
-    elsewhere[1] = page.get_by_label("Code to embed it in a page").input_value()
+    other_site[1] = page.get_by_label("Code to embed it in a page").input_value()
     page.get_by_role("button", name="Close").click()
-    expected = page.locator("[data-part='things']").evaluate(SAID)
+    expected = page.locator("[data-part='things']").evaluate(LABELS)
 
     other = new_page()
-    other.goto(elsewhere[0])
+    other.goto(other_site[0])
     frame = other.frame_locator("iframe")
     frame.locator("[data-stage]:not(.loading) [data-see^='machines/worker-']").first.wait_for()
     inside = next(each for each in other.frames if "/moments/" in each.url)
 
     # A frame is narrower: what a shape has room for differs, what it is and says does not.
-    assert inside.locator("[data-part='things']").evaluate(SAID) == expected
+    assert inside.locator("[data-part='things']").evaluate(LABELS) == expected
     take_pictures(other, "moment-framed")
     assert other.context.cookies() == []
     frame.locator("[data-see='machines/worker-2'] .frame").click(position={"x": 20, "y": 10})
@@ -168,7 +166,7 @@ def test_embedded_moment_works_on_another_site_without_cookies(
 
 
 def test_moment_can_be_replayed_and_continued(site, page, new_page):
-    stage = broken(page, site)
+    stage = open_after_power_cut(page, site)
     at, link, expected = stage.now, link_of(page), drawn(page)
     other = new_page()
     other.goto(link)
@@ -187,7 +185,7 @@ def test_moment_can_be_replayed_and_continued(site, page, new_page):
 
 
 def test_tape_can_be_downloaded_and_imported(site, page, new_page, tmp_path):
-    stage = broken(page, site)
+    stage = open_after_power_cut(page, site)
     at, expected = stage.now, drawn(page)
     page.goto(f"{site.address}/sandboxes/")
     with page.expect_download() as download:
@@ -211,7 +209,7 @@ def test_tape_can_be_downloaded_and_imported(site, page, new_page, tmp_path):
 
 
 def test_moment_page_fits_a_phone(site, page, new_page):
-    broken(page, site)
+    open_after_power_cut(page, site)
     link = link_of(page)
     phone = new_page(viewport=PHONE)
     phone.goto(link)

@@ -11,7 +11,7 @@ from k8sarch.cli import backup
 from tests.browser.conftest import PHONE
 from tests.browser.people import join, sign_in
 from tests.browser.stage import LESSON, Stage
-from tests.browser.test_axe import troubles
+from tests.browser.test_axe import axe_violations
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
@@ -72,4 +72,4 @@ def test_page_shows_a_class_moving_from_a_dead_server(
 
     page.set_viewport_size(PHONE)
     assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"]
-    assert troubles(page) == []
+    assert axe_violations(page) == []

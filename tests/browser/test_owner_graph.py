@@ -1,5 +1,4 @@
-"""Who owns whom, asked on the stage: a drawing of the server whose boxes lead back to the things; and a
-moment on paper."""
+"""The owner graph, whose boxes link back to the stage, and the printable moment."""
 
 import pytest
 from playwright.sync_api import expect

@@ -1,8 +1,7 @@
-"""Every page is whole: without JavaScript, on a phone, for whoever cannot see it well, and with no other host
-in the world.
+"""Pages are accessible, fit a phone and work without JavaScript.
 
-That a page asks nobody else, keeps the content policy and throws nothing is asserted by the fixture of the
-page (see conftest.py).
+The `new_page` fixture also checks that they request no other host, keep the Content Security Policy and throw
+no exception.
 """
 
 import pytest
@@ -16,7 +15,7 @@ from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
 
-OPEN = {
+PUBLIC = {
     "home": "/",
     "lessons": "/lessons/",
     "lesson": LESSON,
@@ -34,8 +33,8 @@ SERIOUS = ("serious", "critical")
 COLOURS_ONLY = {"runOnly": ["color-contrast"]}
 
 
-def troubles(page: Page, options: dict | None = None) -> list[str]:
-    """What axe calls serious or worse on the page as it stands: rule and the first element."""
+def serious_violations(page: Page, options: dict | None = None) -> list[str]:
+    """Return the serious and critical axe violations, each with its rule and the first element."""
     return [
         f"{each['id']} on {len(each['nodes'])}: {each['nodes'][0]['html'][:160]} ({each['nodes'][0]['failureSummary'][:300]})"
         for each in find_violations(page, options)
@@ -43,39 +42,39 @@ def troubles(page: Page, options: dict | None = None) -> list[str]:
     ]
 
 
-def judge(page: Page) -> None:
-    """Both themes at 1440x900, then a phone: nothing serious, nothing beyond the right edge."""
+def assert_accessible(page: Page) -> None:
+    """Check both themes at the current size, then the page on a phone."""
     page.emulate_media(color_scheme="light")
-    found = [f"light: {trouble}" for trouble in troubles(page)]
+    found = [f"light: {violation}" for violation in serious_violations(page)]
     page.emulate_media(color_scheme="dark")
-    found += [f"dark: {trouble}" for trouble in troubles(page, COLOURS_ONLY)]
+    found += [f"dark: {violation}" for violation in serious_violations(page, COLOURS_ONLY)]
     assert not found, "\n".join(found)
-    judge_on_phone(page)
+    assert_accessible_on_phone(page)
 
 
-def judge_on_phone(page: Page) -> None:
+def assert_accessible_on_phone(page: Page) -> None:
     """Check the page at phone size. Use this alone if test_axe.py checks the page at 1440x900."""
     page.emulate_media(color_scheme="dark")
     page.set_viewport_size(PHONE)
-    found = [f"phone: {trouble}" for trouble in troubles(page)]
+    found = [f"phone: {violation}" for violation in serious_violations(page)]
     width = page.evaluate("document.documentElement.scrollWidth")
     assert not found, "\n".join(found)
     assert width <= PHONE["width"]
 
 
-@pytest.mark.parametrize("name", OPEN)
+@pytest.mark.parametrize("name", PUBLIC)
 def test_public_page_is_accessible_and_fits_a_phone(name, site, page, take_pictures):
-    answer = page.goto(site.address + OPEN[name])
-    assert answer.status == (404 if name == "missing" else 200)
+    response = page.goto(site.address + PUBLIC[name])
+    assert response.status == (404 if name == "missing" else 200)
     assert page.locator("h1").count() == 1
     if name in LIVE:
         Stage(page).wait_until_live()
     else:
         take_pictures(page, name)
     if name == "missing":
-        judge(page)
+        assert_accessible(page)
     else:
-        judge_on_phone(page)
+        assert_accessible_on_phone(page)
 
 
 def test_sandbox_with_open_panels_is_accessible_and_fits_a_phone(site, page, take_pictures):
@@ -86,13 +85,13 @@ def test_sandbox_with_open_panels_is_accessible_and_fits_a_phone(site, page, tak
     stage.pause()
     stage.menu("worker-1")
     take_pictures(page, "sandbox-menu")
-    judge(page)
+    assert_accessible(page)
 
 
 def test_instructor_pages_are_accessible_and_fit_a_phone(site, page, take_pictures):
     sign_in(page, site)
     address = page.url
-    judge_on_phone(page)
+    assert_accessible_on_phone(page)
     notes = f"{site.address}/lessons/api-server/who-are-you-and-may-you/notes/"
     for path in (
         f"{address}projector/",
@@ -104,9 +103,9 @@ def test_instructor_pages_are_accessible_and_fit_a_phone(site, page, take_pictur
         page.goto(path)
         take_pictures(page, path.rstrip("/").rsplit("/", 1)[1])
         if path == notes:
-            judge(page)
+            assert_accessible(page)
         else:
-            judge_on_phone(page)
+            assert_accessible_on_phone(page)
 
 
 def test_lessons_can_be_read_and_predicted_without_javascript(site, new_page):
@@ -134,10 +133,10 @@ def test_lessons_can_be_read_and_predicted_without_javascript(site, new_page):
     expect(page.locator("#quiz-why-wait")).to_contain_text("Not quite. A pod never moves.")
 
 
-@pytest.mark.parametrize("name", [name for name in OPEN if name != "lesson"])
+@pytest.mark.parametrize("name", [name for name in PUBLIC if name != "lesson"])
 def test_public_page_has_content_without_javascript(name, site, new_page):
     page = new_page(java_script_enabled=False)
-    page.goto(site.address + OPEN[name])
+    page.goto(site.address + PUBLIC[name])
 
     expect(page.get_by_role("heading", level=1)).to_be_visible()
     assert len(page.locator("main").inner_text()) > 80

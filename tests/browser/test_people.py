@@ -1,6 +1,4 @@
-"""People in real browsers: an account from its link to a class taught by two; a learner who signs in, takes
-everything along as a file, and removes it; one without an account who comes back on other devices.
-"""
+"""Accounts: a second instructor, export and deletion of a learner's data, and returning on other devices."""
 
 import json
 import os
@@ -14,17 +12,17 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import PHONE, ROOT
 from tests.browser.people import join, sign_in
 from tests.browser.stage import LESSON, Stage
-from tests.browser.test_page_accessibility import troubles
+from tests.browser.test_page_accessibility import serious_violations
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
 PASSWORD = "seven green nodes"
 
 
-def account(page: Page, site: Server, name: str, *options: str) -> None:
+def create_account(page: Page, site: Server, name: str, *options: str) -> None:
     """Make an account and choose its password, as its owner does."""
     environment = {key: value for key, value in os.environ.items() if key != "DJANGO_SETTINGS_MODULE"}
-    said = subprocess.run(
+    output = subprocess.run(
         [sys.executable, "manage.py", "add_person", name, *options, "--address", site.address],
         cwd=ROOT,
         env={**environment, "K8SARCH_DATA": str(site.data), "K8SARCH_NO_VENV": "1"},
@@ -32,8 +30,8 @@ def account(page: Page, site: Server, name: str, *options: str) -> None:
         text=True,
         check=True,
     ).stdout
-    page.goto(said.split("Choose a password at ")[1].split()[0])
-    assert not troubles(page)
+    page.goto(output.split("Choose a password at ")[1].split()[0])
+    assert not serious_violations(page)
     page.get_by_label("New password", exact=True).fill(PASSWORD)
     page.get_by_label("confirmation").fill(PASSWORD)
     page.get_by_role("button", name="Save password").click()
@@ -44,7 +42,7 @@ def account(page: Page, site: Server, name: str, *options: str) -> None:
 
 def test_second_instructor_is_added_and_removed(new_page: Callable[..., Page], site: Server):
     lead, second = new_page(), new_page()
-    account(second, site, "nora", "--email", "nora@school.example")
+    create_account(second, site, "nora", "--email", "nora@school.example")
     second.goto(f"{site.address}/teach/")
     expect(second.get_by_text("You do not teach a class.")).to_be_visible()
 
@@ -83,7 +81,7 @@ def test_open_console_closes_when_its_class_is_deleted(new_page: Callable[..., P
 def test_learner_signs_in_downloads_and_deletes_their_data(new_page: Callable[..., Page], site: Server):
     phone, desk = new_page(viewport=PHONE), new_page()
     join(phone, site, "Yaw on the phone")
-    account(phone, site, "yaw")
+    create_account(phone, site, "yaw")
     phone.goto(f"{site.address}/me/")
     expect(phone.get_by_text("as Yaw on the phone")).to_be_visible()
 
@@ -94,9 +92,9 @@ def test_learner_signs_in_downloads_and_deletes_their_data(new_page: Callable[..
     expect(desk.get_by_text("as Yaw on the phone")).to_be_visible()
     with desk.expect_download() as downloaded:
         desk.get_by_role("link", name="Download my data").click()
-    told = json.loads(downloaded.value.path().read_text())
-    assert told["account"]["name"] == "yaw"
-    assert told["classes"][0]["nickname"] == "Yaw on the phone"
+    data = json.loads(downloaded.value.path().read_text())
+    assert data["account"]["name"] == "yaw"
+    assert data["classes"][0]["nickname"] == "Yaw on the phone"
 
     desk.get_by_label("I know that this cannot be undone.").check()
     desk.get_by_role("button", name="Delete everything stored about me").click()
@@ -118,7 +116,7 @@ def test_learner_returns_on_other_devices(new_page: Callable[..., Page], site: S
     phone.get_by_label("Personal code").fill(code.lower())
     phone.get_by_role("button", name="Get my place back").click()
     expect(phone.get_by_text("Demo class as Zola")).to_be_visible()
-    assert not troubles(phone)
+    assert not serious_violations(phone)
 
     join(laptop, site, "Zola on a laptop")
     laptop.goto(site.address + LESSON)
@@ -126,7 +124,7 @@ def test_learner_returns_on_other_devices(new_page: Callable[..., Page], site: S
     sign_in(instructor, site)
     instructor.get_by_role("link", name="Zola on a laptop").click()
     instructor.get_by_role("link", name="Rename, merge or remove").click()
-    assert not troubles(instructor)
+    assert not serious_violations(instructor)
     instructor.get_by_label("The same person as").select_option("Zola")
     instructor.locator("#merge_is_sure").check()
     instructor.get_by_role("button", name="Merge the two").click()

@@ -1,12 +1,11 @@
-"""More pods than can be drawn one by one: calm tiles with numbers, which open; and a limit to what
-moves at once."""
+"""Clusters with many pods: tiles that count pods and expand, and limits on animations."""
 
 import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.clusters import crowded, draw, recorded
 from tests.browser.test_sandbox import open_new
-from tests.browser.test_text_overflow import FACES, STAGES, TROUBLES, bare
+from tests.browser.test_text_overflow import FONTS, STAGES, TEXT_PROBLEMS, bare
 
 pytestmark = pytest.mark.browser
 __all__ = ["bare"]
@@ -15,7 +14,7 @@ COUNTED = "all => all.reduce((sum, each) => sum + Number(each.dataset.count), 0)
 
 @pytest.mark.parametrize("pods", [60, 61, 500])
 def test_every_pod_is_drawn_or_counted(pods, bare: Page, static_address):
-    draw(bare, static_address, crowded(recorded("healthy"), pods), width=1120, height=590, face=FACES[1])
+    draw(bare, static_address, crowded(recorded("healthy"), pods), width=1120, height=590, face=FONTS[1])
     tiles = bare.locator("[data-see^='tiles/']")
     single = bare.locator("[data-see^='pods/']").count()
     more = bare.locator(".pod.more .nick").evaluate_all(
@@ -27,7 +26,7 @@ def test_every_pod_is_drawn_or_counted(pods, bare: Page, static_address):
     assert bare.locator(".things *").count() < 1500, "a crowd is not drawn one by one"
 
 
-@pytest.mark.parametrize("face", FACES)
+@pytest.mark.parametrize("face", FONTS)
 @pytest.mark.parametrize("width", STAGES)
 def test_text_fits_with_many_pods(width, face, bare: Page, static_address):
     stage_width, height = STAGES[width]
@@ -35,13 +34,13 @@ def test_text_fits_with_many_pods(width, face, bare: Page, static_address):
         bare, static_address, crowded(recorded("node-lost"), 500), width=stage_width, height=height, face=face
     )
 
-    assert bare.evaluate(TROUBLES) == []
+    assert bare.evaluate(TEXT_PROBLEMS) == []
 
 
 def test_tile_keeps_its_slot_when_another_appears(bare: Page, static_address):
     picture = crowded(recorded("healthy"), 120)
     places = bare.evaluate  # the same seats are carried from drawing to drawing
-    draw(bare, static_address, picture, width=1120, height=590, face=FACES[1])
+    draw(bare, static_address, picture, width=1120, height=590, face=FONTS[1])
     before, after = places(
         """async (picture) => {
           const [{ podsOrTiles }, { assignSlots }] = await Promise.all(['pod_tiles', 'slots'].map((name) => import(`/static/js/sandbox/${name}.js`)));
@@ -82,7 +81,7 @@ def test_tile_expands_to_show_its_pods(site, page):
 
 def test_at_most_twelve_animations_run_at_once(new_page, static_address):
     page = new_page(reduced_motion="no-preference")
-    draw(page, static_address, recorded("healthy"), width=1120, height=590, face=FACES[1])
+    draw(page, static_address, recorded("healthy"), width=1120, height=590, face=FONTS[1])
     moving = page.evaluate("""async () => {
       const [{ render }, { tag }] = await Promise.all(['svg', 'tag'].map((name) => import(`/static/js/sandbox/${name}.js`)));
       await Promise.all(document.getAnimations().map((each) => each.finished));
@@ -94,7 +93,7 @@ def test_at_most_twelve_animations_run_at_once(new_page, static_address):
     assert moving == 12
 
 
-def lane_dots(page: Page, **eye: object) -> int:
+def lane_dots(page: Page, **options: object) -> int:
     """How many requests are seen on their way along the lane of 2 requests a second, 450 px long."""
     return page.evaluate(
         """async ([pace, rate]) => {
@@ -109,13 +108,13 @@ def lane_dots(page: Page, **eye: object) -> int:
           render(group, []);
           return [seen, moving, group.getAnimations({ subtree: true }).length];
         }""",
-        [eye["pace"], eye["rate"]],
+        [options["pace"], options["rate"]],
     )
 
 
 @pytest.mark.parametrize(("pace", "rate", "dots"), [(1, 2, 4), (0.5, 2, 2), (0, 2, 0)])
 def test_requests_are_animated_along_their_lane(pace, rate, dots, bare, static_address):
-    draw(bare, static_address, recorded("healthy"), width=1120, height=590, face=FACES[1])
+    draw(bare, static_address, recorded("healthy"), width=1120, height=590, face=FONTS[1])
 
     assert lane_dots(bare, pace=pace, rate=rate) == [dots, dots, 0]
 
@@ -126,7 +125,7 @@ def test_more_than_24_concurrent_requests_are_not_animated(rate, seen, bare: Pag
     for lane in picture["tables"]["traffic"].values():
         for counts in lane["per_pod"].values():
             counts["rate"] = rate
-    draw(bare, static_address, picture, width=1120, height=590, face=FACES[1], pace=1)
+    draw(bare, static_address, picture, width=1120, height=590, face=FONTS[1], pace=1)
 
     assert (bare.locator(".passing").count() > 0) == seen
     assert bare.locator(".passing").count() <= 24

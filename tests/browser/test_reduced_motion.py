@@ -1,4 +1,4 @@
-"""Reduced motion, forced colours, more contrast and print: the same things are told with less."""
+"""The stage with reduced motion, forced colours, more contrast, and in print."""
 
 import pytest
 from playwright.sync_api import Page, expect

@@ -1,5 +1,4 @@
-"""A sandbox of one's own, used as a person uses it: built, broken, healed, asked, watched, cut off from its
-server, and deleted."""
+"""The home page and a personal sandbox: creating, faults, causes, reconnecting, access and deleting."""
 
 import json
 import re
@@ -311,10 +310,10 @@ def test_page_reconnects_after_its_server_is_killed(tmp_path, new_page, take_pic
     server = Server(tmp_path / "data").start()
     try:
         page = new_page()
-        greetings: list[dict] = []
+        sent: list[dict] = []
         page.on(
             "websocket",
-            lambda socket: socket.on("framesent", lambda text: greetings.append(json.loads(text))),
+            lambda socket: socket.on("framesent", lambda text: sent.append(json.loads(text))),
         )
         stage = open_new(page, server)
         stage.press("tab:events")
@@ -332,7 +331,7 @@ def test_page_reconnects_after_its_server_is_killed(tmp_path, new_page, take_pic
         server.start()
         expect(banner).to_contain_text("Caught up")
 
-        hellos = [said["since"] for said in greetings if said["do"] == "hello"]
+        hellos = [message["since"] for message in sent if message["do"] == "hello"]
         assert len(hellos) == 2 and hellos[0] is None and hellos[1] > 0, (
             "the last change that was shown is named"
         )
@@ -346,8 +345,8 @@ def test_page_reconnects_after_its_server_is_killed(tmp_path, new_page, take_pic
         other = Stage(fresh).wait_until_live()
         other.root.locator("[data-act='play']").wait_for()
         labels = "all => all.map(one => one.getAttribute('aria-label')).sort()"
-        told = [each.root.locator("[data-see]").evaluate_all(labels) for each in (stage, other)]
-        assert told[0] == told[1], "a page that went on sees what a new page sees"
+        shown_labels = [each.root.locator("[data-see]").evaluate_all(labels) for each in (stage, other)]
+        assert shown_labels[0] == shown_labels[1], "a page that went on sees what a new page sees"
     finally:
         server.kill()
 
@@ -385,8 +384,8 @@ def test_sandbox_is_inaccessible_to_other_people(opened, site, new_page):
     address = stage.page.url
     stranger = new_page()
 
-    answer = stranger.goto(address)
-    assert answer.status == 404
+    response = stranger.goto(address)
+    assert response.status == 404
     expect(stranger.get_by_role("heading", name="Page not found")).to_be_visible()
     code = stranger.evaluate(CLOSE_CODE, f"/ws/sandboxes/{address.rstrip('/').rsplit('/', 1)[1]}/")
     assert code == 4404

@@ -1,4 +1,4 @@
-"""An hour of a class: what it predicted goes to all screens, and the hour is looked at again afterwards."""
+"""A class session: predictions on all screens, and the replay of the session afterwards."""
 
 import re
 import time
@@ -13,10 +13,10 @@ from tests.support.servers import Server
 from .conftest import PHONE
 from .people import sign_in
 from .stage import LESSON, Stage
-from .test_page_accessibility import COLOURS_ONLY, troubles
+from .test_page_accessibility import COLOURS_ONLY, serious_violations
 
 
-class Hour:
+class Session:
     """A class of its own: its console, its projector, and a learner on a phone who predicted."""
 
     def __init__(self, new_page: Callable[..., Page], site: Server) -> None:
@@ -48,15 +48,15 @@ class Hour:
         expect(strip).to_have_attribute("data-step", "2")
         return stage
 
-    def until_kept(self, place: Locator, text: str) -> None:
-        """Return when the replay that the console shows has kept that by now."""
+    def wait_until_recorded(self, place: Locator, text: str) -> None:
+        """Reload the session's replay until `place` contains `text`."""
         address = self.console.url.partition("?")[0]
         ends = time.monotonic() + PATIENCE
         while time.monotonic() < ends:
             self.console.goto(f"{address}?at=21600")
             if place.count() and text in place.first.inner_text():
                 return
-        raise AssertionError(f"{text} was not kept")
+        raise AssertionError(f"{text} was not recorded")
 
     def press(self, name: str) -> None:
         """A button of the console."""
@@ -64,63 +64,63 @@ class Hour:
 
 
 @pytest.fixture
-def hour(new_page: Callable[..., Page], site: Server) -> Hour:
+def session(new_page: Callable[..., Page], site: Server) -> Session:
     """The class, with its learner inside."""
-    return Hour(new_page, site)
+    return Session(new_page, site)
 
 
-def test_predictions_are_shown_and_revealed_on_all_screens(hour):
-    board, shown = hour.console.locator("#board-state"), hour.projector.locator("#projector-shown")
-    line = hour.learner.locator("#class-bar-board")
-    stage = hour.predict()
+def test_predictions_are_shown_and_revealed_on_all_screens(session):
+    board, shown = session.console.locator("#board-state"), session.projector.locator("#projector-shown")
+    bar = session.learner.locator("#class-bar-board")
+    stage = session.predict()
     expect(board).to_contain_text("1 of 1 submitted")
     expect(board.locator(".histogram .count")).to_have_text(["1"])
 
-    hour.press("Show the question")
+    session.press("Show the question")
     expect(shown.get_by_role("heading", name="What do you expect?")).to_be_visible()
     expect(shown.locator(".projector-foot")).to_contain_text("1 of 1")
     expect(shown.locator(".histogram, .bars")).to_have_count(0)
 
-    hour.press("Show the votes")
+    session.press("Show the votes")
     expect(shown.get_by_role("heading", name="What does the class expect?")).to_be_visible()
     expect(shown.locator(".histogram .count")).to_have_text(["1"])
-    expect(line).to_contain_text("Your class is discussing its predictions in 6.1")
-    expect(line).to_contain_text("You said 350 s; The pods move to other nodes.")
+    expect(bar).to_contain_text("Your class is discussing its predictions in 6.1")
+    expect(bar).to_contain_text("You said 350 s; The pods move to other nodes.")
 
-    hour.learner.locator("svg [data-invitation]").tap()
+    session.learner.locator("svg [data-invitation]").tap()
     stage.go_on_until("document.querySelector('#strip [data-outcome]') !== null")
-    for screen in (shown, board, line):
+    for screen in (shown, board, bar):
         expect(screen.locator(".truth, .is-true")).to_have_count(0)
         assert "it was" not in screen.inner_text()
-    found = troubles(hour.projector)
+    found = serious_violations(session.projector)
 
-    hour.press("Reveal on all screens")
+    session.press("Reveal on all screens")
     expect(shown.get_by_role("heading", name="What did the clusters show?")).to_be_visible()
     expect(shown.locator(".truth-said")).to_have_text(re.compile(r"it was 3\d\d\.\d s"))
     expect(shown.locator(".projector-foot")).to_contain_text("1 of 1")
     expect(shown.locator(".projector-misconceptions")).to_contain_text("Pods move")
     assert "Amara" not in shown.inner_html()
-    expect(line).to_contain_text(re.compile(r"The clusters showed: 3\d\d\.\d s\. 1 of 1 within 10 %\."))
-    expect(line).to_contain_text("The clusters showed: New pods replace them. 0 of 1 predicted this.")
-    line.get_by_text("Show all answers").tap()
-    expect(line.locator(".histogram")).to_be_visible()
+    expect(bar).to_contain_text(re.compile(r"The clusters showed: 3\d\d\.\d s\. 1 of 1 within 10 %\."))
+    expect(bar).to_contain_text("The clusters showed: New pods replace them. 0 of 1 predicted this.")
+    bar.get_by_text("Show all answers").tap()
+    expect(bar.locator(".histogram")).to_be_visible()
     expect(board).to_contain_text("Predictions, revealed")
-    found += troubles(hour.projector) + troubles(hour.learner)
-    hour.projector.emulate_media(color_scheme="dark")
-    found += troubles(hour.projector, COLOURS_ONLY)
+    found += serious_violations(session.projector) + serious_violations(session.learner)
+    session.projector.emulate_media(color_scheme="dark")
+    found += serious_violations(session.projector, COLOURS_ONLY)
     assert not found, "\n".join(found)
 
-    hour.press("Remove from the projector")
+    session.press("Remove from the projector")
     expect(shown.locator(".histogram")).to_have_count(0)
-    expect(line).to_be_hidden()
+    expect(bar).to_be_hidden()
 
 
-def test_session_replay_leads_to_a_learners_cluster(hour):
-    page = hour.console
-    stage = hour.predict()
+def test_session_replay_leads_to_a_learners_cluster(session):
+    page = session.console
+    stage = session.predict()
     page.get_by_text("This session").click()
     page.get_by_label("Description of this moment").fill("Amara has predicted")
-    hour.press("Bookmark")
+    session.press("Bookmark")
     expect(page.locator("#session-state")).to_contain_text("Amara has predicted")
     at = f"at {stage.pause():.1f} s"
     page.get_by_role("link", name="Sessions", exact=True).click()
@@ -128,10 +128,10 @@ def test_session_replay_leads_to_a_learners_cluster(hour):
     page.get_by_role("link", name="Replay").first.click()
     slider, wall = page.get_by_label("Second of the session"), page.locator("#stood")
     mark, moment = page.locator(".event.is-mark"), wall.get_by_role("button", name="Open the cluster")
-    hour.until_kept(moment, at)
-    page.goto(hour.address)
+    session.wait_until_recorded(moment, at)
+    page.goto(session.address)
     page.get_by_text("This session").click()
-    hour.press("End the session")
+    session.press("End the session")
     expect(page.locator("#session-state")).to_contain_text("No session is running")
     page.get_by_role("link", name="Sessions", exact=True).click()
     page.get_by_role("link", name="Replay").first.click()
@@ -150,9 +150,9 @@ def test_session_replay_leads_to_a_learners_cluster(hour):
     expect(wall).to_have_attribute("data-second", slider.get_attribute("max"))
     assert f"at={slider.get_attribute('max')}" in page.url
 
-    found = troubles(page)
+    found = serious_violations(page)
     page.emulate_media(color_scheme="dark")
-    found += troubles(page, COLOURS_ONLY)
+    found += serious_violations(page, COLOURS_ONLY)
     assert not found, "\n".join(found)
 
     page.get_by_label("Description of this moment").fill("the end")
@@ -164,16 +164,16 @@ def test_session_replay_leads_to_a_learners_cluster(hour):
     expect(page.get_by_text(f"Amara's cluster at {at.removeprefix('at ')}")).to_be_visible()
 
 
-def test_session_replay_works_without_javascript_on_a_phone(new_page, site, hour):
-    hour.predict()
-    hour.console.get_by_role("link", name="Sessions", exact=True).click()
-    hour.console.get_by_role("link", name="Replay").first.click()
-    hour.until_kept(hour.console.locator("#stood .stood-head"), "Amara")
+def test_session_replay_works_without_javascript_on_a_phone(new_page, site, session):
+    session.predict()
+    session.console.get_by_role("link", name="Sessions", exact=True).click()
+    session.console.get_by_role("link", name="Replay").first.click()
+    session.wait_until_recorded(session.console.locator("#stood .stood-head"), "Amara")
     page = new_page(
-        java_script_enabled=False, storage_state=hour.console.context.storage_state(), viewport=PHONE
+        java_script_enabled=False, storage_state=session.console.context.storage_state(), viewport=PHONE
     )
 
-    page.goto(f"{hour.address}sessions/")
+    page.goto(f"{session.address}sessions/")
     page.get_by_role("link", name="Replay").first.click()
     page.locator(".event a").first.click()
     assert "at=" in page.url

@@ -18,10 +18,10 @@ from playwright.sync_api import Page, Route, expect
 from tests.browser.conftest import ROOT
 
 pytestmark = pytest.mark.browser
-KEPT = Path(__file__).parent / "specimens"
+REFERENCES = Path(__file__).parent / "specimens"
 THEMES = ("light", "dark")
 CHANNEL, SHARE = 40, 0.008
-CLEARLY, PIXELS_THAT_TELL = 40, 12  # of 255 greys
+CLEARLY, DISTINCT_PIXELS_MIN = 40, 12  # of 255 greys
 BYTES_MAX = 100_000
 CELL = (132, 84)  # px of a specimen on the contact sheet
 STATES = ("ready", "starting", "notready", "backoff", "completed", "ending", "unknown", "stopped")
@@ -125,18 +125,18 @@ def contact_sheet(page: Page) -> tuple[str, list[str], int, list[str]]:
 
 
 def differences(page: Page, theme: str) -> list[str]:
-    """Which specimens do not look as they are kept."""
+    """Return the specimens that differ from their reference images."""
     seen, names, across, _words = contact_sheet(page)
-    kept = base64.b64encode((KEPT / f"{theme}.png").read_bytes()).decode()
+    reference = base64.b64encode((REFERENCES / f"{theme}.png").read_bytes()).decode()
     page.goto("about:blank")
-    return page.evaluate(DIFFERENCES, [seen, kept, names, across, CELL, CHANNEL, SHARE])
+    return page.evaluate(DIFFERENCES, [seen, reference, names, across, CELL, CHANNEL, SHARE])
 
 
 def test_specimen_structure_matches_the_reference(static_address, page, request):
     seen = opened(page, static_address, "light").evaluate(STRUCTURE)
-    path = KEPT / "structure.json"
+    path = REFERENCES / "structure.json"
     if request.config.getoption("--rewrite"):
-        KEPT.mkdir(exist_ok=True)
+        REFERENCES.mkdir(exist_ok=True)
         path.write_text(json.dumps(seen, indent=1, sort_keys=True) + "\n")
 
     assert seen == json.loads(path.read_text())
@@ -145,7 +145,7 @@ def test_specimen_structure_matches_the_reference(static_address, page, request)
 @pytest.mark.parametrize("theme", THEMES)
 def test_specimen_pixels_match_the_reference(theme, static_address, page, request):
     opened(page, static_address, theme)
-    path = KEPT / f"{theme}.png"
+    path = REFERENCES / f"{theme}.png"
     if request.config.getoption("--rewrite"):
         path.write_bytes(base64.b64decode(contact_sheet(page)[0]))
         opened(page, static_address, theme)
@@ -204,7 +204,7 @@ def test_states_are_distinguishable_in_greyscale(theme, static_address, page):
         for other in range(one + 1, len(names))
         if family(names[one])
         and family(names[other])
-        and distances[one][other] < PIXELS_THAT_TELL
+        and distances[one][other] < DISTINCT_PIXELS_MIN
         and words[one] == words[other]
     ]
 

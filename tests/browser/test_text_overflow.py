@@ -1,8 +1,7 @@
-"""No text on the stage leaves its shape, runs over another text or over a crown, in a narrow and in a wide
-typeface.
+"""No text on the stage overflows its shape or overlaps another text or icon, in a narrow and a wide font.
 
-Typefaces differ by a fifth from machine to machine. A text counts as its box, less the air above and below
-the letters.
+The widths of fonts differ by a fifth between machines. A text counts as its bounding box without the space
+above and below the letters.
 """
 
 import pytest
@@ -12,12 +11,12 @@ from tests.browser.clusters import draw, recorded, resized
 from tests.browser.stage import Stage
 
 pytestmark = pytest.mark.browser
-FACES = ("DejaVu Sans", "Liberation Sans")
+FONTS = ("DejaVu Sans", "Liberation Sans")
 SIZES = {"3+4": (3, 4, 2), "5+8": (5, 8, 3), "1+1": (1, 1, 1)}
 # width of the page → size of the stage
 STAGES = {1440: (1120, 590), 1024: (744, 520), 768: (768, 420), 390: (390, 480)}
 
-TROUBLES = """
+TEXT_PROBLEMS = """
 () => {
   const SLACK = 1.2; // px
   const svg = document.querySelector('.picture').getBoundingClientRect();
@@ -26,25 +25,25 @@ TROUBLES = """
     const thick = element.classList.contains('stem') ? 1.5 : 0; // a box of a line has no width
     return { left: box.left - thick, right: box.right + thick, top: box.top + air, bottom: box.bottom - air, element };
   };
-  const homeOf = (text) => {
+  const shapeOf = (text) => {
     const group = text.closest('.component, .belief, .chip, .invitation, .machine');
     if (group) return group.querySelector('.frame') ?? group.querySelector('rect');
     return text.classList.contains('nick') ? text.parentNode.querySelector('.face') : null;
   };
-  const said = (text) => `"${text.textContent}" (${text.getAttribute('class') ?? text.parentNode.getAttribute('class')})`;
+  const describe = (text) => `"${text.textContent}" (${text.getAttribute('class') ?? text.parentNode.getAttribute('class')})`;
   const texts = [...document.querySelectorAll('.things text')].filter((each) => each.getBoundingClientRect().width > 0);
   const found = [];
   for (const text of texts) {
-    const box = boxOf(text), home = homeOf(text)?.getBoundingClientRect() ?? svg;
-    if (box.left < home.left - SLACK || box.right > home.right + SLACK || box.top < home.top - SLACK
-        || box.bottom > home.bottom + SLACK) found.push(`${said(text)} leaves its shape`);
-    if (/^.?.?…$/.test(text.textContent)) found.push(`${said(text)} tells nothing`);
+    const box = boxOf(text), shape = shapeOf(text)?.getBoundingClientRect() ?? svg;
+    if (box.left < shape.left - SLACK || box.right > shape.right + SLACK || box.top < shape.top - SLACK
+        || box.bottom > shape.bottom + SLACK) found.push(`${describe(text)} leaves its shape`);
+    if (/^.?.?…$/.test(text.textContent)) found.push(`${describe(text)} tells nothing`);
   }
   const boxes = [...texts, ...document.querySelectorAll('.things .crown, .things .glyph, .things .stem')].map(boxOf);
   boxes.forEach((one, place) => boxes.slice(place + 1).forEach((other) => {
     if (Math.min(one.right, other.right) - Math.max(one.left, other.left) > SLACK
         && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > SLACK)
-      found.push(`${said(one.element)} runs over ${said(other.element)}`);
+      found.push(`${describe(one.element)} runs over ${describe(other.element)}`);
   }));
   return found;
 }
@@ -59,7 +58,7 @@ def bare(chromium: Browser):
     context.close()
 
 
-@pytest.mark.parametrize("face", FACES)
+@pytest.mark.parametrize("face", FONTS)
 @pytest.mark.parametrize("width", STAGES)
 @pytest.mark.parametrize("size", SIZES)
 @pytest.mark.parametrize("state", ["healthy", "node-lost"])
@@ -70,18 +69,18 @@ def test_no_text_overflows_its_shape_or_overlaps(state, size, width, face, bare:
     stage_width, height = STAGES[width]
     draw(bare, static_address, picture, width=stage_width, height=height, face=face)
 
-    assert bare.evaluate(TROUBLES) == []
+    assert bare.evaluate(TEXT_PROBLEMS) == []
 
 
 def test_check_detects_overflowing_text(bare: Page, static_address):
-    draw(bare, static_address, recorded("healthy"), width=1120, height=590, face=FACES[0])
+    draw(bare, static_address, recorded("healthy"), width=1120, height=590, face=FONTS[0])
     bare.evaluate("document.querySelector('.component .name').textContent = 'a name of a component too long'")
 
-    assert any("leaves its shape" in trouble for trouble in bare.evaluate(TROUBLES))
+    assert any("leaves its shape" in problem for problem in bare.evaluate(TEXT_PROBLEMS))
 
 
 # Words of the timeline that lie over others, for predictions all over the axis.
-TIMELINE_TROUBLES = """
+TIMELINE_PROBLEMS = """
 async ([picture, width, height, isPhone]) => {
   const at = (name) => import(`/static/js/sandbox/${name}.js`);
   const [{ trees }, { render }] = await Promise.all(['panels/timeline', 'svg'].map(at));
@@ -112,19 +111,19 @@ async ([picture, width, height, isPhone]) => {
 """
 
 
-@pytest.mark.parametrize("face", FACES)
+@pytest.mark.parametrize("face", FONTS)
 @pytest.mark.parametrize("size", [(1208, 140), (560, 140), (390, 52)])
 @pytest.mark.parametrize("state", ["healthy", "node-lost"])
 def test_timeline_labels_do_not_overlap(state, size, face, bare: Page, static_address):
     picture = recorded(state)
     draw(bare, static_address, picture, width=600, height=400, face=face)
 
-    assert bare.evaluate(TIMELINE_TROUBLES, [picture, *size, size[0] == 390]) == []
+    assert bare.evaluate(TIMELINE_PROBLEMS, [picture, *size, size[0] == 390]) == []
 
 
-@pytest.mark.parametrize("face", FACES)
+@pytest.mark.parametrize("face", FONTS)
 def test_legend_is_not_clipped(face, site, page):
-    page.route("**/css/tokens*.css", lambda route: in_face(route, face))
+    page.route("**/css/tokens*.css", lambda route: use_font(route, face))
     page.goto(site.address + "/sandboxes/")
     page.get_by_role("button", name="Create sandbox").click()
     Stage(page).wait_until_live()
@@ -134,7 +133,7 @@ def test_legend_is_not_clipped(face, site, page):
     assert legend.evaluate("each => each.scrollWidth <= each.clientWidth")
 
 
-def in_face(route: Route, face: str) -> None:
-    """The site's style sheet on a machine with another typeface."""
-    answer = route.fetch()
-    route.fulfill(response=answer, body=answer.text().replace("--sans: ", f'--sans: "{face}", '))
+def use_font(route: Route, face: str) -> None:
+    """Serve the style sheet with `face` as the first font."""
+    response = route.fetch()
+    route.fulfill(response=response, body=response.text().replace("--sans: ", f'--sans: "{face}", '))

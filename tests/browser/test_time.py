@@ -1,4 +1,4 @@
-"""Time in a browser: scrubbed by hand and by key, forked in the past, shared by viewers, on a phone too."""
+"""Seeking by mouse, keyboard and touch, forking in the past, and what a watcher sees."""
 
 from collections.abc import Callable
 
@@ -122,11 +122,11 @@ def test_keys_step_to_events_and_causes(lost):
     stage.thing("machines/worker-2").locator(".frame").click(position={"x": 20, "y": 10})
     expect(stage.because.last).to_contain_text("You cut the power of worker-2")
     go = stage.root.locator("[data-part='because'] button.at").last.get_attribute("data-act")
-    told_at = int(go.removeprefix("go:")) / 1e6
+    cause_at = int(go.removeprefix("go:")) / 1e6
     stage.page.keyboard.press("Escape")
     dock.timeline.focus()
     stage.page.keyboard.press("[")
-    dock.expect_past(told_at, within=0.2)
+    dock.expect_past(cause_at, within=0.2)
     expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
 
 

@@ -1,6 +1,6 @@
-"""The line to the server: cut while a cluster recovers, slow, looked at from a hidden tab.
+"""The page's WebSocket: reconnecting, acknowledgements, hidden tabs and lag.
 
-The server lives on; only this page's socket is cut, and another page keeps the cluster's time going.
+The server keeps running. Only this page's socket is cut, and another page keeps the cluster's clock going.
 """
 
 import json
@@ -16,13 +16,13 @@ from tests.support.servers import Server
 pytestmark = pytest.mark.browser
 
 
-class Line:
-    """The WebSockets of a page: what came on them, and scissors."""
+class SocketProxy:
+    """Records the WebSocket messages of a page, and can cut its connection."""
 
     def __init__(self, page: Page) -> None:
         self.is_cut = False
-        self.heard: list[dict] = []
-        self.said: list[dict] = []
+        self.received: list[dict] = []
+        self.sent: list[dict] = []
         self.ends: list[WebSocketRoute] = []
         page.route_web_socket("**/ws/**", self.opened)
 
@@ -34,28 +34,28 @@ class Line:
         server = socket.connect_to_server()
         self.ends = [socket, server]
 
-        def hear(text: str) -> None:
-            self.heard.append(json.loads(text))
+        def from_server(text: str) -> None:
+            self.received.append(json.loads(text))
             socket.send(text)
 
-        def say(text: str) -> None:
-            self.said.append(json.loads(text))
+        def from_page(text: str) -> None:
+            self.sent.append(json.loads(text))
             server.send(text)
 
-        server.on_message(hear)
-        socket.on_message(say)
+        server.on_message(from_server)
+        socket.on_message(from_page)
 
     def cut(self) -> None:
-        """From now on nothing comes and nothing can be opened."""
+        """Close the socket and refuse new ones."""
         self.is_cut = True
         page_end, server_end = self.ends
         page_end.close(code=1011)
         server_end.close()
 
-    def mend(self) -> None:
-        """It may be opened again."""
+    def restore(self) -> None:
+        """Accept new sockets again."""
         self.is_cut = False
-        self.heard.clear()
+        self.received.clear()
 
 
 def numbers_of_events(stage: Stage) -> list[str]:
@@ -67,7 +67,7 @@ def numbers_of_events(stage: Stage) -> list[str]:
 
 def test_reconnect_neither_loses_nor_duplicates_events(site: Server, new_page: Callable[..., Page]):
     page = new_page()
-    line = Line(page)
+    proxy = SocketProxy(page)
     cut = open_new(page, site)
     other = page.context.new_page()
     other.goto(page.url)
@@ -75,16 +75,16 @@ def test_reconnect_neither_loses_nor_duplicates_events(site: Server, new_page: C
 
     cut.inject("power_off", "worker-2")
     expect(cut.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
-    line.cut()
+    proxy.cut()
     expect(cut.root.locator("[data-part='connection']")).to_contain_text("Connection lost")
     whole.run_at(60)
     expect(whole.belief("worker-2")).to_contain_text("Unknown")
     whole.run_at(1)
-    line.mend()
+    proxy.restore()
 
     expect(cut.root.locator("[data-part='connection']")).to_contain_text("Caught up")
     expect(cut.belief("worker-2")).to_contain_text("Unknown")
-    assert line.heard[0]["kind"] == "frame" and "resumed" in line.heard[0], (
+    assert proxy.received[0]["kind"] == "frame" and "resumed" in proxy.received[0], (
         "the gap was replayed, not the picture sent"
     )
     whole.pause()
@@ -99,7 +99,7 @@ def test_page_acknowledges_messages_and_reports_its_visibility(site, new_page):
     page.add_init_script(
         "Object.defineProperty(Document.prototype, 'hidden', {configurable: true, get: () => globalThis.isAway ?? false})"
     )
-    line = Line(page)
+    proxy = SocketProxy(page)
     stage = open_new(page, site, workers=2, zones=1)
     stage.run_at(10)
     stage.until("() => Number(document.querySelector('[data-clock]').dataset.at) > 140e6")
@@ -111,10 +111,10 @@ def test_page_acknowledges_messages_and_reports_its_visibility(site, new_page):
     stage.until("() => document.querySelector('.component.selected')")
     page.wait_for_function("() => document.querySelector('[data-because-title]')")
 
-    levels = [said["level"] for said in line.said if said["do"] == "attend"]
+    levels = [message["level"] for message in proxy.sent if message["do"] == "attend"]
     assert levels[:3] == ["hidden", "map", "closer"]
-    counts = [said["number"] for said in line.said if said["do"] == "seen"]
-    assert counts == sorted(set(counts)) and counts and counts[-1] <= len(line.heard)
+    counts = [message["number"] for message in proxy.sent if message["do"] == "seen"]
+    assert counts == sorted(set(counts)) and counts and counts[-1] <= len(proxy.received)
 
 
 def test_prototype_pollution_keys_are_ignored(site, new_page):
@@ -142,7 +142,7 @@ def test_lagging_page_shows_its_delay(site, new_page):
     # The page is kept busy, as a slow machine is: what came meanwhile is read late.
     page.evaluate("() => { const until = performance.now() + 3000; while (performance.now() < until); }")
 
-    line = stage.root.locator("[data-live]")
-    expect(line).to_contain_text("s behind; nothing is lost.")
+    status = stage.root.locator("[data-live]")
+    expect(status).to_contain_text("s behind; nothing is lost.")
     expect(stage.root.locator("[data-part='connection']")).to_be_hidden()  # it would lie over the machines
-    expect(line).to_contain_text("Live")
+    expect(status).to_contain_text("Live")

@@ -1,7 +1,7 @@
-"""200 % and 400 % zoom (WCAG 1.4.4, 1.4.10: at 320 px nothing but the stage scrolls two ways), writing from
-the right.
+"""Zoom to 200 % and 400 % (WCAG 1.4.4 and 1.4.10), and right-to-left layout.
 
-A browser at 200 % of 1440x900 lays a page out at 720x450, at 400 % of 1280 at 320.
+At 200 % of 1440x900 a browser lays a page out at 720x450; at 400 % of 1280 it is 320 px wide. Only the stage
+may then scroll sideways.
 """
 
 import pytest
@@ -14,7 +14,7 @@ from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
 
-BEYOND = """() => [...document.querySelectorAll('body *')].filter((one) => {
+OVERFLOWING = """() => [...document.querySelectorAll('body *')].filter((one) => {
   const box = one.getBoundingClientRect();
   if (!box.width || one.closest('svg, .visually-hidden, .skip, [data-part="scroller"], [data-part="depth"], dialog:not([open])')) return false;
   let around = one.parentElement;
@@ -59,7 +59,10 @@ def test_pages_do_not_scroll_sideways_at_320_px(site: Server, new_page):
         page.goto(f"{site.address}/{address}")
         if page.locator("[data-stage]").count():
             Stage(page).wait_until_live()
-        if beyond := page.evaluate(BEYOND) or page.evaluate("document.documentElement.scrollWidth") > 320:
+        if (
+            beyond := page.evaluate(OVERFLOWING)
+            or page.evaluate("document.documentElement.scrollWidth") > 320
+        ):
             wider[address] = beyond
 
     assert wider == {}
@@ -70,7 +73,7 @@ def test_sandbox_has_no_overflow_or_overlap_at_320_px(site: Server, new_page):
     open_new(page, site)
 
     assert page.evaluate("document.documentElement.scrollWidth") <= 320
-    assert page.evaluate(BEYOND) == []
+    assert page.evaluate(OVERFLOWING) == []
     assert page.evaluate(OVERLAPS) == []
 
 
@@ -109,7 +112,7 @@ def test_rtl_sandbox_has_no_overlap_and_keeps_the_stage_direction(
 
     assert before == []
     assert page.evaluate(OVERLAPS) == []
-    assert page.evaluate(BEYOND) == []
+    assert page.evaluate(OVERFLOWING) == []
     assert page.evaluate("document.documentElement.scrollWidth") <= width
     there = (
         stage.thing("machines/worker-1").bounding_box()["x"]
@@ -129,5 +132,5 @@ def test_rtl_pages_have_no_overflow_or_overlap(address: str, site: Server, page:
     page.evaluate("document.documentElement.dir = 'rtl'")
 
     assert page.evaluate("document.documentElement.scrollWidth") <= 1440
-    assert page.evaluate(BEYOND) == []
+    assert page.evaluate(OVERFLOWING) == []
     assert page.evaluate(OVERLAPS) == []

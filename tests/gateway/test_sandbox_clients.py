@@ -27,7 +27,7 @@ from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import store
 from tests.sandbox.test_host import Viewer, cookie_of, sandbox_of
-from tests.sandbox.test_moments import told_client
+from tests.sandbox.test_moments import client_of
 from tests.support.patience import PATIENCE
 
 pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
@@ -60,8 +60,8 @@ async def open_page(owner: str):
     """An open page of a new sandbox: its record, and the address for clients."""
     record, cookie = await sandbox_of(owner), await cookie_of(owner)
     async with Viewer(f"/ws/sandboxes/{record.id}/", cookie) as viewer:
-        await viewer.say({"do": "hello"})
-        await viewer.hear("branches")
+        await viewer.send({"do": "hello"})
+        await viewer.receive("branches")
         yield record, (await connected(record, cookie))["server"]
 
 
@@ -87,14 +87,14 @@ async def test_a_write_is_on_the_tape_without_the_key_and_a_read_is_not():
 async def test_the_map_shows_a_read_from_outside():
     record, cookie = await sandbox_of("a"), await cookie_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", cookie) as viewer:
-        await viewer.say({"do": "hello"})
-        await viewer.hear("branches")
+        await viewer.send({"do": "hello"})
+        await viewer.receive("branches")
         server = (await connected(record, cookie))["server"]
         assert (await asked("GET", server, NAMESPACES))[0] == 200
 
         labels = []
         while "list namespaces" not in labels:
-            frame = await viewer.hear("frame")
+            frame = await viewer.receive("frame")
             labels = [each[-1] for each in frame.get("messages", []) if each[1] == "workstation/api-client"]
 
 
@@ -109,7 +109,7 @@ async def test_a_watch_hears_of_later_changes_and_ends_with_the_key():
             heard = (await watch.receive_output(PATIENCE))["body"]
         assert orjson.loads(heard)["type"] == "ADDED"
 
-        await (await told_client("a")).post(f"/sandboxes/{record.id}/disconnect/")
+        await (await client_of("a")).post(f"/sandboxes/{record.id}/disconnect/")
         while (await watch.receive_output(PATIENCE)).get("more_body"):
             pass
         assert (await asked("GET", server, NAMESPACES))[0] == 401
@@ -184,7 +184,7 @@ async def test_disconnect_ends_an_open_shell():
         assert (await shell.connect(PATIENCE))[0]
         assert await shell.receive_from(PATIENCE) == b"\x01# "
 
-        await (await told_client("a")).post(f"/sandboxes/{record.id}/disconnect/")
+        await (await client_of("a")).post(f"/sandboxes/{record.id}/disconnect/")
         assert (await shell.receive_output(PATIENCE))["type"] == "websocket.close"
 
 

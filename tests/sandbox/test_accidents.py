@@ -1,4 +1,4 @@
-"""What a lesson asks about an accident: to look, to name the cause, and to repair it."""
+"""The parts of an accident task: examine the machine, name the cause, repair it."""
 
 import pytest
 
@@ -25,7 +25,7 @@ TASK = Asked(
         Part("accident_repaired"),
     )
 )
-LOOK = ["ssh worker-2 uptime", "run 1s", "ipmitool -H worker-2-bmc power status", "run 1s"]
+EXAMINE = ["ssh worker-2 uptime", "run 1s", "ipmitool -H worker-2-bmc power status", "run 1s"]
 
 
 def states_after(*lines: str, accident: str = FAULTS[1]) -> list[str]:
@@ -37,13 +37,13 @@ def states_after(*lines: str, accident: str = FAULTS[1]) -> list[str]:
 
 def test_examining_an_accident_needs_two_different_commands():
     assert states_after() == ["todo"]
-    assert states_after(*LOOK[:2], *LOOK[:2]) == ["working"]
-    assert states_after(*LOOK) == ["done", "todo"]
+    assert states_after(*EXAMINE[:2], *EXAMINE[:2]) == ["working"]
+    assert states_after(*EXAMINE) == ["done", "todo"]
 
 
 def test_only_the_true_cause_and_its_repair_count():
-    assert states_after(*LOOK, 'say "It is off"') == ["done", "working"]
-    named = (*LOOK, 'say "It is off"', 'say "It is cut off"')
+    assert states_after(*EXAMINE, 'say "It is off"') == ["done", "working"]
+    named = (*EXAMINE, 'say "It is off"', 'say "It is cut off"')
     assert states_after(*named) == ["done", "done", "todo"]
     assert states_after(*named, "heal power_off machine=worker-2") == ["done", "done", "working"]
     assert states_after(*named, "heal isolate machine=worker-2") == ["done", "done", "done"]
@@ -51,5 +51,5 @@ def test_only_the_true_cause_and_its_repair_count():
 
 @pytest.mark.parametrize("accident", FAULTS)
 def test_repair_part_is_hidden_until_the_cause_is_named(accident):
-    assert states_after(*LOOK, 'say "I do not know"', accident=accident) == ["done", "working"]
-    assert states_after(*LOOK, 'say "{cause}"', accident=accident) == ["done", "done", "todo"]
+    assert states_after(*EXAMINE, 'say "I do not know"', accident=accident) == ["done", "working"]
+    assert states_after(*EXAMINE, 'say "{cause}"', accident=accident) == ["done", "done", "todo"]

@@ -1,4 +1,4 @@
-"""Branches: to any instant and back, the world is the one that was played; forks keep what was."""
+"""Seeking, forking and comparing branches, and the snapshots that make seeks fast."""
 
 import gc
 import pickle
@@ -26,7 +26,7 @@ pytestmark = pytest.mark.slow
 
 ID = UUID(int=7)
 SPEC = ClusterSpec(control_planes=3, workers=4, zones=2, seed=7)
-ACTS = (
+COMMANDS = (
     ("fault power_off machine=worker-2", 90),
     ("kubectl scale deployment web --replicas=6 -n shop", 40),
     ("fault isolate machine=cp-2", 30),
@@ -35,24 +35,24 @@ ACTS = (
 )
 
 
-class Story:
-    """A sandbox whose cluster has lived through ACTS, and who can be moved about."""
+class Driver:
+    """Drives a sandbox without the host or the database. It starts after `COMMANDS`."""
 
-    def __init__(self, acts=ACTS) -> None:
+    def __init__(self, commands=COMMANDS) -> None:
         self.worker = new_worker()
         self.sandbox = self.worker.open(ID, Tape(SPEC), 0)
         self.sandbox.viewers = 1
-        for line, wait in acts:
+        for line, wait in commands:
             self.act(line)
-            self.live_on(wait)
+            self.run_for(wait)
 
-    def copy(self) -> "Story":
-        """Another sandbox with the same history, which is not played again."""
+    def copy(self) -> "Driver":
+        """Return a driver of a new sandbox with the same history, without replaying it."""
         branch = self.sandbox.branch
         world = WorldSnapshot((self.sandbox.cluster, self.sandbox.projection))
         cluster, projection = world.restore()
         cluster.world.journal.recall(self.sandbox.cluster.world.journal.recent())
-        copy = Story.__new__(Story)
+        copy = Driver.__new__(Driver)
         copy.worker = new_worker()
         copy.sandbox = copy.worker.open(ID, branch.tape, cluster.now, (cluster, projection, world))
         copy.sandbox.branch.snapshots = branch.snapshots.up_to(cluster)
@@ -64,14 +64,14 @@ class Story:
         return self.sandbox.cluster.now
 
     def act(self, line: str) -> None:
-        """As the host does it, without its database."""
+        """Give a command as the host does: fork first if the sandbox is in the past."""
         if self.sandbox.is_past:
             self.sandbox.timeline.enter(travel_requests.fork_of(self.sandbox))
             self.sandbox.playback.leave_past()
         self.worker.give(self.sandbox, command_from(line))
 
-    def live_on(self, wait: float) -> None:
-        """Let time pass as ticks let it."""
+    def run_for(self, wait: float) -> None:
+        """Advance the clock by `wait` seconds, in slices."""
         self.sandbox.playback.is_paused = False
         ends = self.now + seconds(1) * wait
         while self.now < ends and not self.sandbox.stopped:
@@ -80,11 +80,11 @@ class Story:
             self.sandbox.absorb()
 
     def move(self, request):
-        """Ask for it and arrive."""
+        """Carry out a time request and wait until it has finished."""
         travel_requests.carry_out(self.worker, self.sandbox, request)
-        return self.arrive()
+        return self.finish_seek()
 
-    def arrive(self):
+    def finish_seek(self):
         sandbox = self.sandbox
         while sandbox.timeline.seek is not None or sandbox.playback.search is not None:
             self.worker.tick(0.0)
@@ -92,11 +92,11 @@ class Story:
         return self.sandbox
 
 
-Played = tuple[Cluster, Projection]
+Replayed = tuple[Cluster, Projection]
 
 
-def played(tape: Tape, at: int, earlier: Played | None = None) -> Played:
-    """The reference: the tape, from its beginning, or from where it was played to before."""
+def replay(tape: Tape, at: int, earlier: Replayed | None = None) -> Replayed:
+    """Return the reference state: the tape played to `at`, from the start or from `earlier`."""
     before, projection = earlier or (None, Projection())
     cluster = tape.play(at, before)
     for change in cluster.take_changes():
@@ -105,37 +105,37 @@ def played(tape: Tape, at: int, earlier: Played | None = None) -> Played:
 
 
 @pytest.fixture(scope="module")
-def story():
-    return Story()
+def full_history():
+    return Driver()
 
 
 @pytest.fixture(scope="module")
-def two_acts():
-    return Story(ACTS[:2])
+def short_history():
+    return Driver(COMMANDS[:2])
 
 
 @pytest.fixture
-def fresh(two_acts):
-    return two_acts.copy()
+def fresh(short_history):
+    return short_history.copy()
 
 
-def test_seek_gives_the_same_cluster_as_a_full_replay(story):
-    tape, end = story.sandbox.tape, story.sandbox.timeline.end
+def test_seek_gives_the_same_cluster_as_a_full_replay(full_history):
+    tape, end = full_history.sandbox.tape, full_history.sandbox.timeline.end
     rng = Rng(3, "instants")
     instants = [0, 1, WARM_UP - 1, WARM_UP, end - 1, *(at for at, _ in tape.lines)]
     instants += [rng.below(end) for _ in range(8)]
     reference, cluster, projection = {}, Cluster(tape.spec), Projection()
     for at in sorted(instants):
-        play_through(cluster, projection, story.sandbox.branch, at)
+        play_through(cluster, projection, full_history.sandbox.branch, at)
         reference[at] = cluster.digest, pickle.dumps(projection.tables)
-    play_through(cluster, projection, story.sandbox.branch, end)
+    play_through(cluster, projection, full_history.sandbox.branch, end)
 
     for at in instants:
-        sandbox = story.move(Go(at))
+        sandbox = full_history.move(Go(at))
         assert sandbox.is_past and sandbox.cluster.now == at
         assert sandbox.cluster.digest == reference[at][0]
         assert sandbox.projection.tables == pickle.loads(reference[at][1])
-    sandbox = story.move(Live())
+    sandbox = full_history.move(Live())
     assert not sandbox.is_past and sandbox.cluster.now == end and sandbox.cluster.digest == cluster.digest
 
 
@@ -147,17 +147,17 @@ def test_command_in_the_past_forks_and_keeps_the_old_branch(fresh):
     sandbox.branch.snapshots.take(sandbox.cluster, sandbox.projection)  # which the fork must not use
     fresh.move(Go(cut_at + seconds(10)))
     fresh.act("heal power_off machine=worker-2")
-    fresh.live_on(50)
+    fresh.run_for(50)
     branch = sandbox.branch
 
     assert (branch.letter, branch.parent, branch.forked_at) == ("B", "A", cut_at + seconds(10))
-    assert [line for _, line in sandbox.tape.lines] == [ACTS[0][0], "heal power_off machine=worker-2"]
+    assert [line for _, line in sandbox.tape.lines] == [COMMANDS[0][0], "heal power_off machine=worker-2"]
     assert sandbox.projection.tables["nodes"]["worker-2"]["ready"] == "True"
-    assert sandbox.cluster.digest == played(sandbox.tape, fresh.now)[0].digest
+    assert sandbox.cluster.digest == replay(sandbox.tape, fresh.now)[0].digest
 
     fork_end, fork_digest = fresh.now, sandbox.cluster.digest
     fresh.move(Go(cut_at + seconds(31)))
-    assert sandbox.cluster.digest == played(sandbox.tape, fresh.now)[0].digest
+    assert sandbox.cluster.digest == replay(sandbox.tape, fresh.now)[0].digest
     fresh.move(Live())
     fresh.move(ToBranch("A"))
     assert sandbox.is_past and fresh.now == fork_end and sandbox.branch.letter == "A"
@@ -173,7 +173,7 @@ def test_fifth_branch_is_refused_until_one_is_dropped(fresh):
         fresh.move(ToBranch("A"))
         fresh.move(Go(at))
         fresh.act("fault isolate machine=cp-1")
-        fresh.live_on(1)
+        fresh.run_for(1)
         assert fresh.sandbox.branch.letter == letter
     fresh.move(ToBranch("A"))
     fresh.move(Go(at))
@@ -209,19 +209,19 @@ def test_playback_in_the_past_becomes_live_at_the_end(fresh):
     sandbox = fresh.sandbox
     end, digest = sandbox.timeline.end, sandbox.cluster.digest
     fresh.move(Go(sandbox.tape.lines[0][0] - seconds(5)))
-    fresh.live_on((end - fresh.now) / 1e6)
+    fresh.run_for((end - fresh.now) / 1e6)
 
     assert not sandbox.is_past and fresh.now == end and sandbox.cluster.digest == digest
-    fresh.live_on(20)
+    fresh.run_for(20)
     assert fresh.now == end + seconds(20)
-    assert sandbox.cluster.digest == played(sandbox.tape, fresh.now)[0].digest
+    assert sandbox.cluster.digest == replay(sandbox.tape, fresh.now)[0].digest
 
 
 def test_digest_mismatch_stops_the_sandbox(fresh, caplog):
     sandbox = fresh.sandbox
     fresh.move(Go(sandbox.timeline.end - seconds(5)))
     sandbox.branch.digest = "0" * 32
-    fresh.live_on(10)
+    fresh.run_for(10)
 
     assert "bug in the simulation" in sandbox.stopped
 
@@ -231,17 +231,17 @@ def test_branches_message_covers_the_whole_history_while_in_the_past(fresh):
     for _ in range(SEGMENTS_SHOWN):
         fresh.act("fault isolate machine=worker-1")
         fresh.act("heal isolate machine=worker-1")
-        fresh.live_on(1)
-    acts = [line for _, line in sandbox.tape.lines]
+        fresh.run_for(1)
+    commands = [line for _, line in sandbox.tape.lines]
     shown = sandbox.projection.tables["bands"]["acts"]["segments"]
     cut_at = sandbox.tape.lines[0][0]
     fresh.move(Go(cut_at + seconds(1)))
-    told = branches_of(sandbox)
-    branch = told["branches"][0]
+    message = branches_of(sandbox)
+    branch = message["branches"][0]
 
-    assert len(shown) == SEGMENTS_SHOWN < len(acts)
-    assert len(branch["bands"]["acts"]["segments"]) == len(acts) + 1  # the opening of the shop is one
-    assert (told["current"], branch["letter"], branch["end"]) == ("A", "A", sandbox.timeline.end)
+    assert len(shown) == SEGMENTS_SHOWN < len(commands)
+    assert len(branch["bands"]["acts"]["segments"]) == len(commands) + 1  # the opening of the shop is one
+    assert (message["current"], branch["letter"], branch["end"]) == ("A", "A", sandbox.timeline.end)
     assert branch["first"] == "You cut the power of worker-2"
 
 
@@ -266,47 +266,47 @@ def test_step_moves_to_causes_and_events_in_both_directions(fresh):
 
 @pytest.mark.parametrize("what", ["leader", "not_ready", "pod", "quiet", "ready"])
 def test_run_until_pauses_when_its_condition_holds(what):
-    story = Story(())
-    components = story.sandbox.projection.tables["components"]
+    driver = Driver(())
+    components = driver.sandbox.projection.tables["components"]
     leader = next(row["machine"] for key, row in components.items() if row["leads"] and key.endswith("/etcd"))
-    story.act(f"fault power_off machine={leader if what == 'leader' else 'worker-2'}")
+    driver.act(f"fault power_off machine={leader if what == 'leader' else 'worker-2'}")
     if what == "ready":
-        story.move(RunUntil("not_ready"))
-    begun = story.now
-    sandbox = story.move(RunUntil(what))
+        driver.move(RunUntil("not_ready"))
+    begun = driver.now
+    sandbox = driver.move(RunUntil(what))
     tables = sandbox.projection.tables
 
-    assert story.now > begun and sandbox.playback.is_paused
+    assert driver.now > begun and sandbox.playback.is_paused
     match what:
         case "leader":
-            assert {"leader"} & {row["kind"] for row in tables["events"].values() if row["at"] == story.now}
+            assert {"leader"} & {row["kind"] for row in tables["events"].values() if row["at"] == driver.now}
         case "not_ready":
             assert tables["nodes"]["worker-2"]["ready"] == "Unknown"
         case "pod":
-            assert max(row["created"] for row in tables["pods"].values()) == story.now
+            assert max(row["created"] for row in tables["pods"].values()) == driver.now
         case "ready" | "quiet":
             assert tables["metrics"]["shop"]["ready"] == tables["metrics"]["shop"]["desired"]
-            assert what == "ready" or max(row["at"] for row in tables["events"].values()) == story.now
+            assert what == "ready" or max(row["at"] for row in tables["events"].values()) == driver.now
 
 
 def test_run_until_stops_at_an_instant_or_a_timer():
-    story = Story(ACTS[:1])
-    story.worker.tick(0.0)
-    at = story.now + seconds(7) + 3
-    assert story.move(RunUntil("instant", at=at)).cluster.now == at
+    driver = Driver(COMMANDS[:1])
+    driver.worker.tick(0.0)
+    at = driver.now + seconds(7) + 3
+    assert driver.move(RunUntil("instant", at=at)).cluster.now == at
     key, timer = next(
         (key, row)
-        for key, row in story.sandbox.output.timers.rows.items()
+        for key, row in driver.sandbox.output.timers.rows.items()
         if row.get("tied") and row["due"] > at
     )
-    assert story.move(RunUntil("timer", of=key)).cluster.now == timer["due"]
-    for request, words in (
+    assert driver.move(RunUntil("timer", of=key)).cluster.now == timer["due"]
+    for request, message in (
         (RunUntil("timer", of=key), "no longer running"),
         (RunUntil("timer", of="eviction/nobody"), "no longer running"),
         (RunUntil("instant", at=at), "has passed"),
     ):
-        with pytest.raises(RequestError, match=words):
-            story.move(request)
+        with pytest.raises(RequestError, match=message):
+            driver.move(request)
 
 
 def test_latest_seek_replaces_pending_seeks(fresh):
@@ -315,7 +315,7 @@ def test_latest_seek_replaces_pending_seeks(fresh):
     for at in (seconds(100), seconds(40), seconds(60), seconds(50)):
         travel_requests.carry_out(fresh.worker, sandbox, Go(at))
         assert sandbox.cluster is shown
-    fresh.arrive()
+    fresh.finish_seek()
     assert fresh.now == seconds(50)
 
     travel_requests.carry_out(fresh.worker, sandbox, Go(seconds(35)))
@@ -356,10 +356,12 @@ def test_snapshots_are_bounded_and_evenly_spaced(monkeypatch):
             cluster.run(cluster.now + seconds(1))
         snapshots.take(cluster, projection)
         assert len(snapshots.kept) <= most
-    ways = [after.work - one.work for one, after in zip(snapshots.kept, snapshots.kept[1:], strict=False)]
+    distances = [
+        after.work - one.work for one, after in zip(snapshots.kept, snapshots.kept[1:], strict=False)
+    ]
 
     assert snapshots.kept == sorted(snapshots.kept, key=lambda step: step.at)
-    assert max(ways) <= 4 * snapshots.kept[-1].work / most
+    assert max(distances) <= 4 * snapshots.kept[-1].work / most
 
 
 def test_fork_inherits_no_later_snapshot_even_with_equal_work():
@@ -379,7 +381,7 @@ def test_snapshot_is_taken_in_its_own_slice(fresh, monkeypatch):
     sandbox.branch.snapshots.spacing = 500
 
     def slices(cluster) -> list[tuple[bool, bool]]:
-        """(a snapshot was taken, something happened) of each slice until it is there."""
+        """Return (took a snapshot, ran events) for each slice until the target is reached."""
         found = []
         while fresh.worker.lags(sandbox):
             snapshots, work = len(sandbox.branch.snapshots.kept), branches.work_of(cluster)
@@ -405,7 +407,7 @@ def test_seek_restores_no_snapshot_before_its_first_slice(fresh):
         travel_requests.carry_out(fresh.worker, fresh.sandbox, Go(seconds(at)))
         assert fresh.sandbox.timeline.seek.cluster is None
 
-    assert fresh.arrive().cluster.now == seconds(59)
+    assert fresh.finish_seek().cluster.now == seconds(59)
 
 
 def test_large_snapshots_are_further_apart(fresh, monkeypatch):
@@ -429,7 +431,7 @@ def test_large_snapshots_are_further_apart(fresh, monkeypatch):
 def test_packed_snapshot_restores_the_same_cluster(fresh):
     snapshots = fresh.sandbox.branch.snapshots
     for _ in range(4):
-        fresh.live_on(20)
+        fresh.run_for(20)
         snapshots.take(fresh.sandbox.cluster, fresh.sandbox.projection)
     newest, packed = snapshots.kept[-1], []
     while (step := fresh.worker.snapshot_to_pack()) is not None:
@@ -439,7 +441,7 @@ def test_packed_snapshot_restores_the_same_cluster(fresh):
     assert len(packed) >= 3 and not {snapshots.kept[0], newest} & set(packed)
     reference = None
     for at in sorted(at for step in packed for at in (step.at, step.at + seconds(7))):
-        arrived, reference = fresh.move(Go(at)), played(fresh.sandbox.tape, at, reference)
+        arrived, reference = fresh.move(Go(at)), replay(fresh.sandbox.tape, at, reference)
         cluster, projection = reference
         assert (arrived.cluster.digest, arrived.projection.tables) == (cluster.digest, projection.tables)
 
@@ -459,7 +461,7 @@ def test_total_snapshot_size_is_bounded(fresh, monkeypatch):
     for step in range(6):
         fresh.worker.run_folding(other, seconds(200) + seconds(20) * step)
         other.branch.snapshots.take(other.cluster, other.projection)
-        fresh.live_on(20)
+        fresh.run_for(20)
         fresh.sandbox.branch.snapshots.take(fresh.sandbox.cluster, fresh.sandbox.projection)
     watched, unwatched = fresh.sandbox.branch.snapshots, other.branch.snapshots
     monkeypatch.setattr(worker_module, "SNAPSHOTS_BYTES_MAX", watched.size())
@@ -470,7 +472,7 @@ def test_total_snapshot_size_is_bounded(fresh, monkeypatch):
     monkeypatch.setattr(worker_module, "SNAPSHOTS_BYTES_MAX", 1)
     fresh.worker.bound_snapshots()
     assert len(watched.kept) < before
-    assert fresh.move(Go(seconds(100))).cluster.digest == played(fresh.sandbox.tape, seconds(100))[0].digest
+    assert fresh.move(Go(seconds(100))).cluster.digest == replay(fresh.sandbox.tape, seconds(100))[0].digest
 
 
 @pytest.mark.parametrize("viewers", [0, 1])
@@ -494,7 +496,7 @@ def test_compared_branch_follows_the_current_instant(fresh):
     fresh.move(Compare("A"))
     with pytest.raises(RequestError, match="Branch B is already shown"):
         fresh.move(Compare("B"))
-    told = {}
+    tables = {}
     for at in (cut_at + seconds(70), cut_at + seconds(40), end + seconds(30)):
         if at < sandbox.timeline.end:
             fresh.move(Go(at))
@@ -503,11 +505,11 @@ def test_compared_branch_follows_the_current_instant(fresh):
             fresh.move(RunUntil("instant", at=at))
         while sandbox.timeline.comparison.cluster.now != fresh.now:
             fresh.worker.tick(0.0)
-        cluster, projection = played(sandbox.timeline.branches["A"].tape, at)
+        cluster, projection = replay(sandbox.timeline.branches["A"].tape, at)
         assert sandbox.timeline.comparison.cluster.digest == cluster.digest
         assert sandbox.timeline.comparison.projection.tables == projection.tables
-        told = sandbox.timeline.comparison.projection.tables
-    assert told["machines"]["worker-2"]["power"] is False
+        tables = sandbox.timeline.comparison.projection.tables
+    assert tables["machines"]["worker-2"]["power"] is False
     assert sandbox.projection.tables["machines"]["worker-2"]["power"] is True
     fresh.move(Compare(None))
     assert sandbox.timeline.comparison is None and sandbox.timeline.branches["A"].end == end + seconds(30)
@@ -586,7 +588,7 @@ def test_invalid_time_requests_are_refused(content):
 def test_live_during_a_branch_switch_goes_to_that_branchs_end(fresh):
     fresh.move(Go(fresh.now - seconds(40)))
     fresh.act("fault power_off machine=worker-1")
-    fresh.live_on(5)
+    fresh.run_for(5)
     end = fresh.sandbox.timeline.branches["A"].end
     assert fresh.sandbox.timeline.end < end
     fresh.sandbox.timeline.branches["A"].head = None  # as after a restart: branch A has to be played

@@ -1,4 +1,4 @@
-"""Python's collector: it looks through all when nobody waits, or when too much was let go."""
+"""A full garbage collection runs when the server is idle or too much garbage may have built up."""
 
 import asyncio
 import gc
@@ -17,16 +17,16 @@ from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.storage import store
 
 
-class Circle:
-    """Holds itself, as a cluster does that was let go."""
+class Cycle:
+    """A reference cycle, like a closed cluster."""
 
     def __init__(self) -> None:
         self.me = self
 
 
-def circle() -> weakref.ref:
-    """One that nothing else holds, and that was set aside."""
-    it = Circle()
+def frozen_cycle() -> weakref.ref:
+    """Create an unreachable cycle in the permanent generation."""
+    it = Cycle()
     collector.freeze()
     return weakref.ref(it)
 
@@ -42,19 +42,21 @@ def circle() -> weakref.ref:
     ],
 )
 def test_full_collection_runs_when_idle_or_over_a_limit(monkeypatch, collections, closed, is_idle, is_gone):
-    kept = Collector()
-    kept.collections, kept.closed = 10, 3
+    scheduler = Collector()
+    scheduler.collections, scheduler.closed = 10, 3
     monkeypatch.setattr(collector, "collections_so_far", lambda: 10 + collections)
-    gone = circle()
+    gone = frozen_cycle()
     gc.collect()
-    assert gone() is not None, "it is looked at no more"
+    assert gone() is not None, "frozen objects are not collected"
 
     new: list = []
-    kept.collect(3 + closed, is_idle)
-    assert not any(each is new for each in gc.get_objects(generation=0)), "what came since is set aside too"
+    scheduler.collect(3 + closed, is_idle)
+    assert not any(each is new for each in gc.get_objects(generation=0)), "newer objects are frozen too"
     assert (gone() is None) is is_gone
-    kept.collect(3 + closed, is_idle)
-    assert (kept.collections, kept.closed) == ((10 + collections, 3 + closed) if is_gone else (10, 3))
+    scheduler.collect(3 + closed, is_idle)
+    assert (scheduler.collections, scheduler.closed) == (
+        (10 + collections, 3 + closed) if is_gone else (10, 3)
+    )
 
 
 @pytest.mark.django_db(transaction=True)
@@ -67,7 +69,7 @@ async def test_opened_sandbox_is_frozen_until_the_host_is_idle(monkeypatch):
     sandbox = await host.open(record.id)
     young = {id(each) for place in range(3) for each in gc.get_objects(generation=place)}
     assert id(sandbox.cluster.world) not in young
-    gone = circle()
+    gone = frozen_cycle()
     monkeypatch.setattr(collector, "COLLECTIONS_WHEN_IDLE", 0)
 
     assert host.worker.close(record.id) is sandbox and host.worker.closed == 1

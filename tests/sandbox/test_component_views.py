@@ -1,5 +1,4 @@
-"""Looks: what a viewer looks into below the map. Watching suffices; one look a socket; nonsense is answered
-with a sentence and changes nothing."""
+"""Component views over the socket: rights, one view per socket, validation and rate limits."""
 
 import asyncio
 
@@ -18,18 +17,18 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.
 ETCD = {"do": "component_view", "level": "inside", "of": "components/cp-2/etcd"}
 
 
-async def greeted(viewer: Viewer) -> dict:
-    await viewer.say({"do": "hello"})
-    return await viewer.hear("projection")
+async def send_hello(viewer: Viewer) -> dict:
+    await viewer.send({"do": "hello"})
+    return await viewer.receive("projection")
 
 
 async def test_view_is_sent_at_once_and_again_on_change():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await greeted(viewer)
-        await viewer.say(ETCD)
-        first = await viewer.hear("component_view")
-        later = await viewer.hear("component_view")
+        await send_hello(viewer)
+        await viewer.send(ETCD)
+        first = await viewer.receive("component_view")
+        later = await viewer.receive("component_view")
 
     assert (first["level"], first["of"]) == ("inside", "components/cp-2/etcd")
     assert [member["name"] for member in first["view"]["members"]][-1] in ("cp-1", "cp-2", "cp-3")
@@ -40,32 +39,32 @@ async def test_watcher_can_open_a_view_without_changing_the_tape(settings):
     settings.SANDBOX_MAY_WATCH = "tests.sandbox.test_host.everybody"
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("b")) as viewer:
-        projection = await greeted(viewer)
-        await viewer.say(ETCD)
-        look = await viewer.hear("component_view")
+        projection = await send_hello(viewer)
+        await viewer.send(ETCD)
+        response = await viewer.receive("component_view")
 
-    assert projection["rights"] == "watch" and look["view"]["members"]
+    assert projection["rights"] == "watch" and response["view"]["members"]
     assert not await sync_to_async(TapeLine.objects.exists)()
 
 
 async def test_socket_has_one_view_until_it_leaves_or_closes():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await greeted(viewer)
-        await viewer.say(ETCD)
-        await viewer.hear("component_view")
-        await viewer.say({"do": "component_view", "level": "messages", "of": "components/cp-1/api-server"})
-        await viewer.hear("component_view")
+        await send_hello(viewer)
+        await viewer.send(ETCD)
+        await viewer.receive("component_view")
+        await viewer.send({"do": "component_view", "level": "messages", "of": "components/cp-1/api-server"})
+        await viewer.receive("component_view")
         second = dict(host.views.looks[record.id])
-        await viewer.say({"do": "component_view", "level": "map"})
-        await viewer.say({"do": "why", "of": "nodes/worker-1"})
-        await viewer.hear("because")
+        await viewer.send({"do": "component_view", "level": "map"})
+        await viewer.send({"do": "why", "of": "nodes/worker-1"})
+        await viewer.receive("because")
         after = dict(host.views.looks)
-        await viewer.say(ETCD)
-        await viewer.hear("component_view")
+        await viewer.send(ETCD)
+        await viewer.receive("component_view")
         sandbox = host.worker.sandboxes[record.id]
 
-    assert [look.level for look in second.values()] == ["messages"]
+    assert [view.level for view in second.values()] == ["messages"]
     assert record.id not in after
     assert not host.views.looks and not host.views.shown and sandbox.output.messages is None
 
@@ -74,9 +73,9 @@ async def test_view_shared_by_two_viewers_is_computed_once(monkeypatch):
     record, computed = await sandbox_of("a"), []
     view_of = component_views.view_of
 
-    def counted(sandbox, look):
-        computed.append(look)
-        return view_of(sandbox, look)
+    def counted(sandbox, view):
+        computed.append(view)
+        return view_of(sandbox, view)
 
     monkeypatch.setattr(component_views, "view_of", counted)
     cookie = await cookie_of("a")
@@ -84,28 +83,28 @@ async def test_view_shared_by_two_viewers_is_computed_once(monkeypatch):
         Viewer(f"/ws/sandboxes/{record.id}/", cookie) as first,
         Viewer(f"/ws/sandboxes/{record.id}/", cookie) as second,
     ):
-        await greeted(first)
-        await greeted(second)
-        await first.say({"do": "pause"})
-        await first.say(ETCD)
-        await first.hear("component_view")
+        await send_hello(first)
+        await send_hello(second)
+        await first.send({"do": "pause"})
+        await first.send(ETCD)
+        await first.receive("component_view")
         once = len(computed)
-        await second.say(ETCD)
-        seen = await second.hear("component_view")
+        await second.send(ETCD)
+        seen = await second.receive("component_view")
 
     assert once >= 1 and seen["view"]["members"]
-    assert len(computed) <= once + 1, "a second viewer of what stands still asks for no new computation"
+    assert len(computed) <= once + 1, "a second viewer of a paused cluster reuses the view"
 
 
 async def test_view_is_refused_before_hello():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await viewer.say(ETCD)
-        assert "hello" in (await viewer.hear("error"))["message"]
+        await viewer.send(ETCD)
+        assert "hello" in (await viewer.receive("error"))["message"]
 
 
 @pytest.mark.parametrize(
-    "look",
+    "fields",
     [
         {},
         {"level": "inside"},
@@ -137,15 +136,15 @@ async def test_view_is_refused_before_hello():
         {"level": "messages", "of": "services/shop/web"},
     ],
 )
-async def test_invalid_view_is_refused_and_the_previous_view_stays(look):
+async def test_invalid_view_is_refused_and_the_previous_view_stays(fields):
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await greeted(viewer)
-        await viewer.say(ETCD)
-        await viewer.hear("component_view")
-        await viewer.say({"do": "component_view", **look})
-        error = await viewer.hear("error")
-        still = await viewer.hear("component_view")
+        await send_hello(viewer)
+        await viewer.send(ETCD)
+        await viewer.receive("component_view")
+        await viewer.send({"do": "component_view", **fields})
+        error = await viewer.receive("error")
+        still = await viewer.receive("component_view")
 
     assert error["message"].rstrip().endswith(".")
     assert still["of"] == "components/cp-2/etcd"
@@ -155,20 +154,20 @@ async def test_invalid_view_is_refused_and_the_previous_view_stays(look):
 async def test_unknown_message_is_reported_as_absent(name):
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await greeted(viewer)
-        await viewer.say({"do": "component_view", "level": "bytes", "of": f"message/{name}"})
-        look = await viewer.hear("component_view")
+        await send_hello(viewer)
+        await viewer.send({"do": "component_view", "level": "bytes", "of": f"message/{name}"})
+        response = await viewer.receive("component_view")
 
-    assert look["view"]["absent"]
+    assert response["view"]["absent"]
 
 
 async def test_view_requests_are_rate_limited():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await greeted(viewer)
+        await send_hello(viewer)
         for last in range(10 * COMMANDS_BURST):  # quicker than a slow machine lets through
-            await viewer.say({**ETCD, "last": last})
-        error = await viewer.hear("error")
+            await viewer.send({**ETCD, "last": last})
+        error = await viewer.receive("error")
 
     # On a slow machine the budget for questions is used up before the limit on messages.
     assert "a second" in error["message"] or "Too many questions" in error["message"]
@@ -182,12 +181,12 @@ async def test_failing_view_does_not_stop_the_sandbox(monkeypatch):
 
     monkeypatch.setattr(component_views.components, "view", broken)
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await greeted(viewer)
-        await viewer.say(ETCD)
-        look = await viewer.hear("component_view")
-        frame = await viewer.hear("frame")
+        await send_hello(viewer)
+        await viewer.send(ETCD)
+        response = await viewer.receive("component_view")
+        frame = await viewer.receive("frame")
 
-    assert "bug" in look["view"]["absent"] and frame["at"] > 0
+    assert "bug" in response["view"]["absent"] and frame["at"] > 0
     assert not host.worker.sandboxes[record.id].stopped
 
 
@@ -196,14 +195,14 @@ async def test_messages_from_before_the_view_opened_are_replayed():
         owner="a", kind=SandboxRecord.OWN, name="x", spec=ClusterSpec(workers=2, zones=1)
     )
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await greeted(viewer)
+        await send_hello(viewer)
         sandbox = host.worker.sandboxes[record.id]
         host.worker.run_folding(sandbox, sandbox.cluster.now + 15_000_000)
         sandbox.playback.target = began = sandbox.cluster.now
-        await viewer.say({"do": "component_view", "level": "messages", "of": "components/cp-1/etcd"})
+        await viewer.send({"do": "component_view", "level": "messages", "of": "components/cp-1/etcd"})
         while True:
-            look = await viewer.hear("component_view")
-            sent = [row["sent"] for row in look["view"]["rows"] if "sent" in row]
+            response = await viewer.receive("component_view")
+            sent = [row["sent"] for row in response["view"]["rows"] if "sent" in row]
             if (
                 sandbox.output.messages
                 and not sandbox.output.messages.is_filling
@@ -221,12 +220,12 @@ async def test_messages_from_before_the_view_opened_are_replayed():
 async def test_messages_view_is_unavailable_at_full_speed():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await greeted(viewer)
-        await viewer.say({"do": "pace", "speed": 1000})
-        await viewer.say({"do": "component_view", "level": "messages", "of": "components/cp-1/etcd"})
-        fast = await viewer.hear("component_view")
-        await viewer.say({"do": "pace", "speed": 1})
-        while "absent" in (slow := await viewer.hear("component_view"))["view"]:
+        await send_hello(viewer)
+        await viewer.send({"do": "pace", "speed": 1000})
+        await viewer.send({"do": "component_view", "level": "messages", "of": "components/cp-1/etcd"})
+        fast = await viewer.receive("component_view")
+        await viewer.send({"do": "pace", "speed": 1})
+        while "absent" in (slow := await viewer.receive("component_view"))["view"]:
             await asyncio.sleep(0)
 
     assert "too fast" in fast["view"]["absent"] and "rows" in slow["view"]
@@ -235,26 +234,26 @@ async def test_messages_view_is_unavailable_at_full_speed():
 async def test_messages_view_is_available_while_paused_at_any_speed():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await greeted(viewer)
-        await viewer.say({"do": "pace", "speed": 1000})
-        await viewer.say({"do": "component_view", "level": "messages", "of": "components/cp-1/etcd"})
-        fast = await viewer.hear("component_view")
-        await viewer.say({"do": "pause"})
-        while "absent" in (paused := await viewer.hear("component_view"))["view"]:
+        await send_hello(viewer)
+        await viewer.send({"do": "pace", "speed": 1000})
+        await viewer.send({"do": "component_view", "level": "messages", "of": "components/cp-1/etcd"})
+        fast = await viewer.receive("component_view")
+        await viewer.send({"do": "pause"})
+        while "absent" in (paused := await viewer.receive("component_view"))["view"]:
             await asyncio.sleep(0)
 
     assert "absent" in fast["view"] and "rows" in paused["view"]
 
 
-@pytest.mark.parametrize("hurried", [{"do": "pace", "speed": 60}, {"do": "run_until", "what": "leader"}])
-async def test_clock_runs_fast_while_a_messages_view_is_open(hurried):
+@pytest.mark.parametrize("speed_up", [{"do": "pace", "speed": 60}, {"do": "run_until", "what": "leader"}])
+async def test_clock_runs_fast_while_a_messages_view_is_open(speed_up):
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        began = (await greeted(viewer))["at"]
-        await viewer.say({"do": "component_view", "level": "messages", "of": "components/cp-1/etcd"})
-        await viewer.hear("component_view")
-        await viewer.say(hurried)
-        while (await viewer.hear("frame"))["at"] < began + 20_000_000:
+        began = (await send_hello(viewer))["at"]
+        await viewer.send({"do": "component_view", "level": "messages", "of": "components/cp-1/etcd"})
+        await viewer.receive("component_view")
+        await viewer.send(speed_up)
+        while (await viewer.receive("frame"))["at"] < began + 20_000_000:
             pass
 
     assert host.task is not None and (not host.task.done() or host.task.exception() is None)

@@ -1,4 +1,4 @@
-"""Viewers: how much one may leave unseen, what happens beyond it, and that nobody else notices."""
+"""Back pressure: limits on unacknowledged messages, catching up, and isolation of slow clients."""
 
 import asyncio
 import base64
@@ -29,77 +29,77 @@ from tests.support.patience import PATIENCE
 from tests.support.servers import Server
 
 
-async def nowhere(*_: object) -> None:
-    """A send or a close of which nothing is asked."""
+async def no_op(*_: object) -> None:
+    """Stand in for `send` and `close`."""
 
 
-def viewer() -> Connection:
-    return Connection(nowhere, nowhere)
+def new_connection() -> Connection:
+    return Connection(no_op, no_op)
 
 
-# The budget
+# Limits of one connection
 
 
 def test_connection_is_behind_above_the_message_limit():
-    one = viewer()
+    connection = new_connection()
     for _ in range(UNSEEN_MAX):
-        one.count_sent(10, 0.0)
-    assert not one.is_behind
-    one.count_sent(10, 0.0)
+        connection.count_sent(10, 0.0)
+    assert not connection.is_behind
+    connection.count_sent(10, 0.0)
 
-    assert one.is_behind
+    assert connection.is_behind
 
 
 def test_connection_is_behind_above_the_byte_limit():
-    one = viewer()
-    one.count_sent(UNSEEN_BYTES_MAX, 0.0)
-    assert not one.is_behind
-    one.count_sent(1, 0.0)
+    connection = new_connection()
+    connection.count_sent(UNSEEN_BYTES_MAX, 0.0)
+    assert not connection.is_behind
+    connection.count_sent(1, 0.0)
 
-    assert one.is_behind
+    assert connection.is_behind
 
 
 def test_connection_catches_up_only_when_all_is_acknowledged():
-    one = viewer()
+    connection = new_connection()
     for _ in range(UNSEEN_MAX + 1):
-        one.count_sent(10, 0.0)
+        connection.count_sent(10, 0.0)
 
-    assert not one.acknowledge(UNSEEN_MAX) and one.is_behind
-    assert one.acknowledge(UNSEEN_MAX + 1) and not one.is_behind
-    assert not one.acknowledge(UNSEEN_MAX + 1), "a fresh projection comes once"
+    assert not connection.acknowledge(UNSEEN_MAX) and connection.is_behind
+    assert connection.acknowledge(UNSEEN_MAX + 1) and not connection.is_behind
+    assert not connection.acknowledge(UNSEEN_MAX + 1), "a fresh projection comes once"
 
 
 @given(st.lists(st.integers(-3, 40) | st.just(2**52), max_size=30))
 def test_any_acknowledgement_keeps_the_counts_consistent(counts):
-    one = viewer()
+    connection = new_connection()
     for count in counts:
-        one.count_sent(3, 0.0)
-        one.acknowledge(count)
+        connection.count_sent(3, 0.0)
+        connection.acknowledge(count)
 
-        assert one.seen + len(one.unseen) == one.sent
-        assert one.unseen_bytes == 3 * len(one.unseen)
+        assert connection.seen + len(connection.unseen) == connection.sent
+        assert connection.unseen_bytes == 3 * len(connection.unseen)
 
 
 def test_silence_counts_from_the_oldest_unacknowledged_message():
-    one = viewer()
-    assert not one.is_silent(1e9), "who was sent nothing has nothing to say"
-    one.count_sent(1, 100.0)
-    one.count_sent(1, 100.0 + SEEN_WAIT_MAX)
+    connection = new_connection()
+    assert not connection.is_silent(1e9), "there is nothing to acknowledge yet"
+    connection.count_sent(1, 100.0)
+    connection.count_sent(1, 100.0 + SEEN_WAIT_MAX)
 
-    assert not one.is_silent(100.0 + SEEN_WAIT_MAX)
-    assert one.is_silent(100.1 + SEEN_WAIT_MAX)
-    one.acknowledge(1)
-    assert not one.is_silent(100.1 + SEEN_WAIT_MAX)
+    assert not connection.is_silent(100.0 + SEEN_WAIT_MAX)
+    assert connection.is_silent(100.1 + SEEN_WAIT_MAX)
+    connection.acknowledge(1)
+    assert not connection.is_silent(100.1 + SEEN_WAIT_MAX)
 
 
 def test_connection_awaiting_a_response_is_not_silent():
-    """Its acknowledgements wait, too."""
-    one = viewer()
-    one.count_sent(1, 0.0)
+    """Its acknowledgements are queued behind the request."""
+    connection = new_connection()
+    connection.count_sent(1, 0.0)
 
-    with one.answering():
-        assert not one.is_silent(1e9)
-    assert one.is_silent(1e9)
+    with connection.answering():
+        assert not connection.is_silent(1e9)
+    assert connection.is_silent(1e9)
 
 
 @pytest.mark.parametrize(
@@ -140,7 +140,7 @@ def test_only_short_acknowledgements_bypass_the_rate_limit():
     assert not is_seen('{"do":"inject"}') and not is_seen(None)
 
 
-# At the host
+# Through the host
 
 live = pytest.mark.django_db(transaction=True)
 
@@ -154,20 +154,20 @@ async def test_lagging_viewer_gets_a_projection_after_catching_up():
         Page(f"/ws/sandboxes/{record.id}/", cookie) as quick,
     ):
         for page in (slow, quick):
-            await page.say({"do": "hello"})
-            await page.hear("projection")
+            await page.send({"do": "hello"})
+            await page.receive("projection")
         sockets = list(host.connections.of(record.id))
         behind = sockets[0]
         while not behind.is_behind:
             behind.count_sent(64 * 1024, 0.0)  # as if it had been sent that much and had seen nothing
         sent = behind.sent
-        await quick.say({"do": "inject", "fault": "power_off", "machine": "worker-2"})
-        while ["machines", "worker-2"] not in [row[:2] for row in (await quick.hear("frame"))["rows"]]:
+        await quick.send({"do": "inject", "fault": "power_off", "machine": "worker-2"})
+        while ["machines", "worker-2"] not in [row[:2] for row in (await quick.receive("frame"))["rows"]]:
             pass
         assert behind.sent == sent and not sockets[1].is_behind
 
-        await slow.say({"do": "seen", "number": sent})
-        projection = await slow.hear("projection")
+        await slow.send({"do": "seen", "number": sent})
+        projection = await slow.receive("projection")
         assert not projection["tables"]["machines"]["worker-2"]["power"] and not behind.is_behind
 
 
@@ -175,17 +175,17 @@ async def test_lagging_viewer_gets_a_projection_after_catching_up():
 async def test_lagging_viewer_gets_missed_kubectl_output():
     record = await sandbox_of("a")
     async with Page(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as page:
-        await page.say({"do": "hello"})
-        await page.hear("projection")
+        await page.send({"do": "hello"})
+        await page.receive("projection")
         [socket_] = host.connections.of(record.id)
         socket_.is_behind = True
-        await page.say({"do": "kubectl", "line": "kubectl get nodes"})
+        await page.send({"do": "kubectl", "line": "kubectl get nodes"})
         streams = host.connections.streams[record.id]
         while not streams.printed:
             await asyncio.sleep(0)
-        await page.say({"do": "seen", "number": socket_.sent})
+        await page.send({"do": "seen", "number": socket_.sent})
 
-        assert (await page.hear("printed"))["line"] == "kubectl get nodes"
+        assert (await page.receive("printed"))["line"] == "kubectl get nodes"
 
 
 @live
@@ -193,21 +193,21 @@ async def test_reconnect_gets_the_gap_only_for_the_same_stream():
     record = await sandbox_of("a")
     cookie = await cookie_of("a")
     async with Page(f"/ws/sandboxes/{record.id}/", cookie) as stays:
-        await stays.say({"do": "hello"})
+        await stays.send({"do": "hello"})
         async with Page(f"/ws/sandboxes/{record.id}/", cookie) as goes:
-            await goes.say({"do": "hello"})
-            projection = await goes.hear("projection")
-        await stays.say({"do": "inject", "fault": "power_off", "machine": "worker-2"})
+            await goes.send({"do": "hello"})
+            projection = await goes.receive("projection")
+        await stays.send({"do": "inject", "fault": "power_off", "machine": "worker-2"})
         while ["machines", "worker-2"] not in [
-            row[:2] for row in (await stays.hear("frame")).get("rows", [])
+            row[:2] for row in (await stays.receive("frame")).get("rows", [])
         ]:
             pass
         hello = {"do": "hello", "since": projection["number"], "stream": projection["stream"]}
         async with Page(f"/ws/sandboxes/{record.id}/", cookie) as back:
-            await back.say(hello)
+            await back.send(hello)
             gap = orjson.loads(await back.socket.receive_from(timeout=PATIENCE))
         async with Page(f"/ws/sandboxes/{record.id}/", cookie) as stranger:
-            await stranger.say({**hello, "stream": "another"})
+            await stranger.send({**hello, "stream": "another"})
             whole = orjson.loads(await stranger.socket.receive_from(timeout=PATIENCE))
 
     assert gap["kind"] == "frame" and gap["after"] <= projection["number"] < gap["number"]
@@ -220,11 +220,11 @@ async def test_reconnect_gets_the_gap_only_for_the_same_stream():
 async def test_closer_level_receives_raft_messages():
     record = await sandbox_of("a")
     async with Page(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as page:
-        await page.say({"do": "hello"})
-        await page.hear("projection")
-        await page.say({"do": "attend", "level": "closer"})
+        await page.send({"do": "hello"})
+        await page.receive("projection")
+        await page.send({"do": "attend", "level": "closer"})
         while True:
-            kinds = {message[0] for message in (await page.hear("frame")).get("messages", [])}
+            kinds = {message[0] for message in (await page.receive("frame")).get("messages", [])}
             if "raft" in kinds:
                 break
 
@@ -233,11 +233,13 @@ async def test_closer_level_receives_raft_messages():
 async def test_effect_of_a_command_is_sent_before_the_next_tick():
     record = await sandbox_of("a")
     async with Page(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as page:
-        await page.say({"do": "hello"})
-        await page.hear("projection")
-        host.task.cancel()  # no turn comes any more
-        await page.say({"do": "inject", "fault": "power_off", "machine": "worker-2"})
-        while ["machines", "worker-2"] not in [row[:2] for row in (await page.hear("frame")).get("rows", [])]:
+        await page.send({"do": "hello"})
+        await page.receive("projection")
+        host.task.cancel()  # no more ticks
+        await page.send({"do": "inject", "fault": "power_off", "machine": "worker-2"})
+        while ["machines", "worker-2"] not in [
+            row[:2] for row in (await page.receive("frame")).get("rows", [])
+        ]:
             pass
 
 
@@ -257,14 +259,14 @@ async def test_try_again_close_code_is_valid_and_allows_reconnecting():
 
 
 def cookies_of(address: str) -> str:
-    """The cookies of a browser that has opened this page."""
+    """Return the Cookie header of a browser that has opened this URL."""
     jar = CookieJar()
     build_opener(HTTPCookieProcessor(jar)).open(address, timeout=PATIENCE).close()
     return "; ".join(f"{cookie.name}={cookie.value}" for cookie in jar)
 
 
 def handshake(address: str, cookie: str) -> socket.socket:
-    """A WebSocket to the home page's cluster that was said hello on and is then left alone."""
+    """Open a raw WebSocket to the home page's cluster, with a small receive buffer."""
     host_name, port = address.removeprefix("http://").split(":")
     connection = socket.socket()
     connection.setsockopt(socket.SOL_SOCKET, socket.SO_RCVBUF, 4096)
@@ -282,8 +284,8 @@ def handshake(address: str, cookie: str) -> socket.socket:
     return connection
 
 
-def all_that_waits(connection: socket.socket) -> int:
-    """How many bytes a socket holds for who begins to read it only now."""
+def unread_bytes(connection: socket.socket) -> int:
+    """Drain the socket and return the number of bytes."""
     connection.settimeout(2)
     size = 0
     try:
@@ -301,7 +303,7 @@ def masked(text: str) -> bytes:
 
 
 async def test_sockets_that_never_read_use_bounded_memory(tmp_path: Path):
-    """Six pages ask for the whole projection again and again and never read an answer."""
+    """Six clients request the projection repeatedly and never read a response."""
     server = Server(tmp_path).start()
     try:
         cookie = cookies_of(f"{server.address}/")
@@ -313,20 +315,20 @@ async def test_sockets_that_never_read_use_bounded_memory(tmp_path: Path):
             await reader.send('{"do":"hello"}')
             await reader.recv()
             before = process.memory_info().rss
-            deaf = [handshake(server.address, cookie) for _ in range(6)]
+            stalled = [handshake(server.address, cookie) for _ in range(6)]
             hello = masked('{"do":"hello"}')
             for _ in range(55):  # 55 projections of 20 KB and more: past the budget of each
-                for each in deaf:
+                for each in stalled:
                     each.sendall(hello)
-            number, heard = 1, []
+            number, rows = 1, []
             await reader.send('{"do":"inject","fault":"power_off","machine":"worker-2"}')
-            while "worker-2" not in {row[1] for row in heard if row[0] == "machines"}:
-                heard += orjson.loads(await asyncio.wait_for(reader.recv(), 20)).get("rows", [])
+            while "worker-2" not in {row[1] for row in rows if row[0] == "machines"}:
+                rows += orjson.loads(await asyncio.wait_for(reader.recv(), 20)).get("rows", [])
                 number += 1
             await reader.send(orjson.dumps({"do": "seen", "number": number}).decode())
             grown = process.memory_info().rss - before
-            backlog = await asyncio.to_thread(all_that_waits, deaf[0])
-        for each in deaf:
+            backlog = await asyncio.to_thread(unread_bytes, stalled[0])
+        for each in stalled:
             each.close()
     finally:
         server.stop()

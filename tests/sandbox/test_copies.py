@@ -1,4 +1,4 @@
-"""Copies: the same cluster to the byte at the learner's moment, and a fork that comes back as a branch."""
+"""Copies of a learner's sandbox, and forks that are sent back as branches."""
 
 import pytest
 from asgiref.sync import sync_to_async
@@ -22,19 +22,19 @@ CUT, HEAL = "fault power_off machine=worker-2", "heal power_off machine=worker-2
 SECOND = 1_000_000
 
 
-async def lived(*acts: tuple[int, str], until: int) -> SandboxRecord:
-    """A learner's small cluster that lived through these acts, (second, line), up to the second `until`."""
+async def sandbox_after(*commands: tuple[int, str], until: int) -> SandboxRecord:
+    """Create a learner's sandbox, give the commands (second, line) and run it to the second `until`."""
     record = await sandbox_of("learner")
     sandbox = await host.open(record.id)
-    for at, line in acts:
+    for at, line in commands:
         host.worker.run_folding(sandbox, at * SECOND)
         await host.act(record.id, command_from(line))
     host.worker.run_folding(sandbox, until * SECOND)
     return record
 
 
-async def copied(record: SandboxRecord, position: Position, owner: str = "user-1"):
-    """The copy of that moment, alive."""
+async def open_copy(record: SandboxRecord, position: Position, owner: str = "user-1"):
+    """Copy the sandbox at that position and open the copy."""
     found = []
 
     def opened(sandbox_id):
@@ -53,8 +53,8 @@ async def copied(record: SandboxRecord, position: Position, owner: str = "user-1
     return await host.open(found[0])
 
 
-async def arrived(sandbox, *requests):
-    """The sandbox after it has travelled."""
+async def travel(sandbox, *requests):
+    """Carry out the time requests one after another and return the sandbox."""
     for request in requests:
         await host.travel(sandbox.id, request)
         while sandbox.timeline.seek is not None:
@@ -72,10 +72,10 @@ def lines_of(sandbox_id) -> list[str]:
 
 
 async def test_copy_is_identical_and_paused():
-    record = await lived((40, CUT), until=110)
+    record = await sandbox_after((40, CUT), until=110)
     source = host.worker.sandboxes[record.id]
 
-    copy = await copied(record, sandboxes.position_of(record.id))
+    copy = await open_copy(record, sandboxes.position_of(record.id))
 
     assert copy.cluster.now == source.cluster.now == 110 * SECOND
     assert copy.cluster.digest == source.cluster.digest
@@ -88,59 +88,59 @@ async def test_copy_is_identical_and_paused():
 
 
 async def test_copy_of_a_running_sandbox_starts_from_the_nearest_snapshot():
-    record = await lived((40, CUT), until=100)
+    record = await sandbox_after((40, CUT), until=100)
     source = host.worker.sandboxes[record.id]
     source.branch.snapshots.take(source.cluster, source.projection)
     await host.act(record.id, command_from(HEAL))
     host.worker.run_folding(source, 110 * SECOND)
-    # What stands before the snapshot is not played again, or this would be refused.
+    # This invalid line would be refused if the tape before the snapshot were replayed.
     await TapeLine.objects.filter(line=CUT).aupdate(line="fault nothing machine=nowhere")
 
-    copy = await copied(record, sandboxes.position_of(record.id))
+    copy = await open_copy(record, sandboxes.position_of(record.id))
 
     assert copy.cluster.digest == source.cluster.digest
     assert copy.projection.tables == source.projection.tables
 
 
 async def test_copy_of_a_past_instant_omits_later_commands():
-    record = await lived((40, CUT), (80, HEAL), until=90)
-    reference = (await arrived(host.worker.sandboxes[record.id], Go(60 * SECOND))).cluster.digest
+    record = await sandbox_after((40, CUT), (80, HEAL), until=90)
+    reference = (await travel(host.worker.sandboxes[record.id], Go(60 * SECOND))).cluster.digest
 
-    copy = await copied(record, Position(attempt=1, branch="A", at=60 * SECOND))
+    copy = await open_copy(record, Position(attempt=1, branch="A", at=60 * SECOND))
 
     assert copy.cluster.digest == reference and copy.tape.lines == ((40 * SECOND, CUT),)
 
 
 async def test_copy_within_the_warm_up_is_in_the_past():
-    record = await lived(until=40)
+    record = await sandbox_after(until=40)
 
-    copy = await copied(record, Position(attempt=1, branch="A", at=10 * SECOND))
+    copy = await open_copy(record, Position(attempt=1, branch="A", at=10 * SECOND))
 
     assert copy.cluster.now == 10 * SECOND and copy.is_past and copy.timeline.end == limits.WARM_UP
 
 
 async def test_position_in_an_earlier_attempt_can_be_copied():
-    record = await lived((40, CUT), until=60)
+    record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.position_of(record.id)
     digest = host.worker.sandboxes[record.id].cluster.digest
     await host.start_over(record.id)
 
-    copy = await copied(record, position)
+    copy = await open_copy(record, position)
 
     assert copy.cluster.digest == digest
 
 
 async def test_copy_of_a_missing_branch_is_refused():
-    record = await lived(until=40)
+    record = await sandbox_after(until=40)
     with pytest.raises(CannotPlay, match="no longer exists"):
-        await copied(record, Position(attempt=1, branch="C", at=40 * SECOND))
+        await open_copy(record, Position(attempt=1, branch="C", at=40 * SECOND))
 
 
 async def test_commands_in_a_copy_do_not_change_the_source():
-    record = await lived((40, CUT), until=60)
+    record = await sandbox_after((40, CUT), until=60)
     source = host.worker.sandboxes[record.id]
     before = source.cluster.digest, await sync_to_async(lines_of)(record.id), source.cluster.now
-    copy = await copied(record, sandboxes.position_of(record.id))
+    copy = await open_copy(record, sandboxes.position_of(record.id))
 
     await host.act(copy.id, command_from(HEAL))
     host.worker.run_folding(copy, 100 * SECOND)
@@ -150,32 +150,32 @@ async def test_commands_in_a_copy_do_not_change_the_source():
 
 
 async def test_oldest_copy_is_deleted_above_the_limit_per_person():
-    record = await lived(until=40)
+    record = await sandbox_after(until=40)
     made = [
-        (await copied(record, Position(1, "A", (31 + number) * SECOND))).id
+        (await open_copy(record, Position(1, "A", (31 + number) * SECOND))).id
         for number in range(limits.HELPS_A_PERSON)
     ]
-    other = (await copied(record, Position(1, "A", 35 * SECOND), owner="user-2")).id
-    kept = await sync_to_async(list)(
+    other = (await open_copy(record, Position(1, "A", 35 * SECOND), owner="user-2")).id
+    remaining = await sync_to_async(list)(
         SandboxRecord.objects.filter(owner="user-1").values_list("id", flat=True)
     )
-    assert set(kept) == set(made)
+    assert set(remaining) == set(made)
 
-    newest = (await copied(record, Position(1, "A", 50 * SECOND))).id
+    newest = (await open_copy(record, Position(1, "A", 50 * SECOND))).id
 
-    kept = await sync_to_async(list)(
+    remaining = await sync_to_async(list)(
         SandboxRecord.objects.filter(owner="user-1").values_list("id", flat=True)
     )
-    assert set(kept) == {*made[1:], newest}
+    assert set(remaining) == {*made[1:], newest}
     assert made[0] not in host.worker.sandboxes
     assert await sync_to_async(SandboxRecord.objects.filter(id=other).exists)()
 
 
 @pytest.mark.parametrize("is_alive", [True, False], ids=["alive", "unloaded"])
 async def test_sent_fork_becomes_a_branch_with_the_same_history(is_alive):
-    record = await lived((40, CUT), until=60)
+    record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.position_of(record.id)
-    copy = await copied(record, position)
+    copy = await open_copy(record, position)
     await host.act(copy.id, command_from(HEAL))
     host.worker.run_folding(copy, 100 * SECOND)
     host.worker.run_folding(host.worker.sandboxes[record.id], 70 * SECOND)
@@ -189,19 +189,21 @@ async def test_sent_fork_becomes_a_branch_with_the_same_history(is_alive):
 
     source = await host.open(record.id)
     assert (sent.sandbox, sent.branch, sent.at) == (record.id, "B", copy.tape.lines[-1][0])
-    assert source.branch.letter == "A" and source.cluster.digest == before, "the learner's own line stays"
-    await arrived(source, ToBranch("B"))
-    await arrived(source, Live())
+    assert source.branch.letter == "A" and source.cluster.digest == before, (
+        "the learner's branch is unchanged"
+    )
+    await travel(source, ToBranch("B"))
+    await travel(source, Live())
     assert source.cluster.digest == copy.cluster.digest and source.cluster.now == 100 * SECOND
-    await arrived(source, Go(65 * SECOND), ToBranch("A"), Live())
+    await travel(source, Go(65 * SECOND), ToBranch("A"), Live())
     assert source.cluster.digest == before
 
 
 @pytest.mark.parametrize("started_over", [False, True], ids=["as a branch", "as a sandbox"])
 async def test_sent_fork_includes_commands_given_while_paused(started_over):
-    record = await lived((40, CUT), until=60)
+    record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.position_of(record.id)
-    copy = await copied(record, position)
+    copy = await open_copy(record, position)
     assert copy.playback.is_paused
     copy.viewers = 1
     for line in ("kubectl get nodes", "ssh worker-1 systemctl status kubelet", HEAL):
@@ -213,20 +215,20 @@ async def test_sent_fork_includes_commands_given_while_paused(started_over):
 
     sent = await sandboxes.send_branch(copy=copy.id, source=record.id, position=position, name="x")
 
-    opened = await arrived(await host.open(sent.sandbox), ToBranch(sent.branch), Go(sent.at))
+    opened = await travel(await host.open(sent.sandbox), ToBranch(sent.branch), Go(sent.at))
     assert opened.cluster.given == 4
 
 
 async def test_sent_fork_is_durable_and_accepts_commands():
-    record = await lived((40, CUT), until=60)
+    record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.position_of(record.id)
-    copy = await copied(record, position)
+    copy = await open_copy(record, position)
     await host.act(copy.id, command_from(HEAL))
     host.worker.run_folding(copy, 100 * SECOND)
     await sandboxes.send_branch(copy=copy.id, source=record.id, position=position, name="x")
 
     host.worker.close(record.id)  # as a killed server leaves it
-    source = await arrived(await host.open(record.id), ToBranch("B"), Live())
+    source = await travel(await host.open(record.id), ToBranch("B"), Live())
     await host.act(record.id, command_from(CUT))
 
     assert [line for _at, line in source.tape.lines] == [CUT, HEAL, CUT]
@@ -235,9 +237,9 @@ async def test_sent_fork_is_durable_and_accepts_commands():
 
 
 async def test_fork_without_commands_is_not_sent():
-    record = await lived((40, CUT), until=60)
+    record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.position_of(record.id)
-    copy = await copied(record, position)
+    copy = await open_copy(record, position)
     host.worker.run_folding(copy, 100 * SECOND)
 
     with pytest.raises(CannotSend, match="Do something in it"):
@@ -245,9 +247,9 @@ async def test_fork_without_commands_is_not_sent():
 
 
 async def test_fork_becomes_a_sandbox_if_the_learner_started_over():
-    record = await lived((40, CUT), until=60)
+    record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.position_of(record.id)
-    copy = await copied(record, position)
+    copy = await open_copy(record, position)
     await host.act(copy.id, command_from(HEAL))
     host.worker.run_folding(copy, 100 * SECOND)
     await host.start_over(record.id)
@@ -259,13 +261,13 @@ async def test_fork_becomes_a_sandbox_if_the_learner_started_over():
     assert list((await host.open(record.id)).timeline.branches) == ["A"]
     own = await host.open(made.id)
     assert own.cluster.now == copy.tape.lines[-1][0] and own.is_past
-    assert (await arrived(own, Live())).cluster.digest == copy.cluster.digest
+    assert (await travel(own, Live())).cluster.digest == copy.cluster.digest
 
 
 async def test_forks_fill_branches_then_sandboxes_and_are_then_refused():
-    record = await lived((40, CUT), until=60)
+    record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.position_of(record.id)
-    copy = await copied(record, position)
+    copy = await open_copy(record, position)
     places = []
     own = limits.SANDBOXES_A_PERSON - 1  # the learner's sandbox that is copied is one of the learner's own
     for number in range(limits.BRANCHES_MAX - 1 + own):
@@ -283,28 +285,28 @@ async def test_forks_fill_branches_then_sandboxes_and_are_then_refused():
 
 
 async def test_viewers_see_a_sent_branch_at_once():
-    record = await lived((40, CUT), until=60)
+    record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.position_of(record.id)
-    copy = await copied(record, position)
+    copy = await open_copy(record, position)
     await host.act(copy.id, command_from(HEAL))
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("learner")) as viewer:
-        await viewer.say({"do": "hello"})
-        assert [branch["letter"] for branch in (await viewer.hear("branches"))["branches"]] == ["A"]
+        await viewer.send({"do": "hello"})
+        assert [branch["letter"] for branch in (await viewer.receive("branches"))["branches"]] == ["A"]
         await sandboxes.send_branch(copy=copy.id, source=record.id, position=position, name="x")
-        told = await viewer.hear("branches")
+        message = await viewer.receive("branches")
 
-    branch = told["branches"][1]
+    branch = message["branches"][1]
     assert (branch["letter"], branch["parent"], branch["forked_at"]) == ("B", "A", 60 * SECOND)
-    assert told["current"] == "A"
+    assert message["current"] == "A"
 
 
 async def test_travel_right_allows_seeking_but_no_commands(settings):
     settings.SANDBOX_RIGHT_IN_COPY = "tests.sandbox.test_copies.a_traveller"
-    record = await lived((40, CUT), until=60)
-    copy = await copied(record, sandboxes.position_of(record.id))
+    record = await sandbox_after((40, CUT), until=60)
+    copy = await open_copy(record, sandboxes.position_of(record.id))
     async with Viewer(f"/ws/sandboxes/{copy.id}/", await cookie_of("whoever")) as viewer:
-        await viewer.say({"do": "hello"})
-        projection = await viewer.hear("projection")
+        await viewer.send({"do": "hello"})
+        projection = await viewer.receive("projection")
         refusals = []
         for content in (
             {"do": "inject", "fault": "power_off", "machine": "worker-1"},
@@ -315,10 +317,10 @@ async def test_travel_right_allows_seeking_but_no_commands(settings):
             {"do": "moment", "of": None},
             {"do": "dance"},
         ):
-            await viewer.say(content)
-            refusals.append((await viewer.hear("error"))["message"])
-        await viewer.say({"do": "go", "at": 41 * SECOND})
-        jumped = await viewer.hear("projection")
+            await viewer.send(content)
+            refusals.append((await viewer.receive("error"))["message"])
+        await viewer.send({"do": "go", "at": 41 * SECOND})
+        jumped = await viewer.receive("projection")
 
     assert projection["rights"] == "travel" and jumped["at"] == 41 * SECOND and jumped["past"]
     assert all("Work in a fork" in message for message in refusals)
@@ -331,10 +333,10 @@ def a_traveller(*, user, sandbox_id):
 
 
 async def test_copy_is_refused_without_a_right():
-    record = await lived(until=40)
-    copy = await copied(record, sandboxes.position_of(record.id))
+    record = await sandbox_after(until=40)
+    copy = await open_copy(record, sandboxes.position_of(record.id))
     async with Viewer(f"/ws/sandboxes/{copy.id}/", await cookie_of("user-2")) as viewer:
-        assert "do not have access" in (await viewer.hear("error"))["message"]
+        assert "do not have access" in (await viewer.receive("error"))["message"]
 
 
 async def test_fork_of_a_dropped_branch_gets_the_closest_parent():
@@ -360,9 +362,9 @@ async def test_received_branch_shares_only_snapshots_of_common_history():
 
 
 async def test_instructor_branch_is_flagged_and_gets_no_verdict():
-    record = await lived((40, CUT), until=60)
+    record = await sandbox_after((40, CUT), until=60)
     position = sandboxes.position_of(record.id)
-    copy = await copied(record, position)
+    copy = await open_copy(record, position)
     await host.act(copy.id, command_from(f"instructor {HEAL}"))
     host.worker.run_folding(copy, 100 * SECOND)
     await sandboxes.send_branch(copy=copy.id, source=record.id, position=position, name="x")
@@ -370,14 +372,14 @@ async def test_instructor_branch_is_flagged_and_gets_no_verdict():
     host.worker.watch_task(source, Asked((Part("power_cut", {"machine": "worker-2"}),)))
 
     counts = {"A": verdict_of(source, always=True) is not None}
-    await arrived(source, ToBranch("B"), Live())
+    await travel(source, ToBranch("B"), Live())
     counts["B"] = verdict_of(source, always=True) is not None
-    await arrived(source, Go(80 * SECOND))
+    await travel(source, Go(80 * SECOND))
     await host.act(record.id, command_from(CUT))  # the learner goes on from there, in a branch of their own
     counts["C"] = verdict_of(source, always=True) is not None
-    await arrived(source, ToBranch("A"), Go(50 * SECOND))
+    await travel(source, ToBranch("A"), Go(50 * SECOND))
     await host.act(record.id, command_from(HEAL))
     counts["D"] = verdict_of(source, always=True) is not None
 
-    told = {branch["letter"]: not branch["instructors"] for branch in branches_of(source)["branches"]}
-    assert told == counts == {"A": True, "B": False, "C": False, "D": True}
+    counted = {branch["letter"]: not branch["instructors"] for branch in branches_of(source)["branches"]}
+    assert counted == counts == {"A": True, "B": False, "C": False, "D": True}

@@ -1,4 +1,4 @@
-"""Drawings of a sandbox: the printable moment and the graph of owners; who may see them, what they refuse."""
+"""Server-side drawings: the printable moment and the owner graph."""
 
 import re
 from uuid import uuid4
@@ -27,10 +27,10 @@ def shop() -> tuple[Cluster, Projection]:
     return at(40)
 
 
-def at(seconds: int, *acts: tuple[int, str]) -> tuple[Cluster, Projection]:
-    """A shop with its projection; `acts` are lines of commands with the second of each."""
+def at(seconds: int, *commands: tuple[int, str]) -> tuple[Cluster, Projection]:
+    """Return a shop and its projection after the commands, each (second, line)."""
     cluster, projection = Cluster(ClusterSpec(seed=7)), Projection()
-    for second, line in acts:
+    for second, line in commands:
         cluster.run(second * 1_000_000)
         cluster.execute(command_from(line))
     cluster.run(seconds * 1_000_000)
@@ -39,7 +39,7 @@ def at(seconds: int, *acts: tuple[int, str]) -> tuple[Cluster, Projection]:
     return cluster, projection
 
 
-def words_of(drawing) -> str:
+def text_of(drawing) -> str:
     return " | ".join(f"{box.name} {box.fact}" for box in drawing.boxes)
 
 
@@ -54,7 +54,7 @@ def test_pod_graph_shows_replicaset_and_deployment(shop):
     assert sum("web: " in box.fact for box in drawing.boxes) == 3, "its siblings stand beside it"
     assert row["nickname"] in [box.name for box in drawing.boxes]
     assert set(lines.values()) == {"asks", "watches"}
-    assert all(box.lesson or box.kind == "component" for box in drawing.boxes), "each leads back to its thing"
+    assert all(box.lesson or box.kind == "component" for box in drawing.boxes), "each box links to its object"
 
 
 def test_service_graph_shows_endpoint_slice_and_pods(shop):
@@ -101,14 +101,14 @@ def test_moment_drawing_without_the_shop_counts_no_shop_pods():
 def test_moment_drawing_shows_machines_beliefs_and_pods():
     cluster, projection = at(112, (60, "fault power_off machine=worker-2"))
     drawing = moment_drawing(projection.tables, cluster.now, "Shop")
-    said = words_of(drawing)
+    text = text_of(drawing)
 
     assert drawing.title == "Shop at 112.0 s"
     assert "worker-2: no power; the cluster believes Ready=Unknown." in drawing.message
-    assert "worker-2    no power" in said and "believed Ready=Unknown NoExecute, NoSchedule" in said
+    assert "worker-2    no power" in text and "believed Ready=Unknown NoExecute, NoSchedule" in text
     for pod in projection.tables["pods"].values():
-        assert f"{pod['nickname']} " in said
-    assert said.count("stopped") >= 5, "three organs and two pods"
+        assert f"{pod['nickname']} " in text
+    assert text.count("stopped") >= 5, "three components and two pods"
     svg = ElementTree.fromstring(drawing_svg(drawing, "moment"))
     struck = [each.text for each in svg.iter(f"{SVG}text") if each.get("text-decoration")]
     assert struck == ["kubelet", "runtime", "kube-proxy"]
@@ -122,7 +122,7 @@ def test_many_pods_are_drawn_as_counts(shop):
     pods = {f"{name}-{number}": {**row, "ready": number % 5 > 0} for number in range(500)}
     drawing = moment_drawing({**projection.tables, "pods": pods}, cluster.now, "Shop")
 
-    assert f"400 {row['app']} Running" in words_of(drawing) and f"100 {row['app']} not ready" in words_of(
+    assert f"400 {row['app']} Running" in text_of(drawing) and f"100 {row['app']} not ready" in text_of(
         drawing
     )
     assert len(drawing.boxes) < 80
@@ -142,9 +142,9 @@ def test_svg_file_has_literal_colours_and_escaped_text(shop):
 
 def test_drawings_and_stylesheets_use_only_colour_tokens():
     """One palette: tokens.css. The stage's sheets name its colours and write none of their own."""
-    names = {name for look in LOOKS.values() for name in (look.fill, look.stroke, look.name, look.fact)} - {
-        "none"
-    }
+    names = {
+        name for style in LOOKS.values() for name in (style.fill, style.stroke, style.name, style.fact)
+    } - {"none"}
 
     assert names <= set(tokens())
     for pattern in ("sandbox/*.css", "frame/*.css", "depths/*.css", "graph.css", "drawer.css"):
@@ -159,9 +159,9 @@ def test_each_pod_state_has_a_style_for_each_app(state):
 
 def test_apps_have_distinct_shapes(shop):
     _cluster, projection = shop
-    looks = {row["app"]: look_of(row)[1] for row in projection.tables["pods"].values()}
+    shapes = {row["app"]: look_of(row)[1] for row in projection.tables["pods"].values()}
 
-    assert looks == {"web": "ellipse", "api": "box", "db": "hexagon"}
+    assert shapes == {"web": "ellipse", "api": "box", "db": "hexagon"}
 
 
 @pytest.fixture
@@ -174,10 +174,10 @@ def opened():
 @pytest.mark.django_db(transaction=True)
 def test_drawing_pages_require_the_right_to_watch(opened):
     client, record = opened
-    for address in (f"/sandboxes/{record.id}/print/", f"/sandboxes/{record.id}/graph/?of=nodes/worker-1"):
-        assert client.get(address).status_code == 200
-        assert Client().get(address).status_code == 404
-        assert client.post(address).status_code == 405
+    for url in (f"/sandboxes/{record.id}/print/", f"/sandboxes/{record.id}/graph/?of=nodes/worker-1"):
+        assert client.get(url).status_code == 200
+        assert Client().get(url).status_code == 404
+        assert client.post(url).status_code == 405
     assert client.get(f"/sandboxes/{uuid4()}/print/").status_code == 404
 
 
@@ -199,15 +199,15 @@ def test_moment_drawing_is_served_as_page_and_svg_file(opened):
 @pytest.mark.needs("Graphviz")
 def test_graph_page_links_to_the_stage_and_refuses_bad_references(opened):
     client, record = opened
-    address = f"/sandboxes/{record.id}/graph/"
-    graph = client.get(f"{address}?of=services/shop/web").content.decode()
+    url = f"/sandboxes/{record.id}/graph/"
+    graph = client.get(f"{url}?of=services/shop/web").content.decode()
 
     assert f'href="/sandboxes/{record.id}/#see=services/shop/web"' in graph
     for of in ("", "x" * 5000):
-        assert client.get(address, {"of": of}).status_code == 400
+        assert client.get(url, {"of": of}).status_code == 400
     for of in ("pods/shop/<script>", "../../etc", "\x00", "object/unicorns/default/x", "nodes/worker-9"):
-        answer = client.get(address, {"of": of})
-        assert answer.status_code == 404 and answer["Content-Type"].startswith("text/plain")
+        response = client.get(url, {"of": of})
+        assert response.status_code == 404 and response["Content-Type"].startswith("text/plain")
 
 
 @pytest.mark.needs("Graphviz")

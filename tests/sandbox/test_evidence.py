@@ -1,4 +1,4 @@
-"""Evidence: bounded, and never deaf."""
+"""Evidence for checks is bounded, and one kind of change cannot evict the others."""
 
 from k8sarch.cluster import Change
 from k8sarch.cluster.kernel.facts import MachineCameUp, MachineWentDown

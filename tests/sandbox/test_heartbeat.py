@@ -1,4 +1,4 @@
-"""The heartbeat of quiet sockets, and the sockets that a page gave up."""
+"""Heartbeats on idle and waiting sockets, and replacement of abandoned sockets."""
 
 import asyncio
 import time
@@ -24,14 +24,14 @@ pytestmark = [pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 async def test_idle_socket_gets_a_heartbeat_only_on_request(monkeypatch):
     monkeypatch.setattr(heartbeat, "BEAT_PERIOD", 0.05)
     record = await sandbox_of("a")
-    address = f"/ws/sandboxes/{record.id}/"
-    async with Viewer(f"{address}?beat=1", await cookie_of("a")) as viewer:
-        await viewer.say({"do": "hello"})
-        await viewer.hear("projection")
-        await viewer.say({"do": "pause"})
+    url = f"/ws/sandboxes/{record.id}/"
+    async with Viewer(f"{url}?beat=1", await cookie_of("a")) as viewer:
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
+        await viewer.send({"do": "pause"})
         for _ in range(5):
-            await viewer.hear("beat")
-    async with Viewer(address, await cookie_of("a")) as viewer:  # one that asks for none
+            await viewer.receive("beat")
+    async with Viewer(url, await cookie_of("a")) as viewer:  # one that asks for none
         assert await viewer.socket.receive_nothing(0.3)
 
 
@@ -107,12 +107,12 @@ async def test_unrequested_shard_signals_returning_pages(monkeypatch):
 
 async def test_waiting_socket_is_closed_above_the_byte_limit(monkeypatch):
     monkeypatch.setattr(heartbeat, "BEAT_PERIOD", 0.05)
-    has_turn, heard = asyncio.Event(), []
+    has_turn, received = asyncio.Event(), []
 
     async def slow(scope, receive, send) -> None:
         await has_turn.wait()
         while (message := await receive())["type"] != "websocket.disconnect":
-            heard.append(message.get("text"))
+            received.append(message.get("text"))
 
     socket = WebsocketCommunicator(heartbeat.with_early_heartbeat(slow), "/?beat=1")
     await socket.connect(timeout=PATIENCE)
@@ -123,21 +123,21 @@ async def test_waiting_socket_is_closed_above_the_byte_limit(monkeypatch):
     has_turn.set()
     await socket.disconnect()
 
-    assert (last["code"], heard) == (TRY_AGAIN, [None, "hello"])
+    assert (last["code"], received) == (TRY_AGAIN, [None, "hello"])
 
 
 async def test_abandoned_sockets_do_not_count_against_the_limit():
     record = await sandbox_of("a")
     cookie = await cookie_of("a")
-    address = f"/ws/sandboxes/{record.id}/?beat=1&page=p1"
-    given_up = []
+    url = f"/ws/sandboxes/{record.id}/?beat=1&page=p1"
+    abandoned = []
     for _ in range(SOCKETS_A_PERSON + 1):  # the network went each time, and the server has not noticed
-        viewer = Viewer(address, cookie)
+        viewer = Viewer(url, cookie)
         await viewer.socket.connect(timeout=PATIENCE)
-        given_up.append(viewer)
-    await given_up[-1].say({"do": "hello"})
+        abandoned.append(viewer)
+    await abandoned[-1].send({"do": "hello"})
 
-    assert (await given_up[-1].hear("projection"))["rights"] == "drive"
-    assert (await given_up[0].socket.receive_output(10))["type"] == "websocket.close"
-    for viewer in given_up:
+    assert (await abandoned[-1].receive("projection"))["rights"] == "drive"
+    assert (await abandoned[0].socket.receive_output(10))["type"] == "websocket.close"
+    for viewer in abandoned:
         await viewer.socket.disconnect()

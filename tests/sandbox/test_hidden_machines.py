@@ -1,5 +1,7 @@
-"""A cluster that hides its machines: a page is sent the same for each cause of a node's silence, except what
-visitors notice. When the task is done, it sees everything."""
+"""A cluster with hidden machines does not reveal why a node is silent until the task is done.
+
+A page receives the same data for each cause, apart from the traffic of the shop's visitors.
+"""
 
 from functools import cache
 from typing import Any
@@ -24,8 +26,8 @@ CABLE = "fault isolate machine=worker-2"
 KUBELET = "fault kill_process machine=worker-2 process=kubelet"
 # the numbers of changes: hidden ones count, too
 NUMBERS = {"number", "after", "digest", "change", "born", "lease_change", "last_failure", "command"}
-OF_VISITORS = {"traffic", "metrics", "visitors", "bands", "events"}
-ASKED = (
+VISITOR_TABLES = {"traffic", "metrics", "visitors", "bands", "events"}
+REFERENCES = (
     "machines/worker-2",
     "nodes/worker-2",
     "components/worker-2/kubelet",
@@ -37,7 +39,7 @@ ASKED = (
 
 
 def opened(cause: str) -> tuple[Worker, Sandbox]:
-    """A sandbox that somebody watches, one second after `cause`."""
+    """Open a watched sandbox one second after `cause`."""
     worker = Worker()
     spec = ClusterSpec(seed=61, hidden="machines", past=(f"@29s {cause}",))
     sandbox = worker.open(UUID(int=1), Tape(spec), 0)
@@ -45,26 +47,26 @@ def opened(cause: str) -> tuple[Worker, Sandbox]:
     return worker, sandbox
 
 
-def without_numbers(said: Any) -> Any:
-    if isinstance(said, dict):
-        named = {key: each for key, each in said.items() if not key.isdigit()}  # events have numbers as keys
-        rest = [each for key, each in said.items() if key.isdigit()]
+def without_numbers(value: Any) -> Any:
+    if isinstance(value, dict):
+        named = {key: each for key, each in value.items() if not key.isdigit()}  # events have numbers as keys
+        rest = [each for key, each in value.items() if key.isdigit()]
         kept = {key: without_numbers(each) for key, each in named.items() if key not in NUMBERS}
         return kept | ({"rows": without_numbers(rest)} if rest else {})
-    if isinstance(said, list | tuple):
-        return [None if isinstance(each, str) and each.isdigit() else without_numbers(each) for each in said]
-    return said
+    if isinstance(value, list | tuple):
+        return [None if isinstance(each, str) and each.isdigit() else without_numbers(each) for each in value]
+    return value
 
 
 @cache
 def sent_after(cause: str) -> tuple[dict[str, Any], list[Any], list[Any]]:
-    """What a page gets in two minutes: the tables at the end, the messages, and the answers to questions."""
+    """Return what a page receives in two minutes: the final tables, the messages and the responses."""
     worker, sandbox = opened(cause)
     sent = [without_numbers(frames.projection_of(sandbox))]
     for second in range(31, 150):
         worker.run_folding(sandbox, seconds(second))
         sent.append(without_numbers(frames.frame_of(sandbox, float(second))))
-    answers = [worker.because(sandbox, of) for of in ASKED]
+    answers = [worker.because(sandbox, of) for of in REFERENCES]
     answers += [
         answer_to(sandbox, Read(what, "components/cp-1/etcd")) for what in ("timers", "watch", "raft")
     ]
@@ -85,9 +87,9 @@ def test_kubelet_crash_differs_only_in_visitor_traffic():
     crashed, _, answers = sent_after(KUBELET)
     cut, _, others = sent_after(POWER)
 
-    assert {name: rows for name, rows in crashed.items() if name not in OF_VISITORS | {"turning_points"}} == {
-        name: rows for name, rows in cut.items() if name not in OF_VISITORS | {"turning_points"}
-    }
+    assert {
+        name: rows for name, rows in crashed.items() if name not in VISITOR_TABLES | {"turning_points"}
+    } == {name: rows for name, rows in cut.items() if name not in VISITOR_TABLES | {"turning_points"}}
     assert answers == others
     assert crashed["nodes"]["worker-2"]["ready"] == "Unknown"
     assert crashed["machines"]["worker-2"]["power"]

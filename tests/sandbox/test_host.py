@@ -1,5 +1,4 @@
-"""The host: durable before acknowledged, rights on every message, one viewer's nonsense is nobody else's
-trouble."""
+"""The host: durability of commands, rights, isolation of errors, saving, checkpoints and failover."""
 
 import asyncio
 import threading
@@ -35,7 +34,7 @@ ORIGIN = [(b"origin", b"http://testserver"), (b"host", b"testserver")]
 
 
 class Viewer:
-    """One open page: its socket, without a browser."""
+    """The WebSocket of one open page, without a browser."""
 
     def __init__(self, path: str, cookie: str = "") -> None:
         self.socket = WebsocketCommunicator(
@@ -50,19 +49,19 @@ class Viewer:
         with suppress(asyncio.CancelledError):  # of an application that a time-out has ended
             await self.socket.disconnect()
 
-    async def say(self, content) -> None:
+    async def send(self, content) -> None:
         await self.socket.send_to(
             text_data=content if isinstance(content, str) else orjson.dumps(content).decode()
         )
 
-    async def hear(self, *kinds: str) -> dict:
-        """The next message of one of these kinds."""
+    async def receive(self, *kinds: str) -> dict:
+        """Return the next message of one of these kinds, skipping others."""
         others: dict[str, None] = {}
         while True:
             try:
                 sent = await self.socket.receive_output(timeout=PATIENCE)
             except TimeoutError:
-                raise AssertionError(f"heard no {' or '.join(kinds)}, only {list(others)}") from None
+                raise AssertionError(f"received no {' or '.join(kinds)}, only {list(others)}") from None
             assert "text" in sent, f"{sent} came before any {' or '.join(kinds)}, after {list(others)}"
             message = orjson.loads(sent["text"])
             if message["kind"] in kinds:
@@ -72,7 +71,7 @@ class Viewer:
 
 @sync_to_async
 def cookie_of(owner: str) -> str:
-    """The cookie of a browser that is `owner`."""
+    """Create a session for `owner` and return its Cookie header."""
     from django.contrib.sessions.backends.db import SessionStore
 
     session = SessionStore()
@@ -90,11 +89,11 @@ async def sandbox_of(owner: str) -> SandboxRecord:
 async def test_command_is_saved_and_shown_in_the_projection():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await viewer.say({"do": "hello"})
-        projection = await viewer.hear("projection")
-        await viewer.say({"do": "inject", "fault": "power_off", "machine": "worker-2"})
+        await viewer.send({"do": "hello"})
+        projection = await viewer.receive("projection")
+        await viewer.send({"do": "inject", "fault": "power_off", "machine": "worker-2"})
         while True:
-            frame = await viewer.hear("frame")
+            frame = await viewer.receive("frame")
             if ["machines", "worker-2"] in [row[:2] for row in frame["rows"]]:
                 break
         lines = await sync_to_async(list)(TapeLine.objects.values_list("line", flat=True))
@@ -107,12 +106,12 @@ async def test_command_is_saved_and_shown_in_the_projection():
 async def test_command_that_cannot_be_saved_is_not_run():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await viewer.say({"do": "hello"})
-        await viewer.hear("projection")
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
         await sync_to_async(refuse_rows)("sandbox_tapeline")
         try:
-            await viewer.say({"do": "inject", "fault": "power_off", "machine": "worker-2"})
-            error = await viewer.hear("error")
+            await viewer.send({"do": "inject", "fault": "power_off", "machine": "worker-2"})
+            error = await viewer.receive("error")
         finally:
             await sync_to_async(allow_rows)("sandbox_tapeline")
         sandbox = host.worker.sandboxes[record.id]
@@ -125,24 +124,22 @@ async def test_clock_runs_when_viewer_joins_during_final_save():
     record = await sandbox_of("a")
     cookie, path = await cookie_of("a"), f"/ws/sandboxes/{record.id}/"
     async with Viewer(path, cookie) as first, Viewer(path, cookie) as second:
-        await first.say({"do": "hello"})
-        await first.hear("projection")
+        await first.send({"do": "hello"})
+        await first.receive("projection")
         written = threading.Event()
-        writing = asyncio.create_task(sync_to_async(written.wait)())  # in the thread of all rows
+        writing = asyncio.create_task(sync_to_async(written.wait)())  # blocks the database thread
         while host.saver.task is None or host.saver.task.done():
-            await first.hear("frame")
+            await first.receive("frame")
         for viewer in list(host.connections.of(record.id)):
             host.leave(record.id, viewer)
-        while (
-            host.saver.task is not None
-        ):  # the clock of all clusters ends, and waits for what is being written
+        while host.saver.task is not None:  # the host's loop ends, and waits for the pending save
             await asyncio.sleep(0)
-        await second.say({"do": "hello"})
-        at = (await second.hear("projection"))["at"]
+        await second.send({"do": "hello"})
+        at = (await second.receive("projection"))["at"]
         written.set()
         await writing
 
-        while (await second.hear("frame"))["at"] <= at:
+        while (await second.receive("frame"))["at"] <= at:
             pass
 
 
@@ -150,7 +147,7 @@ async def test_unauthorized_socket_gets_an_error_and_is_closed():
     record = await sandbox_of("a")
     for path in (f"/ws/sandboxes/{record.id}/", f"/ws/sandboxes/{uuid4()}/"):
         async with Viewer(path, await cookie_of("b")) as viewer:
-            error = await viewer.hear("error")
+            error = await viewer.receive("error")
             closed = await viewer.socket.receive_output(timeout=PATIENCE)
 
         assert "do not have access" in error["message"]
@@ -161,8 +158,8 @@ async def test_watcher_can_ask_why_but_cannot_drive(settings):
     settings.SANDBOX_MAY_WATCH = "tests.sandbox.test_host.everybody"
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("b")) as viewer:
-        await viewer.say({"do": "hello"})
-        projection = await viewer.hear("projection")
+        await viewer.send({"do": "hello"})
+        projection = await viewer.receive("projection")
         refusals = []
         for content in (
             {"do": "inject", "fault": "power_off", "machine": "worker-2"},
@@ -180,10 +177,10 @@ async def test_watcher_can_ask_why_but_cannot_drive(settings):
             {"do": "compare", "with": "A"},
             {"do": "dance"},
         ):
-            await viewer.say(content)
-            refusals.append((await viewer.hear("error"))["message"])
-        await viewer.say({"do": "why", "of": "nodes/worker-2"})
-        because = await viewer.hear("because")
+            await viewer.send(content)
+            refusals.append((await viewer.receive("error"))["message"])
+        await viewer.send({"do": "why", "of": "nodes/worker-2"})
+        because = await viewer.receive("because")
 
     assert projection["rights"] == "watch" and because["links"]
     assert all("watching" in message for message in refusals)
@@ -198,8 +195,8 @@ def everybody(*, user, owner):
 async def test_invalid_messages_get_errors_and_keep_the_socket_open():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await viewer.say({"do": "hello"})
-        await viewer.hear("projection")
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
         for nonsense in (
             "{",
             "[]",
@@ -210,33 +207,33 @@ async def test_invalid_messages_get_errors_and_keep_the_socket_open():
             '{"do": "remove_worker", "machine": "cp-1"}',
             '{"do": "add_worker", "zone": "z"}',
         ):
-            await viewer.say(nonsense)
-            assert (await viewer.hear("error"))["message"].rstrip().endswith(".")
+            await viewer.send(nonsense)
+            assert (await viewer.receive("error"))["message"].rstrip().endswith(".")
         await viewer.socket.send_to(bytes_data=b"\x00\xff")
-        assert (await viewer.hear("error"))["message"]
-        await viewer.say({"do": "why", "of": "nodes/worker-2"})
-        assert (await viewer.hear("because"))["links"]
+        assert (await viewer.receive("error"))["message"]
+        await viewer.send({"do": "why", "of": "nodes/worker-2"})
+        assert (await viewer.receive("because"))["links"]
 
 
 async def test_messages_are_rate_limited():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         for _ in range(COMMANDS_BURST + 20):
-            await viewer.say({"do": "why", "of": "nodes/worker-1"})
-        while "messages a second" not in (await viewer.hear("error"))["message"]:
+            await viewer.send({"do": "why", "of": "nodes/worker-1"})
+        while "messages a second" not in (await viewer.receive("error"))["message"]:
             pass
 
 
 async def test_workers_are_added_and_removed():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await viewer.say({"do": "hello"})
-        await viewer.hear("projection")
-        await viewer.say({"do": "add_worker", "zone": "a"})
-        await viewer.say({"do": "remove_worker", "machine": "worker-1"})
-        await viewer.say({"do": "add_worker", "zone": "a"})
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
+        await viewer.send({"do": "add_worker", "zone": "a"})
+        await viewer.send({"do": "remove_worker", "machine": "worker-1"})
+        await viewer.send({"do": "add_worker", "zone": "a"})
         while len(await sync_to_async(list)(TapeLine.objects.all())) < 3:
-            await viewer.hear("frame")
+            await viewer.receive("frame")
         machines = host.worker.sandboxes[record.id].projection.tables["machines"]
 
     assert [name for name in machines if name.startswith("worker-")] == ["worker-2", "worker-3", "worker-4"]
@@ -249,14 +246,14 @@ async def test_viewers_share_frames_and_resume_with_the_missed_count():
         Viewer(f"/ws/sandboxes/{record.id}/", cookie) as first,
         Viewer(f"/ws/sandboxes/{record.id}/", cookie) as second,
     ):
-        await first.say({"do": "hello"})
-        before = await first.hear("projection")
-        await second.say({"do": "hello", "since": before["number"]})
-        await second.hear("projection")
-        await first.say({"do": "inject", "fault": "power_off", "machine": "worker-1"})
-        frames = await asyncio.gather(first.hear("frame"), second.hear("frame"))
-        await second.say({"do": "hello", "since": before["number"]})
-        back = await second.hear("projection")
+        await first.send({"do": "hello"})
+        before = await first.receive("projection")
+        await second.send({"do": "hello", "since": before["number"]})
+        await second.receive("projection")
+        await first.send({"do": "inject", "fault": "power_off", "machine": "worker-1"})
+        frames = await asyncio.gather(first.receive("frame"), second.receive("frame"))
+        await second.send({"do": "hello", "since": before["number"]})
+        back = await second.receive("projection")
 
     assert frames[0]["number"] == frames[1]["number"]
     assert back["resumed"]["changes"] == back["number"] - before["number"] > 0
@@ -270,36 +267,36 @@ async def test_watcher_follows_the_drivers_seeks_and_forks(settings):
         Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("b")) as watcher,
     ):
         for viewer in (driver, watcher):
-            await viewer.say({"do": "hello"})
-            await viewer.hear("projection")
-            await viewer.hear("branches")
-        await driver.say({"do": "pace", "speed": 300})
-        await driver.say({"do": "run_until", "what": "instant", "at": 50_000_000})
-        while (await driver.hear("frame"))["at"] < 50_000_000:
+            await viewer.send({"do": "hello"})
+            await viewer.receive("projection")
+            await viewer.receive("branches")
+        await driver.send({"do": "pace", "speed": 300})
+        await driver.send({"do": "run_until", "what": "instant", "at": 50_000_000})
+        while (await driver.receive("frame"))["at"] < 50_000_000:
             pass
         for at in (31_000_000, 49_000_000, 40_000_000):
-            await driver.say({"do": "go", "at": at})
+            await driver.send({"do": "go", "at": at})
         seen = [await jumped_to(viewer, 40_000_000) for viewer in (driver, watcher)]
-        await driver.say({"do": "inject", "fault": "power_off", "machine": "worker-1"})
-        told = [await forked(viewer) for viewer in (driver, watcher)]
+        await driver.send({"do": "inject", "fault": "power_off", "machine": "worker-1"})
+        branches = [await forked(viewer) for viewer in (driver, watcher)]
         rows = await sync_to_async(list)(TapeLine.objects.values_list("branch__letter", "at", "line"))
 
     assert all(projection["past"] and projection["end"] >= 50_000_000 for projection in seen)
     assert seen[0]["digest"] == seen[1]["digest"]
-    assert [[branch["letter"] for branch in each["branches"]] for each in told] == [["A", "B"]] * 2
+    assert [[branch["letter"] for branch in each["branches"]] for each in branches] == [["A", "B"]] * 2
     assert rows == [("B", 40_000_000, "fault power_off machine=worker-1")]
 
 
 async def jumped_to(viewer: Viewer, at: int) -> dict:
-    """The projection on arrival there."""
-    while (projection := await viewer.hear("projection"))["at"] != at:
+    """Wait for the projection at that instant."""
+    while (projection := await viewer.receive("projection"))["at"] != at:
         pass
     return projection
 
 
 async def forked(viewer: Viewer) -> dict:
-    """The branches, once the second one is shown."""
-    while (branches := await viewer.hear("branches"))["current"] != "B":
+    """Wait for the `branches` message in which B is current."""
+    while (branches := await viewer.receive("branches"))["current"] != "B":
         pass
     return branches
 
@@ -365,7 +362,7 @@ async def test_command_queued_behind_start_over_runs_in_the_new_attempt():
 
 
 async def test_starting_over_needs_no_full_garbage_collection(monkeypatch):
-    """It stops all clusters for seconds."""
+    """A full collection would stop all clusters for seconds."""
     monkeypatch.setattr("k8sarch.sandbox.engine.host.START_OVER_PERIOD", 0.0)
     monkeypatch.setattr("k8sarch.sandbox.engine.host.DISMANTLED_AFTER", 0.0)
     record = await sandbox_of("a")
@@ -383,7 +380,7 @@ async def test_stale_position_is_not_saved_into_the_next_attempt():
     record = await sandbox_of("a")
     sandbox = await host.open(record.id)
     host.worker.run_folding(sandbox, sandbox.cluster.now + 5_000_000)
-    late = {record.id: place_of(sandbox)}  # as the clock of all gathers them, on its way to the disk
+    late = {record.id: place_of(sandbox)}  # collected by the saver, but not yet written
     await host.start_over(record.id)
 
     await sync_to_async(store.remember_places)(late)
@@ -411,15 +408,15 @@ async def test_fork_above_the_limit_per_attempt_is_refused(monkeypatch):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("error", "said"),
+    ("error", "logged"),
     [(ValueError("a bug"), "restarting it"), (OSError("the disk is full"), "cannot save the clocks")],
 )
-async def test_clock_runs_after_saving_fails(monkeypatch, caplog, error, said):
+async def test_clock_runs_after_saving_fails(monkeypatch, caplog, error, logged):
     monkeypatch.setattr("k8sarch.sandbox.engine.host.BEGIN_AGAIN", 0)
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await viewer.say({"do": "hello"})
-        await viewer.hear("projection")
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
         once = iter([error])
 
         def refused(_places, **_options) -> None:
@@ -428,10 +425,10 @@ async def test_clock_runs_after_saving_fails(monkeypatch, caplog, error, said):
 
         monkeypatch.setattr(store, "remember_places", refused)
         while not caplog.records:
-            await viewer.hear("frame")
-        frames = [await viewer.hear("frame") for _ in range(3)]
+            await viewer.receive("frame")
+        frames = [await viewer.receive("frame") for _ in range(3)]
 
-    assert said in caplog.text and frames[-1]["at"] > frames[0]["at"]
+    assert logged in caplog.text and frames[-1]["at"] > frames[0]["at"]
 
 
 async def test_replay_for_why_yields_to_other_tasks_and_is_rate_limited(monkeypatch):
@@ -635,11 +632,11 @@ async def test_sandbox_with_a_possibly_unfinished_command_is_not_preloaded():
 async def test_pause_at_a_turning_point_survives_reopening():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await viewer.say({"do": "hello"})
-        await viewer.hear("projection")
-        await viewer.say({"do": "inject", "fault": "power_off", "machine": "worker-2"})
-        await viewer.say({"do": "approach", "seconds": 2})
-        while not (await viewer.hear("frame")).get("paused"):
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
+        await viewer.send({"do": "inject", "fault": "power_off", "machine": "worker-2"})
+        await viewer.send({"do": "approach", "seconds": 2})
+        while not (await viewer.receive("frame")).get("paused"):
             pass
         at = host.worker.sandboxes[record.id].cluster.now
         await host.saver.save_clocks()

@@ -1,4 +1,4 @@
-"""Manifests from the page's editor: what kubectl makes of the same YAML, and what is refused."""
+"""Manifests from the editor: YAML is parsed as kubectl parses it, within limits."""
 
 import pytest
 
@@ -12,7 +12,7 @@ from k8sarch.sandbox.web.manifest import command_line, with_documents
 
 
 @pytest.mark.parametrize(
-    ("written", "means"),
+    ("written", "expected"),
     [
         ("yes", True),
         ("n", False),
@@ -34,9 +34,9 @@ from k8sarch.sandbox.web.manifest import command_line, with_documents
         ("1.2.3", "1.2.3"),
     ],
 )
-def test_yaml_scalars_are_parsed_as_kubectl_does(written, means):
+def test_yaml_scalars_are_parsed_as_kubectl_does(written, expected):
     value = documents_in_yaml(f"x: {written}")[0]["x"]
-    assert (value, type(value)) == (means, type(means))
+    assert (value, type(value)) == (expected, type(expected))
 
 
 def test_several_documents_make_one_command_that_names_them():

@@ -1,4 +1,4 @@
-"""What the checks of a lesson say about the record of a cluster."""
+"""Durations in the messages of a lesson's checks."""
 
 from k8sarch.cluster import Change
 from k8sarch.cluster.kernel.facts import ProcessStarted, ProcessStopped

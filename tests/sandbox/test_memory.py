@@ -1,4 +1,4 @@
-"""Sandboxes that nobody looks at fill neither the memory nor the disk."""
+"""Limits on the memory and disk space of sandboxes without viewers."""
 
 import os
 from uuid import UUID
@@ -29,7 +29,7 @@ async def test_least_recently_used_sandboxes_are_unloaded(monkeypatch):
 
     assert list(host.worker.sandboxes) == names[2:]
     assert not oldest.cluster.world.machines, "its memory is free, not only out of reach"
-    assert (await host.open(names[0])).cluster.now >= 30_000_000, "its place was written down"
+    assert (await host.open(names[0])).cluster.now >= 30_000_000, "its position was saved"
 
 
 def test_oldest_checkpoint_files_are_removed_above_the_size_limit(settings, tmp_path):

@@ -1,5 +1,4 @@
-"""Moments: a link that shows the same to whoever has it, walks the same chain without a cluster, and says
-whether the tape still comes out the same."""
+"""Moments: public links to a saved instant, with stored causal chains, replay and limits."""
 
 import asyncio
 import zlib
@@ -27,16 +26,18 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.
 CUT = "fault power_off machine=worker-2"
 
 
-async def told_client(owner: str) -> AsyncClient:
-    """A browser that is `owner`."""
+async def client_of(owner: str) -> AsyncClient:
+    """Return an HTTP client with a session of `owner`."""
     client = AsyncClient()
     name, _, value = (await cookie_of(owner)).partition("=")
     client.cookies[name] = value
     return client
 
 
-async def kept(owner: str = "a", of: str | None = "nodes/worker-2", until: int = 120_000_000) -> Moment:
-    """A moment two minutes into a small cluster one of whose workers lost power at 30 s."""
+async def create_moment(
+    owner: str = "a", of: str | None = "nodes/worker-2", until: int = 120_000_000
+) -> Moment:
+    """Save a moment of a small cluster in which worker-2 lost its power at 30 s."""
     record = await sync_to_async(store.create)(
         owner=owner, kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec(workers=2, zones=1)
     )
@@ -51,13 +52,13 @@ async def test_moment_link_is_public_and_embeddable():
         owner="a", kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec(workers=2, zones=1)
     )
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await viewer.say({"do": "hello"})
-        await viewer.hear("projection")
-        await viewer.say({"do": "moment", "of": "machines/worker-1"})
-        answer = await viewer.hear("moment")
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
+        await viewer.send({"do": "moment", "of": "machines/worker-1"})
+        message = await viewer.receive("moment")
 
     stranger = AsyncClient()
-    page, frame, tape = [await stranger.get(answer[name]) for name in ("url", "embed", "tape")]
+    page, frame, tape = [await stranger.get(message[name]) for name in ("url", "embed", "tape")]
 
     assert [each.status_code for each in (page, frame, tape)] == [200, 200, 200]
     assert page.context["still"]["of"] == "machines/worker-1"
@@ -78,7 +79,7 @@ async def test_hidden_cluster_cannot_be_shared_until_revealed():
     )
     with pytest.raises(moments.NoMoment, match="what the lesson hides"):
         await engine_moments.keep(host, record.id, "a", None)
-    tape = await (await told_client("a")).get(f"/sandboxes/{record.id}/tape/")
+    tape = await (await client_of("a")).get(f"/sandboxes/{record.id}/tape/")
     assert tape.status_code == 503 and b"what the lesson hides" in tape.content
 
     (await host.open(record.id)).reveal()
@@ -86,7 +87,7 @@ async def test_hidden_cluster_cannot_be_shared_until_revealed():
 
 
 async def test_moment_stores_causal_chains_for_pods_and_machines():
-    moment = await kept()
+    moment = await create_moment()
     still = moments.shown_of(moment)
     walk = still["because"]
     answer = walk["answers"]["nodes/worker-2"]
@@ -105,7 +106,7 @@ async def test_moment_stores_causal_chains_for_pods_and_machines():
 
 
 async def test_moment_is_unchanged_after_its_sandbox_is_deleted():
-    moment = await kept()
+    moment = await create_moment()
     before = moments.shown_of(moment)
     sandbox = host.worker.sandboxes[moment.sandbox]
     host.worker.run_folding(sandbox, 300_000_000)
@@ -118,7 +119,7 @@ async def test_moment_is_unchanged_after_its_sandbox_is_deleted():
 
 
 async def test_moment_records_the_shown_instant_and_branch():
-    moment = await kept()
+    moment = await create_moment()
     sandbox = host.worker.sandboxes[moment.sandbox]
     await host.travel(moment.sandbox, Go(80_000_000))
     while sandbox.timeline.seek is not None:
@@ -143,7 +144,7 @@ async def test_moment_records_the_shown_instant_and_branch():
     "damage", [lambda token: token[:-1], lambda token: "0" * 32 + token[32:], lambda token: token[:32]]
 )
 async def test_damaged_token_returns_404(damage):
-    token = moments.token_of(await kept())
+    token = moments.token_of(await create_moment())
     client = AsyncClient()
 
     for place in ("", "embed/", "tape/"):
@@ -152,7 +153,7 @@ async def test_damaged_token_returns_404(damage):
 
 
 async def test_moment_can_be_printed():
-    token = moments.token_of(await kept())
+    token = moments.token_of(await create_moment())
     client = AsyncClient()
     page = (await client.get(f"/moments/{token}/print/")).content.decode()
     drawing = await client.get(f"/moments/{token}/print/?file=svg")
@@ -166,47 +167,47 @@ async def test_moment_can_be_printed():
 
 
 async def test_replay_of_a_moment_is_reported_as_identical():
-    moment = await kept()
-    address = f"/moments/{moments.token_of(moment)}/"
+    moment = await create_moment()
+    url = f"/moments/{moments.token_of(moment)}/"
     client = AsyncClient()
-    answer = await client.post(f"{address}play/")
+    response = await client.post(f"{url}play/")
 
-    assert answer.url == address
-    assert "it is identical" in (await client.get(address)).content.decode()
+    assert response.url == url
+    assert "it is identical" in (await client.get(url)).content.decode()
     await moment.arefresh_from_db()
     assert moment.outcome == {"same": True}
 
 
 async def test_replay_reports_the_first_differing_change():
-    moment = await kept()
+    moment = await create_moment()
     prints = moments.prints_of(moment)
     number = sorted(prints)[len(prints) // 2]
     prints[number] = bytes(4)
     moment.prints, moment.digest = moments.packed_prints(prints), "0" * 32
     await moment.asave()
-    address = f"/moments/{moments.token_of(moment)}/"
+    url = f"/moments/{moments.token_of(moment)}/"
     client = AsyncClient()
-    await client.post(f"{address}play/")
+    await client.post(f"{url}play/")
     await moment.arefresh_from_db()
 
     assert moment.outcome["differs"] == number and moment.outcome["message"]
-    assert f"differs from change {number} on" in (await client.get(address)).content.decode()
+    assert f"differs from change {number} on" in (await client.get(url)).content.decode()
 
 
 async def test_replay_of_a_refused_tape_reports_the_reason():
-    moment = await kept()
+    moment = await create_moment()
     moment.lines = [[40_000_000, "fault power_off machine=worker-9"]]
     await moment.asave()
-    address = f"/moments/{moments.token_of(moment)}/"
+    url = f"/moments/{moments.token_of(moment)}/"
     client = AsyncClient()
-    await client.post(f"{address}play/")
+    await client.post(f"{url}play/")
 
-    page = (await client.get(address)).content.decode()
+    page = (await client.get(url)).content.decode()
     assert "It cannot be replayed with release" in page and "worker-9" in page
 
 
 async def test_moment_of_another_release_shows_a_notice():
-    moment = await kept()
+    moment = await create_moment()
     moment.release = "0123456789abcdef"
     await moment.asave()
     page = (await AsyncClient().get(f"/moments/{moments.token_of(moment)}/")).content.decode()
@@ -214,25 +215,25 @@ async def test_moment_of_another_release_shows_a_notice():
     assert "0123456789abcdef" in page and "runs another release" in page
 
 
-async def played(client: AsyncClient, address: str, form: dict | None = None) -> Any:
-    """The answer to a form that starts a replay, when the replay has ended, however long that takes."""
-    answer = await client.post(address, form)
-    while answer.status_code == 200 or "playing" in getattr(answer, "url", ""):
-        address = getattr(answer, "url", address)
-        [play] = [each for each in replays.plays.known.values() if str(each.id) in address]
+async def post_and_wait(client: AsyncClient, url: str, form: dict | None = None) -> Any:
+    """Post a form that starts a replay, and return the response once the replay has ended."""
+    response = await client.post(url, form)
+    while response.status_code == 200 or "playing" in getattr(response, "url", ""):
+        url = getattr(response, "url", url)
+        [play] = [each for each in replays.plays.known.values() if str(each.id) in url]
         await replays.plays.wait(play)
-        answer = await client.get(address)
-    return answer
+        response = await client.get(url)
+    return response
 
 
 async def test_continuing_a_moment_opens_an_independent_paused_sandbox():
-    moment = await kept()
-    client = await told_client("b")
-    answer = await played(client, f"/moments/{moments.token_of(moment)}/continue/")
+    moment = await create_moment()
+    client = await client_of("b")
+    response = await post_and_wait(client, f"/moments/{moments.token_of(moment)}/continue/")
     record = await SandboxRecord.objects.aget(owner="b")
     sandbox = await host.open(record.id)
 
-    assert answer.url == f"/sandboxes/{record.id}/"
+    assert response.url == f"/sandboxes/{record.id}/"
     assert (sandbox.cluster.now, sandbox.cluster.digest) == (moment.at, moment.digest)
     assert sandbox.projection.tables == host.worker.sandboxes[moment.sandbox].projection.tables
     assert sandbox.tape.lines == ((30_000_000, CUT),) and sandbox.playback.is_paused
@@ -241,18 +242,18 @@ async def test_continuing_a_moment_opens_an_independent_paused_sandbox():
 
 
 async def test_continuing_a_moment_respects_the_sandbox_limit():
-    moment = await kept()
-    client = await told_client("b")
-    address = f"/moments/{moments.token_of(moment)}/continue/"
-    answers = [await played(client, address) for _ in range(limits.SANDBOXES_A_PERSON + 1)]
+    moment = await create_moment()
+    client = await client_of("b")
+    url = f"/moments/{moments.token_of(moment)}/continue/"
+    responses = [await post_and_wait(client, url) for _ in range(limits.SANDBOXES_A_PERSON + 1)]
 
-    assert [answer.status_code for answer in answers] == [302] * limits.SANDBOXES_A_PERSON + [400]
-    assert f"You have {limits.SANDBOXES_A_PERSON} sandboxes" in answers[-1].content.decode()
+    assert [answer.status_code for answer in responses] == [302] * limits.SANDBOXES_A_PERSON + [400]
+    assert f"You have {limits.SANDBOXES_A_PERSON} sandboxes" in responses[-1].content.decode()
     assert await SandboxRecord.objects.filter(owner="b").acount() == limits.SANDBOXES_A_PERSON
 
 
 async def test_stored_answers_are_limited_by_computing_time(monkeypatch):
-    moment = await kept()
+    moment = await create_moment()
     monkeypatch.setattr(engine_moments, "MOMENT_ANSWERS_SECONDS", 0.0)
     short = await engine_moments.keep(host, moment.sandbox, "a", None)
 
@@ -260,7 +261,7 @@ async def test_stored_answers_are_limited_by_computing_time(monkeypatch):
 
 
 async def test_moment_without_a_selection_replays_no_history():
-    moment = await kept()
+    moment = await create_moment()
     host.worker.sandboxes[moment.sandbox].cluster.world.journal.forget()
 
     await engine_moments.keep(host, moment.sandbox, "a", None)
@@ -269,7 +270,7 @@ async def test_moment_without_a_selection_replays_no_history():
 
 
 async def test_moment_times_out_waiting_for_other_moments(monkeypatch):
-    moment = await kept()
+    moment = await create_moment()
     monkeypatch.setattr(engine_moments, "MOMENT_PATIENCE", 0.0)
 
     async with host.one_moment.turn("another network"):
@@ -280,7 +281,7 @@ async def test_moment_times_out_waiting_for_other_moments(monkeypatch):
 async def test_moments_are_limited_per_person_and_per_day(monkeypatch):
     monkeypatch.setattr(moments, "MOMENTS_A_DAY", 2)
     monkeypatch.setattr(moments, "MOMENTS_A_PERSON", 3)
-    moment = await kept()
+    moment = await create_moment()
     await engine_moments.keep(host, moment.sandbox, "a", None)
     with pytest.raises(moments.NoMoment, match="within a day"):
         await engine_moments.keep(host, moment.sandbox, "a", None)
@@ -292,7 +293,7 @@ async def test_moments_are_limited_per_person_and_per_day(monkeypatch):
 
 
 async def test_total_size_of_moments_is_limited(monkeypatch):
-    moment = await kept()
+    moment = await create_moment()
     assert moment.size > len(moment.shown) + len(moment.prints)
 
     monkeypatch.setattr(moments, "VISITORS_MOMENTS", 1)
@@ -309,7 +310,7 @@ def is_nora(*, owner):
 async def test_visitor_moments_leave_room_for_members(settings, monkeypatch):
     settings.SANDBOX_IS_MEMBER = "tests.sandbox.test_moments.is_nora"
     monkeypatch.setattr(moments, "MOMENTS_MAX", 2)
-    moment = await kept()
+    moment = await create_moment()
 
     with pytest.raises(moments.NoMoment, match="cannot store more links"):
         await engine_moments.keep(host, moment.sandbox, "another visitor", None)
@@ -317,7 +318,7 @@ async def test_visitor_moments_leave_room_for_members(settings, monkeypatch):
 
 
 async def test_moment_with_an_oversized_tape_is_refused(monkeypatch):
-    moment = await kept()
+    moment = await create_moment()
     monkeypatch.setattr(moments, "MOMENT_BYTES_MAX", len(moment.shown) * 2)
     line = "kubectl annotate node worker-1 a=" + "x" * 1900
     for _ in range(len(moment.shown) // 900):
@@ -330,15 +331,15 @@ async def test_moment_with_an_oversized_tape_is_refused(monkeypatch):
 async def test_oversized_moment_is_refused_and_releases_the_sandbox(monkeypatch):
     monkeypatch.setattr(moments, "MOMENT_BYTES_MAX", 1000)
     with pytest.raises(moments.NoMoment, match="download the tape"):
-        await kept()
+        await create_moment()
     assert not await Moment.objects.aexists()
     assert not any(sandbox.is_saving for sandbox in host.worker.sandboxes.values())
 
 
 async def test_large_moment_drops_answers_but_keeps_the_selected_one(monkeypatch):
-    whole = moments.shown_of(await kept())
+    whole = moments.shown_of(await create_moment())
     monkeypatch.setattr(moments, "MOMENT_BYTES_MAX", len(zlib.compress(orjson.dumps(whole))) * 3 // 4)
-    part = moments.shown_of(await kept())
+    part = moments.shown_of(await create_moment())
 
     assert 0 < len(part["because"]["answers"]) < len(whole["because"]["answers"])
     assert "nodes/worker-2" in part["because"]["answers"]
@@ -351,10 +352,10 @@ async def test_watcher_cannot_create_a_moment(settings):
         owner="a", kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec(workers=2, zones=1)
     )
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("b")) as viewer:
-        await viewer.say({"do": "hello"})
-        await viewer.hear("projection")
-        await viewer.say({"do": "moment", "of": None})
-        assert "watching" in (await viewer.hear("error"))["message"]
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
+        await viewer.send({"do": "moment", "of": None})
+        assert "watching" in (await viewer.receive("error"))["message"]
     assert not await Moment.objects.aexists()
 
 
@@ -364,26 +365,26 @@ async def test_moment_with_an_invalid_reference_is_refused(of):
         owner="a", kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec(workers=2, zones=1)
     )
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await viewer.say({"do": "hello"})
-        await viewer.hear("projection")
-        await viewer.say(orjson.dumps({"do": "moment", "of": of}).decode())
-        assert "or not valid" in (await viewer.hear("error"))["message"]
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
+        await viewer.send(orjson.dumps({"do": "moment", "of": of}).decode())
+        assert "or not valid" in (await viewer.receive("error"))["message"]
 
 
 async def test_only_the_owner_can_delete_a_moment():
-    moment = await kept()
-    stranger, maker = await told_client("b"), await told_client("a")
-    address = f"/moments/{moment.id}/delete/"
+    moment = await create_moment()
+    stranger, maker = await client_of("b"), await client_of("a")
+    url = f"/moments/{moment.id}/delete/"
 
-    assert (await stranger.post(address)).status_code == 404
-    assert (await AsyncClient().post(address)).status_code == 404
-    assert (await maker.get(address)).status_code == 405
-    assert (await maker.post(address)).status_code == 302
+    assert (await stranger.post(url)).status_code == 404
+    assert (await AsyncClient().post(url)).status_code == 404
+    assert (await maker.get(url)).status_code == 405
+    assert (await maker.post(url)).status_code == 302
     assert not await Moment.objects.aexists()
 
 
 async def test_moment_forms_require_a_csrf_token():
-    token = moments.token_of(await kept())
+    token = moments.token_of(await create_moment())
     strict = Client(enforce_csrf_checks=True)
 
     for place in ("play", "continue"):
@@ -428,13 +429,13 @@ async def test_tape_download_returns_503_on_a_full_server(monkeypatch):
         await host.unload(name)
     monkeypatch.setattr("k8sarch.sandbox.engine.host.SANDBOXES_ALIVE_MAX", 0)
 
-    answer = await client.get(f"/sandboxes/{record.id}/tape/")
+    response = await client.get(f"/sandboxes/{record.id}/tape/")
 
-    assert answer.status_code == 503 and b"Try again later" in answer.content
+    assert response.status_code == 503 and b"Try again later" in response.content
 
 
 async def test_moment_saved_before_version_1_is_read_with_the_new_names():
-    moment = await kept()
+    moment = await create_moment()
     shown = moments.shown_of(moment)
     old = zlib.decompress(moment.shown).replace(b'"message":', b'"says":').replace(b'"metrics":', b'"price":')
     assert b'"says":' in old and b'"price":' in old

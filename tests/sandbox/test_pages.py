@@ -1,5 +1,4 @@
-"""Pages of the sandboxes: who may see and change what, the limits at their edge, and what happens to the
-unused."""
+"""HTTP views of sandboxes: creating, deleting, starting over, access and limits."""
 
 from uuid import uuid4
 
@@ -18,10 +17,10 @@ FORM = {"name": "Mine", "control_planes": "3", "workers": "4", "zones": "2", "sh
 
 def test_form_creates_a_sandbox_with_the_given_spec():
     client = Client()
-    answer = client.post("/sandboxes/", FORM)
+    response = client.post("/sandboxes/", FORM)
     record = SandboxRecord.objects.get()
 
-    assert answer.url == f"/sandboxes/{record.id}/"
+    assert response.url == f"/sandboxes/{record.id}/"
     assert (
         record.spec["control_planes"],
         record.spec["workers"],
@@ -29,7 +28,7 @@ def test_form_creates_a_sandbox_with_the_given_spec():
         record.spec["seed"],
         record.spec["app"],
     ) == (3, 4, 2, 5, "shop")
-    assert client.get(answer.url).status_code == 200
+    assert client.get(response.url).status_code == 200
 
 
 @pytest.mark.parametrize(
@@ -47,9 +46,9 @@ def test_form_creates_a_sandbox_with_the_given_spec():
     ],
 )
 def test_invalid_form_shows_an_error(field, value):
-    answer = Client().post("/sandboxes/", {**FORM, field: value})
+    response = Client().post("/sandboxes/", {**FORM, field: value})
 
-    assert answer.status_code == 400 and b'class="error"' in answer.content
+    assert response.status_code == 400 and b'class="error"' in response.content
     assert not SandboxRecord.objects.exists()
 
 
@@ -64,42 +63,42 @@ def test_sandboxes_are_limited_per_person():
 
 def test_sandbox_of_another_owner_returns_404():
     owner, other = Client(), Client()
-    address = owner.post("/sandboxes/", FORM).url
+    url = owner.post("/sandboxes/", FORM).url
     other.get("/sandboxes/")
     record = SandboxRecord.objects.get()
 
     assert [
-        other.get(address).status_code,
-        other.post(f"{address}delete/").status_code,
-        other.post(f"{address}start-over/").status_code,
+        other.get(url).status_code,
+        other.post(f"{url}delete/").status_code,
+        other.post(f"{url}start-over/").status_code,
     ] == [404] * 3
     assert right_to(record.id, record.owner, None) == DRIVE
-    assert owner.post(f"{address}delete/").status_code == 302
-    assert owner.get(address).status_code == 404
+    assert owner.post(f"{url}delete/").status_code == 302
+    assert owner.get(url).status_code == 404
 
 
 @pytest.mark.parametrize("method", ["get", "put", "patch", "delete", "head", "options"])
 def test_delete_requires_post(method):
-    address = Client().post("/sandboxes/", FORM).url
+    url = Client().post("/sandboxes/", FORM).url
 
-    assert getattr(Client(), method)(f"{address}delete/").status_code == 405
+    assert getattr(Client(), method)(f"{url}delete/").status_code == 405
 
 
 def test_missing_sandbox_returns_404():
-    answer = Client().get(f"/sandboxes/{uuid4()}/")
+    response = Client().get(f"/sandboxes/{uuid4()}/")
 
-    assert answer.status_code == 404 and b"sandbox" in answer.content
+    assert response.status_code == 404 and b"sandbox" in response.content
 
 
 def test_start_over_keeps_the_spec_and_clears_the_tape():
     client = Client()
-    address = client.post("/sandboxes/", FORM).url
+    url = client.post("/sandboxes/", FORM).url
     record = SandboxRecord.objects.get()
     store.append(
         record.id, store.load(record.id).branches["A"], 31_000_000, "fault power_off machine=worker-2"
     )
     before = store.load(record.id)
-    assert client.post(f"{address}start-over/").status_code == 302
+    assert client.post(f"{url}start-over/").status_code == 302
     after = store.load(record.id)
 
     assert [line for _, line in before.tape.lines] == ["fault power_off machine=worker-2"]

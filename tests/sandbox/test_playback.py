@@ -1,4 +1,4 @@
-"""The clock of a cluster: whatever is asked of it, in whatever order, it keeps its promises."""
+"""A state machine test of `Playback`: its invariants hold after any sequence of requests."""
 
 import pytest
 from hypothesis import settings
@@ -13,7 +13,7 @@ INSTANTS = st.integers(1, 600).map(lambda seconds: seconds * SECOND)
 
 
 class Clock(RuleBasedStateMachine):
-    """A cluster that always runs to where its clock lets it, live or in its past."""
+    """A model cluster that always runs as far as its playback allows, live or in the past."""
 
     def __init__(self) -> None:
         super().__init__()

@@ -1,4 +1,4 @@
-"""The map calls pods by the application to which they belong."""
+"""The application name by which the stage labels a pod."""
 
 import pytest
 

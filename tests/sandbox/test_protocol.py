@@ -1,4 +1,4 @@
-"""What a page may send, and what it is told when it sends something else."""
+"""Parsing and validation of the requests that a page sends."""
 
 import pytest
 

@@ -109,24 +109,24 @@ def test_every_response_is_documented():
 @pytest.mark.asyncio
 @pytest.mark.django_db(transaction=True)
 async def test_responses_have_only_documented_keys():
-    heard: dict[str, set[str]] = {}
+    received: dict[str, set[str]] = {}
     # without these, starting over would drop an answer that is on its way
     awaited = {"hello": "branches", "kubectl": "printed"}
     async with Viewer("/ws/home/", await cookie_of("someone")) as viewer:
 
-        async def hear_until(*kinds: str) -> None:
-            while not heard.keys() >= set(kinds):
-                answer = await viewer.hear(*ANSWERS)
-                heard.setdefault(answer["kind"], set()).update(answer)
+        async def receive_until(*kinds: str) -> None:
+            while not received.keys() >= set(kinds):
+                answer = await viewer.receive(*ANSWERS)
+                received.setdefault(answer["kind"], set()).update(answer)
 
         for requests in REQUESTS.values():
             for example, _ in requests:
-                await viewer.say(example)
+                await viewer.send(example)
                 if example["do"] in awaited:
-                    await hear_until(awaited[example["do"]])
-        await viewer.say({"do": "fly"})
-        await hear_until(*(ANSWERS.keys() - WITHOUT_CAUSE))
+                    await receive_until(awaited[example["do"]])
+        await viewer.send({"do": "fly"})
+        await receive_until(*(ANSWERS.keys() - WITHOUT_CAUSE))
 
     assert not {
-        kind: unknown for kind, keys in heard.items() if (unknown := keys - {"kind", *ANSWERS[kind].keys})
+        kind: unknown for kind, keys in received.items() if (unknown := keys - {"kind", *ANSWERS[kind].keys})
     }

@@ -1,4 +1,4 @@
-"""The queue in front of a full server: newcomers are told their place, keep it, and are let in."""
+"""The admission queue of a full server: order, reserved places and limits for visitors."""
 
 import asyncio
 from collections import Counter
@@ -27,7 +27,7 @@ async def page_of(owner: str) -> Viewer:
 
 @pytest.fixture
 def one_place(monkeypatch):
-    """A server that runs one cluster more than are alive now, and gives a place away at once."""
+    """Return a function that leaves the server with one free place, which is not reserved after use."""
     monkeypatch.setattr(host_module, "PLACE_KEPT", 0.0)
 
     async def limited() -> None:
@@ -46,16 +46,16 @@ class TestFullServer:
         first, second, third = [await page_of(owner) for owner in "abc"]
         async with second, third:
             async with first:
-                await first.say({"do": "hello"})
-                await first.hear("projection")
-                await second.say({"do": "hello"})
-                waits = await second.hear("queue")
-                await third.say({"do": "hello"})
-                waits_longer = await third.hear("queue")
-            called = await second.hear("queue")
-            moved_up = await third.hear("queue")
-            await second.say({"do": "hello"})
-            projection = await second.hear("projection")
+                await first.send({"do": "hello"})
+                await first.receive("projection")
+                await second.send({"do": "hello"})
+                waits = await second.receive("queue")
+                await third.send({"do": "hello"})
+                waits_longer = await third.receive("queue")
+            called = await second.receive("queue")
+            moved_up = await third.receive("queue")
+            await second.send({"do": "hello"})
+            projection = await second.receive("projection")
 
         assert [waits["place"], waits_longer["place"]] == [1, 2]
         assert [called["place"], moved_up["place"]] == [0, 1]
@@ -66,13 +66,13 @@ class TestFullServer:
         first, second, late = [await page_of(owner) for owner in "abc"]
         async with second, late:
             async with first:
-                await first.say({"do": "hello"})
-                await first.hear("projection")
-                await second.say({"do": "hello"})
-                await second.hear("queue")
-            await second.hear("queue")  # it is called, and has not come in yet
-            await late.say({"do": "hello"})
-            answer = await late.hear("queue", "projection")
+                await first.send({"do": "hello"})
+                await first.receive("projection")
+                await second.send({"do": "hello"})
+                await second.receive("queue")
+            await second.receive("queue")  # it is called, and has not come in yet
+            await late.send({"do": "hello"})
+            answer = await late.receive("queue", "projection")
 
         assert (answer["kind"], answer.get("place")) == ("queue", 1)
 
@@ -94,12 +94,12 @@ class TestFullServer:
         await join_class("c")
 
         async with first, second, learner:
-            await first.say({"do": "hello"})
-            await first.hear("projection")
-            await second.say({"do": "hello"})
-            waits = await second.hear("queue", "projection")
-            await learner.say({"do": "hello"})
-            gets_in = await learner.hear("queue", "projection")
+            await first.send({"do": "hello"})
+            await first.receive("projection")
+            await second.send({"do": "hello"})
+            waits = await second.receive("queue", "projection")
+            await learner.send({"do": "hello"})
+            gets_in = await learner.receive("queue", "projection")
 
         assert waits["kind"] == "queue"
         assert gets_in["kind"] == "projection"
@@ -108,8 +108,8 @@ class TestFullServer:
         """Daphne cancels the consumer of a closed page that does not end in time."""
         page = await page_of("a")
         async with page:
-            await page.say({"do": "hello"})
-            await page.hear("projection")
+            await page.send({"do": "hello"})
+            await page.receive("projection")
             assert host.room().visitors.total() == 1
             page.socket.future.cancel()
             await asyncio.wait([page.socket.future])
@@ -122,12 +122,12 @@ class TestFullServer:
         await join_class("d")
 
         async with first, second, third, learner:
-            refused = await third.hear("error")
-            await learner.say({"do": "hello"})
-            await learner.hear("projection")
+            refused = await third.receive("error")
+            await learner.send({"do": "hello"})
+            await learner.receive("projection")
         async with await page_of("e") as later:
-            await later.say({"do": "hello"})
-            await later.hear("projection")
+            await later.send({"do": "hello"})
+            await later.receive("projection")
 
         assert "Too many visitors" in refused["message"]
 
@@ -147,8 +147,8 @@ class TestFullServer:
         page = await page_of("a")
         async with page:
             before = set(host.worker.sandboxes)
-            await page.say(request_)
-            answer = await page.hear("error", "printed", "because", "frame", "projection")
+            await page.send(request_)
+            answer = await page.receive("error", "printed", "because", "frame", "projection")
 
         assert "Send hello first" in answer.get("message", "")
         assert set(host.worker.sandboxes) == before
@@ -161,20 +161,20 @@ def join_class(owner: str) -> None:
     Membership.objects.create(classroom=classroom, learner=learner, nickname=owner)
 
 
-async def nowhere(place: int) -> None:
-    """A page that is told its place."""
+async def no_op(place: int) -> None:
+    """Stand in for the callback that sends a page its position."""
 
 
 def waiting(*sandboxes: str, network: str = "") -> Queue:
     """A queue with these sandboxes, each with one page of the same name."""
     queue = Queue()
     for name in sandboxes:
-        assert queue.enter(name, name, nowhere, network)
+        assert queue.enter(name, name, no_op, network)
     return queue
 
 
 def called(queue: Queue) -> list[str]:
-    """The sandboxes that may come in."""
+    """Return the sandboxes that may open now."""
     return [name for name in queue.tickets if queue.is_called(name)]
 
 
@@ -183,7 +183,7 @@ def test_reloaded_page_keeps_its_position():
 
     queue.leave("a", "a", 100.0)
     queue.due(Room(0), 100.0 + limits.PLACE_KEPT)
-    queue.enter("a", "a, reloaded", nowhere)
+    queue.enter("a", "a, reloaded", no_op)
     queue.due(Room(1), 101.0 + limits.PLACE_KEPT)
 
     assert called(queue) == ["a"]
@@ -215,21 +215,21 @@ def test_queue_length_is_limited(monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.engine.queue.QUEUE_MAX", 2)
     queue = waiting("a", "b")
 
-    assert not queue.enter("c", "c", nowhere)
-    assert queue.enter("b", "another page of b", nowhere)
+    assert not queue.enter("c", "c", no_op)
+    assert queue.enter("b", "another page of b", no_op)
 
 
 def test_class_members_can_enter_a_queue_full_of_visitors(monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.engine.queue.QUEUE_MAX", 2)
     queue = waiting("a", "b", network=HOSTILE)
 
-    assert not queue.enter("c", "c", nowhere, OTHER)
-    assert queue.enter("learner", "learner", nowhere)
+    assert not queue.enter("c", "c", no_op, OTHER)
+    assert queue.enter("learner", "learner", no_op)
 
 
 def test_class_members_are_called_before_visitors():
     queue = waiting("visitor", network=HOSTILE)
-    queue.enter("learner", "learner", nowhere)
+    queue.enter("learner", "learner", no_op)
 
     queue.due(Room(1), 100.0)
 
@@ -250,7 +250,7 @@ def test_visitors_get_half_of_the_places_and_a_quarter_per_network():
 
 def test_network_at_its_limit_does_not_block_other_networks():
     queue = waiting("a", "b", network=HOSTILE)
-    queue.enter("other", "other", nowhere, OTHER)
+    queue.enter("other", "other", no_op, OTHER)
 
     queue.due(Room(10, Counter({HOSTILE: limits.NETWORK_ALIVE_MAX - 1})), 100.0)
 

@@ -1,4 +1,4 @@
-"""What an open drawer reads: who may, how often, and what nonsense is told."""
+"""The `read` requests of the drawer: validation, rights and rate limit."""
 
 import pytest
 
@@ -9,7 +9,7 @@ from k8sarch.sandbox.web.protocol import request_from
 from tests.sandbox.test_host import Viewer, cookie_of, sandbox_of
 from tests.support.patience import PATIENCE
 
-HOSTILE = [
+INVALID = [
     {"do": "read", "what": "document"},
     {"do": "read", "of": "pods/shop/x"},
     {"do": "read", "what": "document", "of": ["pods"]},
@@ -26,7 +26,7 @@ HOSTILE = [
 ]
 
 
-@pytest.mark.parametrize("content", HOSTILE)
+@pytest.mark.parametrize("content", INVALID)
 def test_invalid_read_and_switch_requests_are_refused(content):
     with pytest.raises(RequestError, match=r"\.$"):
         request_from(content)
@@ -49,22 +49,22 @@ def test_read_and_switch_requests_are_parsed():
 async def test_read_returns_documents_and_timers_and_refuses_unknown_ones():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await viewer.say({"do": "hello"})
-        await viewer.hear("projection")
-        await viewer.say({"do": "read", "what": "document", "of": "nodes/worker-1"})
-        answer = await viewer.hear("read")
-        assert answer["view"]["text"].startswith("apiVersion: v1\nkind: Node\n")
-        assert (answer["what"], answer["of"], answer["before"]) == ("document", "nodes/worker-1", 0)
-        await viewer.say({"do": "read", "what": "timers", "of": "all"})
-        timers = (await viewer.hear("read"))["view"]["timers"]
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
+        await viewer.send({"do": "read", "what": "document", "of": "nodes/worker-1"})
+        response = await viewer.receive("read")
+        assert response["view"]["text"].startswith("apiVersion: v1\nkind: Node\n")
+        assert (response["what"], response["of"], response["before"]) == ("document", "nodes/worker-1", 0)
+        await viewer.send({"do": "read", "what": "timers", "of": "all"})
+        timers = (await viewer.receive("read"))["view"]["timers"]
         assert all(row["then"].startswith("Then ") for row in timers)
         for what, of in (
             ("document", "object/unicorns/x/y"),
             ("secrets", "nodes/worker-1"),
             ("watch", "watchers/a/b/c"),
         ):
-            await viewer.say({"do": "read", "what": what, "of": of})
-            assert (await viewer.hear("error"))["message"].endswith(".")
+            await viewer.send({"do": "read", "what": what, "of": of})
+            assert (await viewer.receive("error"))["message"].endswith(".")
 
 
 @pytest.mark.django_db(transaction=True)
@@ -72,13 +72,13 @@ async def test_read_returns_documents_and_timers_and_refuses_unknown_ones():
 async def test_reads_have_their_own_rate_limit():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await viewer.say({"do": "hello"})
-        await viewer.hear("projection")
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
         for _ in range(READS_BURST + 6):
-            await viewer.say({"do": "read", "what": "document", "of": "nodes/worker-1"})
-        assert "faster than" in (await viewer.hear("error"))["message"]
-        await viewer.say({"do": "pause"})
-        while not (await viewer.hear("frame"))["paused"]:
+            await viewer.send({"do": "read", "what": "document", "of": "nodes/worker-1"})
+        assert "faster than" in (await viewer.receive("error"))["message"]
+        await viewer.send({"do": "pause"})
+        while not (await viewer.receive("frame"))["paused"]:
             pass
 
 
@@ -87,6 +87,6 @@ async def test_reads_have_their_own_rate_limit():
 async def test_sandbox_of_another_owner_cannot_be_read():
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("b")) as viewer:
-        assert "do not have access" in (await viewer.hear("error"))["message"]
-        await viewer.say({"do": "read", "what": "document", "of": "nodes/worker-1"})
+        assert "do not have access" in (await viewer.receive("error"))["message"]
+        await viewer.send({"do": "read", "what": "document", "of": "nodes/worker-1"})
         assert (await viewer.socket.receive_output(timeout=PATIENCE))["type"] == "websocket.close"

@@ -1,4 +1,4 @@
-"""Going back in time replays little, and the snapshots for it take little memory."""
+"""Spacing of snapshots, and their storage on disk."""
 
 import time
 from itertools import pairwise

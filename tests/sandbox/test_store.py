@@ -1,4 +1,4 @@
-"""What is loaded from the rows of a sandbox."""
+"""Loading a sandbox from the database."""
 
 import pytest
 

@@ -1,5 +1,4 @@
-"""The stream of a sandbox: what each level is sent and when, and that nothing is lost when frames are
-folded."""
+"""Frame streams: what each attention level receives and when, merged frames, and gaps after a reconnect."""
 
 import zlib
 from typing import Any
@@ -27,7 +26,7 @@ from k8sarch.site.limits import DEFLATE_MEMORY_LEVEL, DEFLATE_WINDOW_BITS
 
 RENEWAL = ["nodes", "worker-1", {"renewed": 5}]
 SERVED = ["visitors", "1", {"end": 2, "served": 5}]
-NEWS = ["pods", "shop/web-x", {"ready": False}]
+URGENT = ["pods", "shop/web-x", {"ready": False}]
 
 
 def frame(number: int, *rows: list, **more: Any) -> dict[str, Any]:
@@ -41,7 +40,7 @@ def frame(number: int, *rows: list, **more: Any) -> dict[str, Any]:
 
 
 def patched(tables: dict, patch: list) -> dict:
-    """What a page has after these rows, as static/js/sandbox/state/projection.js does it."""
+    """Apply a patch to the tables, as the page does."""
     tables = {name: {key: dict(row) for key, row in rows.items()} for name, rows in tables.items()}
     for table, key, fields in patch:
         if fields is None:
@@ -56,9 +55,9 @@ def levels(due: list) -> set[str]:
 
 
 def started() -> Streams:
-    """A stream that has sent its first frame to everybody at 0 s."""
+    """Return streams that sent their first frame to every level at 0 s."""
     streams = Streams()
-    streams.add(frame(1, NEWS), 0.0)
+    streams.add(frame(1, URGENT), 0.0)
     streams.hurry()
     assert levels(streams.due(0.0)) == {CLOSER, MAP, HIDDEN}
     return streams
@@ -66,7 +65,7 @@ def started() -> Streams:
 
 def test_changes_are_sent_at_once_except_to_hidden_tabs():
     streams = started()
-    streams.add(frame(2, NEWS), 0.1)
+    streams.add(frame(2, URGENT), 0.1)
 
     assert levels(streams.due(0.1)) == {CLOSER, MAP}
     assert streams.due(HIDDEN_PERIOD - 0.1) == []
@@ -93,10 +92,10 @@ def test_failures_are_sent_sooner_and_urgent_changes_flush_the_batch():
     streams.due(0.1)
     assert levels(streams.due(SOON_PERIOD)) == {MAP}
     streams.add(frame(3, RENEWAL), 1.1)
-    streams.add(frame(4, NEWS), 1.2)
+    streams.add(frame(4, URGENT), 1.2)
 
     [sent] = [sent for level, sent in streams.due(1.2) if level == MAP]
-    assert sent["rows"] == [RENEWAL, NEWS] and (sent["after"], sent["number"]) == (2, 4)
+    assert sent["rows"] == [RENEWAL, URGENT] and (sent["after"], sent["number"]) == (2, 4)
 
 
 def test_served_visitor_is_batched_with_the_next_one():
@@ -115,7 +114,7 @@ def test_served_visitor_is_batched_with_the_next_one():
 )
 def test_visitor_errors_and_fast_clocks_are_not_batched(fields, speed):
     streams = started()
-    streams.add(frame(2, NEWS, speed=speed), 0.1)
+    streams.add(frame(2, URGENT, speed=speed), 0.1)
     streams.due(0.1)
     streams.add(frame(3, ["visitors", "1", fields], speed=speed), 0.2)
 
@@ -149,7 +148,7 @@ def test_stored_frame_is_unaffected_by_later_mutation():
     streams.add(frame(1, ["pods", "shop/web-x", fields]), 0.0)
     fields["ready"] = True
 
-    assert streams.gap(0, 0.0)["rows"] == [NEWS]
+    assert streams.gap(0, 0.0)["rows"] == [URGENT]
 
 
 def test_pace_change_is_sent_at_once_and_only_once():
@@ -163,11 +162,11 @@ def test_pace_change_is_sent_at_once_and_only_once():
 
 def test_level_without_viewers_buffers_nothing_and_resends_the_pace():
     streams = started()
-    streams.add(frame(2, NEWS, paused=True), 0.1)
+    streams.add(frame(2, URGENT, paused=True), 0.1)
     streams.due(0.1)
-    streams.add(frame(3, NEWS, paused=False), 0.2, {MAP})
+    streams.add(frame(3, URGENT, paused=False), 0.2, {MAP})
     assert levels(streams.due(2 * HIDDEN_PERIOD)) == {MAP}
-    streams.add(frame(4, NEWS, paused=True), 3 * HIDDEN_PERIOD)
+    streams.add(frame(4, URGENT, paused=True), 3 * HIDDEN_PERIOD)
 
     [sent] = [sent for level, sent in streams.due(3 * HIDDEN_PERIOD) if level == CLOSER]
     assert sent["paused"] is True and (sent["after"], sent["number"]) == (3, 4)
@@ -207,11 +206,11 @@ def test_merged_frames_and_gaps_give_the_same_projection(patches, cut):
 def test_gap_is_limited_by_rows_and_age():
     streams = Streams()
     for number in range(1, KEPT_ROWS_MAX + 1):
-        streams.add(frame(number, NEWS), 0.0)
+        streams.add(frame(number, URGENT), 0.0)
     assert streams.gap(0, 0.0) is not None
-    streams.add(frame(KEPT_ROWS_MAX + 1, NEWS), 0.0)
+    streams.add(frame(KEPT_ROWS_MAX + 1, URGENT), 0.0)
     assert streams.gap(0, 0.0) is None and streams.gap(1, 0.0) is not None
-    streams.add(frame(KEPT_ROWS_MAX + 2, NEWS), KEPT_SECONDS + 1)
+    streams.add(frame(KEPT_ROWS_MAX + 2, URGENT), KEPT_SECONDS + 1)
 
     assert streams.gap(KEPT_ROWS_MAX, 0.0) is None
     assert streams.gap(KEPT_ROWS_MAX + 1, 0.0) is not None
@@ -221,10 +220,10 @@ def test_gap_is_limited_by_rows_and_age():
 def test_clock_only_frames_are_merged():
     streams = Streams()
     for number in range(1, 101):
-        streams.add(frame(number, *[NEWS] * (number == 50)), number / 20)
+        streams.add(frame(number, *[URGENT] * (number == 50)), number / 20)
 
     assert len(streams.kept) == 3
-    assert [streams.gap(since, 5.0)["rows"] for since in (0, 20, 49, 50, 80)] == [[NEWS]] * 3 + [[]] * 2
+    assert [streams.gap(since, 5.0)["rows"] for since in (0, 20, 49, 50, 80)] == [[URGENT]] * 3 + [[]] * 2
 
 
 def test_restart_discards_old_frames():
@@ -260,12 +259,12 @@ def test_idle_sandbox_sends_little_but_a_fault_is_sent_at_once(app):
     assert a_second[MAP] < 800 and a_second[HIDDEN] < a_second[MAP] < a_second[CLOSER] / 3
     worker.give(sandbox, command_from("fault power_off machine=worker-2"))
     streams.add(frame_of(sandbox, 1e9), 30.0)
-    told = dict(streams.due(30.0))
-    assert ["machines", "worker-2"] in [row[:2] for row in told[MAP]["rows"]]
+    sent_to = dict(streams.due(30.0))
+    assert ["machines", "worker-2"] in [row[:2] for row in sent_to[MAP]["rows"]]
 
 
 def beside(number: int, *rows: list) -> dict[str, Any]:
-    """What a frame tells of the branch that is compared."""
+    """Return the part of a frame that describes the compared branch."""
     return {"branch": "B", "rows": [list(row) for row in rows], "at": number, "number": number}
 
 
@@ -279,19 +278,19 @@ def test_patches_of_the_compared_branch_are_merged_without_loss():
         0.2,
     )
     streams.hurry()
-    told = {level: sent["beside"] for level, sent in streams.due(0.2)}
+    sent_to = {level: sent["beside"] for level, sent in streams.due(0.2)}
 
-    for each in told.values():
+    for each in sent_to.values():
         assert (each["branch"], each["number"]) == ("B", 21)
         assert patched({"pods": {"y": {}}}, each["rows"]) == {
             "pods": {"shop/web-x": {"ready": True, "node": "a"}}
         }
-    assert told.keys() == {CLOSER, MAP, HIDDEN}
-    assert [sent["beside"]["rows"] for sent in [streams.gap(1, 0.3)]] == [told[MAP]["rows"]]
+    assert sent_to.keys() == {CLOSER, MAP, HIDDEN}
+    assert [sent["beside"]["rows"] for sent in [streams.gap(1, 0.3)]] == [sent_to[MAP]["rows"]]
 
 
 def test_changes_of_the_compared_branch_are_sent_at_once():
     streams = started()
-    streams.add(frame(2, beside=beside(20, NEWS)), 0.1)
+    streams.add(frame(2, beside=beside(20, URGENT)), 0.1)
 
     assert levels(streams.due(0.1)) == {CLOSER, MAP}

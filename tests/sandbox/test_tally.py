@@ -1,5 +1,4 @@
-"""The tally against histories that were counted by hand: each figure below was read off the cluster's own
-sentences."""
+"""The tally of downtime, new pods and refused writes. The expected figures were counted by hand."""
 
 import pytest
 
@@ -16,12 +15,12 @@ TOLERATE = (
 
 
 class History:
-    """A shop with what was done to it, its projection, and when its sentences were said (microseconds)."""
+    """A shop after some commands, with its projection and the (microsecond, message) of every change."""
 
-    def __init__(self, *acts: tuple[int, str], until: int) -> None:
+    def __init__(self, *commands: tuple[int, str], until: int) -> None:
         self.cluster, self.projection = Cluster(ClusterSpec(seed=7)), Projection()
-        self.said: list[tuple[int, str]] = []
-        for at, line in acts:
+        self.messages: list[tuple[int, str]] = []
+        for at, line in commands:
             self.run(at)
             self.cluster.execute(command_from(line))
         self.run(until)
@@ -34,7 +33,7 @@ class History:
     def fold(self) -> None:
         for change in self.cluster.take_changes():
             self.projection.fold(change)
-            self.said.append((change.at, change.fact.describe()))
+            self.messages.append((change.at, change.fact.describe()))
 
     @property
     def run_row(self) -> dict:
@@ -45,8 +44,10 @@ class History:
         return self.projection.tables["bands"]["up"]["segments"]
 
     def when(self, *words: str, after: int = 0) -> int:
-        """The first instant after `after` whose sentence has all the words."""
-        return next(at for at, message in self.said if at > after and all(word in message for word in words))
+        """Return the first instant after `after` whose message contains all the words."""
+        return next(
+            at for at, message in self.messages if at > after and all(word in message for word in words)
+        )
 
 
 def test_startup_counts_no_downtime():
@@ -132,7 +133,7 @@ def test_refused_writes_are_counted_except_conflicts():
         until=seconds(65),
     )
 
-    assert sum("refused kubernetes-admin" in message for _, message in history.said) == 2
+    assert sum("refused kubernetes-admin" in message for _, message in history.messages) == 2
     assert history.run_row["refused"] == 1
 
 

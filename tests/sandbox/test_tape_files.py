@@ -1,5 +1,4 @@
-"""Tapes as files: what goes out comes in again and is the same; what is hostile is refused with its line and
-reason."""
+"""Download and upload of tapes: round trips, validation of hostile files, and limits on replays."""
 
 import orjson
 import pytest
@@ -25,10 +24,10 @@ from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.storage.tape_files import tape_of
-from tests.sandbox.test_moments import played, told_client
+from tests.sandbox.test_moments import client_of, post_and_wait
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
-HEAD = b'cluster {"control_planes": 1, "workers": 1, "zones": 1}\n'
+HEADER = b'cluster {"control_planes": 1, "workers": 1, "zones": 1}\n'
 CUT = "fault power_off machine=worker-1"
 
 
@@ -49,17 +48,17 @@ async def test_downloaded_tape_uploads_to_an_identical_sandbox():
     await host.act(record.id, command_from(CUT))
     await host.act(record.id, command_from("kubectl scale deployment web --replicas=5 -n shop"))
     host.worker.run_folding(sandbox, 90_000_000)
-    client = await told_client("a")
+    client = await client_of("a")
     file = (await client.get(f"/sandboxes/{record.id}/tape/")).content
-    answer = await played(client, "/sandboxes/bring/", upload(file))
+    response = await post_and_wait(client, "/sandboxes/bring/", upload(file))
     brought = await SandboxRecord.objects.aget(name="Brought")
     again = await host.open(brought.id)
-    page = (await client.get(answer.url)).content.decode()
+    page = (await client.get(response.url)).content.decode()
 
     assert tape_of(file) == Tape(
         record_spec(record), sandbox.tape.lines, release(), 90_000_000, sandbox.cluster.digest
     )
-    assert answer.url == f"/sandboxes/{brought.id}/"
+    assert response.url == f"/sandboxes/{brought.id}/"
     assert (again.cluster.now, again.cluster.digest) == (90_000_000, sandbox.cluster.digest)
     assert again.projection.tables == sandbox.projection.tables
     assert "Recorded with the running release" in page and sandbox.cluster.digest in page
@@ -70,10 +69,12 @@ def record_spec(record: SandboxRecord) -> ClusterSpec:
 
 
 async def test_upload_reports_another_release_and_a_different_digest():
-    text = f"{HEAD.decode()}release 0123456789abcdef\nend 40.000000s\ndigest {'0' * 32}\n@31.000000s {CUT}\n"
-    client = await told_client("a")
-    answer = await client.post("/sandboxes/bring/", upload(text))
-    page = (await client.get(answer.url)).content.decode()
+    text = (
+        f"{HEADER.decode()}release 0123456789abcdef\nend 40.000000s\ndigest {'0' * 32}\n@31.000000s {CUT}\n"
+    )
+    client = await client_of("a")
+    response = await client.post("/sandboxes/bring/", upload(text))
+    page = (await client.get(response.url)).content.decode()
 
     assert "another release, 0123456789abcdef" in page and "The replay differs" in page
 
@@ -93,48 +94,51 @@ HOSTILE = {
     "nothing": (b"", "empty"),
     "blanks": (b" \n \n", "empty"),
     "a picture": (b"\x89PNG\r\n\x1a\n" + bytes(range(256)), "not valid UTF-8|NUL"),
-    "a NUL": (HEAD + b"@1.000000s kubectl get pods\0\n", "line 2 has a NUL"),
-    "a lone surrogate": (HEAD + b"@1.000000s kubectl get \xed\xa0\x80\n", "line 2 is not valid UTF-8"),
+    "a NUL": (HEADER + b"@1.000000s kubectl get pods\0\n", "line 2 has a NUL"),
+    "a lone surrogate": (HEADER + b"@1.000000s kubectl get \xed\xa0\x80\n", "line 2 is not valid UTF-8"),
     "a surrogate in JSON": (
-        HEAD + b'@1.0s api 1 POST /api/v1/nodes application/json {"a": "\\ud800"}\n',
+        HEADER + b'@1.0s api 1 POST /api/v1/nodes application/json {"a": "\\ud800"}\n',
         "line 2",
     ),
-    "too large": (HEAD + b"#" * limits.TAPE_FILE_BYTES_MAX, "a tape can have at most 1024 KiB"),
-    "a million lines": (HEAD + b"\n" * 1_000_000, "1000001 lines"),
+    "too large": (HEADER + b"#" * limits.TAPE_FILE_BYTES_MAX, "a tape can have at most 1024 KiB"),
+    "a million lines": (HEADER + b"\n" * 1_000_000, "1000001 lines"),
     "too many commands": (
-        HEAD + b"@1s kubectl get pods\n" * (limits.TAPE_LINES_MAX + 1),
+        HEADER + b"@1s kubectl get pods\n" * (limits.TAPE_LINES_MAX + 1),
         f"{limits.TAPE_LINES_MAX} commands",
     ),
     "a line too long": (
-        HEAD + b"@1s kubectl " + b"x" * limits.TAPE_FILE_LINE_BYTES_MAX,
+        HEADER + b"@1s kubectl " + b"x" * limits.TAPE_FILE_LINE_BYTES_MAX,
         "line 2 has 256 KiB",
     ),
     "kubectl too long": (
-        HEAD + b"@1s kubectl " + b"x" * 3_000,
+        HEADER + b"@1s kubectl " + b"x" * 3_000,
         "line 2: a command can have at most 2000 printable",
     ),
     "kubectl unprintable": (
-        HEAD + "@1s kubectl get \u202epods".encode(),
+        HEADER + "@1s kubectl get \u202epods".encode(),
         "line 2: a command can have at most 2000 printable",
     ),
-    "before the start": (HEAD + b"@-1.000000s kubectl get pods\n", "line 2: '-1.000000s' is not a duration"),
-    "after a day": (HEAD + b"@86401s kubectl get pods\n", "line 2: .* is after 86400"),
-    "at the end of time": (HEAD + b"@999999999999999999999999999s kubectl get pods\n", "line 2"),
-    "an end after a day": (HEAD + b"end 86401s\n", "ends after 86400"),
-    "not a number": (HEAD + b"@nan kubectl get pods\n", "line 2"),
+    "before the start": (
+        HEADER + b"@-1.000000s kubectl get pods\n",
+        "line 2: '-1.000000s' is not a duration",
+    ),
+    "after a day": (HEADER + b"@86401s kubectl get pods\n", "line 2: .* is after 86400"),
+    "at the end of time": (HEADER + b"@999999999999999999999999999s kubectl get pods\n", "line 2"),
+    "an end after a day": (HEADER + b"end 86401s\n", "ends after 86400"),
+    "not a number": (HEADER + b"@nan kubectl get pods\n", "line 2"),
     "backwards": (
-        HEAD + b"@20s kubectl get pods\n@10s kubectl get pods\n",
+        HEADER + b"@20s kubectl get pods\n@10s kubectl get pods\n",
         "line 3: 10.000000s is before 20",
     ),
-    "an end before its last": (HEAD + b"end 5s\n@20s kubectl get pods\n", "ends at 5.000000s, before"),
-    "no command": (HEAD + b"@1s rm -rf /\n", "line 2: .* is not a command"),
-    "no word": (HEAD + b"hello\n", "line 2: a line of a tape begins with"),
-    "no fault": (HEAD + b"@1s fault meteor machine=cp-1\n", "line 2"),
+    "an end before its last": (HEADER + b"end 5s\n@20s kubectl get pods\n", "ends at 5.000000s, before"),
+    "no command": (HEADER + b"@1s rm -rf /\n", "line 2: .* is not a command"),
+    "no word": (HEADER + b"hello\n", "line 2: a line of a tape begins with"),
+    "no fault": (HEADER + b"@1s fault meteor machine=cp-1\n", "line 2"),
     "no cluster": (b"@1s kubectl get pods\n", "line 1: a tape must begin with"),
-    "two clusters": (HEAD + HEAD, "line 2 repeats cluster, which is already in line 1"),
-    "two ends": (HEAD + b"end 1s\nend 2s\n", "line 3 repeats end"),
-    "no release": (HEAD + b"release <script>\n", "line 2: this is not a valid release"),
-    "no digest": (HEAD + b"digest 12\n", "line 2: this is not a valid digest"),
+    "two clusters": (HEADER + HEADER, "line 2 repeats cluster, which is already in line 1"),
+    "two ends": (HEADER + b"end 1s\nend 2s\n", "line 3 repeats end"),
+    "no release": (HEADER + b"release <script>\n", "line 2: this is not a valid release"),
+    "no digest": (HEADER + b"digest 12\n", "line 2: this is not a valid digest"),
     "no spec": (b"cluster 5\n", "line 1"),
     "broken spec": (b"cluster {\n", "line 1"),
     "an unknown object": (b'cluster {"objects": [{"kind": "x"}]}\n', "objects has the kind 'x'"),
@@ -148,27 +152,30 @@ HOSTILE = {
         "nested more than 64 deep",
     ),
     "a nested body": (
-        HEAD + f"@1s api 1 POST /api/v1/nodes application/json {NESTED}\n".encode(),
+        HEADER + f"@1s api 1 POST /api/v1/nodes application/json {NESTED}\n".encode(),
         "line 2: .* nested",
     ),
     "a body without end": (
-        HEAD + b"@1s api 1 POST /api/v1/nodes application/json " + b"[" * 100_000,
+        HEADER + b"@1s api 1 POST /api/v1/nodes application/json " + b"[" * 100_000,
         "line 2",
     ),
     "a body too wide": (
-        HEAD + f"@1s api 1 POST /x application/json {WIDE}\n".encode(),
+        HEADER + f"@1s api 1 POST /x application/json {WIDE}\n".encode(),
         "line 2 has|line 2: ",
     ),
-    "a call beyond numbers": (HEAD + b"@1s api " + b"9" * 4_000 + b" HANGUP\n", "line 2"),
-    "a call too large": (HEAD + b"@1s api 9007199254740993 HANGUP\n", "line 2: the number of the call"),
+    "a call beyond numbers": (HEADER + b"@1s api " + b"9" * 4_000 + b" HANGUP\n", "line 2"),
+    "a call too large": (HEADER + b"@1s api 9007199254740993 HANGUP\n", "line 2: the number of the call"),
     "an instructor's call too large": (
-        HEAD + b"@1s instructor api 9007199254740993 HANGUP\n",
+        HEADER + b"@1s instructor api 9007199254740993 HANGUP\n",
         "line 2: the number of the call",
     ),
-    "a call of 5000 digits": (HEAD + b"@1s api " + b"9" * 5000 + b" HANGUP\n", "line 2: .* is not a command"),
+    "a call of 5000 digits": (
+        HEADER + b"@1s api " + b"9" * 5000 + b" HANGUP\n",
+        "line 2: .* is not a command",
+    ),
     "an app of 100 KB": (b'cluster {"app": "%s"}\n' % (b"x" * 100_000), "^line 1: app is 'x{40}'; .{1,60}$"),
-    "an instant of 5000 digits": (HEAD + b"@" + b"9" * 5000 + b"s x\n", "^line 2: '9{40}' is .{1,90}$"),
-    "not finite": (HEAD + b'@1s api 1 POST /x application/json {"a": NaN}\n', "line 2"),
+    "an instant of 5000 digits": (HEADER + b"@" + b"9" * 5000 + b"s x\n", "^line 2: '9{40}' is .{1,90}$"),
+    "not finite": (HEADER + b'@1s api 1 POST /x application/json {"a": NaN}\n', "line 2"),
 }
 
 
@@ -184,44 +191,44 @@ async def test_hostile_tape_is_refused_with_line_and_reason(name):
     "name", ["nothing", "a picture", "too large", "a million lines", "backwards", "a billion workers"]
 )
 async def test_refused_upload_shows_an_error_and_creates_nothing(name):
-    client = await told_client("a")
-    answer = await client.post("/sandboxes/bring/", upload(HOSTILE[name][0]))
+    client = await client_of("a")
+    response = await client.post("/sandboxes/bring/", upload(HOSTILE[name][0]))
 
-    assert answer.status_code == 400 and 'class="error"' in answer.content.decode()
+    assert response.status_code == 400 and 'class="error"' in response.content.decode()
     assert not await SandboxRecord.objects.aexists() and not await TapeLine.objects.aexists()
 
 
 async def test_upload_without_a_file_returns_400():
-    client = await told_client("a")
+    client = await client_of("a")
     for data in ({}, {"title": "x"}, {"file": "text", "title": "x"}, {"title": "x" * 81}):
         assert (await client.post("/sandboxes/bring/", data)).status_code == 400
 
 
 async def test_markup_in_a_tape_is_escaped():
-    client = await told_client("a")
-    answer = await client.post("/sandboxes/bring/", upload(HEAD + b"@1s <script>alert(1)</script>\n"))
+    client = await client_of("a")
+    response = await client.post("/sandboxes/bring/", upload(HEADER + b"@1s <script>alert(1)</script>\n"))
 
-    assert "&lt;script&gt;" in answer.content.decode() and "<script>alert" not in answer.content.decode()
+    assert "&lt;script&gt;" in response.content.decode() and "<script>alert" not in response.content.decode()
 
 
 async def test_tape_with_the_maximum_number_of_commands_is_replayed():
     lines = b"".join(
         b"@%ds kubectl get pods\n" % (31 + place // 100) for place in range(limits.TAPE_LINES_MAX)
     )
-    client = await told_client("a")
-    answer = await played(client, "/sandboxes/bring/", upload(HEAD + lines))
+    client = await client_of("a")
+    response = await post_and_wait(client, "/sandboxes/bring/", upload(HEADER + lines))
     record = await SandboxRecord.objects.aget()
 
-    assert answer.url == f"/sandboxes/{record.id}/"
+    assert response.url == f"/sandboxes/{record.id}/"
     assert await TapeLine.objects.filter(branch__sandbox=record).acount() == limits.TAPE_LINES_MAX
 
 
 async def test_replay_above_the_time_limit_is_aborted(monkeypatch):
     monkeypatch.setattr(replays, "PLAY_SECONDS_MAX", 0.05)
-    client = await told_client("a")
-    answer = await client.post("/sandboxes/bring/", upload(HEAD + b"end 86400s\n"))
+    client = await client_of("a")
+    response = await client.post("/sandboxes/bring/", upload(HEADER + b"end 86400s\n"))
 
-    assert answer.status_code == 400 and "more than 0 s of computing" in answer.content.decode()
+    assert response.status_code == 400 and "more than 0 s of computing" in response.content.decode()
     assert not await SandboxRecord.objects.aexists()
 
 
@@ -238,13 +245,15 @@ async def test_slice_ends_after_the_event_that_exhausts_it(monkeypatch):
 
 
 async def test_upload_error_names_the_failing_command():
-    client = await told_client("a")
-    answer = await client.post("/sandboxes/bring/", upload(HEAD + b"@31s fault power_off machine=worker-7\n"))
+    client = await client_of("a")
+    response = await client.post(
+        "/sandboxes/bring/", upload(HEADER + b"@31s fault power_off machine=worker-7\n")
+    )
 
     assert (
-        answer.status_code == 400
-        and "worker-7" in answer.content.decode()
-        and "31.0 s" in answer.content.decode()
+        response.status_code == 400
+        and "worker-7" in response.content.decode()
+        and "31.0 s" in response.content.decode()
     )
 
 
@@ -263,19 +272,19 @@ async def test_upload_error_names_the_failing_command():
     ],
 )
 async def test_unusual_commands_do_not_crash_the_replay(line):
-    client = await told_client("a")
-    answer = await client.post("/sandboxes/bring/", upload(HEAD + f"@31s {line}\nend 60s\n".encode()))
-    if answer.status_code == 302 and "playing" in answer.url:
-        address = answer.url
+    client = await client_of("a")
+    response = await client.post("/sandboxes/bring/", upload(HEADER + f"@31s {line}\nend 60s\n".encode()))
+    if response.status_code == 302 and "playing" in response.url:
+        url = response.url
         while (
-            answer.status_code == 200 or getattr(answer, "url", "") == address
+            response.status_code == 200 or getattr(response, "url", "") == url
         ):  # it is still being replayed
             await replays.plays.wait(next(iter(replays.plays.known.values())))
-            answer = await client.get(address)
+            response = await client.get(url)
 
-    assert answer.status_code in (302, 400)
-    if answer.status_code == 400:
-        assert "a bug stopped" not in answer.content.decode()
+    assert response.status_code in (302, 400)
+    if response.status_code == 400:
+        assert "a bug stopped" not in response.content.decode()
 
 
 async def test_replays_are_limited_per_person_and_in_total(monkeypatch):
@@ -327,10 +336,10 @@ async def test_replay_queue_favours_members_and_is_fair_between_networks(monkeyp
 
 
 async def test_replay_outlives_its_request_and_keeps_its_language():
-    others, said = replays.Plays(), []
+    others, translated = replays.Plays(), []
 
     async def then(play):
-        said.append(await sync_to_async(gettext)("Monday"))
+        translated.append(await sync_to_async(gettext)("Monday"))
 
     async def ask():
         with override("de"):
@@ -339,15 +348,15 @@ async def test_replay_outlives_its_request_and_keeps_its_language():
     play = await sync_to_async(async_to_sync(ask), thread_sensitive=False)()  # a page's thread, gone by now
     await others.wait(play, 30)
 
-    assert said == ["Montag"]
+    assert translated == ["Montag"]
 
 
 async def test_tapes_and_replays_of_other_owners_return_404():
     record = await sync_to_async(store.create)(
         owner="a", kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec(control_planes=1, workers=1, zones=1)
     )
-    stranger = await told_client("b")
-    play = replays.plays.begin(replays.Play(Tape(ClusterSpec()), 1_000_000, "a"), nothing)
+    stranger = await client_of("b")
+    play = replays.plays.begin(replays.Play(Tape(ClusterSpec()), 1_000_000, "a"), no_op)
 
     assert (await stranger.get(f"/sandboxes/{record.id}/tape/")).status_code == 404
     assert (await AsyncClient().get(f"/sandboxes/{record.id}/tape/")).status_code == 404
@@ -355,25 +364,25 @@ async def test_tapes_and_replays_of_other_owners_return_404():
     await replays.plays.wait(play)
 
 
-async def nothing(play):
-    """Nothing comes of it."""
+async def no_op(play):
+    """Stand in for the callback of a finished replay."""
 
 
 async def test_upload_respects_the_sandbox_limit():
-    client = await told_client("a")
+    client = await client_of("a")
     for _ in range(limits.SANDBOXES_A_PERSON):
-        await client.post("/sandboxes/bring/", upload(HEAD))
-    answer = await client.post("/sandboxes/bring/", upload(HEAD))
+        await client.post("/sandboxes/bring/", upload(HEADER))
+    response = await client.post("/sandboxes/bring/", upload(HEADER))
 
-    assert answer.status_code == 400 and "the maximum" in answer.content.decode()
+    assert response.status_code == 400 and "the maximum" in response.content.decode()
     assert await SandboxRecord.objects.acount() == limits.SANDBOXES_A_PERSON
 
 
 async def test_upload_requires_post_and_a_csrf_token():
-    client = await told_client("a")
+    client = await client_of("a")
     assert (await client.get("/sandboxes/bring/")).status_code == 405
     assert (
-        await sync_to_async(Client(enforce_csrf_checks=True).post)("/sandboxes/bring/", upload(HEAD))
+        await sync_to_async(Client(enforce_csrf_checks=True).post)("/sandboxes/bring/", upload(HEADER))
     ).status_code == 403
 
 

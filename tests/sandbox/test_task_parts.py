@@ -1,4 +1,4 @@
-"""The parts of a task: each is judged by the history, and the one after it only from then on."""
+"""The parts of a task are checked in order, each against the history since the previous one. Undo."""
 
 import asyncio
 from uuid import UUID
@@ -12,7 +12,7 @@ from k8sarch.sandbox.engine.frames import verdict_of
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.tasks import Asked
 from k8sarch.sandbox.requests import Go, RequestError
-from tests.sandbox.test_copies import SECOND, lived
+from tests.sandbox.test_copies import SECOND, sandbox_after
 from tests.support.workers import new_worker
 
 CUT, HEAL = "fault power_off machine=worker-2", "heal power_off machine=worker-2"
@@ -116,8 +116,8 @@ def test_seeking_into_the_past_keeps_part_states():
     assert task.sandbox.is_past and task.states == ["done", "working"]
 
 
-async def undone(record, at: int):
-    """The sandbox after its learner went back to before that instant."""
+async def undo_command(record, at: int):
+    """Undo the learner's command at that instant and return the sandbox."""
     going = asyncio.ensure_future(undo.undo_own(host, record.id, at))
     while not going.done():
         host.worker.tick(0.0)
@@ -129,9 +129,9 @@ async def undone(record, at: int):
 @pytest.mark.asyncio
 @pytest.mark.django_db(transaction=True)
 async def test_undo_forks_without_the_command_and_keeps_the_old_branch():
-    record = await lived((40, CUT), (80, HEAL), until=90)
+    record = await sandbox_after((40, CUT), (80, HEAL), until=90)
 
-    sandbox = await undone(record, 80 * SECOND)
+    sandbox = await undo_command(record, 80 * SECOND)
 
     assert (sandbox.branch.letter, sandbox.is_past) == ("B", False)
     assert [line for _, line in sandbox.tape.lines] == [CUT]
@@ -143,12 +143,12 @@ async def test_undo_forks_without_the_command_and_keeps_the_old_branch():
 @pytest.mark.asyncio
 @pytest.mark.django_db(transaction=True)
 async def test_undo_is_repeatable_but_needs_an_existing_instant():
-    record = await lived((40, CUT), until=50)
+    record = await sandbox_after((40, CUT), until=50)
     sandbox = host.worker.sandboxes[record.id]
     for _ in range(6):
-        await undone(record, sandbox.tape.lines[-1][0])
+        await undo_command(record, sandbox.tape.lines[-1][0])
         await host.act(record.id, command_from(CUT))
 
     assert len(sandbox.timeline.branches) == 4
     with pytest.raises(RequestError, match="no history at that instant"):
-        await undone(record, 4_000 * SECOND)
+        await undo_command(record, 4_000 * SECOND)

@@ -1,4 +1,4 @@
-"""Every line that is typed into the page's terminal is answered, under its own id, whatever becomes of it."""
+"""Every line typed into the terminal gets a response with its id, even if it is refused."""
 
 import pytest
 
@@ -23,13 +23,13 @@ async def test_every_line_gets_a_response_with_its_id(monkeypatch):
     monkeypatch.setattr(consumers, "COMMANDS_A_SECOND", 0)  # the allowance is not filled up again
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await viewer.say({"do": "hello"})
-        await viewer.hear("branches")
+        await viewer.send({"do": "hello"})
+        await viewer.receive("branches")
         for name, line in LINES.items():
-            await viewer.say({"do": "kubectl", "id": name, "line": line})
+            await viewer.send({"do": "kubectl", "id": name, "line": line})
         answers = await answers_to(viewer, len(LINES))
         for number in range(COMMANDS_BURST):
-            await viewer.say({"do": "kubectl", "id": f"n{number}", "line": ""})
+            await viewer.send({"do": "kubectl", "id": f"n{number}", "line": ""})
         flood = await answers_to(viewer, COMMANDS_BURST)
 
     assert answers.keys() == LINES.keys()
@@ -42,7 +42,7 @@ async def answers_to(viewer: Viewer, count: int) -> dict[str, str]:
     """The next answers with an id: id → text."""
     found: dict[str, str] = {}
     while len(found) < count:
-        message = await viewer.hear("printed", "error")
+        message = await viewer.receive("printed", "error")
         assert "id" in message, f"an answer to no line: {message}"
         found[message["id"]] = message.get("message") or message["text"]
     return found

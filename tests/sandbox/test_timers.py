@@ -1,4 +1,4 @@
-"""The ribbon: every armed timer with its owner and its "Then", and what of it is worth showing."""
+"""The timers panel: which timers are listed, and how each describes its consequence."""
 
 import re
 from uuid import UUID
@@ -17,13 +17,13 @@ from k8sarch.sandbox.timeline.timeline import Timeline
 pytestmark = pytest.mark.slow
 
 
-def sandbox_at(at: int, *acts: tuple[int, str]) -> Sandbox:
-    """A shop at `at` seconds, after `acts` of (second, command)."""
+def sandbox_at(at: int, *commands: tuple[int, str]) -> Sandbox:
+    """Return a shop at `at` seconds, after the commands, each (second, line)."""
     spec = ClusterSpec(seed=7)
     sandbox = Sandbox(
         UUID(int=1), Timeline(Branch(FIRST, Tape(spec)), Cluster(spec), Projection()), Playback(0)
     )
-    for second, line in acts:
+    for second, line in commands:
         run(sandbox, second)
         sandbox.cluster.execute(command_from(line))
     run(sandbox, at)
@@ -41,7 +41,7 @@ def rows_of(sandbox: Sandbox) -> dict:
 
 
 @pytest.mark.parametrize(
-    "acts",
+    "commands",
     [
         (),
         ((40, "fault power_off machine=worker-2"),),
@@ -50,20 +50,20 @@ def rows_of(sandbox: Sandbox) -> dict:
         ((40, "kubectl set image deployment/web web=nosuch -n shop"),),
     ],
 )
-def test_every_timer_describes_its_consequence(acts):
+def test_every_timer_describes_its_consequence(commands):
     sandbox = sandbox_at(35)
-    poor = []
+    incomplete = []
     for at in range(36, 70):
         run(sandbox, at)
-        for second, line in acts:
+        for second, line in commands:
             if second == at:
                 sandbox.cluster.execute(command_from(line))
-        poor += [
+        incomplete += [
             timer.key for timer in timers_of(sandbox.cluster)
             if not (timer.then.startswith(("Then ", "Then, ")) and timer.then.endswith(".") and timer.what)
         ]  # fmt: skip
 
-    assert not poor, sorted(set(poor))
+    assert not incomplete, sorted(set(incomplete))
 
 
 @pytest.mark.parametrize(
@@ -80,12 +80,12 @@ def test_every_timer_describes_its_consequence(acts):
 )
 def test_only_unaffected_routine_timers_are_omitted(line):
     sandbox = sandbox_at(40, *([(40, line)] if line else []))
-    telling = TimerWatcher(sandbox.cluster)
+    watcher = TimerWatcher(sandbox.cluster)
     for at in range(41, 71):
         run(sandbox, at)
         if at == 60 and line.startswith("fault"):
             sandbox.cluster.execute(command_from(line.replace("fault ", "heal ")))
-        timers, count = telling.look()
+        timers, count = watcher.look()
         running = timers_of(sandbox.cluster)
 
         assert timers == [timer for timer in running if timer.kind != "routine" or timer.is_touched]
@@ -93,14 +93,14 @@ def test_only_unaffected_routine_timers_are_omitted(line):
 
 
 def test_reading_timers_does_not_change_the_history():
-    looked, left = sandbox_at(36), sandbox_at(36)
+    inspected, untouched = sandbox_at(36), sandbox_at(36)
     for at in range(37, 50):
-        run(looked, at)
-        rows_of(looked)
-        routine_rows(looked.cluster, looked.projection)
-    run(left, 49)
+        run(inspected, at)
+        rows_of(inspected)
+        routine_rows(inspected.cluster, inspected.projection)
+    run(untouched, 49)
 
-    assert looked.cluster.digest == left.cluster.digest
+    assert inspected.cluster.digest == untouched.cluster.digest
 
 
 def test_healthy_cluster_lists_node_leases_and_counts_the_rest():
@@ -164,8 +164,8 @@ def test_clients_of_a_failed_api_server_share_one_row():
 @pytest.mark.parametrize("restarts", [False, True])
 def test_candidates_show_when_the_old_leaders_lease_expires(restarts):
     leader = ClusterView(sandbox_at(39).cluster).holder("kube-scheduler")
-    struck = f"kill_process machine={leader} process=scheduler"
-    sandbox = sandbox_at(45, (40, f"fault {struck}"), *([(43, f"heal {struck}")] if restarts else []))
+    fault = f"kill_process machine={leader} process=scheduler"
+    sandbox = sandbox_at(45, (40, f"fault {fault}"), *([(43, f"heal {fault}")] if restarts else []))
     (found,) = [row for row in rows_of(sandbox).values() if "old lease" in row.get("text", "")]
 
     assert found["tied"] and found["members"] == (3 if restarts else 2)

@@ -1,4 +1,4 @@
-"""Turning points: which events are some, when they happen, and a clock that stops exactly there."""
+"""Turning points: which events count as one, and how the clock stops at them."""
 
 import json
 from uuid import UUID
@@ -30,7 +30,7 @@ AFTER_A_CUT = [
 ]
 
 
-def rows_after(*acts: tuple[str, int]) -> list[dict]:
+def rows_after(*commands: tuple[str, int]) -> list[dict]:
     """The turning points of a shop after commands, each followed by so many seconds."""
     cluster, projection = Cluster(ClusterSpec(seed=7)), Projection()
 
@@ -40,8 +40,8 @@ def rows_after(*acts: tuple[str, int]) -> list[dict]:
                 projection.fold(change)
 
     run(seconds(40))
-    assert not projection.turning_points.rows, "nothing is one before the first command"
-    for line, wait in acts:
+    assert not projection.turning_points.rows, "there is none before the first command"
+    for line, wait in commands:
         cluster.execute(command_from(line))
         run(cluster.now + seconds(wait))
     return list(projection.turning_points.rows.values())

@@ -1,4 +1,4 @@
-"""What one visitor or one member of a class may keep."""
+"""Limits on the stored commands and attempts of visitors and class members."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""The visitors of the shop, as the timeline gets them."""
+"""The shop's visitors, summarised in runs for the timeline."""
 
 from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
 from k8sarch.sandbox.projection.projection import Projection

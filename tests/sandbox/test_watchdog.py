@@ -31,7 +31,7 @@ with dog.step(UUID(sys.argv[2]), "A", int(sys.argv[3]), 50_000_000):
     print("computing", flush=True)
     exec(sys.argv[4])
 """
-NEVER_ENDS = "sum(range(10**15))"  # in C, without a look at signals
+NEVER_ENDS = "sum(range(10**15))"  # runs in C, which does not check for signals
 WAITS = "input()"
 
 
@@ -102,10 +102,10 @@ async def test_slow_command_is_undone_and_reported(monkeypatch):
     ]
     line = f"kubectl patch deploy web -n shop --type=json -p '{orjson.dumps([add, *copies]).decode()}'"
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await viewer.say({"do": "hello"})
-        await viewer.hear("projection")
-        await viewer.say({"do": "kubectl", "line": first.removeprefix("kubectl ")})
-        await viewer.hear("printed")
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
+        await viewer.send({"do": "kubectl", "line": first.removeprefix("kubectl ")})
+        await viewer.receive("printed")
         sandbox = host.worker.sandboxes[record.id]
         monkeypatch.setattr(watchdog, "seconds_max", 0.02)  # the API server needs about 0.05 s for the patch
         await host.act(record.id, command_from(line))
@@ -113,13 +113,13 @@ async def test_slow_command_is_undone_and_reported(monkeypatch):
             while not sandbox.stopped:
                 await asyncio.sleep(0)
         monkeypatch.undo()
-        projection = await viewer.hear("projection")
+        projection = await viewer.receive("projection")
 
         assert (projection["undone"], projection["paused"], projection["stopped"]) == (line, True, "")
         assert [each for _, each in (await sync_to_async(store.load)(record.id)).tape.lines] == [first]
         await host.act(record.id, command_from(first))
-        while (frame := await viewer.hear("frame"))["at"] <= projection["at"]:
+        while (frame := await viewer.receive("frame"))["at"] <= projection["at"]:
             assert "stopped" not in frame
         while (kept := await sync_to_async(store.load)(record.id)).paused:
-            await viewer.hear("frame")  # the state of the clock is saved a little later than the command
+            await viewer.receive("frame")  # the state of the clock is saved a little later than the command
         assert kept.undone == ""

@@ -1,4 +1,4 @@
-"""Reasons as a sandbox tells them: with nicknames, as of the instant shown, to whoever may watch."""
+"""Responses to `why` and `caused`: causal chains with pod nicknames, as of the instant shown."""
 
 import re
 from uuid import UUID
@@ -15,7 +15,7 @@ from k8sarch.sandbox.web.protocol import request_from
 
 @pytest.fixture(scope="module")
 def lost():
-    """A sandbox in which worker-2 lost its power right after the warm-up, and was given up."""
+    """A sandbox 400 s after worker-2 lost its power."""
     worker = Worker()
     sandbox = worker.open(UUID(int=7), Tape(ClusterSpec(seed=7)), WARM_UP)
     line = "fault power_off machine=worker-2"
@@ -24,29 +24,31 @@ def lost():
     return worker, sandbox
 
 
-def words(said) -> str:
-    """All that is said in an answer, its references left out."""
-    if isinstance(said, dict):
-        return " ".join(words(value) for key, value in said.items() if key not in ("of", "about", "timer"))
-    if isinstance(said, list):
-        return " ".join(map(words, said))
-    return said if isinstance(said, str) else ""
+def text_of(nickname) -> str:
+    """Return all text in a response, without its references."""
+    if isinstance(nickname, dict):
+        return " ".join(
+            text_of(value) for key, value in nickname.items() if key not in ("of", "about", "timer")
+        )
+    if isinstance(nickname, list):
+        return " ".join(map(text_of, nickname))
+    return nickname if isinstance(nickname, str) else ""
 
 
 def test_pod_nickname_always_comes_with_the_pod_name(lost):
     worker, sandbox = lost
     keys = list(sandbox.projection.nicknames)
-    nicknames = {key.removeprefix("shop/"): said for key, said in sandbox.projection.nicknames.items()}
+    nicknames = {key.removeprefix("shop/"): name for key, name in sandbox.projection.nicknames.items()}
     command = worker.because(sandbox, "machines/worker-2")["command"]
     answers = [worker.because(sandbox, f"pods/{key}") for key in sandbox.projection.tables["pods"]]
     answers.append(worker.because(sandbox, "services/shop/web"))
     answers.append(worker.caused(sandbox, f"change/{command}"))
 
     for answer in answers:
-        assert not [key for key in keys if key in words(answer)]
+        assert not [key for key in keys if key in text_of(answer)]
         for name, nickname in nicknames.items():
             alone = rf"\b{nickname}\b(?! \({name}\))"
-            assert not re.search(alone, words(answer))
+            assert not re.search(alone, text_of(answer))
 
 
 def test_typed_commands_are_quoted_without_nicknames(lost):

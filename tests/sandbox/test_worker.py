@@ -1,5 +1,4 @@
-"""The worker: fair slices, frames that tell what changed, chains that reach the act, restarts that come out
-the same."""
+"""The worker: fair time slices, frames, causal chains, checkpoints and deterministic restarts."""
 
 import pickle
 import time
@@ -33,7 +32,7 @@ def act(worker, sandbox, line):
 
 @pytest.fixture(scope="module")
 def lost_worker():
-    """A cluster in which worker-2 lost its power and everything that follows has followed."""
+    """A sandbox that has recovered after worker-2 lost its power."""
     worker, sandbox = opened()
     act(worker, sandbox, "fault power_off machine=worker-2")
     worker.run_folding(sandbox, sandbox.cluster.now + seconds(420))
@@ -205,8 +204,8 @@ def test_search_for_an_event_stops_at_the_node_change():
 
 def test_sandbox_closed_or_saving_during_a_tick_does_not_advance():
     worker = Worker()
-    closed, held, sound = (worker.open(UUID(int=number), Tape(SPEC), 0) for number in (1, 2, 3))
-    for sandbox in (closed, held, sound):
+    closed, held, healthy = (worker.open(UUID(int=number), Tape(SPEC), 0) for number in (1, 2, 3))
+    for sandbox in (closed, held, healthy):
         sandbox.viewers = 1
         sandbox.playback.run_until(sandbox.cluster.now + seconds(100_000))
     pieces = worker.ticking(0.05)
@@ -215,25 +214,25 @@ def test_sandbox_closed_or_saving_during_a_tick_does_not_advance():
     worker.close(closed.id)
     held.is_saving = True
     stood = closed.cluster.now, held.cluster.now
-    told = dict(piece for piece in pieces if piece is not None)
+    sent = dict(piece for piece in pieces if piece is not None)
 
     assert (closed.cluster.now, held.cluster.now) == stood
-    assert sound.cluster.now > WARM_UP
-    assert set(told) == {held.id, sound.id}
+    assert healthy.cluster.now > WARM_UP
+    assert set(sent) == {held.id, healthy.id}
 
 
 def test_bug_stops_only_its_own_sandbox(caplog):
     worker = Worker()
     broken = worker.open(UUID(int=1), Tape(SPEC), 0)
-    sound = worker.open(UUID(int=2), Tape(SPEC), 0)
-    broken.viewers = sound.viewers = 1
+    healthy = worker.open(UUID(int=2), Tape(SPEC), 0)
+    broken.viewers = healthy.viewers = 1
     broken.cluster.world.enter(1, broken.cluster.world, len, 7, ())  # len(7) raises inside the world
     for _ in range(20):
         frames = worker.tick(0.05)
 
-    assert "bug" in broken.stopped and not sound.stopped
-    assert sound.cluster.now > WARM_UP
-    assert frames.get(sound.id, {}).get("stopped") is None
+    assert "bug" in broken.stopped and not healthy.stopped
+    assert healthy.cluster.now > WARM_UP
+    assert frames.get(healthy.id, {}).get("stopped") is None
 
 
 def test_sandbox_reopened_from_its_tape_is_identical():
@@ -468,30 +467,30 @@ def test_budget_for_why_requests_refills():
 
 def test_idle_sandboxes_take_turns_but_an_active_one_runs_every_tick():
     worker = Worker()
-    crowd = [worker.open(UUID(int=number), Tape(SPEC), 0) for number in range(1, 31)]
-    for sandbox in crowd:
+    sandboxes = [worker.open(UUID(int=number), Tape(SPEC), 0) for number in range(1, 31)]
+    for sandbox in sandboxes:
         sandbox.viewers = 1
-    act(worker, crowd[0], "fault isolate machine=worker-4")
+    act(worker, sandboxes[0], "fault isolate machine=worker-4")
 
-    turns = [worker.whose_turn(0.05, crowd[0].acted_at + 0.09) for _ in range(6)]
+    turns = [worker.whose_turn(0.05, sandboxes[0].acted_at + 0.09) for _ in range(6)]
 
     assert worker.shares == 3
-    assert all(crowd[0] in turn for turn in turns)
-    assert all(sum(each in turn for turn in turns) == 2 for each in crowd[1:])
-    assert {round(each.waited, 2) for each in crowd} == {0.3}  # granted when it is run
+    assert all(sandboxes[0] in turn for turn in turns)
+    assert all(sum(each in turn for turn in turns) == 2 for each in sandboxes[1:])
+    assert {round(each.waited, 2) for each in sandboxes} == {0.3}  # granted when it is run
 
 
 def test_turns_become_rarer_after_a_command_under_load():
     worker = Worker()
-    crowd = [worker.open(UUID(int=number), Tape(SPEC), 0) for number in range(100)]
-    for sandbox in crowd:
+    sandboxes = [worker.open(UUID(int=number), Tape(SPEC), 0) for number in range(100)]
+    for sandbox in sandboxes:
         sandbox.viewers = 1
-    act(worker, crowd[0], "fault isolate machine=worker-4")
+    act(worker, sandboxes[0], "fault isolate machine=worker-4")
 
     ticks = []
     for tick in range(1, 41):
-        if crowd[0] in worker.whose_turn(0.05, crowd[0].acted_at + tick * 0.0499):
-            crowd[0].waited = 0.0
+        if sandboxes[0] in worker.whose_turn(0.05, sandboxes[0].acted_at + tick * 0.0499):
+            sandboxes[0].waited = 0.0
             ticks.append(tick)
 
     assert ticks == [1, 2, 4, 8, 10, 20, 30, 40]
@@ -527,16 +526,16 @@ def test_routine_messages_are_recorded_only_when_wanted():
 
 def test_fast_sandboxes_get_frames_and_skipped_ones_run_next():
     worker = Worker()
-    crowd = [worker.open(UUID(int=number), Tape(SPEC), 0) for number in range(12)]
-    for sandbox in crowd:
+    sandboxes = [worker.open(UUID(int=number), Tape(SPEC), 0) for number in range(12)]
+    for sandbox in sandboxes:
         sandbox.viewers = 1
-    crowd[1].playback.speed = 10
+    sandboxes[1].playback.speed = 10
 
     frames = [worker.tick(0.05, budget=float("inf")) for _ in range(2)]
     worker.tick(0.05, budget=0.0)
-    behind = [each for each in crowd if each.is_behind]
+    behind = [each for each in sandboxes if each.is_behind]
 
-    assert any(crowd[1].id in sent for sent in frames)
+    assert any(sandboxes[1].id in sent for sent in frames)
     assert len(behind) > 1 and set(behind) <= set(worker.whose_turn(0.05, 1e9))
 
 

@@ -1,4 +1,4 @@
-"""The figure "Control plane writable" against a client that tries to write."""
+"""The metric "Control plane writable", compared with a client that tries to write."""
 
 import pytest
 
@@ -8,7 +8,7 @@ from k8sarch.sandbox.projection.projection import Projection
 WRITE = "kubectl label node worker-1 tried=yes --overwrite"
 
 
-class Shown:
+class ProjectedCluster:
     """A cluster with its projection, folded as it runs."""
 
     def __init__(self, control_planes: int, etcd_quota: int = 2048) -> None:
@@ -71,7 +71,7 @@ def kill(process: str, *machines: int) -> list[str]:
     ids=str,
 )
 def test_writable_matches_whether_a_client_can_write(control_planes, faults):
-    shown = Shown(control_planes)
+    shown = ProjectedCluster(control_planes)
     assert shown.writable and shown.can_write()
 
     for line in faults:
@@ -87,7 +87,7 @@ def test_writable_matches_whether_a_client_can_write(control_planes, faults):
 
 
 def test_full_etcd_is_writable_after_its_alarm_is_disarmed():
-    shown = Shown(1, etcd_quota=1)
+    shown = ProjectedCluster(1, etcd_quota=1)
     fill = "while kubectl create configmap $((n += 1)) --from-file=large; do true; done"
     shown.give(f'shell "seq 100000 130000 > large; {fill}"')
     shown.run(20)
@@ -100,7 +100,7 @@ def test_full_etcd_is_writable_after_its_alarm_is_disarmed():
 
 
 def test_writable_changes_at_the_instant_of_the_crash():
-    shown = Shown(1)
+    shown = ProjectedCluster(1)
     shown.give(kill("api-server", 1)[0])
 
     assert not shown.writable
@@ -108,7 +108,7 @@ def test_writable_changes_at_the_instant_of_the_crash():
 
 
 def test_briefly_frozen_scheduler_still_leads():
-    shown = Shown(control_planes=1)
+    shown = ProjectedCluster(control_planes=1)
 
     shown.give("fault freeze machine=cp-1 process=scheduler")
     assert shown.projection.tables["components"]["cp-1/scheduler"]["word"] == "frozen"
@@ -119,7 +119,7 @@ def test_briefly_frozen_scheduler_still_leads():
 
 
 def test_etcd_members_show_their_term_after_the_second_election():
-    shown = Shown(control_planes=3)
+    shown = ProjectedCluster(control_planes=3)
     components = shown.projection.tables["components"]
     words = {key: row["word"] for key, row in components.items() if row["program"] == "etcd"}
     assert sorted(words.values()) == ["follower", "follower", "leader"]

@@ -1,4 +1,4 @@
-"""What learners do at once shares a transaction, and one that is refused takes none with it."""
+"""Concurrent writes share a transaction, and a failing write does not affect the others."""
 
 import asyncio
 from contextvars import copy_context
@@ -17,14 +17,14 @@ from k8sarch.sandbox.storage.writer import Write, Writing, write_together
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
-def renamed(sandbox_id, name):
+def rename(sandbox_id, name):
     record = SandboxRecord.objects.get(id=sandbox_id)
     record.name = name
     record.save(update_fields=["name"])
 
 
-def refused(sandbox_id):
-    renamed(sandbox_id, "half done")
+def rename_and_fail(sandbox_id):
+    rename(sandbox_id, "half done")
     raise store.TooMany("No more.")
 
 
@@ -36,16 +36,16 @@ async def test_refused_write_is_rolled_back_alone():
     first, second, third = [await sync_to_async(sandbox)(owner) for owner in "abc"]
     writing = Writing()
 
-    answers = await asyncio.gather(
-        writing.written(renamed, first.id, "one"),
-        writing.written(refused, second.id),
-        writing.written(renamed, third.id, "three"),
+    results = await asyncio.gather(
+        writing.written(rename, first.id, "one"),
+        writing.written(rename_and_fail, second.id),
+        writing.written(rename, third.id, "three"),
         return_exceptions=True,
     )
 
     names = [row.name async for row in SandboxRecord.objects.order_by("owner")]
-    assert answers[0] is None and answers[2] is None
-    assert str(answers[1]) == "No more."
+    assert results[0] is None and results[2] is None
+    assert str(results[1]) == "No more."
     assert names == ["one", "Shop", "three"]
 
 
@@ -55,14 +55,14 @@ async def test_write_to_a_deleted_sandbox_fails_alone():
     await sync_to_async(store.delete)(gone.id)
     writing = Writing()
 
-    answers = await asyncio.gather(
-        writing.written(renamed, gone.id, "nobody"),
-        writing.written(renamed, record.id, "somebody"),
+    results = await asyncio.gather(
+        writing.written(rename, gone.id, "nobody"),
+        writing.written(rename, record.id, "somebody"),
         return_exceptions=True,
     )
 
-    assert isinstance(answers[0], SandboxRecord.DoesNotExist)
-    assert answers[1] is None
+    assert isinstance(results[0], SandboxRecord.DoesNotExist)
+    assert results[1] is None
 
 
 def test_batched_writes_share_one_transaction():
@@ -70,8 +70,8 @@ def test_batched_writes_share_one_transaction():
 
     with CaptureQueriesContext(
         connection,
-    ) as asked:
-        write_together([Write(partial(renamed, each.id, "x"), None, copy_context()) for each in records])
+    ) as queries:
+        write_together([Write(partial(rename, each.id, "x"), None, copy_context()) for each in records])
 
-    said = [query["sql"].split()[0] for query in asked]
-    assert (said.count("BEGIN"), said.count("SAVEPOINT")) == (1, 3)
+    statements = [query["sql"].split()[0] for query in queries]
+    assert (statements.count("BEGIN"), statements.count("SAVEPOINT")) == (1, 3)

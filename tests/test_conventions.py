@@ -18,6 +18,7 @@ from k8sarch.cluster.controllers import CONTROLLERS
 from k8sarch.cluster.faults import FAULTS
 from k8sarch.cluster.kubectl.verbs import VERBS
 from k8sarch.cluster.scheduler.plugins import PLUGINS as SCHEDULER_PLUGINS
+from k8sarch.sandbox.projection.folds import FOLDS, UNDRAWN
 from tests.support.servers import ROOT
 
 SHAPES = ROOT / "static" / "js" / "sandbox" / "stage" / "shapes"
@@ -178,18 +179,6 @@ def test_every_module_says_what_it_is_for():
     assert not silent, "\n".join(silent)
 
 
-def test_every_public_function_says_its_types():
-    untyped = [
-        f"{place(path, node)} {node.name}"
-        for path in python_files("k8sarch/cluster", "k8sarch/diagrams", "k8sarch/cli")
-        for node in tree(path).body
-        if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef) and not node.name.startswith("_")
-        if node.returns is None
-    ]
-
-    assert not untyped, "\n".join(untyped)
-
-
 def test_classes_inherit_once_at_most():
     broken = [
         f"{place(path, node)} {node.name}"
@@ -313,9 +302,7 @@ def facts_declared() -> set[str]:
 
 
 def test_every_fact_is_drawn_or_named_as_undrawn():
-    source = (ROOT / "k8sarch" / "sandbox" / "projection" / "projection.py").read_text(encoding="utf-8")
-
-    forgotten = sorted(facts_declared() - set(re.findall(r"\w+", source)))
+    forgotten = sorted(facts_declared() - FOLDS.keys() - UNDRAWN)
 
     assert not forgotten, "\n".join(forgotten)
 

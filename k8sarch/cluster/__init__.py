@@ -4,6 +4,7 @@ Other packages import from here, and not from the modules of this package.
 """
 
 from .api.conditions import condition_status, find_condition
+from .api.document import Document
 from .api.errors import (
     BadRequest,
     Forbidden,
@@ -24,9 +25,11 @@ from .api.times import EPOCH
 from .api.wall_time import moved, moved_object, moved_time
 from .api.yaml_documents import NotYaml, documents_in_yaml
 from .apiserver.discovery import discovered
+from .apiserver.facts import ObjectStored
 from .apiserver.health import HEALTH, health_text
 from .apiserver.openapi import openapi
 from .apiserver.proxied import PROXY_PATH
+from .client.facts import LeadershipAcquired, LeadershipLost
 from .cluster import Cluster
 from .commands import (
     AddMachine,
@@ -43,16 +46,44 @@ from .commands import (
     command_typed,
     typed_in,
 )
+from .controllers.facts import EvictionCancelled, EvictionScheduled
 from .controllers.manager import ControllerManager
-from .etcd.facts import machine_of
+from .etcd.facts import (
+    AlarmDisarmed,
+    AlarmRaised,
+    LeaderElected,
+    LeaderFollowed,
+    LeaderLost,
+    LeaderSteppedDown,
+    machine_of,
+)
 from .faults import FAULTS
 from .fingerprint import release
 from .kernel.clock import format_instant, minutes, ms, parse_duration, seconds
-from .kernel.facts import INTERRUPTED, CommandGiven
+from .kernel.facts import (
+    INTERRUPTED,
+    CableCut,
+    CableJoined,
+    CommandGiven,
+    LinkRestored,
+    LinkSlowed,
+    MachineAdded,
+    MachineCameUp,
+    MachineRemoved,
+    MachineWentDown,
+    ProcessFrozen,
+    ProcessStarted,
+    ProcessStopped,
+    ProcessThawed,
+    Switched,
+)
 from .kernel.journal import Change, Fact
 from .kubectl.kubectl import changes_nothing
 from .kubectl.parser import in_short
 from .kubectl.typed import needs_shell
+from .outside.facts import BackendDown, BackendUp, RequestAnswered, RequestFailed
+from .proxy.facts import RulesSynced
+from .runtime.facts import ContainerStarted, ContainerStopped
 from .snapshot import PackedSnapshot, WorldSnapshot
 from .spec import ClusterSpec, SpecError, spec_from
 from .tape import Tape, TapeError, tape_from
@@ -60,64 +91,96 @@ from .tape import Tape, TapeError, tape_from
 __all__ = [
     "EPOCH",
     "FAULTS",
+    "HEALTH",
+    "INTERRUPTED",
+    "KINDS_WITHOUT_EFFECT",
+    "PROXY_PATH",
     "AddMachine",
-    "BadRequest",
+    "AlarmDisarmed",
+    "AlarmRaised",
     "ApiCall",
+    "BackendDown",
+    "BackendUp",
+    "BadRequest",
     "ByInstructor",
+    "CableCut",
+    "CableJoined",
     "Change",
     "Cluster",
     "ClusterSpec",
     "Command",
     "CommandError",
     "CommandGiven",
+    "ContainerStarted",
+    "ContainerStopped",
     "ControllerManager",
+    "Document",
+    "EvictionCancelled",
+    "EvictionScheduled",
     "Fact",
     "Forbidden",
-    "HEALTH",
     "HangUp",
-    "KINDS_WITHOUT_EFFECT",
-    "Kubectl",
-    "INTERRUPTED",
     "InternalError",
     "Interrupt",
+    "Kubectl",
+    "LeaderElected",
+    "LeaderFollowed",
+    "LeaderLost",
+    "LeaderSteppedDown",
+    "LeadershipAcquired",
+    "LeadershipLost",
+    "LinkRestored",
+    "LinkSlowed",
+    "MachineAdded",
+    "MachineCameUp",
+    "MachineRemoved",
+    "MachineWentDown",
     "NoSuchPath",
     "NotYaml",
+    "ObjectStored",
     "OtherVersion",
-    "PROXY_PATH",
     "PackedSnapshot",
+    "ProcessFrozen",
+    "ProcessStarted",
+    "ProcessStopped",
+    "ProcessThawed",
+    "RequestAnswered",
     "RequestEntityTooLarge",
-    "WorldSnapshot",
+    "RequestFailed",
+    "RulesSynced",
     "Say",
     "Script",
     "ServiceUnavailable",
     "SpecError",
     "StatusError",
+    "Switched",
     "Tape",
     "TapeError",
     "Unauthorized",
     "UnsupportedMediaType",
+    "WorldSnapshot",
     "changes_nothing",
-    "in_short",
-    "json_problem",
     "command_from",
     "command_typed",
     "condition_status",
     "discovered",
     "documents_in_yaml",
     "find_condition",
+    "format_instant",
     "health_text",
+    "in_short",
+    "json_problem",
     "machine_of",
     "minutes",
-    "needs_shell",
     "moved",
     "moved_object",
     "moved_time",
     "ms",
+    "needs_shell",
     "openapi",
     "other_version",
     "parse_duration",
     "release",
-    "format_instant",
     "seconds",
     "spec_from",
     "tape_from",

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8sarch.sandbox.projection.projection import app_of
+from k8sarch.sandbox.projection.folds.api_server import app_of
 
 
 @pytest.mark.parametrize(

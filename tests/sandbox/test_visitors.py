@@ -1,6 +1,7 @@
 """The shop's visitors, summarised in runs for the timeline."""
 
 from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
+from k8sarch.sandbox.projection.folds.users import count_visit
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.visitors import RUNS_MAX
 
@@ -38,7 +39,7 @@ def test_visitor_runs_are_bounded_and_keep_their_totals():
     projection = Projection()
     for number in range(10_000):
         projection.totals[number % 2] += 1
-        projection.visited(number * seconds(1), ("served", "failed")[number % 2])
+        count_visit(projection, number * seconds(1), ("served", "failed")[number % 2])
     runs = list(projection.tables["visitors"].values())
 
     assert len(runs) == RUNS_MAX

@@ -14,7 +14,6 @@ from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import LONG_SLICE, REASONS_BURST, WARM_UP, reasons_budget
 from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.projection.conditions import CONDITIONS
-from k8sarch.sandbox.projection.projection import FOLDS, OBJECTS, Projection
 from k8sarch.sandbox.storage import checkpoints
 
 ID = UUID(int=7)
@@ -393,13 +392,6 @@ def test_every_fault_in_the_menu_has_a_label_and_preview():
         "switch_off_controller",
     ]
     assert all(fault["label"] and fault["preview"].endswith(".") for fault in fault_menu())
-
-
-def test_every_fold_is_a_method_of_the_projection():
-    assert all(
-        callable(method) and hasattr(Projection, method.__name__)
-        for method in (*FOLDS.values(), *OBJECTS.values())
-    )
 
 
 def test_failing_frame_stops_only_its_sandbox_and_is_reported_once():

@@ -10,7 +10,7 @@ from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.shown_messages import messages_shown
 from k8sarch.sandbox.limits import STILL_PERIOD, TIMERS_PERIOD
 from k8sarch.sandbox.projection.commands import READING
-from k8sarch.sandbox.projection.projection import Patch
+from k8sarch.sandbox.projection.rows import Patch
 from k8sarch.sandbox.projection.turning_points import Row, timed, told
 from k8sarch.sandbox.requests import FAULT_SETTINGS
 from k8sarch.sandbox.timeline.branches import is_instructors

@@ -17,6 +17,7 @@ marked for deletion. The track `up` of the timeline shows the same.
 from typing import Any
 
 from k8sarch.cluster import Change, condition_status
+from k8sarch.sandbox.projection.rows import Tables
 
 SHOP = "shop/"
 OBJECTS = ("ObjectStored", "RoutineStored")
@@ -29,7 +30,6 @@ NATURE = (
     "ContainerStarted",
     "ContainerStopped",
 )
-Tables = dict[str, dict[str, dict[str, Any]]]
 
 
 class Tally:

@@ -12,7 +12,8 @@ from typing import Any
 from k8sarch.cluster import Cluster, CommandGiven
 from k8sarch.explain import Timer, TimerWatcher, timers_of
 from k8sarch.sandbox.limits import TIMERS_PERIOD, TIMERS_SHOWN
-from k8sarch.sandbox.projection.projection import Patch, Projection, Row
+from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.sandbox.projection.rows import Patch, Row
 
 ENDED_KEPT = 60_000_000  # microseconds for which the row of a timer that ran out stays
 REACHES_KEPT = 50_000

@@ -28,8 +28,8 @@ from k8sarch.cluster import (
     typed_in,
 )
 from k8sarch.sandbox.projection.commands import is_read_only
+from k8sarch.sandbox.projection.rows import Row
 
-Row = dict[str, Any]
 COMMAND = "command"
 TIME = "time"
 KEPT = 100  # rows of one cluster; a command has about ten

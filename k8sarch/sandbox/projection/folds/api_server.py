@@ -1,0 +1,316 @@
+"""Objects that the API server stored."""
+
+from __future__ import annotations
+
+import re
+from typing import TYPE_CHECKING
+
+from k8sarch.cluster import Change, Document, ObjectStored, find_condition
+from k8sarch.sandbox.projection.nicknames import nickname
+from k8sarch.sandbox.projection.recovery import EVICTED, SILENT
+from k8sarch.sandbox.projection.rows import Row
+
+if TYPE_CHECKING:
+    from k8sarch.sandbox.projection.projection import Projection
+
+SCHEDULED = re.compile(r"-\d{8,}$")  # the minute in the name of a CronJob's Job
+
+
+def _object_stored(projection: Projection, change: Change, fact: ObjectStored) -> None:
+    fold = _BY_RESOURCE.get(fact.resource)
+    if fold is not None:
+        fold(
+            projection,
+            change,
+            fact,
+            f"{fact.namespace}/{fact.name}" if fact.namespace else fact.name,
+            fact.document,
+        )
+
+
+def _node_stored(
+    projection: Projection, change: Change, fact: ObjectStored, key: str, document: Document
+) -> None:
+    if fact.verb == "deleted":
+        projection.remove("nodes", key)
+        projection.add_event(change, "node", f"nodes/{key}")
+        return
+    before = projection.tables["nodes"].get(key, {})
+    condition = find_condition(document, "Ready")
+    ready = condition.get("status", "Unknown") if condition else "False"
+    taints = [f"{taint['key']}:{taint['effect']}" for taint in document["spec"].get("taints", [])]
+    unschedulable = bool(document["spec"].get("unschedulable"))
+    if (
+        before.get("ready") != ready
+        or before.get("taints") != taints
+        or before.get("unschedulable") != unschedulable
+    ):
+        projection.set("nodes", key, change=change.number)
+    if before.get("ready") != ready:
+        projection.set("nodes", key, since=change.at)
+        if ready == "Unknown":
+            projection.recovery.mark(change.at, SILENT, key)
+        projection.set_band(
+            f"{key} believed",
+            change.at,
+            {"True": "ok", "False": "notready"}.get(ready, "unknown"),
+            "" if ready == "True" else f"Ready={ready}",
+        )
+        if before:
+            projection.add_event(
+                change, "node", f"nodes/{key}", f"Node {key} is Ready={ready}", warning=ready != "True"
+            )
+    for taint in taints:
+        if before and taint not in before.get("taints", []):
+            projection.add_event(
+                change, "event", f"nodes/{key}", f"Node {key} got the taint {taint}", warning=True
+            )
+    projection.set(
+        "nodes", key, ready=ready, taints=taints, unschedulable=unschedulable, revision=fact.revision
+    )
+    projection.tables["nodes"][key].setdefault("renewed", None)
+
+
+def _lease_stored(
+    projection: Projection, change: Change, fact: ObjectStored, key: str, document: Document
+) -> None:
+    if fact.namespace != "kube-node-lease" or fact.verb == "deleted":
+        return
+    if fact.name in projection.tables["nodes"]:
+        projection.set("nodes", fact.name, renewed=change.at, lease_change=change.number)
+
+
+def _pod_stored(
+    projection: Projection, change: Change, fact: ObjectStored, key: str, document: Document
+) -> None:
+    if fact.verb == "deleted":
+        projection.evictions.pop(key, None)
+        if key in projection.tables["pods"]:
+            projection.add_event(change, "pod", f"pods/{key}", f"Pod {projection.name_of(key)} is gone")
+        projection.remove("pods", key)
+        _count_ready(projection)
+        return
+    before = projection.tables["pods"].get(key)
+    metadata, spec, status = document["metadata"], document.get("spec", {}), document.get("status", {})
+    if before is None or before["uid"] != metadata["uid"]:
+        before = _add_pod(projection, change, fact, key, metadata)
+    ready = (find_condition(document, "Ready") or {}).get("status") == "True"
+    node, deleting = spec.get("nodeName", ""), before["deleting"]
+    if metadata.get("deletionTimestamp") and deleting is None:
+        deleting = change.at
+        projection.set("pods", key, grace=metadata.get("deletionGracePeriodSeconds", 0) * 1_000_000)
+        if projection.evictions.get(key, change.at + 1) <= change.at:
+            projection.recovery.mark(change.at, EVICTED, node)
+        projection.add_event(
+            change,
+            "pod",
+            f"pods/{key}",
+            f"Pod {projection.name_of(key)} is marked for deletion",
+            warning=True,
+        )
+    if node and not before["node"]:
+        projection.add_event(
+            change, "pod", f"pods/{key}", f"Pod {projection.name_of(key)} is bound to {node}"
+        )
+        projection.set("pods", key, bound=change.at)
+    if ready != before["ready"]:
+        projection.add_event(
+            change,
+            "pod",
+            f"pods/{key}",
+            f"Pod {projection.name_of(key)} is {'ready' if ready else 'not ready'}",
+            warning=not ready,
+        )
+    states = status.get("containerStatuses", [])
+    word = _pod_status(document, ready)
+    fields = {
+        "node": node,
+        "phase": status.get("phase", "Pending"),
+        "ready": ready,
+        "word": word,
+        "deleting": deleting,
+        "restarts": sum(state.get("restartCount", 0) for state in states),
+        "ip": status.get("podIP", ""),
+        "stopped": bool(node) and not projection.tables["machines"].get(node, {"power": True})["power"],
+    }
+    if any(
+        before[name] != fields[name] for name in ("node", "phase", "ready", "word", "deleting", "restarts")
+    ):
+        projection.set("pods", key, change=change.number)
+    projection.set("pods", key, revision=fact.revision, **fields)
+    _count_ready(projection)
+
+
+def _add_pod(projection: Projection, change: Change, fact: ObjectStored, key: str, metadata: Document) -> Row:
+    """Add a new pod. It may replace a pod that is being deleted. One that runs an image of
+    the shop gets a nickname."""
+    app = app_of(metadata)
+    group = f"{metadata['namespace']}/{app}"
+    shape = projection.shapes.setdefault(group, len(projection.shapes) % 8 + 1)
+    called = fact.name
+    if fact.document["spec"]["containers"][0]["image"].startswith("shop/"):
+        called = projection.nicknames[key] = nickname(shape, projection.named.get(shape, 0))
+        projection.named[shape] = projection.named.get(shape, 0) + 1
+    owner = next(
+        (
+            f"{owner['kind']} {owner['name']}"
+            for owner in metadata.get("ownerReferences", [])
+            if owner.get("controller")
+        ),
+        "",
+    )
+    going = [
+        other
+        for other, row in projection.tables["pods"].items()
+        if owner and row["owner"] == owner and row["deleting"] is not None and not row.get("replaced")
+    ]
+    replaces = going[0] if going else None
+    if replaces:
+        projection.set("pods", replaces, replaced=key)
+    projection.tables["pods"].pop(key, None)
+    projection.set(
+        "pods",
+        key,
+        nickname=called,
+        app=app,
+        shape=shape,
+        node="",
+        phase="Pending",
+        ready=False,
+        word="Pending",
+        deleting=None,
+        restarts=0,
+        ip="",
+        created=change.at,
+        bound=None,
+        owner=owner,
+        replaces=replaces,
+        stopped=False,
+        uid=metadata["uid"],
+        revision=fact.revision,
+        change=change.number,
+        born=change.number,
+    )
+    projection.add_event(change, "pod", f"pods/{key}", f"Pod {projection.name_of(key)} was created")
+    return dict(projection.tables["pods"][key])
+
+
+def _workload_stored(
+    projection: Projection, change: Change, fact: ObjectStored, key: str, document: Document
+) -> None:
+    kind = document.get("kind", "Deployment")
+    row_key = key if kind == "Deployment" else f"{kind}/{key}"
+    if fact.verb == "deleted":
+        projection.remove("workloads", row_key)
+        _count_ready(projection)
+        return
+    status = document.get("status", {})
+    desired = document["spec"].get("replicas", 1)
+    fields = {
+        "kind": kind,
+        "desired": desired,
+        "ready": status.get("readyReplicas", 0),
+        "updated": status.get("updatedReplicas", 0),
+        "available": status.get("availableReplicas", 0),
+    }
+    if projection.tables["workloads"].get(row_key, {}).get("desired") != desired:
+        projection.set("workloads", row_key, change=change.number)
+    projection.set("workloads", row_key, **fields)
+    _count_ready(projection)
+
+
+def _service_stored(
+    projection: Projection, change: Change, fact: ObjectStored, key: str, document: Document
+) -> None:
+    if fact.verb == "deleted":
+        projection.remove("services", key)
+        return
+    projection.set("services", key, cluster_ip=document["spec"].get("clusterIP", ""))
+    row = projection.tables["services"][key]
+    for name, value in (("ready", []), ("not_ready", []), ("change", change.number)):
+        if name not in row:
+            projection.set("services", key, **{name: value})
+
+
+def _slice_stored(
+    projection: Projection, change: Change, fact: ObjectStored, key: str, document: Document
+) -> None:
+    name = document["metadata"].get("labels", {}).get("kubernetes.io/service-name")
+    service = f"{fact.namespace}/{name}"
+    if name is None or service not in projection.tables["services"]:
+        return
+    ready: list[str] = []
+    not_ready: list[str] = []
+    for endpoint in (document.get("endpoints") or []) if fact.verb != "deleted" else []:
+        target = endpoint.get("targetRef", {})
+        (ready if endpoint.get("conditions", {}).get("ready") else not_ready).append(
+            f"{target.get('namespace')}/{target.get('name')}"
+        )
+    row = projection.tables["services"][service]
+    if row["ready"] != ready or row["not_ready"] != not_ready:
+        projection.set("services", service, ready=ready, not_ready=not_ready, change=change.number)
+
+
+def _count_ready(projection: Projection) -> None:
+    """Count the desired and the ready pods of the shop's Deployments."""
+    wanted = [
+        row["desired"] for key, row in projection.tables["workloads"].items() if key.startswith("shop/")
+    ]
+    ready = sum(
+        1
+        for key, row in projection.tables["pods"].items()
+        if key.startswith("shop/")
+        and row["ready"]
+        and row["deleting"] is None
+        and row["owner"].startswith("ReplicaSet ")
+    )
+    projection.set("metrics", "shop", desired=sum(wanted), ready=ready)
+
+
+def app_of(metadata: Document) -> str:
+    """Return the application of a pod: its label, the name of the workload that owns it, or its own name."""
+    labels = metadata.get("labels", {})
+    owner = next((each["name"] for each in metadata.get("ownerReferences", []) if each.get("controller")), "")
+    owner = owner.removesuffix(f"-{labels.get('pod-template-hash')}")
+    return (
+        labels.get("app")
+        or labels.get("app.kubernetes.io/name")
+        or SCHEDULED.sub("", owner)
+        or metadata["name"]
+    )
+
+
+def _pod_status(document: Document, ready: bool) -> str:
+    """Return the state of a pod in a word, like kubectl's STATUS column, but plainer."""
+    status = document.get("status", {})
+    if document["metadata"].get("deletionTimestamp"):
+        return "Terminating"
+    for state in status.get("containerStatuses", []):
+        reason = state.get("state", {}).get("waiting", {}).get("reason", "")
+        if reason in ("CrashLoopBackOff", "ImagePullBackOff", "ErrImagePull"):
+            return "back-off" if reason.endswith("BackOff") else reason
+    phase = status.get("phase", "Pending")
+    if phase == "Succeeded":
+        return "Completed"
+    if phase == "Pending":
+        return "starting" if document.get("spec", {}).get("nodeName") else "Pending"
+    if phase == "Running":
+        return "Running" if ready else "not ready"
+    return phase
+
+
+_BY_RESOURCE = {
+    "nodes": _node_stored,
+    "leases": _lease_stored,
+    "pods": _pod_stored,
+    "deployments": _workload_stored,
+    "replicasets": _workload_stored,
+    "services": _service_stored,
+    "endpointslices": _slice_stored,
+}
+
+
+FOLDS = {
+    "ObjectStored": _object_stored,
+    "RoutineStored": _object_stored,
+}

@@ -1,0 +1,53 @@
+"""Whether the control plane accepts writes. The facts of several components affect this."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from k8sarch.cluster import Change
+
+if TYPE_CHECKING:
+    from k8sarch.sandbox.projection.projection import Projection
+
+
+def update_writable(projection: Projection, change: Change) -> None:
+    """Compute whether clients can write: they need an API server that is in use and reaches its own etcd
+    member, and an etcd leader with a majority and space. Also updates the state of the API servers."""
+    components = projection.tables["components"]
+    is_full = projection.tables["metrics"].get("shop", {}).get("full", False)
+    members = [key for key, row in components.items() if row["program"] == "etcd"]
+    voters = [key for key in members if _responds(projection, key)]
+    has_majority = 2 * len(voters) > len(members)
+    leading = [key for key in voters if components[key]["leads"]] if has_majority else []
+    leader = max(leading, key=lambda key: components[key]["term"], default=None)
+    servers = [
+        key
+        for key, row in components.items()
+        if row["program"] == "api-server" and _responds(projection, key)
+    ]
+    serving = 0
+    for key in servers:
+        word = "serving"
+        if components[key].get("left_out"):
+            word = "left out"
+        elif f"{key.partition('/')[0]}/etcd" not in voters:
+            word = "no etcd"
+        elif leader is None or is_full:
+            word = "no writes"
+        serving += word == "serving"
+        projection.set("components", key, word=word)
+    projection.set(
+        "metrics",
+        "shop",
+        writable=serving > 0,
+        servers=len(servers),
+        voters=len(voters),
+        members=len(members),
+    )
+    projection.tables["metrics"]["shop"].setdefault("success", None)
+
+
+def _responds(projection: Projection, key: str) -> bool:
+    """Whether this process answers requests over the network."""
+    row, machine = projection.tables["components"][key], projection.tables["machines"][key.partition("/")[0]]
+    return row["running"] and not row["frozen"] and machine["power"] and machine["cable"]

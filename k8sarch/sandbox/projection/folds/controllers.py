@@ -1,0 +1,27 @@
+"""Decisions of the controllers."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from k8sarch.cluster import Change, EvictionCancelled, EvictionScheduled
+
+if TYPE_CHECKING:
+    from k8sarch.sandbox.projection.projection import Projection
+
+
+def _eviction_changed(
+    projection: Projection, change: Change, fact: EvictionScheduled | EvictionCancelled
+) -> None:
+    """Taint eviction scheduled the deletion of a pod, or cancelled it."""
+    if type(fact).__name__ == "EvictionScheduled":
+        projection.evictions[fact.pod] = fact.due
+    else:
+        projection.evictions.pop(fact.pod, None)
+    projection.add_event(change, "event", f"pods/{fact.pod}")
+
+
+FOLDS = {
+    "EvictionScheduled": _eviction_changed,
+    "EvictionCancelled": _eviction_changed,
+}

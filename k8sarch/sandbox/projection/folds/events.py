@@ -1,0 +1,71 @@
+"""Facts that appear only in the list of events."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from k8sarch.cluster import Change, Fact
+
+if TYPE_CHECKING:
+    from k8sarch.sandbox.projection.projection import Projection
+
+
+def _normal_event(projection: Projection, change: Change, fact: Fact) -> None:
+    projection.add_event(change, "event", subject_of(change))
+
+
+def _warning_event(projection: Projection, change: Change, fact: Fact) -> None:
+    projection.add_event(change, "event", subject_of(change), warning=True)
+
+
+def subject_of(change: Change) -> str:
+    """Return the reference of the thing that a fact is about."""
+    fact = change.fact
+    for name, table in (
+        ("pod", "pods"),
+        ("node", "nodes"),
+        ("machine", "machines"),
+        ("member", "components"),
+    ):
+        if getattr(fact, name, ""):
+            return f"{table}/{getattr(fact, name)}"
+    return f"change/{change.number}"
+
+
+FOLDS = {
+    **dict.fromkeys(
+        (
+            "ElectionStarted",
+            "NodeRegistered",
+            "NodeHeardAgain",
+            "ZoneStateChanged",
+            "EntryJoined",
+            "RuntimeAnswered",
+            "PodScheduledTo",
+            "MemberCaughtUp",
+            "SnapshotInstalled",
+            "DatabaseDefragmented",
+            "ReadinessChanged",
+        ),
+        _normal_event,
+    ),
+    **dict.fromkeys(
+        (
+            "NodeSilent",
+            "EvictionsHalted",
+            "EntryLeft",
+            "EntryDropped",
+            "StoreLost",
+            "RuntimeFellSilent",
+            "PodUnschedulable",
+            "PodsPreempted",
+            "PodRejected",
+            "ContainerBackedOff",
+            "ImagePullFailed",
+            "RequestRefused",
+            "BindingFailed",
+            "PlanRefused",
+        ),
+        _warning_event,
+    ),
+}

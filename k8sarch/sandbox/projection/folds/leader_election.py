@@ -1,0 +1,32 @@
+"""Leader election of the scheduler and the controller-manager."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from k8sarch.cluster import Change, LeadershipAcquired, LeadershipLost
+
+if TYPE_CHECKING:
+    from k8sarch.sandbox.projection.projection import Projection
+
+LEADERS = {"kube-scheduler": "scheduler", "kube-controller-manager": "controller-manager"}
+
+
+def _leadership_changed(
+    projection: Projection, change: Change, fact: LeadershipAcquired | LeadershipLost
+) -> None:
+    """A scheduler or controller-manager started or stopped leading."""
+    program = LEADERS.get(fact.lease)
+    leads, key = type(fact).__name__ == "LeadershipAcquired", fact.leader
+    if program is None or key not in projection.tables["components"]:
+        return
+    projection.set(
+        "components", key, leads=leads, word="leads" if leads else "stands by", change=change.number
+    )
+    projection.add_event(change, "leader", f"components/{key}", warning=not leads)
+
+
+FOLDS = {
+    "LeadershipAcquired": _leadership_changed,
+    "LeadershipLost": _leadership_changed,
+}

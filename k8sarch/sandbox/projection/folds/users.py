@@ -1,0 +1,106 @@
+"""The requests of the shop's users."""
+
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from k8sarch.cluster import Change, RequestAnswered, RequestFailed
+from k8sarch.sandbox.projection.visitors import RUNS_MAX, runs_to_join
+
+if TYPE_CHECKING:
+    from k8sarch.sandbox.projection.projection import Projection
+
+HOPS = ("users>web", "web>api", "api>db")
+SECOND = 1_000_000  # microseconds
+WINDOW = 10_000_000  # microseconds for which rates and success are computed
+
+
+def _request_answered(projection: Projection, change: Change, fact: RequestAnswered) -> None:
+    projection.totals[0] += 1
+    projection.answers.append((change.at, True, fact.latency, tuple(fact.path)))
+    count_visit(projection, change.at, "served")
+    _count_traffic(projection, change)
+
+
+def _request_failed(projection: Projection, change: Change, fact: RequestFailed) -> None:
+    """A failed request. An outage causes hundreds, so the list of events shows the first one at each pod,
+    and the next one only after WINDOW without a failure there."""
+    projection.totals[1] += 1
+    failure = (fact.hop, fact.at_pod)
+    recent = [answer for answer in projection.answers if answer[0] >= change.at - WINDOW]
+    if not any(path == failure for _, answered, _, path in recent if not answered):
+        projection.add_event(change, "event", f"pods/{fact.at_pod}" if fact.at_pod else "", warning=True)
+    projection.answers.append((change.at, False, 0, failure))
+    projection.set("metrics", "shop", last_failure=change.number)
+    count_visit(projection, change.at, "failed")
+    _count_traffic(projection, change)
+
+
+def count_visit(projection: Projection, at: int, outcome: str) -> None:
+    """Count a visitor who was "served", or whose request "failed"."""
+    runs = projection.tables["visitors"]
+    last = next(reversed(runs), None)
+    if last is not None and runs[last][outcome]:
+        projection.set("visitors", last, end=at, **{outcome: runs[last][outcome] + 1})
+        return
+    counts = {"served": 0, "failed": 0, outcome: 1}
+    projection.set("visitors", str(sum(projection.totals)), start=at, end=at, **counts)
+    if len(runs) > RUNS_MAX:
+        first, second = runs_to_join(runs, at)
+        joined = runs[second]
+        counts = {name: runs[first][name] + joined[name] for name in counts}
+        projection.set("visitors", first, end=joined["end"], **counts)
+        projection.remove("visitors", second)
+
+
+def _count_traffic(projection: Projection, change: Change) -> None:
+    """Compute success, latency and rates of the last ten seconds."""
+    oldest = change.at - WINDOW
+    while projection.answers and projection.answers[0][0] < oldest:
+        del projection.answers[0]
+    latencies = sorted([latency for _, answered, latency, _ in projection.answers if answered])
+    success = round(100 * len(latencies) / len(projection.answers))
+    low = projection.tables["metrics"].get("shop", {}).get("low")
+    projection.set(
+        "metrics",
+        "shop",
+        success=success,
+        answered=projection.totals[0],
+        failed=projection.totals[1],
+        latency=latencies[(len(latencies) * 95) // 100] if latencies else None,
+        low=success if low is None else min(low, success),
+    )
+    projection.recovery.rate(change.at, success)
+    projection.set_band("answered", change.at, "ok" if success == 100 else "failing")
+    if (
+        success == 100
+        and len(projection.answers) > 1
+        and projection.answers[-2][0] // SECOND == change.at // SECOND
+    ):
+        return  # steady rates once a second: they are half of what an idle page is sent
+    per_pod: list[dict[str, list[int]]] = [{}, {}, {}]  # for each hop: pod → [answered, failed]
+    for _, answered, _, path in projection.answers:
+        if answered:
+            for counts, pod in zip(per_pod, path, strict=False):
+                known = counts.get(pod)
+                if known is None:
+                    counts[pod] = [1, 0]
+                else:
+                    known[0] += 1
+        elif path[1] and path[0] in HOPS:
+            per_pod[HOPS.index(path[0])].setdefault(path[1], [0, 0])[1] += 1
+    seconds = max(min(change.at, WINDOW) / 1_000_000, 1)
+    for hop, counts in zip(HOPS, per_pod, strict=True):
+        pods = {
+            pod: {"rate": round(good / seconds, 1)} | ({"failed": round(bad / seconds, 1)} if bad else {})
+            for pod, (good, bad) in counts.items()
+        }
+        projection.set(
+            "traffic", hop, rate=round(sum([row["rate"] for row in pods.values()]), 1), per_pod=pods
+        )
+
+
+FOLDS = {
+    "RequestAnswered": _request_answered,
+    "RequestFailed": _request_failed,
+}

@@ -179,7 +179,7 @@ def actions() -> set[str]:
     return read.union(*(consumer.more for consumer in consumers))
 
 
-def test_every_address_is_in_the_matrix_and_no_other():
+def test_matrix_lists_exactly_the_urls():
     there = {name for name, _route in addresses(get_resolver()) if not name.startswith(access.STAFF_ONLY)}
 
     assert sorted(there - PAGES.keys()) == [], "enter these in tests/support/access.py: PAGES"
@@ -188,11 +188,11 @@ def test_every_address_is_in_the_matrix_and_no_other():
     )
 
 
-def test_every_socket_is_in_the_matrix_and_no_other():
+def test_matrix_lists_exactly_the_sockets():
     assert routes_of_sockets().keys() == SOCKETS.keys(), "enter it in tests/support/access.py: SOCKETS"
 
 
-def test_every_message_is_in_the_matrix_and_no_other():
+def test_matrix_lists_exactly_the_messages():
     assert actions() == MESSAGES.keys(), "enter it in tests/support/access.py: MESSAGES"
 
 
@@ -249,14 +249,14 @@ def copy_of(client: Client) -> Client:
 
 
 @pytest.mark.django_db(transaction=True)
-async def test_every_page_gives_each_what_the_matrix_says():
+async def test_pages_match_the_matrix():
     world = await whole_world()
 
     assert await sync_to_async(lambda: list(differing(world)))() == []
 
 
 @pytest.mark.django_db
-def test_the_admin_gives_nothing_to_who_is_not_staff():
+def test_admin_requires_staff():
     world = world_without_moment()
     inner = [
         route
@@ -283,7 +283,7 @@ def plain(route: str) -> str:
 
 
 @pytest.mark.django_db(transaction=True)
-async def test_a_form_without_its_token_is_refused_everywhere():
+async def test_every_form_requires_a_csrf_token():
     world = await whole_world()
 
     def accepted() -> list[str]:
@@ -331,7 +331,7 @@ async def given(socket: WebsocketCommunicator) -> str:
 
 
 @pytest.mark.django_db(transaction=True)
-async def test_every_socket_gives_each_what_the_matrix_says():
+async def test_sockets_match_the_matrix():
     world = await whole_world()
     wrong = []
     for route, expected in SOCKETS.items():
@@ -363,7 +363,7 @@ async def refused(socket: WebsocketCommunicator) -> set[str]:
 
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("person", ["learner", "instructor", "assistant"])
-async def test_every_message_takes_the_right_that_the_matrix_says(person, monkeypatch):
+async def test_messages_match_the_matrix(person, monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.web.consumers.COMMANDS_BURST", 1000)
     world = await whole_world()
     right = SOCKETS["ws/sandboxes/<uuid:sandbox_id>/"][person]
@@ -377,7 +377,7 @@ async def test_every_message_takes_the_right_that_the_matrix_says(person, monkey
 
 
 @pytest.mark.django_db(transaction=True)
-async def test_a_learner_who_tries_anothers_sandbox_gets_a_sentence_and_changes_nothing():
+async def test_learner_cannot_drive_another_learners_sandbox():
     world = await whole_world()
     socket = await opened(f"/ws/sandboxes/{world.sandbox.id}/", world.clients["stranger"])
 

@@ -82,7 +82,7 @@ def ready(change: Change) -> str:
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_a_worker_dies_and_its_pods_come_back_elsewhere(seed):
+def test_pods_of_a_dead_worker_are_replaced_on_upstream_timing(seed):
     played = Played(seed=seed, workers=4, zones=2)
     played.run(SETTLED)
     node = "worker-2"
@@ -125,7 +125,7 @@ def test_a_worker_dies_and_its_pods_come_back_elsewhere(seed):
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_the_leader_of_etcd_dies_and_writes_go_on(seed):
+def test_writes_continue_after_the_etcd_leader_dies(seed):
     played = Played(seed=seed, workers=2)
     played.run(SETTLED)
     played.do("fault power_off machine={etcd-leader}")
@@ -140,7 +140,7 @@ def test_the_leader_of_etcd_dies_and_writes_go_on(seed):
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_two_of_three_die_and_nothing_acknowledged_is_lost(seed):
+def test_quorum_loss_loses_no_acknowledged_write(seed):
     played = Played(seed=seed, workers=2)
     played.run(SETTLED)
     for number in range(5):
@@ -178,7 +178,7 @@ def test_two_of_three_die_and_nothing_acknowledged_is_lost(seed):
 
 
 @pytest.mark.parametrize("seed", SEEDS)
-def test_frozen_rules_hurt_the_clients_of_that_node_only(seed):
+def test_frozen_kube_proxy_affects_only_its_node(seed):
     played = Played(seed=seed, workers=3, rate=20)
     played.run(SETTLED)
     node = played.view.word("node-of:web")

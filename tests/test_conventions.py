@@ -100,11 +100,11 @@ def iterated(module: ast.Module) -> Iterator[ast.expr]:
 # ── cluster/: no wall clock, no dice of its own, no world outside ──
 
 
-def test_k8sarch_init_is_empty_so_that_the_cluster_needs_no_django():
+def test_package_init_is_empty_so_that_the_cluster_needs_no_django():
     assert (ROOT / "k8sarch" / "__init__.py").read_text() == ""
 
 
-def test_the_cluster_reads_no_clock_no_dice_and_nothing_outside():
+def test_cluster_imports_no_clock_randomness_or_io():
     broken = [
         f"{place(path, node)} imports {name}"
         for path in python_files("k8sarch/cluster")
@@ -116,7 +116,7 @@ def test_the_cluster_reads_no_clock_no_dice_and_nothing_outside():
     assert not broken, "\n".join(broken)
 
 
-def test_the_cluster_calls_nothing_that_differs_from_process_to_process():
+def test_cluster_calls_no_nondeterministic_builtins():
     broken = [
         f"{place(path, node)} calls {node.func.id}"
         for path in python_files("k8sarch/cluster")
@@ -128,7 +128,7 @@ def test_the_cluster_calls_nothing_that_differs_from_process_to_process():
     assert not broken, "\n".join(broken)
 
 
-def test_the_cluster_never_asks_what_time_it_is_outside():
+def test_cluster_never_reads_the_wall_clock():
     broken = [
         place(path, node)
         for path in python_files("k8sarch/cluster")
@@ -140,7 +140,7 @@ def test_the_cluster_never_asks_what_time_it_is_outside():
     assert not broken, "\n".join(broken)
 
 
-def test_the_cluster_loops_over_no_set():
+def test_cluster_never_iterates_over_a_set():
     broken = [
         place(path, loop)
         for path in python_files("k8sarch/cluster")
@@ -151,7 +151,7 @@ def test_the_cluster_loops_over_no_set():
     assert not broken, "\n".join(broken)
 
 
-def test_the_ground_below_the_packages_needs_none():
+def test_bootstrap_code_imports_only_the_standard_library():
     broken = [
         f"{place(path, node)} imports {name}"
         for path in (
@@ -169,7 +169,7 @@ def test_the_ground_below_the_packages_needs_none():
 # ── how the code reads ──
 
 
-def test_every_module_says_what_it_is_for():
+def test_every_module_has_a_docstring():
     silent = [
         str(path.relative_to(ROOT))
         for path in python_files("k8sarch", "courses")
@@ -179,7 +179,7 @@ def test_every_module_says_what_it_is_for():
     assert not silent, "\n".join(silent)
 
 
-def test_classes_inherit_once_at_most():
+def test_no_class_uses_multiple_inheritance():
     broken = [
         f"{place(path, node)} {node.name}"
         for path in python_files("k8sarch", "courses")
@@ -190,7 +190,7 @@ def test_classes_inherit_once_at_most():
     assert not broken, "\n".join(broken)
 
 
-def test_modules_are_named_for_what_they_hold():
+def test_no_module_has_a_generic_name():
     broken = [
         str(path.relative_to(ROOT))
         for path in python_files("k8sarch", "courses")
@@ -200,7 +200,7 @@ def test_modules_are_named_for_what_they_hold():
     assert not broken, "\n".join(broken)
 
 
-def test_nothing_is_left_for_later():
+def test_no_todo_markers():
     words = re.compile(r"\b(TO" + "DO|FIX" + "ME|XX" + r"X)\b")
     ours = [*python_files("k8sarch", "courses", "tests"), ROOT / "manage.py"]
     for folder, pattern in (("static", "*.js"), ("static", "*.css"), ("templates", "*.html")):
@@ -211,7 +211,7 @@ def test_nothing_is_left_for_later():
     assert left == []
 
 
-def test_only_the_guard_catches_everything():
+def test_only_the_guard_catches_every_exception():
     broken = [
         place(path, node)
         for path in python_files("k8sarch", "courses")
@@ -225,7 +225,7 @@ def test_only_the_guard_catches_everything():
     assert not broken, "\n".join(broken)
 
 
-def test_no_project_file_names_a_machines_path():
+def test_no_file_contains_a_local_path():
     homes = re.compile(r"""(^|["'\s=(])/(root|home|work|Users)/\w""", re.MULTILINE)
     folders = (".ci", "courses", "deploy", "docs", "k8sarch", "static", "templates", "tests")
     paths = [*ROOT.glob("[!.]*"), *(path for folder in folders for path in (ROOT / folder).rglob("*"))]
@@ -255,7 +255,7 @@ def neighbours(path: Path) -> set[str]:
 
 
 @pytest.mark.parametrize("folder", LISTS)
-def test_a_folder_is_its_list(folder):
+def test_every_module_of_a_registry_is_registered(folder):
     files = {path.stem: path for path in (ROOT / folder).glob("*.py")}
     named = {name for path in files.values() for name in neighbours(path)}
     forgotten = sorted(files.keys() - named - {"__init__", "manager"})  # controllers' manager runs the list
@@ -282,7 +282,7 @@ def test_each_controller_plugin_fault_and_verb_has_a_story(folder):
     assert not untold, f"no story in tests/stories/{folder} for: {', '.join(untold)}"
 
 
-def test_the_list_of_shapes_is_their_folder():
+def test_every_shape_is_in_the_index():
     listed = set(
         re.findall(r"from ['\"]\./(\w+)\.js['\"]", (SHAPES / "index.js").read_text(encoding="utf-8"))
     )
@@ -324,14 +324,14 @@ def test_every_fact_has_a_description():
 
 
 @pytest.mark.parametrize("name", ["state/projection.js", "stage/scene.js", "stage/layout.js"])
-def test_a_pure_module_does_not_know_the_page(name):
+def test_pure_modules_do_not_use_the_dom(name):
     source = (SHAPES.parents[1] / name).read_text(encoding="utf-8")
     code = re.sub(r"/\*.*?\*/|//[^\n]*", "", source, flags=re.DOTALL)
 
     assert re.findall(r"\b(document|window)\b", code) == []
 
 
-def test_templates_have_no_script_style_or_handler_within():
+def test_templates_have_no_inline_scripts_or_styles():
     inline = re.compile(
         r"<script(?![^>]*\bsrc=)[^>]*>(?!\s*</script>)|<style\b|\sstyle=|\son[a-z]+=", re.IGNORECASE
     )
@@ -346,7 +346,7 @@ def test_templates_have_no_script_style_or_handler_within():
     assert not broken, "\n".join(broken)
 
 
-def test_every_static_file_that_a_template_names_exists():
+def test_static_files_in_templates_exist():
     broken = [
         f"{path.relative_to(ROOT)} names {match[1]}"
         for path in sorted((ROOT / "templates").rglob("*.html"))
@@ -378,7 +378,7 @@ def test_every_style_sheet_in_a_folder_is_imported():
     assert imported == set(root.glob("*/*.css"))
 
 
-def test_nothing_asks_another_host():
+def test_no_resource_is_loaded_from_another_host():
     broken = [
         f"{path.relative_to(ROOT)}: {match[0]}"
         for folder, pattern in (("templates", "*.html"), ("static", "*.js"), ("static", "*.css"))

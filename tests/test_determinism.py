@@ -91,7 +91,7 @@ def before_each_command() -> list[bytes]:
     return checkpoints
 
 
-def test_a_tape_plays_the_same_under_every_hash_seed(busy):
+def test_digest_is_independent_of_the_hash_seed(busy):
     assert {digest_elsewhere(BUSY, BUSY_END, hash_seed) for hash_seed in ("0", "1", "4242")} == {busy[1]}
 
 
@@ -108,13 +108,13 @@ def test_a_tape_plays_the_same_under_every_hash_seed(busy):
         seconds(125),
     ],
 )
-def test_a_checkpoint_run_onward_equals_the_straight_run(at, busy):
+def test_run_from_a_checkpoint_equals_an_uninterrupted_run(at, busy):
     cluster = Cluster.from_checkpoint(BUSY.play(at).checkpoint())
 
     assert BUSY.play(BUSY_END, cluster).digest == busy[1]
 
 
-def test_stopping_on_the_way_changes_nothing(busy):
+def test_running_in_steps_gives_the_same_digest(busy):
     cluster = None
     for at in range(0, BUSY_END + 1, ms(937)):
         cluster = BUSY.play(at, cluster)
@@ -122,25 +122,25 @@ def test_stopping_on_the_way_changes_nothing(busy):
     assert BUSY.play(BUSY_END, cluster).digest == busy[1]
 
 
-def test_a_tape_survives_its_text_form():
+def test_tape_round_trips_through_text():
     assert tape_from(BUSY.text()) == BUSY
 
 
-def test_the_digest_changes_with_the_seed(busy):
+def test_digest_depends_on_the_seed(busy):
     other = Tape(ClusterSpec(control_planes=3, workers=4, zones=2, seed=8), BUSY.lines)
 
     assert other.play(BUSY_END).digest != busy[1]
 
 
 @pytest.mark.parametrize("place", range(len(BUSY.lines)))
-def test_the_digest_changes_with_any_command_left_out(place, busy, before_each_command):
+def test_digest_depends_on_every_command(place, busy, before_each_command):
     without = Tape(SPEC, BUSY.lines[:place] + BUSY.lines[place + 1 :])
     cluster = Cluster.from_checkpoint(before_each_command[place])
 
     assert without.play(BUSY_END, cluster).digest != busy[1]
 
 
-def test_the_digest_changes_with_any_one_fact_left_out(busy):
+def test_digest_depends_on_every_fact(busy):
     changes, digest = busy
     assert digest_of(changes) == digest
     few = changes[:: max(len(changes) // 60, 1)]
@@ -150,7 +150,7 @@ def test_the_digest_changes_with_any_one_fact_left_out(busy):
         assert digest_of([each for each in changes if each is not change]) != digest, change
 
 
-def test_without_the_command_what_it_is_the_cause_of_does_not_happen():
+def test_removing_a_command_removes_its_effects():
     """Causes by removal: the replacement walks back to the command, and played without the command there is
     none."""
     changes = history(HEADLINE, END)
@@ -190,7 +190,7 @@ def test_without_the_command_what_it_is_the_cause_of_does_not_happen():
     }
 
 
-def test_stored_documents_are_never_changed(busy):
+def test_stored_documents_are_never_mutated(busy):
     """Every document that the API servers keep is frozen: a component that changed one would fail, and the
     run is as without the guard."""
     cluster = Cluster(SPEC)
@@ -240,7 +240,7 @@ def test_stored_documents_are_never_changed(busy):
         lambda document: document["list"][0].update(x=1),
     ],
 )
-def test_no_mutator_works_on_a_guarded_document(change):
+def test_guarded_document_refuses_every_mutation(change):
     document = frozen({"kind": "Pod", "list": [{"a": 1}, 1]})
     before = repr(document)
 
@@ -249,7 +249,7 @@ def test_no_mutator_works_on_a_guarded_document(change):
     assert repr(document) == before
 
 
-def test_a_cluster_can_be_saved_and_freed_during_a_request_as_another_user():
+def test_checkpoint_and_dispose_work_during_an_impersonated_request():
     tape = Tape(ClusterSpec(), ((seconds(30), "kubectl get pods --watch --as=kubernetes-admin"),))
     cluster = tape.play(seconds(30))
 

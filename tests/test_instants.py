@@ -11,7 +11,7 @@ LIKE_A_DURATION = re.compile(
 TEXTS = (("k8sarch", "*.py"), ("courses", "*.py"), ("templates", "*.html"), ("static/js", "*.js"))
 
 
-def test_no_text_gives_an_instant_like_a_duration():
+def test_no_text_presents_an_instant_as_a_duration():
     found = [
         f"{path.relative_to(ROOT)}: {match[0]}"
         for folder, pattern in TEXTS

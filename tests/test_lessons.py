@@ -69,7 +69,7 @@ def nothing():
     return [f"run {seconds(120) // 1_000_000}s"]
 
 
-def test_a_part_is_not_on_its_way_after_a_command_in_the_wrong_namespace():
+def test_command_in_the_wrong_namespace_does_not_start_a_part():
     lesson = catalogue.current().numbered("1.3")
     wrong = played(lesson, ("kubectl create namespace staging", "kubectl apply -f web.yaml", "run 5s"))
     right = played(
@@ -88,7 +88,7 @@ def test_a_part_is_not_on_its_way_after_a_command_in_the_wrong_namespace():
         ("deployer", "todo"),
     ],
 )
-def test_only_the_refusal_of_the_pipelines_own_account_counts(account, state):
+def test_only_a_refusal_of_the_pipelines_account_counts(account, state):
     lesson = catalogue.current().numbered("1.2")
     line = f"kubectl set image deployment/web web=shop/web:2 -n shop --as={account}"
 
@@ -106,7 +106,7 @@ def test_only_the_refusal_of_the_pipelines_own_account_counts(account, state):
         ("--user=deployer", False),
     ],
 )
-def test_only_a_binding_for_the_pipelines_own_account_counts(subjects, is_done):
+def test_only_a_binding_for_the_pipelines_account_counts(subjects, is_done):
     lesson = catalogue.current().numbered("1.2")
     line = f"kubectl create rolebinding deployer --role=deployer {subjects} -n shop"
     parts = played(lesson, (*lesson.task.answer[:3], line, "run 1s"))["parts"]
@@ -114,7 +114,7 @@ def test_only_a_binding_for_the_pipelines_own_account_counts(subjects, is_done):
     assert (parts[2]["state"] == "done") == is_done
 
 
-def test_the_answer_passes(lesson):
+def test_answer_passes(lesson):
     verdict = played(lesson, lesson.task.answer)
 
     assert verdict["passed"], verdict["parts"]
@@ -128,7 +128,7 @@ def test_doing_nothing_completes_no_part(lesson):
     assert first["state"] == "todo" and first["message"]
 
 
-def test_the_wrong_way_does_not_pass_and_is_told_why(lesson):
+def test_wrong_answer_fails_with_a_reason(lesson):
     verdict = played(lesson, lesson.task.wrong)
 
     assert not verdict["passed"]
@@ -138,19 +138,19 @@ def test_the_wrong_way_does_not_pass_and_is_told_why(lesson):
 @pytest.mark.parametrize(
     "lesson", [each for each in LESSONS if each.task.incident], ids=lambda lesson: lesson.number
 )
-def test_the_answer_to_an_incident_earns_every_mark(lesson):
+def test_incident_answer_earns_every_mark(lesson):
     marks = trial_after(lesson, lesson.task.answer).marks(lesson.task.incident)
 
     assert [mark.message for mark in marks if not mark.is_earned] == []
 
 
-def test_half_the_answer_does_not_pass(lesson):
+def test_answer_without_its_last_command_fails(lesson):
     acts = [place for place, line in enumerate(lesson.task.answer) if not line.startswith("run ")]
 
     assert not played(lesson, lesson.task.answer[: acts[-1]])["passed"]
 
 
-def test_what_is_predicted_is_measured_by_the_answer_and_by_nothing_else(lesson):
+def test_answer_measures_every_prediction_and_idling_none(lesson):
     measured = played(lesson, lesson.task.answer)["measured"]
 
     assert set(measured) == {question.kind for question in lesson.predict.questions}
@@ -161,7 +161,7 @@ def test_what_is_predicted_is_measured_by_the_answer_and_by_nothing_else(lesson)
         assert not re.search(r"-[0-9a-z]{5}\b", without_real_names(found["message"])), found
 
 
-def test_the_lessons_own_answer_to_its_prediction_is_right(lesson):
+def test_expected_prediction_is_graded_as_right(lesson):
     measured = played(lesson, lesson.task.answer)["measured"]
     spec = catalogue.current().clusters[lesson.cluster]
 
@@ -178,17 +178,17 @@ def test_the_lessons_own_answer_to_its_prediction_is_right(lesson):
             assert grade(question, value, value) == (True, "")
 
 
-def test_each_duration_in_the_text_has_a_source_or_passed_in_the_run(lesson):
+def test_every_duration_in_the_text_has_a_source_or_is_measured(lesson):
     assert unproven(lesson, trial_after(lesson, lesson.task.answer).durations()) == []
 
 
-def test_the_wrong_way_scores_no_number_as_the_lesson_would(lesson):
+def test_wrong_answer_measures_no_number(lesson):
     measured = played(lesson, lesson.task.wrong)["measured"]
 
     assert "number" not in measured, measured
 
 
-def test_each_replaced_pod_is_named_with_its_own_replacement():
+def test_replaced_pod_is_paired_with_its_own_replacement():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "6.1")
     message = played(lesson, lesson.task.answer)["measured"]["choice"]["message"]
 
@@ -199,7 +199,7 @@ def test_each_replaced_pod_is_named_with_its_own_replacement():
 
 
 @pytest.mark.parametrize("number", ["3.1", "4.1", "5.7"])
-def test_what_an_outage_cost_is_counted_when_it_is_over(number):
+def test_outage_is_measured_only_after_it_ends(number):
     lesson = next(lesson for lesson in LESSONS if lesson.number == number)
     heal = next(place for place, line in enumerate(lesson.task.answer) if line.startswith("heal "))
     outage = (*lesson.task.answer[:heal], "run 60s")
@@ -208,7 +208,7 @@ def test_what_an_outage_cost_is_counted_when_it_is_over(number):
     assert "choice" in played(lesson, (*outage, *lesson.task.answer[heal:]))["measured"]
 
 
-def test_a_predicted_number_counts_from_the_event_that_the_question_names():
+def test_predicted_number_counts_from_the_event_of_its_question():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "7.1")
     crash = next(
         place for place, line in enumerate(lesson.task.answer) if line.endswith("process=controller-manager")
@@ -220,7 +220,7 @@ def test_a_predicted_number_counts_from_the_event_that_the_question_names():
     assert verdict_of(sandbox, always=True)["begun"] == stopped.at
 
 
-def test_the_old_servers_of_this_site_run_on_without_being_ready():
+def test_old_servers_keep_running_unready_during_their_grace_period():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "7.5")
     before_the_cut = lesson.task.answer[: lesson.task.answer.index("fault power_off machine=worker-2")]
 
@@ -230,7 +230,7 @@ def test_the_old_servers_of_this_site_run_on_without_being_ready():
     assert sorted(old) == [(f"worker-{number}", False, seconds(7260)) for number in (1, 2, 3)]
 
 
-def test_each_effect_is_tried_once_for_a_chain_that_never_comes():
+def test_failed_chain_search_is_not_repeated():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "5.7")
     sandbox = sandbox_after(lesson, lesson.task.answer)
     explained = replace(lesson.explain.asked, links=("leader_elected",))
@@ -251,7 +251,7 @@ def ways(lesson):
     return tuple(filter(None, (lesson.task.answer, lesson.task.another)))
 
 
-def test_the_recorded_chain_has_every_link_of_the_lesson_however_the_task_is_done(lesson):
+def test_every_solution_produces_the_whole_chain(lesson):
     asked = lesson.explain.asked
     for way in ways(lesson):
         assert played(lesson, way)["passed"], way
@@ -265,11 +265,11 @@ def test_the_recorded_chain_has_every_link_of_the_lesson_however_the_task_is_don
         assert all(link.at <= effect.at for link in chain.values())
 
 
-def test_the_handout_has_the_recorded_chain(lesson):
+def test_handout_has_the_recorded_chain(lesson):
     assert lesson.chain == told(cards_of(lesson, lesson.task.answer)), "run: manage.py lesson chain FILE"
 
 
-def test_a_record_without_one_of_the_links_asks_for_no_chain(lesson):
+def test_chain_never_uses_a_missing_change(lesson):
     sandbox = sandbox_after(lesson, lesson.task.answer)
     find, evidence = sandbox.cluster.world.journal.find, sandbox.task.evidence
     asked = lesson.explain.asked
@@ -288,7 +288,7 @@ def test_a_record_without_one_of_the_links_asks_for_no_chain(lesson):
         assert gone not in [link.change.number for link in found.values()]
 
 
-def test_the_cards_are_right_in_the_recorded_order_and_each_wrong_one_is_named(lesson):
+def test_recorded_card_order_is_right_and_wrong_cards_are_detected(lesson):
     for way in ways(lesson):
         cards = cards_of(lesson, way)
         steps = solution(cards)
@@ -311,7 +311,7 @@ def test_the_cards_are_right_in_the_recorded_order_and_each_wrong_one_is_named(l
                 assert first_mistake(cards, mistaken) == cards.index(card)
 
 
-def test_an_effect_does_not_come_before_its_act(lesson):
+def test_effect_before_its_command_is_a_mistake(lesson):
     cards = cards_of(lesson, lesson.task.answer)
     right = list(map(cards.index, solution(cards)))
 
@@ -321,7 +321,7 @@ def test_an_effect_does_not_come_before_its_act(lesson):
     assert first_mistake(cards, [right[-1], *right[:-1]]) == right[-1]
 
 
-def test_a_part_that_takes_time_has_a_turning_point_ahead(lesson):
+def test_slow_part_has_a_turning_point_ahead(lesson):
     """Without one, the clock stops as soon as the server has found none, perhaps before the part is done."""
     trial = trial_after(lesson, lesson.task.answer)
     commands = {change.at for change in trial.evidence.of("CommandGiven")}
@@ -333,7 +333,7 @@ def test_a_part_that_takes_time_has_a_turning_point_ahead(lesson):
         assert done - before < seconds(0.1) or following in stops, f"the part that is done at {done}"
 
 
-def test_links_that_do_not_depend_on_each_other_may_change_places():
+def test_independent_links_may_be_swapped():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "5.7")
     cards = cards_of(lesson, lesson.task.answer)
     fault, command, removed, kept, stopped, failed = map(cards.index, solution(cards))
@@ -343,7 +343,7 @@ def test_links_that_do_not_depend_on_each_other_may_change_places():
     assert first_mistake(cards, [fault, removed, command, kept, stopped, failed]) == removed
 
 
-def test_a_pod_has_its_nickname_on_a_card(lesson):
+def test_cards_use_pod_nicknames(lesson):
     nicknamed = sandbox_after(lesson, lesson.task.answer).projection.nicknames
 
     for card in cards_of(lesson, lesson.task.answer):
@@ -351,20 +351,20 @@ def test_a_pod_has_its_nickname_on_a_card(lesson):
             assert not any(key.partition("/")[2] in card["message"] for key in nicknamed), card
 
 
-def test_the_cards_are_the_same_for_the_same_learner_and_need_an_experiment(lesson):
+def test_cards_are_stable_per_learner_and_need_an_experiment(lesson):
     assert cards_of(lesson, lesson.task.answer) == cards_of(lesson, lesson.task.answer)
     if lesson.module_slug != "on-call":  # there the fault is older than the learner
         assert cards_of(lesson, nothing()) is None
 
 
-def test_learners_find_the_cards_in_different_orders():
+def test_card_order_differs_between_learners():
     lesson = LESSONS[0]
     first = {cards_of(lesson, lesson.task.answer, seed=str(seed))[0]["message"] for seed in range(20)}
 
     assert len(first) > 4
 
 
-def test_a_refused_delete_counts_for_neither_the_task_nor_the_prediction():
+def test_refused_delete_counts_for_neither_task_nor_prediction():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "4.1")
     crash = "fault kill_process machine=cp-1 process=controller-manager"
     refused = (crash, "run 3s", "kubectl delete pod {pod:web}", "run 40s")  # the namespace is missing
@@ -375,7 +375,7 @@ def test_a_refused_delete_counts_for_neither_the_task_nor_the_prediction():
     assert verdict["measured"] == {}
 
 
-def test_a_card_quotes_what_the_learner_typed():
+def test_card_quotes_the_typed_command():
     lesson = LESSONS[0]
     sandbox = sandbox_after(lesson, lesson.task.answer)
     typed = sandbox.task.evidence.of("CommandGiven")[-1].fact.line
@@ -385,7 +385,7 @@ def test_a_card_quotes_what_the_learner_typed():
     assert typed.startswith("kubectl delete pod web-") and first == f"You typed: {typed}."
 
 
-def test_everything_that_a_lesson_names_exists(lesson):
+def test_everything_a_lesson_names_exists(lesson):
     questions = lesson.predict.questions
 
     assert {part.check for part in lesson.task.judged} <= set(CHECKS)
@@ -409,7 +409,7 @@ def test_each_misconception_has_a_correction(lesson):
     assert tags and tags <= set(catalogue.current().corrections)
 
 
-def test_every_word_that_lights_a_shape_has_its_shape_on_the_stage(lesson):
+def test_every_highlighted_word_has_a_shape_on_the_stage(lesson):
     sandbox = sandbox_after(lesson, ())
     tables = sandbox.projection.tables
     words = {
@@ -425,7 +425,7 @@ def test_every_word_that_lights_a_shape_has_its_shape_on_the_stage(lesson):
         assert any(fnmatchcase(each, key) for each in tables[table]), f"{shape} is not in the picture"
 
 
-def test_hints_ask_for_evidence_that_there_is(lesson):
+def test_hints_refer_to_existing_evidence(lesson):
     hints = lesson.task.hints
     sandbox = sandbox_after(lesson, lesson.task.answer)
     references = [f"{name}/{key}" for name, table in sandbox.projection.tables.items() for key in table]
@@ -445,9 +445,9 @@ def test_every_check_measure_and_effect_is_used_by_a_lesson():
     assert links | set(EFFECTS) >= set(LINKS)
 
 
-def test_at_least_four_lessons_have_something_picked_on_the_picture():
+def test_at_least_four_lessons_ask_to_pick_a_shape():
     assert sum(lesson.predict.question("shape") is not None for lesson in LESSONS) >= 4
 
 
-def test_every_figure_is_shown_by_a_lesson():
+def test_figures_are_registered():
     assert FIGURES

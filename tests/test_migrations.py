@@ -30,7 +30,7 @@ def migrated(to):
 
 
 @pytest.mark.slow
-def test_a_question_for_a_missing_step_becomes_cards(database):
+def test_missing_step_question_migrates_to_cards(database):
     before = migrated(NEW)
     learner = before.get_model("courses", "Learner").objects.create(id="a" * 32)
 
@@ -53,7 +53,7 @@ def test_a_question_for_a_missing_step_becomes_cards(database):
 
 
 @pytest.mark.slow
-def test_lanes_takes_and_strikes_become_branches_attempts_and_class_faults(database):
+def test_lanes_takes_and_strikes_migrate_in_both_directions(database):
     before = migrated(OLD)
     sandbox = before.get_model("sandbox", "SandboxRecord").objects.create(
         id=uuid4(), owner="a", kind="home", name="Home", spec={}, release="x", take=2, lane="B"
@@ -135,5 +135,5 @@ def test_lanes_takes_and_strikes_become_branches_attempts_and_class_faults(datab
 
 
 @pytest.mark.django_db
-def test_every_change_of_a_model_has_its_migration():
+def test_no_migration_is_missing():
     call_command("makemigrations", check=True, dry_run=True, verbosity=0)

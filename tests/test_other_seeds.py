@@ -30,7 +30,7 @@ def test_answer_passes_under_every_seed_and_doing_nothing_does_not(lesson):
     assert not passes(lesson, seeds[0], ["run 60s"])
 
 
-def test_no_seed_is_a_lessons_own():
+def test_mastery_seeds_differ_from_lesson_seeds():
     own = {int(str(spec["seed"])) for spec in catalogue.current().clusters.values()}
 
     assert own.isdisjoint(SEEDS)

@@ -10,7 +10,7 @@ pytestmark = pytest.mark.slow
 
 
 @pytest.mark.parametrize("bug", BUGS, ids=[bug.name for bug in BUGS])
-def test_a_planted_bug_is_found(bug, monkeypatch):
+def test_planted_bug_is_found(bug, monkeypatch):
     bug.plant(monkeypatch)
 
     found = next(
@@ -28,6 +28,6 @@ def test_a_planted_bug_is_found(bug, monkeypatch):
     ("seed", "storm", "recovery"),
     sorted({(bug.seeds[0], bug.storm, bug.recovery) for bug in BUGS if not bug.kinds}),
 )
-def test_where_nothing_is_planted_nothing_is_found(seed, storm, recovery):
+def test_run_without_a_planted_bug_has_no_violations(seed, storm, recovery):
     """The runs with guests are among those of test_swarm.py."""
     assert run(seed, storm, recovery).violations == []

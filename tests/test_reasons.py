@@ -43,7 +43,7 @@ def compared(drawn_one: tuple[Happening, Tape]) -> tuple[Happening, tuple, tuple
     )
 
 
-def test_every_pod_that_comes_or_goes_names_the_command_without_which_it_would_not(request, capsys):
+def test_pod_changes_disappear_without_the_command_named_as_their_cause(request, capsys):
     wished = request.config.getoption("--seeds")
     seeds = range(1, wished + 1) if wished else GATE
     with ProcessPoolExecutor(min(cpu_count() or 1, 4), get_context("spawn")) as pool:

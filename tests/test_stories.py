@@ -11,7 +11,7 @@ STORIES = sorted((Path(__file__).parent / "stories").rglob("*.story"))
 
 
 @pytest.mark.parametrize("path", STORIES, ids=[path.stem for path in STORIES])
-def test_a_story_happens_as_it_is_told(path, request):
+def test_story_output_matches(path, request):
     text = path.read_text()
     story = story_from(text)
     seen, unmet = play_story(story)
@@ -24,7 +24,7 @@ def test_a_story_happens_as_it_is_told(path, request):
 
 
 @pytest.mark.parametrize("path", STORIES, ids=[path.stem for path in STORIES])
-def test_a_story_names_its_rule_and_demands_something(path):
+def test_story_has_a_rule_a_source_and_an_assertion(path):
     story = story_from(path.read_text())
 
     assert any(line.startswith("# rule:") for line in story.head)

@@ -83,7 +83,7 @@ RARE_WITH_GUESTS = (
 )
 
 
-def test_nothing_breaks_and_everything_rare_happens(request, capsys):
+def test_invariants_hold_and_rare_events_occur(request, capsys):
     wished, first = request.config.getoption("--seeds"), request.config.getoption("--first-seed")
     storm = minutes(request.config.getoption("--minutes"))
     if wished:
@@ -113,12 +113,12 @@ def test_nothing_breaks_and_everything_rare_happens(request, capsys):
 
 
 @pytest.mark.parametrize(("seed", "storm"), FOUND.items())
-def test_a_seed_that_once_failed_passes(seed, storm):
+def test_seed_that_once_failed_passes(seed, storm):
     assert run(seed, minutes(storm), RECOVERY, tuple(KINDS), STRIDE).violations == []
 
 
 @pytest.mark.parametrize("seed", [3])
-def test_a_seed_decides_everything(seed):
+def test_run_is_deterministic(seed):
     first, second = run(seed, minutes(2), minutes(1)), run(seed, minutes(2), minutes(1))
 
     assert (first.digest, first.tape, first.ledger) == (second.digest, second.tape, second.ledger)

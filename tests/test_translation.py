@@ -25,7 +25,7 @@ def test_modules_call_t_with_a_literal():
 
 
 @pytest.mark.django_db
-def test_a_page_in_another_language_loads_the_catalogue_of_its_modules(german):
+def test_translated_page_loads_the_javascript_catalogue(german):
     in_english = Client(headers={"accept-language": "fr,en"}).get("/").content.decode()
     in_german = Client(headers={"accept-language": "de-AT,de;q=0.9,en;q=0.5"}).get("/").content.decode()
 
@@ -37,5 +37,5 @@ def test_a_page_in_another_language_loads_the_catalogue_of_its_modules(german):
 @pytest.mark.parametrize(
     "header, language", [(b"de-CH,de;q=0.9", "de"), (b"fr,en", "en"), (b"\xff;q=x,,;", "en"), (b"", "en")]
 )
-def test_a_socket_has_the_language_of_its_page(header, language, german):
+def test_socket_uses_the_browsers_language(header, language, german):
     assert language_of({"headers": [(b"accept-language", header)]}) == language

@@ -44,7 +44,7 @@ POSTGRESQL_TESTS = [
     "--ignore=tests/sandbox/test_moments.py",
     "--ignore=tests/sandbox/test_scheduled_faults.py",
 ]
-STORY = "tests/test_stories.py::test_a_story_happens_as_it_is_told"
+STORY = "tests/test_stories.py::test_story_output_matches"
 
 
 class NotRun:

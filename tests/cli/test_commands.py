@@ -37,7 +37,7 @@ def python(source: str, *arguments: str, **variables: str) -> subprocess.Complet
 # ── the environment ──
 
 
-def test_an_old_python_can_read_manage_py_and_is_told_what_to_type():
+def test_manage_py_gives_advice_on_an_old_python():
     source = (ROOT / "manage.py").read_text()
     ast.parse(source, feature_version=(3, 7))
 
@@ -51,7 +51,7 @@ def test_an_old_python_can_read_manage_py_and_is_told_what_to_type():
     assert "python3.11 manage.py up" in ended.stderr
 
 
-def test_a_python_without_its_venv_module_is_told_what_to_type(tmp_path):
+def test_missing_venv_module_is_reported_with_advice(tmp_path):
     ended = python(
         "import sys, pathlib; sys.modules['venv'] = None\n"
         "from k8sarch.cli import environment\n"
@@ -64,20 +64,20 @@ def test_a_python_without_its_venv_module_is_told_what_to_type(tmp_path):
     assert len(ended.stderr.strip().splitlines()) == 1
 
 
-def test_an_environment_is_made_and_then_found_usable(tmp_path):
+def test_created_environment_is_usable(tmp_path):
     environment.make(tmp_path / "venv")
 
     assert environment.is_usable(tmp_path / "venv")
     assert not environment.is_usable(tmp_path / "nothing")
 
 
-def test_an_environment_that_has_the_packages_is_used_as_it_is():
+def test_environment_with_all_packages_is_used_unchanged():
     assert environment.has_packages(environment.RUNTIME)
     assert environment.has_packages(environment.TESTS)
     environment.ensure(environment.RUNTIME, environment.TESTS)
 
 
-def test_the_stamp_changes_with_the_list(tmp_path):
+def test_stamp_changes_with_the_requirements(tmp_path):
     packages = tmp_path / "requirements.txt"
     packages.write_text("django==5.2\n")
     before = environment.stamp(packages)
@@ -86,7 +86,7 @@ def test_the_stamp_changes_with_the_list(tmp_path):
     assert environment.stamp(packages) != before
 
 
-def test_the_source_list_and_the_lock_are_read_as_pip_reads_them():
+def test_requirements_and_lock_files_are_parsed():
     assert environment.named_packages("# why\nDjango>=5,<6  # site\nx>=1 ; sys_platform\n") == ["django"]
     assert environment.locked_versions("a==1 \\\n    --hash=x\nb==2 ; win\nb==3 ; linux\n") == {
         "a": ["1"],
@@ -97,7 +97,7 @@ def test_the_source_list_and_the_lock_are_read_as_pip_reads_them():
 @pytest.mark.parametrize(
     "lock", [environment.RUNTIME, environment.TESTS], ids=lambda path: str(path.parent.name)
 )
-def test_a_lock_names_every_package_of_its_list_with_hashes_and_no_place(lock):
+def test_lock_has_every_package_with_hashes_and_no_index_url(lock):
     text = lock.read_text()
     locked = environment.locked_versions(text)
 
@@ -119,7 +119,7 @@ def test_every_command_can_be_loaded():
     assert all(callable(command.load()) for command in COMMANDS.values())
 
 
-def test_runserver_says_what_to_type_instead():
+def test_runserver_refers_to_up():
     ended = subprocess.run(
         [sys.executable, "manage.py", "runserver"], cwd=ROOT, capture_output=True, text=True, timeout=PATIENCE
     )
@@ -127,7 +127,7 @@ def test_runserver_says_what_to_type_instead():
     assert ended.stderr.strip() == "runserver does not support WebSockets; type: python3 manage.py up"
 
 
-def test_a_port_in_use_is_one_sentence_with_the_line_to_type():
+def test_port_in_use_suggests_another():
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = taken.getsockname()[1]
         ended = subprocess.run(
@@ -145,7 +145,7 @@ def test_a_port_in_use_is_one_sentence_with_the_line_to_type():
 # ── settings ──
 
 
-def test_the_secret_is_made_once_and_readable_by_its_owner_alone(tmp_path):
+def test_secret_key_is_created_once_and_private(tmp_path):
     first = site_settings.kept_secret(tmp_path / "secret-key")
 
     assert len(first) > 50
@@ -157,7 +157,7 @@ def test_the_secret_is_made_once_and_readable_by_its_owner_alone(tmp_path):
 SHOW = "from k8sarch import settings; print(settings.DEBUG, settings.ALLOWED_HOSTS)"
 
 
-def test_debug_is_off_unless_asked_for_and_only_loopback_is_admitted(tmp_path):
+def test_defaults_are_no_debug_and_loopback_only(tmp_path):
     plain = python(SHOW, K8SARCH_DATA=str(tmp_path))
     asked = python(SHOW, K8SARCH_DATA=str(tmp_path), K8SARCH_DEBUG="1", K8SARCH_HOSTS="a.example,10.0.0.7")
 
@@ -165,7 +165,7 @@ def test_debug_is_off_unless_asked_for_and_only_loopback_is_admitted(tmp_path):
     assert asked.stdout.strip() == "True ['127.0.0.1', 'localhost', 'a.example', '10.0.0.7']"
 
 
-def test_a_page_answers_with_strict_headers(client):
+def test_pages_have_strict_security_headers(client):
     response = client.get("/catalogue/")
 
     assert response.status_code == 200
@@ -181,7 +181,7 @@ def test_a_page_answers_with_strict_headers(client):
     assert response.headers["Referrer-Policy"] == "same-origin"
 
 
-def test_an_unknown_host_is_refused(client):
+def test_unknown_host_is_refused(client):
     refused = client.get("/join/", headers={"host": "elsewhere.example"})
 
     assert refused.status_code == 400
@@ -191,7 +191,7 @@ def test_an_unknown_host_is_refused(client):
 
 
 @pytest.mark.django_db
-def test_the_database_waits_for_writers_and_keeps_what_was_acknowledged():
+def test_sqlite_is_durable_and_waits_for_writers():
     from django.db import connection
 
     with connection.cursor() as cursor:
@@ -214,7 +214,7 @@ def opened(path: str, origin: str) -> WebsocketCommunicator:
 
 
 @pytest.mark.django_db(transaction=True)
-async def test_an_unknown_websocket_path_is_accepted_and_closed_with_its_code():
+async def test_unknown_websocket_path_is_accepted_and_closed():
     socket_ = opened("/ws/nothing/", "http://127.0.0.1:8000")
 
     accepted, _ = await socket_.connect(timeout=PATIENCE)
@@ -225,7 +225,7 @@ async def test_an_unknown_websocket_path_is_accepted_and_closed_with_its_code():
 
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("page", ["http://elsewhere.example", "http://127.0.0.1:8001", "null", ""])
-async def test_a_websocket_of_another_site_is_refused(page):
+async def test_cross_origin_websocket_is_refused(page):
     accepted, _ = await opened("/ws/nothing/", page).connect(timeout=PATIENCE)
 
     assert not accepted
@@ -234,14 +234,14 @@ async def test_a_websocket_of_another_site_is_refused(page):
 # ── addresses, and the classroom ──
 
 
-def test_what_is_printed_for_the_local_network_can_be_admitted():
+def test_local_addresses_are_valid_host_names():
     found = addresses.of_this_machine()
 
     assert all(addresses.HOST_NAME.fullmatch(host) and not addresses.is_loopback(host) for host in found)
     assert len(found) == len(set(found))
 
 
-def test_a_port_is_free_until_someone_listens():
+def test_port_is_free_only_without_a_listener():
     with socket.create_server(("127.0.0.1", 0)) as taken:
         port = taken.getsockname()[1]
         assert not addresses.is_free("127.0.0.1", port)
@@ -284,7 +284,7 @@ def printed_hosts(server: Server) -> list[str]:
     return [match[1] for line in server.said if (match := re.search(r"http://([^:/]+):\d+/join/", line))]
 
 
-def test_a_classroom_admits_each_printed_name_and_no_other(classroom):
+def test_classroom_accepts_only_the_printed_hosts(classroom):
     assert {"school.example", "also.example"} <= set(printed_hosts(classroom))
     assert [status_of(classroom, host) for host in printed_hosts(classroom)] == [200] * len(
         printed_hosts(classroom)
@@ -293,7 +293,7 @@ def test_a_classroom_admits_each_printed_name_and_no_other(classroom):
     assert status_of(classroom, "other.example") == 400
 
 
-def test_a_classroom_takes_a_form_from_its_own_page_and_from_no_other(classroom):
+def test_classroom_accepts_only_same_origin_forms(classroom):
     def posted(origin_host: str) -> int:
         connection = http.client.HTTPConnection("127.0.0.2", classroom.port, timeout=PATIENCE)
         here = f"school.example:{classroom.port}"
@@ -321,7 +321,7 @@ def test_a_classroom_takes_a_form_from_its_own_page_and_from_no_other(classroom)
     assert posted("other.example") == 403
 
 
-def test_a_classroom_opens_websockets_for_its_own_pages_only(classroom):
+def test_classroom_accepts_only_same_origin_websockets(classroom):
     def opened_by(page: str, host: str = "school.example") -> ClientConnection:
         way = socket.create_connection(("127.0.0.2", classroom.port), timeout=PATIENCE)
         return connect(f"ws://{host}:{classroom.port}/ws/nothing/", sock=way, origin=page, proxy=None)
@@ -341,12 +341,12 @@ def test_a_classroom_opens_websockets_for_its_own_pages_only(classroom):
             opened_by(page, host)
 
 
-def test_a_file_with_a_hash_is_kept_for_ever_and_a_module_is_asked_for_again(classroom):
+def test_only_hashed_static_files_are_immutable(classroom):
     sheet = next((classroom.data / "static" / "css").glob("tokens.*.css"))
 
     assert "immutable" in header_of(classroom, f"/static/css/{sheet.name}", "Cache-Control")
     assert "max-age=0" in header_of(classroom, "/static/js/sandbox/main.js", "Cache-Control")
 
 
-def test_the_page_of_a_served_site_is_alive(classroom):
+def test_classroom_serves_the_health_check(classroom):
     assert status_of(classroom, "school.example", "/healthz") == 200

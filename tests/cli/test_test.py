@@ -14,21 +14,21 @@ from k8sarch.cli import test
         ("courses/gradebook/views.py", "tests/courses/gradebook"),
     ],
 )
-def test_a_source_file_has_its_tests(source, expected):
+def test_source_path_maps_to_its_tests(source, expected):
     assert expected in test.with_tests_of(source)
 
 
 @pytest.mark.parametrize("argument", ["-x", "k8sarch", "tests/cluster", "tests/test_stories.py::test_x"])
-def test_other_arguments_go_to_pytest_as_they_are(argument):
+def test_other_arguments_pass_through_to_pytest(argument):
     assert test.with_tests_of(argument) == [argument]
 
 
-def test_a_file_without_tests_is_named():
+def test_file_without_tests_is_reported():
     with pytest.raises(SystemExit, match="templates/base.html"):
         test.with_tests_of("templates/base.html")
 
 
-def test_the_test_of_the_stories_has_the_name_that_is_used_for_one_of_them():
+def test_story_test_exists_under_the_expected_name():
     path, _, name = test.STORY.partition("::")
 
     assert f"def {name}(" in (test.ROOT / path).read_text()

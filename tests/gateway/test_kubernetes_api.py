@@ -38,7 +38,7 @@ async def begun(
     return task, answered
 
 
-async def test_an_error_in_the_cluster_answers_who_waits_and_who_comes_later():
+async def test_cluster_error_fails_pending_and_later_requests():
     cluster = Cluster(ClusterSpec(control_planes=1, workers=1, app="none"))
     gateway = Gateway(cluster, "max")
     client = cluster.workstation_process("api-client")
@@ -51,7 +51,7 @@ async def test_an_error_in_the_cluster_answers_who_waits_and_who_comes_later():
         assert "start it again" in orjson.loads(answered[1]["body"])["message"]
 
 
-async def test_a_client_that_leaves_before_its_watch_is_answered_leaves_no_watch():
+async def test_cancelled_pending_watch_is_cleaned_up():
     cluster = Cluster(ClusterSpec(control_planes=1, workers=1, app="none"))
     gateway = Gateway(cluster, 0.001)  # no API server runs yet, and none will soon
     client = cluster.workstation_process("api-client")
@@ -64,7 +64,7 @@ async def test_a_client_that_leaves_before_its_watch_is_answered_leaves_no_watch
     assert not client.streams and not client.client.informers
 
 
-async def test_large_answers_are_not_serialized_at_the_same_time():
+async def test_responses_are_serialized_one_at_a_time():
     gateway = Gateway(Cluster(ClusterSpec(control_planes=1, workers=1, app="none")), "max")
     answered: list[dict] = []
     tasks = [(await begun(gateway, PODS, answered=answered))[0] for _ in range(5)]
@@ -73,7 +73,7 @@ async def test_large_answers_are_not_serialized_at_the_same_time():
     assert [message["type"] for message in answered] == ["http.response.start", "http.response.body"] * 5
 
 
-async def test_open_watches_keep_out_other_watches_but_no_calls(monkeypatch):
+async def test_watch_limit_does_not_block_other_requests(monkeypatch):
     monkeypatch.setattr(Gateway, "calls_max", 1)
     monkeypatch.setattr(Gateway, "watches_max", 1)
     gateway = Gateway(Cluster(ClusterSpec(control_planes=1, workers=1, app="none")), "max")
@@ -130,7 +130,7 @@ def web() -> Gateway:
     return Gateway(cluster, "max")
 
 
-async def test_a_command_answers_on_the_channels_of_its_socket(web):
+async def test_exec_reports_stderr_and_exit_code_on_their_channels(web):
     opened, *frames, closed = await typed_into(web, b"command=ls&command=/nowhere&stdout=true", [])
 
     assert opened == {"type": "websocket.accept", "subprotocol": "v5.channel.k8s.io"}
@@ -141,7 +141,7 @@ async def test_a_command_answers_on_the_channels_of_its_socket(web):
     assert closed["type"] == "websocket.close" and not web.sockets
 
 
-async def test_a_command_gets_its_input_as_it_comes_and_only_if_it_reads_it(web):
+async def test_exec_streams_stdin_only_to_commands_that_read_it(web):
     query = b"&stdin=true&stdout=true"
     for_nobody = await typed_into(web, b"command=hostname" + query, [])
     echoed = await typed_into(
@@ -153,13 +153,13 @@ async def test_a_command_gets_its_input_as_it_comes_and_only_if_it_reads_it(web)
     assert b"Success" in echoed[-2]["bytes"]
 
 
-async def test_a_command_can_run_for_minutes(web):
+async def test_exec_can_run_for_minutes(web):
     answered = await typed_into(web, b"command=sleep&command=200&stdout=true", [])
 
     assert b"Success" in answered[-2]["bytes"] and web.cluster.now > seconds(200)
 
 
-async def test_a_shell_is_run_line_by_line(web):
+async def test_interactive_shell_runs_line_by_line(web):
     typed = [b"\x00cd /usr\r", b"\x00pwdx\x7f\r", b"\x00exit 3\r"]
     frames = await typed_into(web, b"command=sh&stdin=true&stdout=true&tty=true", typed)
     shown = b"".join(frame["bytes"][1:] for frame in frames if frame.get("bytes", b"\3")[0] == 1)
@@ -168,14 +168,14 @@ async def test_a_shell_is_run_line_by_line(web):
     assert b'"message":"3"' in frames[-2]["bytes"]
 
 
-async def test_what_cannot_run_is_refused_before_it_begins(web):
+async def test_invalid_or_forbidden_exec_is_refused(web):
     assert await typed_into(web, b"command=ls&container=side", []) == [{"type": "websocket.close"}]
     assert await typed_into(web, b"command=cat&stdin=true", [b"\0" + b"x" * 70_000] * 2) != []
     assert await typed_into(web, b"command=ls", [], user=b"ann") == [{"type": "websocket.close"}]
     assert web.sockets == 0
 
 
-async def test_a_request_for_a_service_is_answered_by_one_of_its_pods(web):
+async def test_service_proxy_reaches_one_of_its_pods(web):
     for line in ("kubectl expose pod web --port=80", "kubectl create service clusterip none --tcp=80"):
         web.cluster.execute(command_from(line))
     web.cluster.run(seconds(25))
@@ -196,7 +196,7 @@ async def test_a_request_for_a_service_is_answered_by_one_of_its_pods(web):
         assert code == 503 and why in text
 
 
-async def test_a_browser_runs_no_script_of_a_page_in_a_pod(web):
+async def test_proxied_pages_are_sandboxed_by_csp(web):
     task, answered = await begun(web, "/api/v1/namespaces/default/pods/web/proxy/")
     await task
     headers = dict(answered[0]["headers"])
@@ -204,7 +204,7 @@ async def test_a_browser_runs_no_script_of_a_page_in_a_pod(web):
     assert headers[b"content-security-policy"] == b"sandbox"
 
 
-async def test_the_log_of_a_finished_container_can_be_followed_to_its_end(web):
+async def test_following_the_log_of_a_finished_container_ends(web):
     web.cluster.execute(command_from("kubectl run done --image=busybox --restart=Never -- echo hi"))
     web.cluster.run(seconds(40))
     task, answered = await begun(web, "/api/v1/namespaces/default/pods/done/log", b"follow=true")

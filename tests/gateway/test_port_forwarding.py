@@ -59,7 +59,7 @@ def connection(request: bytes) -> list[bytes]:
     return [whole[:20], whole[20:]]
 
 
-async def test_a_request_goes_to_the_pod_and_its_answer_comes_back():
+async def test_request_is_forwarded_to_the_pod_and_answered():
     sent = await answers(connection(b"GET / HTTP/1.1\r\n\r\n"), {"response": "HTTP/1.1 200 OK\r\n\r\nhello"})
     replies, data = sent[:2], spdy.Reader().frames(b"".join(sent[2:]))
 
@@ -70,13 +70,13 @@ async def test_a_request_goes_to_the_pod_and_its_answer_comes_back():
     ]
 
 
-async def test_what_goes_wrong_is_said_on_the_stream_for_errors():
+async def test_errors_go_to_the_error_stream():
     sent = await answers(connection(b"GET / HTTP/1.1\r\n\r\n"), {"text": "connection refused"})
 
     assert spdy.Reader().frames(sent[-1])[0][:3] == (spdy.DATA, 1, b"connection refused")
 
 
-async def test_client_libraries_have_two_channels_for_each_port():
+async def test_plain_websocket_has_two_channels_per_port():
     assert asked_ports(b"ports=8080,80&x=1") == [8080, 80]
     assert asked_ports(b"ports=80,no") == asked_ports(b"ports=70000") == asked_ports(b"") == []
 
@@ -87,7 +87,7 @@ async def test_client_libraries_have_two_channels_for_each_port():
     assert await answers(parts, {"text": "refused"}, (8080, 80)) == [*openings, b"\x03refused", b"closed"]
 
 
-async def test_a_ping_is_answered_and_nonsense_closes_the_connection():
+async def test_ping_is_answered_and_invalid_frames_close_the_connection():
     ping = spdy.Writer().control(spdy.PING, (7).to_bytes(4, "big"))
 
     assert await answers([ping], {}) == [ping]
@@ -104,11 +104,11 @@ async def test_a_ping_is_answered_and_nonsense_closes_the_connection():
         (b"POST / HTTP/1.1\r\nContent-Length: 3\r\n\r\nabc", True),
     ],
 )
-def test_a_request_is_complete_with_its_body(request_, whole):
+def test_request_is_complete_only_with_its_body(request_, whole):
     assert is_complete(request_) is whole
 
 
-async def test_a_flood_of_frames_lets_others_have_a_turn():
+async def test_frame_flood_yields_to_other_tasks():
     """One message can have 10,000 frames."""
     ping = spdy.Writer().control(spdy.PING, bytes(4))
     neighbour = asyncio.create_task(asyncio.sleep(0))

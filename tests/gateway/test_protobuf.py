@@ -28,7 +28,7 @@ def body(api_version: str, kind: str, message) -> bytes:
     return MAGIC + envelope.SerializeToString()
 
 
-def test_a_recorded_request_keeps_a_zero_that_was_asked_for_and_no_other():
+def test_recorded_request_keeps_only_explicit_zeros():
     assert decoded(RECORDED) == {
         "apiVersion": "apps/v1",
         "kind": "Deployment",
@@ -46,7 +46,7 @@ def test_a_recorded_request_keeps_a_zero_that_was_asked_for_and_no_other():
     }
 
 
-def test_values_have_the_form_that_they_have_in_json():
+def test_values_are_converted_to_their_json_form():
     secret = parsed("k8s.io.api.core.v1.Secret", b"")
     secret.data.add(key="password", value=b"\x00\xff")
     secret.metadata.creationTimestamp.seconds = 1_767_225_600
@@ -68,7 +68,7 @@ def test_values_have_the_form_that_they_have_in_json():
     ]
 
 
-def test_the_options_of_a_deletion_belong_to_every_group():
+def test_delete_options_decode_in_every_group():
     options = parsed("k8s.io.apimachinery.pkg.apis.meta.v1.DeleteOptions", b"")
     options.gracePeriodSeconds = 0
 
@@ -77,17 +77,17 @@ def test_the_options_of_a_deletion_belong_to_every_group():
 
 
 @given(st.binary(max_size=60))
-def test_what_is_no_object_is_a_bad_request(rest):
+def test_arbitrary_bytes_decode_or_raise_bad_request(rest):
     for data in (b"x" + rest, MAGIC + rest, MAGIC + RECORDED[4:20] + rest):
         with suppress(BadRequest):
             assert isinstance(decoded(data), dict)
 
 
-def test_a_text_that_is_no_utf_8_is_a_bad_request():
+def test_invalid_utf_8_is_a_bad_request():
     with pytest.raises(BadRequest):
         decoded(RECORDED.replace(b"v1", b"v\x88", 1))
 
 
-def test_an_unknown_kind_is_a_bad_request():
+def test_unknown_kind_is_a_bad_request():
     with pytest.raises(BadRequest):
         decoded(body("v1", "Unicorn", parsed(UNKNOWN, b"")))

@@ -69,7 +69,7 @@ async def lines() -> list[str]:
     return await sync_to_async(list)(TapeLine.objects.values_list("line", flat=True))
 
 
-async def test_a_write_is_on_the_tape_without_the_key_and_a_read_is_not():
+async def test_only_writes_go_on_the_tape_and_without_the_key():
     async with open_page("a") as (record, server):
         assert (await asked("GET", server, NAMESPACES))[0] == 200
         assert not await lines()
@@ -84,7 +84,7 @@ async def test_a_write_is_on_the_tape_without_the_key_and_a_read_is_not():
         assert f"POST {NAMESPACES} application/json" in line and server.rpartition("/")[2] not in line
 
 
-async def test_the_map_shows_a_read_from_outside():
+async def test_client_reads_are_shown_on_the_map():
     record, cookie = await sandbox_of("a"), await cookie_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", cookie) as viewer:
         await viewer.send({"do": "hello"})
@@ -98,7 +98,7 @@ async def test_the_map_shows_a_read_from_outside():
             labels = [each[-1] for each in frame.get("messages", []) if each[1] == "workstation/api-client"]
 
 
-async def test_a_watch_hears_of_later_changes_and_ends_with_the_key():
+async def test_watch_gets_changes_and_ends_when_the_key_is_revoked():
     async with open_page("a") as (record, server):
         watch = request("GET", server, f"{NAMESPACES}?watch=true")
         await watch.send_input({"type": "http.request", "body": b""})
@@ -115,7 +115,7 @@ async def test_a_watch_hears_of_later_changes_and_ends_with_the_key():
         assert (await asked("GET", server, NAMESPACES))[0] == 401
 
 
-async def test_limits_add_up_over_requests_that_follow_each_other(monkeypatch):
+async def test_rate_limit_is_shared_between_requests(monkeypatch):
     monkeypatch.setattr(sandbox_clients, "COMMANDS_A_SECOND", 0)  # nothing comes back
     async with open_page("a") as (record, server):
         for _ in range(2):
@@ -134,7 +134,7 @@ async def test_limits_add_up_over_requests_that_follow_each_other(monkeypatch):
         (b"[" + b"1," * CLIENT_NODES_MAX + b"1]", 400),
     ],
 )
-async def test_a_body_that_could_block_or_crash_the_server_is_refused(body, code):
+async def test_dangerous_bodies_are_refused(body, code):
     async with open_page("a") as (_record, server):
         headers = [(b"host", b"testserver"), (b"content-type", APPLY_PATCH.encode())]
         address = f"{server.partition('testserver')[2]}{NAMESPACES}/mine?fieldManager=me"
@@ -142,7 +142,7 @@ async def test_a_body_that_could_block_or_crash_the_server_is_refused(body, code
         assert (await sent.get_response(timeout=PATIENCE))["status"] == code
 
 
-async def test_the_definitions_of_a_large_project_fit():
+async def test_large_custom_resource_definition_is_accepted():
     texts = {f"field{number}": {"type": "string", "description": "x" * 1000} for number in range(400)}
     version = {
         "name": "v1",
@@ -162,7 +162,7 @@ async def test_the_definitions_of_a_large_project_fit():
         assert saved.tape.lines[0][1] == line
 
 
-async def test_a_key_ends_when_the_sandbox_passes_to_somebody_else():
+async def test_key_is_revoked_when_the_sandbox_changes_owner():
     async with open_page("a") as (_record, server):
         watch = request("GET", server, f"{NAMESPACES}?watch=true")
         await watch.send_input({"type": "http.request", "body": b""})
@@ -175,7 +175,7 @@ async def test_a_key_ends_when_the_sandbox_passes_to_somebody_else():
         assert (await asked("GET", server, NAMESPACES))[0] == 401
 
 
-async def test_disconnect_ends_an_open_shell():
+async def test_disconnect_closes_an_open_shell():
     async with open_page("a") as (record, server):
         _, pods = await asked("GET", server, f"{NAMESPACES}/shop/pods")
         pod = f"{NAMESPACES}/shop/pods/{pods['items'][0]['metadata']['name']}"
@@ -188,7 +188,7 @@ async def test_disconnect_ends_an_open_shell():
         assert (await shell.receive_output(PATIENCE))["type"] == "websocket.close"
 
 
-async def test_the_past_can_be_read_and_not_changed():
+async def test_past_is_read_only():
     async with open_page("a") as (record, server):
         await asked("POST", server, NAMESPACES, NEW)
         await host.travel(record.id, Go(20_000_000))
@@ -198,7 +198,7 @@ async def test_the_past_can_be_read_and_not_changed():
         assert len(await lines()) == 1
 
 
-async def test_while_the_instructor_has_paused_the_clock_clients_can_only_read():
+async def test_clients_are_read_only_while_the_instructor_pauses():
     async with open_page("a") as (record, server):
         sandbox = host.worker.sandboxes[record.id]
         sandbox.playback.hold(sandbox.cluster.now, is_halted=True, speed=None)
@@ -208,7 +208,7 @@ async def test_while_the_instructor_has_paused_the_clock_clients_can_only_read()
         assert not await lines()
 
 
-async def test_a_key_opens_one_sandbox_while_its_page_is_open():
+async def test_key_works_for_one_sandbox_and_only_while_its_page_is_open():
     async with open_page("a") as (_record, server), open_page("b") as (other, others):
         key = server.rpartition("/")[2]
         assert (await asked("GET", others.replace(others.rpartition("/")[2], key), NAMESPACES))[0] == 401
@@ -219,7 +219,7 @@ async def test_a_key_opens_one_sandbox_while_its_page_is_open():
     assert code == 503 and "open its page" in status["message"]
 
 
-async def test_over_https_the_key_is_a_token_and_the_oldest_ends():
+async def test_https_uses_a_bearer_token_and_evicts_the_oldest_key():
     async with open_page("a") as (record, server):
         cookie = await cookie_of("a")
         kubeconfigs = [await connected(record, cookie, secure=True) for _ in range(CLIENT_KEYS_MAX)]

@@ -12,7 +12,7 @@ from k8sarch.sandbox.storage.writer import Write, write_together
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
-def test_no_write_is_confirmed_if_the_connection_breaks_during_a_later_one():
+def test_broken_connection_fails_every_write_of_the_batch():
     verbs = (
         lambda: Learner.objects.create(id="first"),
         lambda: connection.cursor().execute("select pg_terminate_backend(pg_backend_pid())"),
@@ -23,7 +23,7 @@ def test_no_write_is_confirmed_if_the_connection_breaks_during_a_later_one():
     assert all(refusals) and not Learner.objects.exists()
 
 
-def test_json_keeps_the_order_of_its_keys():
+def test_json_keeps_its_key_order():
     SandboxRecord.objects.create(spec={"metadata": "\x00", "kind": 1.0})
 
     assert repr(SandboxRecord.objects.get().spec) == repr({"metadata": "\x00", "kind": 1.0})

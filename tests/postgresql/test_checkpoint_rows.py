@@ -7,7 +7,7 @@ from k8sarch.sandbox.storage import checkpoint_rows, store
 
 
 @pytest.mark.django_db(transaction=True)
-def test_the_oldest_checkpoint_rows_go_when_all_take_too_much():
+def test_oldest_checkpoint_rows_are_removed_above_the_size_limit():
     names = [store.create(owner=owner, kind="own", name="a", spec=ClusterSpec()).id for owner in "abcd"]
     for name in (*names, names[0], UUID(int=1)):  # the last one has no sandbox
         checkpoint_rows.save(name, bytes(100))

@@ -67,7 +67,7 @@ def being(me: UUID) -> Iterator[None]:
         transaction_begun.disconnect(fence)
 
 
-def test_two_routers_that_claim_one_shard_get_the_same_owner():
+def test_concurrent_claims_of_a_shard_get_the_same_owner():
     together, keys = Barrier(2), [f"person/{number}" for number in range(1_000)]
 
     def claim_all(me: UUID) -> list[UUID]:
@@ -84,7 +84,7 @@ def test_two_routers_that_claim_one_shard_get_the_same_owner():
     assert dict(Shard.objects.values_list("key", "process")) == dict(zip(keys, first, strict=True))
 
 
-def test_a_new_shard_stays_at_its_router_until_another_process_has_a_class_less():
+def test_new_shard_stays_at_its_router_unless_the_load_is_uneven():
     a, b = living("a"), living("b")
 
     people = [leases.owner_of(f"person/{number}", a).id for number in range(CLASS_LOAD - 1)]
@@ -94,7 +94,7 @@ def test_a_new_shard_stays_at_its_router_until_another_process_has_a_class_less(
     assert (classes.count(a), classes.count(b)) == (2, 3)
 
 
-def test_a_process_that_leaves_or_is_late_gets_no_new_shard_but_keeps_its_own():
+def test_leaving_or_late_process_keeps_its_shards_but_gets_no_more():
     a, b, c = living("a"), living("b"), living("c")
     leases.owner_of("class/1", a)
     Process.objects.filter(id=a).update(is_leaving=True)
@@ -105,7 +105,7 @@ def test_a_process_that_leaves_or_is_late_gets_no_new_shard_but_keeps_its_own():
     assert leases.owner_of("class/4", a) is None
 
 
-def test_a_takeover_frees_shards_and_sandboxes():
+def test_takeover_frees_shards_and_sandboxes():
     a, b, sandbox = living("a"), living("b"), uuid4()
     leases.owner_of("class/1", a)
     assert leases.lock_sandbox(a, sandbox) and not leases.lock_sandbox(b, sandbox)
@@ -118,7 +118,7 @@ def test_a_takeover_frees_shards_and_sandboxes():
     assert leases.owner_of("class/1", b).id == b and leases.lock_sandbox(b, sandbox)
 
 
-def test_each_process_gets_the_classes_that_it_has_expected():
+def test_takeover_assigns_classes_as_predicted():
     late, busy, idle, leaving = (living(name) for name in ("late", "busy", "idle", "leaving"))
     for key in ("class/1", "class/2", "class/3", "person/1"):
         leases.claim(late, key)
@@ -139,7 +139,7 @@ def test_each_process_gets_the_classes_that_it_has_expected():
     assert not Shard.objects.filter(key="person/1").exists()
 
 
-def test_a_leaving_process_does_not_close_a_sandbox_that_has_already_moved():
+def test_leaving_process_does_not_close_a_moved_sandbox():
     a, b, kept, moved = living("a"), living("b"), uuid4(), uuid4()
     assert leases.lock_sandbox(a, kept) and leases.lock_sandbox(b, moved)
 
@@ -151,7 +151,7 @@ def test_a_leaving_process_does_not_close_a_sandbox_that_has_already_moved():
     )
 
 
-def test_a_process_that_refuses_connections_is_taken_over_only_if_it_has_missed_a_heartbeat():
+def test_refusing_process_is_taken_over_only_after_a_missed_heartbeat():
     beating, silent, late = living("beating"), living("silent"), living("late")
     with transaction.atomic():
         Process.objects.filter(id__in=[silent, late]).update(until=leases.from_now(3))
@@ -159,7 +159,7 @@ def test_a_process_that_refuses_connections_is_taken_over_only_if_it_has_missed_
         assert leases.take_over_expired(refusing=[beating, silent]) == ["silent"]
 
 
-def test_a_shard_is_passed_on_only_to_a_process_with_room_and_the_same_release():
+def test_shard_moves_only_to_a_process_with_room_and_the_same_release():
     me, busy, newer, leaving = (living(name) for name in ("me", "busy", "newer", "leaving"))
     leases.claim(me, "class/1")
     Process.objects.filter(id=busy).update(sockets=100)
@@ -187,7 +187,7 @@ def test_a_class_waits_for_its_successor_instead_of_going_to_a_full_process():
     assert leases.read_ownership(idle).shards == set(keys)
 
 
-def test_a_process_that_is_opening_a_class_gets_no_other_one():
+def test_process_opening_a_class_gets_no_other():
     me, idle = living("me"), living("idle")
     for key in ("class/1", "class/2"):
         leases.claim(me, key)
@@ -202,7 +202,7 @@ def test_a_process_that_is_opening_a_class_gets_no_other_one():
 
 
 @pytest.mark.parametrize("take_over", [leases.take_over_expired, lambda: living("a")], ids=["ended", "again"])
-def test_a_takeover_aborts_the_transaction_of_a_process_that_hangs(take_over):
+def test_takeover_aborts_the_transaction_of_a_hung_process(take_over):
     a = living("a")
     Learner.objects.create(id="old")
     expire(a)
@@ -220,7 +220,7 @@ def test_a_takeover_aborts_the_transaction_of_a_process_that_hangs(take_over):
     assert not Process.objects.filter(id=a).exists() and Learner.objects.get().nickname == ""
 
 
-def test_a_takeover_leaves_the_transactions_of_living_processes_alone():
+def test_takeover_does_not_abort_transactions_of_live_processes():
     dead, alive = living("dead"), living("alive")
     expire(dead)
 
@@ -231,7 +231,7 @@ def test_a_takeover_leaves_the_transactions_of_living_processes_alone():
     assert Learner.objects.exists()
 
 
-def test_a_process_that_may_not_abort_a_transaction_still_takes_over_from_others(caplog):
+def test_takeover_continues_without_permission_to_abort(caplog):
     hanging, dead = living("hanging"), living("dead")
     expire(hanging)
     expire(dead)
@@ -250,7 +250,7 @@ def test_a_process_that_may_not_abort_a_transaction_still_takes_over_from_others
     assert "Cannot abort the transactions" in caplog.text
 
 
-def test_a_process_is_not_taken_over_while_its_row_is_locked():
+def test_process_is_not_taken_over_while_its_row_is_locked():
     a = living("a")
     expire(a)
     with being(a), transaction.atomic():
@@ -260,7 +260,7 @@ def test_a_process_is_not_taken_over_while_its_row_is_locked():
     assert elsewhere(leases.take_over_expired) == [["a"]]
 
 
-def test_a_process_that_was_taken_over_can_write_nothing():
+def test_fence_blocks_all_writes_after_a_takeover():
     a = living("a")
     Learner.objects.create(id="old")
     expire(a)
@@ -278,7 +278,7 @@ def test_a_process_that_was_taken_over_can_write_nothing():
         assert list(Learner.objects.values_list("id", "nickname")) == [("old", "")]
 
 
-def test_a_process_that_starts_at_an_address_takes_over_from_the_last_one_there():
+def test_new_process_replaces_the_old_one_at_its_address():
     leases.owner_of("class/1", living("a"))
 
     again = living("a")
@@ -286,7 +286,7 @@ def test_a_process_that_starts_at_an_address_takes_over_from_the_last_one_there(
     assert leases.owner_of("class/1", again).id == again and Process.objects.count() == 1
 
 
-def test_a_connection_that_the_database_has_ended_is_replaced_before_its_next_query():
+def test_terminated_connection_is_replaced_before_the_next_query():
     with connection.cursor() as cursor:
         cursor.execute("select pg_backend_pid()")
         backend = cursor.fetchone()[0]
@@ -295,7 +295,7 @@ def test_a_connection_that_the_database_has_ended_is_replaced_before_its_next_qu
     assert Process.objects.count() == 0
 
 
-def test_the_classes_of_a_dead_process_are_shared_by_a_busy_and_an_idle_one():
+def test_new_classes_are_shared_by_a_busy_and_an_idle_process():
     busy, idle = living("busy"), living("idle")
     for number, owner in enumerate([busy] * 4 + [idle] * 2):
         leases.claim(owner, f"class/{number}")
@@ -306,7 +306,7 @@ def test_the_classes_of_a_dead_process_are_shared_by_a_busy_and_an_idle_one():
     assert sorted(owners) == ["busy", "busy", "idle", "idle"]
 
 
-def test_classes_that_are_claimed_at_once_go_to_different_processes():
+def test_concurrently_claimed_classes_go_to_different_processes():
     routers = [living(name) for name in "abc"]
     together = Barrier(len(routers))
 

@@ -24,15 +24,13 @@ def lost():
     return worker, sandbox
 
 
-def text_of(nickname) -> str:
+def text_of(part) -> str:
     """Return all text in a response, without its references."""
-    if isinstance(nickname, dict):
-        return " ".join(
-            text_of(value) for key, value in nickname.items() if key not in ("of", "about", "timer")
-        )
-    if isinstance(nickname, list):
-        return " ".join(map(text_of, nickname))
-    return nickname if isinstance(nickname, str) else ""
+    if isinstance(part, dict):
+        return " ".join(text_of(value) for key, value in part.items() if key not in ("of", "about", "timer"))
+    if isinstance(part, list):
+        return " ".join(map(text_of, part))
+    return part if isinstance(part, str) else ""
 
 
 def test_pod_nickname_always_comes_with_the_pod_name(lost):

@@ -25,7 +25,7 @@ async def begin(turns: FairQueue, networks: str, served: list[str]) -> list[asyn
     return tasks
 
 
-async def test_a_network_with_many_requests_does_not_keep_others_waiting():
+async def test_busy_network_does_not_starve_others():
     turns, served = FairQueue(1), []
     tasks = await begin(turns, "aaaaaabbc", served)
 
@@ -35,7 +35,7 @@ async def test_a_network_with_many_requests_does_not_keep_others_waiting():
     assert turns.free == 1
 
 
-async def test_who_leaves_the_line_gives_the_turn_to_the_next():
+async def test_cancelled_waiter_passes_its_turn_on():
     turns, served = FairQueue(1), []
     async with turns.turn("a"):
         tasks = await begin(turns, "abc", served)
@@ -48,7 +48,7 @@ async def test_who_leaves_the_line_gives_the_turn_to_the_next():
     assert turns.free == 1
 
 
-async def test_a_socket_has_its_turn_until_it_is_connected():
+async def test_socket_holds_its_slot_until_it_is_accepted():
     connecting, known = [], asyncio.Event()
 
     async def application(scope, receive, send):

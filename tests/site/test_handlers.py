@@ -59,7 +59,7 @@ async def answer_of(pages, address):
 
 @override_settings(ROOT_URLCONF="tests.site.test_handlers")
 @pytest.mark.django_db(transaction=True)
-async def test_a_page_after_another_is_answered_in_the_same_kept_thread_and_an_async_one_on_the_loop():
+async def test_sync_views_reuse_a_thread_and_async_views_run_on_the_loop():
     pages = Pages()
 
     first = await answer_of(pages, "/thread/")
@@ -73,7 +73,7 @@ async def test_a_page_after_another_is_answered_in_the_same_kept_thread_and_an_a
 
 @override_settings(ROOT_URLCONF="tests.site.test_handlers")
 @pytest.mark.django_db(transaction=True)
-async def test_requests_that_wait_for_a_cluster_hold_up_no_other_page():
+async def test_requests_waiting_for_a_cluster_do_not_block_other_pages():
     """Anybody can upload a tape and wait for its replay."""
     pages = Pages()
     waiting = [asyncio.create_task(answer_of(pages, "/cluster/")) for _ in range(2 * PAGES_AT_ONCE)]
@@ -86,7 +86,7 @@ async def test_requests_that_wait_for_a_cluster_hold_up_no_other_page():
 
 
 @pytest.mark.django_db(transaction=True)
-def test_who_writes_holds_the_turn_until_the_transaction_ends_however_it_ends():
+def test_write_lock_is_released_on_commit_and_rollback():
     with transaction.atomic():
         during = transactions.TURN.locked(), connection.turn.is_held
     after = transactions.TURN.locked()
@@ -106,9 +106,7 @@ def static_files(settings, tmp_path):
     return StaticFiles()
 
 
-def test_a_static_file_is_read_once_a_way_of_compressing_and_a_changed_one_is_not_asked_for(
-    static_files, tmp_path
-):
+def test_static_file_is_read_once_per_encoding(static_files, tmp_path):
     address = "/static/class_bar.css"
     first = [static_files.answer("GET", address, {b"accept-encoding": way}) for way in (b"br, zstd", b"")]
     (tmp_path / "class_bar.css").write_bytes(b"another")
@@ -118,7 +116,7 @@ def test_a_static_file_is_read_once_a_way_of_compressing_and_a_changed_one_is_no
     assert again == first
 
 
-def test_who_has_a_static_file_or_asks_for_its_head_is_sent_no_more(static_files):
+def test_static_files_support_etags_and_head(static_files):
     address = "/static/class_bar.css"
     head, _body = static_files.answer("GET", address, {})
     tag = dict(head["headers"])[b"etag"]
@@ -132,7 +130,7 @@ def test_who_has_a_static_file_or_asks_for_its_head_is_sent_no_more(static_files
 
 @pytest.mark.parametrize("part", [b"bytes=0-0", b"bytes=1-2", b"bytes=-1", b"bytes=9-", b"lines=1-2"])
 @pytest.mark.parametrize("method, sent", [("GET", b"whole"), ("HEAD", b"")])
-def test_who_asks_for_a_part_of_a_static_file_is_sent_all_of_it(part, method, sent, static_files):
+def test_range_requests_get_the_whole_file(part, method, sent, static_files):
     head, body = static_files.answer(method, "/static/class_bar.css", {b"range": part})
 
     assert (head["status"], body["body"]) == (200, sent)
@@ -156,7 +154,7 @@ async def status_of(method: str, path: str) -> int:
 
 @pytest.mark.django_db(transaction=True)
 @pytest.mark.parametrize("path", ["/sign-in/", "/admin/login/"])
-async def test_sign_ins_that_wait_hold_up_no_other_page(path, monkeypatch):
+async def test_waiting_sign_ins_do_not_block_other_pages(path, monkeypatch):
     monkeypatch.setattr(sign_in, "PASSWORD_WAIT_SECONDS", 60)
     monkeypatch.setattr("courses.accounts.views.passwords.PASSWORD_WAIT_SECONDS", 60)
     for _ in range(PASSWORD_CHECKS_AT_ONCE):  # as if passwords were being checked
@@ -171,7 +169,7 @@ async def test_sign_ins_that_wait_hold_up_no_other_page(path, monkeypatch):
 
 
 @pytest.mark.asyncio
-async def test_a_socket_at_an_unknown_path_costs_no_look_into_the_database():
+async def test_unknown_socket_path_makes_no_query():
     """No mark lets this test use the database."""
     headers = [(b"host", b"testserver"), (b"origin", b"http://testserver")]
     headers.append((b"cookie", f"{site.SESSION_COOKIE_NAME}={'a' * 32}".encode()))

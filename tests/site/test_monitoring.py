@@ -18,11 +18,11 @@ async def get(path: str, token: str = "") -> tuple[int, str]:
 
 
 @pytest.mark.parametrize("path", ["/healthz", "/readyz"])
-async def test_a_probe_needs_no_host_name_and_no_database(path):
+async def test_probe_needs_no_known_host_and_no_database(path):
     assert await get(path) == (200, "ok\n")
 
 
-async def test_metrics_need_their_token(settings):
+async def test_metrics_require_the_token(settings):
     settings.METRICS_TOKEN = "token"
 
     status, text = await get("/metrics", "token")
@@ -32,12 +32,12 @@ async def test_metrics_need_their_token(settings):
 
 
 @pytest.mark.django_db(transaction=True)
-async def test_there_are_no_metrics_without_a_token():
+async def test_metrics_are_disabled_without_a_token():
     assert "k8sarch_clusters" not in (await get("/metrics"))[1]
 
 
 @pytest.mark.slow
-def test_a_log_line_can_be_json(tmp_path):
+def test_logs_can_be_json(tmp_path):
     logs = "import logging; logging.getLogger('part').warning('%d\\nlines', 2)"
 
     done = manage(tmp_path, "shell", "-c", logs, K8SARCH_LOGS="json", K8SARCH_NAME="one")

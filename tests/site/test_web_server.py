@@ -42,7 +42,7 @@ SHAKE = (
 )
 
 
-def test_a_websocket_that_is_never_read_is_closed_when_it_holds_too_much():
+def test_unread_websocket_is_closed_above_the_buffer_limit():
     """A page acknowledges messages, but a client can acknowledge what it has not read."""
     with ExitStack() as stack:
         process = stack.enter_context(

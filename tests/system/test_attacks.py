@@ -212,7 +212,7 @@ def is_alive(socket: ClientConnection) -> bool:
 
 
 @pytest.mark.parametrize("name", ["home", "sandbox", "lesson"])
-def test_garbage_gets_a_sentence_and_the_sandbox_goes_on(name, visitor, sockets):
+def test_malformed_messages_get_errors_and_the_sandbox_keeps_running(name, visitor, sockets):
     with visitor.connect(sockets[name]) as socket:
         assert is_alive(socket)
         for start in range(0, len(GARBAGE), COMMANDS_BURST // 2):
@@ -228,14 +228,14 @@ def test_garbage_gets_a_sentence_and_the_sandbox_goes_on(name, visitor, sockets)
 
 
 @pytest.mark.parametrize("name", ["class", "projector"])
-def test_a_wall_drops_what_it_is_told(name, visitor, sockets):
+def test_console_sockets_ignore_incoming_messages(name, visitor, sockets):
     with visitor.connect(sockets[name]) as socket:
         for frame in GARBAGE:
             socket.send(frame)
         assert "<" in socket.recv(timeout=PATIENCE), "and goes on showing the class"
 
 
-def test_a_huge_message_ends_no_more_than_its_socket(visitor, sockets):
+def test_huge_message_affects_only_its_socket(visitor, sockets):
     with visitor.connect(sockets["sandbox"]) as socket, suppress(ConnectionClosed):
         socket.send("x" * HUGE)
         assert "at most" in until(socket, "error")["message"]
@@ -243,7 +243,7 @@ def test_a_huge_message_ends_no_more_than_its_socket(visitor, sockets):
         assert is_alive(socket)
 
 
-def test_an_unfinished_message_takes_little_memory(server, visitor, sockets):
+def test_oversized_fragmented_message_closes_its_socket(server, visitor, sockets):
     """Thousands of sockets could hold one each."""
     with visitor.connect(sockets["home"]) as socket, pytest.raises(ConnectionClosed) as closed:
         socket.send("x" * (MESSAGE_BYTES_READ_MAX // 2) for _ in range(3))  # in fragments
@@ -252,7 +252,7 @@ def test_an_unfinished_message_takes_little_memory(server, visitor, sockets):
     assert closed.value.rcvd is None or closed.value.rcvd.code == 1009
 
 
-def test_only_the_sockets_that_show_a_cluster_are_compressed(visitor, sockets):
+def test_only_cluster_sockets_are_compressed(visitor, sockets):
     compressed = set()
     for name, path in sockets.items():
         with visitor.connect(path) as socket:
@@ -262,7 +262,7 @@ def test_only_the_sockets_that_show_a_cluster_are_compressed(visitor, sockets):
     assert compressed == {"home", "sandbox", "lesson"}
 
 
-def test_a_short_message_that_inflates_beyond_the_limit_ends_its_socket(visitor, sockets):
+def test_compression_bomb_closes_its_socket(visitor, sockets):
     with visitor.connect(sockets["home"]) as socket, pytest.raises(ConnectionClosed) as closed:
         socket.send("x" * (MESSAGE_BYTES_READ_MAX + 1))  # some hundred bytes when compressed
         socket.recv(timeout=PATIENCE)
@@ -270,7 +270,7 @@ def test_a_short_message_that_inflates_beyond_the_limit_ends_its_socket(visitor,
 
 
 @pytest.mark.django_db
-def test_requests_that_are_refused_leave_no_lines_in_the_log():
+def test_refused_requests_are_not_logged():
     """A loop of them would fill the disk."""
     logged: list[logging.LogRecord] = []
     handler = logging.Handler()
@@ -289,7 +289,7 @@ def test_requests_that_are_refused_leave_no_lines_in_the_log():
     assert logged == []
 
 
-def test_a_loop_of_requests_for_an_unknown_host_leaves_few_lines_in_the_log(monkeypatch):
+def test_logging_of_unknown_hosts_is_rate_limited(monkeypatch):
     monkeypatch.setattr(log_filter, "LOG_LINES_A_SECOND", 0)
     logged: list[logging.LogRecord] = []
     handler = logging.Handler()
@@ -306,7 +306,7 @@ def test_a_loop_of_requests_for_an_unknown_host_leaves_few_lines_in_the_log(monk
     assert settings.LOGGING["handlers"]["console"]["filters"] == ["limit_repeats"]
 
 
-def test_a_flood_is_dropped_and_its_neighbour_hardly_notices(visitor, sockets):
+def test_message_flood_is_dropped_without_blocking_other_sockets(visitor, sockets):
     with visitor.connect(sockets["sandbox"]) as flooder, visitor.connect(sockets["home"]) as neighbour:
         for number in range(20 * COMMANDS_BURST):
             ask(flooder, do="why", of=f"change/{number}")
@@ -316,7 +316,7 @@ def test_a_flood_is_dropped_and_its_neighbour_hardly_notices(visitor, sockets):
         assert "dropped" in said
 
 
-def test_a_flood_of_empty_frames_keeps_nobody_waiting(server):
+def test_ping_flood_does_not_block_requests(server):
     """A page or a test would time out: each packet holds 10,000 frames."""
     pings = b"\x89\x80\x00\x00\x00\x00" * 10_000
     with ExitStack() as opened:
@@ -330,7 +330,7 @@ def test_a_flood_of_empty_frames_keeps_nobody_waiting(server):
         assert asked(server, "GET", "/healthz") == 200
 
 
-def test_messages_that_wait_for_a_slow_answer_take_little_memory(visitor, sockets):
+def test_server_stops_reading_when_too_many_messages_wait(visitor, sockets):
     """The server stops reading, and the rest waits in the buffers of the system."""
     message = b"\x81\xff" + MESSAGE_BYTES_READ_MAX.to_bytes(8) + bytes(4) + b"x" * MESSAGE_BYTES_READ_MAX
     with visitor.connect(sockets["home"]) as socket:
@@ -348,7 +348,7 @@ def test_messages_that_wait_for_a_slow_answer_take_little_memory(visitor, socket
     assert sent < 3 * MESSAGES_WAITING_MAX * MESSAGE_BYTES_READ_MAX
 
 
-def test_frames_that_break_the_protocol_end_no_more_than_their_socket(server, visitor, sockets):
+def test_invalid_frames_affect_only_their_socket(server, visitor, sockets):
     cookies = "; ".join(f"{cookie.name}={cookie.value}" for cookie in visitor.jar)
     shake = (
         f"GET {sockets['home']} HTTP/1.1\r\nHost: 127.0.0.1:{server.port}\r\nOrigin: {server.address}\r\nCookie: {cookies}\r\n"
@@ -389,7 +389,7 @@ def test_frames_that_break_the_protocol_end_no_more_than_their_socket(server, vi
         "/" + "x" * 4000,
     ],
 )
-def test_an_unknown_socket_is_closed_with_its_code(path, server):
+def test_unknown_socket_path_is_closed_with_4404(path, server):
     with Visitor(server).connect(path) as socket, pytest.raises(ConnectionClosed) as closed:
         while True:
             socket.recv(timeout=PATIENCE)
@@ -397,14 +397,14 @@ def test_an_unknown_socket_is_closed_with_its_code(path, server):
 
 
 @pytest.mark.parametrize("origin", ["http://evil.example", "http://127.0.0.1:1", "null", "file://"])
-def test_a_page_of_another_origin_gets_no_socket(origin, visitor, sockets):
+def test_cross_origin_socket_is_refused(origin, visitor, sockets):
     for path in sockets.values():
         with pytest.raises(InvalidStatus) as refused, visitor.connect(path, origin):
             pass
         assert refused.value.response.status_code == 403
 
 
-def test_a_stranger_gets_no_projection_of_a_sandbox_and_no_wall(server, sockets):
+def test_stranger_cannot_open_sandbox_or_class_sockets(server, sockets):
     stranger = Visitor(server)
     stranger.get("/")
     for name in ("sandbox", "class", "projector"):
@@ -446,7 +446,7 @@ def asked(server: Server, method: str, path: str, body: bytes = b"", **headers: 
         "/lessons/%e9/",
     ],
 )
-def test_no_address_breaks_the_server(path, server):
+def test_odd_urls_cause_no_server_error(path, server):
     assert asked(server, "GET", path) < 500
 
 
@@ -462,7 +462,7 @@ def test_no_address_breaks_the_server(path, server):
         {"Content_Type": "text/x; charset=no-such"},
     ],
 )
-def test_no_header_breaks_a_page(headers, server):
+def test_odd_headers_cause_no_server_error(headers, server):
     for path in ("/", "/join/", "/sandboxes/"):
         assert asked(server, "GET", path, **headers) < 500
         assert asked(server, "POST", path, b"a=1", **headers) < 500
@@ -473,7 +473,7 @@ FORMS = ("/join/", "/sandboxes/", f"/lessons/{LESSON}/predict/")
 
 @pytest.mark.parametrize("path", ["/join/", "/static/css/site.css", "/healthz", "/no/such/page", "/ws/home/"])
 @pytest.mark.parametrize("method", ["POST", "GET"])
-def test_a_body_over_the_limit_is_refused_before_it_is_stored(method, path, server):
+def test_oversized_body_is_refused_before_it_is_read(method, path, server):
     head = f"{method} {path} HTTP/1.1\r\nHost: 127.0.0.1:{server.port}\r\n"
     chunk = b"%x\r\n" % WEB_BODY_BYTES_MAX + bytes(WEB_BODY_BYTES_MAX) + b"\r\n"
 
@@ -484,7 +484,7 @@ def test_a_body_over_the_limit_is_refused_before_it_is_stored(method, path, serv
         assert answer.startswith(b"HTTP/1.1 413 ") and b"1088 KiB" in answer
 
 
-def test_a_body_in_tiny_chunks_is_refused_before_it_takes_long_to_read(server):
+def test_body_in_tiny_chunks_is_refused_early(server):
     head = f"POST /join/ HTTP/1.1\r\nHost: 127.0.0.1:{server.port}\r\nTransfer-Encoding: chunked\r\n"
     large = b"%x\r\n" % (2 * CHUNK_BYTES_MIN) + bytes(2 * CHUNK_BYTES_MIN) + b"\r\n"
 
@@ -505,7 +505,7 @@ def test_a_body_in_tiny_chunks_is_refused_before_it_takes_long_to_read(server):
     ],
     ids=["silent", "half a body"],
 )
-def test_connections_that_never_finish_a_request_keep_nobody_out(most, sent, server):
+def test_unfinished_requests_do_not_block_new_connections(most, sent, server):
     allow_open_files(OPEN_FILES)
     with ExitStack() as opened:
         connections = []
@@ -519,7 +519,7 @@ def test_connections_that_never_finish_a_request_keep_nobody_out(most, sent, ser
             assert connections[0].recv(1) == b"", "the oldest was ended"
 
 
-def test_a_too_large_form_is_refused_in_words(visitor):
+def test_oversized_form_shows_an_error(visitor):
     visitor.get("/join/")
     for path in FORMS:
         for body in (b"code=" + b"x" * HUGE, "&".join(f"a{number}=1" for number in range(5000)).encode()):
@@ -531,7 +531,7 @@ def test_a_too_large_form_is_refused_in_words(visitor):
 @pytest.mark.parametrize(
     "kind", ["application/json", "multipart/form-data; boundary=x", "text/plain", "\xff"]
 )
-def test_a_body_that_is_no_form_changes_nothing(kind, visitor):
+def test_body_that_is_not_a_form_changes_nothing(kind, visitor):
     before = visitor.get("/sandboxes/").count("row-name")
     for path in FORMS:
         status, _text, _address = visitor.post(path, b"name=x&" + b"x" * HUGE, **{"Content-Type": kind})
@@ -539,14 +539,14 @@ def test_a_body_that_is_no_form_changes_nothing(kind, visitor):
     assert visitor.get("/sandboxes/").count("row-name") == before
 
 
-def test_a_form_from_elsewhere_is_refused(visitor):
+def test_cross_site_form_is_refused(visitor):
     visitor.get("/join/")
 
     assert visitor.post("/sandboxes/", {"name": "x"}, Origin="http://evil.example")[0] == 403
     assert visitor.post("/sandboxes/", {"name": "x"}, **{"X-CSRFToken": "wrong"})[0] == 403
 
 
-def test_a_fault_through_the_page_still_works_after_all_this(visitor, sockets):
+def test_fault_injection_still_works_after_the_attacks(visitor, sockets):
     with visitor.connect(sockets["sandbox"]) as socket:
         assert is_alive(socket)
         ask(socket, do="inject", fault="power_off", machine="worker-2")
@@ -558,7 +558,7 @@ def test_a_fault_through_the_page_still_works_after_all_this(visitor, sockets):
     assert visitor.get("/healthz") == "ok\n"
 
 
-def test_guessed_join_codes_are_counted_and_then_not_read(server):
+def test_join_code_guesses_are_rate_limited(server):
     guesser = Visitor(server)
     guesser.get("/join/")
     guesses = [
@@ -594,7 +594,7 @@ def addresses(resolver: URLResolver, prefix: str = "/") -> Iterator[str]:
 
 @pytest.mark.django_db
 @pytest.mark.parametrize("who", ["nobody", "instructor"])
-def test_no_verb_at_any_address_is_an_error_of_ours(who):
+def test_no_method_on_any_url_causes_a_server_error(who):
     client = Client()
     if who == "instructor":
         client.force_login(

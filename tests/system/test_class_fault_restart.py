@@ -30,7 +30,7 @@ def until(server: Server, query: str, holds) -> list[tuple]:
     raise AssertionError(f"still {rows(server, query)}")
 
 
-def test_a_fault_that_is_on_its_way_survives_the_death_of_the_server(tmp_path):
+def test_pending_class_fault_survives_a_server_kill(tmp_path):
     server = Server(tmp_path).start()
     instructor = Visitor(server)
     instructor.get("/sign-in/")

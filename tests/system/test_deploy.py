@@ -78,7 +78,7 @@ def kubectl(tmp_path):
 @needs_kubectl
 @pytest.mark.slow
 @pytest.mark.parametrize("overlay", ["demo", "readme"])
-def test_an_overlay_is_valid_by_the_published_schemas(overlay, tmp_path):
+def test_overlay_matches_the_published_schemas(overlay, tmp_path):
     documents = rendered(DEMO if overlay == "demo" else documented_overlay(tmp_path))
 
     assert {"Namespace", "Secret", "Deployment", "Job"} <= {document["kind"] for document in documents}
@@ -88,7 +88,7 @@ def test_an_overlay_is_valid_by_the_published_schemas(overlay, tmp_path):
 
 @needs_kubectl
 @pytest.mark.server
-def test_the_demo_runs_in_the_simulated_cluster_and_can_be_upgraded(kubectl, tmp_path):
+def test_demo_runs_in_the_simulated_cluster_and_can_be_upgraded(kubectl, tmp_path):
     timeout = f"--timeout={PATIENCE}s"
 
     def running():
@@ -116,7 +116,7 @@ def test_the_demo_runs_in_the_simulated_cluster_and_can_be_upgraded(kubectl, tmp
     assert "successfully rolled out" in kubectl("rollout", "status", "deployment/k8sarch", timeout)
 
 
-def test_a_server_is_not_killed_before_it_closes_its_classes():
+def test_grace_period_exceeds_the_drain_timeout():
     pod = loaded(BASE / "deployment.yaml")["spec"]["template"]["spec"]
     server = loaded(DEPLOY / "compose.yaml")["services"]["server-1"]
 
@@ -126,7 +126,7 @@ def test_a_server_is_not_killed_before_it_closes_its_classes():
     assert server["stop_grace_period"] == "7260s"
 
 
-def test_the_builder_gets_exactly_what_the_image_copies():
+def test_build_context_contains_exactly_what_the_image_copies():
     lines = re.findall(r"^COPY (.+) \S+$", (DEPLOY / "Containerfile").read_text(), re.MULTILINE)
     copied = " ".join(lines).split()
     sent = re.findall(r"^!(.+)$", (DEPLOY / "Containerfile.dockerignore").read_text(), re.MULTILINE)
@@ -135,7 +135,7 @@ def test_the_builder_gets_exactly_what_the_image_copies():
     assert [name for name in copied if not (ROOT / name).exists()] == []
 
 
-def test_the_lesson_has_the_manifests_and_settings_of_the_base():
+def test_lesson_matches_the_base_manifests_and_settings():
     course = catalogue.read(catalogue.CONTENT)
     lesson = course.numbered("7.5")
     names = ("deployment", "service", "autoscaler", "budget")

@@ -146,7 +146,7 @@ async def reconnect(learner: Witness, router: SiteServer) -> None:
     await learner.connect()
 
 
-async def test_a_class_is_served_by_its_owner_through_any_router(site):
+async def test_class_is_served_by_its_owner_through_any_router(site):
     owner, router = site.servers
     async with taught(site, owner=owner, router=router) as room:
         commands = [server.metric("k8sarch_commands_total") for server in site.servers]
@@ -179,7 +179,7 @@ async def test_kubectl_reaches_a_sandbox_through_another_router(site):
     assert (created.status, event["type"], event["object"]["metadata"]["name"]) == (201, "ADDED", "proxied")
 
 
-async def test_a_killed_owner_takes_nothing_back(site, request):
+async def test_killing_the_owner_loses_no_acknowledged_command(site, request):
     owner, router = site.servers
     async with taught(site, owner=owner, router=router) as room:
         learner = await room.join()
@@ -199,7 +199,7 @@ async def test_a_killed_owner_takes_nothing_back(site, request):
             await reconnect(learner, router)
 
 
-async def test_the_next_owner_starts_from_a_checkpoint(site):
+async def test_next_owner_starts_from_a_checkpoint(site):
     owner, router = site.servers
     async with taught(site, owner=owner, router=router) as room:
         learner = await room.join()
@@ -218,7 +218,7 @@ async def test_the_next_owner_starts_from_a_checkpoint(site):
     assert site.postgresql.rows(SAVED, learner.sandbox)
 
 
-async def test_an_owner_that_refuses_connections_is_taken_over_before_its_lease_ends(site):
+async def test_owner_refusing_connections_is_taken_over_before_its_lease_ends(site):
     owner, router = site.servers
     async with taught(site, owner=owner, router=router) as room:
         learner = await room.join()
@@ -233,7 +233,7 @@ async def test_an_owner_that_refuses_connections_is_taken_over_before_its_lease_
         assert await learner.click()
 
 
-async def test_a_full_process_passes_a_class_on_to_an_idle_one(site_to_reconfigure):
+async def test_full_process_moves_a_class_to_an_idle_one(site_to_reconfigure):
     site = site_to_reconfigure
     full, idle = site.servers
     full.stop(signal.SIGINT)
@@ -251,7 +251,7 @@ async def test_a_full_process_passes_a_class_on_to_an_idle_one(site_to_reconfigu
         assert all([await learner.click() for learner in (*staying, moving)])
 
 
-async def test_a_learner_waits_for_a_place_on_a_full_process(site_to_reconfigure):
+async def test_learner_is_queued_on_a_full_process(site_to_reconfigure):
     site = site_to_reconfigure
     full, router = site.servers
     full.stop(signal.SIGINT)
@@ -267,7 +267,7 @@ async def test_a_learner_waits_for_a_place_on_a_full_process(site_to_reconfigure
         assert await (await joining).click()
 
 
-async def test_a_frozen_owner_is_taken_over_and_writes_nothing_when_it_wakes(site):
+async def test_frozen_owner_is_taken_over_and_fenced(site):
     owner, router = site.servers
     async with taught(site, owner=owner, router=router) as room:
         proxied, direct = await room.join(), await room.join()
@@ -284,7 +284,7 @@ async def test_a_frozen_owner_is_taken_over_and_writes_nothing_when_it_wakes(sit
         assert late not in direct.saved(site.postgresql) and late not in direct.acknowledged
 
 
-async def test_the_clusters_of_a_silent_owner_are_loaded_before_its_lease_ends(site_to_reconfigure):
+async def test_sandboxes_of_a_silent_owner_are_preloaded(site_to_reconfigure):
     site = site_to_reconfigure
     owner, successor = site.servers
     for server in site.servers:  # they forget the clusters of other tests
@@ -306,7 +306,7 @@ async def test_the_clusters_of_a_silent_owner_are_loaded_before_its_lease_ends(s
         owner.stop()
 
 
-async def test_a_cluster_is_unlocked_as_soon_as_its_class_has_moved(site):
+async def test_sandbox_is_unlocked_when_its_class_moves(site):
     owner, router = site.servers
     async with taught(site, owner=owner, router=router) as room:
         learner = await room.join()
@@ -316,7 +316,7 @@ async def test_a_cluster_is_unlocked_as_soon_as_its_class_has_moved(site):
         await until(lambda: not site.postgresql.rows(LOCKED, learner.sandbox))
 
 
-async def test_an_owner_that_freezes_inside_a_transaction_is_taken_over(site):
+async def test_owner_frozen_in_a_transaction_is_taken_over(site):
     owner, router = site.servers
     waits = (
         "select 1 from pg_stat_activity where wait_event_type = 'Lock' and query like '%%sandbox_tapeline%%'"
@@ -373,7 +373,7 @@ async def test_no_shard_moves_while_the_database_is_down(site):
         assert site.owner_of(room.shard) is owner
 
 
-async def test_a_command_whose_commit_was_not_confirmed_is_shown_as_the_tape_has_it(site):
+async def test_command_with_an_unconfirmed_commit_follows_the_tape(site):
     """The commit waits for a standby that does not exist, and then loses its connection. It is saved."""
     owner, router = site.servers
     database = site.postgresql
@@ -397,7 +397,7 @@ async def test_a_command_whose_commit_was_not_confirmed_is_shown_as_the_tape_has
         assert await learner.click()
 
 
-async def test_without_valkey_a_class_goes_on_and_a_sign_out_still_ends_its_sockets(site):
+async def test_classes_and_sign_out_work_without_valkey(site):
     owner, router = site.servers
     async with taught(site, owner=owner, router=router) as room:
         console, browser = await room.console(), room.instructor.browser
@@ -415,7 +415,7 @@ async def test_without_valkey_a_class_goes_on_and_a_sign_out_still_ends_its_sock
         assert TRY_AGAIN in console.closed
 
 
-async def test_processes_hear_each_other_again_after_valkey_restarts(site):
+async def test_processes_resubscribe_after_valkey_restarts(site):
     owner, router = site.servers
     site.valkey.stop()
     await asyncio.to_thread(site.valkey.start)
@@ -437,7 +437,7 @@ async def test_processes_hear_each_other_again_after_valkey_restarts(site):
     await layer.flush()
 
 
-async def test_wrong_codes_count_together_at_all_routers(site):
+async def test_join_code_limit_is_shared_between_routers(site):
     browser = Browser(site.servers[0].address)
     await browser.get("/join/")
     refusals = []
@@ -451,7 +451,7 @@ async def test_wrong_codes_count_together_at_all_routers(site):
     assert refusals == ["400"] * JOIN_TRIES_MAX + ["429"] and JOIN_TRIES_MAX < JOIN_NETWORK_TRIES_MAX
 
 
-async def test_a_proxy_that_is_cut_loses_nothing(site_to_reconfigure):
+async def test_cut_proxy_connection_loses_no_command(site_to_reconfigure):
     site = site_to_reconfigure
     owner, router = site.servers
     async with Balancer([owner.port]) as cable:
@@ -473,7 +473,7 @@ async def test_a_proxy_that_is_cut_loses_nothing(site_to_reconfigure):
             assert site.owner_of(room.shard) is owner
 
 
-async def test_a_class_fault_reaches_everybody_although_its_owner_is_terminated(site_to_reconfigure):
+async def test_class_fault_survives_termination_of_the_owner(site_to_reconfigure):
     site = site_to_reconfigure
     owner, router = site.servers
     owner.stop(signal.SIGINT)
@@ -522,7 +522,7 @@ async def test_a_leaving_process_passes_its_classes_on_one_at_a_time(site_to_rec
     assert second - first >= timedelta(seconds=CLASS_OPENS_WITHIN)  # instants of the protocol
 
 
-async def test_a_cluster_moves_with_a_learner_who_joins_a_class_while_acting(site):
+async def test_sandbox_moves_with_a_learner_who_joins_a_class(site):
     alone, owner = site.servers
     async with taught(site, owner=owner, router=alone) as room:
         learner = Witness(alone.address, "Latecomer")
@@ -543,7 +543,7 @@ async def test_a_cluster_moves_with_a_learner_who_joins_a_class_while_acting(sit
         assert await learner.click()
 
 
-async def test_a_class_bar_does_not_follow_its_learner_into_the_class_of_another_process(site):
+async def test_class_bar_socket_closes_when_its_learner_changes_shard(site):
     one, other = site.servers
     async with taught(site, owner=one, router=one) as first, taught(site, owner=other, router=one) as second:
         learner, line = await first.join(), HtmxSocket()
@@ -560,7 +560,7 @@ async def test_a_class_bar_does_not_follow_its_learner_into_the_class_of_another
         )
 
 
-async def test_a_locked_speed_holds_for_a_cluster_that_another_process_has_open(site):
+async def test_locked_speed_applies_to_a_sandbox_on_another_process(site):
     one, other = site.servers
     async with taught(site, owner=one, router=one) as first, taught(site, owner=other, router=one) as second:
         learner = await first.join()
@@ -583,7 +583,7 @@ async def test_a_locked_speed_holds_for_a_cluster_that_another_process_has_open(
         assert site.postgresql.rows(clock) == [(1, True)]
 
 
-async def test_a_rehearsal_ends_when_its_class_moves(site):
+async def test_rehearsal_ends_when_its_class_moves(site):
     owner, other = site.servers
     async with taught(site, owner=owner, router=other) as room:
         browser, console = room.instructor.browser, f"/teach/classes/{room.id}/"
@@ -612,7 +612,7 @@ runpy.run_path({str(ROOT / "manage.py")!r}, run_name="__main__")
 
 
 @pytest.mark.skipif(sys.platform != "linux", reason="needs /proc")
-async def test_the_next_owner_undoes_a_command_in_which_the_last_one_hung(site_to_reconfigure, tmp_path):
+async def test_next_owner_undoes_the_command_that_hung_the_last_one(site_to_reconfigure, tmp_path):
     site = site_to_reconfigure
     owner, router = site.servers
     owner.stop(signal.SIGINT)
@@ -638,7 +638,7 @@ async def test_the_next_owner_undoes_a_command_in_which_the_last_one_hung(site_t
 
 
 @pytest.mark.parametrize("header", ['Cookie: k8sarch_session="\\000aaaaaaaa"', "X-Odd: a\x01b"])
-async def test_a_request_that_cannot_be_passed_on_is_refused(site, header):
+async def test_request_that_cannot_be_proxied_is_refused(site, header):
     head = f"GET /lessons/ HTTP/1.0\r\nHost: 127.0.0.1\r\n{header}\r\n"
 
     assert b" 400 " in answer_to(site.servers[0].port, head).partition(b"\r\n")[0]
@@ -658,9 +658,7 @@ def release_next(server: SiteServer, folder: Path) -> None:
     server.source, server.environment["K8SARCH_DATA"] = folder, str(folder / "data")
 
 
-async def test_an_update_waits_for_a_class_and_then_hands_it_to_the_next_release(
-    site_to_reconfigure, tmp_path
-):
+async def test_rolling_update_waits_for_a_class_to_end(site_to_reconfigure, tmp_path):
     site = site_to_reconfigure
     old, new = site.servers
     new.stop(signal.SIGINT)
@@ -688,7 +686,7 @@ async def test_an_update_waits_for_a_class_and_then_hands_it_to_the_next_release
         assert await learner.click()
 
 
-async def test_the_router_gives_no_rights(site):
+async def test_routing_grants_no_rights(site):
     owner, router = site.servers
     async with taught(site, owner=owner, router=router) as room:
         learner, stranger = await room.join(), Browser(router.address)
@@ -702,7 +700,7 @@ async def test_the_router_gives_no_rights(site):
         await stranger.close()
 
 
-async def test_the_owner_sees_the_address_of_the_client_which_cannot_be_forged(site):
+async def test_owner_sees_the_real_client_address(site):
     """Wrong passwords are saved with the address that they came from."""
     owner, router = site.servers
     connector = aiohttp.TCPConnector(local_addr=("127.0.0.9", 0))
@@ -744,7 +742,7 @@ async def test_the_owner_sees_the_address_of_the_client_which_cannot_be_forged(s
         ),
     ],
 )
-def test_a_wrong_setting_gets_one_line(shared_site, tmp_path, name, value, message):
+def test_invalid_setting_is_reported_in_one_line(shared_site, tmp_path, name, value, message):
     if not shared_site.postgresql.is_running:
         shared_site.postgresql.start()
     server = SiteServer("wrong", tmp_path, shared_site.environment)
@@ -757,7 +755,7 @@ def test_a_wrong_setting_gets_one_line(shared_site, tmp_path, name, value, messa
     assert message in line and "secret" not in line and server.process.returncode == 1
 
 
-def test_backup_names_the_tool_of_postgresql(shared_site, tmp_path, capfd):
+def test_backup_refers_to_pg_dump(shared_site, tmp_path, capfd):
     with pytest.raises(subprocess.CalledProcessError):
         shared_site.python("manage.py", "backup", str(tmp_path / "backup.zip"))
 

@@ -55,7 +55,7 @@ def home_page(server: Server, *, is_read_only: bool) -> tuple[int, str]:
     )
 
 
-def test_pages_can_be_read_and_say_that_nothing_is_saved(server: Server):
+def test_site_is_read_only_while_the_disk_is_full(server: Server):
     first = Visitor(server)
     token = re.search(r'name="csrfmiddlewaretoken" value="(\w+)"', first.ask("/join/")[1])[1]
     joining = {"csrfmiddlewaretoken": token, "code": server.join_code(), "nickname": "Amara"}

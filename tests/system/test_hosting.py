@@ -52,14 +52,14 @@ def manage(data: Path, *arguments: str, **environment: str) -> subprocess.Comple
 
 
 @pytest.mark.parametrize("environment", [{}, TLS], ids=["in a room", "behind TLS"])
-def test_the_deployment_check_is_clean(tmp_path, environment):
+def test_deployment_check_is_clean(tmp_path, environment):
     ended = manage(tmp_path, "check", "--deploy", "--fail-level", "WARNING", **environment)
 
     assert ended.returncode == 0, ended.stderr
     assert "no issues" in ended.stdout
 
 
-def test_under_tls_cookies_are_bound_to_the_host_and_http_is_led_to_https(tmp_path):
+def test_tls_uses_host_cookies_and_redirects_to_https(tmp_path):
     ended = manage(tmp_path, "shell", "--no-imports", "-c", BEHIND_TLS, **TLS)
 
     assert ended.returncode == 0, ended.stderr
@@ -79,7 +79,7 @@ def test_under_tls_cookies_are_bound_to_the_host_and_http_is_led_to_https(tmp_pa
     ]
 
 
-def test_who_starts_it_behind_a_proxy_is_told_where_people_come():
+def test_welcome_message_shows_the_public_url_behind_a_proxy():
     demo = {"instructor": "ines", "password": "x", "join_code": "ABCD-EFGH"}
 
     said = up.welcome(8000, ["10.0.0.7"], demo, "https://school.example")
@@ -89,7 +89,7 @@ def test_who_starts_it_behind_a_proxy_is_told_where_people_come():
 
 
 @pytest.mark.parametrize("options", [["--port", "65536"], ["--port", "-1"], ["--name", "school.example"]])
-def test_options_that_cannot_be_are_refused(options, capsys):
+def test_invalid_options_are_refused(options, capsys):
     with pytest.raises(SystemExit):
         up.parsed(options)
 
@@ -97,7 +97,7 @@ def test_options_that_cannot_be_are_refused(options, capsys):
 
 
 @pytest.mark.django_db
-def test_a_database_of_a_later_release_is_left_alone():
+def test_database_of_a_later_release_is_not_migrated():
     up.migrate()
     MigrationRecorder(connection).record_applied("courses", "9999_later")
 
@@ -105,7 +105,7 @@ def test_a_database_of_a_later_release_is_left_alone():
         up.migrate()
 
 
-def test_a_folder_without_a_database_is_named_and_no_backup_is_made_of_it(tmp_path):
+def test_commands_report_a_data_folder_without_a_database(tmp_path):
     asked = manage(tmp_path / "other", "add_person", "nora")
     kept = manage(tmp_path / "other", "backup", str(tmp_path / "monday.zip"))
 
@@ -126,7 +126,7 @@ def test_a_folder_without_a_database_is_named_and_no_backup_is_made_of_it(tmp_pa
         ("198.51.100.1", "203.0.113.9", "198.51.100.1"),
     ],
 )
-def test_who_asks_is_whom_a_trusted_proxy_names(settings, peer, forwarded, counted):
+def test_client_address_comes_only_from_trusted_proxies(settings, peer, forwarded, counted):
     settings.TRUSTED_PROXIES = [ip_network("127.0.0.1"), ip_network("10.8.0.0/16")]
     request = HttpRequest()
     request.META.update(
@@ -139,7 +139,7 @@ def test_who_asks_is_whom_a_trusted_proxy_names(settings, peer, forwarded, count
     assert ("HTTP_X_FORWARDED_PROTO" in request.META) == (peer == "127.0.0.1")
 
 
-def test_a_setting_that_cannot_be_is_refused_at_the_start(tmp_path):
+def test_invalid_setting_is_refused_at_startup(tmp_path):
     ended = manage(tmp_path / "data", "up", "--port", "0", K8SARCH_PROXIES="127.0.0.1, proxy.example")
 
     assert ended.returncode != 0
@@ -158,7 +158,7 @@ def test_a_setting_that_cannot_be_is_refused_at_the_start(tmp_path):
         (env.zone, "../etc/passwd", "a time zone"),
     ],
 )
-def test_what_a_setting_wants_is_said(monkeypatch, read, said, wants):
+def test_setting_errors_describe_the_expected_value(monkeypatch, read, said, wants):
     monkeypatch.setenv("K8SARCH_X", said)
 
     with pytest.raises(SystemExit) as refused:
@@ -167,13 +167,13 @@ def test_what_a_setting_wants_is_said(monkeypatch, read, said, wants):
     assert f"K8SARCH_X is {said!r}" in refused.value.code and wants in refused.value.code
 
 
-def test_a_setting_is_read_as_it_is_meant(monkeypatch):
+def test_host_list_is_normalised(monkeypatch):
     monkeypatch.setenv("K8SARCH_X", " School.example , 10.0.0.7,[::1]")
 
     assert env.hosts("K8SARCH_X") == ["school.example", "10.0.0.7", "[::1]"]
 
 
-def test_tls_without_a_proxy_is_refused_and_a_slip_in_a_name_is_told(tmp_path):
+def test_tls_needs_a_proxy_and_misspelt_variables_get_a_hint(tmp_path):
     without = {name: value for name, value in TLS.items() if name != "K8SARCH_PROXIES"}
 
     ended = manage(tmp_path, "check", K8SARCH_PROXY="127.0.0.1", **without)
@@ -213,7 +213,7 @@ def people(data: Path) -> list[str]:
         return [row[0] for row in connection.execute("SELECT username FROM auth_user ORDER BY username")]
 
 
-def test_a_backup_is_made_while_somebody_writes_and_put_back_when_the_server_is_down(data, tmp_path):
+def test_backup_works_online_and_restore_only_offline(data, tmp_path):
     file = tmp_path / "monday.zip"
     assert manage(data, "add_person", "nora").returncode == 0
     secret = (data / "secret-key").read_text()
@@ -243,7 +243,7 @@ def test_a_backup_is_made_while_somebody_writes_and_put_back_when_the_server_is_
 
 
 @pytest.mark.parametrize("place", [0, 8192, None], ids=["head", "pages", "empty"])
-def test_a_damaged_database_is_neither_kept_nor_served(data, tmp_path, place):
+def test_damaged_database_is_neither_backed_up_nor_served(data, tmp_path, place):
     monday, tuesday = tmp_path / "on monday.zip", tmp_path / "tuesday.zip"
     assert manage(data, "backup", str(monday)).returncode == 0
     with (data / "k8sarch.sqlite3").open("r+b") as file:
@@ -265,7 +265,7 @@ def test_a_damaged_database_is_neither_kept_nor_served(data, tmp_path, place):
     assert manage(data, "backup", str(tuesday)).returncode == 0
 
 
-def test_the_database_is_readable_by_its_owner_alone(data):
+def test_database_files_are_private(data):
     with sqlite3.connect(data / "k8sarch.sqlite3") as opened:  # SQLite keeps two more files beside it
         opened.execute("PRAGMA user_version = 1")
         files = list(data.glob("k8sarch.sqlite3*"))
@@ -274,7 +274,7 @@ def test_the_database_is_readable_by_its_owner_alone(data):
     assert {oct(file.stat().st_mode & 0o777) for file in files} == {"0o600"}
 
 
-def test_what_is_no_backup_changes_nothing(data, tmp_path):
+def test_restoring_an_invalid_backup_changes_nothing(data, tmp_path):
     before = (data / "k8sarch.sqlite3").read_bytes()
     foreign, broken, outside = tmp_path / "a.zip", tmp_path / "b.zip", tmp_path / "c.zip"
     foreign.write_bytes(b"not a zip")
@@ -291,7 +291,7 @@ def test_what_is_no_backup_changes_nothing(data, tmp_path):
     assert sorted(path.name for path in tmp_path.iterdir()) == ["a.zip", "b.zip", "c.zip", "data"]
 
 
-def test_what_a_restore_puts_aside_is_a_data_folder_that_the_next_one_leaves_alone(data, tmp_path):
+def test_each_restore_keeps_the_previous_data_folder(data, tmp_path):
     file = tmp_path / "monday.zip"
     manage(data, "backup", str(file))
     for name in ("nora", "otto"):
@@ -304,7 +304,7 @@ def test_what_a_restore_puts_aside_is_a_data_folder_that_the_next_one_leaves_alo
     assert found.stdout == "it opens\n", found.stderr
 
 
-def test_a_restore_that_cannot_go_on_leaves_everything_as_it_was(tmp_path):
+def test_failed_restore_is_rolled_back(tmp_path):
     fresh, data, previous = (tmp_path / name for name in ("fresh", "data", "previous"))
     for folder in (fresh, data):
         folder.mkdir()
@@ -319,7 +319,7 @@ def test_a_restore_that_cannot_go_on_leaves_everything_as_it_was(tmp_path):
     assert [path.name for path in previous.iterdir()] == ["demo-instructor.txt"]
 
 
-def test_one_process_serves_a_data_folder(tmp_path):
+def test_second_server_on_a_data_folder_is_refused(tmp_path):
     lock = running.hold(tmp_path)
 
     ended = manage(tmp_path, "up", "--port", "0")

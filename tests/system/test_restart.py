@@ -84,7 +84,7 @@ class Page:
                 return message
 
 
-def test_a_server_that_is_killed_takes_nothing_back(tmp_path, request):
+def test_killing_the_server_loses_no_acknowledged_command(tmp_path, request):
     kills = request.config.getoption("--kills") or KILLS
     rng = Rng(20261123, "kills")
     server = Server(tmp_path / "data").start()
@@ -138,7 +138,7 @@ def tape_of(data) -> list[tuple[int, str]]:
         return database.execute("select at, line from sandbox_tapeline order by place").fetchall()
 
 
-def test_a_page_that_says_nonsense_is_shown_the_projection(tmp_path):
+def test_hello_with_an_invalid_since_gets_the_projection(tmp_path):
     server = Server(tmp_path / "data").start()
     try:
         page = Page(server)
@@ -153,7 +153,7 @@ def test_a_page_that_says_nonsense_is_shown_the_projection(tmp_path):
 FORKS = 3
 
 
-def test_a_server_that_is_killed_keeps_every_branch(tmp_path):
+def test_killing_the_server_loses_no_branch(tmp_path):
     """Each time right after the acknowledgement of an act in the past, which opened a branch: that branch is
     shown, with its act, and every other one comes out as its tape says."""
     rng = Rng(20261126, "forks")
@@ -232,7 +232,7 @@ def digest_of(data, letter: str, at: int) -> str:
     return cluster.digest
 
 
-def test_a_server_that_was_killed_in_a_stuck_command_starts_before_it(tmp_path):
+def test_stuck_command_is_undone_after_a_kill(tmp_path):
     """The last command computed for ever until the operator killed the server. Only its sandbox is set
     back."""
     server = Server(tmp_path / "data").start()

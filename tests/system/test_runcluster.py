@@ -69,7 +69,7 @@ def deployment(name, replicas=3):
     }
 
 
-def test_the_official_client_creates_watches_and_deletes(cluster):
+def test_official_client_creates_watches_and_deletes(cluster):
     _, kubeconfig = cluster
     api_client = config.new_client_from_config(str(kubeconfig))
     apps, core = client.AppsV1Api(api_client), client.CoreV1Api(api_client)
@@ -127,7 +127,7 @@ PODS = "/api/v1/namespaces/default/pods"
 DEPLOYMENTS = "/apis/apps/v1/namespaces/default/deployments"
 
 
-def test_the_official_client_gets_back_the_service_that_it_deletes(cluster):
+def test_deleting_a_service_returns_it(cluster):
     _, kubeconfig = cluster
     core = client.CoreV1Api(config.new_client_from_config(str(kubeconfig)))
     service = {"metadata": {"name": "gone"}, "spec": {"ports": [{"port": 80}]}}
@@ -137,7 +137,7 @@ def test_the_official_client_gets_back_the_service_that_it_deletes(cluster):
     assert core.delete_namespaced_service("gone", "default").spec.ports[0].port == 80
 
 
-def test_people_get_indented_answers(cluster):
+def test_curl_gets_indented_json(cluster):
     address, _ = cluster
     asked = Request(f"{address}/api", headers={"User-Agent": "curl/8.5"})
 
@@ -234,7 +234,7 @@ def test_bad_input_gets_a_status(cluster, path, body, method, content_type, code
     assert ask(address, "/api/v1/nodes")[0] == 200
 
 
-def test_a_stale_version_is_a_conflict_and_nothing_is_lost(cluster):
+def test_stale_resource_version_is_a_conflict(cluster):
     address, _ = cluster
     _, created = ask(address, DEPLOYMENTS, deployment("versions", 1))
     assert datetime.fromisoformat(created["metadata"]["creationTimestamp"]) > STARTED, "clients compute ages"
@@ -255,7 +255,7 @@ def test_a_stale_version_is_a_conflict_and_nothing_is_lost(cluster):
     assert now["spec"]["replicas"] == 1
 
 
-def test_a_body_beyond_the_limit_is_refused_before_it_is_read(cluster):
+def test_oversized_body_is_refused_before_it_is_read(cluster):
     address, _ = cluster
     port = int(address.rpartition(":")[2])
     announced = answer_to(
@@ -268,7 +268,7 @@ def test_a_body_beyond_the_limit_is_refused_before_it_is_read(cluster):
     assert ask(address, "/api/v1/nodes")[0] == 200
 
 
-def test_watches_that_are_never_read_are_ended_when_they_hold_too_much(cluster):
+def test_unread_watches_are_closed_above_the_buffer_limit(cluster):
     address, _ = cluster
     maps = "/api/v1/namespaces/default/configmaps"
     for number in range(50):
@@ -289,7 +289,7 @@ def test_watches_that_are_never_read_are_ended_when_they_hold_too_much(cluster):
     assert ask(address, maps, method="DELETE")[0] == 200
 
 
-def test_idle_connections_keep_nobody_out(cluster):
+def test_idle_connections_do_not_block_new_ones(cluster):
     address, _ = cluster
     allow_open_files(OPEN_FILES)
     with ExitStack() as opened:
@@ -314,7 +314,7 @@ def test_idle_connections_keep_nobody_out(cluster):
         ({"Content-Type": "multipart/form-data; boundary=x"}, 415),
     ],
 )
-def test_a_web_page_cannot_change_the_cluster(cluster, headers, code):
+def test_web_page_cannot_change_the_cluster(cluster, headers, code):
     address, _ = cluster
     body = json.dumps(deployment("from-a-page")).encode()
     request = Request(address + DEPLOYMENTS, body, {"Content-Type": "application/json", **headers})
@@ -328,7 +328,7 @@ def test_a_web_page_cannot_change_the_cluster(cluster, headers, code):
 
 
 @pytest.mark.needs("kubectl")
-def test_a_real_kubectl_changes_the_cluster(cluster, tmp_path):
+def test_real_kubectl_changes_the_cluster(cluster, tmp_path):
     _, kubeconfig = cluster
     (tmp_path / "web.json").write_text(json.dumps(deployment("by-kubectl", 1)))
 

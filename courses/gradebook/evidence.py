@@ -37,7 +37,7 @@ class Fact:
     at: int | None = None
 
     @property
-    def at_said(self) -> str:
+    def at_text(self) -> str:
         return "" if self.at is None else in_seconds(self.at)
 
 
@@ -54,11 +54,11 @@ class Part:
     @property
     def message(self) -> str:
         """The whole text, for a cell of a spreadsheet."""
-        when = [f"{self.earned_said}."] if self.earned else []
+        when = [f"{self.earned_text}."] if self.earned else []
         return " ".join([*when, *(fact.message for fact in self.facts)])
 
     @property
-    def earned_said(self) -> str:
+    def earned_text(self) -> str:
         return formats.format_time(self.earned) if self.earned else ""
 
 

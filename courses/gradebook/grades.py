@@ -48,7 +48,7 @@ class Cell:
     late: str
 
     @property
-    def attempts_said(self) -> str:
+    def attempts_text(self) -> str:
         """How often the learner began the cluster and gave answers, or ""."""
         attempts = ngettext("%(count)d attempt", "%(count)d attempts", self.attempts) % {
             "count": self.attempts
@@ -57,7 +57,7 @@ class Cell:
         return ", ".join([attempts] * bool(self.attempts) + [tries] * bool(self.tries))
 
     @property
-    def seconds_said(self) -> str:
+    def seconds_text(self) -> str:
         return formats.format_duration(self.seconds)
 
     @property
@@ -68,7 +68,7 @@ class Cell:
         parts = [str(kind.label) for kind in MarkKind if kind in self.marks] or [_("no mark yet")]
         if self.mastered:
             parts.append(_("passed again in a different cluster"))
-        parts += [self.seconds_said, self.attempts_said]
+        parts += [self.seconds_text, self.attempts_text]
         if self.late:
             parts.append(_("%(late)s late") % {"late": self.late})
         return ", ".join(filter(None, parts))
@@ -92,7 +92,7 @@ class Row:
         return sum(cell.seconds for cell in self.cells)
 
     @property
-    def seconds_said(self) -> str:
+    def seconds_text(self) -> str:
         return formats.format_duration(self.seconds)
 
 

@@ -41,7 +41,7 @@ def gradebook(request: HtmxRequest, class_id: int) -> HttpResponse:
     book, chosen = _requested_gradebook(request, found)
     context = {"classroom": found, "book": book, **chosen}
     if request.htmx:
-        return render(request, "courses/gradebook/_made_of.html", context)
+        return render(request, "courses/gradebook/_grade_details.html", context)
     return render(
         request,
         "courses/gradebook/gradebook.html",

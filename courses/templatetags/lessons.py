@@ -132,7 +132,7 @@ def phrase(text: str) -> str:
 
 
 @register.filter
-def said(score: Score) -> str:
+def own_answer(score: Score) -> str:
     """The learner's answer for use within a sentence: "30 s", or "30 s, then 300 s" if it was changed."""
     first, later = (phrase(in_minutes(text)) for text in (score.yours, score.later))
     return _("{first}, then {later}").format(first=first, later=later) if later else first

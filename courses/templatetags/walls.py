@@ -13,10 +13,10 @@ register = template.Library()
 
 @register.simple_tag
 @lru_cache(maxsize=512)
-def glyph(boxes: tuple[Box, ...], said: str) -> SafeString:
-    """Draw the machines of a cluster, with `said` as the description."""
+def glyph(boxes: tuple[Box, ...], label: str) -> SafeString:
+    """Draw the machines of a cluster, with `label` as the description."""
     return mark_safe(
-        render_to_string("courses/classroom/_glyph.html", {"boxes": boxes, "said": said}).strip()
+        render_to_string("courses/classroom/_glyph.html", {"boxes": boxes, "label": label}).strip()
     )
 
 

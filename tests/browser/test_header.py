@@ -18,7 +18,7 @@ def test_header_names_the_cluster_and_shows_each_action_once(site, page):
     expect(page.locator(".crumbs [aria-current]")).to_have_text("Shop3 control-plane machines, 4 workers")
     for act in ACTIONS:
         expect(page.locator(f".stage-head [data-act='{act}']")).to_be_visible()
-        expect(page.locator(f".menu-acts [data-act='{act}']")).to_be_hidden()
+        expect(page.locator(f".menu-actions [data-act='{act}']")).to_be_hidden()
     for act in TOOLS:
         expect(page.locator(f".toolbar [data-act='{act}']")).to_be_visible()
     expect(page.locator(".stage-head [data-depth='map']")).to_have_attribute("aria-pressed", "true")
@@ -33,7 +33,7 @@ def test_header_actions_move_into_the_menu_on_a_phone(site, new_page):
 
     expect(page.locator(".stage-head")).to_be_hidden()
     page.get_by_label("Menu", exact=True).first.click()
-    page.locator(".menu-acts [data-act='keys']").click()
+    page.locator(".menu-actions [data-act='keys']").click()
     expect(page.get_by_role("dialog", name="Keyboard shortcuts")).to_be_visible()
     expect(page.locator(".head-menu nav")).to_be_hidden()
 

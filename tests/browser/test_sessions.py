@@ -96,7 +96,7 @@ def test_predictions_are_shown_and_revealed_on_all_screens(session):
 
     session.press("Reveal on all screens")
     expect(shown.get_by_role("heading", name="What did the clusters show?")).to_be_visible()
-    expect(shown.locator(".truth-said")).to_have_text(re.compile(r"it was 3\d\d\.\d s"))
+    expect(shown.locator(".truth-label")).to_have_text(re.compile(r"it was 3\d\d\.\d s"))
     expect(shown.locator(".projector-foot")).to_contain_text("1 of 1")
     expect(shown.locator(".projector-misconceptions")).to_contain_text("Pods move")
     assert "Amara" not in shown.inner_html()
@@ -126,7 +126,7 @@ def test_session_replay_leads_to_a_learners_cluster(session):
     page.get_by_role("link", name="Sessions", exact=True).click()
     expect(page.locator(".session-rows")).to_contain_text("in progress")
     page.get_by_role("link", name="Replay").first.click()
-    slider, wall = page.get_by_label("Second of the session"), page.locator("#stood")
+    slider, wall = page.get_by_label("Second of the session"), page.locator("#snapshot")
     mark, moment = page.locator(".event.is-mark"), wall.get_by_role("button", name="Open the cluster")
     session.wait_until_recorded(moment, at)
     page.goto(session.address)
@@ -168,7 +168,7 @@ def test_session_replay_works_without_javascript_on_a_phone(new_page, site, sess
     session.predict()
     session.console.get_by_role("link", name="Sessions", exact=True).click()
     session.console.get_by_role("link", name="Replay").first.click()
-    session.wait_until_recorded(session.console.locator("#stood .stood-head"), "Amara")
+    session.wait_until_recorded(session.console.locator("#snapshot .snapshot-head"), "Amara")
     page = new_page(
         java_script_enabled=False, storage_state=session.console.context.storage_state(), viewport=PHONE
     )
@@ -178,7 +178,7 @@ def test_session_replay_works_without_javascript_on_a_phone(new_page, site, sess
     page.locator(".event a").first.click()
     assert "at=" in page.url
     page.goto(f"{page.url.partition('?')[0]}?at=21600")
-    expect(page.locator("#stood")).to_contain_text("Amara")
+    expect(page.locator("#snapshot")).to_contain_text("Amara")
     page.get_by_role("button", name="Show").click()
-    expect(page.locator("#stood")).to_contain_text("Amara")
+    expect(page.locator("#snapshot")).to_contain_text("Amara")
     assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"]

@@ -1,6 +1,6 @@
 """What a learner's class bar shows.
 
-Each slot of the line is a template in templates/courses/class_bar/ that gets the ClassBarState as `line`.
+Each slot of the bar is a template in templates/courses/class_bar/ that gets the ClassBarState as `bar`.
 Empty slots are hidden. At most one slot asks for something at a time: `ClassBarState.asks` is its name.
 """
 
@@ -64,9 +64,9 @@ class ClassBarState:
 
     `page_lesson`: the number of the lesson on this page, or "". `offer`: the offer that is shown, or None;
     `waiting` is the number of others. `question`: the latest question, once it is answered or revealed.
-    `said`: the latest offer that the member followed and whose sentence is not closed. `spotlight`: requested
-    and not answered, or running. `board`, `class_fault`: the latest on the projector; `outcome` is the
-    member's part in that class fault.
+    `followed_offer`: the latest offer that the member followed and whose sentence is not closed. `spotlight`:
+    requested and not answered, or running. `board`, `class_fault`: the latest on the projector; `outcome` is
+    the member's part in that class fault.
     """
 
     membership: Membership
@@ -77,7 +77,7 @@ class ClassBarState:
     offer: Offer | None
     waiting: int
     question: QuestionState | None
-    said: Offer | None
+    followed_offer: Offer | None
     spotlight: Spotlight | None
     board: Board | None
     class_fault: ClassFault | None
@@ -99,7 +99,7 @@ class ClassBarState:
         return self.lesson is not None and self.lesson.number == self.page_lesson
 
     @property
-    def offer_said(self) -> str:
+    def offer_text(self) -> str:
         """The offer in a sentence: the instructor's own, or where it leads."""
         if self.offer is None or self.offer.message:
             return self.offer.message if self.offer else ""
@@ -113,9 +113,9 @@ class ClassBarState:
     @property
     def way_back(self) -> str:
         """In an instructor's sandbox, the URL of the lesson with the learner's own cluster; else ""."""
-        if self.said is None or not is_own_sandbox(self.said):
+        if self.followed_offer is None or not is_own_sandbox(self.followed_offer):
             return ""
-        lesson = catalogue.current().numbered(self.said.lesson)
+        lesson = catalogue.current().numbered(self.followed_offer.lesson)
         return reverse("courses:lesson", args=[lesson.module_slug, lesson.slug]) if lesson else ""
 
     @property
@@ -159,7 +159,7 @@ class ClassBarState:
             case "fork":
                 return self.asks == "fork"
             case "message":
-                return self.said is not None
+                return self.followed_offer is not None
             case "board":
                 return self.board is not None and not self.is_board_over
             case "fault":
@@ -203,7 +203,7 @@ def class_bar_of(owner: str | None, page_lesson: str = "", since: int | None = N
         offer=asking[0] if asking else None,
         waiting=max(len(asking) - 1, 0),
         question=question,
-        said=followed,
+        followed_offer=followed,
         spotlight=state.spotlights.get(membership.pk),
         board=state.board,
         class_fault=state.class_fault,
@@ -267,7 +267,7 @@ def parts_of(line: ClassBarState | None, request: HttpRequest | None = None) -> 
 def part_of(name: str, line: ClassBarState | None, request: HttpRequest | None = None) -> str:
     if line is None or not line.has(name):
         return empty_part(name)
-    inside = render_to_string(f"courses/class_bar/_{name}.html", {"line": line}, request).strip()
+    inside = render_to_string(f"courses/class_bar/_{name}.html", {"bar": line}, request).strip()
     return render_to_string(
         "courses/class_bar/_part.html", {"name": name, "inside": inside, "asks": line.asks}
     )

@@ -16,7 +16,7 @@ from k8sarch.sandbox import api as sandboxes
 class RecentAction:
     """An action in words, and how long ago it was."""
 
-    said: str
+    description: str
     ago: str
 
 
@@ -59,7 +59,7 @@ def actions_by_learner(learner_ids: list[str]) -> dict[str, list[RecentAction]]:
     return {
         learner_id: [
             RecentAction(
-                text if times == 1 else _("%(said)s, %(times)d times") % {"said": text, "times": times},
+                text if times == 1 else _("%(action)s, %(times)d times") % {"action": text, "times": times},
                 _("%(time)s ago") % {"time": time_since(done)},
             )
             for text, times, done in kept

@@ -57,7 +57,7 @@ class ClusterView:
     away: float
     x: float
     y: float
-    said: str = ""
+    outcome: str = ""
     is_outlier: bool = False
 
 
@@ -93,13 +93,13 @@ class Recovery:
         there = [(row, *row.events[number - 1]) for row in self.affected if 0 < number <= len(row.events)]
         if len(there) * 2 <= len(self.arrived):
             return None
-        message = Counter(said for _row, _after, said in there).most_common(1)[0][0]
+        message = Counter(text for _row, _after, text in there).most_common(1)[0][0]
         others: dict[str, list[str]] = {}
-        for row, after, said in there:
-            if said != message:
-                others.setdefault(f"{in_clock(after)} {said}", []).append(row.membership.nickname)
-        after = [after for _row, after, said in there if said == message]
-        named = [(", ".join(names), said) for said, names in others.items()]
+        for row, after, text in there:
+            if text != message:
+                others.setdefault(f"{in_clock(after)} {text}", []).append(row.membership.nickname)
+        after = [after for _row, after, text in there if text == message]
+        named = [(", ".join(names), text) for text, names in others.items()]
         return ClassEvent(in_clock(int(median(after))), message, named)
 
     @property
@@ -286,7 +286,7 @@ class Recovery:
                 )
         found.sort(key=lambda each: (-each.away, each.name.casefold()))
         return [
-            replace(each, said=describe_outcome(curve), is_outlier=each.away > 0 and place < OUTLIERS_MAX)
+            replace(each, outcome=describe_outcome(curve), is_outlier=each.away > 0 and place < OUTLIERS_MAX)
             for place, (each, curve) in enumerate((each, self.curve_of(each.key)) for each in found)
         ]
 

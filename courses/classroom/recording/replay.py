@@ -50,10 +50,10 @@ class Tile:
     learner_id: str
     lesson: str
     step: str
-    said: str
+    progress_age: str
     is_stuck: bool
     boxes: tuple[Box, ...]
-    cluster_said: str
+    cluster_summary: str
 
     @property
     def is_done(self) -> bool:
@@ -139,10 +139,10 @@ def _tile(kept: MemberState, member: Membership, frame: SessionFrame, is_stuck: 
         learner_id=member.learner_id,
         lesson=lesson.number if lesson else "",
         step=str(Step(kept.step).label) if kept.step else "",
-        said=describe_progress_age(seconds, kept.step == Step.DONE, is_stuck),
+        progress_age=describe_progress_age(seconds, kept.step == Step.DONE, is_stuck),
         is_stuck=is_stuck,
         boxes=tuple(boxes(kept.control_planes, kept.workers)) if machines else (),
-        cluster_said=describe_cluster(machines, exists=bool(kept.sandbox)),
+        cluster_summary=describe_cluster(machines, exists=bool(kept.sandbox)),
     )
 
 

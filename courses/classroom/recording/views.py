@@ -50,14 +50,14 @@ def replay_page(request: HtmxRequest, class_id: int, session_id: int) -> HttpRes
     if not form.is_valid():
         raise Http404("The session is not that long.")
     whole = replay.seconds_of(session)
-    stood = replay.wall_at(session, min(form.cleaned_data["at"] or 0, whole))
-    context = {"classroom": session.classroom, "session": session, "stood": stood, "whole": whole}
+    snapshot = replay.wall_at(session, min(form.cleaned_data["at"] or 0, whole))
+    context = {"classroom": session.classroom, "session": session, "snapshot": snapshot, "whole": whole}
     if request.htmx:
-        return render(request, "courses/recording/_stood.html", context)
+        return render(request, "courses/recording/_snapshot.html", context)
     placed = replay.track_events(session)
     context |= {
         "placed": placed,
-        "along": round(100 * stood.second / whole, 2),
+        "along": round(100 * snapshot.second / whole, 2),
         "ruler": replay.ruler(session),
         "lasted": formats.format_duration(replay.seconds_of(session)),
     }

@@ -35,10 +35,10 @@ class Tile:
     """
 
     row: LearnerRow
-    said: str
+    progress_age: str
     is_stuck: bool
     boxes: tuple[Box, ...]
-    cluster_said: str
+    cluster_summary: str
     spark: str
     success: int | None
     sandbox_id: str
@@ -152,10 +152,10 @@ def _tile(
     elsewhere = row.lesson is not None and classroom.lesson not in ("", row.lesson.number)
     return Tile(
         row=row,
-        said=describe_progress_age(seconds, row.is_done, is_stuck),
+        progress_age=describe_progress_age(seconds, row.is_done, is_stuck),
         is_stuck=is_stuck,
         boxes=cluster_boxes(tuple(alive["control_planes"]), tuple(alive["workers"])) if alive else (),
-        cluster_said=describe_cluster(machines, glance is not None),
+        cluster_summary=describe_cluster(machines, glance is not None),
         spark=""
         if alive is None or success is None
         else sparks.record(str(alive["sandbox_id"]), alive["at"], success),

@@ -44,7 +44,7 @@ document.addEventListener('keydown', (event) => {
 });
 document.body.addEventListener('htmx:load', (event) => {
   // The slider was moved before htmx was ready.
-  const shown = document.querySelector('#stood')?.getAttribute('data-second');
+  const shown = document.querySelector('#snapshot')?.getAttribute('data-second');
   if (event.target === document.body && shown !== slider.value) fetchWall();
 });
 updatePage();

@@ -68,7 +68,7 @@ def test_a_cell_has_marks_time_and_attempts(room, amara, choice_lesson):
     [cell] = row.cells
     assert cell.column.lesson is choice_lesson
     assert cell.marks == {"predicted", "checked", "explained"}
-    assert (cell.mastered, cell.seconds_said, cell.tries) == (None, "24 min", 2)
+    assert (cell.mastered, cell.seconds_text, cell.tries) == (None, "24 min", 2)
     assert cell.message == "predicted, experiment checked, explained, 24 min, 2 answers"
 
 

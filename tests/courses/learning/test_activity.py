@@ -72,7 +72,7 @@ def test_equal_actions_in_a_row_are_said_as_one(amara):
     activity.write([PendingAction(OWNER, "0.1", "act", "fault power_off machine=worker-2")])
     activity.write([PendingAction(OWNER, "0.1", "kubectl", "kubectl get pods -n shop")] * 3)
 
-    assert [action.said for action in selected_learner.recent_actions(OWNER, 8)] == [
+    assert [action.description for action in selected_learner.recent_actions(OWNER, 8)] == [
         "typed `kubectl get pods -n shop`, 3 times",
         "cut the power of worker-2",
     ]

@@ -10,7 +10,7 @@ from django.utils import timezone
 from courses.learning import progress, reports
 from courses.learning.chain_cards import first_mistake
 from courses.models import ChainAttempt, LessonProgress, Mark, Prediction, QuizAnswer, Step, TaskPass
-from courses.templatetags.lessons import said
+from courses.templatetags.lessons import own_answer
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import TapeLine
 from k8sarch.sandbox.storage import store
@@ -72,7 +72,7 @@ def test_the_first_prediction_is_scored_and_a_later_one_stands_beside_it(number_
     progress.commit_prediction(owner=OWNER, lesson=number_lesson, number=353, shape=worker)  # too late
 
     assert scores()[0] == ("30 s", "350 s", False)
-    assert said(reports.strip_of(OWNER, number_lesson).scores[0]) == "30 s, then 5 min 50 s"
+    assert own_answer(reports.strip_of(OWNER, number_lesson).scores[0]) == "30 s, then 5 min 50 s"
 
 
 @pytest.mark.parametrize(

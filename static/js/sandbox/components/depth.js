@@ -22,7 +22,7 @@ let drawing = /** @type {typeof import('./index.js') | null} */ (null);
 
 /** Load the drawing code and its stylesheets, once. @param {import('../state/page.js').Page} page */
 async function load(page) {
-  const styled = [page.root.dataset.depthsSheet, page.root.dataset.organsSheet].map((href) => {
+  const styled = [page.root.dataset.depthsSheet, page.root.dataset.componentsSheet].map((href) => {
     const sheet = document.createElement('link');
     sheet.rel = 'stylesheet';
     sheet.href = href ?? '';

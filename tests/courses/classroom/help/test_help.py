@@ -261,7 +261,7 @@ def test_what_the_instructor_said_stays_until_the_learner_closes_it(room, signed
         amara.post(f"/class/offers/{offer.pk}/", do="put_away")  # a second click
 
     assert shown == [[pointer.message], [fork.message]]
-    assert class_bar_of(amara.membership.learner_id).said is None
+    assert class_bar_of(amara.membership.learner_id).followed_offer is None
     assert {answer.answer for answer in OfferAnswer.objects.all()} == {OfferAnswer.CLOSED}, "it was taken"
 
 

@@ -219,8 +219,12 @@ def test_the_wall_stands_again_as_it_was_at_a_second(room, choice_lesson):
     before, first, then = (replay.wall_at(session, second) for second in (5, 29, 30))
 
     assert (before.frame_at, before.tiles) == (None, ())
-    assert (first.tiles[0].said, first.tiles[0].is_stuck, first.stuck) == ("stuck, 6 min", True, 1)
-    assert (then.tiles[0].said, then.tiles[0].step, then.tiles[0].is_failing) == ("10 s ago", "Act", True)
+    assert (first.tiles[0].progress_age, first.tiles[0].is_stuck, first.stuck) == ("stuck, 6 min", True, 1)
+    assert (then.tiles[0].progress_age, then.tiles[0].step, then.tiles[0].is_failing) == (
+        "10 s ago",
+        "Act",
+        True,
+    )
     assert [box.is_up for box in then.tiles[0].boxes] == [True, False, True]
 
 

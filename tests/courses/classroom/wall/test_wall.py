@@ -54,7 +54,7 @@ def test_who_came_on_longest_ago_comes_first_and_who_is_done_last(room, choice_l
     wall = wall_of(room, Sparks())
 
     assert [tile.row.nickname for tile in wall.tiles] == ["Slow", "Quick", "New", "Done"]
-    assert [tile.said for tile in wall.tiles] == ["9 min ago", "30 s ago", "not started", ""]
+    assert [tile.progress_age for tile in wall.tiles] == ["9 min ago", "30 s ago", "not started", ""]
     assert wall.numbers.finished == 1
     assert dict(wall.numbers.at_step)[Step.PREDICT] == 2
     assert newcomer
@@ -76,7 +76,7 @@ async def test_who_needs_long_for_the_lesson_is_stuck_while_they_are_here(room, 
 
     assert [tile.row.nickname for tile in wall.tiles] == ["Slow", "Gone", "Quick"]
     assert [tile.is_stuck for tile in wall.tiles] == [True, False, False]
-    assert wall.stuck == 1 and wall.tiles[0].said.startswith("stuck, ")
+    assert wall.stuck == 1 and wall.tiles[0].progress_age.startswith("stuck, ")
     for socket in sockets:
         await socket.disconnect()
 

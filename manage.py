@@ -23,7 +23,7 @@ def main(arguments: list[str]) -> int:
     """Run the command in `arguments` and return its exit code."""
     name = arguments[0] if arguments else "help"
     if name not in COMMANDS:
-        environment.ensure(environment.RUNTIME)
+        environment.ensure(environment.RUNTIME, *([environment.BUILD] if name == "collectstatic" else []))
         from k8sarch.cli import django_commands
 
         return django_commands.run(arguments)

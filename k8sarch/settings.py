@@ -27,9 +27,10 @@ from typing import Any
 
 from csp.constants import NONE, SELF
 
+from k8sarch import paths
 from k8sarch.site import env
 
-BASE_DIR = Path(__file__).resolve().parent.parent
+BASE_DIR = paths.ROOT
 DATA_DIR = env.folder("K8SARCH_DATA", BASE_DIR / "var")
 
 
@@ -125,7 +126,7 @@ ASGI_APPLICATION = "k8sarch.asgi.application"
 TEMPLATES = [
     {
         "BACKEND": "django.template.backends.django.DjangoTemplates",
-        "DIRS": [BASE_DIR / "templates"],
+        "DIRS": [paths.TEMPLATES],
         "APP_DIRS": True,
         "OPTIONS": {
             "context_processors": [
@@ -312,22 +313,27 @@ DATA_UPLOAD_MAX_MEMORY_SIZE = 64 * 1024
 
 LANGUAGE_CODE = "en"
 LANGUAGES = [("en", "English")]
-LOCALE_PATHS = [BASE_DIR / "locale"]
+LOCALE_PATHS = [paths.RESOURCES / "locale"]
 TIME_ZONE = env.zone("K8SARCH_TIME_ZONE")  # for the due dates of assignments; pages name it
 
 STATIC_URL = "/static/"
 STATIC_ROOT = DATA_DIR / "static"
-STATICFILES_DIRS = [BASE_DIR / "static"]
+STATICFILES_DIRS = [paths.STATIC]
+STATICFILES_FINDERS = [
+    "k8sarch.site.static_files.BuildFinder",
+    "django.contrib.staticfiles.finders.AppDirectoriesFinder",
+]
 STORAGES = {
     "default": {"BACKEND": "django.core.files.storage.FileSystemStorage"},
     "staticfiles": {
         "BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"
         if DEBUG
-        else "k8sarch.site.static_files.SmallStaticFilesStorage",
+        else "k8sarch.site.static_files.Storage",
     },
 }
-# Files with a hash in their name are cached forever. The others are ES modules that import each other by
-# their plain names. Browsers check them for changes, so that two releases are never mixed.
+# Files with a hash in their name are cached forever. Django adds it to the files that templates name, and
+# esbuild to the chunks that these import.
+WHITENOISE_IMMUTABLE_FILE_TEST = r"\.[0-9a-f]{12}\.\w+$|/js/chunks/"
 WHITENOISE_MAX_AGE = 0
 WHITENOISE_USE_FINDERS = DEBUG
 WHITENOISE_AUTOREFRESH = DEBUG

@@ -7,26 +7,20 @@ import() loads when it is first needed does not count), each with `Accept-Encodi
 import http.client
 import re
 from collections.abc import Iterator
-from pathlib import Path
 from urllib.parse import urljoin, urlsplit
 
 import brotli
 import pytest
 
-from k8sarch.site.static_files import smaller_module
 from tests.support.patience import PATIENCE
 from tests.support.servers import Server
 
-ROOT = Path(__file__).resolve().parent.parent
 SCRIPTS_AND_STYLES_MAX = 60_000  # bytes; a guard: the whole page may have 140_000
 ALL_MAX = 140_000
 LESSON_MAX = 150_000
 LESSON = "/lessons/a-worker-dies/the-long-wait/"
 NAMED = re.compile(r"""<(?:script|link)[^>]*?(?:src|href)="([^"]+\.(?:js|css|svg)[^"]*)\"""")
 IMPORTED = re.compile(r"""(?:\bfrom|\bimport)\s*["']([^"']+\.js)["']""")
-EXPORTED = re.compile(r"\bexport (?:async )?(?:const|function\*?) ?(\w+)")
-SAID = re.compile(r"\bt\('([^']+)'")
-MODULES = sorted(path.relative_to(ROOT / "static") for path in (ROOT / "static").rglob("*.js"))
 
 
 class Browser:
@@ -110,7 +104,7 @@ def heaviest(loaded: dict[str, int]) -> str:
 def test_scripts_and_styles_of_a_sandbox_page_are_light(loaded):
     parts = {path: size for path, size in loaded.items() if path.endswith((".js", ".css"))}
 
-    assert any("main." in path for path in parts) and any("bundle." in path for path in parts)
+    assert any("main." in path for path in parts) and any("/chunks/" in path for path in parts)
     assert sum(parts.values()) <= SCRIPTS_AND_STYLES_MAX, heaviest(parts)
 
 
@@ -122,27 +116,3 @@ def test_a_lesson_page_is_light(browser):
     loaded = weights(browser, LESSON)
 
     assert sum(loaded.values()) <= LESSON_MAX, heaviest(loaded)
-
-
-@pytest.mark.parametrize("module", MODULES, ids=str)
-def test_a_smaller_module_offers_the_same_and_says_the_same(module):
-    text = (ROOT / "static" / module).read_text()
-
-    smaller = smaller_module(text)
-
-    assert len(smaller) < len(text)
-    assert "/**" not in smaller and "@ts-check" not in smaller
-    assert sorted(EXPORTED.findall(smaller)) == sorted(EXPORTED.findall(text))
-    said = {words for words in SAID.findall(text) if "'" not in words and "\\" not in words}
-    assert not {words for words in said if words not in smaller}
-
-
-def test_templates_inside_templates_keep_their_spaces():
-    smaller = smaller_module("export const said = (of) => `a ${of ? `: ${of} , b` : ''} // no comment`;")
-
-    assert "`: ${of} , b`" in smaller and "// no comment`" in smaller
-
-
-def test_a_module_that_could_end_its_script_is_refused():
-    with pytest.raises(ValueError, match="stands in a module"):
-        smaller_module("export const end = '</script>';")

@@ -18,7 +18,7 @@ TOKEN = re.compile(rb'name="csrfmiddlewaretoken" value="([^"]+)"')
 ASSET = re.compile(
     rb'<(?:link rel="(?:stylesheet|icon|modulepreload)" href|script[^>]* src)="(/static/[^"]+)"'
 )
-IMPORTED = re.compile(rb"""\bfrom ?["'](\.[^"']+\.js)["']""")
+IMPORTED = re.compile(rb"""\b(?:from|import) ?["'](\.[^"']+\.js)["']""")
 HEAD_BYTES_MAX = 64 * 1024
 MESSAGE_BYTES_MAX = 8 * 1024 * 1024
 PATIENCE = 60.0  # real seconds for one answer

@@ -25,19 +25,18 @@ class Command(NamedTuple):
 
 
 RUNTIME_ONLY = (environment.RUNTIME,)
-WITH_TESTS = (environment.RUNTIME, environment.TESTS)
+WITH_BUILD = (*RUNTIME_ONLY, environment.BUILD)
+WITH_TESTS = (*WITH_BUILD, environment.TESTS)
 COMMANDS = {
-    "up": Command("k8sarch.cli.up", RUNTIME_ONLY, "serve the site; --port N, --classroom"),
-    "backup": Command("k8sarch.cli.backup", RUNTIME_ONLY, "FILE: save all data while the site runs"),
+    "up": Command("k8sarch.cli.up", WITH_BUILD, "serve the site; --port N, --classroom"),
+    "backup": Command("k8sarch.cli.backup", WITH_BUILD, "FILE: save all data while the site runs"),
     "restore": Command(
         "k8sarch.cli.restore", RUNTIME_ONLY, "FILE: restore such a backup while the site is stopped"
     ),
     "test": Command("k8sarch.cli.test", WITH_TESTS, "run lint and all tests; --fast, or the tests of a PATH"),
     "lint": Command("k8sarch.cli.lint", WITH_TESTS, "style, imports, templates, types"),
-    "bench": Command("tests.bench.command", RUNTIME_ONLY, "measure this installation; class, failover"),
-    "runsite": Command(
-        "tests.support.runsite", RUNTIME_ONLY, "run several servers with PostgreSQL and Valkey"
-    ),
+    "bench": Command("tests.bench.command", WITH_BUILD, "measure this installation; class, failover"),
+    "runsite": Command("tests.support.runsite", WITH_BUILD, "run several servers with PostgreSQL and Valkey"),
     "fresh": Command("k8sarch.cli.fresh", (), "clone HEAD elsewhere and run `up` and `test` there"),
     "lock": Command("k8sarch.cli.lock", (), "update requirements.txt from requirements.in (needs uv)"),
 }

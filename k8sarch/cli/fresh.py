@@ -12,7 +12,7 @@ import time
 import urllib.request
 from pathlib import Path
 
-from k8sarch.cli.environment import ROOT
+from k8sarch.paths import ROOT
 
 OURS = ("VIRTUAL_ENV", "PYTHONPATH", "PYTHONHOME", "DJANGO_SETTINGS_MODULE")
 PAGE_MAX = 60.0  # seconds

@@ -4,7 +4,7 @@
 import subprocess
 import sys
 
-from k8sarch.cli.environment import ROOT
+from k8sarch.paths import ROOT
 
 CHECKS = {
     "ruff": ["-m", "ruff", "check", "."],

@@ -1,10 +1,11 @@
-"""`lock`: creates both lock files from their source lists, for every platform, with hashes."""
+"""`lock`: creates the lock files from their source lists, for every platform, with hashes."""
 
 import shutil
 import subprocess
 import sys
 
-from k8sarch.cli.environment import ROOT, RUNTIME, TESTS
+from k8sarch.cli.environment import BUILD, RUNTIME, TESTS
+from k8sarch.paths import ROOT
 
 OPTIONS = [
     "--universal",
@@ -25,7 +26,7 @@ def run(arguments: list[str]) -> int:
     if uv is None:
         sys.exit("lock needs uv; type: pip install uv")
     # The tests must use the same versions as the site.
-    for lock, limits in ((RUNTIME, []), (TESTS, ["-c", RUNTIME.name])):
+    for lock, limits in ((RUNTIME, []), (BUILD, []), (TESTS, ["-c", RUNTIME.name])):
         names = [str(path.relative_to(ROOT)) for path in (lock.with_suffix(".in"), lock)]
         command = [uv, "pip", "compile", *OPTIONS, *limits, *arguments, names[0], "-o", names[1]]
         code = subprocess.run(command, cwd=ROOT).returncode

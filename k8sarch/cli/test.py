@@ -19,8 +19,9 @@ from tempfile import TemporaryFile
 
 import pytest
 
+from k8sarch import frontend
 from k8sarch.cli import programs
-from k8sarch.cli.environment import ROOT
+from k8sarch.paths import ROOT
 
 MISSING = "not installed: "  # the reason for a skip starts with this, and lists the programs
 # Tests of servers and pages often wait, so one more process than cores keeps all cores busy.
@@ -80,6 +81,7 @@ def run(arguments: list[str]) -> int:
     os.chdir(ROOT)
     # Tests start dozens of processes. Without compiled files, each of them would compile the project again.
     os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
+    frontend.install_packages()  # now, because several test servers start at the same time
     if not arguments:
         return run_everything()
     if "--postgresql" in arguments:

@@ -19,6 +19,7 @@ from ipaddress import IPv4Address
 from pathlib import Path
 from typing import Any
 
+from k8sarch import frontend, paths
 from k8sarch.cli import addresses, backup, programs, running
 from k8sarch.site import env
 
@@ -237,20 +238,22 @@ def unknown_migrations(loader: Any) -> list[str]:
 
 
 def collect_static_files() -> None:
-    """Collect the static files with hashed names, compressed, if any has changed since the last time."""
+    """Build and collect the static files, if one of their sources has changed since the last time."""
     from django.conf import settings
-    from django.contrib.staticfiles.finders import get_finders
+    from django.contrib.staticfiles.finders import AppDirectoriesFinder, FileSystemFinder
     from django.core.management import call_command
 
-    from k8sarch.site import bundle, static_files
+    from k8sarch.site import static_files
 
     if settings.DEBUG:
         return
-    files = [(name, storage.path(name)) for finder in get_finders() for name, storage in finder.list([])]
-    # these modules process the files
-    files += [(module.__name__, str(module.__file__)) for module in (bundle, static_files)]
-    states = [(name, os.stat(path)) for name, path in sorted(files)]
-    source = "\n".join(f"{name} {state.st_size} {state.st_mtime_ns}" for name, state in states)
+    finders = (FileSystemFinder(), AppDirectoriesFinder())
+    files = [Path(storage.path(name)) for finder in finders for name, storage in finder.list([])]
+    files.append(Path(static_files.__file__))
+    if not paths.IS_PREBUILT:  # the templates name the entry points
+        files += [frontend.CONFIG, frontend.LOCK, *paths.TEMPLATES.rglob("*.html")]
+    states = [(path.name, path.stat()) for path in files]
+    source = "\n".join(sorted(f"{name} {state.st_size} {state.st_mtime_ns}" for name, state in states))
     digest = sha256(source.encode()).hexdigest()
     stamp = settings.DATA_DIR / "static-stamp"
     if not stamp.exists() or stamp.read_text() != digest:

@@ -10,10 +10,10 @@ frame`), so that scripts can highlight a box. A drawing with links has the role 
 
 import re
 from dataclasses import dataclass, replace
-from pathlib import Path
 from xml.etree import ElementTree
 
 from k8sarch.diagrams.dot import FACT_SIZE, NAME_SIZE, Drawing
+from k8sarch.paths import STATIC
 
 SVG = "http://www.w3.org/2000/svg"
 XLINK = "http://www.w3.org/1999/xlink"
@@ -88,8 +88,8 @@ LOOKS = {
     **pod_looks(),
 }
 FRAMED = ("frame", "machine", "machine-lost")  # their text is at the top
-TOKENS = Path(__file__).parents[2] / "static" / "css" / "tokens.css"
-TOKEN = re.compile(r"--([\w-]+): light-dark\((#\w+), (#\w+)\)")
+TOKENS = STATIC / "css" / "tokens.css"
+TOKEN = re.compile(r"--([\w-]+): ?light-dark\((#\w+), ?(#\w+)\)")  # the wheel has it minified
 
 
 def tokens() -> dict[str, str]:

@@ -55,17 +55,18 @@ def test_read_aloud_fills_the_narration(site, page):
     expect(stage.root.locator("[data-part='narration']")).not_to_be_empty()
 
 
-def test_shortcuts_are_listed_and_letter_keys_can_be_disabled(site, page):
+def test_shortcuts_are_listed_and_letter_keys_can_be_disabled(site, static_address, page):
+    page.goto(f"{static_address}/static/")  # the site serves only the bundles
+    bound = page.evaluate("""async () => {
+        const { ACTS, LETTERS } = await import('/static/js/sandbox/actions/keymap.js');
+        return [...Object.keys(LETTERS), ...Object.keys(ACTS)];
+    }""")
     stage = open_new(page, site)
     keys = page.get_by_role("dialog", name="Keyboard shortcuts")
     stage.thing("machines/worker-1").focus()
     page.keyboard.press("?")
     expect(keys).to_be_visible()
     named = keys.locator("kbd").all_inner_texts()
-    bound = page.evaluate("""async () => {
-        const { ACTS, LETTERS } = await import('/static/js/sandbox/actions/keymap.js');
-        return [...Object.keys(LETTERS), ...Object.keys(ACTS)];
-    }""")
     assert not {letter.upper() for letter in bound} - set(named), "every bound letter is listed"
 
     keys.get_by_role("checkbox").uncheck()

@@ -117,9 +117,9 @@ def test_page_acknowledges_messages_and_reports_its_visibility(site, new_page):
     assert counts == sorted(set(counts)) and counts and counts[-1] <= len(proxy.received)
 
 
-def test_prototype_pollution_keys_are_ignored(site, new_page):
+def test_prototype_pollution_keys_are_ignored(static_address, new_page):
     page = new_page()
-    page.goto(f"{site.address}/not-simulated/")
+    page.goto(f"{static_address}/static/")
     kept = page.evaluate(
         """async () => {
           const { readProjection, applyFrame } = await import('/static/js/sandbox/state/projection.js');

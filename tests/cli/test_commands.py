@@ -95,7 +95,7 @@ def test_requirements_and_lock_files_are_parsed():
 
 
 @pytest.mark.parametrize(
-    "lock", [environment.RUNTIME, environment.TESTS], ids=lambda path: str(path.parent.name)
+    "lock", [environment.RUNTIME, environment.BUILD, environment.TESTS], ids=["runtime", "build", "tests"]
 )
 def test_lock_has_every_package_with_hashes_and_no_index_url(lock):
     text = lock.read_text()
@@ -342,9 +342,9 @@ def test_classroom_accepts_only_same_origin_websockets(classroom):
 
 
 def test_only_hashed_static_files_are_immutable(classroom):
-    sheet = next((classroom.data / "static" / "css").glob("tokens.*.css"))
-
-    assert "immutable" in header_of(classroom, f"/static/css/{sheet.name}", "Cache-Control")
+    for pattern in ("css/page.*.css", "js/chunks/chunk-????????.js"):
+        path = next((classroom.data / "static").glob(pattern)).relative_to(classroom.data)
+        assert "immutable" in header_of(classroom, f"/{path}", "Cache-Control")
     assert "max-age=0" in header_of(classroom, "/static/js/sandbox/main.js", "Cache-Control")
 
 

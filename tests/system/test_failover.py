@@ -648,7 +648,8 @@ def release_next(server: SiteServer, folder: Path) -> None:
     """Give a server another release, whose clusters and one of whose scripts differ."""
     for name in ("k8sarch", "courses", "templates"):
         shutil.copytree(ROOT / name, folder / name)
-    shutil.copy(ROOT / "manage.py", folder)
+    for name in ("manage.py", "esbuild.config.js", "package-lock.json"):
+        shutil.copy2(ROOT / name, folder)
     os.symlink(ROOT / "static", folder / "static")
     with (folder / "k8sarch/cluster/spec.py").open("a") as source:
         source.write("NEXT_RELEASE = True\n")

@@ -6,7 +6,8 @@ import { t } from '../i18n.js';
 import { dialogHeader, dialogNamed } from './dialog.js';
 
 const sheet = document.createElement('link');
-Object.assign(sheet, { rel: 'stylesheet', href: new URL('../../../css/graph.css', import.meta.url).href });
+sheet.rel = 'stylesheet';
+sheet.href = document.querySelector('[data-stage]')?.getAttribute('data-graph-sheet') ?? '';
 document.head.append(sheet);
 
 /** @param {string} page the address of the sandbox's page @param {string} reference @param {(reference: string) => void} see what a box does */

@@ -83,9 +83,7 @@ async function copied(dialogue, name) {
 const box = () =>
   dialogNamed('moment', () => {
     const sheet = document.createElement('link');
-    Object.assign(sheet, {
-      rel: 'stylesheet',
-      href: new URL('../../../css/moment.css', import.meta.url).href,
-    });
+    sheet.rel = 'stylesheet';
+    sheet.href = document.querySelector('[data-stage]')?.getAttribute('data-moment-sheet') ?? '';
     document.head.append(sheet);
   });

@@ -1,0 +1,15 @@
+"""Where the project's files are. Uses only the standard library.
+
+In a clone, `templates/` and `static/` are next to the package. In the wheel they are inside it. The wheel and
+the image contain `static/` as esbuild has built it.
+"""
+
+from pathlib import Path
+
+PACKAGE = Path(__file__).resolve().parent
+ROOT = PACKAGE.parent  # the clone, or site-packages
+IS_INSTALLED = (PACKAGE / "templates").is_dir()
+RESOURCES = PACKAGE if IS_INSTALLED else ROOT
+STATIC = RESOURCES / "static"
+TEMPLATES = RESOURCES / "templates"
+IS_PREBUILT = not (RESOURCES / "esbuild.config.js").exists()

@@ -1,4 +1,3 @@
-// @ts-check
 /** The class console: the selected learner, the view (tiles, compact, table), the order of the tiles, and keyboard shortcuts. The page also
  * works without this file. */
 

@@ -1,4 +1,3 @@
-// @ts-check
 /** Reorders elements with as few moves as possible. */
 
 /** The keys that must move to turn `now` into `wanted`. A longest increasing subsequence stays in place.

@@ -1,4 +1,3 @@
-// @ts-check
 /** The cards of the step "Explain". The learner drags one, moves it by the arrow keys or the buttons, or chooses two to exchange them. The
  * form sends the cards in the order of the page; the first places form the answer. */
 import { keep, kept } from '../sandbox/state/storage.js';

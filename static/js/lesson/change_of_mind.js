@@ -1,4 +1,3 @@
-// @ts-check
 /** Offers to change a prediction at a turning point that speaks against it, once at each. Nobody has to answer. */
 import { isAt } from '../sandbox/stage/turning_point.js';
 import { inMinutes } from '../sandbox/stage/tag.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** The list "What has happened": the learner's commands and the turning points after them. A click goes to that moment. */
 import { clock } from '../sandbox/stage/tag.js';
 import { isAt } from '../sandbox/stage/turning_point.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** Reports when the learner looks at what a hint asks for: a selected thing, or a part of the page under the pointer or with the focus. */
 import { matchesReference } from '../sandbox/stage/scene.js';
 

@@ -1,4 +1,3 @@
-// @ts-check
 /** The steps of a lesson: prediction, parts of the task, what has happened, hints, and refreshing after each step. The server renders the
  * steps; their forms also work without this file. Nothing scrolls or folds unless the learner asks for it. */
 import { timelinePrediction, paintScale, pick, picksOf } from './prediction.js';

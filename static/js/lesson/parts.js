@@ -1,4 +1,3 @@
-// @ts-check
 /** The parts of a task: which are done, where the next one stands, and the way back if it has become impossible. */
 import { decimal, t } from '../sandbox/i18n.js';
 

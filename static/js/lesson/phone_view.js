@@ -1,4 +1,3 @@
-// @ts-check
 /** On a phone, shows the part of the cluster that the lesson's text is about. One button shows the whole cluster, another opens kubectl. The
  * part of the task that is due stands there too, and a tap on its command types it. */
 import { matchesReference } from '../sandbox/stage/scene.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** The prediction: the number on its scale, the pick on the stage, and its mark on the timeline. */
 import { predictionMarks } from '../sandbox/panels/labels.js';
 import { t } from '../sandbox/i18n.js';

@@ -1,7 +1,7 @@
 /** For authors: reloads the page when a file of the course is saved, and shows what is wrong with its file. See courses/preview.py. */
 const ASKS_EVERY = 500; // ms
 
-const place = document.querySelector('[data-preview]');
+const place = /** @type {HTMLElement} */ (document.querySelector('[data-preview]'));
 
 async function look() {
   try {

@@ -1,4 +1,3 @@
-// @ts-check
 /** Shows the result of the run: on the stage in place of counter and timeline, or in the story where the stage is only a strip. */
 import { resultLine } from '../sandbox/panels/result.js';
 import { render } from '../sandbox/stage/svg.js';

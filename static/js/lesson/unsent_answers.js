@@ -1,4 +1,3 @@
-// @ts-check
 /** Keeps answers that were selected but not sent while the strip is refreshed. */
 
 /** @param {HTMLElement | null} strip @returns {[string, string][]} the place of each field and what it says */

@@ -1,4 +1,3 @@
-// @ts-check
 /** Draws processes and classes with the shapes of the stage, and says the same as text. Pure. */
 import { patterns } from '../sandbox/stage/shapes/background.js';
 import { draw as drawMachine } from '../sandbox/stage/shapes/machine.js';

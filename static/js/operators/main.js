@@ -1,4 +1,3 @@
-// @ts-check
 /** The operators' page. It asks for the state of the site each second, because a socket would end with its server. */
 import { measureLetters } from '../sandbox/stage/letter_widths.js';
 import { render } from '../sandbox/stage/svg.js';

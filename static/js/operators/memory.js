@@ -1,4 +1,3 @@
-// @ts-check
 /** What the database forgets: the processes that have just ended, and where a class was before. Pure. */
 
 const KEPT = 30_000; // ms for which both are shown

@@ -1,4 +1,3 @@
-// @ts-check
 /** Translations, and numbers in the format of the page's language. Pages in other languages load Django's JavaScriptCatalog. */
 
 const gettext = globalThis.django?.gettext ?? ((sentence) => sentence);

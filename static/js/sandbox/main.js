@@ -1,4 +1,3 @@
-// @ts-check
 /** Connects the modules: socket → projection → scene → page, and gestures → socket.
  *
  * Events that the root element dispatches (they bubble; detail is the message): "sandbox:projection", "sandbox:frame", "sandbox:verdict".

@@ -1,4 +1,3 @@
-// @ts-check
 /** Names the process that has the cluster now. Loaded only on a site with several processes. */
 document.addEventListener('sandbox:projection', (event) => {
   const { server } = /** @type {CustomEvent} */ (event).detail;

@@ -1,4 +1,3 @@
-// @ts-check
 /** The class bar of a learner: follows the instructor to a lesson, raises a hand, and folds into one row on a phone. htmx updates its
  * parts. The bar can be read and answered without this file. */
 import { areLettersOn } from '../sandbox/actions/keymap.js';

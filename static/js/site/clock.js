@@ -1,4 +1,3 @@
-// @ts-check
 /** Shows times in the reader's time zone. `data-local-time` selects the format. */
 
 const SHAPES = {

@@ -1,4 +1,3 @@
-// @ts-check
 /** Tells on the class console and the projector when the connection is lost, and how old the page is. */
 
 import { openSocket } from '../sandbox/connection/heartbeat.js';

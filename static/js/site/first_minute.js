@@ -1,4 +1,3 @@
-// @ts-check
 /** The first minute of the home page: guess, cut the power, and see how long the shop takes to heal. */
 import { keep, kept } from '../sandbox/state/storage.js';
 import { resultLine } from '../sandbox/panels/result.js';

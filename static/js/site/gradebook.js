@@ -1,4 +1,3 @@
-// @ts-check
 /** Marks the selected cell of the gradebook, and scrolls to its details if they are below the table. htmx loads the details. */
 
 document.body.addEventListener('htmx:afterSwap', (event) => {

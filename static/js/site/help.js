@@ -1,4 +1,3 @@
-// @ts-check
 /** Adds the shown instant and the selected thing to a pointer when its form is sent. */
 
 const form = /** @type {HTMLFormElement | null} */ (document.querySelector('[data-help-send]'));

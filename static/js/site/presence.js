@@ -1,4 +1,3 @@
-// @ts-check
 /** Tells the server that an instructor has a page of this class open, so that the class keeps its clocks. The console uses its own socket. */
 
 const AGAIN = 5000; // milliseconds before reconnecting

@@ -1,4 +1,3 @@
-// @ts-check
 /** Reloads the projector when a spotlight begins, ends or changes, because a stage is set up only when its page loads. */
 
 const stage = () => document.querySelector('#projector-shown [data-stage]');

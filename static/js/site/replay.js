@@ -1,4 +1,3 @@
-// @ts-check
 /** Replays a session. The slider holds the current second; the track, the list, the forms and the address follow it, and htmx loads the
  * tiles. Without this file the slider is a form and every event a link. */
 

@@ -1,4 +1,3 @@
-// @ts-check
 /** Applies a chosen light or dark theme to <html> before the first paint, so it is a classic script in the head. Without a choice, the page
  * follows the system. */
 (() => {

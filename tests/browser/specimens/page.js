@@ -1,4 +1,3 @@
-// @ts-check
 /** Draws every shape and state of the stage once, with the stage's own modules, from a small made-up picture. */
 import { podsOrTiles } from '/static/js/sandbox/stage/pod_tiles.js';
 import { nameOf } from '/static/js/sandbox/stage/component_names.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** State of the Because panel. Loads the code that draws evidence when it is first needed. */
 
 let drawing = /** @type {typeof import('../panels/evidence.js') | null} */ (null);

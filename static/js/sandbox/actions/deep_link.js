@@ -1,4 +1,3 @@
-// @ts-check
 /** A link to an instant of the user's own cluster, with a thing selected: ?at=MICROSECONDS&of=REFERENCE&branch=LETTER. */
 
 /** @typedef {{at: number, of: string, branch: string}} Arrival */

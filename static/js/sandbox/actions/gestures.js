@@ -1,4 +1,3 @@
-// @ts-check
 /** Turns clicks, pointer movements and keys into actions. It never changes the projection; it calls functions that main.js passes in.
  *
  * Elements that do something have data-act ("inject:power_off:worker-2"). Things that can be selected have data-see ("pods/shop/web-x"). */
@@ -6,7 +5,7 @@
 import { ACTS, areLettersOn, LETTERS } from './keymap.js';
 import { isPlace } from '../components/depth.js';
 
-/** @typedef {{act: (words: string, origin: Element) => void, see: (reference: string, origin: Element) => void, light: (reference: string | null) => void,
+/** @typedef {{act: (words: string, origin: Element) => void, edit: (text: string) => void, write: (text: string) => void, apply: () => void, see: (reference: string, origin?: Element) => void, light: (reference: string | null) => void,
  *   menu: (machine: string | null) => void, key: (name: string) => void, scrub: (event: KeyboardEvent) => boolean, kubectl: (line: string) => void, type: (event: KeyboardEvent | null) => boolean | undefined,
  *   choose: (what: string, value: string) => void}} Doing */
 

@@ -1,4 +1,3 @@
-// @ts-check
 /** Handles what the user does: sends a command to the server or opens something on the page. It never changes the projection. */
 import { t } from '../i18n.js';
 import { isQuiet } from '../stage/motion.js';

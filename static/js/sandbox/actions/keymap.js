@@ -1,4 +1,3 @@
-// @ts-check
 /** Keyboard shortcuts, and the setting that switches single-character shortcuts off. */
 import { keep, kept } from '../state/storage.js';
 

@@ -1,4 +1,3 @@
-// @ts-check
 /** Moves in time when the user drags on the timeline or presses keys. The timeline follows the pointer at once; the server is asked at most
  * ten times per second, always for the newest position. */
 import { mayTravel } from '../state/page.js';

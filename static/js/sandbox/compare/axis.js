@@ -1,4 +1,3 @@
-// @ts-check
 /** The time axis of a comparison: running pods and answered requests of both branches, with actions above. What is recorded after the
  * playhead is dotted. Pure. */
 import { truncate, inSeconds, tag, textWidth } from '../stage/tag.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** State of a comparison: which branch is compared with the current one, and whether both are visible. Loads the drawing code (compare/)
  * and its stylesheet when first needed. */
 import { readProjection, applyFrame } from '../state/projection.js';

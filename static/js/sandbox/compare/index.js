@@ -1,4 +1,3 @@
-// @ts-check
 /** Compares two branches: two small stages, a table of differences, a summary, and a shared time axis. */
 import { computeLayout } from '../stage/layout.js';
 import { rowOf } from '../state/projection.js';

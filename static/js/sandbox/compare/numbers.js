@@ -1,11 +1,10 @@
-// @ts-check
 /** Computes the table of differences between two branches at one instant, from recorded facts. Pure. */
 import { rowOf } from '../state/projection.js';
 import { inSeconds } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
 /** @typedef {{letter: string, branch: any, projection: import('../state/projection.js').Projection}} Half  one of the two: its letter, what the server tells of the branch, its projection
- *  @typedef {{key: string, title: string, values: [string, string], notes: [string, string], difference: string}} Row */
+ *  @typedef {{key: string, title: string, values: string[], notes: string[], difference: string}} Row */
 
 /** Time until `now` with fewer running pods than desired. @param {Half} half @param {number} now */
 function shortSoFar({ projection }, now) {
@@ -52,7 +51,7 @@ export function rows(left, right, now) {
   const all = halves.map((half) => shortInAll(half, now));
   const left_ = halves.map(leftBehind);
   const dead = [...new Set(left_.flatMap((each) => each.dead))].sort();
-  const names = [left.letter, right.letter];
+  const names = /** @type {[string, string]} */ ([left.letter, right.letter]);
   const count = (key, title, values, notes = ['', '']) => ({
     key,
     title,

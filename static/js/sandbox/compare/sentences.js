@@ -1,4 +1,3 @@
-// @ts-check
 /** Summarises the differences between two branches. The sentences state recorded facts, never causes. Pure. */
 import { inSeconds } from '../stage/tag.js';
 import { t } from '../i18n.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** A message as bytes: a hex dump beside the decoded fields. Pointing at a field highlights its bytes, and the reverse. Pure. */
 import { classes, inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** Inside a controller-manager: a card for each controller, with its queue, desired and observed state, and last plan. Pure. */
 import { fullName } from '../stage/pod_names.js';
 import { tag } from '../stage/tag.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** The levels below the map: inside a component, messages between components, and the bytes of a message. page.depth holds the current
  * level. The server sends its content as "component_view" messages. The drawing code (components/) is loaded when first needed.
  *

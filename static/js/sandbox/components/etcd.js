@@ -1,4 +1,3 @@
-// @ts-check
 /** Inside an etcd member: the Raft log of every member, committed and discarded entries, and the messages between members. Pure. */
 import { crown } from '../stage/glyphs.js';
 import { classes, inSeconds, tag } from '../stage/tag.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** Draws the current depth. Each component has a file that exports `draw(view, {now, width, height, page}) → trees` and optionally
  * `aside(view)`, shown to the right of the facts. */
 import { tag } from '../stage/tag.js';

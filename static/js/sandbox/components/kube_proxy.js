@@ -1,4 +1,3 @@
-// @ts-check
 /** Inside kube-proxy: this node's rules for each Service, compared with the current EndpointSlices, with connection counts. Pure. */
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** Inside a kubelet: each pod as stored in the API, as the kubelet knows it, and as it runs; probes, timers and duties. Pure. */
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** A network cable: latency, delayed messages, connections and recent messages. Pure. */
 import { classes, inSeconds, tag } from '../stage/tag.js';
 import { decimal, t } from '../i18n.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** A sequence diagram of the messages between selected components. Pure. */
 import { message as glyph } from '../stage/glyphs.js';
 import { tag } from '../stage/tag.js';

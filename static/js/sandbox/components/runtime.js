@@ -1,4 +1,3 @@
-// @ts-check
 /** Inside the container runtime: container states, sandboxes, images and pulls. Pure. */
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** Inside a scheduler: its queues, its cached view of the nodes, and its last decisions with their scores. Pure. */
 import { inSeconds, tag } from '../stage/tag.js';
 import { decimal, plain, t } from '../i18n.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** A sequence diagram, from top to bottom: one lifeline per component, one row per message or event. Pure. */
 import { message as glyph } from '../stage/glyphs.js';
 import { classes, truncate, inSeconds, textLine, tag } from '../stage/tag.js';
@@ -81,7 +80,7 @@ export function sequence({ lifelines, rows, bands }, eye) {
 const timesOf = ({ width }) => (width < NARROW ? TIMES_NARROW : TIMES);
 
 /** The x positions of the lifelines. */
-function places(count, { width, apart }) {
+function places(count, { width, apart = 0 }) {
   const times = timesOf({ width }),
     margin = width < NARROW ? 58 : 100;
   if (apart) return Array.from({ length: count }, (_, index) => times + margin + index * apart);
@@ -96,7 +95,7 @@ const instant = (at, { digits = 2 }) => inSeconds(at, digits);
 
 const PROGRAMS = { 'api-server': 'API server', 'controller-manager': 'ctrl-manager' };
 
-function boxOf({ address, name, program, here }, x, { named }) {
+function boxOf({ address, name, program, here }, x, { named = 'machine' }) {
   const [width, height] = BOX;
   const called = PROGRAMS[program] ?? program;
   return tag(

@@ -1,4 +1,3 @@
-// @ts-check
 /** A chart of desired and observed counts over time. Differences are hatched. Pure. */
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';

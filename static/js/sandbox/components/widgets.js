@@ -1,4 +1,3 @@
-// @ts-check
 /** Elements that the views of components share: pods by nickname, waits as bars, times and causes as links, and the on/off switch. Pure. */
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';

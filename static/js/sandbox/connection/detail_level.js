@@ -1,4 +1,3 @@
-// @ts-check
 /** How much the server sends to this page: `closer` includes the routine traffic of an idle cluster, `map` omits it, `hidden` is for tabs
  * in the background. */
 

@@ -1,4 +1,3 @@
-// @ts-check
 /** WebSockets that notice a silent server. After a network failure, browsers close a socket only minutes later, so the server sends a
  * heartbeat at least every three seconds (sandbox/web/heartbeat.py). All sockets of the site are opened here. */
 

@@ -1,4 +1,3 @@
-// @ts-check
 /** Replaces socket.js on the page of a moment, which has no running cluster. It answers from JSON in the page.
  *
  * `data-still` is the id of the <script type="application/json"> with {projection, of, because: {links, answers}}. Many chains share links,
@@ -38,7 +37,7 @@ const savedConsequences = (still, of) =>
   };
 
 /** Has the interface of connect() in socket.js.
- * @param {string} name @param {() => number | null} _since
+ * @param {string} name @param {unknown} _since
  *  @param {{message: (content: any) => void, state: (state: {open: boolean, lostAt: number, nextAt: number, final: string, refusal: string}) => void}} tell */
 export function connect(name, _since, tell) {
   const still = readMoment(name);

@@ -1,4 +1,3 @@
-// @ts-check
 /** Applies messages from the server to the state of the page. Nothing is drawn here. */
 import { readProjection, applyFrame } from '../state/projection.js';
 import * as playhead from '../state/playhead.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** The connection to a sandbox. It reconnects by itself and tells the server which change was shown last.
  *
  * Close codes from 4400 are refusals by the server (4404 not found or no access, 4429 too many viewers). They are shown, and the page does

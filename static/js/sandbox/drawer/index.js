@@ -1,4 +1,3 @@
-// @ts-check
 /** The record tabs of the drawer (YAML, revisions, watch, Raft). Pure. */
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** Links from a record to the timeline and to its causes. Pure. */
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';

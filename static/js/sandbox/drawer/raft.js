@@ -1,4 +1,3 @@
-// @ts-check
 /** The Raft log of an etcd member, newest entry first. Pure. */
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';

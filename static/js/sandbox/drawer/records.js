@@ -1,4 +1,3 @@
-// @ts-check
 /** Decides which record the drawer shows and when to request it. Loaded with its stylesheet when a record is first opened. */
 import { trees } from './index.js';
 

@@ -1,4 +1,3 @@
-// @ts-check
 /** The stored revisions of an object, newest first: author, time, and changed fields as a diff. Pure. */
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';

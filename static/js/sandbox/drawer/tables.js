@@ -1,4 +1,3 @@
-// @ts-check
 /** The stage as tables, for screen readers and for people who prefer text. Pure. */
 import { latest } from '../panels/events.js';
 import { fullName } from '../stage/pod_names.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** The events of one watch, newest first. Events that the watcher has not received yet are above a line. Pure. */
 import { fullName } from '../stage/pod_names.js';
 import { tag } from '../stage/tag.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** An object as YAML, highlighted by weight and brightness rather than by colour alone. Pure. */
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** The time axis: visible span, positions and ticks. Instants are in microseconds. Pure. */
 
 const MINUTE = 60e6,

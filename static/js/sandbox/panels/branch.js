@@ -1,4 +1,3 @@
-// @ts-check
 /** The note shown on an instructor's branch: which branch counts for the lesson, and a way back to it. Pure. */
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** The Because panel: the recorded chain of causes from the selected thing back to an action. Clicking a sentence asks for its own causes,
  * clicking a time moves the timeline there. evidence.js draws evidence and consequences. Pure. */
 import { nameInside } from '../stage/pod_names.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** What the keys of the terminal's command line do: earlier lines, completion, and several commands at once. Loaded when it is first used. */
 import { keep, kept } from '../state/storage.js';
 import { tag } from '../stage/tag.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** The line above the stage of a lesson: how the visitors of the shop fare, and the time since the learner's last command. Pure. */
 import { rowOf } from '../state/projection.js';
 import { clock, tag } from '../stage/tag.js';

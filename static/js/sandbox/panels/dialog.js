@@ -1,4 +1,3 @@
-// @ts-check
 /** What the modal dialogs of the stage share. Loaded with the first of them. */
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';

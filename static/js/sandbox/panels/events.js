@@ -1,4 +1,3 @@
-// @ts-check
 /** The list of events in the drawer: cluster time, number, sentence. Pure. */
 import { tag } from '../stage/tag.js';
 import { decimal, t } from '../i18n.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** Evidence behind the links of a chain, running timers, missing processes, and the tree of consequences. Loaded with its stylesheet when
  * an answer first arrives. Pure. */
 import { link } from '../stage/glyphs.js';

@@ -1,16 +1,16 @@
-// @ts-check
 /** The fault menu of a machine: available faults with their immediate effect, and the end of active ones. Pure. */
 import { rowsOf } from '../state/projection.js';
 import { PROGRAMS } from '../stage/layout.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
-/** Tells from a machine's state whether a fault is active. Fault names come from the server. */
+/** Tells from a machine's state whether a fault is active. Fault names come from the server. @type {[RegExp, (machine: any) => boolean][]} */
 const SIGNS = [
   [/power/, (machine) => !machine.power],
   [/isolat|cable|cut|partition/, (machine) => !machine.cable],
   [/slow/, (machine) => machine.slow],
 ];
+/** @type {[RegExp, (process: any) => boolean][]} */
 const PROCESS_SIGNS = [
   [/freeze|frozen|stop/, (process) => process.frozen],
   [/kill|crash/, (process) => !process.running],

@@ -1,4 +1,3 @@
-// @ts-check
 /** A dialog with the owners of an object, drawn by the server. Clicking a box selects it on the stage. Loaded when first needed. */
 import { render } from '../stage/svg.js';
 import { tag } from '../stage/tag.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** Things worth trying in a new sandbox. They disappear after the first command. Pure. */
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';

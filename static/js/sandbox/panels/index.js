@@ -1,4 +1,3 @@
-// @ts-check
 /** Draws everything around the stage: metrics, causes, timers, drawer, dock and connection status. */
 import { hasShop, rowByReference } from '../state/projection.js';
 import { isQuiet } from '../stage/motion.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** The dialog with all keyboard shortcuts. Loaded when first needed. */
 import { areLettersOn, setLetters } from '../actions/keymap.js';
 import { render } from '../stage/svg.js';
@@ -6,7 +5,7 @@ import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { dialogHeader, dialogNamed } from './dialog.js';
 
-/** Keys, their effect, and whether they are single characters, which can be switched off. */
+/** Keys, their effect, and whether they are single characters, which can be switched off. @returns {[string[], string, boolean][]} */
 const rows = () => [
   [['Space'], t('play or pause'), false],
   [['Arrows'], t('in the picture: move in that direction'), false],

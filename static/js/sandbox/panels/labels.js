@@ -1,4 +1,3 @@
-// @ts-check
 /** Places labels above and below a line without overlaps. Pure. */
 import { inMinutes, tag, textWidth, truncate } from '../stage/tag.js';
 import { t } from '../i18n.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** The legend: shapes are kinds of messages, fills are outcomes. Pure. */
 import { crown, eye, message } from '../stage/glyphs.js';
 import { tag } from '../stage/tag.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** The editor for a manifest, above the terminal. Pure. */
 import { classes, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** Asks what can be written at the cursor of the editor, and writes it. Loaded with the first use of the editor. */
 import { classes, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';

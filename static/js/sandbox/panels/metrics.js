@@ -1,4 +1,3 @@
-// @ts-check
 /** The four figures above the stage and their small charts. Pure. */
 import { rowsOf } from '../state/projection.js';
 import { inSeconds, formatRate, tag } from '../stage/tag.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** The dialog with the link to a moment. It copies the link if the browser allows it. Loaded when first needed. */
 import { render } from '../stage/svg.js';
 import { inSeconds, tag } from '../stage/tag.js';

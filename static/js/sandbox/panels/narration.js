@@ -1,4 +1,3 @@
-// @ts-check
 /** Announces events to screen readers: at most one sentence every few seconds, the most important first, with the number of the others.
  * Pure. */
 import { latest } from './events.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** The result of a run as one line, from the command to the end: the predicted time and the true one, and what the cluster waited for. Pure. */
 import { inMinutes, tag } from '../stage/tag.js';
 import { plain, t } from '../i18n.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** kubectl commands and their output. Pure. */
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';

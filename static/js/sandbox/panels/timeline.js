@@ -1,4 +1,3 @@
-// @ts-check
 /** The timeline: a mark for each visitor, the turning points since the last command, the prediction, and branches. Pure.
  *
  * What was recorded after the shown instant remains visible, but dimmed. scrub.js handles dragging and keys. */

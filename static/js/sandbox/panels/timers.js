@@ -1,4 +1,3 @@
-// @ts-check
 /** Running timers: a bar with the owner, the time left, and a sentence that starts with "Then". Pure. */
 import { rowsOf } from '../state/projection.js';
 import { inSeconds, tag } from '../stage/tag.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** What the timeline knows of the past, and of the recorded future: commands, turning points and visitors. Pure. */
 import { pointsOf } from '../stage/turning_point.js';
 import { tag } from '../stage/tag.js';

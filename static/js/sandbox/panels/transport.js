@@ -1,4 +1,3 @@
-// @ts-check
 /** The playback controls: play, pause, steps, speed, clock and status. Pure. */
 import { inSeconds, tag } from '../stage/tag.js';
 import { plain, t } from '../i18n.js';

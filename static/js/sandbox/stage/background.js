@@ -1,4 +1,3 @@
-// @ts-check
 /** Data for the stage's background: margin notes, connections to the bus (broken without power or cable), and zone frames. Pure. */
 import { hasShop, rowOf } from '../state/projection.js';
 import { inSeconds } from './tag.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** Chooses names and font sizes with which components fit into their boxes. Pure. */
 import { textWidth } from './tag.js';
 

@@ -1,4 +1,3 @@
-// @ts-check
 /** Small symbols: power, crown, eye, the six kinds of messages, and the links of a causal chain. All are centred on 0,0. */
 import { tag } from './tag.js';
 

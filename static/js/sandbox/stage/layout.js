@@ -1,4 +1,3 @@
-// @ts-check
 /** Computes where everything on the stage is placed, from the machines and the available size. Pure.
  *
  * There are three forms: wide (the full stage), small (in a lesson, on a tablet) and phone. All numbers are px. Between the heights FULL

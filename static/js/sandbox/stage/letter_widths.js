@@ -1,4 +1,3 @@
-// @ts-check
 /** Measures the letters of the page's font. Widths differ by up to a fifth between machines. */
 
 const LETTERS = Array.from({ length: 95 }, (_, place) => String.fromCharCode(32 + place)).join('') + '–…×';

@@ -1,4 +1,3 @@
-// @ts-check
 /** Animates what changed in the cluster, with transform and opacity only. With reduced motion nothing moves.
  *
  * Durations are in milliseconds. A pod moves only once, from "no node yet" to its node. */
@@ -34,7 +33,7 @@ function startAnimation(element, frames, options) {
   return animation;
 }
 
-/** Animate a new element. */
+/** Animate a new element. @param {any} element @param {{motion?: string, at?: number[]}} attributes */
 export function animateEnter(element, { motion, at }) {
   if (motion === 'pass') return void animateRequest(element); // requests on lanes have their own limit
   if (!motion || !element.animate || !mayMove()) return;
@@ -84,7 +83,7 @@ function animateRequest(element) {
   );
 }
 
-/** Fade out and remove an element. */
+/** Fade out and remove an element. @param {any} element @param {{motion?: string}} attributes */
 export function animateLeave(element, { motion }) {
   if (motion === 'pass') for (const animation of element.getAnimations()) animation.cancel();
   if (!motion || motion === 'pass' || !element.animate || !element.isConnected || !mayMove())

@@ -1,4 +1,3 @@
-// @ts-check
 /** With more than sixty pods, workers show tiles: the number of an app's pods in one state. A tile can be expanded to show its pods. Pure. */
 import { podState } from './states.js';
 import { t } from '../i18n.js';

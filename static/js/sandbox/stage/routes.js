@@ -1,4 +1,3 @@
-// @ts-check
 /** The routes of messages on the stage: Raft along the rail, app traffic along its lane, everything else along the bus. Pure. */
 
 /** @typedef {import('./layout.js').Geometry} Geometry */

@@ -1,4 +1,3 @@
-// @ts-check
 /** Turns a projection and an instant into shapes. Pure: equal input gives equal output. */
 import { isTile, layOutOpenTile, podsOrTiles } from './pod_tiles.js';
 import { rowsOf } from '../state/projection.js';

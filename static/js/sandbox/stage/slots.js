@@ -1,4 +1,3 @@
-// @ts-check
 /** Assigns pods to slots, and computes the positions of slots on workers and in the tray. Pure.
  *
  * Pods keep their slots, so that they can be found again. */

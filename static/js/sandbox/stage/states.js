@@ -1,4 +1,3 @@
-// @ts-check
 /** The states of machines, components, nodes and pods as text, both real and as the cluster believes them. Uses the words of Kubernetes
  * where they exist. Pure. */
 import { rowOf, rowsOf } from '../state/projection.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** Updates the page from trees (see tag.js) by comparing keys, for SVG and HTML. Drawing the same trees again changes nothing. */
 import * as motion from './motion.js';
 

@@ -1,4 +1,3 @@
-// @ts-check
 /** Trees: plain data that describe elements with attributes and children. svg.js puts them on the page. */
 import { decimal, t } from '../i18n.js';
 

@@ -1,4 +1,3 @@
-// @ts-check
 /** App traffic between pods: who calls whom, how often, and where it fails. Pure. */
 import { rowsOf, rowOf } from '../state/projection.js';
 import { formatRate, textWidth } from './tag.js';

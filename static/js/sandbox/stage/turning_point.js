@@ -1,4 +1,3 @@
-// @ts-check
 /** The turning point at which the clock stands: its place on the stage, with everything else dimmed, and the sentence beside it. */
 import { rowOf } from '../state/projection.js';
 import { render } from './svg.js';

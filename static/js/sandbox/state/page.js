@@ -1,4 +1,3 @@
-// @ts-check
 /** The state of one stage beside the projection: selection, open panels, requests. Only plain values. */
 import { EMPTY } from './projection.js';
 import { startPlayhead } from './playhead.js';
@@ -16,7 +15,8 @@ export function pageOf(root) {
   return {
     root,
     variant,
-    part: /** @param {string} name @returns {HTMLElement} */ (name) => parts[name],
+    part: /** @param {string} name @returns {HTMLElement} */ (name) =>
+      /** @type {HTMLElement} */ (parts[name]),
     isPhone: () => narrow.matches && variant !== 'home',
     isWatching: root.dataset.rights === 'watch',
     isStill: 'still' in root.dataset, // a saved moment without a running cluster

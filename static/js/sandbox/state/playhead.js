@@ -1,4 +1,3 @@
-// @ts-check
 /** The cluster time to display between frames. It runs smoothly, never backwards, and not far ahead of the last frame. Pure.
  *
  * Cluster time is in microseconds, wall time in milliseconds. When a frame arrives late, the clock waits until the cluster has caught up. */

@@ -1,4 +1,3 @@
-// @ts-check
 /** The browser's copy of the cluster's state: tables of rows by key. Only `applyFrame` changes it. */
 
 /** @typedef {Record<string, any>} Row

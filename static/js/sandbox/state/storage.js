@@ -1,4 +1,3 @@
-// @ts-check
 /** Small values that the browser keeps. Those whose name begins with "tab-" last as long as the tab. Without storage they are lost with the page. */
 
 /** @param {string} name */

@@ -1,4 +1,3 @@
-// @ts-check
 /** The background of the stage: Raft rail, bus, connections, zones, margin notes, and the tray of pods without a node. */
 import { classes, truncate, textLine, tag, textWidth } from '../tag.js';
 import { cross } from '../glyphs.js';

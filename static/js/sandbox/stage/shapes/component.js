@@ -1,4 +1,3 @@
-// @ts-check
 /** A component on its machine: name, one current fact, and a crown if it leads. The name of a stopped one is struck through. */
 import { nameOf } from '../component_names.js';
 import { classes, firstThatFits, textLine, pickLabel, joinLabel, tag, textWidth } from '../tag.js';

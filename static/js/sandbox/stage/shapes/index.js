@@ -1,4 +1,3 @@
-// @ts-check
 /** All shapes in drawing order; later ones are on top. */
 import * as background from './background.js';
 import * as machine from './machine.js';

@@ -1,4 +1,3 @@
-// @ts-check
 /** A lane of app traffic: a connection to each receiving pod, with request rates and their sum. */
 import { truncate, formatRate, tag } from '../tag.js';
 import { cross } from '../glyphs.js';

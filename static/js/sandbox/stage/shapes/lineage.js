@@ -1,4 +1,3 @@
-// @ts-check
 /** The dashed arc from a pod to its replacement. It is labelled "replaced by", because pods do not move. */
 import { tag } from '../tag.js';
 import { t } from '../../i18n.js';

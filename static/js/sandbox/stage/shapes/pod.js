@@ -1,4 +1,3 @@
-// @ts-check
 /** A pod: the outline shows its app, the fill its state. The hatched shape behind it shows what the cluster believes. */
 import { fullName, nameInside } from '../pod_names.js';
 import { classes, firstThatFits, tag, textWidth } from '../tag.js';
@@ -68,7 +67,7 @@ const arc = (r, part) => {
   return `M0 ${-r}A${r} ${r} 0 ${part > 0.5 ? 1 : 0} 1 ${round(r * Math.sin(angle))} ${round(-r * Math.cos(angle))}`;
 };
 
-/** @param {{key: string, row: any, place: any, state: string, word: string, believed: string, left: number, fresh: boolean, selected: boolean, lit: boolean, motion: string}} pod */
+/** @param {{key: string, row: any, place: any, state: string, word: string, believed?: string, left?: number, fresh?: boolean, selected?: boolean, lit?: boolean, motion: string}} pod */
 export function draw({ key, row, place, state, word, believed, left, fresh, selected, lit, motion }) {
   const { x, y, r, big } = place;
   const face = outline(row.shape, r);

@@ -1,4 +1,3 @@
-// @ts-check
 /** The state strip of a worker: what the cluster believes, taints, or the suggested first action. Its space is always reserved. */
 import { firstThatFits, tag, textWidth } from '../tag.js';
 import { eye, power } from '../glyphs.js';

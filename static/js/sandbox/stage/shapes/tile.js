@@ -1,4 +1,3 @@
-// @ts-check
 /** A tile of many pods: the outline shows the app, the fill the state, the number how many. When expanded, it shows each pod. */
 import { fullName } from '../pod_names.js';
 import { classes, truncate, textLine, joinLabel, tag } from '../tag.js';

@@ -1,5 +1,4 @@
-"""The questions work: each planted bug is found by the one that is meant for it, and where nothing is planted
-nothing is found."""
+"""The invariants work: each planted bug is found by the check meant for it, and a run without one passes."""
 
 import pytest
 
@@ -18,9 +17,9 @@ def test_planted_bug_is_found(bug, monkeypatch):
         None,
     )
 
-    assert found, f"{bug.plant.__doc__} Nobody noticed."
+    assert found, f"{bug.plant.__doc__} No check failed."
     assert any(question in found[0] for question in bug.found_by), (
-        f"it was found by another question: {found[0]}"
+        f"it was found by another check: {found[0]}"
     )
 
 
@@ -29,5 +28,5 @@ def test_planted_bug_is_found(bug, monkeypatch):
     sorted({(bug.seeds[0], bug.storm, bug.recovery) for bug in BUGS if not bug.kinds}),
 )
 def test_run_without_a_planted_bug_has_no_violations(seed, storm, recovery):
-    """The runs with guests are among those of test_swarm.py."""
+    """The runs with workloads are among those of test_swarm.py."""
     assert run(seed, storm, recovery).violations == []

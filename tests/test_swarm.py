@@ -20,14 +20,14 @@ pytestmark = pytest.mark.slow
 
 # Half a minute of computing. Of the first forty seeds, these are the fewest in which everything rare happens,
 # most of it more than once.
-GATE = (8, 10, 15, 19, 21, 40)
-# Seeds of shorter storms with guests of all kinds. Together every controller has something to do.
-GUESTS, GUESTS_STORM = (12, 18), minutes(8)
+DEFAULT_SEEDS = (8, 10, 15, 19, 21, 40)
+# Seeds of shorter storms with workloads of all kinds. Together every controller has something to do.
+WORKLOAD_SEEDS, WORKLOAD_STORM = (12, 18), minutes(8)
 LONG_RECOVERY = minutes(20)  # of a hunt: longer than every back-off
 STRIDE = 32  # of a hunt: a third faster than a check after every event, and it finds every planted bug
 # Seeds whose failure no story repeats → the minutes of storm that it needs. Each was a pod without a cause.
 FOUND = {1370: 2, 1412: 14, 1424: 7, 1481: 33, 1639: 33}
-TOLD_MAX = 5  # failures that are told in full
+REPORTED_MAX = 5  # failures that are reported in full
 
 # What happened in no run was tested by no run. (A snapshot is installed in none of these: no storm keeps a
 # member of etcd away for long enough. tests/cluster/etcd has that.)
@@ -68,7 +68,7 @@ RARE = (
     "LinkSlowed",
     "MachineWentDown",
 )
-RARE_WITH_GUESTS = (
+RARE_WITH_WORKLOADS = (
     "cronjob acted",
     "daemonset acted",
     "disruption acted",
@@ -84,13 +84,15 @@ RARE_WITH_GUESTS = (
 
 
 def test_invariants_hold_and_rare_events_occur(request, capsys):
-    wished, first = request.config.getoption("--seeds"), request.config.getoption("--first-seed")
+    requested, first = request.config.getoption("--seeds"), request.config.getoption("--first-seed")
     storm = minutes(request.config.getoption("--minutes"))
-    if wished:
-        runs = [(seed, storm, LONG_RECOVERY, tuple(KINDS), STRIDE) for seed in range(first, first + wished)]
+    if requested:
+        runs = [
+            (seed, storm, LONG_RECOVERY, tuple(KINDS), STRIDE) for seed in range(first, first + requested)
+        ]
     else:
-        runs = [(seed, storm, RECOVERY, ()) for seed in GATE]
-        runs += [(seed, min(storm, GUESTS_STORM), RECOVERY, tuple(KINDS)) for seed in GUESTS]
+        runs = [(seed, storm, RECOVERY, ()) for seed in DEFAULT_SEEDS]
+        runs += [(seed, min(storm, WORKLOAD_STORM), RECOVERY, tuple(KINDS)) for seed in WORKLOAD_SEEDS]
     ledger: Counter = Counter()
     failures = []
     with ProcessPoolExecutor(min(cpu_count() or 1, len(runs)), get_context("spawn")) as pool:
@@ -100,14 +102,14 @@ def test_invariants_hold_and_rare_events_occur(request, capsys):
                 failures.append(result)
     with capsys.disabled():
         print(f"\nThe ledger of {len(runs)} seeds x {storm / 60e6:g} virtual minutes of storm:")
-        for name in RARE + RARE_WITH_GUESTS:
+        for name in RARE + RARE_WITH_WORKLOADS:
             print(f"{ledger[name]:>8} {name}")
 
     assert not failures, f"{len(failures)} of {len(runs)} seeds break:\n" + "\n".join(
-        each.told() for each in failures[:TOLD_MAX]
+        each.report() for each in failures[:REPORTED_MAX]
     )
-    if storm >= STORM and (not wished or wished >= max(GATE)):
-        assert not [name for name in RARE + RARE_WITH_GUESTS if not ledger[name]], (
+    if storm >= STORM and (not requested or requested >= max(DEFAULT_SEEDS)):
+        assert not [name for name in RARE + RARE_WITH_WORKLOADS if not ledger[name]], (
             "these never happened: draw storms in which they do"
         )
 

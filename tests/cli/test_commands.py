@@ -1,4 +1,4 @@
-"""The ground holds: environment, settings, addresses, health, and the classroom's door."""
+"""Starting the site: the virtual environment, settings, headers, WebSocket origins and `up --classroom`."""
 
 import ast
 import http.client
@@ -281,7 +281,7 @@ def header_of(server: Server, path: str, name: str) -> str:
 
 def printed_hosts(server: Server) -> list[str]:
     """The hosts of the join addresses that `up --classroom` printed."""
-    return [match[1] for line in server.said if (match := re.search(r"http://([^:/]+):\d+/join/", line))]
+    return [match[1] for line in server.output if (match := re.search(r"http://([^:/]+):\d+/join/", line))]
 
 
 def test_classroom_accepts_only_the_printed_hosts(classroom):

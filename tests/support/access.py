@@ -1,15 +1,14 @@
-"""The access matrix: who gets what at every address, every socket and every message of a socket.
+"""The access matrix: what each person gets from every URL, socket and socket message.
 
-`tests/test_access.py` walks the URL resolver, the routes of the sockets and the actions of the protocol, and
-fails on whatever is not entered here. To enter an address: one line in PAGES under its name, with `get` and
-`post` where it answers them (what is left out must be refused to all). A gap of an address (`<int:class_id>`)
-is filled by FILLINGS: with something of Amara or of her class, so that she and her instructor are those whom
-it concerns.
+`tests/test_access.py` walks the URL resolver, the socket routes and the actions of the protocol, and fails on
+any that is missing here. To add a URL, add a line to `PAGES` under its name, with `get` and `post` if it
+accepts them. A method that is left out must be refused to everybody. `FILLINGS` fills URL parameters
+(`<int:class_id>`) with objects of Amara or her class.
 
-The persons: `anonymous` a browser that was nowhere; `learner` Amara, in Ines' class by its code; `stranger`
-Birk, a learner of Otto's class; `account` Kim, who signed in and learns in Ines' class; `instructor` Ines,
-who leads it; `assistant` Jo, who teaches it with her; `outsider` Otto, who teaches another class; `staff` the
-operator, who may everything in the admin and has no class.
+The persons: `anonymous` has no session; `learner` is Amara, in Ines' class; `stranger` is Birk, in Otto's
+class; `account` is Kim, signed in and in Ines' class; `instructor` is Ines, who leads it; `assistant` is Jo,
+who teaches it with her; `outsider` is Otto, who teaches another class; `staff` is the operator, who has no
+class.
 """
 
 from collections.abc import Callable
@@ -27,7 +26,7 @@ from courses.models import Certificate, ClassSession, Mastery, TaskPass
 PERSONS = ("anonymous", "learner", "stranger", "account", "instructor", "assistant", "outsider", "staff")
 
 YES = "yes"  # the page, or a form that was read (what stood in it may have been refused)
-SIGN_IN = "sign in"  # sent to the door
+SIGN_IN = "sign in"  # redirected to the sign-in page
 NONE = "none"  # 404: there is no such thing for this person
 REFUSED = "refused"  # 403: the person may not
 NO_VERB = "no verb"  # 405
@@ -47,7 +46,7 @@ MAKES_CLASSES = who(
     "instructor outsider staff", others=REFUSED, anonymous=SIGN_IN, learner=SIGN_IN, stranger=SIGN_IN
 )
 OPERATES = who("staff", others=REFUSED, anonymous=SIGN_IN, learner=SIGN_IN, stranger=SIGN_IN)
-# What belongs to Ines' class: who is not signed in is sent to the door, others are told that there is none.
+# What belongs to Ines' class: anonymous users are redirected to sign in, and others get a 404.
 TEACHES = who("instructor assistant", anonymous=SIGN_IN, learner=SIGN_IN, stranger=SIGN_IN)
 LEADS = who("instructor", assistant=REFUSED, anonymous=SIGN_IN, learner=SIGN_IN, stranger=SIGN_IN)
 IN_A_CLASS = who("learner stranger account")
@@ -69,7 +68,7 @@ class Page:
     replays: bool = False
 
 
-# Gap of an address → its value in the world of tests/test_access.py (see `World` there).
+# URL parameter → its value in the world of tests/test_access.py (see `World` there).
 FILLINGS: dict[str, Callable[[Any], Any]] = {
     "class_id": lambda world: world.room.pk,
     "learner_id": lambda world: world.amara,

@@ -1,9 +1,7 @@
-"""Bugs to plant: each puts one wrong line into the real program, as somebody might, and says which question
-must find it.
+"""Bugs to plant in the real program, each with the invariant that must find it.
 
-A bug is a function that takes pytest's `monkeypatch`. `found_by` are the names of the questions of
-`invariants/cluster.py` (or of etcd's) of which one must be the first to object; "assertion" is the
-program's own.
+A bug is a function that takes pytest's `monkeypatch`. `found_by` names checks in `invariants/`, one of which
+must be the first to fail. "assertion" stands for an assertion of the program itself.
 """
 
 from collections.abc import Callable
@@ -45,13 +43,13 @@ class Bug:
     seeds: tuple[int, ...]  # tried in this order; what the storm hits first may change with the program
     storm: int = minutes(4)
     recovery: int = minutes(3)
-    kinds: tuple[str, ...] = ()  # the guests that it needs, see guests.py
+    kinds: tuple[str, ...] = ()  # the workloads that it needs, see workloads.py
 
 
-def with_guests(
+def with_workload(
     name: str, plant: Callable, found_by: str, kind: str, seeds: tuple[int, ...] = (1, 2, 3)
 ) -> Bug:
-    """A bug that concerns one kind of guests, which come at once."""
+    """A bug that needs one kind of workload."""
     return Bug(name, plant, (found_by,), seeds, minutes(2), minutes(2), (kind,))
 
 
@@ -103,11 +101,11 @@ def append_without_log_match(monkeypatch):
 
 def watch_event_lost(monkeypatch):
     """An API server forgets to tell its watchers of every fortieth event."""
-    told = watch_cache.Watcher.event_for
+    event_for = watch_cache.Watcher.event_for
 
     def forgetful(self, happening):
-        heard = told(self, happening)
-        return None if happening.revision % 40 == 0 else heard
+        event = event_for(self, happening)
+        return None if happening.revision % 40 == 0 else event
 
     monkeypatch.setattr(watch_cache.Watcher, "event_for", forgetful)
 
@@ -365,21 +363,21 @@ BUGS = (
     Bug("orphans_kept", orphans_kept, ("owners_are_there", "what_is_asked_for_is_there"), (1, 3)),
     Bug("rules_not_removed", rules_not_removed, ("rules_follow_slices",), (1, 2)),
     Bug("address_given_twice", address_given_twice, ("addresses_are_unique",), (2,)),
-    with_guests("replaced_too_early", replaced_too_early, "removed_pods_have_stopped", "sts"),
-    with_guests(
+    with_workload("replaced_too_early", replaced_too_early, "removed_pods_have_stopped", "sts"),
+    with_workload(
         "one_pod_more_than_parallelism", one_pod_more_than_parallelism, "jobs_count_once", "job", (2, 1, 3)
     ),
-    with_guests("budget_ignored", budget_ignored, "budgets_hold", "budget"),
-    with_guests("volume_shared", volume_shared, "claims_have_one_volume", "disk"),
-    with_guests("nobody_preempted", nobody_preempted, "waiting_pods_have_no_room", "urgent", (5, 1)),
-    with_guests("quota_ignored", quota_ignored, "quotas_hold", "lab"),
-    with_guests(
+    with_workload("budget_ignored", budget_ignored, "budgets_hold", "budget"),
+    with_workload("volume_shared", volume_shared, "claims_have_one_volume", "disk"),
+    with_workload("nobody_preempted", nobody_preempted, "waiting_pods_have_no_room", "urgent", (5, 1)),
+    with_workload("quota_ignored", quota_ignored, "quotas_hold", "lab"),
+    with_workload(
         "namespace_not_emptied", namespace_not_emptied, "namespaces_contain_everything", "lab", (2, 1)
     ),
-    with_guests("finalizers_ignored", finalizers_ignored, "finalizers_hold", "custom", (2, 1, 3)),
-    with_guests("policy_kept", policy_kept, "policies_are_known", "net", (3, 2, 1)),
-    with_guests(
+    with_workload("finalizers_ignored", finalizers_ignored, "finalizers_hold", "custom", (2, 1, 3)),
+    with_workload("policy_kept", policy_kept, "policies_are_known", "net", (3, 2, 1)),
+    with_workload(
         "autoscaler_is_blind", autoscaler_without_deployments, "autoscalers_rule", "scaled", (2, 1, 3)
     ),
-    with_guests("node_without_daemon", node_without_daemon, "workloads_are_complete", "daemon"),
+    with_workload("node_without_daemon", node_without_daemon, "workloads_are_complete", "daemon"),
 )

@@ -1,16 +1,12 @@
-"""Whether the causes that are named are the causes: the swarm's tapes, played once more without the command
-that a chain names.
+"""A counterfactual check of causes: replay a tape of the swarm without the command that a chain names.
 
-A *happening* is a revision by which a pod was created, marked for deletion, or removed. Its *command* is the
-change at which the chain of cluster/why ends. Pods that the opening of the shop created, and that nobody
-touched before the first line of the tape, are because of that opening, which is a command as any other
-("You opened the shop") but stands in the spec and not on the tape; so it counts as what it is, and is never
-left out of a tape.
+A *pod event* is a revision by which a pod was created, marked for deletion or removed. Its *command* is the
+change at which its causal chain ends. The opening of the shop is a command too, but it is part of the spec
+and not of the tape, so it is never left out.
 
-A happening *stands* without its command when the tape without that line has, at the very same instant, the
-same kind of happening to a pod of the same owner. It is *near* when there is one within a second before or
-after. The second question is far harder than the first: whatever is left out shifts something by
-microseconds.
+A pod event *stands* without its command if the tape without that line has the same kind of event, for a pod
+of the same owner, at the same instant. It is *near* if there is one within a second. The second test is much
+stricter, because leaving out any line shifts other events by microseconds.
 """
 
 from dataclasses import dataclass
@@ -32,7 +28,7 @@ EVENTS_A_SLICE = 20_000
 
 
 @dataclass(frozen=True, slots=True)
-class Happening:
+class PodEvent:
     """One creation or deletion of a pod. `kind`: created, marked or removed. `line`: the place of its command
     on the tape; -1 for the opening of the shop, -2 when its chain ends elsewhere."""
 
@@ -63,7 +59,7 @@ def owner_of(change: Change) -> str:
     return f"{fact.namespace}/{owners[0]['name'] if owners else fact.name}"
 
 
-def gathered(cluster: Cluster, changes: dict[int, Change], until: int) -> None:
+def run_collecting(cluster: Cluster, changes: dict[int, Change], until: int) -> None:
     """Run to `until` and keep every change, more than a journal does."""
     happened = EVENTS_A_SLICE
     while happened == EVENTS_A_SLICE:
@@ -76,12 +72,12 @@ def storm_of(
 ) -> tuple[Tape, dict[int, Change], dict[int, int]]:
     """The swarm's tape of a seed, all its changes, and the place on the tape of each command's change.
 
-    As the swarm plays it, but for its questions after every event and its tidying at the end.
+    As the swarm plays it, but without its checks and its final clean-up.
     """
     rng = Rng(seed, "storm")
     spec = spec_of(rng, seed)
     cluster, tape = Cluster(spec), Tape(spec)
-    view, weather = ClusterView(cluster), Storm(rng, spec)
+    view, generator = ClusterView(cluster), Storm(rng, spec)
     changes: dict[int, Change] = {}
     places: dict[int, int] = {}
 
@@ -97,20 +93,20 @@ def storm_of(
 
     at = seconds(20) + rng.below(seconds(20))
     while at < storm:
-        gathered(cluster, changes, at)
-        line = give(weather.next())
+        run_collecting(cluster, changes, at)
+        line = give(generator.next())
         if line.startswith("fault "):
-            weather.struck.append(line.removeprefix("fault "))
-        at += weather.pause()
-    gathered(cluster, changes, storm)
-    for fault in weather.struck:
+            generator.active_faults.append(line.removeprefix("fault "))
+        at += generator.pause()
+    run_collecting(cluster, changes, storm)
+    for fault in generator.active_faults:
         give("heal " + fault)
-    gathered(cluster, changes, cluster.now + recovery)
+    run_collecting(cluster, changes, cluster.now + recovery)
     return tape, changes, places
 
 
-def happenings_of(seed: int, changes: dict[int, Change], places: dict[int, int]) -> list[Happening]:
-    """All happenings of a run, each with the command that its chain names."""
+def pod_events_of(seed: int, changes: dict[int, Change], places: dict[int, int]) -> list[PodEvent]:
+    """Return all pod events of a run, each with the command that its chain names."""
     records = Records(changes)
     found = []
     for change in changes.values():
@@ -122,9 +118,7 @@ def happenings_of(seed: int, changes: dict[int, Change], places: dict[int, int])
             opened = end["fact"] == "CommandGiven" and last.number not in places
             line = places.get(last.number, -1 if opened else -2)
             pod, message = f"{fact.namespace}/{fact.name}", last.fact.describe()
-            found.append(
-                Happening(seed, change.number, change.at, kind, owner_of(change), pod, line, message)
-            )
+            found.append(PodEvent(seed, change.number, change.at, kind, owner_of(change), pod, line, message))
     return found
 
 
@@ -138,34 +132,32 @@ def played_without(tape: Tape, line: int, until: int) -> list[tuple[str, str, in
         if at > until:
             break
         if place != line:
-            gathered(cluster, changes, at)
+            run_collecting(cluster, changes, at)
             try:
                 cluster.execute(command_from(text))
             except CommandError:
                 continue
-    gathered(cluster, changes, until)
+    run_collecting(cluster, changes, until)
     return [(kind, owner_of(change), change.at) for change in changes.values() if (kind := kind_of(change))]
 
 
-def outcome(happening: Happening, tape: Tape, line: int) -> tuple[bool, bool]:
+def outcome(event: PodEvent, tape: Tape, line: int) -> tuple[bool, bool]:
     """Whether it happens all the same without a line of its tape: at the very instant, and within a
     second."""
-    others = played_without(tape, line, happening.at + NEAR)
-    instants = [at for kind, owner, at in others if (kind, owner) == (happening.kind, happening.owner)]
-    return happening.at in instants, any(abs(at - happening.at) <= NEAR for at in instants)
+    others = played_without(tape, line, event.at + NEAR)
+    instants = [at for kind, owner, at in others if (kind, owner) == (event.kind, event.owner)]
+    return event.at in instants, any(abs(at - event.at) <= NEAR for at in instants)
 
 
-def drawn(happenings: list[Happening], count: int, seed: int = 1) -> list[Happening]:
+def draw_sample(events: list[PodEvent], count: int, seed: int = 1) -> list[PodEvent]:
     """So many of those that name a line, without repetition."""
-    rng, left, found = Rng(seed, "counterfactual"), [each for each in happenings if each.line >= 0], []
+    rng, left, found = Rng(seed, "counterfactual"), [each for each in events if each.line >= 0], []
     while left and len(found) < count:
         found.append(left.pop(rng.below(len(left))))
     return found
 
 
-def another_line(happening: Happening, tape: Tape) -> int | None:
-    """A line before the happening that its chain does not name, for comparison; None when there is none."""
-    others = [
-        place for place, (at, _) in enumerate(tape.lines) if at < happening.at and place != happening.line
-    ]
-    return Rng(happening.number, "another line").pick(others) if others else None
+def another_line(event: PodEvent, tape: Tape) -> int | None:
+    """A line before the event that its chain does not name, for comparison; None when there is none."""
+    others = [place for place, (at, _) in enumerate(tape.lines) if at < event.at and place != event.line]
+    return Rng(event.number, "another line").pick(others) if others else None

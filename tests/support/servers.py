@@ -43,14 +43,14 @@ def fill(data: Path) -> None:
 
 
 class Server:
-    """`manage.py up`, from `start` to `stop`; `said` holds the lines that it printed until it was ready."""
+    """`manage.py up`, from `start` to `stop`; `output` holds the lines that it printed until it was ready."""
 
     def __init__(self, data: Path, *options: str, warm_up: bool = False) -> None:
         self.data = data
         # The warm-up takes more CPU time than the start, for lessons that most tests never open.
         self.options = options if warm_up else (*options, "--no-warm-up")
         self.port = 0
-        self.said: list[str] = []
+        self.output: list[str] = []
         self.process: subprocess.Popen[str] | None = None
 
     @property
@@ -72,33 +72,33 @@ class Server:
             stdout=subprocess.PIPE,
             text=True,
         )
-        self.said = []
+        self.output = []
         for line in self.process.stdout:
-            self.said.append(line.rstrip())
+            self.output.append(line.rstrip())
             if line.startswith("Ready."):
                 self.port = int(line.split("127.0.0.1:")[1].split("/")[0])
             if "Ctrl-C" in line:
                 return self
-        raise AssertionError("\n".join(["`up` ended without being ready:", *self.said]))
+        raise AssertionError("\n".join(["`up` ended without being ready:", *self.output]))
 
     def stop(self) -> None:
-        """End it politely, as Ctrl-C does."""
+        """Shut it down gracefully."""
         self.process.terminate()
         self.process.wait(timeout=PATIENCE)
         self.process.stdout.close()
 
     def kill(self) -> None:
-        """End it as a loss of power does: nothing more is written, nobody is told."""
+        """Kill it, so that it saves nothing and notifies no client."""
         self.process.kill()
         self.process.wait(timeout=PATIENCE)
         self.process.stdout.close()
 
     def login(self) -> tuple[str, str]:
         """User name and password of the demo class's instructor, as printed."""
-        line = next(line for line in self.said if "sign in as" in line)
+        line = next(line for line in self.output if "sign in as" in line)
         name, password = line.split("sign in as ")[1].split(", password ")
         return name, password
 
     def join_code(self) -> str:
         """The join code of the demo class, as printed."""
-        return next(line for line in self.said if "join code" in line).split("join code ")[1]
+        return next(line for line in self.output if "join code" in line).split("join code ")[1]

@@ -65,12 +65,12 @@ class Service:
             )
         for _ in range(PATIENCE * 20):
             has_ended = self.has_ended_within(0.05)
-            if ready.encode() in (said := self.log.read_bytes()[begin:]):
+            if ready.encode() in (output := self.log.read_bytes()[begin:]):
                 return self
             if has_ended:
                 break
         self.stop(signal.SIGKILL)
-        raise RuntimeError(f"{command[0]} did not become ready:\n{said.decode(errors='replace')}")
+        raise RuntimeError(f"{command[0]} did not become ready:\n{output.decode(errors='replace')}")
 
     def has_ended_within(self, seconds: float) -> bool:
         try:

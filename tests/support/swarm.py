@@ -1,7 +1,7 @@
-"""The swarm: random clusters under random faults, with every invariant asked on the way; a ledger of how
-often each rare thing happened. Workloads of all kinds come and go if the run names them (see `workloads.py`).
+"""The swarm: random clusters under random faults, with all invariants checked as they run.
 
-A seed decides everything, so a failure is its seed; the tape that it prints plays the failure again.
+A run also counts rare events, and can create and delete workloads of all kinds (see `workloads.py`). It
+depends only on its seed, and the tape that a failure prints reproduces it.
 """
 
 from collections import Counter
@@ -15,16 +15,15 @@ from k8sarch.cluster.spec import ClusterSpec
 from k8sarch.cluster.tape import Tape
 from k8sarch.explain.story import PLACEHOLDER
 from tests.support.invariants.cluster import Invariants
-from tests.support.workloads import Guests
+from tests.support.workloads import WorkloadGenerator
 
 STORM = minutes(15)
 RECOVERY = minutes(6)  # after the last fault is healed, everything must be as it should be
 LEADER_WITHIN = seconds(10)  # after the last fault is healed, etcd has a leader again
 TIDY_AGAIN = seconds(40)
 STEP_LEAST, STEP_MOST = ms(200), seconds(45)
-PATIENT = (
-    70  # of a hundred storms, so many strike rarely enough for a node's grace period and tolerations to end
-)
+# The percentage of storms whose faults are rare enough for a node's grace period and tolerations to end.
+PATIENT = 70
 PATIENT_MOST = seconds(240)
 EVICTION_WITHIN = seconds(400)  # of silence, of taints, of tolerations
 PROCESSES = {
@@ -36,7 +35,7 @@ EVENTS_MAX = 2_000_000  # ten times what a run needs
 
 @dataclass
 class Run:
-    """What came of one seed."""
+    """The result of one seed."""
 
     seed: int
     tape: Tape
@@ -44,7 +43,7 @@ class Run:
     ledger: Counter = field(default_factory=Counter)
     digest: str = ""
 
-    def told(self) -> str:
+    def report(self) -> str:
         """The failure, and the tape that plays it again."""
         return "\n".join([f"seed {self.seed}:", *self.violations[:12], self.tape.text()])
 
@@ -70,8 +69,8 @@ class Storm:
         self.rng = rng
         self.control_planes = spec.control_plane_names()
         self.workers = spec.worker_names()
-        self.struck: list[str] = []
-        self.guests: list[str] = []  # Deployments that come and go
+        self.active_faults: list[str] = []
+        self.deployments: list[str] = []  # Deployments that come and go
         self.count = 0
         self.planned: list[str] = []  # what comes next, without a draw
         self.is_long = False  # whether now nothing is done for long
@@ -94,8 +93,8 @@ class Storm:
         if self.planned:
             return self.planned.pop(0)
         if not self.count:
-            return self.guest()
-        self.is_long = not self.struck and rng.below(100) < 6
+            return self.create_deployment()
+        self.is_long = not self.active_faults and rng.below(100) < 6
         if self.is_long:
             return f"fault {rng.pick(('power_off', 'isolate'))} machine={rng.pick(self.workers)}"
         if self.control_planes[1:] and rng.below(100) < 4:
@@ -103,10 +102,10 @@ class Storm:
             # in its place.
             self.planned = ["fault isolate machine={etcd-leader}"]
             return "fault slow_link machine={etcd-leader}"
-        if self.struck and rng.below(100) < 20 + 20 * len(self.struck):
-            return "heal " + self.struck.pop(rng.below(len(self.struck)))
+        if self.active_faults and rng.below(100) < 20 + 20 * len(self.active_faults):
+            return "heal " + self.active_faults.pop(rng.below(len(self.active_faults)))
         if rng.below(100) < 30:
-            return self.typed()
+            return self.kubectl_command()
         return "fault " + self.fault()
 
     def fault(self) -> str:
@@ -134,8 +133,8 @@ class Storm:
             return f"{name} machine={machine} process={process}"
         return f"{name} machine={machine}"
 
-    def typed(self) -> str:
-        """Something ordinary."""
+    def kubectl_command(self) -> str:
+        """Draw an everyday kubectl command."""
         rng = self.rng
         app = rng.pick(("web", "api", "db"))
         match rng.below(10):
@@ -149,16 +148,15 @@ class Storm:
                 return f"kubectl drain {rng.pick(self.workers)}"
             case 5:
                 return f"kubectl {rng.pick(('cordon', 'uncordon'))} {rng.pick(self.workers)}"
-            case 6 | 7 | 8 if self.guests:
+            case 6 | 7 | 8 if self.deployments:
                 cascade = rng.pick(("background", "foreground"))
-                return f"kubectl delete deployment {self.guests.pop(0)} --cascade={cascade}"
+                return f"kubectl delete deployment {self.deployments.pop(0)} --cascade={cascade}"
             case _:
-                return self.guest()
+                return self.create_deployment()
 
-    def guest(self) -> str:
-        """A Deployment comes."""
+    def create_deployment(self) -> str:
         self.count += 1
-        self.guests.append(f"guest-{self.count}")
+        self.deployments.append(f"guest-{self.count}")
         return (
             f"kubectl create deployment guest-{self.count} --image=nginx --replicas={1 + self.rng.below(3)}"
         )
@@ -168,41 +166,41 @@ def run(
     seed: int, storm: int = STORM, recovery: int = RECOVERY, kinds: tuple[str, ...] = (), stride: int = 1
 ) -> Run:
     """Play one seed: `storm` microseconds of it, then `recovery`. Stops at the first violation. `kinds`: the
-    guests that come besides the shop. `stride`: the number of events between two checks of the whole cluster;
-    every change and every message is checked in any case."""
+    workloads that run besides the shop. `stride`: the number of events between two checks of the whole
+    cluster; every change and every message is checked in any case."""
     rng = Rng(seed, "storm")
     spec = spec_of(rng, seed)
     cluster = Cluster(spec)
     result = Run(seed, Tape(spec))
     player = Player(cluster, Invariants(cluster), result, stride)
-    weather = Storm(rng, spec)
-    guests = Guests(Rng(seed, "guests"), kinds)
+    generator = Storm(rng, spec)
+    workloads = WorkloadGenerator(Rng(seed, "guests"), kinds)
     at = seconds(20) + rng.below(seconds(20))
-    visit = seconds(15) if kinds else storm
-    while min(at, visit) < storm and player.advance(min(at, visit)):
-        if visit < at:
-            player.give(guests.next())
-            visit += guests.pause()
+    workload_at = seconds(15) if kinds else storm
+    while min(at, workload_at) < storm and player.advance(min(at, workload_at)):
+        if workload_at < at:
+            player.give(workloads.next())
+            workload_at += workloads.pause()
             continue
-        line = player.give(weather.next())
+        line = player.give(generator.next())
         if line.startswith("fault "):
-            weather.struck.append(line.removeprefix("fault "))
-        at += weather.pause()
+            generator.active_faults.append(line.removeprefix("fault "))
+        at += generator.pause()
     if player.advance(storm):
-        for fault in weather.struck:
+        for fault in generator.active_faults:
             player.give("heal " + fault)
-        player.recover(recovery, guests.completion())
+        player.recover(recovery, workloads.completion())
     result.digest = cluster.digest
     return result
 
 
 class Player:
-    """Plays one cluster and asks on the way."""
+    """Runs one cluster and checks its invariants."""
 
-    def __init__(self, cluster: Cluster, asked: Invariants, result: Run, stride: int = 1) -> None:
+    def __init__(self, cluster: Cluster, invariants: Invariants, result: Run, stride: int = 1) -> None:
         self.cluster = cluster
         self.stride = stride
-        self.asked = asked
+        self.invariants = invariants
         self.result = result
         self.events = 0
 
@@ -210,7 +208,7 @@ class Player:
         """Carry out a line, with its placeholders filled in, and put it on the tape; returns what was done,
         or nothing."""
         try:
-            line = PLACEHOLDER.sub(lambda match: self.asked.known.view.word(match[1]), line)
+            line = PLACEHOLDER.sub(lambda match: self.invariants.known.view.word(match[1]), line)
             self.cluster.execute(command_from(line))
         except (CommandError, LookupError):
             return ""
@@ -219,30 +217,30 @@ class Player:
 
     def advance(self, until: int) -> bool:
         """Let time pass, checking the invariants; False from the first violation on."""
-        cluster, asked, result = self.cluster, self.asked, self.result
+        cluster, invariants, result = self.cluster, self.invariants, self.result
         happened = self.stride
         while happened == self.stride and not result.violations:
             try:
                 happened = cluster.run(until, events_max=self.stride)
-                found = asked.after_event()
+                found = invariants.after_event()
                 for change in cluster.take_changes():
                     note(result.ledger, change.fact)
-                    found += asked.after_change(change)
+                    found += invariants.after_change(change)
             except AssertionError as error:  # the engine's own invariants
                 found = [f"assertion: {error}"]
-            except Exception as error:  # noqa: BLE001 - a hunt goes on, and tells the tape
+            except Exception as error:  # noqa: BLE001 - a search continues, and reports the tape
                 found = [f"crash: {error!r}"]
             self.events += happened
             if self.events > EVENTS_MAX:
                 found.append(f"no end: {EVENTS_MAX} events happened")
-            result.violations += [f"at {format_instant(cluster.now)}: {sentence}" for sentence in found]
+            result.violations += [f"at {format_instant(cluster.now)}: {violation}" for violation in found]
         return not result.violations
 
     def recover(self, recovery: int, completion: list[str]) -> None:
         """All faults are healed: soon there is a leader, and after a while everything is as it should be.
-        `completion`: what the guests still need."""
+        `completion`: the commands that let the workloads settle."""
         begun = self.cluster.now
-        if self.advance(begun + LEADER_WITHIN) and self.asked.leader() is None:
+        if self.advance(begun + LEADER_WITHIN) and self.invariants.leader() is None:
             self.result.violations.append(
                 f"at {format_instant(self.cluster.now)}: "
                 "10 s after the last fault was healed nobody leads etcd"
@@ -259,8 +257,8 @@ class Player:
             self.advance(self.cluster.now + TIDY_AGAIN)
         if self.advance(begun + recovery):
             self.result.violations += [
-                f"at rest ({format_instant(self.cluster.now)}): {sentence}"
-                for sentence in self.asked.at_rest()
+                f"at rest ({format_instant(self.cluster.now)}): {violation}"
+                for violation in self.invariants.at_rest()
             ]
 
 

@@ -1,7 +1,6 @@
-"""What people do with a cluster, for the swarm: workloads of every kind arrive, are changed and leave.
+"""Workloads of every kind for the swarm, which creates, changes and deletes them.
 
-`KINDS` has one function for each group of kinds. It returns a `Guest`: the manifests with which it arrives,
-the commands that change it later, and those that complete it before everything is checked.
+`KINDS` has one function for each group of kinds. It returns a `Workload`.
 """
 
 from collections.abc import Callable
@@ -13,20 +12,23 @@ import orjson
 from k8sarch.cluster.kernel.clock import ms, seconds
 from k8sarch.cluster.kernel.rng import Rng
 
-HERE = 7  # guests at a time
-ROOM = "lab"  # the namespaces that come and go are lab-1, lab-2, …
+PRESENT_MAX = 7  # workloads at a time
+LAB = "lab"  # the namespaces that come and go are lab-1, lab-2, …
 
 
 @dataclass
-class Guest:
-    """One group of objects. `changes`: one of them is drawn at a time; it can have several lines.
-    `completes`: the commands without which it would never be complete. `leaves`: those that delete it."""
+class Workload:
+    """A group of objects with the commands that act on it.
+
+    One of `changes` is drawn at a time, and can have several lines. `to_complete` runs before the final
+    check, because the workload might never settle without it. `to_delete` removes the objects.
+    """
 
     name: str
-    arrives: list[dict[str, Any]]
+    manifests: list[dict[str, Any]]
     changes: list[str] = field(default_factory=list)
-    completes: list[str] = field(default_factory=list)
-    leaves: list[str] = field(default_factory=list)
+    to_complete: list[str] = field(default_factory=list)
+    to_delete: list[str] = field(default_factory=list)
 
 
 def container(image: str = "nginx", command: str = "", cpu: str = "", **more: Any) -> dict[str, Any]:
@@ -43,7 +45,7 @@ def template(name: str, *containers: dict[str, Any], **spec: Any) -> dict[str, A
     return {"metadata": {"labels": {"app": name}}, "spec": {"containers": list(containers), **spec}}
 
 
-def workload(kind: str, name: str, pod: dict[str, Any], **spec: Any) -> dict[str, Any]:
+def apps_object(kind: str, name: str, pod: dict[str, Any], **spec: Any) -> dict[str, Any]:
     """A Deployment, StatefulSet or DaemonSet."""
     return {
         "apiVersion": "apps/v1",
@@ -73,7 +75,7 @@ def budget(name: str, **spec: Any) -> dict[str, Any]:
     }
 
 
-def stateful_set(rng: Rng, name: str) -> Guest:
+def stateful_set(rng: Rng, name: str) -> Workload:
     """A StatefulSet with claims, which is scaled, updated, and loses pods."""
     policy = {
         "whenDeleted": rng.pick(("Retain", "Delete")),
@@ -88,10 +90,10 @@ def stateful_set(rng: Rng, name: str) -> Guest:
     }
     if rng.below(3):
         spec["volumeClaimTemplates"] = [{"metadata": {"name": "data"}, "spec": claim}]
-    return Guest(
+    return Workload(
         name,
         [
-            workload("StatefulSet", name, template(name, container()), **spec),
+            apps_object("StatefulSet", name, template(name, container()), **spec),
             service(name, name, clusterIP="None"),
         ],
         [
@@ -101,27 +103,27 @@ def stateful_set(rng: Rng, name: str) -> Guest:
             f"kubectl delete pod {name}-0",
             f"kubectl exec {name}-0 -- sh -c 'echo here > /tmp/note; cat /tmp/note'",
         ],
-        leaves=[f"kubectl delete statefulset {name} --cascade={rng.pick(('background', 'foreground'))}"],
+        to_delete=[f"kubectl delete statefulset {name} --cascade={rng.pick(('background', 'foreground'))}"],
     )
 
 
-def daemon_set(rng: Rng, name: str) -> Guest:
+def daemon_set(rng: Rng, name: str) -> Workload:
     """A DaemonSet with rolling updates."""
     surge = {"maxSurge": 1, "maxUnavailable": 0} if rng.below(2) else {"maxUnavailable": 1 + rng.below(2)}
     strategy = {"type": "RollingUpdate", "rollingUpdate": surge}
-    return Guest(
+    return Workload(
         name,
-        [workload("DaemonSet", name, template(name, container()), updateStrategy=strategy)],
+        [apps_object("DaemonSet", name, template(name, container()), updateStrategy=strategy)],
         [
             f"kubectl set image daemonset/{name} main=nginx:1.27",
             f"kubectl rollout restart daemonset {name}",
             f"kubectl delete pods -l app={name}",
         ],
-        leaves=[f"kubectl delete daemonset {name}"],
+        to_delete=[f"kubectl delete daemonset {name}"],
     )
 
 
-def job(rng: Rng, name: str) -> Guest:
+def job(rng: Rng, name: str) -> Workload:
     """A Job: plain or indexed, with pods that succeed, or that fail some of the time."""
     command = rng.pick(
         ("sleep 5", "sleep 45", "sleep 20; exit 1", 'sleep 5; test "$JOB_COMPLETION_INDEX" != 1', "true")
@@ -147,7 +149,7 @@ def job(rng: Rng, name: str) -> Guest:
         spec["ttlSecondsAfterFinished"] = 30
     if rng.below(4) == 0:
         spec["podReplacementPolicy"] = "Failed"
-    return Guest(
+    return Workload(
         name,
         [{"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": name}, "spec": spec}],
         [
@@ -161,7 +163,7 @@ def job(rng: Rng, name: str) -> Guest:
     )
 
 
-def cron_job(rng: Rng, name: str) -> Guest:
+def cron_job(rng: Rng, name: str) -> Workload:
     """A CronJob whose Jobs last longer than its period, or shorter."""
     command = f"sleep {rng.pick((5, 30, 100))}"
     pod = {"spec": {"restartPolicy": "Never", "containers": [container("busybox", command)]}}
@@ -171,7 +173,7 @@ def cron_job(rng: Rng, name: str) -> Guest:
         "successfulJobsHistoryLimit": rng.below(3),
         "jobTemplate": {"spec": {"template": pod}},
     }
-    return Guest(
+    return Workload(
         name,
         [{"apiVersion": "batch/v1", "kind": "CronJob", "metadata": {"name": name}, "spec": spec}],
         [f"kubectl create job {name}-by-hand --from=cronjob/{name}"],
@@ -180,23 +182,23 @@ def cron_job(rng: Rng, name: str) -> Guest:
     )
 
 
-def replication_controller(rng: Rng, name: str) -> Guest:
+def replication_controller(rng: Rng, name: str) -> Workload:
     """A ReplicationController."""
     spec = {
         "replicas": 1 + rng.below(3),
         "selector": {"app": name},
         "template": template(name, container()),
     }
-    return Guest(
+    return Workload(
         name,
         [{"apiVersion": "v1", "kind": "ReplicationController", "metadata": {"name": name}, "spec": spec}],
         [f"kubectl scale rc {name} --replicas={count}" for count in (0, 2, 4)]
         + [f"kubectl delete pods -l app={name}"],
-        leaves=[f"kubectl delete rc {name}"],
+        to_delete=[f"kubectl delete rc {name}"],
     )
 
 
-def autoscaled(rng: Rng, name: str) -> Guest:
+def autoscaled(rng: Rng, name: str) -> Workload:
     """A Deployment with a HorizontalPodAutoscaler."""
     busy = rng.below(2)
     image = container("polinux/stress", cpu="100m") if busy else container(cpu="100m")
@@ -209,25 +211,25 @@ def autoscaled(rng: Rng, name: str) -> Guest:
         "metadata": {"name": name},
         "spec": {"minReplicas": 2, "maxReplicas": 4, "scaleTargetRef": target},
     }
-    return Guest(
+    return Workload(
         name,
-        [workload("Deployment", name, template(name, image), replicas=1), scaler],
+        [apps_object("Deployment", name, template(name, image), replicas=1), scaler],
         [f"kubectl scale deployment {name} --replicas={count}" for count in (1, 3, 6)],
-        leaves=[f"kubectl delete deployment {name}", f"kubectl delete hpa {name}"],
+        to_delete=[f"kubectl delete deployment {name}", f"kubectl delete hpa {name}"],
     )
 
 
-def budgeted(rng: Rng, name: str) -> Guest:
+def budgeted(rng: Rng, name: str) -> Workload:
     """A StatefulSet with a PodDisruptionBudget, whose pods are evicted."""
     limit = rng.pick(({"minAvailable": 2}, {"maxUnavailable": 1}, {"minAvailable": "50%"}))
-    pods = workload(
+    pods = apps_object(
         "StatefulSet", name, template(name, container()), replicas=3, podManagementPolicy="Parallel"
     )
-    return Guest(
+    return Workload(
         name,
         [pods, budget(name, **limit)],
         ["\n".join(evict(f"{name}-{place}") for place in places) for places in ((0, 1), (1, 2), (2,))],
-        leaves=[f"kubectl delete statefulset {name}", f"kubectl delete pdb {name}"],
+        to_delete=[f"kubectl delete statefulset {name}", f"kubectl delete pdb {name}"],
     )
 
 
@@ -237,7 +239,7 @@ def evict(pod: str) -> str:
     return f'api 1000 POST {path} application/json {{"metadata": {{"name": "{pod}"}}}}'
 
 
-def disks(rng: Rng, name: str) -> Guest:
+def disks(rng: Rng, name: str) -> Workload:
     """Two volumes for three claims, of which some are given back."""
     disk = {
         "storageClassName": name,
@@ -269,15 +271,19 @@ def disks(rng: Rng, name: str) -> Guest:
         }
         for place in range(3)
     ]
-    return Guest(
+    return Workload(
         name,
         [*volumes, *claims],
-        [*(f"kubectl delete pvc {name}-{place}" for place in range(3)), applied(*claims), applied(*volumes)],
-        leaves=[f"kubectl delete pvc {name}-0 {name}-1 {name}-2", f"kubectl delete pv {name}-0 {name}-1"],
+        [
+            *(f"kubectl delete pvc {name}-{place}" for place in range(3)),
+            apply_command(*claims),
+            apply_command(*volumes),
+        ],
+        to_delete=[f"kubectl delete pvc {name}-0 {name}-1 {name}-2", f"kubectl delete pv {name}-0 {name}-1"],
     )
 
 
-def late(rng: Rng, name: str) -> Guest:
+def late(rng: Rng, name: str) -> Workload:
     """Pods whose ConfigMap, Secret and claim come after them."""
     volumes = [
         {"name": "settings", "configMap": {"name": name}},
@@ -296,11 +302,11 @@ def late(rng: Rng, name: str) -> Guest:
         {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": name}, "stringData": {"key": "1"}},
         {"apiVersion": "v1", "kind": "PersistentVolumeClaim", "metadata": {"name": name}, "spec": claim},
     ]
-    lines = [applied(each) for each in comes]
-    return Guest(
+    lines = [apply_command(each) for each in comes]
+    return Workload(
         name,
         [
-            workload(
+            apps_object(
                 "Deployment",
                 name,
                 template(name, main, volumes=volumes),
@@ -314,7 +320,7 @@ def late(rng: Rng, name: str) -> Guest:
     )
 
 
-def equipped(rng: Rng, name: str) -> Guest:
+def equipped(rng: Rng, name: str) -> Workload:
     """A Deployment whose pods have probes, hooks, init containers, sidecars and volumes, and whose rollouts
     are broken, paused and undone."""
     probe = rng.pick(
@@ -352,9 +358,13 @@ def equipped(rng: Rng, name: str) -> Guest:
     )
     good = f"kubectl set image deployment/{name} main=nginx"
     resumed = f"kubectl rollout resume deployment {name}"
-    return Guest(
+    return Workload(
         name,
-        [workload("Deployment", name, pod, replicas=3, strategy=strategy, minReadySeconds=rng.pick((0, 5)))],
+        [
+            apps_object(
+                "Deployment", name, pod, replicas=3, strategy=strategy, minReadySeconds=rng.pick((0, 5))
+            )
+        ],
         [
             f"kubectl set image deployment/{name} main=nginx:no-such-tag",
             f"kubectl set image deployment/{name} main=nginx:1.27",
@@ -371,18 +381,18 @@ def equipped(rng: Rng, name: str) -> Guest:
     )
 
 
-def urgent(rng: Rng, name: str) -> Guest:
+def urgent(rng: Rng, name: str) -> Workload:
     """Deployments of low and high priority that do not fit together."""
-    low = workload("Deployment", name, template(name, container("pause", cpu="600m")), replicas=2)
+    low = apps_object("Deployment", name, template(name, container("pause", cpu="600m")), replicas=2)
     urgent_pod = template(f"{name}-urgent", container("pause", cpu="1500m"), priorityClassName="urgent")
-    high = workload("Deployment", f"{name}-urgent", urgent_pod, replicas=1)
+    high = apps_object("Deployment", f"{name}-urgent", urgent_pod, replicas=1)
     priority = {
         "apiVersion": "scheduling.k8s.io/v1",
         "kind": "PriorityClass",
         "metadata": {"name": "urgent"},
         "value": 1000,
     }
-    return Guest(
+    return Workload(
         name,
         [priority, low, high, budget(name)],
         [
@@ -390,12 +400,12 @@ def urgent(rng: Rng, name: str) -> Guest:
             f"kubectl scale deployment {name}-urgent --replicas={rng.below(4)}",
             f"kubectl delete pods -l app={name}-urgent",
         ],
-        completes=[applied(priority)],  # its creation can get lost alone
-        leaves=[f"kubectl delete deployment {name} {name}-urgent", f"kubectl delete pdb {name}"],
+        to_complete=[apply_command(priority)],  # its creation can get lost alone
+        to_delete=[f"kubectl delete deployment {name} {name}-urgent", f"kubectl delete pdb {name}"],
     )
 
 
-def network(rng: Rng, name: str) -> Guest:
+def network(rng: Rng, name: str) -> Workload:
     """Services of all types, an Ingress and a NetworkPolicy for one Deployment."""
     path = {"path": "/", "pathType": "Prefix", "backend": {"service": {"name": name, "port": {"number": 80}}}}
     ingress = {"metadata": {"name": name}, "spec": {"rules": [{"http": {"paths": [path]}}]}}
@@ -406,10 +416,10 @@ def network(rng: Rng, name: str) -> Guest:
         "metadata": {"name": f"{name}-outside"},
         "spec": {"type": "ExternalName", "externalName": "example.com"},
     }
-    return Guest(
+    return Workload(
         name,
         [
-            workload("Deployment", name, template(name, container()), replicas=2),
+            apps_object("Deployment", name, template(name, container()), replicas=2),
             service(name, name, sessionAffinity="ClientIP"),
             service(f"{name}-node", name, type="NodePort"),
             service(f"{name}-edge", name, type="LoadBalancer", externalTrafficPolicy="Local"),
@@ -429,7 +439,7 @@ def network(rng: Rng, name: str) -> Guest:
             f"""kubectl patch service {name}-node -p '{{"spec":{{"type":"ClusterIP"}}}}'""",
             f"kubectl delete networkpolicy {name}",
         ],
-        leaves=[
+        to_delete=[
             f"kubectl delete service {name} {name}-node {name}-edge {name}-outside",
             f"kubectl delete ingress {name}",
             f"kubectl delete deployment {name} --cascade=foreground",
@@ -437,7 +447,7 @@ def network(rng: Rng, name: str) -> Guest:
     )
 
 
-def custom(rng: Rng, name: str) -> Guest:
+def custom(rng: Rng, name: str) -> Workload:
     """A custom kind, with objects that have a finalizer."""
     plural = f"{name.replace('-', '')}s"
     group = "example.com"
@@ -456,7 +466,7 @@ def custom(rng: Rng, name: str) -> Guest:
     path = f"/apis/{group}/v1/namespaces/default/{plural}"
     made = {"metadata": {"name": "one", "finalizers": ["example.com/tidy"]}, "spec": {}}
     freed = f'api 1011 PATCH {path}/one application/merge-patch+json {{"metadata": {{"finalizers": null}}}}'
-    return Guest(
+    return Workload(
         name,
         [definition],
         [
@@ -470,7 +480,7 @@ def custom(rng: Rng, name: str) -> Guest:
     )
 
 
-def room(rng: Rng, name: str) -> Guest:
+def lab_namespace(rng: Rng, name: str) -> Workload:
     """A namespace with a quota and several workloads, which is deleted as a whole."""
     named = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": name}}
     hard = {"pods": str(3 + rng.below(4)), "count/deployments.apps": "2", "requests.cpu": "1"}
@@ -481,9 +491,9 @@ def room(rng: Rng, name: str) -> Guest:
         "spec": {"hard": hard},
     }
     content = [
-        workload("Deployment", "web", template("web", container(cpu="100m")), replicas=2 + rng.below(4)),
-        workload("StatefulSet", "db", template("db", container(cpu="100m")), replicas=2),
-        workload("DaemonSet", "agent", template("agent", container(cpu="50m"))),
+        apps_object("Deployment", "web", template("web", container(cpu="100m")), replicas=2 + rng.below(4)),
+        apps_object("StatefulSet", "db", template("db", container(cpu="100m")), replicas=2),
+        apps_object("DaemonSet", "agent", template("agent", container(cpu="50m"))),
         service("web", "web"),
         {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "settings"}, "data": {"color": "red"}},
         {
@@ -494,12 +504,12 @@ def room(rng: Rng, name: str) -> Guest:
     ]
     freed = f"""kubectl patch configmap kept -n {name} -p '{{"metadata":{{"finalizers":null}}}}'"""
     wider = orjson.dumps({"spec": {"hard": {"pods": str(3 + rng.below(6))}}}).decode()
-    return Guest(
+    return Workload(
         name,
         [named, quota],
         [
-            applied(*content, namespace=name),
-            applied(*content[:2], namespace=name),
+            apply_command(*content, namespace=name),
+            apply_command(*content[:2], namespace=name),
             f"kubectl scale deployment web -n {name} --replicas={rng.below(7)}",
             f"kubectl patch quota few -n {name} -p '{wider}'",
             f"kubectl delete pods --all -n {name}",
@@ -509,10 +519,10 @@ def room(rng: Rng, name: str) -> Guest:
     )
 
 
-def shared(rng: Rng, name: str) -> Guest:
+def shared(rng: Rng, name: str) -> Workload:
     """A Deployment that two managers change with server-side apply."""
     path = f"/apis/apps/v1/namespaces/default/deployments/{name}"
-    mine = workload("Deployment", name, template(name, container()), replicas=2)
+    mine = apps_object("Deployment", name, template(name, container()), replicas=2)
     theirs = {
         "apiVersion": "apps/v1",
         "kind": "Deployment",
@@ -527,7 +537,7 @@ def shared(rng: Rng, name: str) -> Guest:
             f"api 1020 PATCH {path}?{options} application/apply-patch+yaml {orjson.dumps(document).decode()}"
         )
 
-    return Guest(
+    return Workload(
         name,
         [mine],
         [
@@ -538,14 +548,14 @@ def shared(rng: Rng, name: str) -> Guest:
             by("theirs", plain),
             f"kubectl label deployment {name} team=red --overwrite",
         ],
-        leaves=[
+        to_delete=[
             f"kubectl delete deployment {name} --cascade=orphan",
             f"kubectl delete rs,pods -l app={name}",
         ],
     )
 
 
-def greedy(rng: Rng, name: str) -> Guest:
+def greedy(rng: Rng, name: str) -> Workload:
     """Pods that fill the disk of their node, or exceed a limit of their own."""
     size = 20 + rng.below(60)
     files = {"name": "files", "emptyDir": {"sizeLimit": f"{rng.pick((10, 90))}Gi"}}
@@ -561,18 +571,18 @@ def greedy(rng: Rng, name: str) -> Guest:
         "metadata": metadata,
         "spec": {"containers": [writer], "volumes": [files]},
     }
-    return Guest(
+    return Workload(
         name,
         [pod],
         [
             f"kubectl exec {name} -- rm /files/data",
-            applied({**pod, "metadata": {**metadata, "name": f"{name}-2"}}),
+            apply_command({**pod, "metadata": {**metadata, "name": f"{name}-2"}}),
         ],
-        leaves=[f"kubectl delete pods -l app={name}"],
+        to_delete=[f"kubectl delete pods -l app={name}"],
     )
 
 
-def hooked(rng: Rng, name: str) -> Guest:
+def hooked(rng: Rng, name: str) -> Workload:
     """A Deployment whose pods a webhook changes, as long as its own pod answers."""
     rules = """
       - if: "!has(object.metadata.annotations)"
@@ -609,14 +619,14 @@ def hooked(rng: Rng, name: str) -> Guest:
 
     def backend(cpu_ms: int) -> list[dict[str, Any]]:
         env = [{"name": "RULES", "value": rules}, {"name": "CPU_MS", "value": str(cpu_ms)}]
-        return [workload("Deployment", program, template(program, container("policy:1", env=env))), server]
+        return [apps_object("Deployment", program, template(program, container("policy:1", env=env))), server]
 
-    return Guest(
+    return Workload(
         name,
         [
             *backend(slowness),
             configuration,
-            workload("Deployment", name, template(name, container()), replicas=2),
+            apps_object("Deployment", name, template(name, container()), replicas=2),
         ],
         [
             f"kubectl scale deployment {name} --replicas={rng.below(5)}",
@@ -625,7 +635,7 @@ def hooked(rng: Rng, name: str) -> Guest:
             f"kubectl set env deployment/{program} CPU_MS=1",
         ],
         # The webhook blocks new pods if its backend is too slow, or is missing because of a fault.
-        [applied(*backend(1))],
+        [apply_command(*backend(1))],
         [
             f"kubectl delete {kind.lower()} {name}",
             f"kubectl delete deployment {name} {program}",
@@ -634,7 +644,7 @@ def hooked(rng: Rng, name: str) -> Guest:
     )
 
 
-KINDS: dict[str, Callable[[Rng, str], Guest]] = {
+KINDS: dict[str, Callable[[Rng, str], Workload]] = {
     "sts": stateful_set,
     "daemon": daemon_set,
     "job": job,
@@ -648,28 +658,28 @@ KINDS: dict[str, Callable[[Rng, str], Guest]] = {
     "urgent": urgent,
     "net": network,
     "custom": custom,
-    ROOM: room,
+    LAB: lab_namespace,
     "shared": shared,
     "greedy": greedy,
     "hooked": hooked,
 }
 
 
-def applied(*documents: dict[str, Any], namespace: str = "default") -> str:
+def apply_command(*documents: dict[str, Any], namespace: str = "default") -> str:
     """The command that applies these manifests."""
     return f"kubectl apply -n {namespace} -f - {orjson.dumps(documents).decode()}"
 
 
-class Guests:
-    """Draws what people do next. `kinds`: the names of the guests that may come."""
+class WorkloadGenerator:
+    """Draws the next command that creates, changes or deletes a workload. `kinds` are keys of `KINDS`."""
 
     def __init__(self, rng: Rng, kinds: tuple[str, ...]) -> None:
         self.rng = rng
         self.kinds = kinds
         self.first = rng.below(100)
         self.count = 0
-        self.here: list[Guest] = []
-        self.gone: list[Guest] = []
+        self.present: list[Workload] = []
+        self.deleted: list[Workload] = []
         self.planned: list[str] = []
 
     def pause(self) -> int:
@@ -680,25 +690,24 @@ class Guests:
         """The next command."""
         rng = self.rng
         if not self.planned:
-            if not self.here or (len(self.here) < HERE and rng.below(100) < 40):
-                self.arrive()
+            if not self.present or (len(self.present) < PRESENT_MAX and rng.below(100) < 40):
+                self.create()
             elif rng.below(100) < 15:
-                self.gone.append(self.here.pop(rng.below(len(self.here))))
-                self.planned += self.gone[-1].leaves
+                self.deleted.append(self.present.pop(rng.below(len(self.present))))
+                self.planned += self.deleted[-1].to_delete
             else:
-                self.planned += rng.pick(rng.pick(self.here).changes).splitlines()
+                self.planned += rng.pick(rng.pick(self.present).changes).splitlines()
         return self.planned.pop(0)
 
-    def arrive(self) -> None:
-        """Another guest comes. The kinds take turns, so that a short run has many of them."""
+    def create(self) -> None:
+        """Plan another workload. The kinds take turns, so that a short run has many of them."""
         self.count += 1
         kind = self.kinds[(self.first + self.count) % len(self.kinds)]
-        guest = KINDS[kind](self.rng, f"{kind}-{self.count}")
-        self.here.append(guest)
-        self.planned.append(applied(*guest.arrives))
+        workload = KINDS[kind](self.rng, f"{kind}-{self.count}")
+        self.present.append(workload)
+        self.planned.append(apply_command(*workload.manifests))
 
     def completion(self) -> list[str]:
-        """The commands without which those who are here would never be complete. Those who left do so again:
-        perhaps nobody answered the first time."""
-        lines = [line for guest in self.here for line in guest.completes]
-        return lines + [line for guest in self.gone for line in guest.leaves]
+        """Return the commands that let all workloads settle. Deletions are repeated, in case they failed."""
+        lines = [line for workload in self.present for line in workload.to_complete]
+        return lines + [line for workload in self.deleted for line in workload.to_delete]

@@ -37,9 +37,9 @@ from k8sarch.explain.view import ClusterView
 from . import etcd as etcd
 from . import workloads
 
-Sentences = Iterable[str]
+Violations = Iterable[str]
 
-LOOK_PERIOD = seconds(30)  # how often the copies of all clients are compared with the store
+INFORMER_CHECK_PERIOD = seconds(30)  # how often the copies of all clients are compared with the store
 QUIET = seconds(30)  # the control plane counts as well when it had no trouble for so long
 PATIENCE = seconds(5)  # for what the controllers and kube-proxy do within 2 s when nothing is slow
 # grace, the last renewal's age, the monitor's period, and the writes after it
@@ -62,7 +62,7 @@ class Known:
         self.control_planes = [
             machine for machine in self.world.machines.values() if machine.role == "control-plane"
         ]
-        self.etcd: dict[Any, Any] = {"operations": []}  # memory of etcd's own questions
+        self.etcd: dict[Any, Any] = {"operations": []}  # memory of the checks in etcd.py
         self.mark: tuple = ()
         # What was stored, by the API servers' word
         self.objects: dict[str, dict[str, dict]] = defaultdict(dict)
@@ -79,10 +79,10 @@ class Known:
             str, tuple[Instant, str]
         ] = {}  # pods that must leave the endpoints: uid → since, key
         # What is in etcd, by its members' word
-        self.told = 1
+        self.etcd_revision = 1
         self.history: dict[str, dict[str, tuple[list[int], list]]] = defaultdict(dict)
         self.journalled: set[int] = set()
-        self.looked_at: Instant = 0
+        self.informers_checked_at: Instant = 0
         for stored in self.view.store().live.values():  # what every new cluster has
             place = place_of(stored.key)
             if place is not None:
@@ -120,7 +120,7 @@ class Known:
 # Because
 
 
-def causes_come_before(known: Known, change: Change) -> Sentences:
+def causes_come_before(known: Known, change: Change) -> Violations:
     """The changes behind a change have smaller numbers, which exist; it walks back to the start or to a
     command, and what is created after the first command, to a command."""
     reaches = 0
@@ -148,7 +148,7 @@ def causes_come_before(known: Known, change: Change) -> Sentences:
 # Trouble: memory only
 
 
-def notes_trouble(known: Known, change: Change) -> Sentences:
+def notes_trouble(known: Known, change: Change) -> Violations:
     """Remember who has trouble of its own. Never broken."""
     fact = change.fact
     machine = getattr(fact, "machine", None)
@@ -193,7 +193,7 @@ def notes_lasting_trouble(known: Known) -> None:
 # What is stored
 
 
-def revisions_increase(known: Known, change: Change) -> Sentences:
+def revisions_increase(known: Known, change: Change) -> Violations:
     """The resourceVersions of stored changes strictly increase (W3)."""
     fact = change.fact
     if isinstance(fact, ObjectStored):
@@ -203,7 +203,7 @@ def revisions_increase(known: Known, change: Change) -> Sentences:
         known.journalled.add(fact.revision)
 
 
-def names_and_uids_are_unique(known: Known, change: Change) -> Sentences:
+def names_and_uids_are_unique(known: Known, change: Change) -> Violations:
     """No uid is ever given to two objects, and no name of a kind to two at a time (K17)."""
     fact = change.fact
     if isinstance(fact, ObjectStored):
@@ -217,7 +217,7 @@ def names_and_uids_are_unique(known: Known, change: Change) -> Sentences:
             yield f"{fact.resource} {key_of(fact)} was created and was there"
 
 
-def addresses_are_unique(known: Known, change: Change) -> Sentences:
+def addresses_are_unique(known: Known, change: Change) -> Violations:
     """No two pods that are not on their way out have one address; no two Services one cluster IP or node port
     (K12, K17)."""
     fact = change.fact
@@ -244,7 +244,7 @@ def claims_of(service: dict) -> list[str]:
     )
 
 
-def bound_once(known: Known, change: Change) -> Sentences:
+def bound_once(known: Known, change: Change) -> Violations:
     """Once bound, a pod is never bound again (K7)."""
     fact = change.fact
     if isinstance(fact, ObjectStored) and fact.resource == "pods":
@@ -255,10 +255,10 @@ def bound_once(known: Known, change: Change) -> Sentences:
         if node and not before:
             known.node_of[fact.uid] = node
             yield from room_for(known, fact.document, node)
-            yield from welcome(known, fact, node)
+            yield from respects_taints(known, fact, node)
 
 
-def room_for(known: Known, pod: dict, node: str) -> Sentences:
+def room_for(known: Known, pod: dict, node: str) -> Violations:
     """What the pods of a node ask for is never more than it has to give (K7)."""
     document = known.objects["nodes"].get(node)
     if document is None or not known.is_quiet(known.now):
@@ -281,7 +281,7 @@ def room_for(known: Known, pod: dict, node: str) -> Sentences:
         yield f"{node} has {len(asked)} pods that ask for {cpu}m and {memory} bytes: more than it has"
 
 
-def welcome(known: Known, fact: ObjectStored, node: str) -> Sentences:
+def respects_taints(known: Known, fact: ObjectStored, node: str) -> Violations:
     """No pod is bound to a node that has long been tainted NoSchedule against it (K7)."""
     tolerations = fact.document["spec"].get("tolerations") or ()
     for taint, since in known.tainted_at.get(node, {}).items():
@@ -300,7 +300,7 @@ def welcome(known: Known, fact: ObjectStored, node: str) -> Sentences:
             )
 
 
-def no_creation_storm(known: Known, change: Change) -> Sentences:
+def no_creation_storm(known: Known, change: Change) -> Violations:
     """A ReplicaSet creates no more than twice what it was ever asked for, and what took the place of pods
     that others ended (K8). A request that timed out is repeated, and can still be stored later."""
     fact = change.fact
@@ -335,7 +335,7 @@ def no_creation_storm(known: Known, change: Change) -> Sentences:
                 )
 
 
-def leases_are_not_stolen(known: Known, change: Change) -> Sentences:
+def leases_are_not_stolen(known: Known, change: Change) -> Violations:
     """The lease of a leader changes hands only when its record has not changed for as long as it lasts."""
     fact = change.fact
     if isinstance(fact, ObjectStored) and fact.resource == "leases" and fact.namespace == "kube-system":
@@ -359,7 +359,7 @@ def leases_are_not_stolen(known: Known, change: Change) -> Sentences:
 LEASE_DURATION_TRUE = LEASE_DURATION  # of the rule, whatever the program was made to use
 
 
-def evictions_wait(known: Known, change: Change) -> Sentences:
+def evictions_wait(known: Known, change: Change) -> Violations:
     """A pod is evicted because of a taint only when its toleration is over (K6)."""
     fact = change.fact
     if isinstance(fact, ObjectStored) and fact.resource == "pods" and fact.verb == "updated":
@@ -387,7 +387,7 @@ def is_disrupted(pod: dict) -> bool:
     return any(each.get("reason") == "DeletionByTaintManager" for each in get(pod, "status.conditions", ()))
 
 
-def keeps_objects(known: Known, change: Change) -> Sentences:
+def keeps_objects(known: Known, change: Change) -> Violations:
     """Remember what is stored. Never broken; asked after all that compares with what was before."""
     fact = change.fact
     if isinstance(fact, ObjectStored):
@@ -416,7 +416,7 @@ def keeps_objects(known: Known, change: Change) -> Sentences:
     return ()
 
 
-def endpoints_follow(known: Known, change: Change) -> Sentences:
+def endpoints_follow(known: Known, change: Change) -> Violations:
     """A pod that is not ready, or deleted, leaves the endpoints within seconds after the API knows (K6)."""
     if not known.unready:
         return
@@ -440,7 +440,7 @@ def endpoints_follow(known: Known, change: Change) -> Sentences:
             del known.unready[uid]
 
 
-def dark_nodes_lose_their_traffic(known: Known, change: Change) -> Sentences:
+def dark_nodes_lose_their_traffic(known: Known, change: Change) -> Violations:
     """The pods of a node without power or cable leave the endpoints when its grace period is over (K6). If
     the node was not ready before, they stay (kubernetes issue 112733)."""
     for machine, since in known.dark.items():
@@ -459,7 +459,7 @@ def dark_nodes_lose_their_traffic(known: Known, change: Change) -> Sentences:
 # After every event
 
 
-def etcd_holds(known: Known) -> Sentences:
+def etcd_holds(known: Known) -> Violations:
     """All that etcd promises (R1 to R8, W1 to W5, W7), asked when one of its members moved."""
     members = [
         member for machine in known.control_planes if (member := machine.components.get("etcd")) is not None
@@ -487,45 +487,45 @@ def etcd_holds(known: Known) -> Sentences:
     known.mark = mark
     broken = etcd.broken(members, known.etcd)
     revisions = known.etcd["revisions"]
-    while known.told + 1 in revisions:
-        known.told += 1
-        for event in revisions[known.told]:
+    while known.etcd_revision + 1 in revisions:
+        known.etcd_revision += 1
+        for event in revisions[known.etcd_revision]:
             place = place_of(event.key_value.key)
             if place is not None:
                 plural, key = place
                 numbers, values = known.history[plural].setdefault(key, ([], []))
-                numbers.append(known.told)
+                numbers.append(known.etcd_revision)
                 values.append(event.key_value if event.kind == PUT else None)
     return broken
 
 
-def wire_is_true(known: Known) -> Sentences:
-    """What arrived: answers of etcd, for its own questions; and an update made from an old object is never
-    stored (W8)."""
+def wire_is_true(known: Known) -> Violations:
+    """What arrived: replies of etcd, for the checks in etcd.py; and an update made from an old object is
+    never stored (W8)."""
     wire = known.world.wire
     if not wire:
         return ()
     broken: list[str] = []
     for sent, at, sender, to, message, outcome, _ in wire:
-        judge = ON_WIRE.get(type(message))
-        if judge is not None and outcome == "done":
-            judge(known, sent, at, sender, to, message, broken)
+        handler = ON_WIRE.get(type(message))
+        if handler is not None and outcome == "done":
+            handler(known, sent, at, sender, to, message, broken)
     wire.clear()
     return broken
 
 
-def question_asked(
+def on_etcd_request(
     known: Known, sent: Instant, at: Instant, sender: str, to: str, message: Any, broken: list[str]
 ) -> None:
-    """Somebody asks etcd."""
+    """Remember when a request was sent to etcd, and whether it writes."""
     wrote = type(message) is Txn and any(type(operation) is not Get for operation in message.success)
     known.asked[sender, message.id] = (sent, wrote)
 
 
-def question_answered(
+def on_etcd_reply(
     known: Known, sent: Instant, at: Instant, sender: str, to: str, message: Any, broken: list[str]
 ) -> None:
-    """etcd answers."""
+    """Record the operation for the check of linearizability."""
     asked = known.asked.pop((to, message.id), None)
     if asked is not None:
         wrote = asked[1] and type(message) is TxnReply and message.succeeded
@@ -533,14 +533,13 @@ def question_answered(
         known.mark = ()
 
 
-def question_refused(
+def on_etcd_refusal(
     known: Known, sent: Instant, at: Instant, sender: str, to: str, message: Any, broken: list[str]
 ) -> None:
-    """etcd does not answer."""
     known.asked.pop((to, message.id), None)
 
 
-def update_asked(
+def on_update_request(
     known: Known, sent: Instant, at: Instant, sender: str, to: str, message: Request, broken: list[str]
 ) -> None:
     """A client wants to put an object in the place of a version that it names."""
@@ -551,7 +550,7 @@ def update_asked(
             known.updates[sender, to, message.id] = (f"{message.resource} {key}", int(version))
 
 
-def update_answered(
+def on_update_response(
     known: Known, sent: Instant, at: Instant, sender: str, to: str, message: Response, broken: list[str]
 ) -> None:
     """It was stored: then the object stood at that version before."""
@@ -569,38 +568,38 @@ def update_answered(
 
 
 ON_WIRE: dict[type, Callable[..., None]] = {
-    Txn: question_asked,
-    Range: question_asked,
-    TxnReply: question_answered,
-    RangeReply: question_answered,
-    Refused: question_refused,
-    Request: update_asked,
-    Response: update_answered,
+    Txn: on_etcd_request,
+    Range: on_etcd_request,
+    TxnReply: on_etcd_reply,
+    RangeReply: on_etcd_reply,
+    Refused: on_etcd_refusal,
+    Request: on_update_request,
+    Response: on_update_response,
 }
 
 
-def copies_are_true(known: Known) -> Sentences:
+def copies_are_true(known: Known) -> Violations:
     """Each half minute: what a client's informer holds is what was stored at the version it has reached
     (W6)."""
-    if known.now < known.looked_at + LOOK_PERIOD:
+    if known.now < known.informers_checked_at + INFORMER_CHECK_PERIOD:
         return []
-    known.looked_at = known.now
+    known.informers_checked_at = known.now
     notes_lasting_trouble(known)
     broken = []
     for machine in known.world.machines.values():
         for component in machine.components.values():
             client = getattr(component, "client", None)
             for informer in getattr(client, "informers", ()):
-                broken += untrue(known, component.address, informer)
+                broken += informer_differences(known, component.address, informer)
     return broken
 
 
-def untrue(known: Known, address: str, informer: Any) -> list[str]:
+def informer_differences(known: Known, address: str, informer: Any) -> list[str]:
     """Where an informer differs from the store as it was at its version."""
     if not informer.synced or not str(informer.version or "").isdigit():
         return []
     version, plural = int(informer.version), informer.resource
-    if version > known.told:
+    if version > known.etcd_revision:
         return []
     labels = (
         parse_labels(informer.selection["labelSelector"]) if "labelSelector" in informer.selection else ()
@@ -630,7 +629,7 @@ def untrue(known: Known, address: str, informer: Any) -> list[str]:
 # At rest
 
 
-def control_plane_is_well(known: Known) -> Sentences:
+def control_plane_is_well(known: Known) -> Violations:
     """One leads etcd, every API server is ready, and one holds each lease (liveness)."""
     leaders = [member.address for member in known.view.etcd_members() if member.state.role == "leader"]
     if len(leaders) != 1:
@@ -652,7 +651,7 @@ def control_plane_is_well(known: Known) -> Sentences:
             yield f"{lease}: {stored} holds the lease, and {', '.join(holders) or 'nobody'} leads"
 
 
-def nodes_are_ready(known: Known) -> Sentences:
+def nodes_are_ready(known: Known) -> Violations:
     """Every node is ready and untainted (liveness)."""
     for name, node in known.objects["nodes"].items():
         ready = ready_of(node)
@@ -663,18 +662,18 @@ def nodes_are_ready(known: Known) -> Sentences:
             yield f"node {name} has no machine"
 
 
-def what_is_asked_for_is_there(known: Known) -> Sentences:
+def what_is_asked_for_is_there(known: Known) -> Violations:
     """Deployments, ReplicaSets and pods are as they were asked for, unless room or quota is missing (K8,
     liveness)."""
     for name, deployment in known.objects["deployments"].items():
         wanted = deployment["spec"].get("replicas", 1)
-        told = [
+        counts = [
             get(deployment, f"status.{field}", 0)
             for field in ("replicas", "updatedReplicas", "readyReplicas", "availableReplicas")
         ]
-        if told != [wanted] * 4 and not workloads.is_held_back(known, deployment):
+        if counts != [wanted] * 4 and not workloads.is_held_back(known, deployment):
             yield (
-                f"deployment {name} wants {wanted} pods and says that it has {told} (all, updated, ready, "
+                f"deployment {name} wants {wanted} pods and says that it has {counts} (all, updated, ready, "
                 "available)"
             )
     for name, replica_set in known.objects["replicasets"].items():
@@ -691,7 +690,7 @@ def what_is_asked_for_is_there(known: Known) -> Sentences:
             yield f"pod {name} is {get(pod, 'status.phase')} and not ready, on {pod['spec'].get('nodeName')}"
 
 
-def owners_are_there(known: Known) -> Sentences:
+def owners_are_there(known: Known) -> Violations:
     """Nothing that has owners has only owners that are gone (K5)."""
     living = {
         document["metadata"].get("uid") for objects in known.objects.values() for document in objects.values()
@@ -705,7 +704,7 @@ def owners_are_there(known: Known) -> Sentences:
                 yield f"{plural} {name} has been on its way out, and is still there"
 
 
-def nodes_run_what_the_api_says(known: Known) -> Sentences:
+def nodes_run_what_the_api_says(known: Known) -> Violations:
     """The containers that run on a machine are those of its pods, no more and no less (desired == actual)."""
     for machine in known.world.machines.values():
         if machine.role != "worker" or "containers" not in machine.components:
@@ -729,7 +728,7 @@ def nodes_run_what_the_api_says(known: Known) -> Sentences:
             yield f"{machine.name} does not run {each}"
 
 
-def endpoints_are_the_ready_pods(known: Known) -> Sentences:
+def endpoints_are_the_ready_pods(known: Known) -> Violations:
     """A Service's slices list exactly its ready pods as ready (K6)."""
     for name, service in known.objects["services"].items():
         selector = service["spec"].get("selector")
@@ -754,7 +753,7 @@ def endpoints_are_the_ready_pods(known: Known) -> Sentences:
             yield f"service {name} lists {sorted(listed)} as ready, and its ready pods are {sorted(wanted)}"
 
 
-def rules_follow_slices(known: Known) -> Sentences:
+def rules_follow_slices(known: Known) -> Violations:
     """On every healthy node the rules of the kernel are what the slices say (K12)."""
     for machine in known.world.machines.values():
         if machine.role != "worker" or "kube-proxy" not in machine.components:
@@ -772,7 +771,7 @@ def rules_follow_slices(known: Known) -> Sentences:
                 )
 
 
-def everything_is_journalled(known: Known) -> Sentences:
+def everything_is_journalled(known: Known) -> Violations:
     """Every revision of an object was recorded as a change, once; and the last of each is what we remember
     (W4)."""
     for plural, history in known.history.items():
@@ -787,7 +786,7 @@ def everything_is_journalled(known: Known) -> Sentences:
                 )
 
 
-def copies_are_new(known: Known) -> Sentences:
+def copies_are_new(known: Known) -> Violations:
     """Every informer has seen the newest version of everything (W4, liveness)."""
     for machine in known.world.machines.values():
         for component in machine.components.values():
@@ -796,7 +795,9 @@ def copies_are_new(known: Known) -> Sentences:
                     (
                         numbers[-1]
                         for key, (numbers, values) in known.history[informer.resource].items()
-                        if values[-1] is not None and key in informer.cache and numbers[-1] <= known.told - 5
+                        if values[-1] is not None
+                        and key in informer.cache
+                        and numbers[-1] <= known.etcd_revision - 5
                     ),
                     default=0,
                 )
@@ -840,7 +841,7 @@ def key_of(fact: ObjectStored) -> str:
     return f"{fact.namespace}/{fact.name}" if fact.namespace else fact.name
 
 
-AFTER_CHANGE: tuple[Callable[[Known, Change], Sentences], ...] = (
+AFTER_CHANGE: tuple[Callable[[Known, Change], Violations], ...] = (
     notes_trouble,
     causes_come_before,
     revisions_increase,
@@ -855,8 +856,8 @@ AFTER_CHANGE: tuple[Callable[[Known, Change], Sentences], ...] = (
     endpoints_follow,
     dark_nodes_lose_their_traffic,
 )
-AFTER_EVENT: tuple[Callable[[Known], Sentences], ...] = (etcd_holds, wire_is_true, copies_are_true)
-AT_REST: tuple[Callable[[Known], Sentences], ...] = (
+AFTER_EVENT: tuple[Callable[[Known], Violations], ...] = (etcd_holds, wire_is_true, copies_are_true)
+AT_REST: tuple[Callable[[Known], Violations], ...] = (
     control_plane_is_well,
     nodes_are_ready,
     what_is_asked_for_is_there,
@@ -871,28 +872,26 @@ AT_REST: tuple[Callable[[Known], Sentences], ...] = (
 
 
 class Invariants:
-    """All questions about one cluster, with their memory. Made before the first event, and asked in order."""
+    """All checks of one cluster, with their memory. Create it before the first event."""
 
     def __init__(self, cluster: Cluster) -> None:
         self.known = Known(cluster)
 
     def after_event(self) -> list[str]:
-        """What no longer holds after one event."""
-        return [
-            f"{question.__name__}: {answer}" for question in AFTER_EVENT for answer in question(self.known)
-        ]
+        """Return the violations after one event."""
+        return [f"{check.__name__}: {violation}" for check in AFTER_EVENT for violation in check(self.known)]
 
     def after_change(self, change: Change) -> list[str]:
-        """What a change says that must not be."""
+        """Return the violations that a change causes."""
         return [
-            f"{question.__name__}: {answer}"
-            for question in AFTER_CHANGE
-            for answer in question(self.known, change)
+            f"{check.__name__}: {violation}"
+            for check in AFTER_CHANGE
+            for violation in check(self.known, change)
         ]
 
     def at_rest(self) -> list[str]:
-        """What is not as it should be, long after the last trouble."""
-        return [f"{question.__name__}: {answer}" for question in AT_REST for answer in question(self.known)]
+        """Return the violations that remain long after the last fault."""
+        return [f"{check.__name__}: {violation}" for check in AT_REST for violation in check(self.known)]
 
     def leader(self) -> str | None:
         """The machine whose etcd leads now."""

@@ -58,8 +58,8 @@ def logs_match(members: Members, memory: Memory) -> list[str]:
             max(log.offset + 1, memory["logs match to"].get(member.address, 0)), log.last_index + 1
         ):
             entry = log.entry(index)
-            told = (name_of(entry), log.term_at(index - 1))
-            if known.setdefault((index, entry.term), told) != told:
+            signature = (name_of(entry), log.term_at(index - 1))
+            if known.setdefault((index, entry.term), signature) != signature:
                 broken.append(f"entry {index} of term {entry.term} differs on {member.address}")
         memory["logs match to"][member.address] = log.commit + 1
     return broken
@@ -74,10 +74,10 @@ def committed_alike(members: Members, memory: Memory) -> list[str]:
             max(log.offset + 1, memory["committed alike to"].get(member.address, 0)), log.commit + 1
         ):
             entry = log.entry(index)
-            told = (entry.term, name_of(entry))
-            if known.setdefault(index, told) != told:
+            signature = (entry.term, name_of(entry))
+            if known.setdefault(index, signature) != signature:
                 broken.append(
-                    f"{member.address} committed {told} at {index}, where {known[index]} was committed"
+                    f"{member.address} committed {signature} at {index}, where {known[index]} was committed"
                 )
         memory["committed alike to"][member.address] = log.commit + 1
     return broken
@@ -219,15 +219,17 @@ def operations_are_linearizable(members: Members, memory: Memory) -> list[str]:
 def revisions_are_never_reused(members: Members, memory: Memory) -> list[str]:
     """A revision stands for the same events on every member, for ever, and none is left out (W3)."""
     known = memory.setdefault("revisions", {})
-    heard = memory.setdefault("revisions heard", {})
+    checked = memory.setdefault("revisions heard", {})
     broken = []
     for member in members:
         store = member.store
-        boot, told = heard.get(member.address, (0, 0))
-        if boot == member.boot and told == store.revision:
+        boot, checked_up_to = checked.get(member.address, (0, 0))
+        if boot == member.boot and checked_up_to == store.revision:
             continue
         first = store.revision - len(store.history) + 1
-        for place in range(max(told + 1 if boot == member.boot else 0, first) - first, len(store.history)):
+        for place in range(
+            max(checked_up_to + 1 if boot == member.boot else 0, first) - first, len(store.history)
+        ):
             revision = store.history[place]
             if revision.number != first + place:
                 broken.append(
@@ -235,7 +237,7 @@ def revisions_are_never_reused(members: Members, memory: Memory) -> list[str]:
                 )
             if known.setdefault(revision.number, revision.events) != revision.events:
                 broken.append(f"revision {revision.number} differs on {member.address}")
-        heard[member.address] = (member.boot, store.revision)
+        checked[member.address] = (member.boot, store.revision)
     return broken
 
 
@@ -294,10 +296,8 @@ INVARIANTS = (
 
 
 def broken(members: Members, memory: Memory) -> list[str]:
-    """The answers to all questions."""
-    return [
-        f"{question.__name__}: {answer}" for question in INVARIANTS for answer in question(members, memory)
-    ]
+    """Run all checks and return their violations."""
+    return [f"{check.__name__}: {violation}" for check in INVARIANTS for violation in check(members, memory)]
 
 
 def replayed(listed: tuple[KeyValue, ...], received: list[WatchResponse]) -> list[KeyValue]:
@@ -328,11 +328,11 @@ def name_of(entry: Entry) -> tuple[str, int] | None:
     return None if entry.command is None else (entry.command.origin, entry.command.number)
 
 
-def changed(members: Members, memory: Memory, question: str) -> Iterator[tuple[EtcdMember, Any]]:
-    """The members whose log is not as `question` saw it last, with it; a restarted member is looked at from
+def changed(members: Members, memory: Memory, check: str) -> Iterator[tuple[EtcdMember, Any]]:
+    """The members whose log is not as `check` saw it last, with it; a restarted member is looked at from
     the beginning."""
-    marks = memory.setdefault(question, {})
-    reached = memory.setdefault(question + " to", {})
+    marks = memory.setdefault(check, {})
+    reached = memory.setdefault(check + " to", {})
     for member in members:
         log = member.state.log
         mark = (member.boot, log.last_index, log.last_term, log.commit)

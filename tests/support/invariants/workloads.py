@@ -17,7 +17,7 @@ from k8sarch.cluster.scheduler.snapshot import requests_of
 if TYPE_CHECKING:
     from .cluster import Known
 
-Sentences = Iterable[str]
+Violations = Iterable[str]
 
 DELAY = seconds(5)  # the disruption controller knows within this time that a pod is not ready
 TRACKING = "batch.kubernetes.io/job-tracking"
@@ -59,7 +59,7 @@ def before(known: "Known", fact: ObjectStored) -> dict | None:
 # After each change
 
 
-def pods_run_once(known: "Known", change: Change) -> Sentences:
+def pods_run_once(known: "Known", change: Change) -> Violations:
     """Containers of two pods of one name never run at the same time: a StatefulSet has one pod of each
     ordinal."""
     fact = change.fact
@@ -76,7 +76,7 @@ def runs(sandbox: Any) -> bool:
     return any(process.state == RUNNING for process in sandbox.processes.values())
 
 
-def removed_pods_have_stopped(known: "Known", change: Change) -> Sentences:
+def removed_pods_have_stopped(known: "Known", change: Change) -> Violations:
     """A pod is removed from the API only when its containers have stopped."""
     fact = change.fact
     if isinstance(fact, ObjectStored) and fact.resource == "pods" and fact.verb == "deleted":
@@ -87,7 +87,7 @@ def removed_pods_have_stopped(known: "Known", change: Change) -> Sentences:
             yield f"pod {place_of(fact)} was removed, and still runs on {machine.name}"
 
 
-def finalizers_hold(known: "Known", change: Change) -> Sentences:
+def finalizers_hold(known: "Known", change: Change) -> Violations:
     """A DELETE removes no object that has finalizers. Only the removal of the last one does."""
     fact = change.fact
     if isinstance(fact, ObjectStored) and fact.verb == "deleted" and fact.request:
@@ -97,7 +97,7 @@ def finalizers_hold(known: "Known", change: Change) -> Sentences:
             yield f"{fact.resource} {place_of(fact)} was deleted in spite of its finalizers {finalizers}"
 
 
-def jobs_count_once(known: "Known", change: Change) -> Sentences:
+def jobs_count_once(known: "Known", change: Change) -> Violations:
     """A Job runs no more pods than its parallelism, counts each pod and each index once, and forgets none."""
     fact = change.fact
     if not isinstance(fact, ObjectStored) or fact.verb == "deleted":
@@ -128,7 +128,7 @@ def jobs_count_once(known: "Known", change: Change) -> Sentences:
                 yield f"job {place_of(fact)} counts {counted} succeeded pods, and there were {truth}"
 
 
-def another_pod(known: "Known", fact: ObjectStored, uid: str) -> Sentences:
+def another_pod(known: "Known", fact: ObjectStored, uid: str) -> Violations:
     """What is wrong with a new pod of a Job."""
     job = next((each for each in known.objects["jobs"].values() if each["metadata"]["uid"] == uid), None)
     if job is None or not known.is_quiet(known.now):
@@ -155,7 +155,7 @@ def indexes(text: str) -> set[int]:
     return found
 
 
-def budgets_hold(known: "Known", change: Change) -> Sentences:
+def budgets_hold(known: "Known", change: Change) -> Violations:
     """An eviction leaves as many healthy pods as a PodDisruptionBudget requires. Pods that were lost a moment
     before may still count."""
     fact, memory = change.fact, known.workloads
@@ -206,7 +206,7 @@ def is_evicted(pod: dict) -> bool:
     return any(each.get("reason") == "EvictionByEvictionAPI" for each in get(pod, "status.conditions", ()))
 
 
-def claims_have_one_volume(known: "Known", change: Change) -> Sentences:
+def claims_have_one_volume(known: "Known", change: Change) -> Violations:
     """A bound claim keeps its volume, and no other claim has it."""
     fact = change.fact
     if not isinstance(fact, ObjectStored) or fact.verb == "deleted":
@@ -227,7 +227,7 @@ def claims_have_one_volume(known: "Known", change: Change) -> Sentences:
                     yield f"volume {fact.name} was taken from claim {key}"
 
 
-def quotas_hold(known: "Known", change: Change) -> Sentences:
+def quotas_hold(known: "Known", change: Change) -> Violations:
     """No pod is created that exceeds the quota of its namespace."""
     fact = change.fact
     if isinstance(fact, ObjectStored) and fact.resource == "pods" and fact.verb == "created":
@@ -262,7 +262,7 @@ def is_held_back(known: "Known", document: dict) -> bool:
     )
 
 
-def workloads_are_complete(known: "Known") -> Sentences:
+def workloads_are_complete(known: "Known") -> Violations:
     """StatefulSets, DaemonSets and ReplicationControllers have all their pods, in the newest version, and
     Jobs have ended."""
     workers = sum(machine.role == "worker" for machine in known.world.machines.values())
@@ -278,9 +278,9 @@ def workloads_are_complete(known: "Known") -> Sentences:
         for name, document in known.objects[plural].items():
             count = document["spec"].get("replicas", 1) if wanted is None else wanted
             status = document.get("status") or {}
-            told = [status.get(field, 0) for field in fields]
-            if told != [count] * len(fields) and not is_held_back(known, document):
-                yield f"{plural} {name} wants {count} pods and says {dict(zip(fields, told, strict=True))}"
+            actual = [status.get(field, 0) for field in fields]
+            if actual != [count] * len(fields) and not is_held_back(known, document):
+                yield f"{plural} {name} wants {count} pods and says {dict(zip(fields, actual, strict=True))}"
     for name, job in known.objects["jobs"].items():
         ended = [each["type"] for each in get(job, "status.conditions", ()) if each["status"] == "True"]
         if not {"Complete", "Failed"} & set(ended):
@@ -289,14 +289,14 @@ def workloads_are_complete(known: "Known") -> Sentences:
             yield f"job {name} is complete and failed"
 
 
-def finished_pods_are_counted(known: "Known") -> Sentences:
+def finished_pods_are_counted(known: "Known") -> Violations:
     """No finished pod still waits to be counted by its Job."""
     for name, pod in known.objects["pods"].items():
         if is_finished(pod) and TRACKING in (pod["metadata"].get("finalizers") or ()):
             yield f"pod {name} has ended, and its Job has not counted it"
 
 
-def waiting_pods_have_no_room(known: "Known") -> Sentences:
+def waiting_pods_have_no_room(known: "Known") -> Violations:
     """A pod without a node fits on none, even without the pods of lower priority (K7)."""
     for name, pod in known.objects["pods"].items():
         if not waits(pod) or pod["spec"].get("affinity"):
@@ -315,7 +315,7 @@ def waiting_pods_have_no_room(known: "Known") -> Sentences:
                 break
 
 
-def claims_are_bound(known: "Known") -> Sentences:
+def claims_are_bound(known: "Known") -> Violations:
     """Claims that pods use are bound to volumes that are bound to them."""
     for name, claim in known.objects["persistentvolumeclaims"].items():
         volume = known.objects["persistentvolumes"].get(get(claim, "spec.volumeName", ""))
@@ -337,7 +337,7 @@ def claims_are_bound(known: "Known") -> Sentences:
             yield f"volume {name} outlived its claim {reference['name']}"
 
 
-def budgets_are_counted(known: "Known") -> Sentences:
+def budgets_are_counted(known: "Known") -> Violations:
     """The status of a PodDisruptionBudget is correct."""
     for name, budget in known.objects["poddisruptionbudgets"].items():
         selector = from_label_selector(budget["spec"].get("selector"))
@@ -349,7 +349,7 @@ def budgets_are_counted(known: "Known") -> Sentences:
             yield f"budget {name} says {budget.get('status')}, and {healthy} pods are healthy"
 
 
-def quotas_are_counted(known: "Known") -> Sentences:
+def quotas_are_counted(known: "Known") -> Violations:
     """The usage in the status of a ResourceQuota is correct."""
     for name, quota in known.objects["resourcequotas"].items():
         namespace = quota["metadata"]["namespace"]
@@ -359,12 +359,12 @@ def quotas_are_counted(known: "Known") -> Sentences:
             "count/deployments.apps": len(in_namespace(known, "deployments", namespace)) * 1000,
             "requests.cpu": sum(requests_of(pod["spec"]).cpu for pod in pods),
         }
-        told = {key: thousandths(amount) for key, amount in get(quota, "status.used", {}).items()}
-        if told != {key: truth[key] for key in quota["spec"]["hard"]}:
+        reported = {key: thousandths(amount) for key, amount in get(quota, "status.used", {}).items()}
+        if reported != {key: truth[key] for key in quota["spec"]["hard"]}:
             yield f"quota {name} says {get(quota, 'status.used')}, and the truth is {truth}"
 
 
-def autoscalers_rule(known: "Known") -> Sentences:
+def autoscalers_rule(known: "Known") -> Violations:
     """A HorizontalPodAutoscaler keeps its workload within its limits."""
     for name, scaler in known.objects["horizontalpodautoscalers"].items():
         spec = scaler["spec"]
@@ -376,7 +376,7 @@ def autoscalers_rule(known: "Known") -> Sentences:
             yield f"autoscaler {name} leaves {count} replicas"
 
 
-def namespaces_contain_everything(known: "Known") -> Sentences:
+def namespaces_contain_everything(known: "Known") -> Violations:
     """Nothing remains of a deleted namespace, nor of the objects of a deleted custom kind."""
     for plural, objects in known.objects.items():
         if "." in plural and objects and plural not in known.objects["customresourcedefinitions"]:
@@ -387,7 +387,7 @@ def namespaces_contain_everything(known: "Known") -> Sentences:
                 yield f"{plural} {name} outlived its namespace"
 
 
-def policies_are_known(known: "Known") -> Sentences:
+def policies_are_known(known: "Known") -> Violations:
     """Every node applies the stored NetworkPolicies."""
     wanted = {
         name: policy["metadata"]["resourceVersion"]

@@ -26,7 +26,7 @@ from tests.bench.classroom.server import serve
 
 RESTS = 0.05  # CPU seconds a second
 JOINING = 10.0  # real seconds in which everybody is in
-COMING = 8.5  # of these, in which they come to the door
+COMING = 8.5  # of these, in which they open the join page
 CLICKING = 15.0  # real seconds of clicks in the class
 FAULT_PATIENCE = 20.0  # real seconds until the class's fault has to be seen everywhere
 AFTERWARDS = 10.0  # real seconds of clicks after it
@@ -53,8 +53,8 @@ class Row:
     holds: bool | None = None
 
     def __str__(self) -> str:
-        said = {True: "holds", False: "BROKEN", None: ""}[self.holds]
-        return f"{self.name:<58} {self.value:>10.4g} {self.unit:<12} {self.promise:<16} {said}".rstrip()
+        verdict = {True: "holds", False: "BROKEN", None: ""}[self.holds]
+        return f"{self.name:<58} {self.value:>10.4g} {self.unit:<12} {self.promise:<16} {verdict}".rstrip()
 
 
 def under(name: str, value: float, unit: str, most: float) -> Row:
@@ -76,15 +76,15 @@ def taken(pairs: list[tuple[float, float]], since: float = 0.0) -> list[float]:
 class ClassRun:
     """One run with `learners` in the class; `more` says whether it goes on until something breaks."""
 
-    def __init__(self, learners: int, more: bool, say: Callable[[str], None]) -> None:
-        self.count, self.more, self.say = min(learners, LEARNERS_MAX), more, say
+    def __init__(self, learners: int, more: bool, report: Callable[[str], None]) -> None:
+        self.count, self.more, self.report = min(learners, LEARNERS_MAX), more, report
         self.seen = Seen()
         self.people: list[Learner] = []
         self.tasks: set[asyncio.Task[Any]] = set()
         self.ends = asyncio.Event()
 
     async def run(self) -> None:
-        """All of it; figures are said as they come."""
+        """Run all measurements and report each figure as it comes."""
         with tempfile.TemporaryDirectory() as folder:
             self.served = serve(Path(folder))
             try:
@@ -99,27 +99,27 @@ class ClassRun:
 
     async def measure(self) -> None:
         self.last_step = time.monotonic() + LONGEST
-        self.say(f"load of this machine before: {load()}")
-        await self.it_rests()
+        self.report(f"load of this machine before: {load()}")
+        await self.wait_until_idle()
         self.instructor = Instructor(self.served.address)
         await self.instructor.sign_in(self.served.instructor, self.served.password)
         self.number, self.code = await self.instructor.new_class("Load run")
         await self.instructor.choose(self.number, LESSON_NUMBER)
         await self.instructor.watch(self.number)
-        await self.the_joining()
-        await self.the_class()
-        await self.the_fault()
+        await self.measure_joining()
+        await self.measure_clicks()
+        await self.measure_class_fault()
         if self.more:
-            await self.the_limit()
-        self.say(f"load of this machine after: {load()}")
+            await self.find_limit()
+        self.report(f"load of this machine after: {load()}")
         for failure, count in counted(self.seen.failures):
-            self.say(f"{count} x {failure}")
+            self.report(f"{count} x {failure}")
         for error, count in counted(self.served.errors()):
-            self.say(f"{count} x the server logged: {error}")
+            self.report(f"{count} x the server logged: {error}")
 
     # Parts
 
-    async def it_rests(self) -> None:
+    async def wait_until_idle(self) -> None:
         """The server has made ready what all share: it computes next to nothing. A class does not come in the
         second in which its server starts."""
         spent = -1.0
@@ -127,16 +127,16 @@ class ClassRun:
             spent = self.used()
             await asyncio.sleep(1.0)
 
-    async def the_joining(self) -> None:
+    async def measure_joining(self) -> None:
         """Everybody comes within COMING, and is in within JOINING."""
         begun, spent = time.monotonic(), self.used()
-        came = await self.come(self.count, COMING, self.code)
+        came = await self.arrive(self.count, COMING, self.code)
         took = time.monotonic() - begun
         seen = self.seen
-        self.say(f"-- {came} of {self.count} learners join; they come within {COMING:g} s")
+        self.report(f"-- {came} of {self.count} learners join; they come within {COMING:g} s")
         self.rows(
             under("the join page, p99", percentile(taken(seen.joins), 0.99), "s", JOIN_P99),
-            under("through the door, p99", percentile(taken(seen.doors), 0.99), "s", JOIN_P99),
+            under("Join to the lesson's page, p99", percentile(taken(seen.join_posts), 0.99), "s", JOIN_P99),
             under("Join to first picture, p99", percentile(taken(seen.projections), 0.99), "s", PICTURE_P99),
             Row("the same, p50", percentile(taken(seen.projections), 0.5), "s"),
             under("everybody is in after", took if came == self.count else inf, "s", JOINING),
@@ -144,25 +144,25 @@ class ClassRun:
             Row("the collector's longest stop", self.span("collection", begun).longest * 1e3, "ms"),
         )
 
-    async def the_class(self) -> None:
+    async def measure_clicks(self) -> None:
         """Clusters at x1, clicks, console and projector."""
         await asyncio.sleep(SETTLES)
         begun, spent, frames = time.monotonic(), self.used(), self.seen.frames
         self.click_on(self.people)
         await asyncio.sleep(CLICKING)
         took = time.monotonic() - begun
-        self.say(f"-- {len(self.people)} clusters at x1, {len(taken(self.seen.clicks, begun))} clicks")
+        self.report(f"-- {len(self.people)} clusters at x1, {len(taken(self.seen.clicks, begun))} clicks")
         self.rows(
             *self.clicks(begun),
             *self.loop(begun),
             *self.walls(begun),
-            *self.looks(begun),
+            *self.renders(begun),
             Row("frames to a learner", (self.seen.frames - frames) / took / len(self.people), "a s"),
             *self.cores(begun, spent),
             self.memory(),
         )
 
-    async def the_fault(self) -> None:
+    async def measure_class_fault(self) -> None:
         """One fault for the whole class, by the console's form: the same instant of every cluster."""
         begun, spent = time.monotonic(), self.used()
         for learner in self.people:
@@ -179,7 +179,7 @@ class ClassRun:
         since = time.monotonic()
         await asyncio.sleep(AFTERWARDS)
         everybody = len(self.people)
-        self.say(f"-- a fault for the class, then {len(taken(self.seen.clicks, since))} clicks")
+        self.report(f"-- a fault for the class, then {len(taken(self.seen.clicks, since))} clicks")
         self.rows(
             Row("clusters in which it is seen", len(seen), f"of {everybody}", "all", len(seen) == everybody),
             Row("the console's form is answered after", asked, "s"),
@@ -188,19 +188,19 @@ class ClassRun:
             *self.clicks(since),
             *self.loop(begun),
             *self.walls(begun),
-            *self.looks(begun),
+            *self.renders(begun),
             *self.cores(begun, spent),
             self.memory(),
         )
 
-    async def the_limit(self) -> None:
+    async def find_limit(self) -> None:
         """More learners, until a promise breaks or the server's limit is reached."""
-        self.say(f"-- more learners, {STEP} at a time, in further classes")
+        self.report(f"-- more learners, {STEP} at a time, in further classes")
         inside, code = self.count, self.code
         holds_last = sum(each.is_in for each in self.people)
         while holds_last + STEP <= SANDBOXES_ALIVE_MAX:
             if time.monotonic() > self.last_step:
-                self.say(f"the time of this run is over; {holds_last} are held, and more may be")
+                self.report(f"the time of this run is over; {holds_last} are held, and more may be")
                 break
             if inside + STEP > LEARNERS_MAX:
                 try:
@@ -208,14 +208,14 @@ class ClassRun:
                     await self.instructor.choose(number, LESSON_NUMBER)
                     await self.instructor.watch(number)
                 except Failures as error:
-                    self.say(
+                    self.report(
                         f"gives way at {holds_last}: the instructor's pages ({type(error).__name__} {error})"
                     )
                     break
                 inside = 0
             arrived = time.monotonic()
             known = len(self.people)
-            await self.come(STEP, STEP_JOINING, code)
+            await self.arrive(STEP, STEP_JOINING, code)
             inside += STEP
             self.click_on(self.people[known:])
             await asyncio.sleep(SETTLES)
@@ -226,12 +226,12 @@ class ClassRun:
             click, shown = percentile(clicks, 0.99), percentile(projections, 0.99)
             share = (self.used() - spent) / (time.monotonic() - begun)
             late = self.span("late", begun)
-            told = (
+            summary = (
                 f"click p50 {percentile(clicks, 0.5) * 1e3:.0f} ms, p99 {click * 1e3:.0f} ms; first picture "
                 f"p99 {shown:.2f} s; server {share:.0%} of a core; loop late {late.mean * 1e3:.0f} ms on "
                 f"average, {late.longest * 1e3:.0f} ms at most; {self.served.resident() / 2**20:.0f} MiB"
             )
-            self.say(f"{alive:>4} learners: {told}")
+            self.report(f"{alive:>4} learners: {summary}")
             broken = [
                 name
                 for name, is_broken in (
@@ -243,14 +243,14 @@ class ClassRun:
                 if is_broken
             ]
             if broken:
-                self.say(f"gives way at {alive}: {', '.join(broken)}")
+                self.report(f"gives way at {alive}: {', '.join(broken)}")
                 break
             holds_last = alive
         self.rows(Row("learners that it holds with every promise kept", holds_last, "learners"))
 
     # People
 
-    async def come(self, count: int, within: float, code: str) -> int:
+    async def arrive(self, count: int, within: float, code: str) -> int:
         """So many learners come, evenly; returns how many are in."""
         fresh = [
             Learner(self.served.address, len(self.people) + place + 1, self.seen) for place in range(count)
@@ -258,7 +258,7 @@ class ClassRun:
 
         async def arrive(learner: Learner, wait: float) -> bool:
             await asyncio.sleep(wait)
-            return await learner.come(code)
+            return await learner.arrive(code)
 
         came = await asyncio.gather(
             *(arrive(learner, within * place / count) for place, learner in enumerate(fresh))
@@ -277,7 +277,7 @@ class ClassRun:
 
     def rows(self, *rows: Row) -> None:
         for row in rows:
-            self.say(str(row))
+            self.report(str(row))
 
     def clicks(self, since: float) -> Iterator[Row]:
         """From a click to the frame that shows it."""
@@ -300,26 +300,28 @@ class ClassRun:
             if span.count:
                 yield Row(f"a {name}, on average ({span.count} of them)", span.mean * 1e3, "ms")
 
-    def looks(self, since: float) -> Iterator[Row]:
-        """What walls and lines compute, in the thread that paints them."""
+    def renders(self, since: float) -> Iterator[Row]:
+        """The cost of rendering consoles, projectors and class bars."""
         took = time.monotonic() - since
         for name in ("ConsoleConsumer", "ProjectorConsumer", "ClassBarConsumer", "Recorder"):
             span = self.span(f"look of {name}", since)
             if span.count:
-                yield Row(f"{name}: computing ({span.count} looks)", 100 * span.seconds / took, "% of a core")
+                yield Row(
+                    f"{name}: computing ({span.count} renders)", 100 * span.seconds / took, "% of a core"
+                )
 
     def walls(self, since: float) -> Iterator[Row]:
         """Updates of the console."""
         took = time.monotonic() - since
-        heard = [size for line in self.instructor.consoles[:1] for at, size in line.heard if at >= since]
+        sizes = [size for line in self.instructor.consoles[:1] for at, size in line.heard if at >= since]
         yield Row(
             "updates of the console",
-            len(heard) / took,
+            len(sizes) / took,
             "a s",
             "at most 2",
-            len(heard) / took <= WALL_MAX + 0.1,
+            len(sizes) / took <= WALL_MAX + 0.1,
         )
-        yield Row("the same, on the wire", sum(heard) / took / 1024, "KiB/s")
+        yield Row("the same, on the wire", sum(sizes) / took / 1024, "KiB/s")
 
     def cores(self, since: float, spent: float, came: int = 0) -> Iterator[Row]:
         """Computing of the server, and of these clients."""
@@ -377,6 +379,6 @@ def load() -> str:
     return f"{', '.join(f'{each:.2f}' for each in averages)} (1, 5, 15 min) on {cores} cores"
 
 
-def counted(sayings: list[str]) -> list[tuple[str, int]]:
-    """Each saying with how often it was said."""
-    return [(each, sayings.count(each)) for each in dict.fromkeys(sayings)]
+def counted(messages: list[str]) -> list[tuple[str, int]]:
+    """Return each distinct message with its count."""
+    return [(each, messages.count(each)) for each in dict.fromkeys(messages)]

@@ -53,10 +53,10 @@ class FailoverRun:
     """`failures` is the number of server failures, without service restarts. `gaps` has, for each kind of
     failure, how long each page was disconnected."""
 
-    def __init__(self, learners: int, failures: int, overlap: bool, say: Callable[[str], None]) -> None:
+    def __init__(self, learners: int, failures: int, overlap: bool, report: Callable[[str], None]) -> None:
         self.overlap = overlap
-        self.count, self.failures, self.say = learners, failures, say
-        self.dice = random.Random(15)
+        self.count, self.failures, self.report = learners, failures, report
+        self.rng = random.Random(15)
         self.learners: list[Witness] = []
         self.away: set[Witness] = set()
         self.gaps: dict[str, list[float]] = {kind: [] for kind in ("none", *FAILURES)}
@@ -81,12 +81,12 @@ class FailoverRun:
 
     async def measure(self) -> None:
         await self.site.revive()
-        self.say(f"load of this machine before: {load()}")
+        self.report(f"load of this machine before: {load()}")
         async with Balancer([server.port for server in self.site.servers]) as self.balancer:
             try:
                 self.begin(self.site.keep_running(0.0 if self.overlap else BACK_OFF))
                 await self.open_classes()
-                await self.say_cores()
+                await self.report_cores()
                 done: Counter[str] = Counter()
                 while sum(done[kind] for kind in SERVER_FAILURES) < self.failures:
                     done[await self.fail(done.total() + 1)] += 1
@@ -94,23 +94,23 @@ class FailoverRun:
                 for task in self.tasks:
                     task.cancel()
                 await asyncio.gather(*self.tasks, return_exceptions=True)
-        self.say(f"load of this machine after: {load()}")
+        self.report(f"load of this machine after: {load()}")
         for kind, gaps in self.gaps.items():
             if gaps or done[kind]:
-                self.say(f"-- {kind}: {done[kind]} times, {len(gaps)} lost sockets")
+                self.report(f"-- {kind}: {done[kind]} times, {len(gaps)} lost sockets")
                 late = sum(gap >= GOES_ON_WITHIN for gap in gaps)
-                self.say(str(Row("from the failure to the next picture, p50", percentile(gaps, 0.5), "s")))
-                self.say(
+                self.report(str(Row("from the failure to the next picture, p50", percentile(gaps, 0.5), "s")))
+                self.report(
                     str(under(f"the longest ({late} are late)", max(gaps, default=0), "s", GOES_ON_WITHIN))
                 )
         waits = [wait for learner in self.learners for wait in learner.waits]
-        self.say("-- over the whole run")
+        self.report("-- over the whole run")
         for name, spans in (
             ("a command to its frame", waits),
             ("a closed console or class bar is back", self.side_gaps),
         ):
             for label, share in (("p50", 0.5), ("p99", 0.99), ("the longest", 1.0)):
-                self.say(str(Row(f"{name}, {label}", percentile(spans, share), "s")))
+                self.report(str(Row(f"{name}, {label}", percentile(spans, share), "s")))
 
     # People
 
@@ -126,12 +126,12 @@ class FailoverRun:
             classes.append((code, range(first, min(first + CLASS_SIZE, self.count))))
         await asyncio.gather(*(self.fill_class(*each) for each in classes))
 
-    async def say_cores(self) -> None:
-        """Say what the site computes while nothing fails. The rest of the cores is left for takeovers."""
+    async def report_cores(self) -> None:
+        """Report what the site computes while nothing fails. The rest of the cores is left for takeovers."""
         await asyncio.sleep(SETTLE)
         before = used(self.site)
         await asyncio.sleep(CLICK_EACH)
-        self.say(f"-- {len(self.learners)} learners are at work; {cores(self.site, before, CLICK_EACH)}")
+        self.report(f"-- {len(self.learners)} learners are at work; {cores(self.site, before, CLICK_EACH)}")
 
     async def fill_class(self, code: str, numbers: range) -> None:
         for number in numbers:
@@ -161,7 +161,7 @@ class FailoverRun:
                 if lost_at is not None:
                     self.side_gaps.append(updates[0][0] - lost_at)
                 lost_at = max(socket.heard_at, self.latest[1])
-            await asyncio.sleep(self.dice.uniform(1, 2))
+            await asyncio.sleep(self.rng.uniform(1, 2))
 
     async def act(self, learner: Witness) -> None:
         while True:
@@ -219,10 +219,10 @@ class FailoverRun:
         """Let something fail, and wait until everybody is back. Returns the kind of failure."""
         may_freeze = not (self.frozen and self.overlap)
         kinds = {kind: weight for kind, weight in FAILURES.items() if kind != "freeze" or may_freeze}
-        (kind,) = self.dice.choices(list(kinds), list(kinds.values()))
+        (kind,) = self.rng.choices(list(kinds), list(kinds.values()))
         may_be_down = self.overlap or (self.frozen is not None and kind.startswith("restart"))
         await self.until_settled(SERVERS - may_be_down)
-        site, server = self.site, self.dice.choice(self.working())
+        site, server = self.site, self.rng.choice(self.working())
         begun, known = time.monotonic(), len(self.gaps[kind])
         self.latest = kind, begun
         if kind == "freeze":
@@ -240,7 +240,7 @@ class FailoverRun:
         self.unrest_at = time.monotonic()
         await self.until_settled(0)
         gaps, what = self.gaps[kind][known:], kind if " " in kind else f"{kind} {server.name}"
-        self.say(
+        self.report(
             f"{number:>4}. {what}: {len(gaps)} learners connected again within {max(gaps, default=0):.1f} s"
         )
         return kind
@@ -264,7 +264,7 @@ class FailoverRun:
                 wrong += [(learner.sandbox, found) for found in replay.result()]
         ((predictions,),) = database.rows("select count(*) from courses_prediction")
         ((forks,),) = database.rows("select count(*) from sandbox_branchrecord where parent_id is not null")
-        self.say("-- what the learners saw, against the tapes")
+        self.report("-- what the learners saw, against the tapes")
         for row in (
             Row("commands that were sent", sum(each.clicks for each in learners), ""),
             Row("acknowledged", sum(len(each.acknowledged) for each in learners), ""),
@@ -274,13 +274,13 @@ class FailoverRun:
             Row("branches that no learner asked for", forks, "", "none", not forks),
             Row("predictions that are saved", predictions, "", "all", predictions == len(learners)),
         ):
-            self.say(str(row))
+            self.report(str(row))
         for found in wrong[:10]:
-            self.say(f"wrong: {found}")
+            self.report(f"wrong: {found}")
         for error, count in self.site.errors().most_common(10):
-            self.say(f"{count} x a server logged: {error}")
+            self.report(f"{count} x a server logged: {error}")
         if lost or wrong or forks:
-            self.say(f"The database and the logs are in {self.keep_evidence()}.")
+            self.report(f"The database and the logs are in {self.keep_evidence()}.")
 
     def keep_evidence(self) -> Path:
         """Copy the logs and dump the database, without its checkpoints, into a new folder."""

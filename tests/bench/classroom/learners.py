@@ -28,13 +28,14 @@ Failures = (OSError, EOFError, TimeoutError, Refused, Ended, WebSocketException)
 
 @dataclass(slots=True)
 class Seen:
-    """What the learners of one run saw. Each list is (real instant, real seconds): `joins` of the page of the
-    door, `doors` from pressing Join to the lesson's page, `projections` from pressing Join to the first
-    projection.
+    """The measurements of one run. Each list holds (real instant, real seconds).
+
+    `joins` times the join page, `join_posts` from pressing Join to the lesson's page, and `projections` from
+    pressing Join to the first projection.
     """
 
     joins: list[tuple[float, float]] = field(default_factory=list)
-    doors: list[tuple[float, float]] = field(default_factory=list)
+    join_posts: list[tuple[float, float]] = field(default_factory=list)
     projections: list[tuple[float, float]] = field(default_factory=list)
     clicks: list[tuple[float, float]] = field(default_factory=list)
     frames: int = 0
@@ -47,14 +48,14 @@ class Learner:
     def __init__(self, address: str, number: int, seen: Seen) -> None:
         self.browser = Browser(address)
         self.number, self.seen = number, seen
-        self.dice = random.Random(number)
-        self.stage = Stage(self.heard)
+        self.rng = random.Random(number)
+        self.stage = Stage(self.on_message)
         self.lines: list[HtmxSocket] = []
         self.is_in = False
         self.affected_at: float | None = None  # real instant at which the class's fault was seen here
         self.awaited = ""  # a machine whose power is going to be cut for all
 
-    async def come(self, code: str) -> bool:
+    async def arrive(self, code: str) -> bool:
         """Join, and see the first projection of the class's lesson; returns whether that went well."""
         try:
             await self.join(code)
@@ -65,24 +66,24 @@ class Learner:
         return True
 
     async def join(self, code: str) -> None:
-        """The page of the door, and in: the lesson's page with all that belongs to it, up to the first
-        projection. Raises Refused when it leads elsewhere."""
+        """Load the join page, join, and load the lesson up to its first projection. Raises Refused if joining
+        leads elsewhere.
+        """
         begun = time.monotonic()
         page = await self.browser.get(f"/join/?code={code}")
         self.seen.joins.append((begun, time.monotonic() - begun))
         await self.browser.assets(page)
         begun = time.monotonic()
         page = await self.browser.post("/join/", {"code": code, "nickname": f"Learner {self.number}"})
-        self.seen.doors.append((begun, time.monotonic() - begun))
+        self.seen.join_posts.append((begun, time.monotonic() - begun))
         if page.path != LESSON:
-            raise Refused(f"the door leads to {page.path}, not to the lesson")
+            raise Refused(f"joining leads to {page.path}, not to the lesson")
         await self.browser.assets(page)
         await self.stage.open(self.browser, SOCKET)
         self.seen.projections.append((begun, time.monotonic() - begun))
         self.lines = await open_htmx_sockets(self.browser, page)
 
-    def heard(self, content: dict) -> None:
-        """A message of the stage has come."""
+    def on_message(self, content: dict) -> None:
         self.seen.frames += 1
         if self.awaited and self.affected_at is None:
             machine = self.stage.tables.get("machines", {}).get(self.awaited)
@@ -91,9 +92,9 @@ class Learner:
 
     async def click_on(self, ends: asyncio.Event) -> None:
         """Pull a cable and put it back, again and again, until `ends`."""
-        wait = self.dice.uniform(0.2, CLICK_EACH)
+        wait = self.rng.uniform(0.2, CLICK_EACH)
         while not await happened(ends, wait) and self.is_in:
-            wait = CLICK_EACH * self.dice.uniform(0.8, 1.2)
+            wait = CLICK_EACH * self.rng.uniform(0.8, 1.2)
             begun = time.monotonic()
             try:
                 async with asyncio.timeout(CLICK_PATIENCE):
@@ -112,7 +113,6 @@ class Learner:
         await self.stage.until(lambda: self.stage.tables["machines"][CLICKED]["cable"] != was)
 
     async def close(self) -> None:
-        """Go home."""
         with suppress(*Failures):
             await self.stage.close()
             for line in self.lines:
@@ -128,7 +128,7 @@ async def happened(event: asyncio.Event, within: float) -> bool:
 
 
 class Instructor:
-    """Who teaches: signed in, with a console and a projector a class."""
+    """A signed-in instructor with a console and a projector for each class."""
 
     def __init__(self, address: str) -> None:
         self.browser = Browser(address)
@@ -137,7 +137,7 @@ class Instructor:
         self.projectors: list[HtmxSocket] = []
 
     async def sign_in(self, name: str, password: str) -> None:
-        """Through the door. Raises Refused."""
+        """Raises Refused if signing in fails."""
         await self.browser.get("/sign-in/")
         await self.browser.post("/sign-in/", {"username": name, "password": password})
 
@@ -155,8 +155,8 @@ class Instructor:
 
     async def class_fault(self, number: int, machine: str) -> None:
         """A power cut for the whole class. Raises Refused with what the console says."""
-        told = {"fault": "power_off", "where": machine, "is_confirmed": "on"}
-        page = await self.browser.post(f"/teach/classes/{number}/faults/", told)
+        form = {"fault": "power_off", "where": machine, "is_confirmed": "on"}
+        page = await self.browser.post(f"/teach/classes/{number}/faults/", form)
         refusal = REFUSAL.search(page.text)
         if refusal is not None:
             raise Refused(refusal[1])
@@ -171,7 +171,6 @@ class Instructor:
         return page
 
     async def close(self) -> None:
-        """Go home."""
         with suppress(*Failures):
             for line in (*self.consoles, *self.projectors):
                 await line.close()

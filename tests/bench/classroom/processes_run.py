@@ -46,15 +46,15 @@ def used(site: SharedSite) -> list[float]:
 
 
 def cores(site: SharedSite, before: list[float], took: float) -> str:
-    """Say what each part has computed in the `took` real seconds since `before`."""
+    """Describe what each part has computed in the `took` real seconds since `before`."""
     *servers, database, learners = [(now - then) / took for now, then in zip(used(site), before, strict=True)]
     of_servers = " + ".join(f"{each:.0%}" for each in servers)
     return f"of a core: servers {of_servers}, PostgreSQL {database:.0%}, learners {learners:.0%}"
 
 
 class ProcessesRun:
-    def __init__(self, processes: int, say: Callable[[str], None]) -> None:
-        self.processes, self.say = processes, say
+    def __init__(self, processes: int, report: Callable[[str], None]) -> None:
+        self.processes, self.report = processes, report
         self.seen, self.ends = Seen(), asyncio.Event()
         self.tasks: list[asyncio.Task] = []
 
@@ -66,7 +66,7 @@ class ProcessesRun:
             self.site = site
             asyncio.run(self.measure())
             for error, count in site.errors().most_common(10):
-                self.say(f"{count} x a server logged: {error}")
+                self.report(f"{count} x a server logged: {error}")
 
     async def measure(self) -> None:
         await self.site.revive()
@@ -75,7 +75,9 @@ class ProcessesRun:
         for place, server in enumerate(self.site.servers):
             for thread in Path(f"/proc/{server.process.pid}/task").iterdir():
                 os.sched_setaffinity(int(thread.name), [allowed[place % len(allowed)]])
-        self.say(f"{self.processes} servers on {len(allowed)} cores; load of this machine before: {load()}")
+        self.report(
+            f"{self.processes} servers on {len(allowed)} cores; load of this machine before: {load()}"
+        )
         instructor, demo = Instructor(self.site.servers[0].address), self.site.demo
         await instructor.sign_in(demo["instructor"], demo["password"])
         held, has_failed = 0, False
@@ -89,7 +91,7 @@ class ProcessesRun:
                 has_failed = True
         self.ends.set()
         await asyncio.gather(*self.tasks)
-        self.say(str(Row("learners that it holds with every promise kept", held, "learners")))
+        self.report(str(Row("learners that it holds with every promise kept", held, "learners")))
 
     async def rest(self) -> None:
         """Wait until the servers have prepared what all lessons share."""
@@ -99,7 +101,7 @@ class ProcessesRun:
             await asyncio.sleep(1)
 
     async def open_class(self, instructor: Instructor, numbers: range) -> None:
-        """Its learners come to the doors in turn, as through a load balancer."""
+        """Its learners connect to the servers in turn, as through a load balancer."""
         class_id, code = await instructor.new_class(f"Load run {numbers[0]}")
         await instructor.choose(class_id, LESSON_NUMBER)
         await instructor.watch(class_id)
@@ -107,7 +109,7 @@ class ProcessesRun:
         async def come(number: int) -> None:
             await asyncio.sleep((number - numbers[0]) * COMES_EACH)
             learner = Learner(self.site.servers[number % self.processes].address, number, self.seen)
-            if await learner.come(code):
+            if await learner.arrive(code):
                 self.tasks.append(asyncio.create_task(learner.click_on(self.ends)))
 
         await asyncio.gather(*map(come, numbers))
@@ -118,7 +120,7 @@ class ProcessesRun:
         await asyncio.sleep(STEP_CLICKING)
         took, clicks = time.monotonic() - begun, taken(self.seen.clicks, begun)
         p50, p99 = percentile(clicks, 0.5), percentile(clicks, 0.99)
-        self.say(
+        self.report(
             f"{count:>4} learners: click p50 {p50 * 1e3:.0f} ms, p99 {p99 * 1e3:.0f} ms; "
             f"{cores(self.site, before, took)}"
         )

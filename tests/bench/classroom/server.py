@@ -75,10 +75,10 @@ def serve(folder: Path) -> Served:
         stderr=(folder / "log").open("w"),
         text=True,
     )
-    served, said = Served(process, meter, folder / "log"), []
+    served, output = Served(process, meter, folder / "log"), []
     assert process.stdout is not None, "it was asked for a pipe"
     for line in process.stdout:
-        said.append(line)
+        output.append(line)
         if line.startswith("Ready."):
             served.address = "http://127.0.0.1:" + line.split("127.0.0.1:")[1].split("/")[0]
         if "sign in as" in line:
@@ -90,7 +90,7 @@ def serve(folder: Path) -> Served:
             return served
     process.wait(PATIENCE)
     logged = (folder / "log").read_text(errors="replace")
-    raise RuntimeError("The server ended without being ready:\n" + "".join(said) + logged)
+    raise RuntimeError("The server ended without being ready:\n" + "".join(output) + logged)
 
 
 def part_cores(server: int) -> bool:

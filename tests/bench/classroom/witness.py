@@ -42,7 +42,7 @@ class Witness(Person):
 
     async def connect(self) -> None:
         """Open the lesson's cluster on a new socket, as a page does when it has lost one."""
-        self.stage, self.sent_at = Stage(self.hear), {}
+        self.stage, self.sent_at = Stage(self.on_message), {}
         await self.stage.open(self.browser, f"{SOCKET}?beat=1", self.shown)
 
     async def disconnect(self) -> None:
@@ -52,7 +52,7 @@ class Witness(Person):
         with suppress(*Failures):
             await self.stage.close()
 
-    def hear(self, message: dict[str, Any]) -> None:
+    def on_message(self, message: dict[str, Any]) -> None:
         if message["kind"] not in ("projection", "frame"):
             return
         if message["kind"] == "projection":

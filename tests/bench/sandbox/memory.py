@@ -42,8 +42,8 @@ def memory_figures(sandboxes: int = SANDBOXES) -> Iterator[Figure]:
     """Resident memory of each sandbox after every hour, and how much the last hour added."""
     program = f"from tests.bench.sandbox.memory import print_hours; print_hours({sandboxes})"
     command = [sys.executable, "-c", program]
-    said = subprocess.run(command, cwd=ROOT, check=True, capture_output=True, text=True)
-    opened, *hours = json.loads(said.stdout)
+    result = subprocess.run(command, cwd=ROOT, check=True, capture_output=True, text=True)
+    opened, *hours = json.loads(result.stdout)
     for hour, total in enumerate(hours, start=1):
         yield Figure(
             f"each of {sandboxes} busy sandboxes after {hour} h of cluster time",

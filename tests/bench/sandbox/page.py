@@ -36,21 +36,21 @@ SHAPES = {"web": 1, "api": 2, "db": 3, "cache": 4, "mail": 5}
 
 # A socket that speaks for a cluster: the projection at once, then frames by the page's own clock.
 SOCKET = """
-const told = JSON.parse(%s);
+const script = JSON.parse(%s);
 window.WebSocket = class extends EventTarget {
   constructor() {
     super();
-    const tell = (type, data) => {
+    const emit = (type, data) => {
       const event = new MessageEvent(type, { data });
       this['on' + type]?.(event);
       this.dispatchEvent(event);
     };
     setTimeout(() => {
-      tell('open');
-      const say = (data) => tell('message', JSON.stringify({ sent: performance.now(), ...data }));
-      say(told.projection);
+      emit('open');
+      const send = (data) => emit('message', JSON.stringify({ sent: performance.now(), ...data }));
+      send(script.projection);
       let next = 0;
-      const more = () => (next < told.frames.length ? say(told.frames[next++]) : clearInterval(timer));
+      const more = () => (next < script.frames.length ? send(script.frames[next++]) : clearInterval(timer));
       const timer = setInterval(more, 1000 / %d);
     });
   }
@@ -85,7 +85,7 @@ def page_figures() -> Iterator[Figure]:
 
     from tests.support.browsers import start_chromium
 
-    server = ThreadingHTTPServer(("127.0.0.1", 0), partial(Quiet, directory=str(ROOT)))
+    server = ThreadingHTTPServer(("127.0.0.1", 0), partial(QuietHandler, directory=str(ROOT)))
     threading.Thread(target=server.serve_forever, daemon=True).start()
     try:
         with sync_playwright() as playwright:
@@ -130,21 +130,21 @@ def page_figures() -> Iterator[Figure]:
     )
 
 
-class Quiet(SimpleHTTPRequestHandler):
-    """Serves the project's folder and tells nobody."""
+class QuietHandler(SimpleHTTPRequestHandler):
+    """Serve files without logging."""
 
     def log_message(self, format: str, *args: object) -> None:
-        """Nothing."""
+        """Log nothing."""
 
 
-def opened(browser: Any, port: int, html: str, told: dict | None) -> tuple[Any, Any]:
+def opened(browser: Any, port: int, html: str, script: dict | None) -> tuple[Any, Any]:
     """A page that has drawn its first projection, and a session that reads its CPU time."""
     page = browser.new_page(viewport={"width": 1440, "height": 900})
-    if told is not None:
-        page.add_init_script(SOCKET % (json.dumps(json.dumps(told)), FRAMES_A_SECOND))
+    if script is not None:
+        page.add_init_script(SOCKET % (json.dumps(json.dumps(script)), FRAMES_A_SECOND))
     page.route("**/measured", lambda route: route.fulfill(body=html, content_type="text/html"))
     page.goto(f"http://127.0.0.1:{port}/measured")
-    if told is not None:
+    if script is not None:
         page.locator(
             "[data-stage]:not(.loading) :is([data-see^='tiles/'], [data-see^='pods/'])"
         ).first.wait_for()
@@ -156,9 +156,9 @@ def opened(browser: Any, port: int, html: str, told: dict | None) -> tuple[Any, 
 def rested(browser: Any, port: int, is_paused: bool) -> float:
     """Main-thread milliseconds a second of a usual cluster that sends nothing, once its first pictures are
     drawn."""
-    told = story(USUAL_PODS, USUAL_WORKERS)
-    told["projection"]["paused"] = is_paused
-    page, session = opened(browser, port, stage_page(USUAL_WORKERS), {**told, "frames": []})
+    script = story(USUAL_PODS, USUAL_WORKERS)
+    script["projection"]["paused"] = is_paused
+    page, session = opened(browser, port, stage_page(USUAL_WORKERS), {**script, "frames": []})
     page.wait_for_timeout(1000)
     before = busy_seconds(session)
     page.wait_for_timeout(1000 * IDLE_SECONDS)
@@ -167,10 +167,10 @@ def rested(browser: Any, port: int, is_paused: bool) -> float:
     return 1000 * busy / IDLE_SECONDS
 
 
-def measured(browser: Any, port: int, html: str, told: dict | None) -> dict[str, float]:
+def measured(browser: Any, port: int, html: str, script: dict | None) -> dict[str, float]:
     """Frames a second, the longest frame (ms), main-thread milliseconds a second, and the most things
     moving."""
-    page, session = opened(browser, port, html, told)
+    page, session = opened(browser, port, html, script)
     before = busy_seconds(session)
     seen = page.evaluate(MEASURE, SECONDS)
     busy = busy_seconds(session) - before
@@ -288,7 +288,7 @@ def projection_tables(pods_count: int, workers_count: int) -> dict[str, dict[str
         name: {**machine, "role": "worker", "zone": "abc"[place * 3 // workers_count]}
         for place, name in enumerate(workers)
     }
-    brains, organs = (
+    control_plane_programs, worker_programs = (
         ("etcd", "api-server", "scheduler", "controller-manager"),
         ("kubelet", "runtime", "kube-proxy"),
     )
@@ -296,7 +296,7 @@ def projection_tables(pods_count: int, workers_count: int) -> dict[str, dict[str
     components = {
         f"{name}/{program}": {**process, "machine": name, "program": program, "leads": name == "cp-1"}
         for name in [*names, *workers]
-        for program in (brains if name in names else organs)
+        for program in (control_plane_programs if name in names else worker_programs)
     }
     nodes = {
         name: {

@@ -116,13 +116,13 @@ def bare_frame() -> float:
             env={**os.environ, "PYTHONPATH": folder},
         )
         try:
-            return _cpu_said_by(port)
+            return _cpu_reported_by(port)
         finally:
             server.terminate()
             server.wait(10)
 
 
-def _cpu_said_by(port: int) -> float:
+def _cpu_reported_by(port: int) -> float:
     """Connect as a WebSocket client by hand, read frames until the one that says the CPU time."""
     import base64
     import socket
@@ -202,9 +202,9 @@ def deployment(replicas: int) -> tuple[float, float]:
     while True:
         cluster.run(cluster.now + seconds(1))
         cluster.take_changes()
-        looked = time.process_time()
+        check_begun = time.process_time()
         ready = pods_ready(view, "default")
-        checking += time.process_time() - looked
+        checking += time.process_time() - check_begun
         if ready >= replicas:
             return time.process_time() - begun - checking, (cluster.now - started) / 1_000_000
         assert cluster.now - started < POD_READY_LIMIT, (
@@ -246,10 +246,10 @@ def another_sandbox() -> tuple[float, float]:
     """
     module = "tests.bench.sandbox.server"
     program = f"import json; from {module} import open_sandboxes; print(json.dumps(open_sandboxes()))"
-    said = subprocess.run(
+    result = subprocess.run(
         [sys.executable, "-c", program], cwd=ROOT, check=True, capture_output=True, text=True
     )
-    each, cpu = json.loads(said.stdout)
+    each, cpu = json.loads(result.stdout)
     return each, cpu
 
 

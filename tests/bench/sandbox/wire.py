@@ -126,9 +126,9 @@ async def counted_at(port: int, level: str, act: dict | None) -> tuple[float, fl
         return len(text), len(payload) + (2 if len(payload) < 126 else 4)
 
     await sizes()  # the projection
-    for said in ({"do": "attend", "level": level}, act):
-        if said is not None:
-            writer.write(framed(json.dumps(said, separators=(",", ":"))))
+    for message in ({"do": "attend", "level": level}, act):
+        if message is not None:
+            writer.write(framed(json.dumps(message, separators=(",", ":"))))
     plain = packed = 0
     number, ends = 1, time.monotonic() + SECONDS
     while (left := ends - time.monotonic()) > 0:
@@ -274,7 +274,7 @@ def others(port: int) -> Iterator[None]:
         for _ in range(OTHERS):
             reader, writer = await connected(port)
             await frame(reader)  # the projection
-            tasks.append(asyncio.create_task(looked(reader, writer)))
+            tasks.append(asyncio.create_task(read_forever(reader, writer)))
         looking.set()
         await asyncio.to_thread(ends.wait)
         for task in tasks:
@@ -305,7 +305,7 @@ async def connected(port: int) -> tuple[asyncio.StreamReader, asyncio.StreamWrit
     return reader, writer
 
 
-async def looked(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+async def read_forever(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
     """Read for ever, and say every few messages how many have come."""
     number = 1
     while True:

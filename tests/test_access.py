@@ -88,8 +88,8 @@ def signed_in(name: str, **fields: Any) -> tuple[User, Client]:
 
 def joined(client: Client, room: Classroom, nickname: str) -> str:
     """The owner of the browser that has joined."""
-    answer = client.post("/join/", {"code": room.join_code, "nickname": nickname})
-    assert answer.status_code == 302, answer.content
+    response = client.post("/join/", {"code": room.join_code, "nickname": nickname})
+    assert response.status_code == 302, response.content
     return client.session["owner"]
 
 
@@ -144,15 +144,15 @@ async def whole_world() -> World:
 # What there is
 
 
-def addresses(resolver: URLResolver, space: str = "", prefix: str = "/") -> Iterator[tuple[str, str]]:
-    """(name, route) of every address that the site knows; what has no name is called by its route."""
+def url_patterns(resolver: URLResolver, space: str = "", prefix: str = "/") -> Iterator[tuple[str, str]]:
+    """Yield (name, route) of every URL. A URL without a name is named by its route."""
     for pattern in resolver.url_patterns:
         route = prefix + str(pattern.pattern)
         if isinstance(pattern, URLPattern):
             yield f"{space}{pattern.name or route}", route
         else:
             inner = f"{pattern.namespace}:" if pattern.namespace else space
-            yield from addresses(pattern, inner, route)
+            yield from url_patterns(pattern, inner, route)
 
 
 def routes_of_sockets() -> dict[str, type]:
@@ -180,7 +180,7 @@ def actions() -> set[str]:
 
 
 def test_matrix_lists_exactly_the_urls():
-    there = {name for name, _route in addresses(get_resolver()) if not name.startswith(access.STAFF_ONLY)}
+    there = {name for name, _route in url_patterns(get_resolver()) if not name.startswith(access.STAFF_ONLY)}
 
     assert sorted(there - PAGES.keys()) == [], "enter these in tests/support/access.py: PAGES"
     assert sorted(name for name in PAGES.keys() - there if not name.startswith(access.STAFF_ONLY)) == [], (
@@ -199,13 +199,13 @@ def test_matrix_lists_exactly_the_messages():
 # What each gets
 
 
-def outcome(answer: Any) -> str:
+def outcome(response: Any) -> str:
     """One of the words of the matrix, or the status."""
-    led = answer.headers.get("Location", "")
+    led = response.headers.get("Location", "")
     if led.startswith(("/sign-in/", "/admin/login/")):
         return access.SIGN_IN
     known = {404: access.NONE, 403: access.REFUSED, 405: access.NO_VERB, 400: access.YES, 409: access.YES}
-    status = answer.status_code
+    status = response.status_code
     return access.YES if status < 400 else known.get(status, str(status))
 
 
@@ -221,7 +221,7 @@ def filled(route: str, page: Page, world: World) -> str:
 
 def differing(world: World) -> Iterator[str]:
     """A line for every cell of PAGES that the product fills otherwise. Only replays leave anything behind."""
-    for name, route in addresses(get_resolver()):
+    for name, route in url_patterns(get_resolver()):
         if name not in PAGES:
             continue
         page = PAGES[name]
@@ -230,8 +230,8 @@ def differing(world: World) -> Iterator[str]:
                 with nullcontext() if page.replays else transaction.atomic():
                     address = filled(route, page, world)
                     client = copy_of(world.clients[person])
-                    answer = client.get(address) if verb == "GET" else client.post(address, page.sends)
-                    got = outcome(answer)
+                    response = client.get(address) if verb == "GET" else client.post(address, page.sends)
+                    got = outcome(response)
                     if not page.replays:
                         transaction.set_rollback(True)
                 cell = f"{verb} {address} ({name}): {person} gets {got!r}"
@@ -260,7 +260,7 @@ def test_admin_requires_staff():
     world = world_without_moment()
     inner = [
         route
-        for name, route in addresses(get_resolver())
+        for name, route in url_patterns(get_resolver())
         if name.startswith(access.STAFF_ONLY) and name not in PAGES
     ]
     given = [
@@ -289,13 +289,13 @@ async def test_every_form_requires_a_csrf_token():
     def accepted() -> list[str]:
         client = Client(enforce_csrf_checks=True)
         found = []
-        for name, route in addresses(get_resolver()):
+        for name, route in url_patterns(get_resolver()):
             if name in PAGES and PAGES[name].post is not None and name != "courses:sign_out":
                 for person in ("anonymous", "learner", "instructor"):
                     client.cookies = world.clients[person].cookies
-                    answer = client.post(filled(route, PAGES[name], world), PAGES[name].sends)
-                    if answer.status_code != 403:
-                        found.append(f"{person} {name}: {answer.status_code}")
+                    response = client.post(filled(route, PAGES[name], world), PAGES[name].sends)
+                    if response.status_code != 403:
+                        found.append(f"{person} {name}: {response.status_code}")
         return found
 
     assert await sync_to_async(accepted)() == []
@@ -354,9 +354,9 @@ async def refused(socket: WebsocketCommunicator) -> set[str]:
         await socket.send_to(text_data="{")  # its answer comes after all that the message brings about
         message = ""
         while "not JSON" not in message:
-            answer = await socket.receive_json_from(PATIENCE)
-            message = answer.get("message") or ""
-            if answer["kind"] == "error" and "You are watching" in message:
+            response = await socket.receive_json_from(PATIENCE)
+            message = response.get("message") or ""
+            if response["kind"] == "error" and "You are watching" in message:
                 found.add(do)
     return found
 

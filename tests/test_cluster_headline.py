@@ -1,5 +1,6 @@
-"""The three headlines with upstream's instants, on several seeds: a worker dies, etcd loses members, and one
-node's rules stand still."""
+"""The main scenarios with upstream's timing, on several seeds: a worker dies, etcd loses members, and
+kube-proxy freezes on one node.
+"""
 
 import pytest
 
@@ -23,7 +24,7 @@ class Played:
 
     def __init__(self, **settings) -> None:
         self.cluster = Cluster(ClusterSpec(**settings))
-        self.asked = Invariants(self.cluster)
+        self.invariants = Invariants(self.cluster)
         self.view = ClusterView(self.cluster)
         self.changes: list[Change] = []
 
@@ -31,10 +32,10 @@ class Played:
         """Let time pass."""
         while True:
             happened = self.cluster.run(until, events_max=1)
-            broken = self.asked.after_event()
+            broken = self.invariants.after_event()
             for change in self.cluster.take_changes():
                 self.changes.append(change)
-                broken += self.asked.after_change(change)
+                broken += self.invariants.after_change(change)
             assert not broken, (self.cluster.now, broken)
             if not happened:
                 return

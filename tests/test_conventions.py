@@ -97,7 +97,7 @@ def iterated(module: ast.Module) -> Iterator[ast.expr]:
             yield node.iter
 
 
-# ── cluster/: no wall clock, no dice of its own, no world outside ──
+# ── cluster/: no wall clock, no randomness of its own, no I/O ──
 
 
 def test_package_init_is_empty_so_that_the_cluster_needs_no_django():
@@ -109,7 +109,8 @@ def test_cluster_imports_no_clock_randomness_or_io():
         f"{place(path, node)} imports {name}"
         for path in python_files("k8sarch/cluster")
         for node, name in imported(tree(path))
-        if path.name != "__main__.py"  # the terminal's door: it reads files, prints, and measures itself
+        if path.name
+        != "__main__.py"  # the command-line entry point: it reads files, prints, and measures itself
         if name in FORBIDDEN_MODULES and (str(path.relative_to(ROOT)), name) not in ALLOWED
     ]
 
@@ -226,7 +227,7 @@ def test_only_the_guard_catches_every_exception():
 
 
 def test_no_file_contains_a_local_path():
-    homes = re.compile(r"""(^|["'\s=(])/(root|home|work|Users)/\w""", re.MULTILINE)
+    local_path = re.compile(r"""(^|["'\s=(])/(root|home|work|Users)/\w""", re.MULTILINE)
     folders = (".ci", "courses", "deploy", "docs", "k8sarch", "static", "templates", "tests")
     paths = [*ROOT.glob("[!.]*"), *(path for folder in folders for path in (ROOT / folder).rglob("*"))]
     text = {".py", ".md", ".toml", ".txt", ".in", ".html", ".js", ".css", ".yaml", ".story", ""}
@@ -234,7 +235,7 @@ def test_no_file_contains_a_local_path():
         str(path.relative_to(ROOT))
         for path in paths
         if path.suffix in text and path.is_file() and path != Path(__file__)
-        if homes.search(path.read_text(encoding="utf-8", errors="replace"))
+        if local_path.search(path.read_text(encoding="utf-8", errors="replace"))
     ]
 
     assert not broken, "\n".join(broken)
@@ -264,7 +265,7 @@ def test_every_module_of_a_registry_is_registered(folder):
 
 
 # What has a story of its own: the folder of stories, and the list whose modules it names.
-TOLD = {
+WITH_STORIES = {
     "controllers": CONTROLLERS,
     "scheduler": SCHEDULER_PLUGINS,
     "admission": ADMISSION_PLUGINS,
@@ -273,13 +274,13 @@ TOLD = {
 }
 
 
-@pytest.mark.parametrize("folder", TOLD)
+@pytest.mark.parametrize("folder", WITH_STORIES)
 def test_each_controller_plugin_fault_and_verb_has_a_story(folder):
-    modules = {getattr(listed, "__module__", None) or listed.__name__ for listed in TOLD[folder]}
+    modules = {getattr(listed, "__module__", None) or listed.__name__ for listed in WITH_STORIES[folder]}
     stories = {path.stem for path in (ROOT / "tests" / "stories" / folder).glob("*.story")}
-    untold = sorted({module.rpartition(".")[2] for module in modules} - stories)
+    missing = sorted({module.rpartition(".")[2] for module in modules} - stories)
 
-    assert not untold, f"no story in tests/stories/{folder} for: {', '.join(untold)}"
+    assert not missing, f"no story in tests/stories/{folder} for: {', '.join(missing)}"
 
 
 def test_every_shape_is_in_the_index():

@@ -11,18 +11,18 @@ from k8sarch.gateway.kubernetes_api import Gateway
 PODS = "/api/v1/pods"
 
 
-async def begun(
-    gateway: Gateway, path: str, query: bytes = b"", answered: list[dict] | None = None
+async def start_get(
+    gateway: Gateway, path: str, query: bytes = b"", sent: list[dict] | None = None
 ) -> tuple[asyncio.Task, list[dict]]:
-    """A GET that is under way, and what is answered to it, in `answered` if it is given."""
+    """Start a GET. Return its task and the list of ASGI messages that it sends, which is `sent` if given."""
     request = [{"type": "http.request", "body": b""}]
-    answered = [] if answered is None else answered
+    sent = [] if sent is None else sent
 
     async def receive() -> dict:
         return request.pop() if request else await asyncio.Future()
 
     async def send(message: dict) -> None:
-        answered.append(message)
+        sent.append(message)
         await asyncio.sleep(0)
 
     scope = {
@@ -35,7 +35,7 @@ async def begun(
     task = asyncio.create_task(gateway(scope, receive, send))
     while not gateway.answers and not task.done():
         await asyncio.sleep(0)
-    return task, answered
+    return task, sent
 
 
 async def test_cluster_error_fails_pending_and_later_requests():
@@ -45,17 +45,17 @@ async def test_cluster_error_fails_pending_and_later_requests():
     cluster.world.enter(1, client, lambda _argument: 1 / 0, None, ())
 
     for _ in range(2):
-        task, answered = await begun(gateway, PODS)
+        task, sent = await start_get(gateway, PODS)
         await task
-        assert answered[0]["status"] == 500
-        assert "start it again" in orjson.loads(answered[1]["body"])["message"]
+        assert sent[0]["status"] == 500
+        assert "start it again" in orjson.loads(sent[1]["body"])["message"]
 
 
 async def test_cancelled_pending_watch_is_cleaned_up():
     cluster = Cluster(ClusterSpec(control_planes=1, workers=1, app="none"))
     gateway = Gateway(cluster, 0.001)  # no API server runs yet, and none will soon
     client = cluster.workstation_process("api-client")
-    task, _answered = await begun(gateway, PODS, b"watch=1")
+    task, _answered = await start_get(gateway, PODS, b"watch=1")
     assert client.streams
 
     task.cancel()
@@ -66,25 +66,25 @@ async def test_cancelled_pending_watch_is_cleaned_up():
 
 async def test_responses_are_serialized_one_at_a_time():
     gateway = Gateway(Cluster(ClusterSpec(control_planes=1, workers=1, app="none")), "max")
-    answered: list[dict] = []
-    tasks = [(await begun(gateway, PODS, answered=answered))[0] for _ in range(5)]
+    sent: list[dict] = []
+    tasks = [(await start_get(gateway, PODS, sent=sent))[0] for _ in range(5)]
     await asyncio.gather(*tasks)
 
-    assert [message["type"] for message in answered] == ["http.response.start", "http.response.body"] * 5
+    assert [message["type"] for message in sent] == ["http.response.start", "http.response.body"] * 5
 
 
 async def test_watch_limit_does_not_block_other_requests(monkeypatch):
     monkeypatch.setattr(Gateway, "calls_max", 1)
     monkeypatch.setattr(Gateway, "watches_max", 1)
     gateway = Gateway(Cluster(ClusterSpec(control_planes=1, workers=1, app="none")), "max")
-    watch, _events = await begun(gateway, PODS, b"watch=1")
+    watch, _events = await start_get(gateway, PODS, b"watch=1")
     while not gateway.watches:
         await asyncio.sleep(0)
 
     for query, code in ((b"watch=1", 503), (b"", 200)):
-        call, answered = await begun(gateway, PODS, query)
+        call, sent = await start_get(gateway, PODS, query)
         await call
-        assert answered[0]["status"] == code
+        assert sent[0]["status"] == code
 
     watch.cancel()
     await asyncio.wait([watch])
@@ -92,9 +92,9 @@ async def test_watch_limit_does_not_block_other_requests(monkeypatch):
     assert not gateway.cluster.workstation_process("api-client").streams
 
 
-async def typed_into(gateway: Gateway, query: bytes, frames: list, user: bytes = b"") -> list[dict]:
-    """What a WebSocket of `kubectl exec` answers to these frames."""
-    answered: list[dict] = []
+async def run_exec(gateway: Gateway, query: bytes, frames: list, user: bytes = b"") -> list[dict]:
+    """Send these frames to a `kubectl exec` WebSocket and return the ASGI messages that it sends."""
+    sent: list[dict] = []
     received = [
         {"type": "websocket.connect"},
         *(
@@ -114,10 +114,10 @@ async def typed_into(gateway: Gateway, query: bytes, frames: list, user: bytes =
         return received.pop(0) if received else {"type": "websocket.disconnect"}
 
     async def send(message: dict) -> None:
-        answered.append(message)
+        sent.append(message)
 
     await gateway(scope, receive, send)
-    return answered
+    return sent
 
 
 @pytest.fixture
@@ -131,7 +131,7 @@ def web() -> Gateway:
 
 
 async def test_exec_reports_stderr_and_exit_code_on_their_channels(web):
-    opened, *frames, closed = await typed_into(web, b"command=ls&command=/nowhere&stdout=true", [])
+    opened, *frames, closed = await run_exec(web, b"command=ls&command=/nowhere&stdout=true", [])
 
     assert opened == {"type": "websocket.accept", "subprotocol": "v5.channel.k8s.io"}
     assert [frame["bytes"][0] for frame in frames] == [2, 3]
@@ -143,8 +143,8 @@ async def test_exec_reports_stderr_and_exit_code_on_their_channels(web):
 
 async def test_exec_streams_stdin_only_to_commands_that_read_it(web):
     query = b"&stdin=true&stdout=true"
-    for_nobody = await typed_into(web, b"command=hostname" + query, [])
-    echoed = await typed_into(
+    for_nobody = await run_exec(web, b"command=hostname" + query, [])
+    echoed = await run_exec(
         web, b"command=cat" + query, ["\x00one\n", b"\x00two \xc3", b"\x00\xa9\n", b"\xff\x00"]
     )
 
@@ -154,14 +154,14 @@ async def test_exec_streams_stdin_only_to_commands_that_read_it(web):
 
 
 async def test_exec_can_run_for_minutes(web):
-    answered = await typed_into(web, b"command=sleep&command=200&stdout=true", [])
+    sent = await run_exec(web, b"command=sleep&command=200&stdout=true", [])
 
-    assert b"Success" in answered[-2]["bytes"] and web.cluster.now > seconds(200)
+    assert b"Success" in sent[-2]["bytes"] and web.cluster.now > seconds(200)
 
 
 async def test_interactive_shell_runs_line_by_line(web):
     typed = [b"\x00cd /usr\r", b"\x00pwdx\x7f\r", b"\x00exit 3\r"]
-    frames = await typed_into(web, b"command=sh&stdin=true&stdout=true&tty=true", typed)
+    frames = await run_exec(web, b"command=sh&stdin=true&stdout=true&tty=true", typed)
     shown = b"".join(frame["bytes"][1:] for frame in frames if frame.get("bytes", b"\3")[0] == 1)
 
     assert shown == b"# cd /usr\r\n# pwdx\b \b\r\n/usr\r\n# exit 3\r\n"
@@ -169,9 +169,9 @@ async def test_interactive_shell_runs_line_by_line(web):
 
 
 async def test_invalid_or_forbidden_exec_is_refused(web):
-    assert await typed_into(web, b"command=ls&container=side", []) == [{"type": "websocket.close"}]
-    assert await typed_into(web, b"command=cat&stdin=true", [b"\0" + b"x" * 70_000] * 2) != []
-    assert await typed_into(web, b"command=ls", [], user=b"ann") == [{"type": "websocket.close"}]
+    assert await run_exec(web, b"command=ls&container=side", []) == [{"type": "websocket.close"}]
+    assert await run_exec(web, b"command=cat&stdin=true", [b"\0" + b"x" * 70_000] * 2) != []
+    assert await run_exec(web, b"command=ls", [], user=b"ann") == [{"type": "websocket.close"}]
     assert web.sockets == 0
 
 
@@ -181,9 +181,9 @@ async def test_service_proxy_reaches_one_of_its_pods(web):
     web.cluster.run(seconds(25))
 
     async def asked(name: str) -> tuple[int, bytes]:
-        task, answered = await begun(web, f"/api/v1/namespaces/default/{name}/proxy/")
+        task, sent = await start_get(web, f"/api/v1/namespaces/default/{name}/proxy/")
         await task
-        return answered[0]["status"], answered[1]["body"]
+        return sent[0]["status"], sent[1]["body"]
 
     assert await asked("services/web:80") == await asked("pods/web")
     assert (await asked("services/web"))[0] == 200 and b"Welcome" in (await asked("services/web"))[1]
@@ -197,9 +197,9 @@ async def test_service_proxy_reaches_one_of_its_pods(web):
 
 
 async def test_proxied_pages_are_sandboxed_by_csp(web):
-    task, answered = await begun(web, "/api/v1/namespaces/default/pods/web/proxy/")
+    task, sent = await start_get(web, "/api/v1/namespaces/default/pods/web/proxy/")
     await task
-    headers = dict(answered[0]["headers"])
+    headers = dict(sent[0]["headers"])
     assert headers[b"content-type"].startswith(b"text/html")
     assert headers[b"content-security-policy"] == b"sandbox"
 
@@ -207,7 +207,7 @@ async def test_proxied_pages_are_sandboxed_by_csp(web):
 async def test_following_the_log_of_a_finished_container_ends(web):
     web.cluster.execute(command_from("kubectl run done --image=busybox --restart=Never -- echo hi"))
     web.cluster.run(seconds(40))
-    task, answered = await begun(web, "/api/v1/namespaces/default/pods/done/log", b"follow=true")
+    task, sent = await start_get(web, "/api/v1/namespaces/default/pods/done/log", b"follow=true")
     await task
 
-    assert b"".join(message.get("body", b"") for message in answered) == b"hi\n"
+    assert b"".join(message.get("body", b"") for message in sent) == b"hi\n"

@@ -38,8 +38,10 @@ NEW = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "mine"}}
 async def connected(record: SandboxRecord, cookie: str, **options) -> dict:
     """The cluster and the user in the kubeconfig that "Connect kubectl" gives."""
     headers = {"cookie": cookie, "host": "testserver"}
-    answer = await sync_to_async(Client(headers=headers).post)(f"/sandboxes/{record.id}/connect/", **options)
-    content = yaml.safe_load(answer.content)
+    response = await sync_to_async(Client(headers=headers).post)(
+        f"/sandboxes/{record.id}/connect/", **options
+    )
+    content = yaml.safe_load(response.content)
     return {**content["clusters"][0]["cluster"], **content["users"][0]["user"]}
 
 
@@ -50,9 +52,9 @@ def request(method: str, server: str, path: str, body=None, token: str = "") -> 
     return HttpCommunicator(application, method, address, content, headers)
 
 
-async def asked(*request_of) -> tuple[int, dict]:
-    answer = await request(*request_of).get_response(timeout=PATIENCE)
-    return answer["status"], orjson.loads(answer["body"])
+async def call(*request_of) -> tuple[int, dict]:
+    response = await request(*request_of).get_response(timeout=PATIENCE)
+    return response["status"], orjson.loads(response["body"])
 
 
 @asynccontextmanager
@@ -71,14 +73,14 @@ async def lines() -> list[str]:
 
 async def test_only_writes_go_on_the_tape_and_without_the_key():
     async with open_page("a") as (record, server):
-        assert (await asked("GET", server, NAMESPACES))[0] == 200
+        assert (await call("GET", server, NAMESPACES))[0] == 200
         assert not await lines()
 
         await host.pace(record.id, None, True)
-        code, document = await asked("POST", server, NAMESPACES, NEW)  # the paused clock runs for the answer
+        code, document = await call("POST", server, NAMESPACES, NEW)  # the paused clock runs for the answer
         assert code == 201 and document["metadata"]["name"] == "mine"
         assert host.worker.sandboxes[record.id].playback.is_paused
-        assert (await asked("GET", server, f"{NAMESPACES}/mine"))[0] == 200
+        assert (await call("GET", server, f"{NAMESPACES}/mine"))[0] == 200
 
         (line,) = await lines()
         assert f"POST {NAMESPACES} application/json" in line and server.rpartition("/")[2] not in line
@@ -90,7 +92,7 @@ async def test_client_reads_are_shown_on_the_map():
         await viewer.send({"do": "hello"})
         await viewer.receive("branches")
         server = (await connected(record, cookie))["server"]
-        assert (await asked("GET", server, NAMESPACES))[0] == 200
+        assert (await call("GET", server, NAMESPACES))[0] == 200
 
         labels = []
         while "list namespaces" not in labels:
@@ -103,23 +105,23 @@ async def test_watch_gets_changes_and_ends_when_the_key_is_revoked():
         watch = request("GET", server, f"{NAMESPACES}?watch=true")
         await watch.send_input({"type": "http.request", "body": b""})
         assert (await watch.receive_output(PATIENCE))["status"] == 200
-        await asked("POST", server, NAMESPACES, NEW)
-        heard = b""
-        while b'"mine"' not in heard:
-            heard = (await watch.receive_output(PATIENCE))["body"]
-        assert orjson.loads(heard)["type"] == "ADDED"
+        await call("POST", server, NAMESPACES, NEW)
+        chunk = b""
+        while b'"mine"' not in chunk:
+            chunk = (await watch.receive_output(PATIENCE))["body"]
+        assert orjson.loads(chunk)["type"] == "ADDED"
 
         await (await client_of("a")).post(f"/sandboxes/{record.id}/disconnect/")
         while (await watch.receive_output(PATIENCE)).get("more_body"):
             pass
-        assert (await asked("GET", server, NAMESPACES))[0] == 401
+        assert (await call("GET", server, NAMESPACES))[0] == 401
 
 
 async def test_rate_limit_is_shared_between_requests(monkeypatch):
     monkeypatch.setattr(sandbox_clients, "COMMANDS_A_SECOND", 0)  # nothing comes back
     async with open_page("a") as (record, server):
         for _ in range(2):
-            await asked("POST", server, NAMESPACES, NEW)
+            await call("POST", server, NAMESPACES, NEW)
         assert host.worker.sandboxes[record.id].client_api.commands.level == COMMANDS_BURST - 2
 
 
@@ -155,7 +157,7 @@ async def test_large_custom_resource_definition_is_accepted():
     definition = {"metadata": {"name": "lamps.home.example.com"}, "spec": spec}
     async with open_page("a") as (record, server):
         path = "/apis/apiextensions.k8s.io/v1/customresourcedefinitions"
-        assert (await asked("POST", server, path, definition))[0] == 201
+        assert (await call("POST", server, path, definition))[0] == 201
         (line,) = await lines()
         assert len(line) > 400_000
         saved = await sync_to_async(store.load)(record.id)
@@ -172,12 +174,12 @@ async def test_key_is_revoked_when_the_sandbox_changes_owner():
 
         while (await watch.receive_output(PATIENCE)).get("more_body"):
             pass
-        assert (await asked("GET", server, NAMESPACES))[0] == 401
+        assert (await call("GET", server, NAMESPACES))[0] == 401
 
 
 async def test_disconnect_closes_an_open_shell():
     async with open_page("a") as (record, server):
-        _, pods = await asked("GET", server, f"{NAMESPACES}/shop/pods")
+        _, pods = await call("GET", server, f"{NAMESPACES}/shop/pods")
         pod = f"{NAMESPACES}/shop/pods/{pods['items'][0]['metadata']['name']}"
         address = f"{server.partition('testserver')[2]}{pod}/exec?command=sh&stdin=true&tty=true"
         shell = WebsocketCommunicator(application, address, [(b"host", b"testserver")], ["v5.channel.k8s.io"])
@@ -190,10 +192,10 @@ async def test_disconnect_closes_an_open_shell():
 
 async def test_past_is_read_only():
     async with open_page("a") as (record, server):
-        await asked("POST", server, NAMESPACES, NEW)
+        await call("POST", server, NAMESPACES, NEW)
         await host.travel(record.id, Go(20_000_000))
-        assert (await asked("GET", server, f"{NAMESPACES}/mine"))[0] == 404
-        code, status = await asked("DELETE", server, f"{NAMESPACES}/shop")
+        assert (await call("GET", server, f"{NAMESPACES}/mine"))[0] == 404
+        code, status = await call("DELETE", server, f"{NAMESPACES}/shop")
         assert code == 503 and "Go back to now" in status["message"]
         assert len(await lines()) == 1
 
@@ -202,8 +204,8 @@ async def test_clients_are_read_only_while_the_instructor_pauses():
     async with open_page("a") as (record, server):
         sandbox = host.worker.sandboxes[record.id]
         sandbox.playback.hold(sandbox.cluster.now, is_halted=True, speed=None)
-        assert (await asked("GET", server, NAMESPACES))[0] == 200
-        code, status = await asked("POST", server, NAMESPACES, NEW)
+        assert (await call("GET", server, NAMESPACES))[0] == 200
+        code, status = await call("POST", server, NAMESPACES, NEW)
         assert code == 503 and "instructor" in status["message"]
         assert not await lines()
 
@@ -211,11 +213,11 @@ async def test_clients_are_read_only_while_the_instructor_pauses():
 async def test_key_works_for_one_sandbox_and_only_while_its_page_is_open():
     async with open_page("a") as (_record, server), open_page("b") as (other, others):
         key = server.rpartition("/")[2]
-        assert (await asked("GET", others.replace(others.rpartition("/")[2], key), NAMESPACES))[0] == 401
-        assert (await asked("GET", f"http://testserver/clusters/{other.id}", NAMESPACES))[0] == 401
+        assert (await call("GET", others.replace(others.rpartition("/")[2], key), NAMESPACES))[0] == 401
+        assert (await call("GET", f"http://testserver/clusters/{other.id}", NAMESPACES))[0] == 401
         await sync_to_async(ClientKey.objects.filter(sandbox=other.id).update)(expires=timezone.now())
-        assert (await asked("GET", others, NAMESPACES))[0] == 401
-    code, status = await asked("GET", server, NAMESPACES)
+        assert (await call("GET", others, NAMESPACES))[0] == 401
+    code, status = await call("GET", server, NAMESPACES)
     assert code == 503 and "open its page" in status["message"]
 
 
@@ -225,5 +227,5 @@ async def test_https_uses_a_bearer_token_and_evicts_the_oldest_key():
         kubeconfigs = [await connected(record, cookie, secure=True) for _ in range(CLIENT_KEYS_MAX)]
         assert all(each["server"].endswith(str(record.id)) for each in kubeconfigs)
         newest = kubeconfigs[-1]
-        assert (await asked("GET", newest["server"], NAMESPACES, None, newest["token"]))[0] == 200
-        assert (await asked("GET", server, NAMESPACES))[0] == 401
+        assert (await call("GET", newest["server"], NAMESPACES, None, newest["token"]))[0] == 200
+        assert (await call("GET", server, NAMESPACES))[0] == 401

@@ -1,4 +1,4 @@
-"""Networks take turns, and nobody who leaves keeps a turn."""
+"""The fair queue: networks take turns, and a cancelled waiter gives up its turn."""
 
 import asyncio
 

@@ -1,4 +1,4 @@
-"""Pages run in kept threads, each request in one; static files are read once; writers take turns."""
+"""Request handlers: the thread pool for pages, cached static files, and the database's write lock."""
 
 import asyncio
 import threading

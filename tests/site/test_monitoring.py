@@ -1,4 +1,4 @@
-"""The addresses for machines, and logs as JSON."""
+"""Health probes, metrics and JSON logs."""
 
 import json
 

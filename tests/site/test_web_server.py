@@ -24,19 +24,19 @@ async def application(scope, receive, send):
         await asyncio.sleep(0)
     await receive()
 
-def say_port():
+def print_port():
     print(server.listening_addresses[0][1], flush=True)
 
 server = Server(
     application=application,
     endpoints=["tcp:port=0:interface=127.0.0.1"],
-    ready_callable=say_port,
+    ready_callable=print_port,
     body_bytes_max=0,
     body_refusal=("text/plain", b""),
 )
 server.run()
 """
-SHAKE = (
+HANDSHAKE = (
     "GET / HTTP/1.1\r\nHost: 127.0.0.1\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
     "Sec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n"
 )
@@ -53,7 +53,7 @@ def test_unread_websocket_is_closed_above_the_buffer_limit():
         stack.callback(process.kill)
         port = int(process.stdout.readline())
         client = stack.enter_context(socket.create_connection(("127.0.0.1", port)))
-        client.sendall(SHAKE.encode())
+        client.sendall(HANDSHAKE.encode())
         closed = select.poll()
         closed.register(client, select.POLLHUP)
 

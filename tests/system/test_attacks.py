@@ -1,7 +1,6 @@
-"""What nobody means well: garbage on every socket, bodies and verbs that no page sends, guessed codes. The
-server and the sandboxes go on.
+"""Hostile input: malformed socket messages, odd requests and guessed codes. The server must keep working.
 
-The server is the real one; what is sent is sent by hand, so that no client library tidies it up first.
+The server is real. Requests are written by hand, so that no client library corrects them.
 """
 
 import http.client
@@ -106,7 +105,7 @@ GARBAGE: list[str | bytes] = [
 
 
 class Visitor:
-    """A browser without a browser: cookies, forms, sockets."""
+    """An HTTP and WebSocket client with cookies and a CSRF token."""
 
     def __init__(self, server: Server) -> None:
         self.server = server
@@ -130,10 +129,10 @@ class Visitor:
             {"X-CSRFToken": self.token, "Origin": self.server.address, **headers},
         )
         try:
-            answer = self.opener.open(request)
+            response = self.opener.open(request)
         except HTTPError as error:
             return error.code, error.read().decode(errors="replace"), path
-        return answer.status, answer.read().decode(), answer.url
+        return response.status, response.read().decode(), response.url
 
     @contextmanager
     def connect(self, path: str, origin: str = "") -> Iterator[ClientConnection]:
@@ -219,10 +218,10 @@ def test_malformed_messages_get_errors_and_the_sandbox_keeps_running(name, visit
             for frame in GARBAGE[start : start + COMMANDS_BURST // 2]:
                 socket.send(frame)
         ask(socket, do="no-more")
-        said = ""
-        while "no-more" not in said:
-            said = until(socket, "error")["message"]
-            assert said.endswith(".") and len(said) < 600
+        message = ""
+        while "no-more" not in message:
+            message = until(socket, "error")["message"]
+            assert message.endswith(".") and len(message) < 600
     with visitor.connect(sockets[name]) as socket:
         assert is_alive(socket)
 
@@ -277,7 +276,7 @@ def test_refused_requests_are_not_logged():
     handler.emit = logged.append
     logging.getLogger("django").addHandler(handler)
     try:
-        answers = [
+        responses = [
             Client().get("/no/such/page"),
             Client().post("/join/", {"code": "x" * 64 * 1024}),
             Client(enforce_csrf_checks=True).post("/join/", {}),
@@ -285,7 +284,7 @@ def test_refused_requests_are_not_logged():
     finally:
         logging.getLogger("django").removeHandler(handler)
 
-    assert [answer.status_code for answer in answers] == [404, 400, 403]
+    assert [response.status_code for response in responses] == [404, 400, 403]
     assert logged == []
 
 
@@ -311,9 +310,9 @@ def test_message_flood_is_dropped_without_blocking_other_sockets(visitor, socket
         for number in range(20 * COMMANDS_BURST):
             ask(flooder, do="why", of=f"change/{number}")
         assert is_alive(neighbour)
-        while str(COMMANDS_A_SECOND) not in (said := until(flooder, "error")["message"]):
+        while str(COMMANDS_A_SECOND) not in (message := until(flooder, "error")["message"]):
             pass
-        assert "dropped" in said
+        assert "dropped" in message
 
 
 def test_ping_flood_does_not_block_requests(server):
@@ -327,7 +326,7 @@ def test_ping_flood_does_not_block_requests(server):
                 while True:  # as much as the system takes at once
                     socket.socket.send(pings, plain.MSG_DONTWAIT)
 
-        assert asked(server, "GET", "/healthz") == 200
+        assert status_of(server, "GET", "/healthz") == 200
 
 
 def test_server_stops_reading_when_too_many_messages_wait(visitor, sockets):
@@ -350,7 +349,7 @@ def test_server_stops_reading_when_too_many_messages_wait(visitor, sockets):
 
 def test_invalid_frames_affect_only_their_socket(server, visitor, sockets):
     cookies = "; ".join(f"{cookie.name}={cookie.value}" for cookie in visitor.jar)
-    shake = (
+    handshake = (
         f"GET {sockets['home']} HTTP/1.1\r\nHost: 127.0.0.1:{server.port}\r\nOrigin: {server.address}\r\nCookie: {cookies}\r\n"
         "Upgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n\r\n"
     )
@@ -362,7 +361,7 @@ def test_invalid_frames_affect_only_their_socket(server, visitor, sockets):
         b"\x81\x82\x00\x00\x00\x00\xff\xff",
     ):
         with plain.create_connection(("127.0.0.1", server.port), timeout=PATIENCE) as raw:
-            raw.sendall(shake.encode())
+            raw.sendall(handshake.encode())
             assert b" 101 " in raw.recv(4096)
             raw.sendall(frame)
             with suppress(OSError):  # the server may have ended it before we do
@@ -417,7 +416,7 @@ def test_stranger_cannot_open_sandbox_or_class_sockets(server, sockets):
 # Pages
 
 
-def asked(server: Server, method: str, path: str, body: bytes = b"", **headers: str) -> int:
+def status_of(server: Server, method: str, path: str, body: bytes = b"", **headers: str) -> int:
     """The status of a request that is sent as it is written."""
     connection = http.client.HTTPConnection("127.0.0.1", server.port, timeout=PATIENCE)
     connection.putrequest(method, path, skip_accept_encoding=True)
@@ -447,7 +446,7 @@ def asked(server: Server, method: str, path: str, body: bytes = b"", **headers: 
     ],
 )
 def test_odd_urls_cause_no_server_error(path, server):
-    assert asked(server, "GET", path) < 500
+    assert status_of(server, "GET", path) < 500
 
 
 @pytest.mark.parametrize(
@@ -464,8 +463,8 @@ def test_odd_urls_cause_no_server_error(path, server):
 )
 def test_odd_headers_cause_no_server_error(headers, server):
     for path in ("/", "/join/", "/sandboxes/"):
-        assert asked(server, "GET", path, **headers) < 500
-        assert asked(server, "POST", path, b"a=1", **headers) < 500
+        assert status_of(server, "GET", path, **headers) < 500
+        assert status_of(server, "POST", path, b"a=1", **headers) < 500
 
 
 FORMS = ("/join/", "/sandboxes/", f"/lessons/{LESSON}/predict/")
@@ -480,8 +479,8 @@ def test_oversized_body_is_refused_before_it_is_read(method, path, server):
     announced = answer_to(server.port, f"{head}Content-Length: 10000000000\r\n")
     in_chunks = answer_to(server.port, f"{head}Transfer-Encoding: chunked\r\n", chunk + b"1\r\n")
 
-    for answer in (announced, in_chunks):  # although neither body is complete
-        assert answer.startswith(b"HTTP/1.1 413 ") and b"1088 KiB" in answer
+    for response in (announced, in_chunks):  # although neither body is complete
+        assert response.startswith(b"HTTP/1.1 413 ") and b"1088 KiB" in response
 
 
 def test_body_in_tiny_chunks_is_refused_early(server):
@@ -572,14 +571,14 @@ def test_join_code_guesses_are_rate_limited(server):
     assert guesser.get("/healthz") == "ok\n"
 
 
-# Every address, every verb
+# Every URL with every method
 
 FILLINGS = {"uuid": "00000000-0000-0000-0000-000000000000", "int": "1", "slug": "x", "path": "1", "str": "x"}
 VERBS = ("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS", "TRACE", "PROPFIND", "\u00c4")
 
 
-def addresses(resolver: URLResolver, prefix: str = "/") -> Iterator[str]:
-    """Every address that the site knows, with something in its gaps."""
+def urls(resolver: URLResolver, prefix: str = "/") -> Iterator[str]:
+    """Yield every URL of the site, with sample values for its parameters."""
     for pattern in resolver.url_patterns:
         route = prefix + re.sub(
             r"<(?:(\w+):)?\w+>",
@@ -589,7 +588,7 @@ def addresses(resolver: URLResolver, prefix: str = "/") -> Iterator[str]:
         if isinstance(pattern, URLPattern):
             yield route
         else:
-            yield from addresses(pattern, route)
+            yield from urls(pattern, route)
 
 
 @pytest.mark.django_db
@@ -602,7 +601,7 @@ def test_no_method_on_any_url_causes_a_server_error(who):
         )
     tried = [
         (verb, path, client.generic(verb, path).status_code)
-        for path in addresses(get_resolver())
+        for path in urls(get_resolver())
         for verb in VERBS
     ]
 

@@ -1,5 +1,6 @@
-"""The server is killed while a fault for the whole class is on its way: after the restart, it reaches every
-cluster at the instant that was said, once, and the curves go on."""
+"""A fault for the whole class is pending when the server is killed. After the restart it reaches every
+cluster once, at the scheduled instant.
+"""
 
 import sqlite3
 import time
@@ -19,12 +20,12 @@ def rows(server: Server, query: str) -> list[tuple]:
         return database.execute(query).fetchall()
 
 
-def until(server: Server, query: str, holds) -> list[tuple]:
+def until(server: Server, query: str, condition) -> list[tuple]:
     """The rows when they say so. Raises AssertionError after ROWS_WITHIN."""
     ends = time.monotonic() + ROWS_WITHIN
     while time.monotonic() < ends:
         found = rows(server, query)
-        if holds(found):
+        if condition(found):
             return found
         time.sleep(0.05)
     raise AssertionError(f"still {rows(server, query)}")
@@ -51,11 +52,11 @@ def test_pending_class_fault_survives_a_server_kill(tmp_path):
     }
     instructor.post(f"/teach/classes/{class_id}/faults/", fault)
     at_first = rows(server, "SELECT state FROM courses_faultoutcome")
-    appointed = rows(server, "SELECT at FROM sandbox_scheduledfaultrecord")
+    scheduled = rows(server, "SELECT at FROM sandbox_scheduledfaultrecord")
 
     server.kill()
     server.start()
-    asleep = rows(server, "SELECT state FROM courses_faultoutcome")
+    after_restart = rows(server, "SELECT state FROM courses_faultoutcome")
     with instructor.connect(f"/ws/classes/{class_id}/projector/") as projector:
         affected = until(
             server,
@@ -73,8 +74,8 @@ def test_pending_class_fault_survives_a_server_kill(tmp_path):
     left = rows(server, "SELECT count(*) FROM sandbox_scheduledfaultrecord")
     server.stop()
 
-    assert at_first == asleep == [("waiting",)] * 3
-    assert appointed == [(SECONDS * 1_000_000,)] * 3
+    assert at_first == after_restart == [("waiting",)] * 3
+    assert scheduled == [(SECONDS * 1_000_000,)] * 3
     assert affected == [("done", "A")] * 3
     assert left == [(0,)]
     assert {at for at, _ in lines} == {SECONDS * 1_000_000}

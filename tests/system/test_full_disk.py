@@ -30,8 +30,8 @@ class Visitor:
         """Status and page; with fields it is a form that is posted."""
         data = urlencode(fields).encode() if fields else None
         try:
-            with self.opener.open(f"{self.server.address}{path}", data, timeout=PATIENCE) as answer:
-                return answer.status, answer.read().decode()
+            with self.opener.open(f"{self.server.address}{path}", data, timeout=PATIENCE) as response:
+                return response.status, response.read().decode()
         except HTTPError as refusal:
             return refusal.code, refusal.read().decode()
 

@@ -1,5 +1,4 @@
-"""What the hosting guides promise: a clean check, proxies that are believed or not, backup while it runs,
-restore."""
+"""Hosting: the deployment check, trusted proxies, settings, backup and restore."""
 
 import os
 import re
@@ -82,10 +81,10 @@ def test_tls_uses_host_cookies_and_redirects_to_https(tmp_path):
 def test_welcome_message_shows_the_public_url_behind_a_proxy():
     demo = {"instructor": "ines", "password": "x", "join_code": "ABCD-EFGH"}
 
-    said = up.welcome(8000, ["10.0.0.7"], demo, "https://school.example")
+    output = up.welcome(8000, ["10.0.0.7"], demo, "https://school.example")
 
-    assert "Learner     https://school.example/ " in said and "https://school.example/join/" in said
-    assert "http://10.0.0.7" not in said
+    assert "Learner     https://school.example/ " in output and "https://school.example/join/" in output
+    assert "http://10.0.0.7" not in output
 
 
 @pytest.mark.parametrize("options", [["--port", "65536"], ["--port", "-1"], ["--name", "school.example"]])
@@ -107,9 +106,9 @@ def test_database_of_a_later_release_is_not_migrated():
 
 def test_commands_report_a_data_folder_without_a_database(tmp_path):
     asked = manage(tmp_path / "other", "add_person", "nora")
-    kept = manage(tmp_path / "other", "backup", str(tmp_path / "monday.zip"))
+    backed_up = manage(tmp_path / "other", "backup", str(tmp_path / "monday.zip"))
 
-    for ended in (asked, kept):
+    for ended in (asked, backed_up):
         assert ended.returncode != 0 and "K8SARCH_DATA" in ended.stderr and str(tmp_path) in ended.stderr
         assert "Traceback" not in ended.stderr
     assert not (tmp_path / "monday.zip").exists()
@@ -148,7 +147,7 @@ def test_invalid_setting_is_refused_at_startup(tmp_path):
 
 
 @pytest.mark.parametrize(
-    "read, said, wants",
+    "read, value, expected",
     [
         (env.networks, "10.0.0.0/33", "IP addresses"),
         (env.hosts, "https://school.example", "without https://"),
@@ -158,13 +157,13 @@ def test_invalid_setting_is_refused_at_startup(tmp_path):
         (env.zone, "../etc/passwd", "a time zone"),
     ],
 )
-def test_setting_errors_describe_the_expected_value(monkeypatch, read, said, wants):
-    monkeypatch.setenv("K8SARCH_X", said)
+def test_setting_errors_describe_the_expected_value(monkeypatch, read, value, expected):
+    monkeypatch.setenv("K8SARCH_X", value)
 
     with pytest.raises(SystemExit) as refused:
         read("K8SARCH_X")
 
-    assert f"K8SARCH_X is {said!r}" in refused.value.code and wants in refused.value.code
+    assert f"K8SARCH_X is {value!r}" in refused.value.code and expected in refused.value.code
 
 
 def test_host_list_is_normalised(monkeypatch):
@@ -177,10 +176,10 @@ def test_tls_needs_a_proxy_and_misspelt_variables_get_a_hint(tmp_path):
     without = {name: value for name, value in TLS.items() if name != "K8SARCH_PROXIES"}
 
     ended = manage(tmp_path, "check", K8SARCH_PROXY="127.0.0.1", **without)
-    told = manage(tmp_path, "check", K8SARCH_PROXY="127.0.0.1")
+    misspelt = manage(tmp_path, "check", K8SARCH_PROXY="127.0.0.1")
 
     assert ended.returncode != 0 and "the address of the proxy that speaks https" in ended.stderr
-    assert told.returncode == 0 and "Did you mean K8SARCH_PROXIES?" in told.stderr
+    assert misspelt.returncode == 0 and "Did you mean K8SARCH_PROXIES?" in misspelt.stderr
 
 
 def test_every_setting_is_documented():
@@ -221,7 +220,7 @@ def test_backup_works_online_and_restore_only_offline(data, tmp_path):
     writer = sqlite3.connect(data / "k8sarch.sqlite3", isolation_level=None)
     writer.execute("BEGIN IMMEDIATE")
 
-    kept = manage(data, "backup", str(file))
+    backed_up = manage(data, "backup", str(file))
     refused = manage(data, "restore", str(file))
     writer.execute("ROLLBACK")
     writer.close()
@@ -232,7 +231,7 @@ def test_backup_works_online_and_restore_only_offline(data, tmp_path):
         os.chown(data, 4711, 4711)
     put_back = manage(data, "restore", str(file))
 
-    assert kept.returncode == 0, kept.stderr
+    assert backed_up.returncode == 0, backed_up.stderr
     assert file.stat().st_mode & 0o077 == 0
     assert refused.returncode != 0 and "stop it first" in refused.stderr
     assert put_back.returncode == 0, put_back.stderr
@@ -253,11 +252,11 @@ def test_damaged_database_is_neither_backed_up_nor_served(data, tmp_path, place)
             file.seek(place)
             file.write(b"\xff" * 20_000)
 
-    kept = manage(data, "backup", str(tuesday))
+    backed_up = manage(data, "backup", str(tuesday))
     started = manage(data, "up", "--port", "0")
     put_back = manage(data, "restore", str(monday))
 
-    for ended in (kept, started):
+    for ended in (backed_up, started):
         assert ended.returncode == 1 and "is damaged" in ended.stderr
         assert f"python3 manage.py restore '{monday}'" in ended.stderr and "Traceback" not in ended.stderr
     assert not tuesday.exists()

@@ -1,8 +1,7 @@
-"""The server is killed again and again in the middle of a recovery. Each time the page finds what it had
-seen, and nothing else. `--kills 1000` goes on for longer.
+"""The server is killed repeatedly during a recovery, and loses nothing that a page has seen.
 
-The reference is the tape itself, played here: at each number of a change that a page has seen, the server's
-digest must be the tape's.
+The reference is a replay of the tape: at each change that a page has seen, the server's digest must equal the
+tape's. `--kills 1000` runs for longer.
 """
 
 import sqlite3
@@ -125,11 +124,11 @@ def act(socket, line: str) -> None:
     """Ask for the command `line`, as a page does."""
     verb, _, rest = line.partition(" ")
     if verb == "kubectl":
-        say(socket, do="kubectl", line=line)
+        send(socket, do="kubectl", line=line)
     else:
         name, *settings = rest.split()
         do = "inject" if verb == "fault" else "heal"
-        say(socket, do=do, fault=name, **dict(pair.split("=") for pair in settings))
+        send(socket, do=do, fault=name, **dict(pair.split("=") for pair in settings))
 
 
 def tape_of(data) -> list[tuple[int, str]]:
@@ -169,7 +168,7 @@ def test_killing_the_server_loses_no_branch(tmp_path):
             with page.connect() as (socket, projection):
                 jumped = gone_to(page, socket, 31_000_000 + rng.below(projection["at"] - 32_000_000))
                 assert jumped["past"]
-                say(socket, do="inject", fault="isolate", machine=f"cp-{fork + 1}")
+                send(socket, do="inject", fault="isolate", machine=f"cp-{fork + 1}")
                 shown_branches(page, socket, "BCD"[fork])
                 server.kill()
             server.start()
@@ -182,7 +181,7 @@ def test_killing_the_server_loses_no_branch(tmp_path):
         with page.connect() as (socket, _):
             for letter in "DCBA":
                 if letter != "D":
-                    say(socket, do="branch", branch=letter)
+                    send(socket, do="branch", branch=letter)
                 end = shown_branches(page, socket, letter)["ABCD".index(letter)]["end"]
                 projection = gone_to(page, socket, end - 1_000)
                 assert projection["digest"] == digest_of(server.data, letter, end - 1_000)
@@ -190,22 +189,22 @@ def test_killing_the_server_loses_no_branch(tmp_path):
         server.kill()
 
 
-def say(socket, **action) -> None:
+def send(socket, **action) -> None:
     """Send one action."""
     socket.send(orjson.dumps(action).decode())
 
 
 def shown_branches(page: Page, socket, letter: str) -> list[dict]:
-    """All branches, as they are told when that one is shown."""
-    told = page.until(socket, "branches")
-    while told["current"] != letter:
-        told = page.until(socket, "branches")
-    return told["branches"]
+    """All branches, once that one is the current branch."""
+    message = page.until(socket, "branches")
+    while message["current"] != letter:
+        message = page.until(socket, "branches")
+    return message["branches"]
 
 
 def gone_to(page: Page, socket, at: int) -> dict:
     """Go to that instant; the projection on arrival."""
-    say(socket, do="go", at=at)
+    send(socket, do="go", at=at)
     projection = page.until(socket, "projection")
     while projection["at"] != at:
         projection = page.until(socket, "projection")
@@ -259,7 +258,7 @@ def test_stuck_command_is_undone_after_a_kill(tmp_path):
             assert not projection["tables"]["machines"]["worker-2"]["power"], (
                 "the first command is still there"
             )
-            say(socket, do="play")
+            send(socket, do="play")
             while page.until(socket, "frame")["at"] <= at:
                 pass
             act(socket, LINES[6])

@@ -19,7 +19,7 @@ from k8sarch.sandbox.web.trial import Trial
 from tests.support.servers import Server
 
 from .stage import explain as explain_cards
-from .test_axe import serious_violations
+from .test_axe import axe_violations
 from .test_lesson import Lesson
 
 pytestmark = pytest.mark.browser
@@ -412,4 +412,4 @@ def test_lesson_can_be_completed_as_written(page: Page, site: Server, number: st
         expect(reader.strip.locator(".incident-marks dd")).to_have_count(4)
         reader.strip.get_by_role("link", name="Post-mortem to keep").click()
         expect(reader.page.locator(".post-mortem-chain li")).not_to_have_count(0)
-        assert serious_violations(reader.page) == []
+        assert axe_violations(reader.page) == []

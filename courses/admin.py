@@ -1,5 +1,8 @@
 """Admin pages for the operator. A learner's progress is read-only: only `learning/progress.py` writes it."""
 
+# Django's admin classes are generic only in the stubs, so they cannot be subscripted here.
+# mypy: allow-any-generics
+
 from django.contrib import admin
 from django.http import HttpRequest
 

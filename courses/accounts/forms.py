@@ -91,10 +91,10 @@ class ConfirmForm(forms.Form):
     )
 
 
-class LearnerChoiceField(forms.ModelChoiceField):
+class LearnerChoiceField(forms.ModelChoiceField):  # type: ignore[type-arg]  # generic only in the stubs
     """Shows learners by nickname."""
 
-    def label_from_instance(self, obj: Any) -> str:
+    def label_from_instance(self, obj: Membership) -> str:
         return obj.nickname
 
 
@@ -129,7 +129,7 @@ def shorten_help_texts(fields: dict[str, forms.Field]) -> None:
     fields["new_password2"].help_text = ""
 
 
-class NewPasswordForm(SetPasswordForm):
+class NewPasswordForm(SetPasswordForm):  # type: ignore[type-arg]  # generic only in the stubs
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
         shorten_help_texts(self.fields)

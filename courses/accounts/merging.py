@@ -7,6 +7,7 @@ a right answer stays right. What belongs to a membership (hands, answers, notes)
 
 from collections.abc import Callable
 from functools import partial
+from typing import Any
 from uuid import uuid4
 
 from django.contrib.auth.models import User
@@ -37,8 +38,9 @@ from courses.people import personal_codes
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web import open_sockets
 
-BEST_ROWS: tuple[tuple[type[models.Model], tuple[str, ...], Callable], ...] = (
-    # (model, fields that are unique for a learner, sort key: the row with the larger one stays)
+Rank = Callable[[Any], Any]  # takes a row of its model, and returns a sort key
+BEST_ROWS: tuple[tuple[type[models.Model], tuple[str, ...], Rank], ...] = (
+    # (model, fields that are unique for a learner, rank: the row with the higher one stays)
     (TaskPass, ("lesson", "task"), lambda row: -row.passed.timestamp()),
     (QuizAnswer, ("lesson", "quiz"), lambda row: (row.is_right, row.answered.timestamp())),
     (Prediction, ("lesson",), lambda row: -row.made.timestamp()),
@@ -94,8 +96,8 @@ def merge(*, source: str, target: str) -> None:
     if old is None:
         return
     new = Learner.objects.get(id=target)
-    for model, keys, value in BEST_ROWS:
-        keep_better(model, keys, value, old, new)
+    for model, keys, rank in BEST_ROWS:
+        keep_better(model, keys, rank, old, new)
     for progress in LessonProgress.objects.filter(learner=old):
         merge_progress(progress, new)
     LearnerAction.objects.filter(learner=old).update(learner=new)
@@ -117,14 +119,14 @@ def merge(*, source: str, target: str) -> None:
 
 
 def keep_better(
-    model: type[models.Model], keys: tuple[str, ...], value: Callable, old: Learner, new: Learner
+    model: type[models.Model], keys: tuple[str, ...], rank: Rank, old: Learner, new: Learner
 ) -> None:
     """Give `new` the rows of `old`. Where both have one, keep the better."""
     rows = model._default_manager
     theirs = {tuple(getattr(row, key) for key in keys): row for row in rows.filter(learner=new)}
     for row in rows.filter(learner=old):
         other = theirs.get(tuple(getattr(row, key) for key in keys))
-        if other is not None and value(other) >= value(row):
+        if other is not None and rank(other) >= rank(row):
             continue  # deleted with `old`
         if other is not None:
             other.delete()

@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from functools import partial
 from itertools import accumulate
+from typing import Any
 
 from axes.models import AccessAttempt, AccessAttemptExpiration, AccessFailureLog, AccessLog
 from django.conf import settings
@@ -76,7 +77,7 @@ from k8sarch.sandbox.models import (
     TapeLine,
 )
 
-MEMBERS = Learner.objects.filter(Q(user__isnull=False) | Q(memberships__isnull=False))
+MEMBERS = Learner.objects.filter(users.IS_MEMBER)
 
 
 @dataclass(frozen=True, slots=True)
@@ -255,7 +256,7 @@ def old_rows(before: datetime, model: type[Model], room: str, instant: str) -> I
 
 
 @transaction.atomic
-def remove_rows(rows: QuerySet) -> None:
+def remove_rows(rows: QuerySet[Any]) -> None:
     """Delete rows. For Help, also delete the copied clusters, because nobody could open them any more."""
     if rows.model is Help:
         sandboxes.remove(list(rows.exclude(sandbox=None).values_list("sandbox", flat=True)))

@@ -509,5 +509,8 @@ def _choices(given: Mapping, name: str, path: Path | str, line: int) -> tuple[Ch
             raise LessonError(path, line + wrong.lines[text], f"{tag!r} is not a valid tag like pods-move")
         if text == right:
             raise LessonError(path, line + wrong.lines[text], f"{text!r} is both right and wrong")
-    choices = [Choice(right, True), *(Choice(text, False, tag) for text, tag in wrong.items())]
+    choices = [
+        Choice(right, is_right=True),
+        *(Choice(text, is_right=False, misconception=tag) for text, tag in wrong.items()),
+    ]
     return tuple(sorted(choices, key=lambda choice: sha256(f"{name}/{choice.text}".encode()).digest()))

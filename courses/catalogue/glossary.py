@@ -45,7 +45,7 @@ def mark_terms(tokens: list[Token], glossary: Glossary) -> tuple[Word, ...]:
     known = [(word, False) for word in glossary.terms] + [(word, True) for word in glossary.everyday]
     longest_first = sorted(known, key=lambda each: -len(each[0].term))
     marked = {
-        word for word, bold in longest_first if any(_mark_first(token, word, bold) for token in inlines)
+        word for word, bold in longest_first if any(_mark_first(token, word, bold=bold) for token in inlines)
     }
     return tuple(sorted(marked, key=lambda word: word.term.lower()))
 
@@ -58,7 +58,7 @@ def _pattern(term: str) -> re.Pattern[str]:
     return re.compile(rf"(?<![\w-]){first}{rest}(?![\w-])")
 
 
-def _mark_first(token: Token, word: Word, bold: bool) -> bool:
+def _mark_first(token: Token, word: Word, *, bold: bool) -> bool:
     """Turn the first use of `word` in `token` into a button. Returns whether there was one."""
     pattern = _pattern(word.term)
     links = strongs = 0

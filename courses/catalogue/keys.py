@@ -6,7 +6,6 @@
 import re
 from collections.abc import Mapping as AnyMapping
 from pathlib import Path
-from typing import Any
 
 from courses.catalogue import prose, yaml_text
 from courses.catalogue.lesson import Lesson, LessonError
@@ -73,7 +72,7 @@ def number(given: Mapping, key: str, path: Path | str, line: int) -> int:
 
 def lines(given: Mapping, key: str, path: Path | str, line: int) -> tuple[str, ...]:
     """A text or a list of texts, as a tuple."""
-    value: Any = given.get(key)
+    value = given.get(key)
     values = (value,) if isinstance(value, str) else value
     if (
         not isinstance(values, tuple)
@@ -94,7 +93,7 @@ def prose_lines(given: Mapping, key: str, path: Path | str, line: int) -> tuple[
 
 def mappings(given: Mapping, key: str, keys: set[str], path: Path | str, line: int) -> tuple[Mapping, ...]:
     """A list of mappings that have no other keys than `keys`."""
-    values: Any = given.get(key)
+    values = given.get(key)
     if not isinstance(values, tuple) or not all(isinstance(each, Mapping) for each in values):
         raise LessonError(path, line + line_of(given, key), f"{key!r} must be a list of keys and values")
     for each in values:

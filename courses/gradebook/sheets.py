@@ -91,7 +91,7 @@ def xlsx_of(sheets: Iterable[tuple[str, Sequence[str], Sequence[Sequence[Value]]
     return file.getvalue()
 
 
-def _cell(sheet: object, value: Value, is_heading: bool = False) -> WriteOnlyCell:
+def _cell(sheet: object, value: Value, *, is_heading: bool = False) -> WriteOnlyCell:
     if isinstance(value, datetime):  # a workbook has no time zones
         cell = WriteOnlyCell(sheet, timezone.localtime(value).replace(tzinfo=None))
         cell.number_format = "yyyy-mm-dd hh:mm"

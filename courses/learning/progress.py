@@ -198,7 +198,7 @@ def note_act(*, owner: str, lesson: Lesson, by_learner: bool = True) -> LessonPr
     incident.
     """
     progress = open_lesson(owner=owner, lesson=lesson)
-    if _note_act(progress, lesson, by_learner and not lesson.incident):
+    if _note_act(progress, lesson, closes_prediction=by_learner and not lesson.incident):
         _advance(progress, lesson)
     return progress
 
@@ -215,7 +215,7 @@ def undo_class_fault(*, owner: str, lesson: Lesson) -> None:
         _advance(progress, lesson)
 
 
-def _note_act(progress: LessonProgress, lesson: Lesson, closes_prediction: bool) -> bool:
+def _note_act(progress: LessonProgress, lesson: Lesson, *, closes_prediction: bool) -> bool:
     """Set `acted` and `closed`. Returns whether either changed. The command and the verdict that it causes
     may arrive in either order.
     """
@@ -250,7 +250,7 @@ def pass_task(
         _, asked = ChainAttempt.objects.get_or_create(**of_lesson, defaults=defaults)
     if is_new or asked:
         closes_prediction = bool(lesson.incident) or sandboxes.has_acted_in_lesson(owner, lesson.number)
-        _note_act(progress, lesson, closes_prediction)
+        _note_act(progress, lesson, closes_prediction=closes_prediction)
         _advance(progress, lesson)
     return Recorded(passed, is_new)
 
@@ -274,14 +274,14 @@ def check_cards(*, owner: str, lesson: Lesson, question: int, order: Sequence[in
         return None
     needed = len(solution(attempt.cards))
     if attempt.is_right or attempt.order[:needed] == list(order[:needed]):
-        return Recorded(attempt, False)
+        return Recorded(attempt, is_new=False)
     attempt.order, attempt.tries = list(order), attempt.tries + 1
     attempt.is_right = first_mistake(attempt.cards, order) is None
     attempt.save()
     _record_try(
         open_lesson(owner=owner, lesson=lesson), lesson, comes_on=attempt.is_right or attempt.tries == 1
     )
-    return Recorded(attempt, True)
+    return Recorded(attempt, is_new=True)
 
 
 @transaction.atomic

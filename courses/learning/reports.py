@@ -62,7 +62,7 @@ class Score:
     question: Question
     yours: str
     later: str
-    last: Any
+    last: str | int
     true: str | None
     message: str
     is_right: bool | None
@@ -420,7 +420,7 @@ def _quiz_state(quiz: Quiz, answer: QuizAnswer | None) -> QuizState:
             (index for index, choice in enumerate(quiz.choices) if choice.text == answer.choice), None
         )
     if answer is None or chosen is None:
-        return QuizState(quiz, None, False, "")
+        return QuizState(quiz, chosen=None, is_right=False, misconception="")
     return QuizState(quiz, chosen, answer.is_right, answer.misconception)
 
 

@@ -57,7 +57,7 @@ def record_answer(*, owner: str, asked: Asked, is_right: bool, now: datetime) ->
     current = find_question(owner, asked.lesson.number, asked.quiz.name)
     if current is None or current.card.due > now:
         return
-    card = _reviewed(current.card, is_right, now)
+    card = _reviewed(current.card, now, is_right=is_right)
     assert card.stability is not None and card.difficulty is not None, "a reviewed card has both"
     Review.objects.update_or_create(
         learner_id=owner,
@@ -114,9 +114,9 @@ def _questions_of(owner: str) -> Iterator[Asked]:
             else:
                 knew = key not in missed and not (quiz.kind == "predict" and lesson.number in misjudged)
                 begun = finished[lesson.number]
-                card = _reviewed(Card(0, due=begun), knew, begun)
+                card = _reviewed(Card(0, due=begun), begun, is_right=knew)
             yield Asked(lesson, quiz, card)
 
 
-def _reviewed(card: Card, is_right: bool, now: datetime) -> Card:
+def _reviewed(card: Card, now: datetime, *, is_right: bool) -> Card:
     return SCHEDULER.review_card(card, Rating.Good if is_right else Rating.Again, now)[0]

@@ -225,7 +225,7 @@ def _again_context(request: HtmxRequest, found: Lesson) -> dict[str, object]:
 
 @never_cache
 @require_safe
-async def incident(request: HtmxRequest, module: str, slug: str, is_again: bool = False) -> HttpResponse:
+async def incident(request: HtmxRequest, module: str, slug: str, *, is_again: bool = False) -> HttpResponse:
     """Show how the learner handled an incident. The page asks again until the server has compared the
     clusters.
     """

@@ -90,7 +90,7 @@ class Person:
         if not of.startswith("part:"):
             await self.stage.say({"do": "why", "of": of})
 
-    async def predict(self, is_right: bool) -> None:
+    async def predict(self, *, is_right: bool) -> None:
         """Send a prediction. A wrong one is a misconception that the lesson knows."""
         if self.lesson.predict is None:
             return
@@ -192,7 +192,7 @@ class Person:
         with suppress(Refused):
             await self.browser.post(f"{self.path}explain/", fields)
 
-    async def answer(self, quiz: Quiz, is_right: bool) -> None:
+    async def answer(self, quiz: Quiz, *, is_right: bool) -> None:
         """Answer a quiz."""
         fitting = [place for place, choice in enumerate(quiz.choices) if choice.is_right == is_right]
         choice = str(self.dice.choice(fitting))

@@ -2,12 +2,12 @@
 limits.
 """
 
-from typing import Any
+from collections.abc import Callable
 
 from django.contrib import messages
 from django.contrib.auth import views as auth
 from django.contrib.auth.decorators import login_required
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse_lazy
 from django.utils.translation import gettext as _
@@ -20,6 +20,8 @@ from courses.accounts.views.sign_in import password_slots
 from courses.limits import PASSWORD_MAIL_WINDOW_SECONDS, PASSWORD_MAILS_MAX, PASSWORD_WAIT_SECONDS
 from courses.people import rate_limits
 from k8sarch.sandbox.web import open_sockets
+
+View = Callable[..., HttpResponseBase]
 
 
 @never_cache
@@ -53,20 +55,20 @@ class NewPasswordView(auth.PasswordResetConfirmView):
     template_name = "courses/accounts/password_new.html"
     success_url = reverse_lazy("courses:sign_in")
 
-    def form_valid(self, form: Any) -> HttpResponse:
+    def form_valid(self, form: NewPasswordForm) -> HttpResponse:
         answer = super().form_valid(form)
         open_sockets.end([open_sockets.account_name(form.user.pk)])
         messages.success(self.request, _("Your password is changed. Sign in with the new one."))
         return answer
 
 
-def limit_password_checks(view: Any) -> Any:
+def limit_password_checks(view: View) -> View:
     """Limit how many requests hash a password at the same time, because that takes much of a core."""
 
     @sensitive_post_parameters()
     @never_cache
     @require_http_methods(["GET", "HEAD", "POST"])
-    def waiting(request: HttpRequest, *args: object, **kwargs: object) -> HttpResponse:
+    def waiting(request: HttpRequest, *args: object, **kwargs: object) -> HttpResponseBase:
         if request.method != "POST":
             return view(request, *args, **kwargs)
         if not password_slots.acquire(timeout=PASSWORD_WAIT_SECONDS):
@@ -90,7 +92,7 @@ class ChangePasswordView(auth.PasswordChangeView):
     template_name = "courses/accounts/password.html"
     success_url = reverse_lazy("courses:mine")
 
-    def form_valid(self, form: Any) -> HttpResponse:
+    def form_valid(self, form: ChangePasswordForm) -> HttpResponse:
         answer = super().form_valid(form)
         open_sockets.end([open_sockets.account_name(form.user.pk)])
         messages.success(self.request, _("Your password is changed. Other browsers were signed out."))

@@ -7,7 +7,6 @@ open; it can be called at any time.
 
 import threading
 import time
-from typing import Any
 from uuid import UUID
 
 from asgiref.sync import async_to_sync
@@ -24,6 +23,7 @@ from courses.classroom.faults.forms import FaultForAll
 from courses.classroom.predictions.boards import lesson_of
 from courses.classroom.recording import events, sessions
 from courses.errors import Refused
+from courses.formats import SECOND
 from courses.learning import progress
 from courses.limits import (
     CLASS_FAULTS_MAX,
@@ -43,8 +43,8 @@ from courses.models import (
 from k8sarch.cluster import SpecError
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import Outcome
+from k8sarch.sandbox.checks import Named
 
-SECOND = 1_000_000
 NAME = "class_fault/"
 updated: dict[int, float] = {}  # class → monotonic time of the last update of its curves
 scheduling = threading.Lock()  # held while a fault has rows but is not scheduled yet
@@ -65,11 +65,11 @@ def begin(
     passed. With `leaves_out`, clusters that have passed `at` are skipped. Raises Refused.
     """
     with scheduling:
-        return _begin(classroom, by, fault, at, leaves_out)
+        return _begin(classroom, by, fault, at, leaves_out=leaves_out)
 
 
 def _begin(
-    classroom: Classroom, by: User, fault: FaultForAll, at: int | None, leaves_out: bool
+    classroom: Classroom, by: User, fault: FaultForAll, at: int | None, *, leaves_out: bool
 ) -> ClassFault:
     lesson = lesson_of(classroom)
     if lesson is None:
@@ -86,7 +86,7 @@ def _begin(
     sandboxes_of = {member.pk: open_cluster(member, lesson) for member in members}
     ids = list(sandboxes_of.values())
     try:
-        instant = async_to_sync(sandboxes.reserve_instant)(ids, at, leaves_out)
+        instant = async_to_sync(sandboxes.reserve_instant)(ids, at, leaves_out=leaves_out)
     except sandboxes.TooLate as late:
         raise Refused(
             _("A cluster of the class is already past %(seconds)s s. Choose a later time, or leave it empty.")
@@ -116,7 +116,7 @@ def schedule(class_fault: ClassFault, lesson: Lesson, sandbox_ids: list[UUID]) -
     )
 
 
-def turning_points_of(lesson: Lesson) -> tuple[Any, ...]:
+def turning_points_of(lesson: Lesson) -> tuple[Named, ...]:
     """The turning points that the lesson names; none for the usual ones."""
     return lesson.task.turning_points if lesson.task else ()
 
@@ -183,14 +183,14 @@ def record_outcomes(outcomes: list[Outcome], *, is_guess: bool = False) -> None:
     precedence.
     """
     by_class: dict[int, list[int]] = {}
-    for classroom_id, membership_id in sorted(save_outcomes(outcomes, is_guess)):
+    for classroom_id, membership_id in sorted(save_outcomes(outcomes, is_guess=is_guess)):
         by_class.setdefault(classroom_id, []).append(membership_id)
     for classroom_id, membership_ids in by_class.items():
         notices.refresh_members(classroom_id, *membership_ids)  # other learners' pages do not show it
 
 
 @transaction.atomic
-def save_outcomes(outcomes: list[Outcome], is_guess: bool) -> set[tuple[int, int]]:
+def save_outcomes(outcomes: list[Outcome], *, is_guess: bool) -> set[tuple[int, int]]:
     """Save the outcomes in one transaction. Returns (class, member) pairs to notify."""
     changed = set()
     for outcome in outcomes:

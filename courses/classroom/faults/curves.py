@@ -11,7 +11,8 @@ from functools import cached_property
 from math import inf
 from statistics import median
 
-SECOND = 1_000_000
+from courses.formats import SECOND
+
 STEP = 2  # seconds between two points of a line
 FIRST, LAST = -30, 430  # seconds that the axis shows
 WIDTH, HEIGHT = 1088, 560  # of the drawing, in pixels; projector/_chart.html reads them

@@ -15,10 +15,9 @@ from django.utils.translation import gettext as _
 
 from courses.classroom.faults import curves, preparations
 from courses.classroom.faults.curves import Band, Curve
-from courses.formats import in_clock, in_seconds
+from courses.formats import SECOND, in_clock, in_seconds
 from courses.models import ClassFault, FaultOutcome
 
-SECOND = 1_000_000
 KNOWN_MAX = 32
 """Recoveries that are cached."""
 

@@ -4,6 +4,7 @@
 time with that thing selected (static/js/sandbox/actions/deep_link.js).
 """
 
+from typing import Any
 from uuid import UUID
 
 from django.urls import reverse
@@ -30,7 +31,7 @@ def offer_url(offer: Offer, membership: Membership) -> str:
     return ""
 
 
-def sandbox_url(content: dict, membership: Membership) -> str:
+def sandbox_url(content: dict[str, Any], membership: Membership) -> str:
     """The page of the member's own sandbox that a pointer refers to. Raises Refused."""
     standing = sandboxes.locate_sandbox(membership.learner_id, UUID(content["sandbox"]))
     if standing is None:

@@ -159,7 +159,9 @@ def board_view(classroom: Classroom, lesson: Lesson, row: Board | None) -> Board
     own = Prediction.objects.filter(learner__memberships__classroom=classroom, lesson=lesson.number)
     given = list(own.only("choice", "number", "shape", "measured", "misconception"))
     is_revealed = row is not None and row.revealed is not None
-    asked = tuple(_question_result(question, given, is_revealed) for question in lesson.predict.questions)
+    asked = tuple(
+        _question_result(question, given, is_revealed=is_revealed) for question in lesson.predict.questions
+    )
     misconceptions = Counter(each.misconception for each in given if each.misconception and is_revealed)
     return BoardView(
         lesson=lesson,
@@ -171,7 +173,7 @@ def board_view(classroom: Classroom, lesson: Lesson, row: Board | None) -> Board
     )
 
 
-def _question_result(question: Question, given: Iterable[Prediction], is_revealed: bool) -> QuestionResult:
+def _question_result(question: Question, given: Iterable[Prediction], *, is_revealed: bool) -> QuestionResult:
     """The answers of the class to one question. The result is left out before the reveal."""
     answers = [getattr(each, question.kind) for each in given]
     answers = [answer for answer in answers if answer not in ("", None)]

@@ -13,6 +13,7 @@ from django.utils.translation import gettext as _
 from courses import rights
 from courses.classroom.consumers import LiveClassConsumer
 from courses.classroom.projector import content, spotlight
+from courses.classroom.public_urls import short_url
 from courses.models import Classroom
 from courses.notices import group_of, listen, stop_listening
 from courses.qr import qr_svg
@@ -58,12 +59,13 @@ def render_content(
     shown: content.Content,
     join_address: str,
     since: int | None = None,
+    *,
     oob: bool = False,
 ) -> str:
     """The HTML of the projector's content. `since` is explained in `content.context_of`."""
     context = {
         **content.context_of(classroom, shown, since),
-        "join_shown": join_address.partition("://")[2].rstrip("/"),
+        "join_shown": short_url(join_address),
         "qr": qr_svg(f"{join_address}?code={classroom.join_code_shown}") if classroom.takes_in else "",
         "is_here_only": not settings.CLASSROOM_HOSTS,
         "oob": oob,

@@ -5,6 +5,7 @@ one spotlight. Only this module writes `Spotlight`.
 """
 
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
@@ -14,7 +15,7 @@ from courses.errors import Refused
 from courses.models import Classroom, Membership, Spotlight
 
 
-def open_requests(classroom_id: int):
+def open_requests(classroom_id: int) -> QuerySet[Spotlight]:
     """Requests that were neither declined nor ended, the oldest first."""
     return (
         Spotlight.objects.filter(membership__classroom=classroom_id, declined=None, ended=None)

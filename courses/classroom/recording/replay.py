@@ -114,7 +114,7 @@ def wall_at(session: ClassSession, second: int) -> WallState:
     kept = unpack(bytes(frame.shown))
     stuck = needs.stuck(dict(_waiting(kept, frame.at)))
     tiles = tuple(
-        _tile(each, members[each.member], frame, each.member in stuck)
+        _tile(each, members[each.member], frame, is_stuck=each.member in stuck)
         for each in kept
         if each.member in members
     )
@@ -129,7 +129,7 @@ def _waiting(frame: tuple[MemberState, ...], at: datetime) -> Iterator[tuple[int
             yield kept.member, needs.Waiting(at.timestamp() - kept.progressed, lesson.minutes)
 
 
-def _tile(kept: MemberState, member: Membership, frame: SessionFrame, is_stuck: bool) -> Tile:
+def _tile(kept: MemberState, member: Membership, frame: SessionFrame, *, is_stuck: bool) -> Tile:
     lesson = catalogue.current().numbered(kept.lesson) if kept.lesson else None
     seconds = frame.at.timestamp() - kept.progressed if kept.progressed else None
     machines = [*kept.control_planes, *kept.workers]
@@ -139,7 +139,7 @@ def _tile(kept: MemberState, member: Membership, frame: SessionFrame, is_stuck: 
         learner_id=member.learner_id,
         lesson=lesson.number if lesson else "",
         step=str(Step(kept.step).label) if kept.step else "",
-        progress_age=describe_progress_age(seconds, kept.step == Step.DONE, is_stuck),
+        progress_age=describe_progress_age(seconds, is_done=kept.step == Step.DONE, is_stuck=is_stuck),
         is_stuck=is_stuck,
         boxes=tuple(boxes(kept.control_planes, kept.workers)) if machines else (),
         cluster_summary=describe_cluster(machines, exists=bool(kept.sandbox)),

@@ -100,7 +100,7 @@ def wall_of(classroom: Classroom, sparks: Sparks = SPARKS) -> Wall:
         }
     )
     drawn = [
-        _tile(classroom, row, glances.get(row.learner_id), sparks, now, row.membership_id in stuck)
+        _tile(classroom, row, glances.get(row.learner_id), sparks, now, is_stuck=row.membership_id in stuck)
         for row in rows
     ]
     tiles = tuple(sorted(drawn, key=urgency))
@@ -143,6 +143,7 @@ def _tile(
     glance: dict[str, Any] | None,
     sparks: Sparks,
     now: datetime,
+    *,
     is_stuck: bool,
 ) -> Tile:
     seconds = (now - row.progressed).total_seconds() if row.progressed else None
@@ -152,10 +153,10 @@ def _tile(
     elsewhere = row.lesson is not None and classroom.lesson not in ("", row.lesson.number)
     return Tile(
         row=row,
-        progress_age=describe_progress_age(seconds, row.is_done, is_stuck),
+        progress_age=describe_progress_age(seconds, is_done=row.is_done, is_stuck=is_stuck),
         is_stuck=is_stuck,
         boxes=cluster_boxes(tuple(alive["control_planes"]), tuple(alive["workers"])) if alive else (),
-        cluster_summary=describe_cluster(machines, glance is not None),
+        cluster_summary=describe_cluster(machines, exists=glance is not None),
         spark=""
         if alive is None or success is None
         else sparks.record(str(alive["sandbox_id"]), alive["at"], success),
@@ -171,7 +172,7 @@ def describe_hand_age(seconds: float) -> str:
     return _("%(minutes)d min") % {"minutes": seconds // 60} if seconds >= 60 else _("< 1 min")
 
 
-def describe_cluster(machines: Sequence[bool], exists: bool) -> str:
+def describe_cluster(machines: Sequence[bool], *, exists: bool) -> str:
     """How many machines are up. `machines` is empty while the cluster is not running."""
     if not exists:
         return _("No cluster yet.")
@@ -186,7 +187,7 @@ def _describe_machines(up: int, all: int, language: str | None) -> str:
     return _("%(up)d of %(all)d machines are up.") % {"up": up, "all": all}
 
 
-def describe_progress_age(seconds: float | None, is_done: bool, is_stuck: bool) -> str:
+def describe_progress_age(seconds: float | None, *, is_done: bool, is_stuck: bool) -> str:
     """Format the time since the learner's last progress: None before the first. "" for a finished learner."""
     if seconds is None:
         return _("not started")

@@ -9,7 +9,7 @@ from tempfile import TemporaryDirectory
 from typing import Any
 
 from django.conf import settings
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import BaseCommand, CommandError, CommandParser
 
 from courses import catalogue
 from courses.catalogue import chains, lesson_file
@@ -32,12 +32,12 @@ class Command(BaseCommand):
         "names: list the checks, measures, links, effects and turning points that a lesson can name."
     )
 
-    def add_arguments(self, parser):
+    def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("action", choices=["check", "chain", "preview", "names"])
         parser.add_argument("files", nargs="*", type=Path, metavar="FILE")
         parser.add_argument("--port", default="0", help="of the preview (default: any free port)")
 
-    def handle(self, *, action: str, files: list[Path], port: str, **options):
+    def handle(self, *, action: str, files: list[Path], port: str, **options: object) -> None:
         if action == "names":
             self.print_names()
         if action == "preview":
@@ -145,29 +145,21 @@ class Command(BaseCommand):
             self.stdout.write(f"\nThe wrong way: {said(wrong['parts'][-1])}")
 
         asks = {question.kind for question in lesson.predict.questions} if lesson.predict else set()
-        return sum(
-            (
-                *(self.problem_if(True, message) for message in unproven(lesson, trial.durations())),
-                self.problem_if(
-                    nothing["parts"][0]["state"] == "done", "The first part is done without a command."
-                ),
-                self.problem_if(not verdict["passed"], "The answer does not complete the task."),
-                self.problem_if(set(verdict["measured"]) != asks, "The answer decides no prediction."),
-                self.problem_if(lesson.explain is not None and cards is None, "The chain lacks a link."),
-                self.problem_if(wrong is not None and wrong["passed"], "The wrong way completes the task."),
-                self.problem_if(
-                    not all(mark.is_earned for mark in marks), "The answer does not earn every mark."
-                ),
-            )
-        )
-
-    def problem_if(self, holds: bool, message: str) -> bool:
-        if holds:
-            self.stdout.write(self.style.ERROR(message))
-        return holds
+        failures = {
+            "The first part is done without a command.": nothing["parts"][0]["state"] == "done",
+            "The answer does not complete the task.": not verdict["passed"],
+            "The answer decides no prediction.": set(verdict["measured"]) != asks,
+            "The chain lacks a link.": lesson.explain is not None and cards is None,
+            "The wrong way completes the task.": wrong is not None and wrong["passed"],
+            "The answer does not earn every mark.": not all(mark.is_earned for mark in marks),
+        }
+        problems = unproven(lesson, trial.durations()) + [text for text, failed in failures.items() if failed]
+        for problem in problems:
+            self.stdout.write(self.style.ERROR(problem))
+        return len(problems)
 
 
-def said(state: dict) -> str:
+def said(state: dict[str, Any]) -> str:
     """A part's state as one line."""
     at = "" if state["at"] is None else f" at {state['at'] / 1e6:.3f} s"
     return f"[{state['state']}{at}] {state['message']}"

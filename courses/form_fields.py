@@ -19,3 +19,8 @@ def printable_text(text: str) -> str:
     if not any(symbol.isalnum() for symbol in text):
         raise forms.ValidationError(_("Use at least one letter or digit."))
     return text
+
+
+def optional_printable_text(text: str) -> str:
+    """Like `printable_text`, but a blank text becomes ""."""
+    return printable_text(text) if text.strip() else ""

@@ -3,6 +3,8 @@
 from dataclasses import dataclass, field
 from pathlib import Path
 
+from django.urls import reverse
+
 from courses.catalogue.yaml_text import Mapping
 from k8sarch.sandbox.checks import Explained, Incident, Named
 from k8sarch.sandbox.checks import Part as JudgedPart
@@ -247,6 +249,11 @@ class Lesson:
     remember: str = ""
     reading: tuple[tuple[str, str], ...] = ()
     chain: tuple[tuple[str, str], ...] = field(default=(), repr=False)
+
+    @property
+    def url(self) -> str:
+        """The path of the lesson's page."""
+        return reverse("courses:lesson", args=[self.module_slug, self.slug])
 
     @property
     def opening(self) -> tuple[Part, ...]:

@@ -22,7 +22,7 @@ from courses.learning.signals import lesson_cluster_opened
 from courses.limits import ATTENTION_WRITTEN_SECONDS, TRAVEL_COUNTS_SECONDS
 from k8sarch.cluster import SpecError, typed_in
 from k8sarch.sandbox import api as sandboxes
-from k8sarch.sandbox.api import Asked, Sandbox
+from k8sarch.sandbox.api import Asked
 from k8sarch.sandbox.requests import (
     Act,
     AddWorker,
@@ -117,7 +117,7 @@ class LessonConsumer(SandboxConsumer):
                     owner=self.owner, lesson=self.lesson, seconds=seconds
                 )
 
-    async def before_projection(self, sandbox: Sandbox) -> None:
+    async def before_projection(self, sandbox: object) -> None:
         self.attention = self.attention or Attention.start(time.monotonic())
         asked = self.asked()
         if asked is None:

@@ -147,8 +147,7 @@ def strip_response(
         )
     elif forms:
         messages.error(request, _("Choose one answer first. Nothing was lost."))
-    address = reverse("courses:lesson", kwargs={"module": found.module_slug, "slug": found.slug})
-    return redirect(f"{address}#answer-{just_answered}" if just_answered else f"{address}#strip")
+    return redirect(f"{found.url}#answer-{just_answered}" if just_answered else f"{found.url}#strip")
 
 
 @never_cache

@@ -53,10 +53,7 @@ def figure(part: Figure) -> SafeString:
 
 def lesson_urls() -> dict[str, str]:
     """The URL of each lesson, by number. Boxes in a figure link to them."""
-    return {
-        lesson.number: reverse("courses:lesson", args=[lesson.module_slug, lesson.slug])
-        for lesson in catalogue.current().lessons
-    }
+    return {lesson.number: lesson.url for lesson in catalogue.current().lessons}
 
 
 @register.simple_tag
@@ -173,12 +170,7 @@ def can_skip(module: Module, steps: dict[str, Step]) -> bool:
     )
 
 
-@register.filter
-def in_seconds(at: int) -> str:
-    """Format a cluster time in microseconds: "353.4 s"."""
-    return formats.in_seconds(at)
-
-
+register.filter("in_seconds", formats.in_seconds)
 register.filter("in_clock", formats.in_clock)
 register.filter("shape_in", shapes.in_sentence)
 

@@ -123,9 +123,7 @@ def join(request: HttpRequest) -> HttpResponse:
                 )
                 messages.info(request, about % {"code": code})
             lesson = catalogue.current().numbered(membership.classroom.lesson)
-            if lesson is None:
-                return redirect("courses:lessons")
-            return redirect("courses:lesson", module=lesson.module_slug, slug=lesson.slug)
+            return redirect(lesson.url if lesson else "courses:lessons")
     return render(
         request,
         "courses/accounts/join.html",

@@ -7,6 +7,8 @@ from collections.abc import Callable
 from django.contrib import messages
 from django.contrib.auth import views as auth
 from django.contrib.auth.decorators import login_required
+from django.contrib.auth.forms import PasswordChangeForm, SetPasswordForm
+from django.contrib.auth.models import User
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect, render
 from django.urls import reverse_lazy
@@ -55,7 +57,7 @@ class NewPasswordView(auth.PasswordResetConfirmView):
     template_name = "courses/accounts/password_new.html"
     success_url = reverse_lazy("courses:sign_in")
 
-    def form_valid(self, form: NewPasswordForm) -> HttpResponse:
+    def form_valid(self, form: "SetPasswordForm[User]") -> HttpResponse:
         answer = super().form_valid(form)
         open_sockets.end([open_sockets.account_name(form.user.pk)])
         messages.success(self.request, _("Your password is changed. Sign in with the new one."))
@@ -92,7 +94,7 @@ class ChangePasswordView(auth.PasswordChangeView):
     template_name = "courses/accounts/password.html"
     success_url = reverse_lazy("courses:mine")
 
-    def form_valid(self, form: ChangePasswordForm) -> HttpResponse:
+    def form_valid(self, form: PasswordChangeForm) -> HttpResponse:
         answer = super().form_valid(form)
         open_sockets.end([open_sockets.account_name(form.user.pk)])
         messages.success(self.request, _("Your password is changed. Other browsers were signed out."))

@@ -5,10 +5,8 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
-from courses.form_fields import REFERENCE, printable_text
-from courses.limits import (
-    CHOICES_MAX,
-)
+from courses.form_fields import REFERENCE, optional_printable_text
+from courses.limits import CHOICES_MAX
 from courses.models import OfferAnswer
 
 
@@ -20,7 +18,7 @@ class HandForm(forms.Form):
     sandbox = forms.UUIDField(required=False)
 
     def clean_message(self) -> str:
-        return printable_text(self.cleaned_data["message"]) if self.cleaned_data["message"].strip() else ""
+        return optional_printable_text(self.cleaned_data["message"])
 
 
 class AnswerForm(forms.Form):

@@ -9,7 +9,6 @@ from functools import cache
 
 from django.http import HttpRequest
 from django.template.loader import render_to_string
-from django.urls import reverse
 from django.utils.functional import SimpleLazyObject
 from django.utils.translation import gettext as _
 
@@ -17,7 +16,7 @@ from courses import catalogue
 from courses.catalogue.lesson import Lesson
 from courses.classroom.class_bar.class_state import FIRST, STATES, ClassState
 from courses.classroom.predictions.distribution import Distribution
-from courses.formats import in_seconds
+from courses.formats import SECOND, in_seconds
 from courses.limits import OFFERS_READ_MAX
 from courses.models import (
     Board,
@@ -116,7 +115,7 @@ class ClassBarState:
         if self.followed_offer is None or not is_own_sandbox(self.followed_offer):
             return ""
         lesson = catalogue.current().numbered(self.followed_offer.lesson)
-        return reverse("courses:lesson", args=[lesson.module_slug, lesson.slug]) if lesson else ""
+        return lesson.url if lesson else ""
 
     @property
     def is_board_over(self) -> bool:
@@ -136,9 +135,8 @@ class ClassBarState:
         lesson = catalogue.current().numbered(self.class_fault.lesson) if self.class_fault else None
         if lesson is None or self.class_fault is None:
             return ""
-        address = reverse("courses:lesson", args=[lesson.module_slug, lesson.slug])
         branch = self.outcome.branch if self.outcome else ""
-        return f"{address}?at={self.class_fault.at - 1_000_000}&branch={branch}"
+        return f"{lesson.url}?at={self.class_fault.at - SECOND}&branch={branch}"
 
     @property
     def asks(self) -> str:

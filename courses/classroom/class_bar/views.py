@@ -150,8 +150,7 @@ def own_fork_or_404(request: HtmxRequest, offer_id: int) -> tuple[Offer, str]:
     lesson = catalogue.current().numbered(record.lesson) if record.kind == record.LESSON else None
     if lesson is None:
         return offer, reverse("sandbox:show", kwargs={"sandbox_id": record.id})
-    names = {"module": lesson.module_slug, "slug": lesson.slug}
-    return offer, reverse("courses:lesson", kwargs=names)
+    return offer, lesson.url
 
 
 @require_POST

@@ -14,11 +14,9 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from courses.catalogue.lesson import Lesson
+from courses.catalogue.shapes import PROGRAMS
 from courses.limits import CLASS_FAULT_SECONDS_MAX
-from k8sarch.cluster import FAULTS, ClusterSpec, ControllerManager, spec_from
-
-CONTROL_PLANE_PROCESSES = ("etcd", "api-server", "scheduler", "controller-manager")
-WORKER_PROCESSES = ("kubelet", "runtime", "kube-proxy")
+from k8sarch.cluster import FAULTS, ClusterSpec, ControllerManager
 
 PAST_TENSE: Mapping[str, str | Promise] = {
     "power_off": gettext_lazy("%(where)s lost its power"),
@@ -142,7 +140,7 @@ class ClassFaultForm(forms.Form):
         zones = [(f"zone:{zone}", _("all of zone %(zone)s") % {"zone": zone.upper()}) for zone in "abc"]
         machines = [*spec.worker_names(), *spec.control_plane_names()]
         chooses = [("", "–"), *zones[: spec.zones], *((name, name) for name in machines), *LEADERS.items()]
-        processes = [*CONTROL_PLANE_PROCESSES, *WORKER_PROCESSES]
+        processes = [*PROGRAMS["cp"], *PROGRAMS["worker"]]
         self.fields["where"] = forms.ChoiceField(choices=chooses, required=False)
         self.fields["process"] = forms.ChoiceField(
             choices=[("", "–"), *((name, name) for name in processes)], required=False
@@ -161,7 +159,3 @@ class ClassFaultForm(forms.Form):
         """The requested time, or None."""
         at = self.cleaned_data.get("at")
         return None if at is None else round(at * 1_000_000)
-
-
-def spec_of(plain: Mapping[str, Any]) -> ClusterSpec:
-    return spec_from(dict(plain))

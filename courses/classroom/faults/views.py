@@ -12,12 +12,13 @@ from courses import catalogue
 from courses.classroom.access import own_class_or_404
 from courses.classroom.faults import class_events, class_faults
 from courses.classroom.faults.console_parts import ClassFaultPart, NextEventPart
-from courses.classroom.faults.forms import ClassFaultForm, fault_buttons, fault_for_all, spec_of
+from courses.classroom.faults.forms import ClassFaultForm, fault_buttons, fault_for_all
 from courses.classroom.faults.recoveries import with_names
 from courses.classroom.parts import part_response
 from courses.classroom.predictions.boards import lesson_of
 from courses.errors import Refused
 from courses.models import ClassFault
+from k8sarch.cluster import spec_from
 from k8sarch.site.htmx import HtmxRequest
 
 PART = ClassFaultPart()
@@ -33,7 +34,7 @@ def class_fault(request: HtmxRequest, class_id: int) -> HttpResponse:
     lesson = lesson_of(found)
     if lesson is None:
         return part_response(request, found, PART, refusal=_("Choose the lesson of the class first."))
-    spec = spec_of(catalogue.current().clusters[lesson.cluster])
+    spec = spec_from(dict(catalogue.current().clusters[lesson.cluster]))
     ready = next((each for each in fault_buttons(lesson) if each.name == request.POST.get("ready")), None)
     given = ready.settings if ready else request.POST
     form = ClassFaultForm(given, spec=spec)
@@ -92,7 +93,7 @@ def class_fault_form(request: HtmxRequest, class_id: int) -> HttpResponse:
     lesson = lesson_of(found)
     if lesson is None:
         return part_response(request, found, PART, refusal=_("Choose the lesson of the class first."))
-    form = ClassFaultForm(spec=spec_of(catalogue.current().clusters[lesson.cluster]))
+    form = ClassFaultForm(spec=spec_from(dict(catalogue.current().clusters[lesson.cluster])))
     name = "_class_fault_form" if request.htmx else "class_fault_form"
     return render(request, f"courses/console/{name}.html", {"classroom": found, "class_fault_form": form})
 

@@ -7,7 +7,7 @@ from django.core.exceptions import ValidationError
 from django.utils.translation import gettext_lazy as _
 
 from courses import catalogue
-from courses.form_fields import REFERENCE, printable_text
+from courses.form_fields import REFERENCE, optional_printable_text, printable_text
 from courses.limits import CHOICES_MAX, OFFER_LETTERS_MAX
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import Position
@@ -65,8 +65,7 @@ class OfferForm(forms.Form):
         self.fields["message"].required = self.message_required
 
     def clean_message(self) -> str:
-        message = self.cleaned_data["message"]
-        return printable_text(message) if message.strip() else ""
+        return optional_printable_text(self.cleaned_data["message"])
 
 
 class HintOfferForm(OfferForm):

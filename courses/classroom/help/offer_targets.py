@@ -50,4 +50,4 @@ def lesson_url(number: str) -> str:
     lesson = catalogue.current().numbered(number)
     if lesson is None:
         raise Refused(_("This lesson no longer exists."))
-    return reverse("courses:lesson", args=[lesson.module_slug, lesson.slug])
+    return lesson.url

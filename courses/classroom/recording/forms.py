@@ -2,7 +2,7 @@
 
 from django import forms
 
-from courses.form_fields import printable_text
+from courses.form_fields import optional_printable_text, printable_text
 from courses.limits import SESSION_SECONDS_MAX
 
 
@@ -12,7 +12,7 @@ class SessionForm(forms.Form):
     name = forms.CharField(max_length=60, required=False)
 
     def clean_name(self) -> str:
-        return printable_text(self.cleaned_data["name"]) if self.cleaned_data["name"].strip() else ""
+        return optional_printable_text(self.cleaned_data["name"])
 
 
 class BookmarkForm(forms.Form):

@@ -13,13 +13,13 @@ from courses.classroom import pace, parts
 from courses.classroom.class_bar.state import class_bar_of
 from courses.classroom.faults import class_faults
 from courses.classroom.faults.console_parts import ClassFaultPart
-from courses.classroom.faults.forms import ClassFaultForm, fault_buttons, fault_for_all, spec_of
+from courses.classroom.faults.forms import ClassFaultForm, fault_buttons, fault_for_all
 from courses.classroom.faults.recoveries import recovery_of
 from courses.classroom.predictions import boards
 from courses.classroom.recording import sessions
 from courses.learning import progress
 from courses.models import ClassFault, FaultOutcome, LessonProgress, Mark, Pace, Prediction
-from k8sarch.cluster import ClusterSpec, command_from
+from k8sarch.cluster import ClusterSpec, command_from, spec_from
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.frames import branches_of
@@ -565,7 +565,7 @@ def test_the_suggested_faults_are_those_of_the_lesson(settings):
     del settings.LESSON_CONTENT  # the real course
     found = {}
     for lesson in catalogue.current().lessons:
-        spec = spec_of(catalogue.current().clusters[lesson.cluster])
+        spec = spec_from(dict(catalogue.current().clusters[lesson.cluster]))
         buttons = fault_buttons(lesson)
         assert all(ClassFaultForm(each.settings, spec=spec).is_valid() for each in buttons)
         found[lesson.number] = [each.message for each in buttons]

@@ -1,4 +1,4 @@
-"""Sockets: the wall for who teaches the class and nobody else; a lesson's socket that moves the strip."""
+"""The sockets of walls and lessons: who may open them, and what they send and save."""
 
 import asyncio
 import threading
@@ -45,7 +45,7 @@ async def test_a_wall_follows_its_class(room, signed_in):
     await socket.disconnect()
 
 
-async def test_the_projectors_socket_says_no_name(room, signed_in):
+async def test_projector_socket_sends_no_names(room, signed_in):
     socket = await open_socket(f"/ws/classes/{room.pk}/projector/", signed_in)
     await socket.receive_from(PATIENCE)
 
@@ -74,7 +74,7 @@ async def test_only_what_changed_is_sent_again(room, signed_in, choice_lesson):
 
 
 @pytest.mark.parametrize("page", ["", "projector/"])
-async def test_nobody_else_gets_a_wall(page, room, other_room, signed_in):
+async def test_only_instructors_get_wall(page, room, other_room, signed_in):
     anonymous = await open_socket(f"/ws/classes/{room.pk}/{page}", Client())
     instructor = await open_socket(f"/ws/classes/{other_room.pk}/{page}", signed_in)
 
@@ -82,7 +82,7 @@ async def test_nobody_else_gets_a_wall(page, room, other_room, signed_in):
     assert await close_code(instructor) == 4404
 
 
-async def test_a_wall_ends_when_the_class_is_taught_by_somebody_else(room, instructor, signed_in):
+async def test_wall_closes_when_instructor_is_removed(room, instructor, signed_in):
     socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
     await socket.receive_from(PATIENCE)
 
@@ -91,7 +91,7 @@ async def test_a_wall_ends_when_the_class_is_taught_by_somebody_else(room, instr
     assert await close_code(socket) == 4404
 
 
-async def test_what_a_page_asks_waits_for_nothing_that_is_written(choice_lesson):
+async def test_requests_do_not_wait_for_database_writes(choice_lesson):
     _client, socket, _projection = await lesson_looked_at()
     written = threading.Event()
     writing = asyncio.create_task(sync_to_async(written.wait)())  # in the thread of all rows
@@ -107,7 +107,7 @@ async def test_what_a_page_asks_waits_for_nothing_that_is_written(choice_lesson)
     await socket.disconnect()
 
 
-async def test_a_page_that_connects_again_writes_nothing_that_is_saved(choice_lesson):
+async def test_reconnect_does_not_rewrite_saved_results(choice_lesson):
     """After a failover, a whole class connects at once."""
     client, socket, _projection = await lesson_looked_at()
     await socket.send_json_to({"do": "predict", "choice": "The pods move."})
@@ -139,7 +139,7 @@ def test_an_act_counts_as_saved_only_when_the_prediction_is_settled(choice_lesso
     assert progress.saved_results(**learner).has_acted
 
 
-async def test_a_verdict_is_shown_when_it_is_written_down_and_nothing_else_waits_for_that(choice_lesson):
+async def test_verdict_is_sent_once_saved_and_blocks_nothing_else(choice_lesson):
     _client, socket, projection = await lesson_looked_at()
     begun, written = asyncio.Event(), asyncio.Event()
 
@@ -164,7 +164,7 @@ async def test_a_verdict_is_shown_when_it_is_written_down_and_nothing_else_waits
     await socket.disconnect()
 
 
-async def test_a_pass_that_the_disk_refused_is_written_down_when_it_can_be(choice_lesson):
+async def test_pass_is_saved_again_after_database_error(choice_lesson):
     _client, socket, projection = await lesson_looked_at()
     sandbox = host.worker.sandboxes[UUID(projection["sandbox"])]
     await sync_to_async(refuse_rows)("courses_taskpass")
@@ -185,7 +185,7 @@ async def test_a_pass_that_the_disk_refused_is_written_down_when_it_can_be(choic
     await socket.disconnect()
 
 
-async def test_a_lessons_socket_opens_this_browsers_sandbox_and_notes_what_it_does(choice_lesson):
+async def test_lesson_socket_opens_own_sandbox_and_records_actions(choice_lesson):
     _client, socket, projection = await lesson_looked_at()
 
     await socket.send_json_to({"do": "predict", "choice": "The pods move."})
@@ -231,7 +231,7 @@ async def test_a_prediction_after_the_act_is_refused_on_the_socket_and_by_the_fo
 
 
 @pytest.mark.parametrize("of", [None, "", "x" * 500, "part: metrics", "<b>", ["part:metrics"], {"a": 1}])
-async def test_a_look_that_names_nothing_is_refused(choice_lesson, of):
+async def test_invalid_viewed_target_is_refused(choice_lesson, of):
     _client, socket, _projection = await lesson_looked_at()
 
     await socket.send_json_to({"do": "looked", "of": of})
@@ -264,7 +264,7 @@ async def test_an_instructor_watches_a_learners_sandbox_and_cannot_drive_it(room
     await own.disconnect()
 
 
-async def test_another_learner_and_another_instructor_see_nothing_of_it(room, other_instructor, join):
+async def test_other_learners_and_instructors_cannot_watch(room, other_instructor, join):
     learner = await sync_to_async(join)(room, "Amara")
     own = await open_socket("/ws/lessons/first/one-choice/", learner)
     await own.send_json_to({"do": "hello", "since": None})

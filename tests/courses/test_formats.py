@@ -1,4 +1,4 @@
-"""What has a decimal is written as the reader writes it, on every page of a class."""
+"""Decimals follow the reader's language on every page of a class."""
 
 import re
 from uuid import uuid4
@@ -14,7 +14,7 @@ AT = 40_760_000
 
 
 @pytest.mark.parametrize(("language", "sign"), [("en", "."), ("de", ",")])
-def test_an_instant_is_rounded_and_has_the_sign_of_the_language(language, sign):
+def test_cluster_time_is_rounded_and_localised(language, sign):
     with translation.override(language):
         assert formats.in_seconds(AT) == lessons.in_seconds(AT) == f"40{sign}8 s"
         assert formats.tenths(1234) == f"1234{sign}0"
@@ -23,7 +23,7 @@ def test_an_instant_is_rounded_and_has_the_sign_of_the_language(language, sign):
 @pytest.mark.parametrize(
     ("language", "said", "others"), [("en", "40.8 s", r"\d,\d s"), ("de", "40,8 s", r"\d\.\d s")]
 )
-def test_the_pages_of_a_class_tell_instants_in_the_language_of_who_reads(
+def test_class_pages_localise_cluster_times(
     room, join, signed_in, choice_lesson, language, said, others, german
 ):
     amara = join(room, "Amara")

@@ -113,7 +113,7 @@ def test_only_operators_get_the_link(operator, signed_in):
     assert 'href="/operators/"' not in signed_in.get("/sources/").text
 
 
-def test_any_process_answers_for_the_state(room, join, settings):
+def test_any_process_serves_state(room, join, settings):
     session = join(room, "Amara").cookies[settings.SESSION_COOKIE_NAME]
     scope = {"type": "http", "headers": [(b"cookie", f"{session.key}={session.value}".encode())]}
 

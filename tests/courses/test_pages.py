@@ -1,4 +1,4 @@
-"""Pages answer, allow only their verbs, read without JavaScript, and carry no inline script or style."""
+"""Pages respond, allow only their HTTP methods, work without JavaScript, and inline no script or style."""
 
 import re
 from itertools import islice
@@ -31,7 +31,7 @@ OTHERS = {"int": 1, "uuid": uuid4(), "slug": "a", "str": "a"}  # by how a gap is
 
 
 @pytest.mark.parametrize("page", PAGES)
-def test_a_page_answers_and_has_nothing_inline(page):
+def test_page_responds_without_inline_script_or_style(page):
     answer = Client().get(page)
     text = answer.content.decode()
 
@@ -42,7 +42,7 @@ def test_a_page_answers_and_has_nothing_inline(page):
 
 
 @pytest.mark.parametrize("pattern", urls.urlpatterns, ids=lambda pattern: str(pattern.name))
-def test_every_address_refuses_verbs_that_it_does_not_serve(pattern: URLPattern, signed_in):
+def test_every_url_refuses_other_methods(pattern: URLPattern, signed_in):
     kinds = {name: kind or "str" for kind, name in re.findall(r"<(?:(\w+):)?(\w+)>", str(pattern.pattern))}
     gaps = {name: ARGUMENTS.get(name, OTHERS[kind]) for name, kind in kinds.items()}
     address = reverse(f"courses:{pattern.name}", kwargs=gaps)
@@ -89,7 +89,7 @@ def test_continue_leads_to_the_first_lesson_that_is_not_finished(choice_lesson, 
     assert "You have finished all lessons." in home and "You have finished all lessons." in strip
 
 
-def test_who_follows_a_path_is_led_along_it(choice_lesson, number_lesson):
+def test_continue_follows_chosen_path(choice_lesson, number_lesson):
     client = Client()
 
     page = client.get("/lessons/?path=backwards").content.decode()
@@ -128,7 +128,7 @@ def test_the_last_lesson_ends_with_what_was_learned_and_what_to_do_next(choice_l
     assert "What to do next" in end and 'href="/sandboxes/"' in end
 
 
-def test_a_lesson_reads_whole_without_javascript():
+def test_lesson_is_readable_without_javascript():
     page = Client().get("/lessons/first/one-choice/").content.decode()
 
     assert "Why three members and not four?" in page
@@ -191,7 +191,7 @@ def test_an_unknown_lesson_says_what_to_do_next():
 
 
 @pytest.mark.parametrize("card", ["", "-1", "10", "x", "1e3"])
-def test_what_is_no_card_is_refused(card):
+def test_invalid_card_is_refused(card):
     fields = {"question": "1", "card": card}
     answer = Client().post("/lessons/first/one-choice/explain/", fields, follow=True)
 
@@ -234,7 +234,7 @@ def test_hints_open_one_at_a_time_by_plain_forms():
 
 @pytest.mark.usefixtures("german")
 @pytest.mark.parametrize("part", ["opening", "explanation", "lesson_end"])
-def test_the_text_of_a_lesson_is_made_once_a_language_and_before_somebody_asks(part, number_lesson):
+def test_lesson_text_is_cached_per_language_and_warmed_up(part, number_lesson):
     fragments = caches["template_fragments"]
     of_english, of_german = (
         make_template_fragment_key(part, [number_lesson.number, language]) for language in ("en", "de")
@@ -255,7 +255,7 @@ def test_the_text_of_a_lesson_is_made_once_a_language_and_before_somebody_asks(p
 
 @pytest.mark.usefixtures("german")
 @pytest.mark.parametrize("language", ["en", "de"])
-def test_the_strip_of_a_newcomer_is_made_once_with_the_token_of_each_page(language):
+def test_empty_strip_is_cached_with_csrf_token_of_each_page(language):
     address, tokens = "/lessons/first/one-choice/", set()
     for _ in range(2):
         client = Client(headers={"accept-language": language})
@@ -271,7 +271,7 @@ def test_the_strip_of_a_newcomer_is_made_once_with_the_token_of_each_page(langua
     assert len(tokens) == 2
 
 
-def test_who_began_a_lesson_has_a_strip_of_their_own():
+def test_strip_with_progress_is_not_cached():
     address, client = "/lessons/first/one-choice/", Client()
     before = client.get(address).content.decode()
 

@@ -46,7 +46,7 @@ def test_the_list_holds_my_classes_only(room, other_room, signed_in):
     assert "Tuesday course" not in page
 
 
-def test_only_who_teaches_the_owner_may_watch(room, instructor, other_instructor, join):
+def test_only_owners_instructors_may_watch(room, instructor, other_instructor, join):
     join(room, "Amara")
     owner = Learner.objects.get().pk
 
@@ -55,7 +55,7 @@ def test_only_who_teaches_the_owner_may_watch(room, instructor, other_instructor
     assert not rights.may_watch(user=instructor, owner="0" * 32)
 
 
-def test_whoever_left_the_class_is_watched_no_more(room, instructor, join):
+def test_former_member_cannot_be_watched(room, instructor, join):
     join(room, "Amara")
     owner = Learner.objects.get().pk
 
@@ -71,7 +71,7 @@ def test_the_wall_names_learners_and_the_projector_does_not(room, signed_in, joi
     assert "Amara" not in signed_in.get(f"/teach/classes/{room.pk}/projector/").content.decode()
 
 
-def test_the_projector_shows_address_code_and_a_drawn_qr(room, signed_in, settings):
+def test_projector_shows_url_code_and_qr_code(room, signed_in, settings):
     settings.CLASSROOM_HOSTS = ["school.example"]
     page = signed_in.get(
         f"/teach/classes/{room.pk}/projector/", headers={"host": "127.0.0.1:8000"}
@@ -83,7 +83,7 @@ def test_the_projector_shows_address_code_and_a_drawn_qr(room, signed_in, settin
     assert "only on this machine" not in page
 
 
-def test_an_address_that_nobody_else_reaches_says_so_where_it_stands(room, signed_in, settings):
+def test_loopback_join_url_shows_warning(room, signed_in, settings):
     settings.CLASSROOM_HOSTS = []
 
     for page in (f"/teach/classes/{room.pk}/projector/", f"/teach/classes/{room.pk}/"):
@@ -102,7 +102,7 @@ def test_signing_in_gives_a_new_session_key_and_keeps_the_browsers_owner(instruc
     assert client.session["owner"] == owner
 
 
-def test_a_wrong_password_says_so_and_many_lock_the_door(instructor, settings):
+def test_wrong_passwords_are_reported_and_lock_out(instructor, settings):
     answers = [
         Client().post("/sign-in/", {"username": "ines", "password": "wrong"})
         for _number in range(settings.AXES_FAILURE_LIMIT + 1)
@@ -133,7 +133,7 @@ def test_signing_out_forgets_the_browser(signed_in):
     assert "_auth_user_id" not in signed_in.session
 
 
-def test_a_new_class_belongs_to_who_made_it(signed_in, instructor):
+def test_creator_teaches_new_class(signed_in, instructor):
     answer = signed_in.post("/teach/classes/new/", {"name": "Wednesday  course"})
 
     created = Classroom.objects.get()

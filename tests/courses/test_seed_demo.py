@@ -31,7 +31,7 @@ def test_the_same_class_and_password_are_printed_again(settings, tmp_path):
     assert stat.S_IMODE(Path(tmp_path, "demo-instructor.txt").stat().st_mode) == 0o600
 
 
-def test_a_password_that_was_taken_away_is_not_made_again(settings, tmp_path):
+def test_deleted_password_file_is_not_recreated(settings, tmp_path):
     settings.DATA_DIR = tmp_path
     seeded()
     Path(tmp_path, "demo-instructor.txt").unlink()

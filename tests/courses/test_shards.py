@@ -1,4 +1,4 @@
-"""Which shard a request belongs to, and what makes an open socket another one."""
+"""Which shard a request belongs to, and when an open socket must reconnect."""
 
 import pytest
 from django.conf import settings
@@ -41,7 +41,7 @@ def test_a_request_without_a_person_or_a_class_is_served_anywhere(client):
     assert [asks(client, path).shard for path in nowhere] == [""] * 3
 
 
-def test_a_learner_lives_alone_until_they_join_a_class(client, ines):
+def test_learner_has_own_shard_until_joining_class(client, ines):
     client.get("/")
     alone = asks(client, "/lessons/").shard
 
@@ -50,7 +50,7 @@ def test_a_learner_lives_alone_until_they_join_a_class(client, ines):
     assert (alone, asks(client, "/lessons/").shard) == (f"person/{member.learner_id}", f"class/{room.pk}")
 
 
-def test_a_learner_of_two_classes_lives_in_the_one_that_is_being_taught(client, ines):
+def test_learner_of_two_classes_uses_shard_of_running_session(client, ines):
     (first, _), (second, _) = joined(client, ines), joined(client, ines)
     before = asks(client, "/").shard
 
@@ -78,7 +78,7 @@ def test_a_session_ends_before_its_idle_class_is_released():
 
 
 @pytest.mark.parametrize("change", ["sign out", "new password", "no longer teaches"])
-def test_a_socket_that_loses_its_right_is_no_longer_the_same(client, ines, change):
+def test_route_changes_when_socket_loses_its_right(client, ines, change):
     room, member = joined(Client(), ines)
     watched = store.create(owner=member.learner_id, kind="own", name="Own", spec=ClusterSpec())
     client.force_login(ines, BACKEND)

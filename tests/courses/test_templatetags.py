@@ -1,4 +1,4 @@
-"""What a lesson's file names, and what the page says."""
+"""The template filters of lesson pages."""
 
 import pytest
 
@@ -15,11 +15,11 @@ from courses.templatetags.lessons import misconception, solution
         ("all-use-raft", "All use Raft"),
     ],
 )
-def test_a_belief_reads_as_a_sentence_with_its_names_as_they_are_written(tag, words):
+def test_misconception_filter_keeps_proper_names(tag, words):
     assert misconception(tag) == words
 
 
-def test_instructors_read_what_to_type_and_what_to_click():
+def test_solution_filter_separates_typing_from_clicking():
     lessons = catalogue.read(catalogue.CONTENT)
 
     assert solution(lessons.numbered("4.1").task) == [

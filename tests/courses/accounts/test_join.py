@@ -1,4 +1,4 @@
-"""Joining by code: no account, equal answers to wrong codes, limits, a new session key."""
+"""Joining by code: no account, the same response to all wrong codes, limits, a new session key."""
 
 import re
 
@@ -27,7 +27,7 @@ def words(answer) -> list[str]:
 
 
 @pytest.mark.parametrize("written", ["{0}-{1}", "{0}{1}", " {0} {1} "])
-def test_a_code_is_read_however_it_is_typed(room, written):
+def test_join_code_ignores_case_and_separators(room, written):
     code = written.format(room.join_code[:4], room.join_code[4:]).lower()
 
     answer = tries(Client(), code)
@@ -35,7 +35,7 @@ def test_a_code_is_read_however_it_is_typed(room, written):
     assert (answer.status_code, Membership.objects.get().nickname) == (302, "Amara")
 
 
-def test_a_newcomer_first_sees_what_is_asked_for_and_a_member_the_class(room, other_room, join):
+def test_join_page_shows_form_first_to_newcomers_and_class_to_members(room, other_room, join):
     def order(client: Client, address: str = "/join/", **posted: str) -> list[str]:
         page = (client.post(address, posted) if posted else client.get(address)).content.decode()
         marks = {"<h1>Join a class<": "join", ">Leave<": "class"}
@@ -50,14 +50,14 @@ def test_a_newcomer_first_sees_what_is_asked_for_and_a_member_the_class(room, ot
     assert order(amara, code="", nickname="") == ["join", "code", "nickname", "class"]
 
 
-def test_who_only_looks_at_the_door_gets_no_row(room):
+def test_visiting_join_page_stores_nothing(room):
     client = Client()
 
     assert client.get(f"/join/?code={room.join_code}").status_code == 200
     assert not Session.objects.exists()
 
 
-def test_the_door_leads_to_the_lesson_of_the_class_or_to_all_lessons(room, choice_lesson):
+def test_joining_redirects_to_class_lesson_or_lesson_list(room, choice_lesson):
     to_all = tries(Client(), room.join_code).headers["location"]
     pace.choose_lesson(classroom=room, lesson=choice_lesson)
     to_one = Client().post("/join/", {"code": room.join_code, "nickname": "Yaw"}).headers["location"]
@@ -65,7 +65,7 @@ def test_the_door_leads_to_the_lesson_of_the_class_or_to_all_lessons(room, choic
     assert (to_all, to_one) == ("/lessons/", "/lessons/first/one-choice/")
 
 
-def test_what_was_learned_before_comes_along(room, choice_lesson):
+def test_joining_keeps_earlier_progress(room, choice_lesson):
     client = Client()
     client.get("/lessons/first/one-choice/")
     client.post("/lessons/first/one-choice/predict/", {"choice": "The pods move."})
@@ -75,7 +75,7 @@ def test_what_was_learned_before_comes_along(room, choice_lesson):
     assert Learner.objects.get().predictions.count() == 1
 
 
-def test_wrong_closed_and_unknown_codes_get_one_answer(room):
+def test_wrong_closed_and_unknown_codes_get_same_response(room):
     classes.set_open(classroom=room, is_open=False)
 
     answers = [tries(Client(), code) for code in (room.join_code, "ABCD-EFGH", "x")]
@@ -84,7 +84,7 @@ def test_wrong_closed_and_unknown_codes_get_one_answer(room):
     assert len({tuple(words(answer)) for answer in answers}) == 1
 
 
-def test_a_browser_that_sent_ten_wrong_codes_is_told_when_to_come_back(room):
+def test_ten_wrong_codes_get_retry_after(room):
     client = Client()
     answers = [tries(client, "ABCD-EFGH").status_code for _number in range(JOIN_TRIES_MAX)]
     refused = tries(client, room.join_code)
@@ -116,7 +116,7 @@ def test_wrong_codes_of_one_browser_do_not_lock_out_its_class(room):
         (("::ffff:10.1.2.3", "10.1.2.4"), "10.1.3.3"),
     ],
 )
-def test_a_whole_network_is_counted_and_its_neighbour_is_not(room, neighbours, stranger, monkeypatch):
+def test_wrong_codes_are_limited_per_network(room, neighbours, stranger, monkeypatch):
     monkeypatch.setattr("courses.people.join_limits.JOIN_NETWORK_TRIES_MAX", 12)
     for number in range(12):
         tries(Client(), "ABCD-EFGH", REMOTE_ADDR=neighbours[number % 2])
@@ -125,7 +125,7 @@ def test_a_whole_network_is_counted_and_its_neighbour_is_not(room, neighbours, s
     assert tries(Client(), room.join_code, REMOTE_ADDR=stranger).status_code == 302
 
 
-def test_many_networks_together_get_no_further(room, monkeypatch):
+def test_wrong_codes_are_limited_across_networks(room, monkeypatch):
     monkeypatch.setattr("courses.people.join_limits.JOIN_FAILURES_AN_HOUR", 20)
     answers = [
         tries(Client(), f"ABCD-EF{number:02d}", REMOTE_ADDR=f"10.0.{number}.1").status_code
@@ -166,7 +166,7 @@ def test_the_session_gets_a_new_key(room):
     assert client.session.session_key != before
 
 
-def test_a_nickname_belongs_to_one_in_the_class(room, other_room, join):
+def test_nickname_is_unique_in_class(room, other_room, join):
     join(room, "Amara")
     join(other_room, "amara")
 

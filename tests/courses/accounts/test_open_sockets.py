@@ -1,4 +1,4 @@
-"""Sockets end with what let them be opened: a session, a place among who teaches, a place in the class."""
+"""Sockets close when their session ends, or when an instructor or learner leaves the class."""
 
 import asyncio
 from uuid import UUID
@@ -53,7 +53,7 @@ async def amara_with_a_cluster(room, join, lesson) -> tuple[Client, str, UUID]:
     return await sync_to_async(made)()
 
 
-async def test_a_sign_out_ends_the_open_pages_of_this_session_and_of_no_other(room, instructor):
+async def test_sign_out_closes_only_sockets_of_its_session(room, instructor):
     here, there = await sync_to_async(signed_in_as)("ines"), await sync_to_async(signed_in_as)("ines")
     one, other = (
         await open_socket(f"/ws/classes/{room.pk}/", here),
@@ -71,7 +71,7 @@ async def test_a_sign_out_ends_the_open_pages_of_this_session_and_of_no_other(ro
     await other.disconnect()
 
 
-async def test_a_sign_in_ends_what_was_opened_without_it(instructor):
+async def test_sign_in_closes_anonymous_sockets(instructor):
     client = Client()
     await sync_to_async(client.get)("/")
     socket = await open_socket("/ws/home/", client)
@@ -82,7 +82,7 @@ async def test_a_sign_in_ends_what_was_opened_without_it(instructor):
     assert await close_code(socket) == TRY_AGAIN
 
 
-async def test_whoever_teaches_a_class_no_more_watches_nobody(room, join, choice_lesson):
+async def test_removed_instructor_stops_watching(room, join, choice_lesson):
     await sync_to_async(User.objects.create_user)("kim", password=PASSWORD)
     kim = await sync_to_async(team.add)(classroom=room, whom="kim")
     client = await sync_to_async(signed_in_as)("kim")
@@ -97,7 +97,7 @@ async def test_whoever_teaches_a_class_no_more_watches_nobody(room, join, choice
 
 
 @pytest.mark.parametrize("how", ["leaves", "ends"])
-async def test_whoever_is_in_the_class_no_more_is_watched_no_more(room, signed_in, join, choice_lesson, how):
+async def test_watching_ends_when_learner_leaves(room, signed_in, join, choice_lesson, how):
     client, amara, sandbox = await amara_with_a_cluster(room, join, choice_lesson)
     watching = await open_socket(f"/ws/sandboxes/{sandbox}/", signed_in)
     driving = await open_socket(f"/ws/sandboxes/{sandbox}/", client)
@@ -122,7 +122,7 @@ def asked_while_the_learner_leaves(*, user: User, owner: str) -> bool:
     return may
 
 
-async def test_who_leaves_while_somebody_comes_to_watch_is_not_watched(
+async def test_learner_who_leaves_during_connect_is_not_watched(
     room, signed_in, join, choice_lesson, settings
 ):
     settings.SANDBOX_MAY_WATCH = f"{__name__}.asked_while_the_learner_leaves"
@@ -142,7 +142,7 @@ async def test_a_page_is_told_that_its_cluster_was_removed(join, room, choice_le
     await socket.disconnect()
 
 
-async def test_one_person_looks_at_clusters_on_so_many_pages(choice_lesson):
+async def test_sockets_per_person_are_limited(choice_lesson):
     client = Client()
     await sync_to_async(client.get)("/lessons/first/one-choice/")
     sockets = [await open_socket("/ws/home/", client) for _number in range(SOCKETS_A_PERSON)]
@@ -160,7 +160,7 @@ async def test_one_person_looks_at_clusters_on_so_many_pages(choice_lesson):
         await socket.disconnect()
 
 
-async def test_nothing_is_left_of_sockets_that_closed():
+async def test_closed_sockets_are_unregistered():
     socket = await open_socket("/ws/home/", Client())
     await projection(socket)
     assert open_sockets.open_under

@@ -1,4 +1,4 @@
-"""Accounts, who teaches a class with whom, a sign-in that brings progress along, one's own data."""
+"""Accounts, the instructors of a class, merging on sign-in, and export and deletion of personal data."""
 
 import re
 from datetime import timedelta
@@ -65,7 +65,7 @@ def kim(db) -> User:
 # Accounts
 
 
-def test_an_account_is_made_by_the_operator_and_its_owner_chooses_the_password():
+def test_add_person_creates_account_and_password_link():
     said = told(
         "add_person",
         "nora",
@@ -91,19 +91,19 @@ def test_an_account_is_made_by_the_operator_and_its_owner_chooses_the_password()
     assert sign_in(Client(), "nora", "seven green nodes")["Location"] == "/teach/"
 
 
-def test_the_same_name_again_is_the_same_account(kim):
+def test_add_person_reuses_existing_account(kim):
     said = told("add_person", "kim", "--instructor")
 
     assert "Account kim: can create classes." in said
     assert User.objects.get().email == "kim@school.example" and User.objects.get().check_password(PASSWORD)
 
 
-def test_a_name_in_other_letters_is_no_second_account(kim):
+def test_add_person_ignores_case_of_name(kim):
     assert "Account kim:" in told("add_person", "KIM")
     assert User.objects.count() == 1
 
 
-def test_the_link_leads_to_where_people_reach_the_site(settings):
+def test_password_link_uses_public_url(settings):
     settings.PUBLIC_ADDRESS = "https://school.example"
 
     assert "at https://school.example/password/new/" in told("add_person", "nora")
@@ -112,12 +112,12 @@ def test_the_link_leads_to_where_people_reach_the_site(settings):
     assert not User.objects.filter(username="otto").exists()
 
 
-def test_a_name_that_cannot_be_one_is_refused():
+def test_invalid_user_name_is_refused():
     with pytest.raises(CommandError):
         told("add_person", "two words")
 
 
-def test_a_learners_account_makes_no_class(kim):
+def test_learner_account_cannot_create_class(kim):
     client = Client()
 
     assert sign_in(client, "kim")["Location"] == "/lessons/"
@@ -125,7 +125,7 @@ def test_a_learners_account_makes_no_class(kim):
     assert "New class" not in client.get("/teach/").content.decode()
 
 
-def test_a_forgotten_password_is_answered_the_same_for_everybody(kim):
+def test_password_reset_does_not_reveal_accounts(kim):
     known = Client().post("/password/forgotten/", {"email": "KIM@school.example"})
     unknown = Client().post("/password/forgotten/", {"email": "nobody@school.example"})
 
@@ -136,14 +136,14 @@ def test_a_forgotten_password_is_answered_the_same_for_everybody(kim):
     assert "kim" in Client().get(link, follow=True).content.decode()
 
 
-def test_nobodys_mailbox_is_filled(kim):
+def test_password_reset_mails_are_limited(kim):
     for _number in range(PASSWORD_MAILS_MAX + 2):
         Client().post("/password/forgotten/", {"email": "kim@school.example"})
 
     assert len(mail.outbox) == PASSWORD_MAILS_MAX
 
 
-def test_another_password_signs_other_browsers_out(kim):
+def test_password_change_signs_out_other_browsers(kim):
     here, there = Client(), Client()
     sign_in(here, "kim"), sign_in(there, "kim")
 
@@ -163,7 +163,7 @@ def test_another_password_signs_other_browsers_out(kim):
 # Who teaches
 
 
-def test_the_lead_lets_others_teach_by_name_or_address(room, instructor, signed_in, kim):
+def test_lead_adds_instructors_by_name_or_email(room, instructor, signed_in, kim):
     signed_in.post(f"/teach/classes/{room.pk}/people/add/", {"whom": "KIM@school.example"})
     client = Client()
     sign_in(client, "kim")
@@ -174,7 +174,7 @@ def test_the_lead_lets_others_teach_by_name_or_address(room, instructor, signed_
 
 
 @pytest.mark.parametrize("whom", ["Kim", "kim@", "", "ki", "both@school.example", "ines"])
-def test_whom_nobody_is_called_changes_nothing(room, signed_in, kim, whom):
+def test_adding_unknown_instructor_changes_nothing(room, signed_in, kim, whom):
     User.objects.create_user("one", email="both@school.example")
     User.objects.create_user("two", email="both@school.example")
 
@@ -182,7 +182,7 @@ def test_whom_nobody_is_called_changes_nothing(room, signed_in, kim, whom):
     assert room.instructors.count() == 1
 
 
-def test_a_class_has_so_many_instructors(room):
+def test_instructors_per_class_are_limited(room):
     for number in range(TEACHERS_MAX - 1):
         User.objects.create_user(f"t{number}")
         team.add(classroom=room, whom=f"t{number}")
@@ -192,7 +192,7 @@ def test_a_class_has_so_many_instructors(room):
         team.add(classroom=room, whom="late")
 
 
-def test_the_lead_hands_over_and_may_go_then(room, instructor, signed_in, kim):
+def test_lead_can_leave_after_handing_over(room, instructor, signed_in, kim):
     team.add(classroom=room, whom="kim")
     gone = {"user": instructor.pk}
     signed_in.post(f"/teach/classes/{room.pk}/people/remove/", gone)
@@ -205,20 +205,20 @@ def test_the_lead_hands_over_and_may_go_then(room, instructor, signed_in, kim):
     assert list(room.instructors.all()) == [kim]
 
 
-def test_nobody_hands_a_class_to_who_does_not_teach_it(room, signed_in, kim):
+def test_only_an_instructor_can_become_lead(room, signed_in, kim):
     signed_in.post(f"/teach/classes/{room.pk}/people/hand-over/", {"user": kim.pk})
 
     assert Classroom.objects.get().lead.username == "ines"
 
 
-def test_a_class_whose_lead_is_gone_is_led_by_who_teaches_it(room, instructor, kim):
+def test_every_instructor_leads_when_lead_is_deleted(room, instructor, kim):
     team.add(classroom=room, whom="kim")
     instructor.delete()
 
     assert Classroom.objects.get().is_led_by(kim)
 
 
-def test_an_ended_class_leaves_what_was_learned(room, signed_in, join, choice_lesson):
+def test_deleting_class_keeps_progress(room, signed_in, join, choice_lesson):
     client = join(room, "Amara")
     client.post("/lessons/first/one-choice/predict/", {"choice": "The pods move."})
 
@@ -229,7 +229,7 @@ def test_an_ended_class_leaves_what_was_learned(room, signed_in, join, choice_le
     assert Prediction.objects.count() == 1
 
 
-def test_an_ended_class_leaves_nobody_who_was_simulated(room, signed_in, join):
+def test_deleting_class_deletes_simulated_learners(room, signed_in, join):
     join(room, "Amara")
     join(room, "Ada (rehearsal)")
     room.memberships.filter(nickname="Ada (rehearsal)").update(is_rehearsal=True)
@@ -242,7 +242,7 @@ def test_an_ended_class_leaves_nobody_who_was_simulated(room, signed_in, join):
 # The door
 
 
-def test_a_door_closes_by_itself(room, signed_in, join):
+def test_joining_closes_after_its_period(room, signed_in, join):
     signed_in.post(f"/teach/classes/{room.pk}/joining/", {"is_open": "on", "hours": 2})
     join(room, "Amara")
     Classroom.objects.update(open_until=timezone.now() - timedelta(seconds=1))
@@ -254,7 +254,7 @@ def test_a_door_closes_by_itself(room, signed_in, join):
 # Signing in
 
 
-def test_what_the_browser_did_comes_along_and_the_account_has_it_everywhere(room, kim, join, choice_lesson):
+def test_sign_in_merges_browser_progress_into_account(room, kim, join, choice_lesson):
     client = join(room, "Amara")
     client.post("/lessons/first/one-choice/predict/", {"choice": "The pods move."})
     sandboxes.get_or_create_for_lesson(client.session["owner"], choice_lesson.number, "x", SPEC)
@@ -270,7 +270,7 @@ def test_what_the_browser_did_comes_along_and_the_account_has_it_everywhere(room
     assert SandboxRecord.objects.get(kind=SandboxRecord.LESSON).owner == learner.pk
 
 
-def test_the_better_of_two_stays(room, kim, join, choice_lesson):
+def test_merge_keeps_better_result(room, kim, join, choice_lesson):
     quiz = choice_lesson.quizzes[0]
     right = next(place for place, choice in enumerate(quiz.choices) if choice.is_right)
     wrong = next(place for place, choice in enumerate(quiz.choices) if not choice.is_right)
@@ -291,7 +291,7 @@ def test_the_better_of_two_stays(room, kim, join, choice_lesson):
     assert not Learner.objects.filter(id=browser).exists()
 
 
-def test_what_the_browser_earned_beyond_the_account_comes_along(room, kim, choice_lesson):
+def test_merge_adds_results_that_account_lacks(room, kim, choice_lesson):
     account, browser = "a" * 32, "b" * 32
     Learner.objects.create(id=account, user=kim)
     progress.open_lesson(owner=account, lesson=choice_lesson)
@@ -310,7 +310,7 @@ def test_what_the_browser_earned_beyond_the_account_comes_along(room, kim, choic
     assert Certificate.objects.get().learner_id == account
 
 
-def test_of_two_clusters_of_a_lesson_the_one_that_was_worked_in_stays_and_none_is_lost(kim, choice_lesson):
+def test_merge_prefers_used_cluster_and_keeps_both(kim, choice_lesson):
     account, browser = "a" * 32, "b" * 32
     Learner.objects.create(id=account, user=kim)
     old = sandboxes.get_or_create_for_lesson(account, choice_lesson.number, "Old", SPEC)
@@ -329,7 +329,7 @@ def test_of_two_clusters_of_a_lesson_the_one_that_was_worked_in_stays_and_none_i
     assert not SandboxRecord.objects.filter(owner=browser).exists()
 
 
-def test_who_is_in_the_class_twice_is_there_once(room, kim):
+def test_merge_combines_memberships_of_same_class(room, kim):
     account, browser = "a" * 32, "b" * 32
     first = classes.join(owner=account, code=room.join_code, nickname="Kim")
     second = classes.join(owner=browser, code=room.join_code, nickname="Kim on the phone")
@@ -345,14 +345,14 @@ def test_who_is_in_the_class_twice_is_there_once(room, kim):
     assert Hand.objects.get().membership == first and Note.objects.get().membership == first
 
 
-def test_a_browser_of_somebody_else_is_not_taken_over(kim, instructor):
+def test_sign_in_does_not_merge_learner_of_other_account(kim, instructor):
     Learner.objects.create(id="a" * 32, user=instructor)
 
     assert merging.merge_on_sign_in(browser="a" * 32, user=kim) != "a" * 32
     assert Learner.objects.get(id="a" * 32).user == instructor
 
 
-def test_after_signing_out_the_browser_is_nobody(kim):
+def test_browser_is_anonymous_after_sign_out(kim):
     client = Client()
     sign_in(client, "kim")
     owner = client.session["owner"]
@@ -384,7 +384,7 @@ def everything(room, join, choice_lesson) -> tuple[Client, Membership]:
     return client, membership
 
 
-def test_the_export_holds_everything_that_hangs_on_a_learner(room, join, choice_lesson):
+def test_export_contains_all_related_rows(room, join, choice_lesson):
     client, membership = everything(room, join, choice_lesson)
     session = ClassSession.objects.create(classroom=room)
     wall = frames.pack(frames.current_frame(room))
@@ -420,7 +420,7 @@ def test_the_export_holds_nothing_of_others(room, join, choice_lesson):
     assert "Birk" in text and "Amara" not in text and "leases" not in text
 
 
-def test_removal_wants_to_be_sure_and_leaves_nothing(room, instructor, join, choice_lesson):
+def test_deletion_needs_confirmation_and_removes_everything(room, instructor, join, choice_lesson):
     client, membership = everything(room, join, choice_lesson)
     copy = store.create(owner="i" * 32, kind=SandboxRecord.HELP, name="Copy", spec=ClusterSpec())
     Help.objects.create(
@@ -435,7 +435,7 @@ def test_removal_wants_to_be_sure_and_leaves_nothing(room, instructor, join, cho
     assert "owner" not in client.session
 
 
-def test_an_account_goes_with_its_data(kim):
+def test_account_is_deleted_with_its_data(kim):
     client = Client()
     sign_in(client, "kim")
     store.create(owner=copies.owner_of(kim), kind=SandboxRecord.HELP, name="Copy", spec=ClusterSpec())
@@ -445,14 +445,14 @@ def test_an_account_goes_with_its_data(kim):
     assert not SandboxRecord.objects.exists(), "copies of learners' clusters, made to help"
 
 
-def test_who_leads_a_class_hands_it_over_first(room, signed_in, instructor):
+def test_lead_must_hand_over_before_deleting_account(room, signed_in, instructor):
     signed_in.post("/me/remove/", {"is_sure": "on"})
 
     assert User.objects.filter(pk=instructor.pk).exists()
     assert "Hand it over or delete it first" in own_data.why_not_removable(instructor)
 
 
-def test_who_teaches_without_leading_may_go_until_the_lead_is_gone(room, instructor, kim):
+def test_other_instructor_can_delete_account_while_lead_exists(room, instructor, kim):
     team.add(classroom=room, whom="kim")
     assert own_data.why_not_removable(kim) == ""
 
@@ -461,7 +461,7 @@ def test_who_teaches_without_leading_may_go_until_the_lead_is_gone(room, instruc
     assert "You lead a class" in own_data.why_not_removable(kim)
 
 
-def test_copies_of_learners_clusters_go_with_who_helped(room, kim, join):
+def test_deleting_instructor_deletes_their_copies(room, kim, join):
     join(room, "Amara")
     team.add(classroom=room, whom="kim")
     copy = store.create(owner=copies.owner_of(kim), kind=SandboxRecord.HELP, name="Copy", spec=ClusterSpec())
@@ -480,7 +480,7 @@ def test_copies_of_learners_clusters_go_with_who_helped(room, kim, join):
     assert not SandboxRecord.objects.exists()
 
 
-def test_the_export_is_no_key_to_a_question_that_is_open(room, join, choice_lesson):
+def test_export_does_not_reveal_unsolved_cards(room, join, choice_lesson):
     client, membership = everything(room, join, choice_lesson)
     cards = [{"message": "Yes.", "moment": {"at": 0, "after": 0}, "place": 0, "needs": []}]
     ChainAttempt.objects.create(learner=membership.learner, lesson=choice_lesson.number, cards=cards)

@@ -1,4 +1,4 @@
-"""`remove_old`: what is older than the operator allows is named first, and goes only then."""
+"""`remove_old` lists and deletes data that is older than the settings allow."""
 
 from datetime import UTC, datetime, timedelta
 from io import StringIO
@@ -71,11 +71,11 @@ def before(rule: str, minutes: int):
     return timezone.now() - timedelta(days=site.KEPT_DAYS[rule], minutes=minutes)
 
 
-def test_every_rule_has_its_days_and_no_days_are_without_a_rule():
+def test_rules_and_retention_settings_match():
     assert {rule.name for rule in RULES} == site.KEPT_DAYS.keys()
 
 
-def test_every_table_stands_under_one_rule():
+def test_every_table_has_one_rule():
     """Whoever adds one says in retention.py how long it is kept, or here that it holds nothing of anybody."""
     ruled = [model for rule in RULES for model in rule.tables]
 
@@ -100,7 +100,7 @@ def old_row(model: type[models.Model], made: dict[type[models.Model], models.Mod
     return made[model]
 
 
-def test_each_rule_ends_its_own_tables_and_those_of_no_other(settings):
+def test_each_rule_deletes_only_its_own_tables(settings):
     """A raised hand goes although its learner and the class stay, and a certificate stays without them."""
     settings.KEPT_DAYS = dict.fromkeys(site.KEPT_DAYS, 1)
     made: dict[type[models.Model], models.Model] = {}
@@ -116,7 +116,7 @@ def test_each_rule_ends_its_own_tables_and_those_of_no_other(settings):
         assert [model for model in others if not model._default_manager.exists()] == [], rule.name
 
 
-def test_the_unused_is_removed_and_named(settings, tmp_path):
+def test_unused_data_is_listed_and_deleted(settings, tmp_path):
     settings.DATA_DIR = tmp_path
     old = store.create(owner="a", kind=SandboxRecord.OWN, name="Old one", spec=ClusterSpec())
     new = store.create(owner="a", kind=SandboxRecord.OWN, name="New one", spec=ClusterSpec())
@@ -135,7 +135,7 @@ def test_the_unused_is_removed_and_named(settings, tmp_path):
     assert not TapeLine.objects.exists() and not checkpoints.shelf().read(old.id)
 
 
-def test_old_links_to_moments_go():
+def test_old_moments_are_deleted():
     for owner, minutes in (("a", 1), ("b", -1)):
         moment = Moment.objects.create(
             owner=owner, sandbox="0" * 32, name="Mine", spec={}, lines=[], at=0, release="", digest="",
@@ -147,7 +147,7 @@ def test_old_links_to_moments_go():
     assert [each.owner for each in Moment.objects.all()] == ["b"]
 
 
-def test_what_a_class_left_behind_goes(room, choice_lesson):
+def test_old_class_data_is_deleted(room, choice_lesson):
     for number, minutes in enumerate((1, -1)):
         owner = f"{number:032x}"
         classes.join(owner=owner, code=room.join_code, nickname=f"L{number}")
@@ -170,7 +170,7 @@ def test_what_a_class_left_behind_goes(room, choice_lesson):
     assert Learner.objects.get().pk == f"{1:032x}", "who is in no class any more goes with the next run"
 
 
-def test_what_happened_in_a_class_that_goes_on_is_named_by_the_class(room, instructor):
+def test_old_events_of_active_class_are_listed_by_class(room, instructor):
     owner = "a" * 32
     member = classes.join(owner=owner, code=room.join_code, nickname="Amara")
     copy = store.create(
@@ -196,7 +196,7 @@ def test_what_happened_in_a_class_that_goes_on_is_named_by_the_class(room, instr
     assert not SandboxRecord.objects.exists(), "nobody may open the copy any more"
 
 
-def test_a_class_that_is_used_stays_and_so_does_one_that_was_just_made(room, other_room, choice_lesson):
+def test_active_and_new_classes_are_kept(room, other_room, choice_lesson):
     owner = "a" * 32
     classes.join(owner=owner, code=room.join_code, nickname="Amara")
     progress.open_lesson(owner=owner, lesson=choice_lesson)
@@ -209,7 +209,7 @@ def test_a_class_that_is_used_stays_and_so_does_one_that_was_just_made(room, oth
     assert {each.name for each in Classroom.objects.all()} == {room.name, "New"}
 
 
-def test_accounts_go_when_the_operator_says_so_but_for_who_is_needed(settings, room, instructor):
+def test_unused_accounts_are_deleted_unless_needed(settings, room, instructor):
     settings.KEPT_DAYS = {**site.KEPT_DAYS, "accounts": 30}
     for name in ("gone", "learns", "signed_in", users.DEMO_INSTRUCTOR):
         User.objects.create_user(name)
@@ -231,7 +231,7 @@ def test_accounts_go_when_the_operator_says_so_but_for_who_is_needed(settings, r
     assert Certificate.objects.get().learner is None, "its link is shown to others still"
 
 
-def test_a_session_that_was_left_running_goes_too(room, other_room):
+def test_session_without_end_is_deleted(room, other_room):
     for where, minutes in ((room, 1), (other_room, -1)):
         session = ClassSession.objects.create(classroom=where)
         ClassSession.objects.filter(pk=session.pk).update(begun=before("sessions", minutes))
@@ -241,7 +241,7 @@ def test_a_session_that_was_left_running_goes_too(room, other_room):
     assert ClassSession.objects.get().classroom == other_room
 
 
-def test_who_signed_in_from_where_goes_and_so_do_sessions_that_ended():
+def test_old_sign_ins_and_expired_sessions_are_deleted():
     for name, minutes in (("old", 1), ("new", -1)):
         where = {"username": name, "ip_address": "203.0.113.9"}
         tried = AccessAttempt.objects.create(**where, failures_since_start=1)
@@ -267,7 +267,7 @@ def test_accounts_and_what_they_learned_stay(choice_lesson):
     assert Learner.objects.count() == 1
 
 
-def test_who_still_uses_a_sandbox_is_not_gone():
+def test_learner_with_recent_sandbox_is_kept():
     for owner, rule in (("a" * 32, "learners"), ("b" * 32, "sandboxes")):
         Learner.objects.create(id=owner)
         record = store.create(owner=owner, kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec())
@@ -279,7 +279,7 @@ def test_who_still_uses_a_sandbox_is_not_gone():
     assert [learner.pk for learner in Learner.objects.all()] == ["b" * 32]
 
 
-def test_a_rule_of_no_days_keeps_for_ever(settings):
+def test_zero_days_keeps_forever(settings):
     settings.KEPT_DAYS = {**site.KEPT_DAYS, "learners": 0}
     Learner.objects.create(id="a" * 32)
     Learner.objects.update(created=timezone.now() - timedelta(days=5000))
@@ -288,7 +288,7 @@ def test_a_rule_of_no_days_keeps_for_ever(settings):
     assert Learner.objects.exists()
 
 
-def test_what_visitors_leave_who_did_nothing_goes_by_itself(choice_lesson):
+def test_idle_visitors_are_deleted(choice_lesson):
     """Each of five looked at the lesson's cluster; all but the first did, or are, something that counts."""
     owners = ["looked", "acted", "member", "answered", "just now"]
     records = {
@@ -309,7 +309,7 @@ def test_what_visitors_leave_who_did_nothing_goes_by_itself(choice_lesson):
     assert set(Learner.objects.values_list("pk", flat=True)) == set(owners) - {"looked"}
 
 
-def test_visitors_beyond_the_limits_go_with_all_their_tables(monkeypatch):
+def test_surplus_visitors_are_deleted_from_all_tables(monkeypatch):
     """Whatever table a visitor can fill: those of clusters, links and progress."""
     made: dict[type[models.Model], models.Model] = {}
     rules = [rule for rule in RULES if rule.name in ("sandboxes", "moments", "actions", "learners")]
@@ -333,7 +333,7 @@ def test_visitors_beyond_the_limits_go_with_all_their_tables(monkeypatch):
         ("VISITORS_BYTES_MAX", 39, {"late", "quiet"}),
     ],
 )
-def test_visitors_who_were_away_longest_go_first_and_members_stay(limit, value, kept, monkeypatch):
+def test_longest_absent_visitors_are_deleted_first(limit, value, kept, monkeypatch):
     """Each gave one command of 20 letters, except "quiet"."""
     members = ["member", "account"]
     for place, owner in enumerate([*members, "early", "late", "quiet"]):
@@ -351,7 +351,7 @@ def test_visitors_who_were_away_longest_go_first_and_members_stay(limit, value, 
     assert set(SandboxRecord.objects.values_list("owner", flat=True)) == {*members, *kept}
 
 
-def test_of_many_failed_sign_ins_the_latest_stay(monkeypatch):
+def test_only_latest_failed_sign_ins_are_kept(monkeypatch):
     monkeypatch.setattr(retention, "FAILED_SIGN_INS_MAX", 2)
     for name in ("first", "second", "third"):
         AccessAttempt.objects.create(username=name, failures_since_start=1)
@@ -362,7 +362,7 @@ def test_of_many_failed_sign_ins_the_latest_stay(monkeypatch):
     assert set(AccessAttempt.objects.values_list("username", flat=True)) == {"second", "third"}
 
 
-def test_of_too_many_links_of_visitors_the_latest_stay(monkeypatch):
+def test_only_latest_visitor_links_are_kept(monkeypatch):
     """However small they are, they would use up the number of links that the server stores."""
     monkeypatch.setattr(retention, "VISITORS_LINKS_MAX", 2)
     for owner in ("first", "second", "third"):

@@ -145,7 +145,7 @@ def test_durations_are_found_in_words_and_figures(text, numbers):
     assert found == numbers
 
 
-def test_a_duration_needs_a_source_or_something_that_took_as_long():
+def test_duration_needs_source_or_measurement():
     lesson = catalogue.read(catalogue.CONTENT).numbered("7.2")
 
     def refused(*took: float) -> str:

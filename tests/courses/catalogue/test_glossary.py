@@ -29,7 +29,7 @@ def test_the_first_use_of_a_term_is_a_button_and_later_ones_are_not():
     assert lesson.words == (POD,)
 
 
-def test_a_longer_term_is_not_taken_apart():
+def test_longest_term_is_marked_whole():
     lesson = parsed("The node controller sees a node.", NODE, NODE_CONTROLLER)
 
     assert ">node controller</button> sees a <button" in lesson.parts[0].html
@@ -61,7 +61,7 @@ def test_every_term_of_the_real_glossary_is_a_sentence(settings):
 
 
 @pytest.mark.slow
-def test_a_lesson_page_tells_its_words_without_javascript(client, db, settings):
+def test_lesson_page_explains_terms_without_javascript(client, db, settings):
     settings.LESSON_CONTENT = catalogue.CONTENT
     lesson = catalogue.current().numbered("6.1")
     html = client.get(reverse("courses:lesson", args=[lesson.module_slug, lesson.slug])).content.decode()

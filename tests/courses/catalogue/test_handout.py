@@ -30,11 +30,11 @@ def test_a_learner_gets_the_handout_after_the_lesson(address, room, join, choice
     assert choice_lesson.task.parts[0].say in after
 
 
-def test_an_instructor_gets_it_at_once(signed_in, choice_lesson):
+def test_instructor_always_gets_handout(signed_in, choice_lesson):
     assert choice_lesson.task.parts[0].say in signed_in.get(LESSON).content.decode()
 
 
-def test_it_has_the_chain_that_was_saved_for_the_course(settings, tmp_path, signed_in):
+def test_handout_shows_saved_chain(settings, tmp_path, signed_in):
     settings.LESSON_CONTENT = shutil.copytree(CONTENT, tmp_path / "content")
     path = settings.LESSON_CONTENT / "short-course/chains.yaml"
     catalogue.chains.write(path, {"0.1": (("0:00", "You typed: a: <b>."), ("5:50", "It was dark."))})
@@ -45,6 +45,6 @@ def test_it_has_the_chain_that_was_saved_for_the_course(settings, tmp_path, sign
     assert '<span class="clock">5:50</span> It was dark.' in text
 
 
-def test_there_is_none_for_what_does_not_exist():
+def test_handout_of_unknown_lesson_is_not_found():
     assert Client().get("/handouts/nowhere/").status_code == 404
     assert Client().get("/lessons/first/nothing/handout/").status_code == 404

@@ -24,7 +24,7 @@ def test_check_plays_the_lesson():
     assert "The cards, in order:\n   30.000  You typed: kubectl create deployment greeter" in text
 
 
-def test_check_finds_what_no_learner_could_do(tmp_path):
+def test_check_reports_unsolvable_task(tmp_path):
     path = tmp_path / "course/00-first/01-lesson.md"
     path.parent.mkdir(parents=True)
     copytree(CONTENT / "clusters", tmp_path / "clusters")

@@ -50,7 +50,7 @@ def test_a_file_is_numbered_and_named_by_its_folders():
     assert part.judged == Part("power_is_off", {"machine": "worker-1"})
 
 
-def test_one_choice_is_right_and_each_wrong_one_names_a_belief():
+def test_one_choice_is_right_and_wrong_ones_name_misconceptions():
     quiz = lesson_file.read(CONTENT / "00-first" / "01-one-choice.md").quiz("why-odd")
 
     assert sorted((choice.is_right, choice.misconception) for choice in quiz.choices) == [
@@ -60,13 +60,13 @@ def test_one_choice_is_right_and_each_wrong_one_names_a_belief():
     ]
 
 
-def test_a_link_to_a_shape_becomes_a_word_that_lights_it():
+def test_shape_link_highlights_shape():
     html = parsed("See the [kubelet](shape:components/worker-2/kubelet).").parts[0].html
 
     assert '<a class="shape" href="#stage" data-shape="components/worker-2/kubelet">kubelet</a>' in html
 
 
-def test_html_in_prose_is_shown_and_not_obeyed():
+def test_html_in_prose_is_escaped():
     html = parsed("<script>alert(1)</script>").parts[0].html
 
     assert "<script>" not in html
@@ -155,7 +155,7 @@ def test_a_safe_link_stays():
         ("```quiz q\nask: [a\n```", 10, "not YAML"),
     ],
 )
-def test_what_breaks_the_rules_is_named_with_its_line(body, line, message):
+def test_invalid_fence_is_reported_with_its_line(body, line, message):
     with pytest.raises(LessonError, match=message) as caught:
         parsed(body)
 
@@ -178,14 +178,14 @@ def test_front_matter_is_checked(front, message):
         parsed("", front)
 
 
-def test_the_scale_of_a_number_does_not_tell_the_answer():
+def test_number_scale_does_not_reveal_answer():
     number = lesson_file.read(CONTENT / "01-second" / "01-a-number.md").predict.question("number")
 
     assert (number.nominal, number.pace, number.middle) == (350, 5, 240)
     assert number.marks == (0, 120, 240, 360, 480)
 
 
-def test_a_word_of_speaks_lights_its_shape_where_it_stands_first():
+def test_speaks_links_first_use_of_word():
     front = FRONT.replace("sources: S", "sources: S\nspeaks: {kubelet: components/worker-1/kubelet}")
 
     html = (

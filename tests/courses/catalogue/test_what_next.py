@@ -12,7 +12,7 @@ from tests.courses.conftest import CONTENT
 pytestmark = pytest.mark.django_db
 
 
-def test_the_page_says_of_each_topic_where_it_is_taught_and_what_is_left():
+def test_page_lists_lessons_and_gaps_of_each_topic():
     text = Client().get("/what-next/").content.decode()
 
     assert "1 of 3 topics are in the course, 1 more in part" in text

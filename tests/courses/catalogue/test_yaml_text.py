@@ -27,7 +27,7 @@ def test_every_scalar_stays_text():
         ("a: 1\n---\nb: 2\n", 2, "not YAML"),
     ],
 )
-def test_what_is_dangerous_or_broken_is_refused_with_its_line(text, line, message):
+def test_dangerous_or_broken_yaml_is_refused_with_its_line(text, line, message):
     with pytest.raises(YamlError, match=message) as caught:
         yaml_text.read(text)
 
@@ -35,7 +35,7 @@ def test_what_is_dangerous_or_broken_is_refused_with_its_line(text, line, messag
 
 
 @pytest.mark.parametrize("depth", [YAML_DEPTH_MAX, YAML_DEPTH_MAX + 1])
-def test_the_limit_of_depth_holds_exactly(depth):
+def test_depth_limit_is_exact(depth):
     text = "[" * depth + "]" * depth
 
     if depth == YAML_DEPTH_MAX:

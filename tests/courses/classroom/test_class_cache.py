@@ -1,4 +1,4 @@
-"""What is read of a class once for all who look: never older than the notice that woke who looks."""
+"""The class cache shares one read among all pages, and is never older than the notice that woke them."""
 
 import pytest
 from django.db import connection, transaction
@@ -31,13 +31,13 @@ def shared(readings):
     return ClassCache(read, learners_group_of, seconds=60)
 
 
-def test_all_who_look_because_of_one_notice_share_one_reading(shared):
+def test_pages_woken_by_one_notice_share_one_read(shared):
     notices.refresh_class(1)
 
     assert [shared.of(1), shared.of(1, number_now()), shared.of(1)] == [1, 1, 1]
 
 
-def test_what_was_read_before_a_notice_is_not_shown_after_it(shared):
+def test_notice_invalidates_earlier_read(shared):
     shared.of(1)
     for told in (lambda: notices.refresh_class(1), lambda: notices.refresh_members(1, 5)):
         told()
@@ -47,7 +47,7 @@ def test_what_was_read_before_a_notice_is_not_shown_after_it(shared):
     assert shared.of(1) == 3
 
 
-def test_who_was_woken_before_the_reading_shares_it_whatever_was_told_since(shared):
+def test_read_is_shared_with_pages_woken_before_it(shared):
     notices.refresh_class(1)
     woken = number_now()
     shared.of(1, woken)
@@ -56,7 +56,7 @@ def test_who_was_woken_before_the_reading_shares_it_whatever_was_told_since(shar
     assert (shared.of(1, woken), shared.of(1)) == (1, 2)
 
 
-def test_notices_of_other_classes_and_of_the_wall_alone_change_nothing(shared):
+def test_unrelated_notices_keep_entry(shared):
     shared.of(1)
     notices.refresh_class(2)
     notices.refresh_consoles([1])
@@ -64,7 +64,7 @@ def test_notices_of_other_classes_and_of_the_wall_alone_change_nothing(shared):
     assert shared.of(1, number_now()) == 1
 
 
-def test_what_another_process_wrote_is_seen_after_its_time(readings):
+def test_entry_expires_without_notice(readings):
     shared = ClassCache(readings.append, learners_group_of, seconds=0)
     shared.of(1)
     shared.of(1)
@@ -72,21 +72,21 @@ def test_what_another_process_wrote_is_seen_after_its_time(readings):
     assert readings == [1, 1]
 
 
-def test_every_language_is_read_for_itself(shared):
+def test_each_language_has_own_entry(shared):
     with translation.override("en"):
         shared.of(1)
     with translation.override("de"):
         assert shared.of(1) == 2
 
 
-def test_who_is_in_a_transaction_reads_alone(shared):
+def test_cache_is_bypassed_in_transaction(shared):
     with transaction.atomic():
         shared.of(1)
 
     assert shared.of(1) == 2
 
 
-def test_a_class_whose_lines_look_again_is_read_once(room, join, choice_lesson, instructor):
+def test_class_bars_of_one_class_share_one_read(room, join, choice_lesson, instructor):
     nicknames = ["Amara", "Birk", "Cem", "Dana"]
     for nickname in nicknames:
         join(room, nickname)
@@ -101,7 +101,7 @@ def test_a_class_whose_lines_look_again_is_read_once(room, join, choice_lesson, 
     assert len(asked) <= 6 + 2 * len(owners), "six of the class; of each its membership and its answers"
 
 
-def test_a_page_knows_what_was_told_just_before_it(room, join, choice_lesson, instructor):
+def test_page_reflects_notice_sent_just_before(room, join, choice_lesson, instructor):
     join(room, "Amara")
     owner = Membership.objects.get().learner_id
     seen = [class_bar_of(owner)]

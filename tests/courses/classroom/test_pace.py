@@ -1,4 +1,4 @@
-"""Pace: gathered at the class's lesson, locked to the instructor's clock, all paused; and free again."""
+"""The pace of a class: free, gathered or locked, and pausing all clusters."""
 
 import asyncio
 import time
@@ -79,9 +79,7 @@ async def test_a_locked_class_has_its_instructors_clock(room, join, choice_lesso
     await socket.disconnect()
 
 
-async def test_who_opens_the_lesson_later_is_held_too_and_a_restart_changes_nothing(
-    room, join, choice_lesson
-):
+async def test_hold_applies_to_latecomers_and_survives_restart(room, join, choice_lesson):
     await sync_to_async(at)(room, choice_lesson)
     await sync_to_async(pace.set_clock)(classroom=room, is_paused=True)
     amara = await sync_to_async(join)(room, "Amara")
@@ -96,7 +94,7 @@ async def test_who_opens_the_lesson_later_is_held_too_and_a_restart_changes_noth
     await again.disconnect()
 
 
-async def test_starting_over_gives_nobody_the_clock(room, join, choice_lesson):
+async def test_starting_over_does_not_release_clock(room, join, choice_lesson):
     await sync_to_async(at)(room, choice_lesson)
     amara = await sync_to_async(join)(room, "Amara")
     socket, projection = await open_lesson(amara, choice_lesson)
@@ -111,7 +109,7 @@ async def test_starting_over_gives_nobody_the_clock(room, join, choice_lesson):
     await socket.disconnect()
 
 
-async def test_locking_brings_who_looks_at_the_past_to_the_end(room, join, choice_lesson):
+async def test_locking_moves_viewers_of_past_to_present(room, join, choice_lesson):
     await sync_to_async(at)(room, choice_lesson)
     amara = await sync_to_async(join)(room, "Amara")
     socket, projection = await open_lesson(amara, choice_lesson)
@@ -124,7 +122,7 @@ async def test_locking_brings_who_looks_at_the_past_to_the_end(room, join, choic
     await socket.disconnect()
 
 
-def test_a_class_that_moves_on_lets_go_of_the_lesson_before(room, join, choice_lesson, number_lesson):
+def test_changing_lesson_releases_previous_clocks(room, join, choice_lesson, number_lesson):
     join(room, "Amara")
     owner = Membership.objects.get(nickname="Amara").learner_id
     for lesson in (choice_lesson, number_lesson):
@@ -140,7 +138,7 @@ def test_a_class_that_moves_on_lets_go_of_the_lesson_before(room, join, choice_l
     assert held == {choice_lesson.number: False, number_lesson.number: True}
 
 
-def test_who_leaves_has_the_clock_back_unless_another_class_holds_it(room, other_room, join, choice_lesson):
+def test_leaving_releases_clock_unless_another_class_holds_it(room, other_room, join, choice_lesson):
     amara = join(room, "Amara")
     owner = Membership.objects.get(nickname="Amara").learner_id
     classes.join(owner=owner, code=other_room.join_code, nickname="Amara")
@@ -161,7 +159,7 @@ def record_of_owner(owner: str) -> SandboxRecord:
     return SandboxRecord.objects.get(owner=owner)
 
 
-def test_there_is_nowhere_to_gather_before_a_lesson_is_chosen(room, signed_in):
+def test_gathering_needs_lesson(room, signed_in):
     answer = signed_in.post(f"/teach/classes/{room.pk}/pace/", {"pace": "gathered"}, follow=True)
 
     room.refresh_from_db()
@@ -169,7 +167,7 @@ def test_there_is_nowhere_to_gather_before_a_lesson_is_chosen(room, signed_in):
     assert "Choose the lesson of the class first" in answer.content.decode()
 
 
-def test_the_head_of_the_console_sets_pace_and_clock(room, signed_in, choice_lesson):
+def test_console_sets_pace_and_clock(room, signed_in, choice_lesson):
     pace.choose_lesson(classroom=room, lesson=choice_lesson)
     address = f"/teach/classes/{room.pk}"
 
@@ -185,14 +183,14 @@ def test_the_head_of_the_console_sets_pace_and_clock(room, signed_in, choice_les
 
 
 @pytest.mark.parametrize("door", ["pace", "clock"])
-def test_nobody_else_sets_them(door, room, join, other_instructor, client):
+def test_only_instructors_set_pace_and_clock(door, room, join, other_instructor, client):
     client.force_login(other_instructor, backend="django.contrib.auth.backends.ModelBackend")
 
     assert client.post(f"/teach/classes/{room.pk}/{door}/", {"pace": "free"}).status_code == 404
     assert join(room, "Amara").post(f"/teach/classes/{room.pk}/{door}/").status_code == 302
 
 
-def test_a_class_that_ends_lets_go_of_its_clocks(room, join, choice_lesson):
+def test_deleting_class_releases_clocks(room, join, choice_lesson):
     join(room, "Amara")
     owner = Membership.objects.get(nickname="Amara").learner_id
     SandboxRecord.objects.create(
@@ -207,7 +205,7 @@ def test_a_class_that_ends_lets_go_of_its_clocks(room, join, choice_lesson):
     assert not record_of_owner(owner).held
 
 
-async def test_a_fault_for_all_leaves_a_held_clock_to_who_holds_it(room, instructor, join, choice_lesson):
+async def test_class_fault_keeps_clock_held(room, instructor, join, choice_lesson):
     await sync_to_async(at)(room, choice_lesson)
     amara = await sync_to_async(join)(room, "Amara")
     socket, projection = await open_lesson(amara, choice_lesson)
@@ -225,7 +223,7 @@ async def test_a_fault_for_all_leaves_a_held_clock_to_who_holds_it(room, instruc
     await socket.disconnect()
 
 
-def test_two_instructors_at_once_undo_nothing_of_each_other(room, join, choice_lesson, number_lesson):
+def test_concurrent_instructors_keep_each_others_changes(room, join, choice_lesson, number_lesson):
     join(room, "Amara")
     pace.choose_lesson(classroom=room, lesson=choice_lesson)
     first, second = Classroom.objects.get(pk=room.pk), Classroom.objects.get(pk=room.pk)
@@ -238,7 +236,7 @@ def test_two_instructors_at_once_undo_nothing_of_each_other(room, join, choice_l
     assert (room.pace, room.lesson, room.is_paused) == ("locked", number_lesson.number, True)
 
 
-def test_the_clusters_follow_the_row_and_not_what_was_read_of_it_before(room, join, choice_lesson):
+def test_clusters_follow_current_row_not_stale_copy(room, join, choice_lesson):
     join(room, "Amara")
     owner = Membership.objects.get(nickname="Amara").learner_id
     SandboxRecord.objects.create(
@@ -255,7 +253,7 @@ def test_the_clusters_follow_the_row_and_not_what_was_read_of_it_before(room, jo
     assert record_of("Amara").held and not record_of("Amara").paused
 
 
-def test_a_held_cluster_that_becomes_ones_own_by_a_sign_in_is_held_no_more(room, instructor, choice_lesson):
+def test_merged_cluster_is_released_on_sign_in(room, instructor, choice_lesson):
     account, browser = "a" * 32, "b" * 32
     spec = {"control_planes": 1, "workers": 2}
     Learner.objects.create(id=account, user=instructor)

@@ -1,4 +1,4 @@
-"""The recorder: a session begins when somebody is there, and ends when nothing happens any more."""
+"""The recorder begins a session when a page opens, and ends it after a time without activity."""
 
 import asyncio
 
@@ -16,7 +16,7 @@ from tests.support.patience import PATIENCE
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
-async def test_an_open_console_begins_a_session_and_says_so(room, signed_in):
+async def test_open_console_begins_and_shows_session(room, signed_in):
     socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
 
     async with asyncio.timeout(PATIENCE):
@@ -29,7 +29,7 @@ async def test_an_open_console_begins_a_session_and_says_so(room, signed_in):
     assert not recorder.classes[room.pk].sockets
 
 
-async def test_a_learners_page_is_there_and_is_no_console(room, join):
+async def test_learner_page_attends_but_not_as_console(room, join):
     client = await sync_to_async(join)(room, "Amara")
     socket = await open_socket("/ws/class/", client)
 
@@ -40,7 +40,7 @@ async def test_a_learners_page_is_there_and_is_no_console(room, join):
     assert not recorder.classes[room.pk].sockets
 
 
-async def test_who_teaches_another_class_attends_nothing(other_room, signed_in):
+async def test_foreign_instructor_does_not_attend(other_room, signed_in):
     socket = await open_socket(f"/ws/classes/{other_room.pk}/", signed_in)
 
     await socket.receive_output(PATIENCE)
@@ -49,7 +49,7 @@ async def test_who_teaches_another_class_attends_nothing(other_room, signed_in):
     await socket.disconnect()
 
 
-async def test_when_nothing_happens_any_more_it_ended_with_the_last_frame(room):
+async def test_idle_session_ends_at_last_frame(room):
     await sync_to_async(classes.join)(owner="a" * 32, code=room.join_code, nickname="Amara")
     session = await sync_to_async(sessions.begin)(classroom=room)
     frame = await sync_to_async(current_frame)(room)
@@ -64,7 +64,7 @@ async def test_when_nothing_happens_any_more_it_ended_with_the_last_frame(room):
     assert recording.classes == {}
 
 
-async def test_pages_that_are_still_open_are_there_when_somebody_comes(room):
+async def test_open_pages_still_attend_after_idle_end(room):
     recording = Recorder()
     recording.loop = asyncio.get_running_loop()
     recording.classes[room.pk] = open_still = AttendedClass(changed_at=float("-inf"), sockets={"page": False})

@@ -1,4 +1,4 @@
-"""Assignments: an instructor asks a class for lessons; its learners see until when."""
+"""Assignments: an instructor assigns lessons, and learners see their due dates."""
 
 from datetime import timedelta
 
@@ -22,7 +22,7 @@ def at(**ahead: float) -> str:
     return (timezone.localtime() + timedelta(**ahead)).strftime("%Y-%m-%dT%H:%M")
 
 
-def test_what_is_assigned_stands_on_the_learners_pages(room, signed_in, join):
+def test_learners_see_assignments(room, signed_in, join):
     learner = join(room, "Amara")
 
     assert assign(signed_in, room, "0.1", at(days=2)).status_code == 302
@@ -33,14 +33,14 @@ def test_what_is_assigned_stands_on_the_learners_pages(room, signed_in, join):
         assert "Monday course" in text and "UTC" in text
 
 
-def test_a_learner_of_another_class_is_not_asked(room, other_room, signed_in, join):
+def test_other_classes_do_not_see_assignment(room, other_room, signed_in, join):
     stranger = join(other_room, "Birk")
     assign(signed_in, room, "0.1")
 
     assert "Assigned lessons" not in stranger.get("/lessons/").content.decode()
 
 
-def test_assigning_again_moves_the_end(room, signed_in):
+def test_assigning_again_changes_due_date(room, signed_in):
     assign(signed_in, room, "0.1", at(days=2))
     assign(signed_in, room, "0.1")
 
@@ -52,7 +52,7 @@ def test_assigning_again_moves_the_end(room, signed_in):
     [at(days=-1), at(days=1_000), "soon", "2026-13-45T00:00"],
     ids=["past", "far away", "no date", "no month"],  # all processes must name the tests alike
 )
-def test_an_end_that_cannot_be_is_refused_with_a_sentence(room, signed_in, due):
+def test_invalid_due_date_is_refused(room, signed_in, due):
     answer = assign(signed_in, room, "0.1", due)
 
     assert answer.status_code == 400
@@ -64,7 +64,7 @@ def test_only_written_lessons_can_be_assigned(room, signed_in):
     assert assign(signed_in, room, "9.9").status_code == 400
 
 
-def test_what_is_taken_back_is_asked_for_no_more(room, signed_in):
+def test_withdrawn_assignment_disappears(room, signed_in):
     assign(signed_in, room, "0.1")
 
     signed_in.post(f"/teach/classes/{room.pk}/assignments/take-back/", {"lesson": "0.1"})
@@ -72,7 +72,7 @@ def test_what_is_taken_back_is_asked_for_no_more(room, signed_in):
     assert not Assignment.objects.exists()
 
 
-def test_a_class_has_so_many_assignments_and_not_one_more(room, instructor, choice_lesson, monkeypatch):
+def test_assignments_per_class_are_limited(room, instructor, choice_lesson, monkeypatch):
     monkeypatch.setattr(assignments, "ASSIGNMENTS_MAX", 1)
     Assignment.objects.create(classroom=room, lesson="1.1")
 
@@ -83,7 +83,7 @@ def test_a_class_has_so_many_assignments_and_not_one_more(room, instructor, choi
     assignments.assign(classroom=room, lesson=choice_lesson, due=None, by=instructor)  # the same one
 
 
-def test_how_an_assignment_stands_is_said_in_words(room, choice_lesson):
+def test_assignment_state_is_described(room, choice_lesson):
     owner = "a" * 32
     classes.join(owner=owner, code=room.join_code, nickname="Amara")
     row = Assignment.objects.create(classroom=room, lesson=choice_lesson.number)
@@ -104,7 +104,7 @@ def test_how_an_assignment_stands_is_said_in_words(room, choice_lesson):
 
 
 @pytest.mark.parametrize(("month", "zone"), [(1, "CET"), (7, "CEST")])
-def test_an_hour_is_named_by_the_zone_that_counts_on_its_own_day(room, signed_in, settings, month, zone):
+def test_due_time_uses_time_zone_of_its_own_day(room, signed_in, settings, month, zone):
     settings.TIME_ZONE = "Europe/Berlin"
     year = timezone.now().year + 1
     assign(signed_in, room, "0.1", f"{year}-{month:02}-15T23:59")

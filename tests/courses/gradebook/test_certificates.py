@@ -1,6 +1,4 @@
-"""Certificates: earned by the rule, asked for by the learner, checked by a signed link, revoked by the
-lead.
-"""
+"""Certificates: how they are earned, requested, verified by a signed link, and revoked."""
 
 import pytest
 from django.test import Client
@@ -39,7 +37,7 @@ def asks(client: Client, room, holder: str = "Amara Okafor"):
     return client.post("/certificates/ask/", {"classroom": room.pk, "holder": holder})
 
 
-def test_who_has_all_marks_gets_one_that_anybody_can_check(room, amara, choice_lesson):
+def test_all_marks_earn_verifiable_certificate(room, amara, choice_lesson):
     does_all(owner_of(amara), choice_lesson)
 
     answer = asks(amara, room)
@@ -54,14 +52,14 @@ def test_who_has_all_marks_gets_one_that_anybody_can_check(room, amara, choice_l
     assert "<svg" in text.split("certificate-qr")[1]
 
 
-def test_asking_again_gives_the_same_one(room, amara, choice_lesson):
+def test_requesting_again_returns_same_certificate(room, amara, choice_lesson):
     does_all(owner_of(amara), choice_lesson)
 
     assert asks(amara, room)["Location"] == asks(amara, room, "Somebody Else")["Location"]
     assert Certificate.objects.get().holder == "Amara Okafor"
 
 
-def test_who_lacks_a_mark_gets_none_and_is_told_which(room, amara, choice_lesson):
+def test_missing_marks_are_listed(room, amara, choice_lesson):
     progress.commit_prediction(owner=owner_of(amara), lesson=choice_lesson, choice="The pods move.")
 
     asks(amara, room)
@@ -72,7 +70,7 @@ def test_who_lacks_a_mark_gets_none_and_is_told_which(room, amara, choice_lesson
     assert "Name on the certificate" not in page
 
 
-def test_passing_again_stands_in_for_a_closed_prediction_and_for_nothing_else(room, amara, choice_lesson):
+def test_mastery_replaces_only_closed_prediction(room, amara, choice_lesson):
     owner = owner_of(amara)
     progress.note_act(owner=owner, lesson=choice_lesson)
     Mastery.objects.create(
@@ -98,7 +96,7 @@ def test_a_closed_prediction_alone_is_not_enough(room, amara, choice_lesson):
     assert "pass the experiment again in a different cluster" in amara.get("/certificates/").content.decode()
 
 
-def test_a_class_that_asks_for_nothing_certifies_nothing(room, join, choice_lesson):
+def test_class_without_assignments_issues_no_certificate(room, join, choice_lesson):
     client = join(room, "Amara")
     does_all(owner_of(client), choice_lesson)
 
@@ -107,7 +105,7 @@ def test_a_class_that_asks_for_nothing_certifies_nothing(room, join, choice_less
     assert not Certificate.objects.exists()
 
 
-def test_a_class_that_one_is_not_in_gives_none(other_room, amara, choice_lesson):
+def test_non_member_gets_no_certificate(other_room, amara, choice_lesson):
     Assignment.objects.create(classroom=other_room, lesson=choice_lesson.number)
     does_all(owner_of(amara), choice_lesson)
 
@@ -124,7 +122,7 @@ def test_a_name_that_cannot_be_read_is_refused(room, amara, choice_lesson, holde
     assert not Certificate.objects.exists()
 
 
-def test_a_name_is_text_and_never_markup(room, amara, choice_lesson):
+def test_holder_name_is_escaped(room, amara, choice_lesson):
     does_all(owner_of(amara), choice_lesson)
 
     page = Client().get(asks(amara, room, "<script>alert(1)</script>")["Location"]).content.decode()
@@ -176,7 +174,7 @@ def test_the_lead_revokes_and_the_page_says_so(room, amara, choice_lesson, signe
     assert Certificate.objects.count() == 1
 
 
-def test_who_teaches_without_leading_cannot_revoke(room, amara, choice_lesson, signed_in, other_instructor):
+def test_only_lead_can_revoke(room, amara, choice_lesson, signed_in, other_instructor):
     does_all(owner_of(amara), choice_lesson)
     asks(amara, room)
     room.instructors.add(other_instructor)
@@ -209,7 +207,7 @@ def test_a_certificate_of_another_class_is_not_revoked(
     assert Certificate.objects.get().revoked is None
 
 
-def test_only_its_holder_deletes_it(room, amara, join, choice_lesson):
+def test_only_holder_can_delete_certificate(room, amara, join, choice_lesson):
     does_all(owner_of(amara), choice_lesson)
     address = asks(amara, room)["Location"]
     issued = Certificate.objects.get()
@@ -221,7 +219,7 @@ def test_only_its_holder_deletes_it(room, amara, join, choice_lesson):
     assert Client().get(address).status_code == 404
 
 
-def test_it_outlives_the_rows_it_was_made_of(room, amara, choice_lesson):
+def test_certificate_survives_deleted_progress(room, amara, choice_lesson):
     does_all(owner_of(amara), choice_lesson)
     address = asks(amara, room)["Location"]
 
@@ -231,7 +229,7 @@ def test_it_outlives_the_rows_it_was_made_of(room, amara, choice_lesson):
     assert "One choice" in Client().get(address).content.decode()
 
 
-def test_whoever_left_the_class_still_finds_it(room, amara, choice_lesson):
+def test_certificate_stays_after_leaving_class(room, amara, choice_lesson):
     does_all(owner_of(amara), choice_lesson)
     asks(amara, room)
 

@@ -1,4 +1,4 @@
-"""The gradebook: what was earned, what each cell is made of, and nothing of other classes."""
+"""The gradebook: marks, the evidence for each cell, exports, and isolation of classes."""
 
 import csv
 from datetime import timedelta
@@ -72,7 +72,7 @@ def test_a_cell_has_marks_time_and_attempts(room, amara, choice_lesson):
     assert cell.message == "predicted, experiment checked, explained, 24 min, 2 answers"
 
 
-def test_every_cell_says_what_it_is_made_of(room, amara, choice_lesson):
+def test_every_cell_has_evidence(room, amara, choice_lesson):
     does_all(choice_lesson)
     book = gradebook_of(room)
 
@@ -87,7 +87,7 @@ def test_every_cell_says_what_it_is_made_of(room, amara, choice_lesson):
     assert said["mastered"].is_earned is False and said["mastered"].message == "Not started."
 
 
-def test_a_pass_in_a_cluster_in_which_an_instructor_acted_says_so(room, amara, choice_lesson):
+def test_evidence_mentions_instructor_commands(room, amara, choice_lesson):
     record = get_or_create_for_lesson(AMARA, choice_lesson.number, "x", ClusterSpec().plain())
     does_all(choice_lesson)
     TaskPass.objects.update(sandbox=str(record.id))
@@ -107,7 +107,7 @@ def test_a_pass_in_a_cluster_in_which_an_instructor_acted_says_so(room, amara, c
     assert "An instructor" not in page_text(), "after the pass"
 
 
-def test_a_prediction_after_a_fault_for_the_class_says_so(room, amara, choice_lesson):
+def test_evidence_mentions_class_fault_before_prediction(room, amara, choice_lesson):
     class_fault = ClassFault.objects.create(
         classroom=room, lesson=choice_lesson.number, lines=[], label="", at=1
     )
@@ -123,7 +123,7 @@ def test_a_prediction_after_a_fault_for_the_class_says_so(room, amara, choice_le
     assert "Submitted after a fault for the whole class" in said["predicted"].message
 
 
-def test_what_is_not_done_says_so_too(room, amara, choice_lesson):
+def test_evidence_mentions_missing_work(room, amara, choice_lesson):
     progress.note_act(owner=AMARA, lesson=choice_lesson)
     book = gradebook_of(room)
 
@@ -134,7 +134,7 @@ def test_what_is_not_done_says_so_too(room, amara, choice_lesson):
     assert said["explained"] == "“Why three members and not four?” Not answered yet."
 
 
-def test_late_is_said_and_the_marks_are_the_same(room, amara, instructor, choice_lesson):
+def test_late_work_is_flagged_and_earns_same_marks(room, amara, instructor, choice_lesson):
     does_all(choice_lesson)
     Assignment.objects.create(
         classroom=room,
@@ -158,7 +158,7 @@ def test_assigned_lessons_are_columns_before_anybody_began(room, amara, instruct
     assert book.rows[0].cells[0].message == "not started"
 
 
-def test_the_statements_do_not_grow_with_the_class(room, choice_lesson, django_assert_max_num_queries):
+def test_query_count_is_independent_of_class_size(room, choice_lesson, django_assert_max_num_queries):
     for number in range(40):
         owner = f"{number:032x}"
         classes.join(owner=owner, code=room.join_code, nickname=f"Learner {number}")
@@ -209,7 +209,7 @@ def test_csv_has_a_row_a_learner_and_lesson_and_no_formula(room, amara, signed_i
     assert "at 42.5 s of cluster time" in found["experiment checked: details"]
 
 
-def test_xlsx_has_the_same_as_texts(room, amara, signed_in, choice_lesson):
+def test_xlsx_has_same_rows_with_text_cells(room, amara, signed_in, choice_lesson):
     does_all(choice_lesson)
 
     answer = signed_in.get(f"/teach/classes/{room.pk}/gradebook.xlsx")
@@ -225,7 +225,7 @@ def test_another_class_and_its_files_are_not_found(other_room, signed_in):
         assert signed_in.get(f"/teach/classes/{other_room.pk}/{page}").status_code == 404
 
 
-def test_a_learner_of_another_class_is_no_row(room, other_room, amara, choice_lesson):
+def test_learners_of_other_classes_are_not_listed(room, other_room, amara, choice_lesson):
     classes.join(owner="b" * 32, code=other_room.join_code, nickname="Birk")
     progress.open_lesson(owner="b" * 32, lesson=choice_lesson)
 

@@ -1,4 +1,4 @@
-"""Files for spreadsheets: whatever a learner types, no cell is run as a formula and none is eaten."""
+"""Spreadsheet exports: no text that a learner typed is run as a formula or converted to a number."""
 
 import csv
 from io import BytesIO, StringIO
@@ -37,7 +37,7 @@ def read_back(rows, delimiter=","):
 
 
 @pytest.mark.parametrize("text", FORMULAS)
-def test_a_text_is_no_formula_in_a_file_of_text(text):
+def test_csv_escapes_formulas(text):
     [[cell, _other]] = read_back([[text, 1]])
 
     assert cell.startswith("'")
@@ -45,7 +45,7 @@ def test_a_text_is_no_formula_in_a_file_of_text(text):
 
 
 @pytest.mark.parametrize("text", FORMULAS)
-def test_a_text_is_no_formula_in_a_workbook(text):
+def test_xlsx_escapes_formulas(text):
     made = sheets.xlsx_of([("Sheet", ["one"], [[text]])])
 
     cell = load_workbook(BytesIO(made)).active["A2"]
@@ -71,7 +71,7 @@ def test_a_nickname_that_looks_like_a_number_stays_a_text(nickname):
     assert (cell.data_type, cell.value) == ("s", nickname)
 
 
-def test_what_is_harmless_stays_as_it_is():
+def test_harmless_text_is_unchanged():
     said = "He said “a, b”; 5 - 3 is 2.\nÄrger & <b>"
 
     assert read_back([[said, 2.5], ["Zoë", True], ["", None]]) == [

@@ -1,4 +1,4 @@
-"""Deeds: written for all at once, bounded, and what they show stands with the learner's progress."""
+"""Learners' actions are written in batches, are limited in number, and update the need for help."""
 
 import re
 
@@ -28,13 +28,13 @@ def amara(room, choice_lesson):
 
 
 @pytest.mark.slow
-def test_what_actions_show_stands_in_the_learners_row(room, amara):
+def test_actions_update_need_in_learner_row(room, amara):
     activity.write([PendingAction(OWNER, "0.1", "kubectl", "kubectl get pods")] * 9)
 
     assert reports.class_rows(room)[0].need == "repeated `kubectl get pods` 9 times, never looked at a node"
 
 
-def test_coming_on_ends_what_was_shown(room, amara, choice_lesson):
+def test_progress_clears_need(room, amara, choice_lesson):
     activity.write([PendingAction(OWNER, "0.1", "kubectl", "kubectl get pods")] * 9)
     progress.commit_prediction(owner=OWNER, lesson=choice_lesson, choice="The pods move.")
 
@@ -50,7 +50,7 @@ def test_wrong_answers_to_one_question_are_counted(room, amara, choice_lesson):
     assert reports.class_rows(room)[0].need == "answered the same question wrongly 3 times"
 
 
-def test_the_oldest_actions_go_and_long_ones_are_cut(amara):
+def test_old_actions_are_deleted_and_long_ones_truncated(amara):
     activity.write(
         [PendingAction(OWNER, "0.1", "why", f"pods/shop/p{number}") for number in range(ACTIONS_KEPT + 5)]
     )
@@ -62,13 +62,13 @@ def test_the_oldest_actions_go_and_long_ones_are_cut(amara):
     assert len(kept[-1].of) == ACTION_CHARACTERS_MAX
 
 
-def test_whoever_is_no_learner_any_more_is_left_out(amara):
+def test_actions_of_deleted_learner_are_skipped(amara):
     activity.write([PendingAction("b" * 32, "0.1", "act", "x"), PendingAction(OWNER, "0.1", "act", "x")])
 
     assert set(LearnerAction.objects.values_list("learner_id", flat=True)) == {OWNER}
 
 
-def test_equal_actions_in_a_row_are_said_as_one(amara):
+def test_consecutive_equal_actions_are_combined(amara):
     activity.write([PendingAction(OWNER, "0.1", "act", "fault power_off machine=worker-2")])
     activity.write([PendingAction(OWNER, "0.1", "kubectl", "kubectl get pods -n shop")] * 3)
 
@@ -95,7 +95,7 @@ async def looked_at(address: str, client: Client) -> tuple[WebsocketCommunicator
 
 
 @pytest.mark.django_db(transaction=True)
-async def test_a_lessons_socket_notes_acts_lines_and_whys_once(choice_lesson):
+async def test_lesson_socket_records_each_action_once(choice_lesson):
     socket, _full = await looked_at("/lessons/first/one-choice/", Client())
     await socket.send_json_to({"do": "inject", "fault": "power_off", "machine": "worker-1"})
     for _again in range(2):  # a page asks again by itself
@@ -108,7 +108,7 @@ async def test_a_lessons_socket_notes_acts_lines_and_whys_once(choice_lesson):
 
 
 @pytest.mark.django_db(transaction=True)
-async def test_what_a_page_asks_by_itself_is_nobodys_action(choice_lesson):
+async def test_automatic_requests_are_not_recorded(choice_lesson):
     socket, _full = await looked_at("/lessons/first/one-choice/", Client())
     await socket.send_json_to({"do": "why", "of": "machines/cp-1", "unasked": True})
     await receive_kind(socket, "because")
@@ -127,7 +127,7 @@ async def test_what_a_page_asks_by_itself_is_nobodys_action(choice_lesson):
 
 
 @pytest.mark.django_db(transaction=True)
-async def test_what_is_done_in_a_lessons_cluster_counts_on_the_full_sandboxs_page_too(choice_lesson):
+async def test_actions_on_full_sandbox_page_count_for_lesson(choice_lesson):
     client = Client()
     lesson, full = await looked_at("/lessons/first/one-choice/", client)
     await lesson.disconnect()
@@ -143,7 +143,7 @@ async def test_what_is_done_in_a_lessons_cluster_counts_on_the_full_sandboxs_pag
 
 
 @pytest.mark.django_db(transaction=True)
-async def test_the_task_under_another_seed_is_passed_on_the_full_sandboxs_page_too(choice_lesson):
+async def test_mastery_can_be_passed_on_full_sandbox_page(choice_lesson):
     client = Client()
     lesson, _full = await looked_at("/lessons/first/one-choice/", client)
     await lesson.disconnect()
@@ -161,7 +161,7 @@ async def test_the_task_under_another_seed_is_passed_on_the_full_sandboxs_page_t
     await socket.disconnect()
 
 
-def test_who_answers_again_and_again_without_a_socket_fills_no_disk(amara, choice_lesson):
+def test_repeated_answers_store_limited_actions(amara, choice_lesson):
     quiz = choice_lesson.quizzes[0]
     wrong = next(index for index, choice in enumerate(quiz.choices) if not choice.is_right)
     for _try in range(ACTIONS_KEPT + 3):

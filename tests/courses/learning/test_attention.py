@@ -1,6 +1,4 @@
-"""Active time: a page in front counts, one at the back does not, and a page that its reader has left counts
-no more after a while.
-"""
+"""Active time counts while a page is visible and in use."""
 
 from courses.learning.attention import Attention
 from courses.limits import ATTENTION_IDLE_SECONDS
@@ -8,7 +6,7 @@ from k8sarch.cluster import command_from
 from k8sarch.sandbox.requests import Act, Attend, Seen
 
 
-def test_a_page_in_front_counts():
+def test_visible_page_counts():
     attention = Attention.start(100.0)
 
     attention.handle(Act(command_from("fault power_off machine=worker-1")), 130.5)
@@ -18,7 +16,7 @@ def test_a_page_in_front_counts():
     assert attention.take_seconds() == 1  # the half second that was left, and another
 
 
-def test_a_page_at_the_back_does_not():
+def test_hidden_page_does_not_count():
     attention = Attention.start(0.0)
 
     attention.handle(Attend("hidden"), 10.0)
@@ -28,7 +26,7 @@ def test_a_page_at_the_back_does_not():
     assert attention.take_seconds() == 17
 
 
-def test_a_page_that_only_acknowledges_counts_no_more():
+def test_acknowledgements_do_not_count_as_activity():
     attention = Attention.start(0.0)
 
     for second in range(0, 3 * ATTENTION_IDLE_SECONDS, 10):
@@ -37,7 +35,7 @@ def test_a_page_that_only_acknowledges_counts_no_more():
     assert attention.take_seconds() == ATTENTION_IDLE_SECONDS
 
 
-def test_a_sign_after_a_long_while_counts_from_then_on():
+def test_counting_resumes_after_idle_time():
     attention = Attention.start(0.0)
 
     attention.handle(Act(command_from("kubectl get nodes")), 10_000.0)

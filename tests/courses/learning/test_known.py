@@ -1,4 +1,4 @@
-"""Who passes the test of a module can skip it, and earns nothing by that."""
+"""Passing the test of a module lets a learner skip it, but earns no marks."""
 
 import pytest
 from django.test import Client
@@ -20,7 +20,7 @@ def answers_to(lesson, is_right: bool) -> dict[str, int]:
     }
 
 
-def test_who_answers_everything_skips_the_module_without_marks(choice_lesson):
+def test_right_answers_skip_module_without_marks(choice_lesson):
     client = Client()
     assert 'href="/skip/first/"' in client.get("/lessons/").content.decode()
 
@@ -48,7 +48,7 @@ def test_a_missing_answer_is_asked_for():
     assert not KnownModule.objects.exists()
 
 
-def test_what_is_known_follows_to_another_browser(short_course, choice_lesson):
+def test_known_modules_survive_merge(short_course, choice_lesson):
     module = short_course.modules[0]
     for owner in ("a" * 32, "b" * 32):
         known.grade_test(owner=owner, module=module, answers=[])

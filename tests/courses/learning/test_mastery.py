@@ -1,6 +1,4 @@
-"""The task once more under another seed: begun after the first pass, passed by the check alone, never taken
-back.
-"""
+"""Mastery: the task again with another seed. It needs a first pass, and only the check decides it."""
 
 import asyncio
 from types import SimpleNamespace
@@ -30,7 +28,7 @@ def passed_once(choice_lesson):
     return choice_lesson
 
 
-def test_it_begins_only_after_the_first_pass(choice_lesson):
+def test_mastery_needs_first_pass(choice_lesson):
     progress.open_lesson(owner=OWNER, lesson=choice_lesson)
 
     with pytest.raises(Refused):
@@ -40,7 +38,7 @@ def test_it_begins_only_after_the_first_pass(choice_lesson):
     assert not SandboxRecord.objects.exists()
 
 
-def test_a_lesson_without_an_experiment_has_nothing_to_do_again(number_lesson):
+def test_lesson_without_task_has_no_mastery(number_lesson):
     with pytest.raises(Refused):
         mastery.begin(owner=OWNER, lesson=number_lesson)
 
@@ -56,7 +54,7 @@ def test_each_beginning_has_another_seed_and_a_cluster_of_its_own(passed_once):
     assert (record.id, record.spec["seed"], record.owner) == (second.sandbox, second.seed, OWNER)
 
 
-def test_so_often_and_not_once_more(passed_once):
+def test_mastery_attempts_are_limited(passed_once):
     mastery.begin(owner=OWNER, lesson=passed_once)
     Mastery.objects.update(attempts=MASTERY_BEGINNINGS_MAX - 1)
     mastery.begin(owner=OWNER, lesson=passed_once)
@@ -77,7 +75,7 @@ def test_only_the_cluster_begun_last_counts_and_only_once(passed_once):
     assert (Mastery.objects.get().branch, Mastery.objects.get().at) == ("A", 2)
 
 
-def test_what_is_passed_stands(passed_once):
+def test_passed_mastery_is_not_restarted(passed_once):
     begun = mastery.begin(owner=OWNER, lesson=passed_once)
     mastery.record_pass(owner=OWNER, lesson=passed_once, sandbox=begun.sandbox, position=Position(1, "A", 1))
 
@@ -85,7 +83,7 @@ def test_what_is_passed_stands(passed_once):
     assert Mastery.objects.get().passed is not None
 
 
-def test_beginning_again_needs_the_first_pass_and_says_so():
+def test_mastery_page_explains_missing_first_pass():
     client = Client()
     client.get("/lessons/first/one-choice/")
 
@@ -104,7 +102,7 @@ async def learner_who_began(lesson) -> Client:
     return client
 
 
-async def test_the_check_alone_passes_it_and_the_lessons_own_strip_stays(choice_lesson):
+async def test_check_passes_mastery_without_changing_lesson_steps(choice_lesson):
     client = await learner_who_began(choice_lesson)
     before = await sync_to_async(lambda: (LessonProgress.objects.get().step, Mark.objects.count()))()
     socket = await open_socket(f"/ws{AGAIN}", client)
@@ -138,14 +136,14 @@ async def test_there_are_no_predictions_and_no_hints(choice_lesson):
     await socket.disconnect()
 
 
-async def test_nobody_has_a_cluster_of_another_seed_before_beginning(choice_lesson):
+async def test_mastery_socket_is_refused_before_beginning(choice_lesson):
     client = Client()
     await sync_to_async(client.get)("/lessons/first/one-choice/")
 
     assert await close_code(await open_socket(f"/ws{AGAIN}", client)) == 4404
 
 
-async def test_a_pass_knows_its_cluster_and_the_page_its_time(choice_lesson, monkeypatch):
+async def test_pass_records_cluster_and_active_time(choice_lesson, monkeypatch):
     clock = iter(range(1_000, 2_000_000, 7))  # each look at it is seven seconds later
     monkeypatch.setattr("courses.learning.consumers.time", SimpleNamespace(monotonic=lambda: next(clock)))
     client = Client()

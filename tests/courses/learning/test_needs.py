@@ -1,4 +1,4 @@
-"""What actions show: each rule holds from its number on and not before, and says it in words."""
+"""The rules that find a need for help: their thresholds and their descriptions."""
 
 import pytest
 
@@ -54,11 +54,11 @@ def words(*actions: Action) -> str:
         ([], ""),
     ],
 )
-def test_a_rule_says_what_the_actions_show(actions, said):
+def test_rules_describe_actions(actions, said):
     assert words(*actions) == said
 
 
-def test_who_came_on_since_starts_anew_but_for_wrong_answers():
+def test_progress_resets_all_rules_except_wrong_answers():
     old = [Action("kubectl", PODS.of, is_new=False)] * 9
 
     assert words(*old, PODS) == ""
@@ -85,7 +85,7 @@ def test_stuck_is_measured_against_the_lesson_and_the_class(minutes, waited, who
     assert stuck(waiting) == who
 
 
-def test_not_all_of_a_class_are_stuck_however_long_it_takes():
+def test_whole_class_is_never_stuck():
     for hours in (1, 24):
         waiting = {member: Waiting(hours * 60 * MINUTE + member * 70, 12) for member in range(12)}
 

@@ -1,4 +1,4 @@
-"""What is done in lessons: kept once, graded by the server, never credited twice."""
+"""Progress in lessons is saved once, graded by the server, and never credited twice."""
 
 from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime, timedelta
@@ -57,7 +57,7 @@ def test_the_experiment_is_open_until_every_part_of_it_is_done(choice_lesson):
     assert {Step.BREAK, Step.WATCH} <= whole.done
 
 
-def test_the_first_prediction_is_scored_and_a_later_one_stands_beside_it(number_lesson):
+def test_first_prediction_is_scored_and_later_one_is_kept(number_lesson):
     def scores() -> list[tuple]:
         found = reports.strip_of(OWNER, number_lesson).scores
         return [(score.yours, score.later, score.is_right) for score in found]
@@ -87,7 +87,7 @@ def test_the_first_prediction_is_scored_and_a_later_one_stands_beside_it(number_
         (200, False, "one-wait-forgotten"),
     ],
 )
-def test_a_number_is_scored_by_what_was_measured_and_tells_a_belief(
+def test_number_is_scored_by_measurement_and_names_misconception(
     number_lesson, number, is_right, misconception
 ):
     question = number_lesson.predict.question("number")
@@ -95,7 +95,7 @@ def test_a_number_is_scored_by_what_was_measured_and_tells_a_belief(
     assert progress.grade(question, number, 353.4) == (is_right, misconception)
 
 
-def test_a_pick_is_scored_by_what_was_measured(number_lesson):
+def test_shape_is_scored_by_measurement(number_lesson):
     question = number_lesson.predict.question("shape")
 
     assert progress.grade(question, "machines/cp-1", "machines/cp-1") == (True, "")
@@ -105,7 +105,7 @@ def test_a_pick_is_scored_by_what_was_measured(number_lesson):
     )
 
 
-def test_what_was_predicted_is_scored_once_and_by_history(number_lesson):
+def test_prediction_is_scored_once_from_history(number_lesson):
     given = {"number": 350, "shape": "machines/cp-1"}
     progress.commit_prediction(owner=OWNER, lesson=number_lesson, **given)
     first = {"number": {"value": 353.4, "begun": 60, "at": 413, "message": "it took 353.4 s"}}
@@ -125,7 +125,7 @@ def test_what_was_predicted_is_scored_once_and_by_history(number_lesson):
     assert (shape.yours, shape.true, shape.is_right) == ("cp-1", "cp-2", False)
 
 
-def test_who_acts_first_may_not_predict_any_more(choice_lesson):
+def test_acting_first_closes_prediction(choice_lesson):
     progress.note_act(owner=OWNER, lesson=choice_lesson)
 
     with pytest.raises(progress.PredictionClosed):
@@ -136,7 +136,7 @@ def test_who_acts_first_may_not_predict_any_more(choice_lesson):
     assert (strip.is_closed, strip.step, strip.marks) == (True, Step.WATCH, frozenset())
 
 
-def test_an_act_by_another_door_closes_the_prediction_too_and_starting_over_does_not_reopen_it(choice_lesson):
+def test_any_command_on_tape_closes_prediction_even_after_starting_over(choice_lesson):
     record = sandboxes.get_or_create_for_lesson(OWNER, choice_lesson.number, "One choice", {"workers": 1})
     TapeLine.objects.create(
         branch=record.branches.get(), place=0, at=31_000_000, line="fault power_off machine=worker-1"
@@ -149,7 +149,7 @@ def test_an_act_by_another_door_closes_the_prediction_too_and_starting_over_does
     assert not Prediction.objects.exists()
 
 
-def test_looking_is_no_act(choice_lesson):
+def test_read_only_commands_keep_prediction_open(choice_lesson):
     record = sandboxes.get_or_create_for_lesson(OWNER, choice_lesson.number, "One choice", {"workers": 1})
     looks = [
         "kubectl get pods -n shop",
@@ -207,7 +207,7 @@ def with_cards(choice_lesson):
     return choice_lesson
 
 
-def test_the_cards_in_order_and_the_questions_explain(with_cards):
+def test_ordered_cards_and_quizzes_earn_explained_mark(with_cards):
     wrong = check(with_cards, 1, 2, 0, 4, 3)
     state = reports.strip_of(OWNER, with_cards).chain
     same = check(with_cards, 1, 2, 0, 4, 3)
@@ -234,7 +234,7 @@ def test_the_solution_is_shown_after_two_tries_and_completes_the_step_but_not_th
     assert "explained" in reports.strip_of(OWNER, with_cards).marks
 
 
-def test_without_a_cluster_the_questions_alone_explain(choice_lesson):
+def test_quizzes_earn_explained_mark_without_cluster(choice_lesson):
     quiz = choice_lesson.quizzes[0]
 
     progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=place(quiz, True))
@@ -258,7 +258,7 @@ def test_an_answer_to_an_earlier_question_changes_nothing(with_cards):
     assert late is None and ChainAttempt.objects.get().tries == 0
 
 
-def test_cards_stay_as_they_were_made_first(with_cards):
+def test_saved_cards_are_not_replaced(with_cards):
     progress.pass_task(owner=OWNER, lesson=with_cards, task="cut-it", cards=CARDS[::-1])
 
     assert ChainAttempt.objects.get().cards == CARDS
@@ -281,7 +281,7 @@ def test_nobody_answers_or_scores_for_another(choice_lesson):
     assert Prediction.objects.get().measured == {}
 
 
-def test_hints_come_one_at_a_time_and_ask_for_a_look(choice_lesson):
+def test_hints_open_in_order_after_viewing_their_target(choice_lesson):
     lesson = choice_lesson
     opened = [progress.open_hint(owner=OWNER, lesson=lesson) for _ in range(2)]
     early = reports.strip_of(OWNER, lesson).hints
@@ -303,14 +303,14 @@ def test_hints_come_one_at_a_time_and_ask_for_a_look(choice_lesson):
     )
 
 
-def test_after_a_minute_a_hint_opens_without_the_look(choice_lesson):
+def test_hint_opens_after_a_minute_without_viewing_target(choice_lesson):
     progress.open_hint(owner=OWNER, lesson=choice_lesson)
     LessonProgress.objects.update(hint_opened=timezone.now() - timedelta(seconds=61))
 
     assert progress.open_hint(owner=OWNER, lesson=choice_lesson)
 
 
-def test_a_wrong_answer_names_its_belief_until_it_is_corrected(choice_lesson):
+def test_wrong_answer_names_misconception_until_corrected(choice_lesson):
     quiz = choice_lesson.quizzes[0]
 
     wrong = progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=place(quiz, False))
@@ -324,7 +324,7 @@ def test_a_wrong_answer_names_its_belief_until_it_is_corrected(choice_lesson):
 
 
 @pytest.mark.django_db(transaction=True)
-def test_fifty_at_once_earn_each_mark_once(choice_lesson):
+def test_concurrent_answers_earn_each_mark_once(choice_lesson):
     quiz = choice_lesson.quizzes[0]
     verbs = [
         lambda: progress.commit_prediction(owner=OWNER, lesson=choice_lesson, choice="The pods move."),
@@ -362,7 +362,7 @@ def test_a_task_passed_by_many_sockets_at_once_is_passed_once(choice_lesson):
     assert TaskPass.objects.count() == 1
 
 
-def test_who_only_guesses_again_does_not_come_on(choice_lesson):
+def test_repeated_wrong_guess_is_no_progress(choice_lesson):
     quiz = choice_lesson.quizzes[0]
 
     def answered(is_right: bool) -> datetime:

@@ -55,13 +55,13 @@ def test_the_prediction_and_the_quizzes_come_back_days_after_the_lesson(choice_l
     assert names(OWNER, finished + 2 * DAY) == ["predict/who", "why-odd"]
 
 
-def test_what_was_answered_wrongly_in_the_lesson_comes_back_first(choice_lesson):
+def test_questions_answered_wrongly_are_due_first(choice_lesson):
     finished = finish(choice_lesson, tries=2)
 
     assert names(OWNER, finished + DAY) == ["why-odd"]
 
 
-def test_a_number_is_chosen_among_the_true_one_and_common_beliefs(number_lesson):
+def test_number_question_offers_true_value_and_misconceptions(number_lesson):
     [quiz] = reviews.questions_in(number_lesson)
 
     assert [(choice.text, choice.misconception) for choice in quiz.choices] == [
@@ -80,7 +80,7 @@ def test_a_prediction_that_needs_the_cluster_does_not_come_back(choice_lesson):
     assert [quiz.name for quiz in questions] == ["why-odd"]
 
 
-def test_who_remembers_is_asked_less_and_less_often_and_who_forgot_soon(number_lesson):
+def test_intervals_grow_with_right_answers_and_shrink_with_wrong_ones(number_lesson):
     now, waits = finish(number_lesson) + 2 * DAY, []
     for is_right in (True, True, True, False):
         waits.append(answer(now, is_right))
@@ -112,7 +112,7 @@ def test_a_day_has_only_a_few_questions(choice_lesson):
     assert (len(names(OWNER, now)), len(names(OWNER, now + DAY))) == (0, 1)
 
 
-def test_the_page_asks_corrects_the_belief_and_goes_on(choice_lesson):
+def test_review_page_corrects_misconception_and_continues(choice_lesson):
     client = Client()
     client.post("/lessons/first/one-choice/hint/")
     owner = Learner.objects.get().pk
@@ -134,7 +134,7 @@ def test_the_page_asks_corrects_the_belief_and_goes_on(choice_lesson):
     assert client.post("/review/", {"lesson": "0.1", "question": "other"}).status_code == 302
 
 
-def test_reviews_keep_a_learner_and_follow_to_another_browser(choice_lesson, number_lesson):
+def test_reviews_count_as_activity_and_survive_merge(choice_lesson, number_lesson):
     now = finish(choice_lesson) + 2 * DAY
     answer(now, True)
     other = "b" * 32

@@ -1,4 +1,4 @@
-"""Visitors keep who they are from page to page, and leave no row in the database."""
+"""Visitors keep their identity from page to page without a row in the database."""
 
 import pytest
 from django.contrib.messages import constants

@@ -1,5 +1,4 @@
-"""A learner's place in a class: given back by the personal code; renamed, merged, removed by an
-instructor."""
+"""Personal codes, and how an instructor renames, merges and removes learners."""
 
 import re
 
@@ -52,7 +51,7 @@ def test_the_code_is_shown_when_joining_and_again_on_two_pages(room, join):
     assert at_the_door == personal_codes.code_of(owner(client))
 
 
-def test_a_learner_whose_cookie_is_lost_gets_the_place_back_with_the_code(room, join, choice_lesson):
+def test_code_restores_learner_after_lost_cookie(room, join, choice_lesson):
     before = join(room, "Amara")
     before.post(PREDICT, {"choice": "The pods move."})
     code = code_on(before, "/join/")
@@ -65,7 +64,7 @@ def test_a_learner_whose_cookie_is_lost_gets_the_place_back_with_the_code(room, 
     assert Learner.objects.count() == Membership.objects.count() == 1
 
 
-def test_codes_are_not_stored_and_wrong_ones_are_refused_so_often(room, join):
+def test_codes_are_not_stored_and_wrong_ones_are_limited(room, join):
     code = code_on(join(room, "Amara"), "/join/")
     assert not [row for model in (Learner, Membership) for row in model.objects.values() if code in str(row)]
     wrong = code[:-1] + ("A" if code[-1] != "A" else "B")
@@ -93,7 +92,7 @@ def test_a_learner_replaces_a_code_that_leaked(room, join):
     assert places(phone) == places(client) == ["Amara"]
 
 
-def test_a_browser_without_a_place_gets_no_code(client):
+def test_browser_without_learner_has_no_code(client):
     assert client.post("/join/personal-code/new/").status_code == 302
     assert not Learner.objects.exists()
 
@@ -101,15 +100,13 @@ def test_a_browser_without_a_place_gets_no_code(client):
 @pytest.mark.parametrize(
     "typed", ["", "x", "----", "ABCD-EFGH", "ABCD-EFGH-JKLM-NPQR", "ÄBCD-EFGH-JKLM", "0" * 12]
 )
-def test_what_is_no_code_is_refused(room, join, typed):
+def test_malformed_code_is_refused(room, join, typed):
     join(room, "Amara")
 
     assert restore(Client(), typed).status_code == 400
 
 
-def test_what_somebody_else_did_in_this_browser_stays_theirs_unless_it_is_said_to_be_mine(
-    room, join, choice_lesson
-):
+def test_browser_progress_is_merged_only_on_request(room, join, choice_lesson):
     code = code_on(join(room, "Amara"), "/join/")
     birk, yaw = join(room, "Birk"), join(room, "Amara 2")
     for client in (birk, yaw):
@@ -133,7 +130,7 @@ def test_an_account_has_no_code_and_no_code_opens_it(room, join):
     assert restore(Client(), code).status_code == 400
 
 
-def test_who_is_signed_in_adds_the_place_to_the_account(room, join):
+def test_code_merges_learner_into_signed_in_account(room, join):
     code = code_on(join(room, "Amara"), "/join/")
     user = User.objects.create_user("amara")
     client = Client()
@@ -148,7 +145,7 @@ def test_who_is_signed_in_adds_the_place_to_the_account(room, join):
     assert Membership.objects.get().learner.user == user
 
 
-def test_whoever_leaves_a_shared_browser_is_nobody_there_and_comes_back(room, join):
+def test_learner_can_leave_shared_browser_and_return(room, join):
     client = join(room, "Amara")
     code = code_on(client, "/join/")
 
@@ -170,7 +167,7 @@ def address(room, nickname: str, verb: str = "") -> str:
     return f"/teach/classes/{room.pk}/members/{member(room, nickname).pk}/{verb}"
 
 
-def test_an_instructor_renames_a_learner_but_not_like_another(room, signed_in, join):
+def test_instructor_renames_learner_unless_nickname_is_taken(room, signed_in, join):
     join(room, "Amara")
     join(room, "Birk")
 
@@ -206,7 +203,7 @@ def test_an_instructor_replaces_a_code_without_seeing_the_new_one(room, other_ro
     assert code_on(stranger, "/join/") == other
 
 
-def test_a_replaced_code_stays_replaced_after_a_merge_and_a_new_one_ends_all_old_ones(room, signed_in, join):
+def test_replaced_codes_stay_invalid_after_merge(room, signed_in, join):
     first, second = join(room, "One"), join(room, "Two")
     leaked = code_on(first, "/join/")
     first.post("/join/personal-code/new/")
@@ -257,7 +254,7 @@ def test_merging_keeps_every_mark_answer_and_prediction_and_both_browsers(
         assert owner(client) == amara.learner_id
 
 
-def test_who_was_merged_twice_is_still_found(room, signed_in, join):
+def test_code_works_after_two_merges(room, signed_in, join):
     first, _second, _third = join(room, "One"), join(room, "Two"), join(room, "Three")
 
     merge(signed_in, room, "One", "Two")
@@ -266,7 +263,7 @@ def test_who_was_merged_twice_is_still_found(room, signed_in, join):
     assert places(first) == ["Three"]
 
 
-def test_nobody_is_merged_who_learns_in_a_class_of_others(room, other_room, signed_in, join):
+def test_merge_is_refused_for_member_of_foreign_class(room, other_room, signed_in, join):
     """Both browsers get what either learner may do: no instructor comes into other classes that way."""
     amara = join(room, "Amara")
     join(room, "Mine")
@@ -292,7 +289,7 @@ def test_a_merge_with_an_account_opens_the_account_to_no_other_browser(room, sig
     assert not MergedLearner.objects.exists()
 
 
-def test_two_accounts_are_two_people(room, signed_in, join):
+def test_two_accounts_cannot_be_merged(room, signed_in, join):
     for name in ("kim", "lea"):
         client = join(room, name)
         Learner.objects.filter(pk=owner(client)).update(user=User.objects.create_user(name))

@@ -1,4 +1,4 @@
-"""A rehearsal on the real server: simulated learners use the product by its pages and sockets, and go."""
+"""Rehearsals on a real server: simulated learners use its pages and sockets."""
 
 import asyncio
 import os
@@ -79,7 +79,7 @@ async def test_a_hasty_person_acts_first_so_that_no_prediction_counts_and_a_stuc
     assert "You raised your hand" in his
 
 
-async def test_the_console_lets_them_come_sends_them_home_and_removes_them(server):
+async def test_console_starts_stops_and_removes_simulated_learners(server):
     browser = await signed_in(server)
     await browser.get("/teach/classes/1/")
     await browser.post("/teach/classes/1/rehearsal/", {"careful": "1", "hasty": "1", "stuck": "0"})
@@ -98,7 +98,7 @@ async def test_the_console_lets_them_come_sends_them_home_and_removes_them(serve
     assert "(rehearsal)" not in removed
 
 
-async def test_a_rehearsal_of_too_many_is_refused_in_words(server):
+async def test_too_many_simulated_learners_are_refused(server):
     browser = await signed_in(server)
     await browser.get("/teach/classes/1/")
 
@@ -144,7 +144,7 @@ def test_the_command_without_a_running_site_says_so_once(written, options, messa
         call_command("rehearse", "ABCD-EFGH", **options)
 
 
-def test_who_comes_again_has_another_nickname():
+def test_second_rehearsal_uses_other_nicknames():
     place = Target(1, "", "http://127.0.0.1", None)
     taken = frozenset({"ada (rehearsal)", "ben (rehearsal)"})
     again = Rehearsal(place, {"careful": 2}, taken=taken)
@@ -152,5 +152,5 @@ def test_who_comes_again_has_another_nickname():
     assert found == ["Cleo (rehearsal)", "Dana (rehearsal)"]
 
 
-def test_a_command_in_a_sentence_of_need_is_code_and_the_rest_is_escaped():
+def test_need_renders_command_as_code_and_escapes_rest():
     assert inline_code("repeated `get pods` <9> times") == "repeated <code>get pods</code> &lt;9&gt; times"

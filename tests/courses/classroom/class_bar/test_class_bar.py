@@ -1,4 +1,4 @@
-"""The learner's line to the class: it says what the rows say, to members only, one question at a time."""
+"""The class bar shows the state of the class, to members only, and asks one question at a time."""
 
 import re
 from pathlib import Path
@@ -27,7 +27,7 @@ pytestmark = pytest.mark.django_db(transaction=True)
 TEMPLATES = Path(__file__).parents[4] / "templates"
 
 
-async def test_a_members_line_says_every_slot_at_first(room, join):
+async def test_first_message_contains_every_slot(room, join):
     amara = await sync_to_async(join)(room, "Amara")
     socket = await open_socket("/ws/class/", amara)
 
@@ -37,12 +37,12 @@ async def test_a_members_line_says_every_slot_at_first(room, join):
     await socket.disconnect()
 
 
-async def test_a_line_is_for_members_only(room, signed_in):
+async def test_socket_is_for_members_only(room, signed_in):
     for client in (Client(), signed_in):
         assert await close_code(await open_socket("/ws/class/", client)) == 4404
 
 
-async def test_a_browser_has_so_many_lines(room, join):
+async def test_sockets_per_browser_are_limited(room, join):
     amara = await sync_to_async(join)(room, "Amara")
     sockets = [await open_socket("/ws/class/", amara) for _number in range(LINES_A_PERSON)]
 
@@ -54,7 +54,7 @@ async def test_a_browser_has_so_many_lines(room, join):
         await socket.disconnect()
 
 
-async def test_a_line_ends_when_its_browser_left_the_class(room, join):
+async def test_socket_closes_when_learner_leaves(room, join):
     amara = await sync_to_async(join)(room, "Amara")
     socket = await open_socket("/ws/class/", amara)
     await socket.receive_from(PATIENCE)
@@ -66,7 +66,7 @@ async def test_a_line_ends_when_its_browser_left_the_class(room, join):
     assert await close_code(socket) == 4404
 
 
-async def test_a_removed_learner_is_told_on_the_open_page_and_on_later_ones(room, join, signed_in):
+async def test_removal_notice_appears_on_open_and_later_pages(room, join, signed_in):
     amara = await sync_to_async(join)(room, "Amara")
     socket = await open_socket("/ws/class/", amara)
     await socket.receive_from(PATIENCE)
@@ -84,7 +84,7 @@ async def test_a_removed_learner_is_told_on_the_open_page_and_on_later_ones(room
 
 
 @pytest.mark.parametrize("end", ["close", "join again", "leave by oneself"])
-def test_the_notice_of_a_removal_ends(end, room, join):
+def test_removal_notice_can_be_closed(end, room, join):
     amara = join(room, "Amara")
     owner = Membership.objects.get(nickname="Amara").learner_id
     classes.leave(owner=owner, classroom_id=room.pk, is_removed=end != "leave by oneself")
@@ -98,7 +98,7 @@ def test_the_notice_of_a_removal_ends(end, room, join):
     assert "removed you" not in amara.get("/lessons/").content.decode()
 
 
-async def test_a_line_that_breaks_ends_and_leaves_nobody_behind(room, join):
+async def test_rendering_error_closes_socket_and_cleans_up(room, join):
     amara = await sync_to_async(join)(room, "Amara")
     socket = await open_socket("/ws/class/", amara)
     await socket.receive_from(PATIENCE)
@@ -115,7 +115,7 @@ async def test_a_line_that_breaks_ends_and_leaves_nobody_behind(room, join):
 @pytest.mark.parametrize(
     "verb", ["ask", "decline", "end", "send a fork", "answer a fork", "choose", "put away"]
 )
-async def test_what_is_about_one_learner_is_told_to_no_other(room, join, instructor, number_lesson, verb):
+async def test_member_notice_reaches_only_that_member(room, join, instructor, number_lesson, verb):
     for nickname in ("Amara", "Birk"):
         await sync_to_async(join)(room, nickname)
     amara = await Membership.objects.select_related("classroom").aget(nickname="Amara")
@@ -144,7 +144,7 @@ async def test_what_is_about_one_learner_is_told_to_no_other(room, join, instruc
     assert await count_notices(acts[verb]) == {"Amara": 1, "Birk": 0}
 
 
-def test_pages_have_the_line_for_members_only_and_never_where_one_teaches(room, join, signed_in):
+def test_class_bar_is_only_on_learner_pages_of_members(room, join, signed_in):
     amara = join(room, "Amara")
 
     assert 'ws-connect="/ws/class/' in amara.get("/lessons/").content.decode()
@@ -153,7 +153,7 @@ def test_pages_have_the_line_for_members_only_and_never_where_one_teaches(room, 
 
 
 @pytest.mark.parametrize("address", ["/lessons/", "/lessons/first/one-choice/"])
-def test_the_head_names_the_class_of_a_member_instead_of_asking_to_join_one(room, join, address):
+def test_header_shows_class_instead_of_join_link(room, join, address):
     amara = join(room, "Amara")
 
     page = amara.get(address).content.decode()
@@ -162,7 +162,7 @@ def test_the_head_names_the_class_of_a_member_instead_of_asking_to_join_one(room
     assert 'title="Your class"' not in Client().get(address).content.decode()
 
 
-def test_who_did_nothing_before_joining_is_not_told_that_it_came_along(room):
+def test_joining_without_progress_does_not_mention_progress(room):
     came = "You keep what you did before in this browser."
     fresh, known = Client(), Client()
     known.post("/lessons/first/one-choice/predict/", {"choice": "The pods move."})

@@ -1,4 +1,4 @@
-"""The console: what its socket sends and to whom, how it waits for a slow page, its forms."""
+"""The console: its socket, backpressure for slow pages, and its forms."""
 
 import asyncio
 import re
@@ -61,7 +61,7 @@ def test_a_raised_hand_comes_first_with_its_moment(room, two, signed_in):
     assert "1 hand," in page
 
 
-def test_a_hand_that_was_lowered_is_none(room, two):
+def test_lowered_hand_is_not_shown(room, two):
     hand = raise_hand(two[1], 110_400_000)
     hand.lowered = timezone.now()
     hand.save()
@@ -69,7 +69,7 @@ def test_a_hand_that_was_lowered_is_none(room, two):
     assert wall_of(room).hands == 0
 
 
-def test_the_address_says_whom_the_side_is_about_and_how_the_class_is_shown(room, two, signed_in):
+def test_query_string_selects_learner_and_layout(room, two, signed_in):
     page = signed_in.get(f"/teach/classes/{room.pk}/?learner={1:032x}&as=table").content.decode()
 
     assert 'data-as="table"' in page
@@ -77,7 +77,7 @@ def test_the_address_says_whom_the_side_is_about_and_how_the_class_is_shown(room
     assert f'ws-connect="/ws/classes/{room.pk}/?learner={1:032x}"' in page
 
 
-def test_no_two_fields_of_the_console_have_one_name(room, two, signed_in):
+def test_console_field_ids_are_unique(room, two, signed_in):
     """Else the label of one leads into the other."""
     names = re.findall(
         r'\sid="([^"]+)"', signed_in.get(f"/teach/classes/{room.pk}/?learner={1:032x}").content.decode()
@@ -87,7 +87,7 @@ def test_no_two_fields_of_the_console_have_one_name(room, two, signed_in):
 
 
 @pytest.mark.parametrize("asked", ["learner=%3Cb%3E", "learner=" + "f" * 400, "as=circles", "learner=nobody"])
-def test_an_address_that_names_nobody_shows_the_class(room, two, signed_in, asked):
+def test_unknown_learner_in_url_shows_class(room, two, signed_in, asked):
     answer = signed_in.get(f"/teach/classes/{room.pk}/?{asked}")
 
     assert answer.status_code == 200
@@ -95,15 +95,13 @@ def test_an_address_that_names_nobody_shows_the_class(room, two, signed_in, aske
     assert "<b>" + "f" * 400 not in answer.content.decode()
 
 
-def test_a_learner_of_another_class_is_nobody_here(room, other_room, two, signed_in):
+def test_learner_of_other_class_cannot_be_selected(room, other_room, two, signed_in):
     classes.join(owner="c" * 32, code=other_room.join_code, nickname="Carla")
 
     assert "Carla" not in signed_in.get(f"/teach/classes/{room.pk}/?learner={'c' * 32}").content.decode()
 
 
-async def test_a_tile_that_changes_is_sent_alone_and_another_order_in_one_line(
-    room, two, signed_in, choice_lesson
-):
+async def test_only_changed_tile_and_new_order_are_sent(room, two, signed_in, choice_lesson):
     socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
     first = await until(socket, 'id="wall"')
     await sync_to_async(progress.commit_prediction)(
@@ -118,7 +116,7 @@ async def test_a_tile_that_changes_is_sent_alone_and_another_order_in_one_line(
     await socket.disconnect()
 
 
-async def test_who_comes_is_appended_and_who_leaves_is_deleted(room, two, signed_in):
+async def test_tiles_are_added_and_removed_with_members(room, two, signed_in):
     socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
     await until(socket, 'id="wall"')
     await sync_to_async(classes.join)(owner="c" * 32, code=room.join_code, nickname="Carla")
@@ -131,7 +129,7 @@ async def test_who_comes_is_appended_and_who_leaves_is_deleted(room, two, signed
     await socket.disconnect()
 
 
-async def test_another_learner_in_the_side_has_fields_of_their_own(room, two, signed_in):
+async def test_selecting_another_learner_resets_fields(room, two, signed_in):
     socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
     await until(socket, 'id="wall"')
     await socket.send_json_to({"learner": f"{1:032x}"})
@@ -146,7 +144,7 @@ async def test_another_learner_in_the_side_has_fields_of_their_own(room, two, si
 @pytest.mark.parametrize(
     "message", ['{"learner": 7}', '{"learner": "<b>"}', "[]", "x" * 5000, '{"seen": "1"}']
 )
-async def test_what_a_console_may_not_say_is_dropped(room, two, signed_in, message):
+async def test_invalid_console_messages_are_ignored(room, two, signed_in, message):
     socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
     await until(socket, 'id="wall"')
     await socket.send_to(text_data=message)
@@ -157,7 +155,7 @@ async def test_what_a_console_may_not_say_is_dropped(room, two, signed_in, messa
 
 
 @pytest.mark.slow
-async def test_a_page_that_sees_nothing_is_sent_no_more_and_then_how_things_stand(room, two, signed_in):
+async def test_slow_console_gets_only_current_state(room, two, signed_in):
     socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
     for number in range(WALL_UNSEEN_MAX + 3):
         if number < WALL_UNSEEN_MAX:
@@ -187,7 +185,7 @@ def test_a_note_is_written_about_a_member_and_deleted(room, two, signed_in):
 
 
 @pytest.mark.parametrize("text", ["", " \n ", "x" * 1001, "\u202eturned"])
-def test_a_note_that_is_none_is_refused_with_a_sentence(room, signed_in, text):
+def test_invalid_note_is_refused(room, signed_in, text):
     answer = signed_in.post(
         f"/teach/classes/{room.pk}/notes/", {"text": text}, headers={"hx-request": "true"}
     )
@@ -203,7 +201,7 @@ def test_notes_of_another_class_cannot_be_deleted_from_here(room, other_room, ot
     assert Note.objects.filter(pk=note.pk).exists()
 
 
-def test_a_class_has_so_many_notes_and_no_more(room, instructor):
+def test_notes_per_class_are_limited(room, instructor):
     Note.objects.bulk_create(Note(classroom=room, by=instructor, text="x") for _number in range(NOTES_MAX))
 
     with pytest.raises(Refused, match="500 notes"):
@@ -229,7 +227,7 @@ def test_the_class_list_names_everybody_and_what_they_did(room, two, signed_in, 
     assert "submitted a prediction" in page
 
 
-def test_a_full_class_is_read_in_few_questions(room, signed_in, choice_lesson, django_assert_max_num_queries):
+def test_full_class_needs_few_queries(room, signed_in, choice_lesson, django_assert_max_num_queries):
     for number in range(40):
         classes.join(owner=f"{number:032x}", code=room.join_code, nickname=f"Learner {number}")
         progress.open_lesson(owner=f"{number:032x}", lesson=choice_lesson)

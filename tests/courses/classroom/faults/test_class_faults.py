@@ -1,4 +1,4 @@
-"""A fault for the whole class: rows, clusters, curves, and what a room may see of it."""
+"""Class faults: their rows, clusters and curves, and what the projector may show."""
 
 import asyncio
 import re
@@ -111,9 +111,7 @@ async def test_a_fault_reaches_every_cluster_of_the_class_at_one_instant(class_o
     assert not await ScheduledFaultRecord.objects.aexists()
 
 
-async def test_after_a_fault_for_all_the_line_says_no_more_that_the_class_talks_about_predictions(
-    class_of_three, signed_in, number_lesson
-):
+async def test_class_fault_hides_board_from_class_bar(class_of_three, signed_in, number_lesson):
     room, _clients = class_of_three
     await sync_to_async(boards.show)(classroom=room, lesson=number_lesson)
     owner = (await room.memberships.afirst()).learner_id
@@ -130,7 +128,7 @@ async def test_after_a_fault_for_all_the_line_says_no_more_that_the_class_talks_
     assert revealed.has("board")
 
 
-async def test_a_fault_for_all_asks_once_and_says_what_it_will_do(class_of_three, signed_in, number_lesson):
+async def test_class_fault_asks_for_confirmation(class_of_three, signed_in, number_lesson):
     room, _clients = class_of_three
     ahead = await room.memberships.select_related("learner").afirst()
     await Prediction.objects.acreate(learner=ahead.learner, lesson=number_lesson.number, number=300)
@@ -148,7 +146,7 @@ async def test_a_fault_for_all_asks_once_and_says_what_it_will_do(class_of_three
     assert (await ClassFault.objects.aget()).event == 1
 
 
-async def test_without_script_the_question_is_a_page(class_of_three, signed_in):
+async def test_confirmation_is_a_page_without_javascript(class_of_three, signed_in):
     room, _clients = class_of_three
     answer = await sync_to_async(signed_in.post)(f"/teach/classes/{room.pk}/faults/", POWER_CUT)
 
@@ -180,7 +178,7 @@ async def test_one_button_undoes_a_fault_for_everybody(class_of_three, signed_in
     assert 'data-mode="join"' in page.content.decode()
 
 
-async def test_a_second_fault_after_an_undone_one_makes_no_branch_the_instructors(class_of_three, signed_in):
+async def test_fault_after_undo_marks_no_branch_as_instructors(class_of_three, signed_in):
     room, _clients = class_of_three
     await posted(signed_in, room, **POWER_CUT)
     await until(is_over)
@@ -197,9 +195,7 @@ async def test_a_second_fault_after_an_undone_one_makes_no_branch_the_instructor
         assert (told["current"], branches) == ("B", [("A", False), ("B", False)])
 
 
-async def test_a_busy_server_takes_longer_to_undo_a_fault_and_leaves_nobody_in_the_past(
-    class_of_three, signed_in, monkeypatch
-):
+async def test_undo_on_busy_server_leaves_no_cluster_in_past(class_of_three, signed_in, monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.engine.host.ARRIVAL_MAX", -1)  # every seek outlasts it
     room, _clients = class_of_three
     await posted(signed_in, room, **POWER_CUT)
@@ -214,7 +210,7 @@ async def test_a_busy_server_takes_longer_to_undo_a_fault_and_leaves_nobody_in_t
     ] * 3
 
 
-async def test_a_fault_that_is_undone_on_its_way_reaches_nobody(class_of_three, signed_in):
+async def test_pending_fault_can_be_undone(class_of_three, signed_in):
     room, _clients = class_of_three
     class_fault = await sync_to_async(as_a_dead_server_left_it)(room, 20_000 * SECOND)
     await sync_to_async(class_faults.resume_after_restart)(classroom=room)
@@ -236,9 +232,7 @@ async def open_every_branch(record, at: int) -> None:
         await host.act(record, command_from("fault power_off machine=cp-1"))
 
 
-async def test_a_cluster_without_room_for_a_branch_says_so_and_the_others_are_undone(
-    class_of_three, signed_in
-):
+async def test_undo_reports_cluster_without_free_branch(class_of_three, signed_in):
     room, _clients = class_of_three
     await posted(signed_in, room, **POWER_CUT)
     await until(is_over)
@@ -258,7 +252,7 @@ async def test_a_cluster_without_room_for_a_branch_says_so_and_the_others_are_un
     assert f"<b>{nickname}</b>: Not undone." in console.content.decode()
 
 
-async def test_a_fault_is_undone_where_all_branches_were_taken_before_it(class_of_three, signed_in):
+async def test_undo_works_when_all_branches_predate_fault(class_of_three, signed_in):
     room, _clients = class_of_three
     await posted(signed_in, room, **POWER_CUT)
     await until(is_over)
@@ -285,7 +279,7 @@ async def test_a_fault_is_undone_where_all_branches_were_taken_before_it(class_o
     assert (again.branch.letter, again.branch.tape.lines, len(again.timeline.branches)) == (shown, lines, 4)
 
 
-async def test_who_has_left_the_affected_branch_is_not_moved(class_of_three, signed_in):
+async def test_undo_does_not_move_learner_on_other_branch(class_of_three, signed_in):
     room, _clients = class_of_three
     await posted(signed_in, room, **POWER_CUT)
     await until(is_over)
@@ -301,9 +295,7 @@ async def test_who_has_left_the_affected_branch_is_not_moved(class_of_three, sig
     assert (sandbox.branch.letter, len(sandbox.branch.tape.lines)) == ("B", 1)
 
 
-async def test_who_has_not_predicted_still_can_after_a_fault_for_all(
-    class_of_three, signed_in, number_lesson
-):
+async def test_class_fault_keeps_prediction_open(class_of_three, signed_in, number_lesson):
     room, _clients = class_of_three
     owner = (await room.memberships.afirst()).learner_id
     of_lesson = {"owner": owner, "lesson": number_lesson}
@@ -316,9 +308,7 @@ async def test_who_has_not_predicted_still_can_after_a_fault_for_all(
     assert await Mark.objects.filter(learner=owner, kind="predicted").aexists()
 
 
-async def test_only_an_act_of_their_own_closes_a_learners_prediction(
-    class_of_three, signed_in, number_lesson
-):
+async def test_only_own_action_closes_prediction(class_of_three, signed_in, number_lesson):
     room, _clients = class_of_three
     owner = (await room.memberships.afirst()).learner_id
     await posted(signed_in, room, **POWER_CUT)
@@ -341,7 +331,7 @@ async def test_a_second_fault_waits_for_the_first(class_of_three, signed_in):
     await until(lambda: not ScheduledFaultRecord.objects.exists())
 
 
-async def test_a_cluster_that_its_learner_removed_is_waited_for_no_more(class_of_three, signed_in):
+async def test_deleted_cluster_is_not_waited_for(class_of_three, signed_in):
     room, _clients = class_of_three
     class_fault = await sync_to_async(as_a_dead_server_left_it)(room, 40 * SECOND)
     await SandboxRecord.objects.all().adelete()
@@ -354,7 +344,7 @@ async def test_a_cluster_that_its_learner_removed_is_waited_for_no_more(class_of
     await until(is_over)
 
 
-async def test_who_looks_while_a_fault_is_on_its_way_to_the_clusters_says_nothing_of_it(class_of_three):
+async def test_resume_ignores_fault_that_is_being_scheduled(class_of_three):
     room, _clients = class_of_three
     class_fault = await sync_to_async(as_a_dead_server_left_it)(room, 40 * SECOND)
     await ScheduledFaultRecord.objects.all().adelete()
@@ -365,7 +355,7 @@ async def test_who_looks_while_a_fault_is_on_its_way_to_the_clusters_says_nothin
     assert await class_fault.outcomes.filter(state=FaultOutcome.WAITING).acount() == 3
 
 
-async def test_who_leaves_while_the_clusters_are_opened_is_left_out_and_the_others_are_not(class_of_three):
+async def test_learner_who_leaves_during_scheduling_is_skipped(class_of_three):
     room, _clients = class_of_three
     ids = {member.pk: uuid4() async for member in room.memberships.all()}
     await room.memberships.filter(nickname="Birk").adelete()
@@ -403,7 +393,7 @@ async def test_an_instant_that_a_cluster_has_passed_is_refused(class_of_three, s
         {"fault": "kubectl delete all", "where": "worker-1"},
     ],
 )
-async def test_nonsense_does_nothing(class_of_three, signed_in, sends):
+async def test_invalid_fault_is_refused(class_of_three, signed_in, sends):
     room, _clients = class_of_three
     html = await posted(signed_in, room, **sends)
 
@@ -411,7 +401,7 @@ async def test_nonsense_does_nothing(class_of_three, signed_in, sends):
     assert not await ClassFault.objects.aexists()
 
 
-async def test_a_class_without_a_lesson_or_without_learners_says_so(room, signed_in, number_lesson):
+async def test_fault_needs_lesson_and_learners(room, signed_in, number_lesson):
     without_lesson = await posted(signed_in, room, **POWER_CUT)
     room.lesson = number_lesson.number
     await sync_to_async(room.save)()
@@ -421,7 +411,7 @@ async def test_a_class_without_a_lesson_or_without_learners_says_so(room, signed
     assert "Nobody is in the class" in without_learners
 
 
-async def test_a_server_that_died_before_anything_began_goes_on_when_the_class_is_opened(class_of_three):
+async def test_scheduled_fault_resumes_after_restart(class_of_three):
     room, _clients = class_of_three
     await sync_to_async(as_a_dead_server_left_it)(room, 40 * SECOND)
     await sync_to_async(class_faults.resume_after_restart)(classroom=room)
@@ -431,7 +421,7 @@ async def test_a_server_that_died_before_anything_began_goes_on_when_the_class_i
     assert await TapeLine.objects.filter(at=40 * SECOND).acount() == 3
 
 
-async def test_a_server_that_died_behind_the_tape_finds_there_that_it_was_done(class_of_three, signed_in):
+async def test_restart_reads_outcome_from_tape(class_of_three, signed_in):
     room, _clients = class_of_three
     await posted(signed_in, room, **POWER_CUT)
     await until(is_over)
@@ -443,7 +433,7 @@ async def test_a_server_that_died_behind_the_tape_finds_there_that_it_was_done(c
     assert rows == [("done", 1, "A")] * 3
 
 
-async def test_what_the_tape_said_gives_way_to_what_the_cluster_says(class_of_three, signed_in):
+async def test_reported_outcome_replaces_guess_from_tape(class_of_three, signed_in):
     room, _clients = class_of_three
     await posted(signed_in, room, **POWER_CUT)
     await until(is_over)
@@ -460,7 +450,7 @@ async def test_what_the_tape_said_gives_way_to_what_the_cluster_says(class_of_th
     assert (row.state, row.prepared) == ("done", [["inside", ["db"]]])
 
 
-async def test_how_it_ended_in_one_cluster_is_told_to_its_learner_and_to_no_other(class_of_three):
+async def test_outcome_notifies_only_its_learner(class_of_three):
     room, _clients = class_of_three
     class_fault = await sync_to_async(as_a_dead_server_left_it)(room, 40 * SECOND)
     own, *others = await sync_to_async(list)(class_fault.outcomes.select_related("membership"))
@@ -471,7 +461,7 @@ async def test_how_it_ended_in_one_cluster_is_told_to_its_learner_and_to_no_othe
     assert told == {own.membership.nickname: 1} | {row.membership.nickname: 0 for row in others}
 
 
-def test_what_is_clicked_stays_where_it_is_while_curves_grow(class_of_three, instructor):
+def test_controls_do_not_change_while_curves_grow(class_of_three, instructor):
     room, _clients = class_of_three
     class_fault = as_a_dead_server_left_it(room, 40 * SECOND)
 
@@ -517,7 +507,7 @@ async def test_curves_grow_and_the_projector_names_nobody(class_of_three, signed
     assert "median of the lowest rates" in recovery.figures[1][1] and "group" not in str(recovery.figures)
 
 
-async def test_the_way_in_and_the_curves_take_turns_on_the_projector(class_of_three, signed_in):
+async def test_projector_switches_between_join_code_and_curves(class_of_three, signed_in):
     room, _clients = class_of_three
     await posted(signed_in, room, **POWER_CUT)
     await until(is_over)
@@ -540,7 +530,7 @@ async def test_the_way_in_and_the_curves_take_turns_on_the_projector(class_of_th
     assert modes == ["curves", "join", "curves", "join"]
 
 
-async def test_a_zone_is_every_machine_of_it_as_each_cluster_has_them(room, join, number_lesson, signed_in):
+async def test_zone_is_resolved_in_each_cluster(room, join, number_lesson, signed_in):
     learner = await sync_to_async(join)(room, "Amara")
     owner = await sync_to_async(lambda: learner.session["owner"])()
     spec = ClusterSpec(control_planes=1, workers=2, zones=2)
@@ -580,7 +570,7 @@ def test_the_suggested_faults_are_those_of_the_lesson(settings):
     ]
 
 
-async def test_the_leader_is_whoever_leads_in_each_cluster(room, join, number_lesson):
+async def test_leader_is_resolved_in_each_cluster(room, join, number_lesson):
     learner = await sync_to_async(join)(room, "Amara")
     owner = await sync_to_async(lambda: learner.session["owner"])()
     spec = ClusterSpec(control_planes=3, workers=2, zones=1)
@@ -600,7 +590,7 @@ async def test_the_leader_is_whoever_leads_in_each_cluster(room, join, number_le
     }
 
 
-async def test_another_instructors_class_is_not_there(other_room, signed_in):
+async def test_other_instructors_class_is_not_found(other_room, signed_in):
     answer = await sync_to_async(signed_in.post)(
         f"/teach/classes/{other_room.pk}/faults/", {"ready": "worker"}
     )
@@ -609,7 +599,7 @@ async def test_another_instructors_class_is_not_there(other_room, signed_in):
     assert not await SandboxRecord.objects.aexists()
 
 
-async def test_a_class_that_is_far_apart_is_told_so_and_may_leave_out_who_is_ahead(class_of_three, signed_in):
+async def test_clusters_far_ahead_are_reported_and_can_be_skipped(class_of_three, signed_in):
     room, _clients = class_of_three
     member = await room.memberships.order_by("pk").afirst()
     await posted(signed_in, room, **POWER_CUT)
@@ -640,7 +630,7 @@ async def page_of(client: Client, room, name: str = "") -> str:
     return answer.content.decode()
 
 
-async def test_a_class_goes_from_event_to_event_and_the_room_sees_the_sentence(class_of_three, signed_in):
+async def test_next_event_advances_class_and_projector(class_of_three, signed_in):
     room, _clients = class_of_three
     assert "Next event" not in await page_of(signed_in, room)
     await posted(signed_in, room, **POWER_CUT)
@@ -671,9 +661,7 @@ async def test_a_second_click_on_next_event_skips_nothing(class_of_three, signed
     assert class_fault.event == 2
 
 
-async def test_who_comes_late_has_the_fault_too_and_catches_up(
-    class_of_three, signed_in, join, number_lesson
-):
+async def test_latecomer_gets_fault_and_catches_up(class_of_three, signed_in, join, number_lesson):
     room, _clients = class_of_three
     await sync_to_async(sessions.begin)(classroom=room)
     await posted(signed_in, room, **POWER_CUT)
@@ -689,7 +677,7 @@ async def test_who_comes_late_has_the_fault_too_and_catches_up(
     assert {at async for at in TapeLine.objects.values_list("at", flat=True)} == {class_fault.at}
 
 
-async def test_a_fault_that_is_undone_at_an_event_leaves_no_clock_standing(class_of_three, signed_in):
+async def test_undo_at_event_releases_clocks(class_of_three, signed_in):
     room, _clients = class_of_three
     await sync_to_async(pace.set_pace)(classroom=room, pace=Pace.LOCKED)
     await posted(signed_in, room, **POWER_CUT)
@@ -704,7 +692,7 @@ async def test_a_fault_that_is_undone_at_an_event_leaves_no_clock_standing(class
     assert not any(sandbox.playback.stands for sandbox in host.worker.sandboxes.values())
 
 
-async def test_a_class_that_is_paused_at_an_event_is_still_there_afterwards(class_of_three, signed_in):
+async def test_pause_keeps_class_at_event(class_of_three, signed_in):
     room, _clients = class_of_three
     await posted(signed_in, room, **POWER_CUT)
     await until(lambda: is_over() and has_arrived(room, 1))
@@ -734,9 +722,7 @@ async def test_next_event_of_a_locked_class_needs_no_fault(class_of_three, signe
     assert sandbox.projection.turning_points.rows
 
 
-async def test_when_the_session_ends_at_an_event_everybody_can_go_on_alone(
-    class_of_three, signed_in, number_lesson
-):
+async def test_session_end_at_event_releases_clocks(class_of_three, signed_in, number_lesson):
     room, clients = class_of_three
     session = await sync_to_async(sessions.begin)(classroom=room)
     await sync_to_async(pace.set_pace)(classroom=room, pace=Pace.LOCKED)

@@ -1,4 +1,4 @@
-"""Curves and groups: what is drawn and said of a class after a fault, from plain numbers."""
+"""Recovery curves and groups of clusters after a class fault, computed from plain numbers."""
 
 import pytest
 
@@ -32,19 +32,19 @@ TWICE = curve((-30, 100), (2, 50), (20, 100), (30, 60), (70, 100))
         (curve(), 100, None, False),
     ],
 )
-def test_how_low_a_cluster_fell_and_when_it_was_back(one, low, back, fell):
+def test_curve_has_lowest_rate_and_recovery_time(one, low, back, fell):
     assert (one.low, one.has_fallen) == (low, fell)
     assert one.back == (None if back is None else back * SECOND)
 
 
-def test_a_rate_holds_until_the_next_and_ends_where_the_branch_ends():
+def test_rate_holds_until_next_point_and_ends_with_branch():
     drawn = dict(STILL.drawn)
 
     assert (drawn[-30], drawn[2], drawn[4], drawn[120]) == (100, 100, 0, 0)
     assert 122 not in drawn
 
 
-def test_the_median_goes_as_far_as_half_of_the_group():
+def test_median_extends_as_far_as_half_of_group():
     band = Band(1, (curve((-30, 100), (10, 40), reached=50), curve((-30, 100), (10, 60), reached=90), FELL))
     middle = dict(band.middle())
 
@@ -63,11 +63,11 @@ def test_the_median_goes_as_far_as_half_of_the_group():
         ((NEVER, NEVER), None),
     ],
 )
-def test_a_group_is_back_when_more_than_half_of_those_that_fell_are(members, back):
+def test_group_recovers_when_most_affected_clusters_have(members, back):
     assert Band(1, members).back == back
 
 
-def test_a_line_leaves_out_what_is_level_and_stays_within_the_plot():
+def test_path_omits_level_points_and_stays_in_plot():
     line = curves.line_path(FELL)
 
     assert line.startswith(f"M{curves.LEFT:.1f} {curves.TOP:.1f}L")
@@ -75,7 +75,7 @@ def test_a_line_leaves_out_what_is_level_and_stays_within_the_plot():
     assert line.endswith(f"L{curves.RIGHT:.1f} {curves.TOP:.1f}")
 
 
-def test_words_under_the_axis_never_run_into_each_other_nor_over_the_edge():
+def test_axis_labels_do_not_overlap_or_overflow():
     marks = curves.marks(
         [
             (45, "grace ends"),
@@ -105,7 +105,7 @@ def test_words_under_the_axis_never_run_into_each_other_nor_over_the_edge():
         ((NEVER, FELL), "2 of 9, recovered after 58\u00a0s"),
     ],
 )
-def test_no_request_lost_is_said_of_a_group_only_where_it_holds_for_all(members, head):
+def test_no_request_lost_needs_every_cluster_of_group(members, head):
     assert group_heading(Band(1, members), 9).replace("at 58", "at\u00a058") == head
 
 
@@ -113,7 +113,7 @@ BOTH, INSIDE = ["inside", []], ["inside", ["web", "api", "db"]]
 LONG, SHORT = ["tolerations", [300, 300]], ["tolerations", [30, 30]]
 
 
-def test_equal_preparations_are_a_group_and_only_what_differs_is_named():
+def test_equal_preparations_form_group_named_by_differences():
     groups = preparations.group_by_preparation(
         [[BOTH, LONG], [INSIDE, LONG], [BOTH, LONG], [INSIDE, SHORT], [BOTH, LONG]], "zone B"
     )
@@ -125,7 +125,7 @@ def test_equal_preparations_are_a_group_and_only_what_differs_is_named():
     ]
 
 
-def test_what_all_have_in_common_is_not_named():
+def test_common_preparation_is_not_named():
     groups = preparations.group_by_preparation([[BOTH, LONG], [BOTH, SHORT]], "worker-2")
     alone = preparations.group_by_preparation([[BOTH, LONG], [BOTH, LONG]], "worker-2")
 
@@ -135,7 +135,7 @@ def test_what_all_have_in_common_is_not_named():
     assert [(group.members, group.words) for group in alone] == [((0, 1), ())]
 
 
-def test_of_whom_nothing_is_known_differs_in_nothing_where_the_others_are_alike():
+def test_unknown_preparation_forms_no_group_if_others_are_equal():
     alike = preparations.group_by_preparation([[BOTH, LONG], [], [BOTH, LONG]], "zone B")
     apart = preparations.group_by_preparation([[BOTH, LONG], [], [BOTH, SHORT]], "zone B")
 
@@ -143,7 +143,7 @@ def test_of_whom_nothing_is_known_differs_in_nothing_where_the_others_are_alike(
     assert ("unknown preparation",) in [group.words for group in apart]
 
 
-def test_a_class_never_has_more_groups_than_hues():
+def test_groups_are_limited_to_number_of_colours():
     many = [[["inside", []], ["replicas", [["web", count], ["api", count % 3]]]] for count in range(1, 9)]
     by_apps = preparations.group_by_preparation([*many, [INSIDE]], "zone B")
     apps = [["web"], ["api"], ["db"], ["web", "db"], ["api", "db"], [], []]
@@ -167,7 +167,7 @@ def test_a_class_never_has_more_groups_than_hues():
         ("replicas web", 5, "5 replicas of web"),
     ],
 )
-def test_what_was_prepared_is_said_in_words(key, value, words):
+def test_preparations_are_described(key, value, words):
     assert preparations.describe(key, value, "zone B") == words
 
 

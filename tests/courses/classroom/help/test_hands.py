@@ -28,7 +28,7 @@ def with_cluster(nickname: str, lesson) -> Membership:
     return found
 
 
-async def test_a_hand_is_about_the_instant_that_the_cluster_shows(room, join, choice_lesson):
+async def test_hand_refers_to_current_cluster_time(room, join, choice_lesson):
     amara = await sync_to_async(join)(room, "Amara")
     socket, projection = await open_lesson(amara, choice_lesson)
 
@@ -49,7 +49,7 @@ async def test_a_hand_is_about_the_instant_that_the_cluster_shows(room, join, ch
     await socket.disconnect()
 
 
-async def test_the_line_says_that_the_hand_is_up_and_down_again(room, join, choice_lesson):
+async def test_class_bar_shows_raised_and_lowered_hand(room, join, choice_lesson):
     amara = await sync_to_async(join)(room, "Amara")
     await sync_to_async(with_cluster)("Amara", choice_lesson)
     socket = await open_socket("/ws/class/", amara)
@@ -67,7 +67,7 @@ async def test_the_line_says_that_the_hand_is_up_and_down_again(room, join, choi
     await socket.disconnect()
 
 
-def test_somebody_elses_sandbox_is_never_what_a_hand_is_about(room, join, choice_lesson):
+def test_hand_cannot_refer_to_foreign_sandbox(room, join, choice_lesson):
     join(room, "Birk")
     others = SandboxRecord.objects.get(owner=with_cluster("Birk", choice_lesson).learner_id)
     amara = join(room, "Amara")
@@ -91,7 +91,7 @@ def test_a_second_hand_replaces_the_first(room, join, choice_lesson):
     assert Hand.objects.count() == 2
 
 
-def test_a_held_key_raises_no_thousand_hands(room, join, choice_lesson):
+def test_raised_hands_are_rate_limited(room, join, choice_lesson):
     join(room, "Amara")
     membership = with_cluster("Amara", choice_lesson)
     for _time in range(HANDS_AN_HOUR):
@@ -117,12 +117,12 @@ def test_an_instructor_lowers_a_hand_of_the_own_class_only(
     assert Hand.objects.get().lowered is not None
 
 
-def test_who_is_in_no_class_raises_no_hand(db):
+def test_non_member_cannot_raise_hand(db):
     assert Client().post("/class/hand/").status_code == 404
     assert Client().post("/class/hand/lower/").status_code == 404
 
 
-def test_a_sentence_that_cannot_be_seen_is_refused(room, join, choice_lesson):
+def test_unprintable_message_is_refused(room, join, choice_lesson):
     amara = join(room, "Amara")
     with_cluster("Amara", choice_lesson)
 
@@ -140,7 +140,7 @@ def test_a_sentence_that_cannot_be_seen_is_refused(room, join, choice_lesson):
         ("", "/lessons/"),
     ],
 )
-def test_a_form_without_javascript_leads_back_to_a_page_of_ours(room, join, sent_from, led_to):
+def test_form_without_javascript_redirects_within_site(room, join, sent_from, led_to):
     amara = join(room, "Amara")
 
     answer = amara.post("/class/hand/", {"message": "Why?"}, headers={"Referer": sent_from})

@@ -1,5 +1,4 @@
-"""Help without taking over: the exact moment of the learner, to look at, then as a fork; what is sent back;
-and the spotlight, which either side ends."""
+"""Helping a learner: read-only copies of a cluster, forks, pointers, and the spotlight."""
 
 import asyncio
 from uuid import uuid4
@@ -81,7 +80,7 @@ def digest_of(sandbox_id) -> str:
     return asyncio.run(played())
 
 
-def test_the_moment_is_opened_to_look_at_and_is_the_learners_to_the_byte(room, signed_in, amara):
+def test_copy_is_read_only_and_identical_to_learners_cluster(room, signed_in, amara):
     made = opened(signed_in, room, amara)
 
     page = signed_in.get(f"/teach/classes/{room.pk}/help/{made.pk}/").content.decode()
@@ -107,7 +106,7 @@ def test_a_raised_hand_opens_its_own_moment(room, signed_in, amara):
     assert answer["Location"].endswith("/#see=machines/worker-2")
 
 
-def test_opening_the_same_moment_again_leads_to_the_same_copy_until_it_is_a_fork(room, signed_in, amara):
+def test_same_moment_reuses_copy_until_it_is_forked(room, signed_in, amara):
     first = opened(signed_in, room, amara)
     assert opened(signed_in, room, amara).pk == first.pk
 
@@ -116,9 +115,7 @@ def test_opening_the_same_moment_again_leads_to_the_same_copy_until_it_is_a_fork
     assert opened(signed_in, room, amara).pk != first.pk
 
 
-def test_a_moment_that_a_replay_names_is_opened_and_anothers_sandbox_is_not(
-    room, signed_in, amara, other_room, join
-):
+def test_moment_from_replay_opens_only_members_sandbox(room, signed_in, amara, other_room, join):
     named = {"sandbox": amara.record.id, "attempt": 1, "branch": "A", "at": 42 * SECOND}
     assert opened(signed_in, room, amara, **named).at == 42 * SECOND
     foreign = SandboxRecord.objects.create(
@@ -144,7 +141,7 @@ def test_a_learner_without_a_cluster_cannot_be_opened(room, signed_in, join):
     assert "Birk has not opened a cluster yet." in answer and not Help.objects.exists()
 
 
-def test_members_of_other_classes_and_nonsense_are_not_found(room, signed_in, other_room, join):
+def test_foreign_or_invalid_member_is_not_found(room, signed_in, other_room, join):
     join(other_room, "Birk")
     stranger = other_room.memberships.get()
 
@@ -158,9 +155,7 @@ def test_members_of_other_classes_and_nonsense_are_not_found(room, signed_in, ot
     assert post(signed_in, other_room, "help/", membership=stranger.pk).status_code == 404
 
 
-def test_a_copy_is_its_openers_alone_for_as_long_as_they_teach_the_class(
-    room, signed_in, amara, instructor, other_instructor
-):
+def test_only_its_instructor_can_open_copy(room, signed_in, amara, instructor, other_instructor):
     made = opened(signed_in, room, amara)
     room.instructors.add(other_instructor)
 
@@ -172,7 +167,7 @@ def test_a_copy_is_its_openers_alone_for_as_long_as_they_teach_the_class(
     assert copies.right_in_copy(user=instructor, sandbox_id=made.sandbox) is None
 
 
-def test_a_copy_that_was_removed_says_so_and_opens_again(room, signed_in, amara):
+def test_deleted_copy_is_reported_and_can_be_reopened(room, signed_in, amara):
     made = opened(signed_in, room, amara)
     SandboxRecord.objects.filter(id=made.sandbox).delete()
 
@@ -184,7 +179,7 @@ def test_a_copy_that_was_removed_says_so_and_opens_again(room, signed_in, amara)
     assert "This copy was deleted" in page and again.pk != made.pk
 
 
-def test_a_copy_that_could_not_be_kept_says_so(room, signed_in, amara):
+def test_failure_to_save_copy_is_reported(room, signed_in, amara):
     refuse_rows("courses_help")
     try:
         answer = signed_in.post(
@@ -245,7 +240,7 @@ def test_a_fork_goes_back_as_a_branch_with_a_note_and_the_learner_opens_it(room,
     assert class_bar_of(amara.membership.learner_id).asks == ""
 
 
-def test_what_the_instructor_said_stays_until_the_learner_closes_it(room, signed_in, amara):
+def test_fork_message_stays_until_closed(room, signed_in, amara):
     made = forked(room, signed_in, amara)
     post(signed_in, room, f"help/{made.pk}/send/", message="Look at the taint")
     post(signed_in, room, "help/point/", membership=amara.membership.pk, message="And at the lease")
@@ -265,7 +260,7 @@ def test_what_the_instructor_said_stays_until_the_learner_closes_it(room, signed
     assert {answer.answer for answer in OfferAnswer.objects.all()} == {OfferAnswer.CLOSED}, "it was taken"
 
 
-def test_a_fork_is_put_away_without_moving_anything(room, signed_in, amara):
+def test_declining_fork_changes_no_cluster(room, signed_in, amara):
     made = forked(room, signed_in, amara)
     post(signed_in, room, f"help/{made.pk}/send/", message="")
     offer = Offer.objects.get(kind=OfferKind.FORK)
@@ -277,7 +272,7 @@ def test_a_fork_is_put_away_without_moving_anything(room, signed_in, amara):
 
 
 @pytest.mark.parametrize("answer", ["declined", "taken"])
-def test_a_fork_whose_sandbox_is_gone_asks_no_more_once_it_is_answered(room, signed_in, amara, answer):
+def test_fork_of_deleted_sandbox_is_not_offered_again(room, signed_in, amara, answer):
     made = forked(room, signed_in, amara)
     asyncio.run(host.start_over(amara.record.id))
     post(signed_in, room, f"help/{made.pk}/send/", message="")
@@ -290,7 +285,7 @@ def test_a_fork_whose_sandbox_is_gone_asks_no_more_once_it_is_answered(room, sig
     assert class_bar_of(amara.membership.learner_id).asks == ""
 
 
-def test_a_fork_of_an_attempt_that_is_history_shows_no_other_branch_of_its_letter(room, signed_in, amara):
+def test_fork_of_earlier_attempt_is_refused(room, signed_in, amara):
     made = forked(room, signed_in, amara)
     post(signed_in, room, f"help/{made.pk}/send/", message="")
     offer = Offer.objects.get(kind=OfferKind.FORK)
@@ -303,7 +298,7 @@ def test_a_fork_of_an_attempt_that_is_history_shows_no_other_branch_of_its_lette
 
 
 @pytest.mark.parametrize("how", ["leaves", "ends"])
-def test_no_copy_is_left_of_who_is_in_the_class_no_more(room, signed_in, amara, how):
+def test_copies_are_deleted_when_learner_leaves(room, signed_in, amara, how):
     made = forked(room, signed_in, amara)
     if how == "leaves":
         classes.leave(owner=amara.membership.learner_id, classroom_id=room.pk)
@@ -324,7 +319,7 @@ def test_somebody_elses_fork_cannot_be_opened(room, signed_in, amara, join):
     assert not OfferAnswer.objects.exists()
 
 
-def test_a_copy_that_is_no_fork_or_in_which_nothing_was_done_is_not_sent(room, signed_in, amara):
+def test_unforked_or_unchanged_copy_is_not_sent(room, signed_in, amara):
     made = opened(signed_in, room, amara)
     address = f"/teach/classes/{room.pk}/help/{made.pk}/"
     assert "is not a fork yet" in signed_in.post(f"{address}send/", follow=True).content.decode()
@@ -336,7 +331,7 @@ def test_a_copy_that_is_no_fork_or_in_which_nothing_was_done_is_not_sent(room, s
     assert not Offer.objects.exists()
 
 
-def test_a_pointer_leads_into_the_learners_own_line(room, signed_in, amara):
+def test_pointer_opens_learners_own_branch(room, signed_in, amara):
     post(
         signed_in,
         room,
@@ -356,7 +351,7 @@ def test_a_pointer_leads_into_the_learners_own_line(room, signed_in, amara):
     assert first.message == "The taint" and first.membership == amara.membership
 
 
-def test_what_is_too_long_or_no_reference_is_no_pointer(room, signed_in, amara):
+def test_invalid_pointer_is_refused(room, signed_in, amara):
     for content in ({"message": "x" * 501}, {"of": "<script>"}):
         post(signed_in, room, "help/point/", membership=amara.membership.pk, **content)
     assert not Offer.objects.exists()
@@ -382,7 +377,7 @@ def test_nothing_is_on_the_projector_before_the_learner_agrees(room, signed_in, 
     assert "Amara" not in page and str(amara.record.id) not in page
 
 
-def test_the_name_is_shown_only_where_it_was_asked_for(room, signed_in, amara):
+def test_spotlight_shows_name_only_if_requested(room, signed_in, amara):
     post(signed_in, room, "spotlight/", membership=amara.membership.pk, is_named="on")
     assert "Your name will be shown." in amara.client.get("/lessons/").content.decode()
     amara.post(f"/class/spotlights/{Spotlight.objects.get().pk}/", answer="agree")
@@ -391,7 +386,7 @@ def test_the_name_is_shown_only_where_it_was_asked_for(room, signed_in, amara):
 
 
 @pytest.mark.parametrize("side", ["learner", "instructor"])
-def test_either_side_ends_it(room, signed_in, amara, side):
+def test_either_side_can_end_spotlight(room, signed_in, amara, side):
     asked = spotlight.ask(membership=amara.membership)
     spotlight.agree(spotlight=asked)
     if side == "learner":
@@ -403,7 +398,7 @@ def test_either_side_ends_it(room, signed_in, amara, side):
         spotlight.agree(spotlight=asked)
 
 
-def test_declining_and_asking_again(room, amara):
+def test_declined_spotlight_can_be_requested_again(room, amara):
     first = spotlight.ask(membership=amara.membership)
     assert spotlight.ask(membership=amara.membership).pk == first.pk, "one question at a time"
     spotlight.decline(spotlight=first)
@@ -412,7 +407,7 @@ def test_declining_and_asking_again(room, amara):
     assert spotlight.ask(membership=amara.membership).pk != first.pk
 
 
-def test_who_agreed_without_the_name_is_not_shown_with_it(room, amara):
+def test_consent_without_name_does_not_show_name(room, amara):
     first = spotlight.ask(membership=amara.membership)
     named = spotlight.ask(membership=amara.membership, is_named=True)  # before the page of the first changed
     with pytest.raises(Refused):
@@ -438,7 +433,7 @@ def test_one_cluster_at_most_is_in_the_spotlight(room, amara, join):
     assert Spotlight.objects.get(pk=first.pk).ended is not None
 
 
-def test_nobody_answers_for_another(room, amara, join):
+def test_learner_cannot_answer_anothers_spotlight(room, amara, join):
     asked = spotlight.ask(membership=amara.membership)
     birk = join(room, "Birk")
 
@@ -475,7 +470,7 @@ async def test_the_projectors_socket_watches_until_the_spotlight_ends(room, sign
 
 
 @pytest.mark.asyncio
-async def test_the_projectors_socket_is_for_who_teaches_the_class(room, amara, other_instructor):
+async def test_spotlight_socket_is_for_instructors_only(room, amara, other_instructor):
     asked = await sync_to_async(spotlight.ask)(membership=amara.membership)
     await sync_to_async(spotlight.agree)(spotlight=asked)
     otto = Client()
@@ -492,7 +487,7 @@ async def test_the_projectors_socket_is_for_who_teaches_the_class(room, amara, o
 # The console
 
 
-def test_the_side_helps_whoever_is_chosen(room, signed_in, amara):
+def test_help_part_shows_selected_learner(room, signed_in, amara):
     address = f"/teach/classes/{room.pk}/?learner={amara.membership.learner_id}"
     assert "Open the moment" in signed_in.get(address).content.decode()
     Hand.objects.create(

@@ -1,5 +1,4 @@
-"""What an instructor hands out: nobody has to take it, one asks at a time, and answers stay hidden before the
-reveal."""
+"""Offers are optional, are shown one at a time, and hide their answers until the reveal."""
 
 from datetime import timedelta
 
@@ -51,7 +50,7 @@ def test_a_hint_is_shown_until_it_was_read(room, amara, signed_in):
     assert "1 of 1 accepted" in signed_in.get(f"/teach/classes/{room.pk}/").content.decode()
 
 
-def test_an_offer_to_one_member_is_nobody_elses(room, amara, join, signed_in):
+def test_offer_to_one_member_is_hidden_from_others(room, amara, join, signed_in):
     birk = join(room, "Birk")
     hand_out(signed_in, room, "hint", message="For Amara.", to=member().pk)
 
@@ -67,7 +66,7 @@ def test_an_offer_of_another_class_cannot_be_answered(room, other_room, amara, o
     assert not OfferAnswer.objects.exists()
 
 
-def test_one_thing_asks_at_a_time_and_a_question_first(room, amara, signed_in):
+def test_one_offer_is_shown_at_a_time_and_questions_first(room, amara, signed_in):
     hand_out(signed_in, room, "question", message="Who leads?", choices="cp-1\ncp-2")
     hand_out(signed_in, room, "hint", message="A crown marks it.")
 
@@ -76,7 +75,7 @@ def test_one_thing_asks_at_a_time_and_a_question_first(room, amara, signed_in):
     assert "1 more after this" in said()
 
 
-def test_a_questions_distribution_is_on_no_page_of_a_learner_before_the_reveal(room, amara, join, signed_in):
+def test_learners_see_no_distribution_before_reveal(room, amara, join, signed_in):
     birk = join(room, "Birk")
     join(room, "Chidi")
     hand_out(signed_in, room, "question", message="Who leads?", choices="cp-1\n* cp-2\ncp-3")
@@ -142,7 +141,7 @@ def test_a_pointer_leads_into_everybodys_own_cluster(room, amara, signed_in, cho
     assert led.headers["Location"] == f"{page}?at=110400000&of=nodes%2Fworker-2"
 
 
-def test_a_pointer_into_an_attempt_that_is_over_says_so(room, amara, instructor, choice_lesson):
+def test_pointer_into_earlier_attempt_is_refused(room, amara, instructor, choice_lesson):
     record = SandboxRecord.objects.create(
         owner=member().learner_id, kind="lesson", lesson=choice_lesson.number, name="x", spec={}
     )
@@ -165,7 +164,7 @@ def test_a_pointer_into_an_attempt_that_is_over_says_so(room, amara, instructor,
     assert led.headers["HX-Redirect"].endswith("?at=7&branch=A")
 
 
-def test_a_scenario_is_a_lesson_or_a_moment_that_there_is(room, amara, signed_in, number_lesson):
+def test_scenario_needs_existing_lesson_or_moment(room, amara, signed_in, number_lesson):
     for wrong in ({}, {"lesson": "99.9"}, {"link": "/moments/nothing/"}):
         hand_out(signed_in, room, "scenario", **wrong)
     assert not Offer.objects.exists()
@@ -176,7 +175,7 @@ def test_a_scenario_is_a_lesson_or_a_moment_that_there_is(room, amara, signed_in
     assert led.headers["Location"] == f"/lessons/{number_lesson.module_slug}/{number_lesson.slug}/"
 
 
-def test_what_was_taken_back_or_is_old_or_from_before_joining_asks_nobody(room, amara, join, instructor):
+def test_withdrawn_expired_and_earlier_offers_are_hidden(room, amara, join, instructor):
     first = offers.hint(classroom=room, by=instructor, message="Taken back.")
     offers.withdraw(offer=first)
     old = offers.hint(classroom=room, by=instructor, message="Old.")
@@ -190,7 +189,7 @@ def test_what_was_taken_back_or_is_old_or_from_before_joining_asks_nobody(room, 
     assert "Earlier." not in said("Birk")
 
 
-def test_a_class_is_not_flooded(room, instructor):
+def test_offers_are_rate_limited(room, instructor):
     Offer.objects.bulk_create(
         Offer(classroom=room, by=instructor, kind="hint", message="x") for _number in range(OFFERS_AN_HOUR)
     )

@@ -1,4 +1,4 @@
-"""The prediction board: the distribution first, and nothing of what is true before the reveal."""
+"""The prediction board shows the distribution first, and the result only after the reveal."""
 
 from dataclasses import replace
 
@@ -44,12 +44,12 @@ def shown(room, lesson) -> boards.BoardView:
 
 
 @pytest.mark.parametrize(("span", "size"), [(1, 1), (10, 1), (11, 2), (400, 50), (480, 50), (10_000, 1000)])
-def test_columns_are_round_and_few(span, size):
+def test_histogram_has_few_columns_of_round_size(span, size):
     assert column_size(span) == size
     assert span / column_size(span) <= COLUMNS
 
 
-def test_every_answer_stands_in_its_column():
+def test_every_answer_is_counted_in_its_column():
     drawn = of_numbers([0, 30, 50, 99, 100, 400], smallest=0, largest=400)
 
     counts = {column.first: column.count for column in drawn.columns}
@@ -59,7 +59,7 @@ def test_every_answer_stands_in_its_column():
     assert (drawn.true_x, drawn.near) == (None, None)
 
 
-def test_on_a_slide_it_is_higher_and_says_the_same():
+def test_tall_histogram_has_same_counts():
     drawn = of_numbers([0, 30, 50], smallest=0, largest=400, true=353.4, within_percent=10)
 
     assert [column.count for column in drawn.tall.columns] == [column.count for column in drawn.columns]
@@ -68,7 +68,7 @@ def test_on_a_slide_it_is_higher_and_says_the_same():
     assert (drawn.tall.true_x, drawn.tall.near) == (drawn.true_x, drawn.near)
 
 
-def test_what_was_measured_stands_between_its_neighbours():
+def test_measured_value_is_placed_on_scale():
     drawn = of_numbers([300, 350], smallest=0, largest=400, true=353.4, within_percent=10)
 
     ticks = {message: x for x, message in drawn.ticks}
@@ -77,7 +77,7 @@ def test_what_was_measured_stands_between_its_neighbours():
     assert drawn.near[0] < drawn.true_x < drawn.near[0] + drawn.near[1]
 
 
-def test_what_can_be_said_before_history_speaks(room, number_lesson):
+def test_distribution_has_statistics_before_reveal(room, number_lesson):
     answers = [{"number": number, "shape": "machines/cp-1"} for number in (0, 50, 350)]
     predicted(room, number_lesson, answers)
     row = boards.show_votes(classroom=room, lesson=number_lesson)
@@ -118,7 +118,7 @@ def test_choices_of_a_question_keep_their_order():
 # The board
 
 
-def test_before_the_reveal_nothing_is_true(room, number_lesson):
+def test_result_is_hidden_before_reveal(room, number_lesson):
     owners = predicted(
         room,
         number_lesson,
@@ -157,7 +157,7 @@ def test_the_reveal_is_the_median_of_what_the_clusters_measured(room, number_les
     assert misconceptions.get("kubelets-are-machines") is None
 
 
-def test_who_reads_german_is_told_the_truth_with_a_comma_in_the_same_second(room, number_lesson, monkeypatch):
+def test_cached_board_uses_readers_decimal_separator(room, number_lesson, monkeypatch):
     monkeypatch.setattr(boards, "monotonic", lambda: 1.0)
     (owner,) = predicted(room, number_lesson, [{"number": 350, "shape": "machines/cp-1"}])
     measured(owner, number_lesson, number=353.46)
@@ -171,7 +171,7 @@ def test_who_reads_german_is_told_the_truth_with_a_comma_in_the_same_second(room
     assert [told("en"), told("de")] == ["353.5 s", "353,5 s"]
 
 
-def test_a_choice_is_true_when_the_clusters_say_so(room, choice_lesson):
+def test_choice_is_marked_true_if_clusters_confirm_it(room, choice_lesson):
     owners = predicted(
         room, choice_lesson, [{"choice": "New pods replace them."}, {"choice": "The pods move."}]
     )
@@ -188,7 +188,7 @@ def test_a_choice_is_true_when_the_clusters_say_so(room, choice_lesson):
     assert shown(room, choice_lesson).misconceptions == (("pods-move", 1),)
 
 
-def test_who_is_in_another_class_counts_nothing(room, other_room, choice_lesson):
+def test_other_classes_are_not_counted(room, other_room, choice_lesson):
     predicted(other_room, choice_lesson, [{"choice": "The pods move."}])
     boards.show(classroom=room, lesson=choice_lesson)
 
@@ -207,7 +207,7 @@ def test_one_board_at_a_time_and_the_latest_is_shown(room, choice_lesson, number
     assert boards.open_board(room.pk) is None
 
 
-def test_showing_it_again_brings_it_back_over_the_way_in(room, choice_lesson):
+def test_showing_board_again_replaces_join_code(room, choice_lesson):
     boards.show(classroom=room, lesson=choice_lesson)
     classes.show_join_code(classroom=room)
     before = content.current_content(Classroom.objects.get(pk=room.pk)).mode
@@ -218,7 +218,7 @@ def test_showing_it_again_brings_it_back_over_the_way_in(room, choice_lesson):
     assert (before, after) == (content.JOIN, content.BOARD)
 
 
-def test_a_class_keeps_no_more_boards_than_it_may(room, choice_lesson, monkeypatch):
+def test_boards_per_class_are_limited(room, choice_lesson, monkeypatch):
     monkeypatch.setattr("courses.classroom.predictions.boards.BOARDS_MAX", 2)
     for _number in range(4):
         boards.show(classroom=room, lesson=choice_lesson)
@@ -239,7 +239,7 @@ def projected(client: Client, room) -> str:
     return client.get(f"/teach/classes/{room.pk}/projector/").content.decode()
 
 
-def test_the_projector_tells_no_truth_and_no_name_until_it_is_revealed(room, signed_in, number_lesson):
+def test_projector_shows_no_names_and_no_result_before_reveal(room, signed_in, number_lesson):
     owners = predicted(room, number_lesson, [{"number": 50, "shape": "machines/cp-1"}])
     measured(owners[0], number_lesson, number=353.4, shape="machines/cp-1")
     posted(signed_in, room, "show", number_lesson)
@@ -258,7 +258,7 @@ def test_the_projector_tells_no_truth_and_no_name_until_it_is_revealed(room, sig
     assert "How many seconds?" not in projected(signed_in, room)
 
 
-def test_a_learners_line_says_it_when_all_screens_do(room, signed_in, join, choice_lesson):
+def test_class_bar_shows_result_after_reveal(room, signed_in, join, choice_lesson):
     client = join(room, "Amara")
     owner = Membership.objects.get().learner_id
     progress.commit_prediction(owner=owner, lesson=choice_lesson, choice="The pods move.")
@@ -276,7 +276,7 @@ def test_a_learners_line_says_it_when_all_screens_do(room, signed_in, join, choi
     assert "0 of 1 predicted this." in after
 
 
-def test_the_console_offers_what_can_be_done(room, signed_in, choice_lesson):
+def test_console_offers_next_step_of_board(room, signed_in, choice_lesson):
     room.lesson = choice_lesson.number
     room.save()
     pages = [signed_in.get(f"/teach/classes/{room.pk}/").content.decode()]
@@ -290,7 +290,7 @@ def test_the_console_offers_what_can_be_done(room, signed_in, choice_lesson):
     assert ["Remove from the projector" in page for page in pages] == [False, True, True, True]
 
 
-def test_only_who_teaches_the_class_shows_a_board(room, other_room, signed_in, join, choice_lesson):
+def test_only_instructors_can_show_board(room, other_room, signed_in, join, choice_lesson):
     for verb in ("show", "votes", "reveal", "close"):
         data = {"lesson": choice_lesson.number}
         assert signed_in.post(f"/teach/classes/{other_room.pk}/board/{verb}/", data).status_code == 404
@@ -302,7 +302,7 @@ def test_only_who_teaches_the_class_shows_a_board(room, other_room, signed_in, j
     assert not Board.objects.exists()
 
 
-def test_a_lesson_that_there_is_not_is_refused(room, signed_in):
+def test_unknown_lesson_is_refused(room, signed_in):
     signed_in.post(f"/teach/classes/{room.pk}/board/show/", {"lesson": "99.9"})
 
     assert not Board.objects.exists()
@@ -314,7 +314,7 @@ def test_a_lesson_without_a_question_is_refused(room, choice_lesson, monkeypatch
         boards.show(classroom=room, lesson=silent)
 
 
-def test_before_a_lesson_the_way_in_counts_only_who_is_there(room, signed_in):
+def test_join_screen_without_lesson_only_counts_learners(room, signed_in):
     address = f"/teach/classes/{room.pk}/projector/"
     without = signed_in.get(address).content.decode()
     room.lesson = "0.1"

@@ -1,4 +1,4 @@
-"""Sessions: they begin by themselves and end, keep the wall when it changed, and are looked at again."""
+"""Recorded sessions: how they begin and end, their frames, and their replay."""
 
 from datetime import timedelta
 
@@ -62,7 +62,7 @@ def begun_ago(session: ClassSession, **ago: float) -> ClassSession:
 # Beginning and ending
 
 
-def test_a_session_begins_once_however_many_come(room):
+def test_class_has_one_running_session(room):
     first = sessions.begin_automatically(classroom=room)
 
     assert sessions.begin_automatically(classroom=room) == first
@@ -71,7 +71,7 @@ def test_a_session_begins_once_however_many_come(room):
 
 
 @pytest.mark.parametrize(("seconds", "begins"), [(-5, False), (5, True)])
-def test_shortly_after_its_end_none_begins_by_itself(room, seconds, begins):
+def test_no_session_begins_automatically_right_after_end(room, seconds, begins):
     session = sessions.begin(classroom=room)
     sessions.add_bookmark(session=session, message="the end")
     sessions.end(session=session)
@@ -81,7 +81,7 @@ def test_shortly_after_its_end_none_begins_by_itself(room, seconds, begins):
     assert sessions.begin(classroom=room).ended is None
 
 
-def test_one_that_was_left_running_ends_at_the_last_thing_known_of_it(room):
+def test_stale_session_ends_at_its_last_activity(room):
     old = sessions.begin(classroom=room)
     old = begun_ago(old, hours=5)
     keep(old, 600, (kept(),))
@@ -93,7 +93,7 @@ def test_one_that_was_left_running_ends_at_the_last_thing_known_of_it(room):
     assert new.pk != old.pk
 
 
-def test_a_session_in_which_nobody_was_there_leaves_nothing(room):
+def test_empty_session_is_deleted(room):
     sessions.end(session=sessions.begin(classroom=room))
 
     assert not ClassSession.objects.exists()
@@ -114,7 +114,7 @@ def test_the_oldest_session_goes_when_there_are_too_many(room, monkeypatch):
 # Frames
 
 
-def test_a_frame_reads_as_it_was_kept():
+def test_frame_survives_packing():
     frame = (kept(1, hand=110_400_000), kept(2, success=None, machines=""))
 
     assert unpack(pack(frame)) == frame
@@ -134,7 +134,7 @@ def test_a_frame_names_no_nickname(room, choice_lesson):
     assert (frame[0].lesson, frame[0].prediction) == ("0.1", "The pods move.")
 
 
-def test_who_asks_stands_first(room):
+def test_raised_hands_come_first_in_frame(room):
     learner(room, 1, "Amara")
     asks = Membership.objects.get(learner_id=learner(room, 2, "Birk"))
     Hand.objects.create(
@@ -144,12 +144,12 @@ def test_who_asks_stands_first(room):
     assert [(each.member, each.hand) for each in current_frame(room)][0] == (asks.pk, 5)
 
 
-def test_only_the_clusters_time_is_no_change():
+def test_cluster_time_alone_is_no_change():
     assert without_clocks((kept(at=1),)) == without_clocks((kept(at=2),))
     assert without_clocks((kept(success=99),)) != without_clocks((kept(success=100),))
 
 
-def test_too_many_frames_become_coarser_from_end_to_end(room, monkeypatch):
+def test_surplus_frames_are_thinned_evenly(room, monkeypatch):
     monkeypatch.setattr("courses.classroom.recording.sessions.SESSION_FRAMES_MAX", 6)
     session = sessions.begin(classroom=room)
     for second in range(7):
@@ -164,7 +164,7 @@ def looked(room, attended: AttendedClass) -> int:
     return SessionFrame.objects.count()
 
 
-def test_the_wall_is_kept_when_it_changed_and_not_when_it_did_not(room, choice_lesson):
+def test_frame_is_saved_only_on_change(room, choice_lesson):
     owner = learner(room, 1, "Amara")
     attended = AttendedClass()
 
@@ -179,7 +179,7 @@ def test_an_empty_class_keeps_no_frame(room):
     assert looked(room, AttendedClass()) == 0
 
 
-def test_after_the_instructor_ended_it_nothing_more_is_kept_until_somebody_comes(room, choice_lesson):
+def test_ended_session_records_nothing_until_page_opens(room, choice_lesson):
     owner = learner(room, 1, "Amara")
     attended = AttendedClass()
     looked(room, attended)
@@ -209,7 +209,7 @@ def test_a_session_ends_when_it_is_too_long(room):
 # Replay
 
 
-def test_the_wall_stands_again_as_it_was_at_a_second(room, choice_lesson):
+def test_replay_shows_wall_at_given_second(room, choice_lesson):
     member = Membership.objects.get(learner_id=learner(room, 1, "Amara"))
     session = begun_ago(sessions.begin(classroom=room), seconds=60)
     begun = int(session.begun.timestamp())
@@ -228,7 +228,7 @@ def test_the_wall_stands_again_as_it_was_at_a_second(room, choice_lesson):
     assert [box.is_up for box in then.tiles[0].boxes] == [True, False, True]
 
 
-def test_who_left_the_class_stands_in_no_frame_any_more(room):
+def test_former_member_disappears_from_frames(room):
     owner = learner(room, 1, "Amara")
     member = Membership.objects.get()
     session = begun_ago(sessions.begin(classroom=room), seconds=60)
@@ -240,7 +240,7 @@ def test_who_left_the_class_stands_in_no_frame_any_more(room):
     assert (stood.tiles, stood.gone) == ((), 1)
 
 
-def test_what_happened_stands_in_order_with_its_place(room, number_lesson, choice_lesson):
+def test_track_lists_events_in_order_with_positions(room, number_lesson, choice_lesson):
     session = begun_ago(sessions.begin(classroom=room), seconds=100)
     owner = learner(room, 1, "Amara")
     pace.choose_lesson(classroom=room, lesson=choice_lesson)
@@ -275,7 +275,7 @@ def test_what_happened_stands_in_order_with_its_place(room, number_lesson, choic
     assert [each.row for each in placed] == [0, 2, 1, 1, 1, 2, 2]
 
 
-def test_who_comes_in_together_is_said_in_one_sentence(room):
+def test_simultaneous_joins_form_one_event(room):
     session = begun_ago(sessions.begin(classroom=room), minutes=10)
     for number, nickname in enumerate(["Amara", "Birk", "Chidi", "Dora", "Elif", "Femi"]):
         owner = learner(room, number, nickname)
@@ -300,7 +300,7 @@ def test_the_ruler_names_whole_minutes(room):
 # Bookmarks and what is noted
 
 
-def test_bookmarks_have_a_limit_and_go(room, monkeypatch):
+def test_bookmarks_are_limited_and_removable(room, monkeypatch):
     monkeypatch.setattr("courses.classroom.recording.sessions.SESSION_MARKS_MAX", 2)
     session = sessions.begin(classroom=room)
     marks = [
@@ -325,13 +325,13 @@ def test_a_bookmark_lies_within_its_session(room):
     assert mark.at <= timezone.now()
 
 
-def test_without_a_session_nothing_is_noted(room, choice_lesson):
+def test_no_event_is_recorded_without_session(room, choice_lesson):
     pace.choose_lesson(classroom=room, lesson=choice_lesson)
 
     assert not SessionEvent.objects.exists()
 
 
-def test_what_is_noted_has_a_limit(room, monkeypatch):
+def test_recorded_events_are_limited(room, monkeypatch):
     monkeypatch.setattr("courses.classroom.recording.sessions.SESSION_NOTED_MAX", 3)
     sessions.begin(classroom=room)
     for _number in range(5):
@@ -347,7 +347,7 @@ def address(room, session: ClassSession, rest: str = "") -> str:
     return f"/teach/classes/{room.pk}/sessions/{session.pk}/{rest}"
 
 
-def test_history_and_replay_show_what_was(room, signed_in):
+def test_history_and_replay_pages_show_session(room, signed_in):
     member = Membership.objects.get(learner_id=learner(room, 1, "Amara"))
     session = begun_ago(sessions.begin(classroom=room), minutes=90)
     sessions.rename(session=session, name="Zone B")
@@ -361,7 +361,7 @@ def test_history_and_replay_show_what_was(room, signed_in):
     assert 'id="replay-second"' in page
 
 
-def test_htmx_gets_only_the_wall_as_it_stood(room, signed_in):
+def test_htmx_gets_only_wall_of_replay(room, signed_in):
     session = begun_ago(sessions.begin(classroom=room), minutes=90)
 
     part = signed_in.get(address(room, session), {"at": 60}, headers={"HX-Request": "true"}).content.decode()
@@ -371,7 +371,7 @@ def test_htmx_gets_only_the_wall_as_it_stood(room, signed_in):
 
 
 @pytest.mark.parametrize("at", ["-1", "x", str(limits.SESSION_SECONDS_MAX + 1)])
-def test_a_second_that_is_none_is_not_found(room, signed_in, at):
+def test_invalid_second_is_not_found(room, signed_in, at):
     session = sessions.begin(classroom=room)
 
     assert signed_in.get(address(room, session), {"at": at}).status_code == 404
@@ -402,7 +402,7 @@ def test_the_console_bookmarks_this_moment_and_ends_the_session(room, signed_in)
     assert [event.message for event in session.events.all()] == ["now"]
 
 
-def test_a_running_session_is_not_removed_an_ended_one_is(room, signed_in):
+def test_only_ended_session_can_be_deleted(room, signed_in):
     session = sessions.begin(classroom=room)
     sessions.add_bookmark(session=session, message="here")
 
@@ -425,7 +425,7 @@ def test_a_session_of_another_class_is_not_found(room, other_room, signed_in):
     assert Client().get(address(other_room, session)).status_code == 302
 
 
-def test_nothing_of_a_glance_is_missing(room, choice_lesson):
+def test_summary_has_all_fields_that_frames_need(room, choice_lesson):
     """A frame takes these from a glance; a tile opens the moment that they name."""
     owner = learner(room, 1, "Amara")
     record = sandboxes.get_or_create_for_lesson(owner, "0.1", "One choice", {})

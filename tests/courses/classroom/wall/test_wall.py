@@ -1,4 +1,4 @@
-"""The wall: who needs help stands first; glyph and line are drawn from numbers."""
+"""The wall: the order of tiles, their glyphs and their sparklines."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -36,7 +36,7 @@ def since(owner: str, **ago: float) -> None:
 
 
 @pytest.mark.slow
-def test_who_came_on_longest_ago_comes_first_and_who_is_done_last(room, choice_lesson):
+def test_tiles_are_ordered_by_last_progress_with_finished_last(room, choice_lesson):
     quiz = choice_lesson.quizzes[0]
     right = next(index for index, choice in enumerate(quiz.choices) if choice.is_right)
     quick, slow, done, newcomer = (
@@ -61,7 +61,7 @@ def test_who_came_on_longest_ago_comes_first_and_who_is_done_last(room, choice_l
 
 
 @pytest.mark.django_db(transaction=True)
-async def test_who_needs_long_for_the_lesson_is_stuck_while_they_are_here(room, join, choice_lesson):
+async def test_slow_learner_is_stuck_only_while_present(room, join, choice_lesson):
     quick, slow, gone = [await sync_to_async(join)(room, name) for name in ("Quick", "Slow", "Gone")]
     address = f"/ws/lessons/{choice_lesson.module_slug}/{choice_lesson.slug}/"
     sockets = []
@@ -81,7 +81,7 @@ async def test_who_needs_long_for_the_lesson_is_stuck_while_they_are_here(room, 
         await socket.disconnect()
 
 
-def test_a_hand_says_for_how_long_it_has_been_up_and_what_is_asked(room, signed_in, join):
+def test_tile_shows_age_and_message_of_hand(room, signed_in, join):
     join(room, "Amara")
     question = "Why does nobody notice that the worker has lost its power, and who would have to tell them?"
     hand = Hand.objects.create(
@@ -118,7 +118,7 @@ def test_a_misconception_shows_until_it_is_corrected(room, choice_lesson):
     assert reports.class_rows(room)[0].misconception == ""
 
 
-def test_a_line_keeps_its_newest_point_at_the_right_edge():
+def test_sparkline_ends_at_right_edge():
     sparks = Sparks()
     for number in range(SPARK_POINTS + 20):
         points = sparks.record("a", number * 1_000_000, 100.0 if number % 2 else 0.0).split()
@@ -127,7 +127,7 @@ def test_a_line_keeps_its_newest_point_at_the_right_edge():
     assert points[-1] == f"{SPARK_WIDTH:.1f},2.0"
 
 
-def test_a_line_is_drawn_against_the_clusters_own_time():
+def test_sparkline_uses_cluster_time():
     sparks = Sparks()
     for at, success in ((0, 100), (WINDOW // 2, 100), (WINDOW // 2 + 1, 50), (WINDOW, 50)):
         points = sparks.record("a", at, success)
@@ -135,7 +135,7 @@ def test_a_line_is_drawn_against_the_clusters_own_time():
     assert points == f"0.0,2.0 40.0,2.0 40.0,12.0 {SPARK_WIDTH:.1f},12.0"
 
 
-def test_who_goes_back_in_time_loses_the_line_of_the_other_future():
+def test_rewinding_drops_later_points_of_sparkline():
     sparks = Sparks()
     for at, success in ((0, 100), (60_000_000, 40), (70_000_000, 40)):
         sparks.record("a", at, success)
@@ -151,7 +151,7 @@ def test_every_machine_has_its_box_within_the_glyph(control_planes, workers):
     assert all(box.x >= 0 and box.x + box.width <= GLYPH_WIDTH and box.width > 3 for box in drawn)
 
 
-def test_the_line_of_a_quiet_cluster_stays_the_same():
+def test_sparkline_of_steady_cluster_does_not_change():
     sparks = Sparks()
 
     assert {sparks.record("a", look * STEP, 100.0) for look in range(SPARK_POINTS * 2)} == {
@@ -160,7 +160,7 @@ def test_the_line_of_a_quiet_cluster_stays_the_same():
 
 
 @pytest.mark.django_db(transaction=True)
-def test_console_and_projector_share_a_wall_until_a_learner_comes_on(room, choice_lesson):
+def test_console_and_projector_share_wall_until_progress(room, choice_lesson):
     owner = learner(room, 1, "Amara")
     for_console, for_projector = WALLS.of(room.pk, number_now()), WALLS.of(room.pk, number_now())
     progress.open_lesson(owner=owner, lesson=choice_lesson)
@@ -186,7 +186,7 @@ def test_the_wall_shows_the_lesson_worked_on_last_and_what_was_predicted_there(r
 
 
 @pytest.mark.parametrize("now", [0.0, 7.04, 7.2, 7.26, 7.49])
-def test_walls_look_together_and_at_most_twice_a_second_over_time(now):
+def test_walls_update_together_at_most_twice_a_second(now):
     assert 0.25 <= seconds_until_update(now) < 0.75
     assert round((now + seconds_until_update(now)) / 0.5, 6) % 1 == 0
 

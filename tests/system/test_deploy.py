@@ -127,8 +127,8 @@ def test_grace_period_exceeds_the_drain_timeout():
 
 
 def test_build_context_contains_exactly_what_the_image_copies():
-    lines = re.findall(r"^COPY (.+) \S+$", (DEPLOY / "Containerfile").read_text(), re.MULTILINE)
-    copied = " ".join(lines).split()
+    lines = re.findall(r"^COPY (?!--from)(.+) \S+$", (DEPLOY / "Containerfile").read_text(), re.MULTILINE)
+    copied = set(" ".join(lines).split())
     sent = re.findall(r"^!(.+)$", (DEPLOY / "Containerfile.dockerignore").read_text(), re.MULTILINE)
 
     assert sorted(copied) == sorted(sent)

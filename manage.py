@@ -16,25 +16,7 @@ if sys.version_info < (3, 11):  # noqa: UP036 -- this file, unlike the others, i
         )
     )
 
-from k8sarch.cli import COMMANDS, environment  # noqa: E402
-
-
-def main(arguments: list[str]) -> int:
-    """Run the command in `arguments` and return its exit code."""
-    name = arguments[0] if arguments else "help"
-    if name not in COMMANDS:
-        environment.ensure(environment.RUNTIME, *([environment.BUILD] if name == "collectstatic" else []))
-        from k8sarch.cli import django_commands
-
-        return django_commands.run(arguments)
-    command = COMMANDS[name]
-    if command.packages:
-        environment.ensure(*command.packages)
-    return command.load()(arguments[1:])
-
+from k8sarch.cli import main  # noqa: E402
 
 if __name__ == "__main__":
-    try:
-        sys.exit(main(sys.argv[1:]))
-    except KeyboardInterrupt:
-        sys.exit(130)  # the exit code that shells use for Ctrl-C
+    sys.exit(main(use_venv=True))

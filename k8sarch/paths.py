@@ -12,4 +12,5 @@ IS_INSTALLED = (PACKAGE / "templates").is_dir()
 RESOURCES = PACKAGE if IS_INSTALLED else ROOT
 STATIC = RESOURCES / "static"
 TEMPLATES = RESOURCES / "templates"
+PROGRAM = "k8sarch" if IS_INSTALLED else "python3 manage.py"  # what the user types before a command
 IS_PREBUILT = not (RESOURCES / "esbuild.config.js").exists()

@@ -3,7 +3,8 @@
 This file need not be edited. Environment variables contain what differs between installations;
 docs/reference/settings.md explains all of them:
 
-- K8SARCH_DATA: folder of the database, the secret key and the static files; `var/` by default
+- K8SARCH_DATA: folder of the database, the secret key and the static files; by default `var/` in a clone,
+  and otherwise the user's data folder
 - K8SARCH_DEBUG: 1 for Django's debug pages
 - K8SARCH_HOSTS: allowed host names besides the loopback names, separated by commas
 - K8SARCH_TLS: 1 if all users come by https
@@ -26,12 +27,14 @@ from pathlib import Path
 from typing import Any
 
 from csp.constants import NONE, SELF
+from platformdirs import user_data_path
 
 from k8sarch import paths
 from k8sarch.site import env
 
 BASE_DIR = paths.ROOT
-DATA_DIR = env.folder("K8SARCH_DATA", BASE_DIR / "var")
+DEFAULT_DATA_DIR = user_data_path("k8sarch", appauthor=False) if paths.IS_INSTALLED else BASE_DIR / "var"
+DATA_DIR = env.folder("K8SARCH_DATA", DEFAULT_DATA_DIR)
 
 
 def kept_secret(path: Path) -> str:

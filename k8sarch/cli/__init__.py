@@ -1,15 +1,18 @@
-"""The commands of manage.py that are not Django's, and what they need before Django can be imported.
+"""The command line of manage.py and of the `k8sarch` script: our own commands, and then Django's.
 
 Each command in `COMMANDS` has its own module with `run(arguments: list[str]) -> int`, which returns the exit
 code. The module is imported only after its packages are installed.
 """
 
 import importlib
+import sys
 from collections.abc import Callable
 from pathlib import Path
 from typing import NamedTuple
 
+from k8sarch import __version__
 from k8sarch.cli import environment
+from k8sarch.paths import IS_INSTALLED
 
 
 class Command(NamedTuple):
@@ -27,16 +30,43 @@ class Command(NamedTuple):
 RUNTIME_ONLY = (environment.RUNTIME,)
 WITH_BUILD = (*RUNTIME_ONLY, environment.BUILD)
 WITH_TESTS = (*WITH_BUILD, environment.TESTS)
-COMMANDS = {
+SITE_COMMANDS = {
     "up": Command("k8sarch.cli.up", WITH_BUILD, "serve the site; --port N, --classroom"),
     "backup": Command("k8sarch.cli.backup", WITH_BUILD, "FILE: save all data while the site runs"),
     "restore": Command(
         "k8sarch.cli.restore", RUNTIME_ONLY, "FILE: restore such a backup while the site is stopped"
     ),
+}
+DEVELOPMENT_COMMANDS = {
     "test": Command("k8sarch.cli.test", WITH_TESTS, "run lint and all tests; --fast, or the tests of a PATH"),
     "lint": Command("k8sarch.cli.lint", WITH_TESTS, "style, imports, templates, types"),
     "bench": Command("tests.bench.command", WITH_BUILD, "measure this installation; class, failover"),
     "runsite": Command("tests.support.runsite", WITH_BUILD, "run several servers with PostgreSQL and Valkey"),
     "fresh": Command("k8sarch.cli.fresh", (), "clone HEAD elsewhere and run `up` and `test` there"),
-    "lock": Command("k8sarch.cli.lock", (), "update requirements.txt from requirements.in (needs uv)"),
+    "lock": Command("k8sarch.cli.lock", (), "update the lock files from requirements*.in (needs uv)"),
 }
+COMMANDS = SITE_COMMANDS if IS_INSTALLED else SITE_COMMANDS | DEVELOPMENT_COMMANDS
+
+
+def main(*, use_venv: bool = False) -> int:
+    """Run the command in `sys.argv` and return its exit code.
+
+    With `use_venv`, missing packages are first installed into `.venv`, and the process restarts there.
+    """
+    name, *arguments = sys.argv[1:] or ["help"]
+    if name in ("--version", "version"):
+        print(__version__)
+        return 0
+    if name in COMMANDS:
+        command = COMMANDS[name]
+    elif name in DEVELOPMENT_COMMANDS:
+        sys.exit(f"`{name}` exists only in a clone of the repository: python3 manage.py {name}")
+    else:
+        packages = WITH_BUILD if name == "collectstatic" else RUNTIME_ONLY
+        command, arguments = Command("k8sarch.cli.django_commands", packages, ""), [name, *arguments]
+    try:
+        if use_venv and command.packages:
+            environment.ensure(*command.packages)
+        return command.load()(arguments)
+    except KeyboardInterrupt:
+        return 130  # the exit code that shells use for Ctrl-C

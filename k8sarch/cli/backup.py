@@ -19,6 +19,8 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import NoReturn
 
+from k8sarch.paths import PROGRAM
+
 MADE = "backups.txt"  # in the data folder: the path of each backup, the newest last
 MADE_MAX = 100  # paths that are remembered
 DATABASE, SECRET, DEMO, ABOUT = "k8sarch.sqlite3", "secret-key", "demo-instructor.txt", "about.json"
@@ -36,7 +38,7 @@ def sqlite_folder() -> Path:
 
 def run(arguments: list[str]) -> int:
     """Write the backup, readable only by its owner. The file gets its name only when it is complete."""
-    parser = argparse.ArgumentParser(prog="manage.py backup", description="Save all data in FILE.")
+    parser = argparse.ArgumentParser(prog=f"{PROGRAM} backup", description="Save all data in FILE.")
     parser.add_argument("file", type=Path)
     target: Path = parser.parse_args(arguments).file
     data = sqlite_folder()
@@ -115,13 +117,13 @@ def damaged(data: Path, error: sqlite3.DatabaseError) -> str:
     """Return what to do about a damaged database."""
     newest = newest_backup(data)
     if newest is None:
-        advice = "No backup was found. If you have one, type: python3 manage.py restore FILE"
+        advice = f"No backup was found. If you have one, type: {PROGRAM} restore FILE"
     else:
         made = datetime.fromtimestamp(Path(newest).stat().st_mtime, UTC)
         advice = (
             f"The newest backup is from {made:%Y-%m-%d %H:%M} UTC. To restore it, stop the server and type: "
         )
-        advice += f"python3 manage.py restore {shlex.quote(newest)}"
+        advice += f"{PROGRAM} restore {shlex.quote(newest)}"
     return f"The database {data / DATABASE} is damaged: {error}. {advice}"
 
 

@@ -4,24 +4,25 @@ import os
 import sys
 
 from k8sarch.cli import COMMANDS
+from k8sarch.paths import PROGRAM
 
 
 def run(arguments: list[str]) -> int:
-    """Run the Django command in `arguments`; without one, list all commands."""
+    """Run the Django command in `arguments`; `help` also lists our own commands."""
     if arguments[:1] == ["runserver"]:
-        sys.exit("runserver does not support WebSockets; type: python3 manage.py up")
+        sys.exit(f"runserver does not support WebSockets; type: {PROGRAM} up")
     os.environ.setdefault("DJANGO_SETTINGS_MODULE", "k8sarch.settings")
     from django.core.management import execute_from_command_line
     from django.db import OperationalError
 
-    if arguments in ([], ["help"], ["--help"]):
+    if arguments in (["help"], ["--help"]):
         print(
             "\n".join(f"{name:10} {command.description}" for name, command in COMMANDS.items()),
             end="\n\n",
             flush=True,
         )
     try:
-        execute_from_command_line(["manage.py", *arguments])
+        execute_from_command_line([PROGRAM, *arguments])
     except OperationalError as error:
         if "--traceback" in arguments:
             raise

@@ -17,6 +17,7 @@ from pathlib import Path
 
 from k8sarch.cli import running
 from k8sarch.cli.backup import ABOUT, DATABASE, KEPT, SECRET, check, is_ours, sqlite_folder
+from k8sarch.paths import PROGRAM
 
 BYTES_MAX = 16 * 1024**3  # for one unpacked file of a backup; more than a school ever writes
 # Belong only to the old database: SQLite's log, and clusters that may have continued since the backup.
@@ -25,7 +26,7 @@ OF_THE_OLD = (f"{DATABASE}-wal", f"{DATABASE}-shm", "checkpoints")
 
 def run(arguments: list[str]) -> int:
     parser = argparse.ArgumentParser(
-        prog="manage.py restore", description="Restore the data that `backup` saved in FILE."
+        prog=f"{PROGRAM} restore", description="Restore the data that `backup` saved in FILE."
     )
     parser.add_argument("file", type=Path)
     source: Path = parser.parse_args(arguments).file

@@ -15,6 +15,7 @@ from django.db import DatabaseError, NotSupportedError, connection
 from django.db.migrations.executor import MigrationExecutor
 
 from k8sarch.cluster import release
+from k8sarch.paths import PROGRAM
 from k8sarch.sharding import broadcast
 from k8sarch.sharding.limits import CONNECT_SECONDS_MAX
 from k8sarch.sharding.process import process
@@ -41,7 +42,7 @@ def check_services() -> None:
     except DatabaseError as error:
         sys.exit(f"PostgreSQL (DATABASE_URL) cannot be used: {first_line(error)}. {env.NOTHING}")
     if executor.migration_plan(executor.loader.graph.leaf_nodes()):
-        sys.exit("The database (DATABASE_URL) needs migrations; type: python3 manage.py migrate")
+        sys.exit(f"The database (DATABASE_URL) needs migrations; type: {PROGRAM} migrate")
     waits = {"socket_connect_timeout": CONNECT_SECONDS_MAX, "socket_timeout": CONNECT_SECONDS_MAX}
     try:
         with redis.Redis.from_url(settings.CHANNELS_URL, **waits) as client:

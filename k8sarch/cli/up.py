@@ -156,7 +156,7 @@ def run(arguments: list[str]) -> int:
 
 def parsed(arguments: list[str]) -> argparse.Namespace:
     """Parse the command line."""
-    parser = argparse.ArgumentParser(prog="manage.py up", description="Serve the site.")
+    parser = argparse.ArgumentParser(prog=f"{paths.PROGRAM} up", description="Serve the site.")
     parser.add_argument("--port", type=port, default=8000, help="0: any free port (default: 8000)")
     parser.add_argument(
         "--classroom", action="store_true", help="serve the local network under the printed host names"
@@ -194,8 +194,8 @@ def check_port(interface: str, port: int) -> None:
         if port == 0 or addresses.is_free(interface, port):
             return
     except PermissionError:
-        sys.exit(f"Port {port} is reserved by the system; type: python3 manage.py up --port 8000")
-    sys.exit(f"Port {port} is in use; type: python3 manage.py up --port {port + 1}")
+        sys.exit(f"Port {port} is reserved by the system; type: {paths.PROGRAM} up --port 8000")
+    sys.exit(f"Port {port} is in use; type: {paths.PROGRAM} up --port {port + 1}")
 
 
 def check_database(data: Path) -> None:

@@ -73,15 +73,8 @@ class Command(BaseCommand):
                 "K8SARCH_DATA": data,
                 "K8SARCH_DEBUG": "1",  # no template is cached
             }
-            command = [
-                sys.executable,
-                str(settings.BASE_DIR / "manage.py"),
-                "up",
-                "--no-warm-up",
-                "--port",
-                port,
-            ]
-            process = subprocess.Popen(command, env={**os.environ, **variables})
+            command = [sys.executable, "-m", "k8sarch", "up", "--no-warm-up", "--port", port]
+            process = subprocess.Popen(command, cwd=settings.BASE_DIR, env={**os.environ, **variables})
             while True:
                 try:
                     return process.wait()

@@ -18,6 +18,7 @@ from courses.rehearsal import rehearsals
 from courses.rehearsal.browser import Browser
 from courses.rehearsal.person import Failures
 from courses.rehearsal.temperaments import TEMPERAMENTS
+from k8sarch.paths import PROGRAM
 
 
 class Command(BaseCommand):
@@ -63,14 +64,14 @@ async def running_site(address: str | None) -> str:
     if address is None and settings.ADDRESS_FILE.exists():
         address = settings.ADDRESS_FILE.read_text()
     if address is None:
-        raise CommandError(f"No server uses {settings.DATA_DIR}. Start it first: python3 manage.py up")
+        raise CommandError(f"No server uses {settings.DATA_DIR}. Start it first: {PROGRAM} up")
     if not urlsplit(address).hostname:
         raise CommandError(f"{address} is not an address such as http://127.0.0.1:8000")
     browser = Browser(address)
     try:
         await browser.get("/healthz")
     except (*Failures, ValueError) as error:
-        raise CommandError(f"No site answers at {address}. Start it first: python3 manage.py up") from error
+        raise CommandError(f"No site answers at {address}. Start it first: {PROGRAM} up") from error
     finally:
         await browser.close()
     return address

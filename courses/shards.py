@@ -17,14 +17,13 @@ from django.http import HttpRequest, parse_cookie
 from courses.classroom import presence
 from courses.classroom.class_bar.state import membership_of
 from courses.classroom.recorder import recorder
-from courses.models import Classroom, Help, Membership
+from courses.models import Classroom, Help
 from courses.rehearsal import rehearsals
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.sandbox.web.rights import right_to
 from k8sarch.sharding.local_shards import Route, shard_arrived, shard_left
 from k8sarch.sharding.models import CLASS, PERSON
-from k8sarch.sharding.process import class_expected, process
 
 OF_CLASS = re.compile(r"/(?:teach|ws)/classes/([0-9]{1,18})/")
 OF_SANDBOX = re.compile(r"/(?:sandboxes|ws/sandboxes|clusters)/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})")
@@ -76,18 +75,10 @@ def shard_of_person(owner: str | None) -> str:
     return f"{CLASS}{membership.classroom_id}" if membership else f"{PERSON}{owner}"
 
 
-@receiver(class_expected)
-def preload_class(key: str, **_signal: object) -> None:
-    members = Membership.objects.filter(classroom=int(key.removeprefix(CLASS)))
-    sandboxes.preload(members.values("learner"), lambda: process.expects(key))
-
-
 @receiver(shard_arrived)
-def welcome_class(key: str, **_signal: object) -> None:
-    """The clocks of a class stay held while its console connects to the new owner, and its clusters are
-    opened first."""
+def keep_clocks_held(key: str, **_signal: object) -> None:
+    """The clocks of a class stay held while its console connects to the new owner."""
     if key.startswith(CLASS):
-        sandboxes.expect_takeover()
         presence.mark_present(int(key.removeprefix(CLASS)))
 
 

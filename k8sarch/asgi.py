@@ -32,7 +32,6 @@ from k8sarch.site.socket_language import with_language  # noqa: E402
 
 NOBODY_HERE = 4404
 CLIENTS = "/clusters/"  # the Kubernetes API of the sandboxes
-CLASS_BAR = "/ws/class/"
 
 # The content type and text of the answer to a body over the limit, which web_server.py sends.
 BODY_REFUSAL = (
@@ -111,5 +110,5 @@ async def serve_here(scope, receive, send) -> None:
 # Only a server has an address. Tests and other commands that use PostgreSQL need no router.
 router = Router(serve_here, static_files.has) if settings.IS_SHARDED and settings.PROCESS_ADDRESS else None
 application = with_monitoring(
-    with_early_heartbeat(router or serve_here, deferred={CLASS_BAR}), is_ready=lambda: not process.is_leaving
+    with_early_heartbeat(router or serve_here), is_ready=lambda: not process.is_leaving
 )

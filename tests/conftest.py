@@ -98,8 +98,6 @@ def own_clusters():
         for sandbox_id in list(host.worker.sandboxes):
             host.forget_parts(sandbox_id)
             host.dispose(host.worker.close(sandbox_id))
-        for sandbox_id in list(host.preloaded):
-            host.drop_preloaded(sandbox_id)
 
 
 @pytest.fixture

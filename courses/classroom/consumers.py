@@ -27,7 +27,6 @@ from courses.limits import (
 )
 from courses.models import Classroom
 from courses.notices import group_of, listen, number_now, stop_listening
-from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.base_consumer import PromptConsumer
 from k8sarch.sandbox.web.consumers import GONE
 
@@ -77,7 +76,6 @@ class LiveClassConsumer(PromptConsumer):
     async def send_updates(self) -> None:
         """Send changed parts until the viewer leaves or no longer teaches this class."""
         while await self.ready():
-            await sandboxes.after_takeover()
             try:
                 await sync_to_async(class_faults.update_curves)(class_id=self.class_id)
                 html = await in_render_thread(self.update)()

@@ -26,7 +26,6 @@ from courses.limits import (
     SESSION_SECONDS_MAX,
 )
 from courses.models import Classroom
-from k8sarch.sandbox import api as sandboxes
 
 log = logging.getLogger(__name__)
 
@@ -88,7 +87,6 @@ class Recorder:
         while (rest := SESSION_IDLE_SECONDS - (time.monotonic() - attended.changed_at)) > 0:
             attended.came.clear()
             if attended.sockets:
-                await sandboxes.after_takeover()
                 await self.release_if_abandoned(class_id)
                 await in_render_thread(self.look)(class_id, attended)
                 await asyncio.sleep(SESSION_REFRESH_SECONDS)

@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 from k8sarch.cluster import ByInstructor, CommandError, command_from, spec_from
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.checks import Incident
-from k8sarch.sandbox.engine import clocks, copies, preloading, scheduled_faults, undo
+from k8sarch.sandbox.engine import clocks, copies, scheduled_faults, undo
 from k8sarch.sandbox.engine.connection import Connection
 from k8sarch.sandbox.engine.copies import CannotSend as CannotSend
 from k8sarch.sandbox.engine.copies import Sent as Sent
@@ -531,22 +531,6 @@ def remove_unloaded(sandbox_ids: list[UUID]) -> None:
 def remove_all_unloaded(of_owners: Iterable[str]) -> None:
     """Remove all sandboxes and moments of these owners, none of which is in memory."""
     owners.remove_all(of_owners)
-
-
-def expect_takeover() -> None:
-    """Open the clusters of returning pages before other work, for a short time."""
-    host.takeover.expect()
-
-
-def preload(of_owners: QuerySet, is_expected: Callable[[], bool]) -> None:
-    """Preload sandboxes in the background, for as long as `is_expected()` is true.
-    `of_owners` is a query for their owners. Call this in the event loop."""
-    host.run_in_background(preloading.preload(host, of_owners, is_expected))
-
-
-async def after_takeover() -> None:
-    """Wait until the current takeover has ended, for DEFERRED_MAX seconds at most."""
-    await host.takeover.wait_for_end()
 
 
 def count_in_memory() -> int:

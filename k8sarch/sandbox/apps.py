@@ -6,7 +6,7 @@ from pathlib import Path
 from django.apps import AppConfig
 from django.conf import settings
 
-from k8sarch.sandbox.meter import CLUSTERS, PRELOADED, WATCHED, meter
+from k8sarch.sandbox.meter import CLUSTERS, WATCHED, meter
 
 
 class SandboxConfig(AppConfig):
@@ -22,10 +22,7 @@ class SandboxConfig(AppConfig):
 
         host.on_tick.append(partial(scheduled_faults.on_tick, host))
         process.on_ownership.append(partial(handover.on_ownership, host))
-        process.is_taking_over = lambda: host.takeover.is_under_way
-        process.awaited = lambda: host.takeover.awaited
         CLUSTERS.set_function(lambda: len(host.worker.sandboxes))
-        PRELOADED.set_function(lambda: len(host.preloaded))
         WATCHED.set_function(lambda: len(host.connections.by_sandbox))
         if settings.METER_FILE:
             meter.begin(Path(settings.METER_FILE))

@@ -13,15 +13,8 @@ TIMERS_PERIOD = 0.4  # real seconds between two updates of a sandbox's timers
 TIMERS_SHOWN = 24  # rows of timers; those tied to a command come first, the rest is only counted
 SLICE = 0.005  # real seconds that one sandbox may compute without a break while others wait
 TICK_BUDGET = 0.035  # real seconds of computing in one frame period, for all sandboxes together
-# The budget during a takeover. If the running clusters need more, their clocks slow down.
-TICK_BUDGET_IN_TAKEOVER = 0.008
-# A takeover ends at most this many real seconds after the process starts or gets a class. Otherwise a page
-# could always claim that its cluster is urgent.
-TAKEOVER_WITHIN = 30.0
-TAKEOVER_LASTS = 2.0  # a takeover continues while three pages have returned within this many real seconds
-DEFERRED_MAX = 20.0  # real seconds for which less urgent work waits for the end of a takeover
-URGENT_OPENINGS = 4  # sandboxes that are opened at the same time during a takeover
-URGENT_SLICE = 0.025  # real seconds that each of them computes; ordinary slices make a class wait too long
+# The budget during a failover. If the running clusters need more, their clocks slow down.
+TICK_BUDGET_IN_FAILOVER = 0.008
 LONG_SLICE = 0.05  # CPU seconds of a slice after which its sandbox rests: a single event can take that long
 RESTS = 4  # times the length of that slice: so one sandbox never takes more than a fifth of a core
 # A sandbox is busy for BUSY_KEPT real seconds after a long slice. All busy sandboxes also rest together, for
@@ -35,7 +28,7 @@ REPORT_AFTER = 10.0  # real seconds in one step after which the process counts a
 # Clusters that run in every tick; if there are more, the quiet ones take turns. A turn costs as much as a
 # third of a second of a quiet cluster, because the processor's caches have none of its data.
 CROWD = 10
-# The most ticks between two turns of a quiet cluster in a crowd or a takeover. This is usually one second.
+# The most ticks between two turns of a quiet cluster in a crowd or a failover. This is usually one second.
 QUIET_TURN_MAX = 20
 FAST_FRAME_MAX = 4  # in a crowd, a fast cluster gets a frame at least every fourth tick
 QUIET_AFTER = 1.0  # real seconds after its last command until a cluster counts as quiet
@@ -166,7 +159,7 @@ CHECKPOINT_PERIOD = 30.0  # real seconds between two checkpoints of a sandbox, a
 # Work (branches.work_of) between them, which is done again after a crash: a minute of a quiet cluster. A
 # checkpoint is also a snapshot, so with this spacing a crowd needs no others.
 CHECKPOINT_WORK = SNAPSHOT_SPACING * 3 // 4
-# With more sandboxes than this, each gets its checkpoints sooner, because a takeover replays all of them.
+# With more sandboxes than this, each gets its checkpoints sooner, because a failover replays all of them.
 CHECKPOINTS_SOONER_FROM = 50
 CHECKPOINTS_A_SECOND = 4  # each takes 30 ms of computing
 # The newest changes, which a checkpoint has even if they are routine: a minute of a quiet cluster.

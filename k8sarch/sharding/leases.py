@@ -8,7 +8,7 @@ Sources: PostgreSQL manual, "Explicit Locking"; Kleppmann, "How to do distribute
 """
 
 import logging
-from collections.abc import Container, Iterable
+from collections.abc import Iterable
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import timedelta
@@ -26,7 +26,6 @@ from k8sarch.sharding.limits import (
     LEASE,
     LEASE_IF_REFUSING,
     NEW_CLASS_WEIGHT,
-    SUSPECTED_AFTER,
 )
 from k8sarch.sharding.models import CLASS, Process, SandboxLock, Shard
 
@@ -139,8 +138,7 @@ def give_to_successors(owners: list[UUID]) -> None:
 
 
 def successors(owners: list[UUID]) -> dict[str, UUID]:
-    """Choose the next owner for each class of these processes. Processes with fewer classes come first.
-    The result depends only on the database, so each successor can compute it in advance."""
+    """Choose the next owner for each class of these processes. Processes with fewer classes come first."""
     count = Count("shards", filter=Q(shards__key__startswith=CLASS))
     loads = dict(available().exclude(id__in=owners).annotate(count=count).values_list("id", "count"))
     classes = Shard.objects.filter(process__in=owners, key__startswith=CLASS).order_by("key")
@@ -149,13 +147,6 @@ def successors(owners: list[UUID]) -> dict[str, UUID]:
         chosen[key] = min(sorted(loads), key=loads.__getitem__)
         loads[chosen[key]] += NEW_CLASS_WEIGHT
     return chosen
-
-
-def expected_classes(me: UUID, refusing: Iterable[UUID] = ()) -> list[str]:
-    """The classes that `me` gets if the processes that seem to have failed are taken over."""
-    is_suspect = Q(id__in=list(refusing)) | Q(until__lt=from_now(LEASE - SUSPECTED_AFTER))
-    suspects = list(Process.objects.filter(is_suspect).values_list("id", flat=True))
-    return [key for key, successor in successors(suspects).items() if successor == me] if suspects else []
 
 
 def unregister(me: UUID) -> None:
@@ -236,7 +227,7 @@ def pass_on(me: UUID, key: str, sockets_max: int) -> str:
     """Give a class to the process with the fewest sockets. It must run the same release, have at most
     `sockets_max` sockets, and not be opening another class. Returns its name, or "" if there is none."""
     release = Process.objects.filter(id=me).values("release")
-    others = available().filter(release__in=release, sockets__lte=sockets_max, awaited=0).exclude(id=me)
+    others = available().filter(release__in=release, sockets__lte=sockets_max).exclude(id=me)
     if not others.exists():  # the usual case needs no lock
         return ""
     with transaction.atomic():
@@ -245,22 +236,6 @@ def pass_on(me: UUID, key: str, sockets_max: int) -> str:
         if chosen and Shard.objects.filter(key=key, process=me).update(process=chosen, claimed=Now()):
             return chosen.name
     return ""
-
-
-@transaction.atomic
-def pass_to_successor(me: UUID, keys: Container[str]) -> None:
-    """Give one of these classes to its successor. Heirs that are opening another class get none."""
-    wait_for_other_classes()
-    ready = set(with_load(available()).filter(awaited=0, new_classes=0).values_list("id", flat=True))
-    for key, successor in successors([me]).items():
-        if key in keys and successor in ready:
-            Shard.objects.filter(key=key, process=me).update(process=successor, claimed=Now())
-            return
-
-
-def is_anybody_staying() -> bool:
-    """Whether a process is alive and not leaving."""
-    return Process.objects.filter(is_leaving=False, until__gt=Now()).exists()
 
 
 def release(me: UUID, keys: Iterable[str]) -> None:

@@ -5,14 +5,14 @@ from k8sarch.site.limits import CLUSTERS_MAX
 LEASE = 5.0  # without a heartbeat for this long, a process counts as dead
 HEARTBEAT_PERIOD = 1.0
 LEASE_IF_REFUSING = 1.5  # the lease of a process whose address refuses connections
-SUSPECTED_AFTER = 2.0  # without a heartbeat for this long, the successors of a process preload its sandboxes
-EXPECTED_FOR = 1.5  # preloading continues for this long after a takeover, while the pages connect again
 # A command may block the event loop for 5 s (sandbox/limits.py). A process whose loop stands for much longer
 # stops renewing its lease.
 LOOP_STANDS_MAX = 20.0
 POLL_PERIOD = 0.5  # between two readings of who lives and what this process owns
 RETRY_PERIOD = 0.25
-PAGES_RETURN_WITHIN = 3.0  # after a process has failed, or has given a class to this one
+# A failover lasts long enough for the pages to reconnect, and then while sandboxes are being opened.
+FAILOVER_SECONDS_MIN = 3.0
+FAILOVER_SECONDS_MAX = 15.0
 LOCK_RETRY_MAX = 1.0  # between two tries to lock a sandbox; a whole class may be waiting
 
 TAKEOVER_WAIT_MAX = 20.0  # how long a request waits for a dead owner to be replaced, or for the database
@@ -31,7 +31,6 @@ SOCKETS_A_PROCESS = CLUSTERS_MAX * 2 // 3
 # Without a request or a socket until a shard is released. The recorded session of a class ends before that.
 SHARD_IDLE_MAX = 1_000.0
 SHARD_IDLE_MAX_LEAVING = 5.0  # the same in a process that is leaving; enough to go from one page to the next
-PASSING_SECONDS_MAX = 20.0  # for passing the classes on one at a time; the rest then move together
 CLOSING_SECONDS_MAX = 30.0  # for the last checkpoints
 
 RECHECK_PERIOD = 30.0  # an open socket is identified again, because Redis may lose a sign-out

@@ -17,7 +17,7 @@ from k8sarch.sharding.leases import Ownership
 from k8sarch.sharding.limits import (
     CLASS_OPENS_WITHIN,
     CLOSING_SECONDS_MAX,
-    PASSING_SECONDS_MAX,
+    FAILOVER_SECONDS_MAX,
     POLL_PERIOD,
     RECHECK_PERIOD,
     SHARD_IDLE_MAX,
@@ -119,7 +119,7 @@ class LocalShards:
         for shard in ownership.shards - self.used.keys():
             self.use(shard)
             if shard.startswith(CLASS):
-                process.expect_pages()
+                process.begin_failover()
 
     async def run(self) -> None:
         await asyncio.gather(
@@ -144,7 +144,10 @@ class LocalShards:
     async def pass_on(self) -> None:
         """If this process is busy, give its smallest class to one that has much less to do.
         After some failures, one process could otherwise keep all classes while the others are idle."""
-        if time.monotonic() - self.moved < CLASS_OPENS_WITHIN or process.is_taking_over():
+        if (
+            time.monotonic() - self.moved < CLASS_OPENS_WITHIN
+            or process.seconds_since_failover < FAILOVER_SECONDS_MAX
+        ):
             return
         sizes = self.class_sizes()
         count = sizes.total()  # visitors' sockets do not count, so visitors cannot make a class move
@@ -165,7 +168,7 @@ class LocalShards:
 
     async def leave(self, seconds: float) -> None:
         """Take no new shards, and wait until the others are no longer used. After `seconds`, hand them over.
-        With 0 seconds, or after `hurry`, all move at once. Returns when every sandbox is saved and the lease
+        `hurry` ends the wait. Returns when every sandbox is saved and the lease
         is given up."""
         process.is_leaving, self.deadline = True, time.monotonic() + seconds
         log.info("Leaving within %d s. This process still serves %d shards.", seconds, len(self.used))
@@ -174,9 +177,6 @@ class LocalShards:
         while self.used and time.monotonic() < self.deadline:
             await asyncio.sleep(POLL_PERIOD)
         process.is_handing_over = True
-        if seconds:
-            with suppress(DatabaseError):  # the rest then move together
-                await self.pass_all_on()
         with suppress(DatabaseError):  # every acknowledged command is saved; only checkpoints are lost
             await self.hand_over()
         for visit in list(self.sockets):
@@ -186,16 +186,6 @@ class LocalShards:
     def hurry(self) -> None:
         """Stop waiting in `leave`."""
         self.deadline = float("-inf")
-
-    async def pass_all_on(self) -> None:
-        """Hand over the classes that have open sockets, one at a time for each successor. This process keeps
-        serving a class until its successor is ready."""
-        while time.monotonic() < self.deadline + PASSING_SECONDS_MAX:
-            classes = self.class_sizes().keys() & process.ownership.shards
-            if not classes or not await process.ask(leases.is_anybody_staying):
-                return
-            await process.ask(leases.pass_to_successor, process.me, classes)
-            await asyncio.sleep(POLL_PERIOD)
 
     async def hand_over(self) -> None:
         """Give the classes to other processes, release the other shards, and save and close all sandboxes."""

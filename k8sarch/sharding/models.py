@@ -13,8 +13,7 @@ class Process(models.Model):
 
     `address`: host and port for the other processes. `until`: the end of its lease, by the database's clock.
     `sockets` and `proxied` count the open WebSockets that it serves and that it proxies to others. `cpu` is
-    the share of one core that it used between its last two heartbeats. `awaited` counts the clusters that it
-    is opening for pages that have come from another process.
+    the share of one core that it used between its last two heartbeats.
     """
 
     id = models.UUIDField(primary_key=True, default=uuid4, editable=False)
@@ -27,7 +26,6 @@ class Process(models.Model):
     sockets = models.PositiveIntegerField(default=0)
     proxied = models.PositiveIntegerField(default=0, db_column="piped")
     cpu = models.FloatField(default=0)
-    awaited = models.PositiveIntegerField(db_default=0)
 
     class Meta:
         verbose_name_plural = "processes"

@@ -18,7 +18,6 @@ from uuid import UUID
 from asgiref.sync import sync_to_async
 from django.conf import settings
 from django.db import DatabaseError, connections
-from django.dispatch import Signal
 from prometheus_client import Counter, Gauge
 
 from k8sarch.database.transactions import transaction_begun
@@ -26,13 +25,10 @@ from k8sarch.sharding import leases
 from k8sarch.sharding.leases import LeaseLost, Ownership
 from k8sarch.sharding.limits import (
     DATABASE_THREADS,
-    EXPECTED_FOR,
     HEARTBEAT_PERIOD,
     LEASE,
-    LEASE_IF_REFUSING,
     LOCK_RETRY_MAX,
     LOOP_STANDS_MAX,
-    PAGES_RETURN_WITHIN,
     POLL_PERIOD,
     RETRY_PERIOD,
     TAKEOVER_WAIT_MAX,
@@ -45,16 +41,10 @@ TAKEOVERS = Counter("k8sarch_takeovers", "Dead processes that this one has remov
 HEARTBEAT_FAILURES = Counter("k8sarch_heartbeat_failures", "Heartbeats that did not reach the database")
 SHARDS = Gauge("k8sarch_shards", "Classes and people that this process owns")
 
-class_expected = Signal()
-"""Sent in the event loop, with `key`, when the owner of a class seems to have failed and this process would
-get the class."""
-
 
 class ThisProcess:
     """`ownership` is what the database said last. `on_ownership` is called in the event loop with each new
-    one, and with the monotonic time at which its reading began. `counts` returns fields for its row.
-    `is_taking_over` says whether people wait for their clusters, and `awaited` how many of these are being
-    opened here."""
+    one, and with the monotonic time at which its reading began. `counts` returns fields for its row."""
 
     loop: asyncio.AbstractEventLoop
 
@@ -65,16 +55,13 @@ class ThisProcess:
         self.ownership = Ownership({}, frozenset(), {})
         self.on_ownership: list[Callable[[Ownership, float], None]] = []
         self.counts: Callable[[], dict[str, int]] = dict
-        self.is_taking_over: Callable[[], bool] = lambda: False
-        self.awaited: Callable[[], int] = int
         self.threads = ThreadPoolExecutor(DATABASE_THREADS, "shards")
         self.has_ended = threading.Event()
         self.loop_turned = 0.0  # monotonic
         self.refusals: dict[UUID, float] = {}  # process → when it last refused a connection (monotonic)
         self.failed: set[UUID] = set()  # processes that this one has seen fail
         # when a process last failed, or gave a class to this one (monotonic)
-        self.pages_lost_at = float("-inf")
-        self.expected: dict[str, float] = {}  # class → until when it is expected here (monotonic)
+        self.failover_began = float("-inf")
 
     @property
     def me(self) -> UUID:
@@ -125,21 +112,16 @@ class ThisProcess:
                 continue
             cpu = (time.process_time() - used) / (time.monotonic() - last)
             try:
-                counts = {**self.counts(), "awaited": self.awaited()}
-                leases.renew(self.me, is_leaving=self.is_leaving, cpu=cpu, **counts)
+                leases.renew(self.me, is_leaving=self.is_leaving, cpu=cpu, **self.counts())
                 now = time.monotonic()
                 if now - last > LEASE / 2:
                     works_since = now
-                was_late = now - last > LEASE_IF_REFUSING  # if the database was slow, all seem late
                 last, used = now, time.process_time()
                 may_judge = now - works_since > LEASE
                 is_late = may_judge and leases.is_anybody_late()
                 for name in leases.take_over_expired(self.refusing()) if is_late else ():
                     TAKEOVERS.inc()
                     log.warning("The lease of %s has ended. Others now serve its shards.", name)
-                if may_judge and not was_late and (is_late or self.refusing()):
-                    classes = leases.expected_classes(self.me, self.refusing())
-                    self.loop.call_soon_threadsafe(self.expect, classes)
             except DatabaseError as error:
                 is_late = False
                 HEARTBEAT_FAILURES.inc()
@@ -152,29 +134,18 @@ class ThisProcess:
         self.note_failure(other)
 
     def note_failure(self, other: UUID) -> None:
-        """Record that a process has failed. Ignore repeats, which would keep a takeover from ending."""
+        """Record that a process has failed. Ignore repeats, which would keep a failover from ending."""
         if other not in self.failed:
             self.failed = {other, *(self.failed & self.ownership.releases.keys())}
-            self.expect_pages()
+            self.begin_failover()
 
-    def expect_pages(self) -> None:
-        self.pages_lost_at = time.monotonic()
+    def begin_failover(self) -> None:
+        self.failover_began = time.monotonic()
 
     @property
-    def expects_pages(self) -> bool:
-        """Whether pages have just lost their process, and are about to connect again."""
-        return time.monotonic() - self.pages_lost_at < PAGES_RETURN_WITHIN
-
-    def expect(self, classes: list[str]) -> None:
-        """Note the classes that this process will probably get, and announce the new ones."""
-        earlier = {key: until for key, until in self.expected.items() if self.expects(key)}
-        self.expected = earlier | dict.fromkeys(classes, time.monotonic() + EXPECTED_FOR)
-        for key in self.expected.keys() - earlier.keys():
-            class_expected.send(type(self), key=key)
-
-    def expects(self, key: str) -> bool:
-        """Whether this class will probably come here, or has just come."""
-        return time.monotonic() < self.expected.get(key, 0.0)
+    def seconds_since_failover(self) -> float:
+        """The time since another process failed or gave a class to this one; infinite if none ever did."""
+        return time.monotonic() - self.failover_began
 
     def refusing(self) -> list[UUID]:
         """The other processes that have just refused a connection."""

@@ -118,20 +118,16 @@ def test_takeover_frees_shards_and_sandboxes():
     assert leases.owner_of("class/1", b).id == b and leases.lock_sandbox(b, sandbox)
 
 
-def test_takeover_assigns_classes_as_predicted():
+def test_takeover_spreads_classes_over_available_processes():
     late, busy, idle, leaving = (living(name) for name in ("late", "busy", "idle", "leaving"))
     for key in ("class/1", "class/2", "class/3", "person/1"):
         leases.claim(late, key)
     leases.claim(busy, "class/4")
     Process.objects.filter(id=leaving).update(is_leaving=True)
-    assert leases.expected_classes(idle) == []
-    assert leases.expected_classes(busy, refusing=[late]) == ["class/2"]
 
     expire(late)
-    expected = [leases.expected_classes(each) for each in (idle, busy, leaving)]
     leases.take_over_expired()
 
-    assert expected == [["class/1", "class/3"], ["class/2"], []]
     assert [leases.read_ownership(each).shards for each in (idle, busy)] == [
         {"class/1", "class/3"},
         {"class/2", "class/4"},
@@ -171,22 +167,6 @@ def test_shard_moves_only_to_a_process_with_room_and_the_same_release():
     assert leases.owner_of("class/1", me).id == busy
 
 
-def test_a_class_waits_for_its_successor_instead_of_going_to_a_full_process():
-    me, idle, full = living("me"), living("idle"), living("full")
-    keys = ["class/1", "class/2"]
-    for key, owner in [*((key, me) for key in keys), *((f"class/{n}", full) for n in range(3, 9))]:
-        leases.claim(owner, key)
-    Shard.objects.update(claimed=leases.from_now(-CLASS_OPENS_WITHIN))
-
-    for _ in keys:
-        leases.pass_to_successor(me, keys)
-    assert [leases.owner_of(key, me).name for key in keys] == ["idle", "me"]
-
-    Shard.objects.update(claimed=leases.from_now(-CLASS_OPENS_WITHIN))
-    leases.pass_to_successor(me, keys)
-    assert leases.read_ownership(idle).shards == set(keys)
-
-
 def test_process_opening_a_class_gets_no_other():
     me, idle = living("me"), living("idle")
     for key in ("class/1", "class/2"):
@@ -195,9 +175,6 @@ def test_process_opening_a_class_gets_no_other():
     assert leases.pass_on(me, "class/1", sockets_max=100) == "idle"
     assert leases.pass_on(me, "class/2", sockets_max=100) == ""
     Shard.objects.filter(process=idle).update(claimed=leases.from_now(-CLASS_OPENS_WITHIN))
-    leases.renew(idle, awaited=1)
-    assert leases.pass_on(me, "class/2", sockets_max=100) == ""
-    leases.renew(idle, awaited=0)
     assert leases.pass_on(me, "class/2", sockets_max=100) == "idle"
 
 

@@ -1,19 +1,12 @@
 """Heartbeats on idle and waiting sockets, and replacement of abandoned sockets."""
 
 import asyncio
-import time
-from uuid import uuid4
 
 import pytest
 from channels.testing import WebsocketCommunicator
-from django.dispatch import Signal
 
 from k8sarch.sandbox.limits import EARLY_BYTES_MAX, SOCKETS_A_PERSON
 from k8sarch.sandbox.web import heartbeat
-from k8sarch.sharding import local_shards
-from k8sarch.sharding.leases import Ownership
-from k8sarch.sharding.limits import PAGES_RETURN_WITHIN
-from k8sarch.sharding.process import ThisProcess, process
 from k8sarch.site.limits import TRY_AGAIN
 from tests.sandbox.test_host import Viewer, cookie_of, sandbox_of
 from tests.support.patience import PATIENCE
@@ -53,56 +46,6 @@ async def test_socket_gets_a_heartbeat_while_waiting_to_be_served(monkeypatch, a
         pass
 
     assert message == {"type": "websocket.close", "code": TRY_AGAIN if "close" in answer else 1000}
-
-
-async def test_deferred_socket_is_accepted_at_once_and_served_after_failover(monkeypatch):
-    monkeypatch.setattr(heartbeat, "BEAT_PERIOD", 2 * PATIENCE)
-    monkeypatch.setattr(process, "pages_lost_at", float("inf"))
-    served = []
-
-    async def serve(scope, receive, send) -> None:
-        served.append(scope["path"])
-        await send({"type": "websocket.accept"})
-        await send({"type": "websocket.close", "code": 1000})
-
-    application = heartbeat.with_early_heartbeat(serve, deferred={"/line/"})
-    line, cluster = (WebsocketCommunicator(application, f"{path}?beat=1") for path in ("/line/", "/cluster/"))
-    assert (await line.connect(PATIENCE))[0] and (await cluster.connect(PATIENCE))[0]
-    gone = WebsocketCommunicator(application, "/line/?beat=1")
-    await gone.connect(PATIENCE)
-    await gone.disconnect(timeout=PATIENCE)
-    assert served == ["/cluster/"]
-
-    process.pages_lost_at = float("-inf")
-    assert await line.receive_from(PATIENCE) == heartbeat.BEAT
-    assert (await line.receive_output(PATIENCE))["code"] == 1000
-
-
-async def test_only_the_first_refusal_by_a_process_signals_failover():
-    here, others = ThisProcess(), (uuid4(), uuid4())
-    here.ownership = Ownership(dict.fromkeys(others, "release"), frozenset(), {})
-    assert not here.expects_pages
-    for other in others:
-        here.note_refusal(other)
-    assert here.pages_lost_at > 0
-
-    here.pages_lost_at -= PAGES_RETURN_WITHIN
-    for other in others:
-        here.note_refusal(other)
-    assert not here.expects_pages
-
-
-async def test_unrequested_shard_signals_returning_pages(monkeypatch):
-    monkeypatch.setattr(process, "pages_lost_at", float("-inf"))
-    monkeypatch.setattr(process, "on_ownership", [])
-    monkeypatch.setattr(local_shards, "shard_arrived", Signal())  # its receivers would affect later tests
-    shards = local_shards.LocalShards(lambda scope: local_shards.Route())
-    shards.used["class/1"] = time.monotonic()
-
-    shards.follow(Ownership({}, frozenset({"class/1", "person/a"}), {}), 0.0)
-    assert not process.expects_pages
-    shards.follow(Ownership({}, frozenset({"class/1", "class/2"}), {}), 0.0)
-    assert process.pages_lost_at > 0
 
 
 async def test_waiting_socket_is_closed_above_the_byte_limit(monkeypatch):

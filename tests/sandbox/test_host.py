@@ -9,12 +9,11 @@ import orjson
 import pytest
 from asgiref.sync import sync_to_async
 from channels.testing import WebsocketCommunicator
-from django.utils import timezone
 
 from k8sarch.asgi import application
 from k8sarch.cluster import ClusterSpec, Tape, WorldSnapshot, command_from, spec_from
 from k8sarch.sandbox.engine import host as host_module
-from k8sarch.sandbox.engine import preloading, questions, saving, worker
+from k8sarch.sandbox.engine import questions, saving, worker
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.saving import place_of
 from k8sarch.sandbox.engine.worker import Worker
@@ -25,7 +24,6 @@ from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.timeline import snapshot_file
 from k8sarch.sandbox.timeline.snapshot_file import SnapshotFile, StoredSnapshot
 from k8sarch.sandbox.web.consumers import GONE
-from k8sarch.sharding.models import Process, SandboxLock
 from tests.support.patience import PATIENCE
 from tests.support.refusals import allow_rows, refuse_rows
 
@@ -555,7 +553,8 @@ async def test_positions_are_saved_less_often_under_load(monkeypatch):
     for record in [await sandbox_of(owner) for owner in "abcde"]:
         crowd.open(record.id, Tape(spec_from(record.spec)), 0).viewers = 1
     fast, left, *_ = crowd.sandboxes.values()
-    saver, saved = saving.Saver(crowd, lambda: True), []
+    saver, saved = saving.Saver(crowd), []
+    crowd.is_failing_over = True  # no checkpoints
 
     for _ in range(4):
         await SandboxRecord.objects.aupdate(position=0)
@@ -564,69 +563,6 @@ async def test_positions_are_saved_less_often_under_load(monkeypatch):
         fast.playback.speed, left.viewers = 60, 0
 
     assert saved == [5, 2, 1, 4]  # all are new; the fast one and the one that was left; the fast one; all
-
-
-async def test_background_work_waits_during_failover():
-    records = [await sandbox_of(owner) for owner in "ab"]
-    await host.start_watchdog()
-    host.takeover.expected_until = 0.0
-    assert not host.is_awaited(records[0].id, since=1)  # any page can say that
-    host.takeover.expect()
-    host.urgent_slices = host.one_slice
-    async with host.one_slice:  # so neither can be finished
-        opening = asyncio.gather(*(host.open(record.id, since=1) for record in records))
-        while len(host.opening) < 2:
-            await asyncio.sleep(0)
-        waiting = asyncio.create_task(host.takeover.wait_for_end())
-        await asyncio.sleep(0)
-
-        assert host.saver.is_needed_elsewhere() and not waiting.done()
-    await asyncio.gather(opening, waiting)
-    assert not host.takeover.is_under_way
-
-
-async def preloaded(*, is_expected: bool = True, seconds_later: int = 1) -> SandboxRecord:
-    """Create a sandbox with one command, lock it for another process, and try to preload it."""
-    record = await sandbox_of("a")
-    await host.act(record.id, command_from("kubectl annotate namespace default click=1"))
-    sandbox = host.worker.sandboxes[record.id]
-    host.worker.run_folding(sandbox, sandbox.cluster.now + seconds_later * 1_000_000)
-    await host.unload(record.id)
-    other = await Process.objects.acreate(name="other", until=timezone.now())
-    await SandboxLock.objects.acreate(sandbox=record.id, process=other)
-    await preloading.preload(host, SandboxRecord.objects.values("owner"), lambda: is_expected)
-    return record
-
-
-async def test_preloaded_sandbox_runs_only_when_opened():
-    record = await preloaded()
-    sandbox = host.preloaded[record.id].sandbox
-    assert record.id not in host.worker.sandboxes
-
-    assert await host.open(record.id) is sandbox
-    assert record.id not in host.preloaded and len(sandbox.tape.lines) == 1
-
-
-@pytest.mark.parametrize("change", ["command", "pause"])
-async def test_stale_preloaded_sandbox_is_not_used(change):
-    record = await preloaded()
-    rows, stale, _expiry = host.preloaded[record.id]
-    if change == "command":  # at the same instant, so only the tape differs
-        line = "kubectl annotate namespace default click=2 --overwrite"
-        await sync_to_async(store.append)(record.id, rows.branches["A"], rows.position, line)
-    else:
-        await sync_to_async(store.remember_pace)(record.id, rows.speed, not rows.paused)
-
-    assert await host.open(record.id) is not stale
-    assert record.id not in host.preloaded
-
-
-async def test_nothing_is_preloaded_when_no_failover_is_expected():
-    assert (await preloaded(is_expected=False)).id not in host.preloaded
-
-
-async def test_sandbox_with_a_possibly_unfinished_command_is_not_preloaded():
-    assert (await preloaded(seconds_later=0)).id not in host.preloaded
 
 
 async def test_pause_at_a_turning_point_survives_reopening():

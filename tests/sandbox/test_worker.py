@@ -490,13 +490,13 @@ def test_turns_become_rarer_after_a_command_under_load():
 
 def test_failover_throttles_idle_sandboxes_and_suspends_snapshots():
     worker, sandbox = opened()
-    sandbox.viewers, worker.is_taking_over = 1, True
+    sandbox.viewers, worker.is_failing_over = 1, True
     worker.run_folding(sandbox, sandbox.cluster.now + seconds(120))
     sandbox.playback.target = sandbox.cluster.now + seconds(1)  # it is behind
 
     assert sum(len(worker.whose_turn(0.05, time.perf_counter())) for _ in range(40)) == 2
     assert not worker.wants_snapshot(sandbox)
-    worker.is_taking_over = False
+    worker.is_failing_over = False
     assert worker.wants_snapshot(sandbox)
 
 

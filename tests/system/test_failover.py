@@ -13,7 +13,6 @@ import subprocess
 import sys
 from collections.abc import AsyncIterator, Callable, Iterator
 from contextlib import asynccontextmanager
-from datetime import timedelta
 from functools import partial
 from inspect import iscoroutinefunction
 from itertools import count
@@ -29,7 +28,7 @@ from courses.notices import learners_group_of
 from courses.rehearsal.browser import Browser, Refused
 from courses.rehearsal.htmx_sockets import HtmxSocket
 from courses.rehearsal.stage import Ended, Stage
-from k8sarch.sharding.limits import CLASS_OPENS_WITHIN, LEASE
+from k8sarch.sharding.limits import LEASE
 from tests.bench.classroom.learners import LESSON, LESSON_NUMBER, Instructor
 from tests.bench.classroom.witness import Witness
 from tests.sandbox.test_watchdog import NEVER_ENDS
@@ -171,7 +170,7 @@ async def test_kubectl_reaches_a_sandbox_through_another_router(site):
         config = (await learner.browser.post(f"/sandboxes/{learner.sandbox}/connect/", {})).text
         api = next(word.strip('",') for word in config.split() if "/clusters/" in word)
         maps = f"{api}/api/v1/namespaces/shop/configmaps"
-        async with client.get(f"{maps}?watch=true&fieldSelector=metadata.name%3Dpiped") as watch:
+        async with client.get(f"{maps}?watch=true&fieldSelector=metadata.name%3Dproxied") as watch:
             created = await client.post(maps, json={"metadata": {"name": "proxied"}})
             event = json.loads(await watch.content.readline())
 
@@ -282,28 +281,6 @@ async def test_frozen_owner_is_taken_over_and_fenced(site):
         owner.thaw()
         assert await ended(owner) == 1
         assert late not in direct.saved(site.postgresql) and late not in direct.acknowledged
-
-
-async def test_sandboxes_of_a_silent_owner_are_preloaded(site_to_reconfigure):
-    site = site_to_reconfigure
-    owner, successor = site.servers
-    for server in site.servers:  # they forget the clusters of other tests
-        server.stop(signal.SIGINT)
-    await site.revive()
-    async with taught(site, owner=owner, router=successor) as room:
-        learner = await room.join()
-        # This lock keeps the owner from being taken over.
-        with psycopg.connect(site.postgresql.url) as database:
-            database.execute("select from homes_process where name = %s for key share", [owner.name])
-            owner.freeze()
-            await until(lambda: successor.metric("k8sarch_clusters_preloaded") == 1)
-            assert site.owner_of(room.shard) is owner
-
-        assert MOVED in await learner.until_closed()
-        await reconnect(learner, successor)
-        assert successor.metric("k8sarch_clusters_preloaded") == 0
-        assert await learner.click()
-        owner.stop()
 
 
 async def test_sandbox_is_unlocked_when_its_class_moves(site):
@@ -499,7 +476,7 @@ async def test_class_fault_survives_termination_of_the_owner(site_to_reconfigure
     assert site.postgresql.rows(instants, [each.sandbox for each in learners]) == [(600_000_000,)] * 3
 
 
-async def test_a_leaving_process_passes_its_classes_on_one_at_a_time(site_to_reconfigure):
+async def test_a_leaving_process_hands_over_all_its_classes(site_to_reconfigure):
     site = site_to_reconfigure
     owner, successor = site.servers
     owner.stop(signal.SIGINT)
@@ -517,9 +494,6 @@ async def test_a_leaving_process_passes_its_classes_on_one_at_a_time(site_to_rec
         for learner in learners:
             await reconnect(learner, successor)
             assert await learner.click()
-    moved = "select claimed from homes_home where key = any(%s) order by claimed"
-    (first,), (second,) = site.postgresql.rows(moved, [one.shard, other.shard])
-    assert second - first >= timedelta(seconds=CLASS_OPENS_WITHIN)  # instants of the protocol
 
 
 async def test_sandbox_moves_with_a_learner_who_joins_a_class(site):

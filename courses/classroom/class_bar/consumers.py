@@ -24,7 +24,6 @@ from courses.limits import (
 )
 from courses.models import Membership
 from courses.notices import learners_group_of, listen, member_group_of, number_now, stop_listening
-from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web import open_sockets
 from k8sarch.sandbox.web.base_consumer import PromptConsumer
 from k8sarch.sandbox.web.consumers import FULL, GONE
@@ -74,7 +73,6 @@ class ClassBarConsumer(PromptConsumer):
     async def send_updates(self) -> None:
         """Send changed parts until the page closes or its browser leaves the class."""
         while True:
-            await sandboxes.after_takeover()
             self.announced.clear()  # a notice from here on needs another look
             try:
                 membership, parts = await in_render_thread(self.current_parts)(number_now())

@@ -37,7 +37,6 @@ def begin(host: Host, sandbox_id: UUID, is_wanted: bool) -> None:
 
 async def hand_over(host: Host, sandbox_id: UUID, is_wanted: bool) -> None:
     """After a failure of the database, the next look tries again."""
-    host.takeover.wanted += is_wanted
     try:
         with suppress(DatabaseError):
             async with host.first_opening:  # which may lock a sandbox to undo its last command
@@ -49,5 +48,4 @@ async def hand_over(host: Host, sandbox_id: UUID, is_wanted: bool) -> None:
                 if sandbox_id not in host.worker.sandboxes and sandbox_id not in host.unloading:
                     await process.ask(unlock_sandbox, process.me, sandbox_id)
     finally:
-        host.takeover.wanted -= is_wanted
         under_way.discard(sandbox_id)

@@ -11,7 +11,7 @@ import time
 from collections import Counter
 from collections.abc import AsyncIterator, Awaitable, Callable, Coroutine, Generator
 from contextlib import ExitStack, asynccontextmanager, nullcontext, suppress
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, TypeVar
 from uuid import UUID
 from weakref import WeakValueDictionary
 
@@ -34,7 +34,6 @@ from k8sarch.sandbox.engine.queue import Queue, Room
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.saving import Saver
 from k8sarch.sandbox.engine.streams import Streams
-from k8sarch.sandbox.engine.takeover import Takeover
 from k8sarch.sandbox.engine.verdicts import Verdicts
 from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import (
@@ -50,17 +49,16 @@ from k8sarch.sandbox.limits import (
     START_OVER_PERIOD,
     TAPE_LINES_MAX,
     TICK_BUDGET,
-    TICK_BUDGET_IN_TAKEOVER,
+    TICK_BUDGET_IN_FAILOVER,
     UNUSED_KEPT,
     UNUSED_MAX,
-    URGENT_OPENINGS,
-    URGENT_SLICE,
 )
 from k8sarch.sandbox.meter import COMMANDS, LATENESS, meter
 from k8sarch.sandbox.requests import DropBranch, Go, Live, RequestError, Travel, encoded
 from k8sarch.sandbox.storage import fault_rows, store
 from k8sarch.sandbox.storage.writer import NOT_WRITTEN, writing
 from k8sarch.sandbox.watchdog import TooMuchWork, watchdog
+from k8sarch.sharding.limits import FAILOVER_SECONDS_MAX, FAILOVER_SECONDS_MIN
 from k8sarch.sharding.process import process
 from k8sarch.site.fair_queue import FairQueue
 from k8sarch.site.limits import TRY_AGAIN
@@ -83,14 +81,6 @@ class ServerFull(RequestError):
         super().__init__(message.format(sandboxes_alive=SANDBOXES_ALIVE_MAX))
 
 
-class Preloaded(NamedTuple):
-    """A sandbox from `preloading.py`, the rows that it was loaded from, and the timer that drops it."""
-
-    rows: store.SavedSandbox
-    sandbox: Sandbox
-    expiry: asyncio.TimerHandle
-
-
 class Host:
     """The sandboxes in memory, their connections, and the task that runs their clocks."""
 
@@ -99,8 +89,7 @@ class Host:
         self.connections = Connections(self.leave)
         self.verdicts = Verdicts(self.worker)
         self.views = ComponentViews()
-        self.takeover = Takeover()
-        self.saver = Saver(self.worker, lambda: self.takeover.is_under_way)
+        self.saver = Saver(self.worker)
         self.collector = Collector()
         self.queue = Queue()  # sandboxes that wait for a place on a full server
         self.left: dict[UUID, float] = {}  # sandbox -> when its last connection closed (real clock)
@@ -126,9 +115,6 @@ class Host:
         self.first_opening, self.one_fault = asyncio.Lock(), asyncio.Lock()
         self.one_moment = FairQueue(1)
         self.one_slice = asyncio.Lock()  # see in_slices()
-        self.urgent_slices = asyncio.Semaphore(URGENT_OPENINGS)
-        self.preloading_turns = asyncio.Semaphore(URGENT_OPENINGS)
-        self.preloaded: dict[UUID, Preloaded] = {}
         self.opening, self.queue, self.background_tasks = set(), Queue(), set()
         self.visitors: dict[Connection, tuple[UUID, str]] = {}  # those in no class -> sandbox, network
         self.verdicts.forget_loop()
@@ -215,25 +201,20 @@ class Host:
         if sandbox is None:
             await self.start_watchdog()
             await self.make_room()
-            is_awaited = self.is_awaited(sandbox_id, since)
             self.opening.add(sandbox_id)
-            if is_awaited:
-                self.takeover.awaited += 1
-                self.takeover.awaited_at.append(time.monotonic())
             try:
                 if not await process.lock_sandbox(sandbox_id):
                     raise RequestError(
                         _("Another server still has this cluster open. Try again in a moment.")
                     )
                 while sandbox is None:
-                    sandbox = await self.load(sandbox_id, since, is_awaited)
+                    sandbox = await self.load(sandbox_id, since)
                 with ExitStack() as undo:
                     undo.callback(self.worker.close, sandbox_id)  # it must not stay half open
                     fault = await sync_to_async(fault_rows.fault_of)(sandbox_id)
                     undo.pop_all()
             finally:
                 self.opening.discard(sandbox_id)
-                self.takeover.awaited -= is_awaited
             sandbox.schedule(fault)
             self.saver.opened(sandbox)
             self.connections.streams[sandbox_id] = Streams()
@@ -241,30 +222,23 @@ class Host:
             self.left[sandbox_id] = time.monotonic() - PLACE_KEPT
         return sandbox
 
-    async def load(self, sandbox_id: UUID, since: int | None, is_awaited: bool) -> Sandbox | None:
+    async def load(self, sandbox_id: UUID, since: int | None) -> Sandbox | None:
         """Load a sandbox from the database. Returns None if one of its commands took too long; that command
         is now undone. Raises RequestError."""
         if settings.IS_SHARDED and await sync_to_async(store.undo_stuck_command)(sandbox_id):
             log.error("a process hung in a command of sandbox %s; it is undone", sandbox_id)
-        if sandbox_id in self.preloaded:
-            rows = await sync_to_async(store.load_rows)(sandbox_id)
-            if sandbox_id in self.preloaded and self.preloaded[sandbox_id].rows == rows:
-                _rows, sandbox, expiry = self.preloaded.pop(sandbox_id)
-                expiry.cancel()
-                return self.worker.add(sandbox, since)
-            self.drop_preloaded(sandbox_id)
         saved = await sync_to_async(load_and_freeze)(sandbox_id)
         if saved is None:
             raise RequestError(_(GONE_MESSAGE))
         try:
             with meter.span("open"):
-                return self.worker.add(await self.replay(sandbox_id, saved, is_urgent=is_awaited), since)
+                return self.worker.add(await self.replay(sandbox_id, saved), since)
         except TooMuchWork as error:
             if not await sync_to_async(store.undo_command)(error.place):
                 raise RequestError(_(STOPPED)) from error
             return None
 
-    async def replay(self, sandbox_id: UUID, saved: store.SavedSandbox, *, is_urgent: bool) -> Sandbox:
+    async def replay(self, sandbox_id: UUID, saved: store.SavedSandbox) -> Sandbox:
         """Play a saved sandbox up to its position. Raises TooMuchWork."""
         steps = self.worker.opening(
             sandbox_id,
@@ -278,35 +252,23 @@ class Host:
             saved.held,
             saved.halted,
         )
-        sandbox = await self.in_slices(steps, is_urgent=is_urgent)
+        sandbox = await self.in_slices(steps)
         sandbox.attempt, sandbox.undone = saved.attempt, saved.undone
         return sandbox
 
-    def drop_preloaded(self, sandbox_id: UUID) -> None:
-        if preloaded := self.preloaded.pop(sandbox_id, None):
-            preloaded.expiry.cancel()
-            preloaded.sandbox.timeline.dispose()
-
-    def is_awaited(self, sandbox_id: UUID, since: int | None) -> bool:
-        """Whether a member's page returns to this sandbox while a takeover is expected."""
-        is_of_member = all(visited != sandbox_id for visited, _ in self.visitors.values())
-        return since is not None and is_of_member and self.takeover.is_expected
-
-    async def in_slices(self, steps: Generator[None, None, Result], *, is_urgent: bool = False) -> Result:
+    async def in_slices(self, steps: Generator[None, None, Result]) -> Result:
         """Run `steps` in slices, and return the result. If several sandboxes are opened at once, they take
-        turns, so other work waits for one slice at most. During a takeover, urgent sandboxes get longer
-        slices, and several run in a row."""
+        turns, so other work waits for one slice at most."""
         while True:
-            hurries = is_urgent and self.takeover.is_under_way
-            async with self.urgent_slices if hurries else self.one_slice:
-                ends = time.perf_counter() + (URGENT_SLICE if hurries else SLICE)
+            async with self.one_slice:
+                ends = time.perf_counter() + SLICE
                 try:
                     next(steps)
                     while time.perf_counter() < ends:
                         next(steps)
                 except StopIteration as end:
                     return end.value
-                await asyncio.sleep(0 if is_urgent else SLICE)  # time for other work
+                await asyncio.sleep(0 if self.worker.is_failing_over else SLICE)  # time for other work
 
     async def start_watchdog(self) -> None:
         """Start the watchdog before the first sandbox is opened. If the last process died while it carried
@@ -668,6 +630,12 @@ class Host:
 
     # The clock of all clusters
 
+    @property
+    def is_failing_over(self) -> bool:
+        return process.seconds_since_failover < (
+            FAILOVER_SECONDS_MAX if self.opening else FAILOVER_SECONDS_MIN
+        )
+
     def begin(self) -> None:
         """Start the task that runs the clocks, unless it runs."""
         if self.task is None or self.task.done():
@@ -709,8 +677,10 @@ class Host:
             now = time.monotonic()
             meter.note("late", now - due)
             LATENESS.observe(now - due)
-            self.worker.is_taking_over = self.takeover.is_under_way
-            budget = TICK_BUDGET_IN_TAKEOVER if self.worker.is_taking_over else TICK_BUDGET - self.views.spent
+            self.worker.is_failing_over = self.is_failing_over
+            budget = (
+                TICK_BUDGET_IN_FAILOVER if self.worker.is_failing_over else TICK_BUDGET - self.views.spent
+            )
             for sent in self.worker.ticking(now - last, budget):
                 if sent is not None:
                     await self.show(*sent, now)
@@ -728,7 +698,7 @@ class Host:
             if now - last_second >= CLOCK_PERIOD:
                 last_second = now
                 await self.each_second(now)
-        self.worker.is_taking_over = False
+        self.worker.is_failing_over = False
         await self.saver.finish()
         await self.saver.save_clocks()
         await self.unload_idle()
@@ -737,7 +707,7 @@ class Host:
 
     async def each_second(self, now: float) -> None:
         meter.say()
-        if self.takeover.is_under_way or process.is_handing_over:  # a full collection would take seconds
+        if self.is_failing_over or process.is_handing_over:  # a full collection would take seconds
             collector.freeze()
         else:
             self.collector.collect(self.worker.closed, is_idle=False)

@@ -65,11 +65,10 @@ def work_since(last: Checkpointed, sandbox: Sandbox) -> float:
 
 
 class Saver:
-    """Saves the sandboxes of `worker` in the background. While `is_needed_elsewhere()`, people wait for the
-    processor, so it saves only the positions."""
+    """Saves the sandboxes of `worker` in the background. During a failover it saves only their positions."""
 
-    def __init__(self, worker: Worker, is_needed_elsewhere: Callable[[], bool]) -> None:
-        self.worker, self.is_needed_elsewhere = worker, is_needed_elsewhere
+    def __init__(self, worker: Worker) -> None:
+        self.worker = worker
         self.saves = 0  # since all positions were last saved
         self.looked = 0.0  # real clock of the last save
         self.were_steady: dict[UUID, bool] = {}  # for each sandbox that was moving then
@@ -183,7 +182,11 @@ class Saver:
     async def save_checkpoints(self) -> None:
         """Write the most urgent checkpoints, if any are due."""
         for sandbox in self.due_checkpoints()[:CHECKPOINTS_A_SECOND]:
-            if self.worker.has(sandbox) and sandbox.id in self.checkpoints and not self.is_needed_elsewhere():
+            if (
+                self.worker.has(sandbox)
+                and sandbox.id in self.checkpoints
+                and not self.worker.is_failing_over
+            ):
                 last, here = self.checkpoints[sandbox.id], checkpointed(sandbox)
                 self.checkpoints[sandbox.id] = tried = last._replace(clock=here.clock)
                 await self.write_checkpoint(sandbox)
@@ -215,7 +218,7 @@ class Saver:
         """Move some old snapshots to the disk. They would take most of the memory of a class."""
         for _snapshot in range(SNAPSHOTS_PACKED):
             snapshot = self.worker.snapshot_to_pack()
-            if snapshot is None or self.is_needed_elsewhere():
+            if snapshot is None or self.worker.is_failing_over:
                 return
             move = sync_to_async(self.snapshot_file.store, thread_sensitive=False)
             snapshot.world = await move(snapshot.world)

@@ -68,7 +68,7 @@ class Worker:
         self.turn = self.ticks = 0
         self.closed = 0  # closed sandboxes that are still in memory
         self.moving = 0  # sandboxes whose clocks may run
-        self.is_taking_over = False  # if so, running clusters get less time
+        self.is_failing_over = False  # see `Failover.is_under_way`
         self.shares = 1  # every quiet sandbox has a turn once in so many ticks
         self.busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes rest
         self.replayed: dict[UUID, float] = {}  # real clock at which older history was last replayed
@@ -385,7 +385,7 @@ class Worker:
         self.ticks += 1
         self.moving = sum(sandbox.is_moving for sandbox in self.sandboxes.values())
         self.shares = min(QUIET_TURN_MAX, -(-self.moving // CROWD)) or 1
-        if self.is_taking_over:
+        if self.is_failing_over:
             self.shares = QUIET_TURN_MAX
         turns = []
         for place, sandbox in enumerate(self.sandboxes.values()):
@@ -397,7 +397,7 @@ class Worker:
                 is_due
                 or is_in_use
                 or not sandbox.is_steady
-                or (sandbox.is_behind and not self.is_taking_over)
+                or (sandbox.is_behind and not self.is_failing_over)
             ):
                 turns.append(sandbox)
         return turns
@@ -541,7 +541,7 @@ class Worker:
 
     def wants_snapshot(self, sandbox: Sandbox) -> bool:
         is_dense = self.moving <= SNAPSHOTS_DENSE_UP_TO
-        return not self.is_taking_over and sandbox.branch.snapshots.wants(sandbox.cluster, is_dense)
+        return not self.is_failing_over and sandbox.branch.snapshots.wants(sandbox.cluster, is_dense)
 
     def travel(self, sandbox: Sandbox, ends: float) -> None:
         seek = sandbox.timeline.seek

@@ -1,6 +1,6 @@
 """Reads and writes the rows of sandboxes. All functions are synchronous; each writes in one transaction."""
 
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
@@ -95,7 +95,7 @@ class SavedSandbox:
     held: bool
     halted: bool
     undone: str
-    checkpoint: checkpoints.Restored | None = field(default=None, compare=False)
+    checkpoint: checkpoints.Restored | None
 
     @property
     def tape(self) -> Tape:
@@ -105,12 +105,6 @@ class SavedSandbox:
 
 def load(sandbox_id: UUID) -> SavedSandbox | None:
     """Load a sandbox with its checkpoint; None if it does not exist."""
-    saved = load_rows(sandbox_id)
-    return saved and replace(saved, checkpoint=checkpoints.load(sandbox_id, saved.tape, saved.position))
-
-
-def load_rows(sandbox_id: UUID) -> SavedSandbox | None:
-    """Load a sandbox without its checkpoint; None if it does not exist."""
     record = RECORD.first(id=sandbox_id)
     if record is None:
         return None
@@ -145,6 +139,7 @@ def load_rows(sandbox_id: UUID) -> SavedSandbox | None:
         record.held,
         record.halted,
         record.undone,
+        checkpoints.load(sandbox_id, tape, position),
     )
 
 

@@ -9,13 +9,11 @@ Heartbeats bypass the consumer and its count of unacknowledged messages.
 import asyncio
 import time
 from collections import deque
-from collections.abc import Awaitable, Callable, Container
+from collections.abc import Awaitable, Callable
 from contextlib import suppress
 from typing import Any
 
-from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.limits import ACCEPT_WAIT_MAX, BEAT_PERIOD, EARLY_BYTES_MAX
-from k8sarch.sharding.proxy import first_of
 from k8sarch.site.limits import TRY_AGAIN
 
 BEAT = '{"kind":"beat"}'
@@ -26,25 +24,17 @@ def wants_heartbeat(scope: dict[str, Any]) -> bool:
     return scope["type"] == "websocket" and b"beat=1" in scope["query_string"].split(b"&")
 
 
-def with_early_heartbeat(application: Application, deferred: Container[str] = ()) -> Application:
-    """Wrap `application` so that sockets get heartbeats while they wait to be accepted: for a takeover, or
+def with_early_heartbeat(application: Application) -> Application:
+    """Wrap `application` so that sockets get heartbeats while they wait to be accepted: during a failover, or
     behind a whole class. Otherwise their pages would give up, and all would have to wait again. A browser
-    also opens only one socket at a time.
-
-    Sockets with a path in `deferred` wait for the end of a takeover, so that clusters come back first.
-    """
+    also opens only one socket at a time."""
 
     async def waiting(scope: dict[str, Any], receive: Callable, send: Callable) -> None:
         if not wants_heartbeat(scope):
             await application(scope, receive, send)
             return
-        is_deferred = scope["path"] in deferred and host.takeover.is_under_way
-        lobby = Lobby(await receive(), receive, send, 0 if is_deferred else BEAT_PERIOD)
+        lobby = Lobby(await receive(), receive, send)
         try:
-            if is_deferred:
-                await first_of(host.takeover.wait_for_end(), asyncio.shield(lobby.task))
-                if lobby.task.done():  # the socket has closed
-                    return
             await application(scope, lobby.receive, lobby.send)
         finally:
             lobby.task.cancel()
@@ -53,14 +43,14 @@ def with_early_heartbeat(application: Application, deferred: Container[str] = ()
 
 
 class Lobby:
-    """Accepts a socket if the application takes longer than `patience` seconds to answer, and sends
+    """Accepts a socket if the application takes longer than BEAT_PERIOD to answer, and sends
     heartbeats until it does. Nothing else is sent before the application has checked the socket."""
 
-    def __init__(self, opening: dict[str, Any], receive: Callable, send: Callable, patience: float) -> None:
+    def __init__(self, opening: dict[str, Any], receive: Callable, send: Callable) -> None:
         self.received = deque([opening])  # messages that the application has not read yet
         self.receive_on, self.send_on = receive, send
         self.has_accepted = False
-        self.task = asyncio.get_running_loop().create_task(self.wait(patience))
+        self.task = asyncio.get_running_loop().create_task(self.wait())
 
     async def receive(self) -> dict[str, Any]:
         return self.received.popleft() if self.received else await self.receive_on()
@@ -73,8 +63,8 @@ class Lobby:
             message = {"code": TRY_AGAIN, **message}  # the page tries again, as after a refused handshake
         await self.send_on(message)
 
-    async def wait(self, patience: float) -> None:
-        await asyncio.sleep(patience)
+    async def wait(self) -> None:
+        await asyncio.sleep(BEAT_PERIOD)
         self.has_accepted = True
         await self.send_on({"type": "websocket.accept"})
         size, ends = 0, time.monotonic() + ACCEPT_WAIT_MAX

@@ -1,7 +1,6 @@
 """Options, markers, order and fixtures of all tests. See also `support/plugin.py`."""
 
 import gc
-import sys
 from collections.abc import Generator
 from pathlib import Path
 
@@ -9,6 +8,7 @@ import pytest
 from django.conf import settings
 from django.utils import translation
 
+from k8sarch.sandbox.engine.host import Host, host
 from k8sarch.sandbox.limits import GC_THRESHOLDS
 from tests.support.servers import Server
 from tests.support.teardown import database_teardown
@@ -90,14 +90,14 @@ def own_language():
 
 
 @pytest.fixture(autouse=True)
-def own_clusters():
-    """Clusters that a test leaves open would go on computing in those after it."""
+def new_host():
+    """Leave a new host for the next test, which has another event loop. Only process-wide caches are kept."""
     yield
-    if "k8sarch.sandbox.engine.host" in sys.modules:
-        host = sys.modules["k8sarch.sandbox.engine.host"].host
-        for sandbox_id in list(host.worker.sandboxes):
-            host.forget_parts(sandbox_id)
-            host.dispose(host.worker.close(sandbox_id))
+    for sandbox in host.worker.sandboxes.values():
+        sandbox.timeline.dispose()
+    fresh = Host()
+    fresh.worker.templates, fresh.collector = host.worker.templates, host.collector
+    host._wrapped = fresh
 
 
 @pytest.fixture

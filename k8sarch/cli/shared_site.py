@@ -60,7 +60,7 @@ def join(router: Router, loop: asyncio.AbstractEventLoop, stop: Callable[[], Non
     it hand over its shards at once. `stop` then ends the web server."""
     static = getattr(staticfiles_storage, "manifest_hash", "")
     try:
-        process.register(f"{release()[:6]}.{static[:6]}", loop)
+        process.register(f"{release()[:6]}.{static[:6]}", loop, router)
     except DatabaseError as error:
         sys.exit(f"PostgreSQL (DATABASE_URL) cannot be used: {first_line(error)}. {env.NOTHING}")
     connection.close()  # from now on, the event loop runs in this thread

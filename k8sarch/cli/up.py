@@ -97,7 +97,7 @@ def run(arguments: list[str]) -> int:
 
     def warm_up() -> None:
         """Prepare shared data for some milliseconds. In between, the server answers requests."""
-        if host.opening:  # people are waiting for these clusters
+        if host.lifecycle.opening:  # people are waiting for these clusters
             return
         ends = time.perf_counter() + WARMS_FOR
         for _ in steps:

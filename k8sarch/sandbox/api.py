@@ -91,7 +91,7 @@ def open_fresh_for_lesson(owner: str, lesson: str, name: str, spec: dict[str, An
 
 async def close_removed(sandbox_id: UUID) -> None:
     """Unload a sandbox whose rows are deleted, and tell its viewers."""
-    await host.forget(sandbox_id)
+    await host.lifecycle.close_deleted(sandbox_id)
 
 
 def record_of(sandbox_id: UUID) -> SandboxRecord | None:
@@ -574,7 +574,7 @@ def _close_removed(gone: list[UUID]) -> None:
 
     async def forget() -> None:
         for sandbox_id in gone:
-            await host.forget(sandbox_id)
+            await host.lifecycle.close_deleted(sandbox_id)
 
     if gone:
         transaction.on_commit(lambda: async_to_sync(forget)())

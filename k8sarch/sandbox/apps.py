@@ -1,6 +1,5 @@
 """Configures the Django app of the sandboxes."""
 
-from functools import partial
 from pathlib import Path
 
 from django.apps import AppConfig
@@ -16,12 +15,17 @@ class SandboxConfig(AppConfig):
     label = "sandbox"
 
     def ready(self) -> None:
-        from k8sarch.sandbox.engine import handover, scheduled_faults
-        from k8sarch.sandbox.engine.host import host
-        from k8sarch.sharding.process import process  # these need the models
+        # These modules need the models.
+        from k8sarch.sandbox.engine import scheduled_faults
+        from k8sarch.sandbox.engine.host import host, ticked
+        from k8sarch.sharding.leases import Ownership
+        from k8sarch.sharding.process import ownership_polled
 
-        host.on_tick.append(partial(scheduled_faults.on_tick, host))
-        process.on_ownership.append(partial(handover.on_ownership, host))
+        def release_locks(ownership: Ownership, **kwargs: object) -> None:
+            host.failover.release_locks(ownership)
+
+        ticked.connect(scheduled_faults.on_tick)
+        ownership_polled.connect(release_locks, weak=False, dispatch_uid="release_locks")
         CLUSTERS.set_function(lambda: len(host.worker.sandboxes))
         WATCHED.set_function(lambda: len(host.connections.by_sandbox))
         if settings.METER_FILE:

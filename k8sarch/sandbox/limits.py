@@ -110,7 +110,7 @@ GC_THRESHOLDS = (2_500, 200, 20)
 CLOSED_MAX = 50  # sandboxes closed before a full collection, even if somebody waits: about 300 MiB
 # Real seconds after which a closed sandbox is freed without a collection. Requests that wait for the database
 # may still use it until then.
-DISMANTLED_AFTER = 5.0
+DISPOSED_AFTER = 5.0
 START_OVER_PERIOD = 1.0  # real seconds between two restarts of one sandbox: each leaves a cluster to free
 COLLECTIONS_WHEN_IDLE = 200  # collections of new objects before a full one while nobody watches a sandbox
 COLLECTIONS_MAX = 30_000  # the same while somebody does: an hour of a class of a hundred
@@ -149,7 +149,7 @@ IDLE_MAX = 1_800  # real seconds without a viewer until a sandbox is unloaded (i
 UNUSED_MAX = 40  # sandboxes without a viewer that stay in memory; a busy one takes about 25 MiB
 # real seconds without a viewer in which that limit does not apply: a class may be reloading
 UNUSED_KEPT = 60.0
-BEGIN_AGAIN = 1.0  # real seconds until the clock task restarts after an error
+RESTART_DELAY = 1.0  # real seconds until the clock task restarts after an error
 CLOCK_PERIOD = 1.0  # real seconds between two saves of the clocks
 # Up to CLOCKS_SAVED clocks are saved in every CLOCK_PERIOD. With more, quiet ones wait for up to
 # CLOCKS_WAIT_MAX periods. After a crash, each page reports how far its cluster had run.

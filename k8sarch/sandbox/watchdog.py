@@ -65,7 +65,11 @@ class Watchdog:
         # the mark of this process, then the mark of the last process that died in a step
         self.marks: mmap.mmap | None = None
         # runs stuck_step.py; ends when its standard input is closed
-        self.marker: subprocess.Popen | None = None
+        self.marker: subprocess.Popen[bytes] | None = None
+
+    @property
+    def is_open(self) -> bool:
+        return self.marks is not None
 
     def open(self, folder: Path) -> Place | None:
         """Start watching, with a file in `folder`. Returns the step in which the last process died, if a

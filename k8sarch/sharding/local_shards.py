@@ -25,7 +25,7 @@ from k8sarch.sharding.limits import (
     SOCKETS_A_PROCESS,
 )
 from k8sarch.sharding.models import CLASS
-from k8sarch.sharding.process import process
+from k8sarch.sharding.process import ownership_polled, process
 from k8sarch.site.limits import MOVED, TRY_AGAIN
 
 log = logging.getLogger(__name__)
@@ -74,7 +74,7 @@ class LocalShards:
         self.polled_at = 0.0  # when the reading of `process.ownership` began
         self.deadline = 0.0  # of leaving
         self.moved = 0.0  # when a class last came or was passed on
-        process.on_ownership.append(self.follow)
+        ownership_polled.connect(self.follow)
 
     @contextmanager
     def visit(self, route: Route, scope: dict[str, Any], send: Any) -> Iterator[Visit]:
@@ -105,12 +105,12 @@ class LocalShards:
             shard_arrived.send(type(self), key=shard)
         self.used[shard] = time.monotonic()
 
-    def follow(self, ownership: Ownership, begun: float) -> None:
+    def follow(self, ownership: Ownership, polled_at: float, **kwargs: object) -> None:
         """Forget the shards that this process no longer owns. Add those that it got without a request. If
         such a shard is a class, another process has given it up, and its pages are about to come."""
-        self.polled_at = begun
+        self.polled_at = polled_at
         for shard in [
-            shard for shard, used in self.used.items() if shard not in ownership.shards and used < begun
+            shard for shard, used in self.used.items() if shard not in ownership.shards and used < polled_at
         ]:
             del self.used[shard]
             if shard.startswith(CLASS):
@@ -135,7 +135,7 @@ class LocalShards:
         since = time.monotonic() - (SHARD_IDLE_MAX_LEAVING if process.is_leaving else SHARD_IDLE_MAX)
         idle = [shard for shard, used in self.used.items() if used < since and shard not in self.users]
         if idle:
-            await process.ask(leases.release, process.me, idle)
+            await process.run_query(leases.release, process.me, idle)
 
     def class_sizes(self) -> Counter[str]:
         """Count the open sockets of each class."""
@@ -154,7 +154,9 @@ class LocalShards:
         if count <= SOCKETS_A_PROCESS:
             return
         shard, size = sizes.most_common()[-1]
-        if name := await process.ask(leases.pass_on, process.me, shard, min(count // 2, count - 2 * size)):
+        if name := await process.run_query(
+            leases.pass_on, process.me, shard, min(count // 2, count - 2 * size)
+        ):
             log.info("The classes here have %d sockets, so %s now serves %s.", count, name, shard)
             self.moved = time.monotonic()
 
@@ -162,7 +164,7 @@ class LocalShards:
         """Close the sockets whose user has signed out, lost a right, or changed shards."""
         for visit in list(self.sockets):
             if time.monotonic() - visit.checked > RECHECK_PERIOD and visit in self.sockets:
-                if await process.ask(self.identify, visit.scope) != visit.route:
+                if await process.run_query(self.identify, visit.scope) != visit.route:
                     await visit.close(TRY_AGAIN)
                 visit.checked = time.monotonic()
 
@@ -173,7 +175,7 @@ class LocalShards:
         process.is_leaving, self.deadline = True, time.monotonic() + seconds
         log.info("Leaving within %d s. This process still serves %d shards.", seconds, len(self.used))
         with suppress(DatabaseError):  # the next heartbeat says it, too
-            await process.ask(lambda: leases.renew(process.me, is_leaving=True))
+            await process.run_query(lambda: leases.renew(process.me, is_leaving=True))
         while self.used and time.monotonic() < self.deadline:
             await asyncio.sleep(POLL_PERIOD)
         process.is_handing_over = True
@@ -190,14 +192,14 @@ class LocalShards:
     async def hand_over(self) -> None:
         """Give the classes to other processes, release the other shards, and save and close all sandboxes."""
         with suppress(IntegrityError):  # a successor has just ended; then the classes are released, too
-            await process.ask(leases.give_to_successors, [process.me])
+            await process.run_query(leases.give_to_successors, [process.me])
         ends = time.monotonic() + CLOSING_SECONDS_MAX
         while time.monotonic() < ends:
-            ownership = await process.ask(leases.read_ownership, process.me)
+            ownership = await process.run_query(leases.read_ownership, process.me)
             if not ownership.shards and not ownership.sandboxes:
                 return
-            await process.ask(leases.release, process.me, ownership.shards)
-            await process.ask(leases.close_all, process.me)
+            await process.run_query(leases.release, process.me, ownership.shards)
+            await process.run_query(leases.close_all, process.me)
             await asyncio.sleep(POLL_PERIOD)
 
 

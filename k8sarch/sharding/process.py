@@ -12,12 +12,13 @@ import time
 from collections.abc import Callable, Iterable
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
-from typing import Any, TypeVar
+from typing import Any, NamedTuple, Protocol, TypeVar
 from uuid import UUID
 
 from asgiref.sync import sync_to_async
 from django.conf import settings
 from django.db import DatabaseError, connections
+from django.dispatch import Signal
 from prometheus_client import Counter, Gauge
 
 from k8sarch.database.transactions import transaction_begun
@@ -41,10 +42,26 @@ TAKEOVERS = Counter("k8sarch_takeovers", "Dead processes that this one has remov
 HEARTBEAT_FAILURES = Counter("k8sarch_heartbeat_failures", "Heartbeats that did not reach the database")
 SHARDS = Gauge("k8sarch_shards", "Classes and people that this process owns")
 
+ownership_polled = Signal()
+"""Sent in the event loop with each new `ownership`, and `polled_at`: when its query began (monotonic)."""
+
+
+class SocketCounts(NamedTuple):
+    """The open WebSockets that a process serves itself, and those that it proxies to others."""
+
+    sockets: int
+    proxied: int
+
+
+class Load(Protocol):
+    """What a process reports to the others with each heartbeat."""
+
+    def socket_counts(self) -> SocketCounts:
+        """Called in the heartbeat thread."""
+
 
 class ThisProcess:
-    """`ownership` is what the database said last. `on_ownership` is called in the event loop with each new
-    one, and with the monotonic time at which its reading began. `counts` returns fields for its row."""
+    """The lease of this process. `ownership` is the result of the last poll."""
 
     loop: asyncio.AbstractEventLoop
 
@@ -53,8 +70,6 @@ class ThisProcess:
         self.is_leaving = False
         self.is_handing_over = False  # it is about to exit, so it need not free memory
         self.ownership = Ownership({}, frozenset(), {})
-        self.on_ownership: list[Callable[[Ownership, float], None]] = []
-        self.counts: Callable[[], dict[str, int]] = dict
         self.threads = ThreadPoolExecutor(DATABASE_THREADS, "shards")
         self.has_ended = threading.Event()
         self.loop_turned = 0.0  # monotonic
@@ -68,20 +83,20 @@ class ThisProcess:
         assert self.id is not None, "the process has registered"
         return self.id
 
-    def register(self, release: str, loop: asyncio.AbstractEventLoop) -> None:
+    def register(self, release: str, loop: asyncio.AbstractEventLoop, load: Load) -> None:
         """Take a lease and keep it. From now on, every transaction checks it."""
         self.id = leases.register(settings.PROCESS_NAME, settings.PROCESS_ADDRESS, release)
         self.loop, self.loop_turned = loop, time.monotonic()
         transaction_begun.connect(self.fence)
-        threading.Thread(target=self.beat, name="heartbeat", daemon=True).start()
+        threading.Thread(target=self.beat, args=[load], name="heartbeat", daemon=True).start()
 
     async def unregister(self) -> None:
         """Give up the lease. If the database cannot be reached, it runs out instead."""
         self.has_ended.set()
         with suppress(DatabaseError):
-            await self.ask(leases.unregister, self.me)
+            await self.run_query(leases.unregister, self.me)
 
-    async def ask(self, query: Callable[..., Result], *arguments: Any) -> Result:
+    async def run_query(self, query: Callable[..., Result], *arguments: Any) -> Result:
         """Run a function that uses the database. It does not wait for the queries of open sockets."""
         return await sync_to_async(query, thread_sensitive=False, executor=self.threads)(*arguments)
 
@@ -96,7 +111,7 @@ class ThisProcess:
                 self.loop.call_soon_threadsafe(exit_as_dead)
             raise
 
-    def beat(self) -> None:
+    def beat(self, load: Load) -> None:
         """Renew the lease each second, and take over from processes that do not. Check more often while
         one of them is late.
 
@@ -112,7 +127,7 @@ class ThisProcess:
                 continue
             cpu = (time.process_time() - used) / (time.monotonic() - last)
             try:
-                leases.renew(self.me, is_leaving=self.is_leaving, cpu=cpu, **self.counts())
+                leases.renew(self.me, is_leaving=self.is_leaving, cpu=cpu, **load.socket_counts()._asdict())
                 now = time.monotonic()
                 if now - last > LEASE / 2:
                     works_since = now
@@ -163,22 +178,21 @@ class ThisProcess:
         while True:
             begun = time.monotonic()
             with suppress(DatabaseError):  # the heartbeat logs it
-                self.ownership = await self.ask(leases.read_ownership, self.me)
+                self.ownership = await self.run_query(leases.read_ownership, self.me)
                 SHARDS.set(len(self.ownership.shards))
-                for listener in self.on_ownership:
-                    listener(self.ownership, begun)
+                ownership_polled.send(type(self), ownership=self.ownership, polled_at=begun)
             await asyncio.sleep(POLL_PERIOD)
 
     async def claim(self, key: str) -> None:
         """Own this shard, unless another process does. Raises DatabaseError."""
         if self.id is not None:
-            await self.ask(leases.claim, self.id, key)
+            await self.run_query(leases.claim, self.id, key)
 
     async def lock_sandbox(self, sandbox_id: UUID) -> bool:
         """Wait until no other process has the sandbox in memory, and lock it. Returns False if that takes too
         long. Raises DatabaseError."""
         ends, wait = time.monotonic() + TAKEOVER_WAIT_MAX, RETRY_PERIOD
-        while self.id is not None and not await self.ask(leases.lock_sandbox, self.id, sandbox_id):
+        while self.id is not None and not await self.run_query(leases.lock_sandbox, self.id, sandbox_id):
             if time.monotonic() > ends:
                 return False
             await asyncio.sleep(wait)

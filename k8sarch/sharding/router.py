@@ -20,7 +20,7 @@ from k8sarch.sharding.leases import Ownership
 from k8sarch.sharding.limits import HOPS_MAX, LOOKUPS_AT_ONCE, POLL_PERIOD, RETRY_PERIOD, TAKEOVER_WAIT_MAX
 from k8sarch.sharding.local_shards import LocalShards, Route
 from k8sarch.sharding.models import Process
-from k8sarch.sharding.process import process
+from k8sarch.sharding.process import SocketCounts, ownership_polled, process
 from k8sarch.sharding.proxy import Message, Proxy, Receive, Scope, Send
 from k8sarch.site.fair_queue import FairQueue
 from k8sarch.site.limits import MOVED
@@ -49,8 +49,7 @@ class Router:
         self.local_shards = LocalShards(self.identify)
         self.turns = FairQueue(LOOKUPS_AT_ONCE)
         self.proxies: dict[asyncio.Timeout, tuple[Process, float, str]] = {}  # → owner, since, type of scope
-        process.on_ownership.append(self.break_dead_proxies)
-        process.counts = self.count_sockets
+        ownership_polled.connect(self.break_dead_proxies)
         PROXIED.set_function(lambda: len(self.proxies))
 
     async def run(self) -> None:
@@ -73,7 +72,7 @@ class Router:
         while hops < HOPS_MAX and time.monotonic() < ends:
             try:
                 async with self.turns.turn(network_in(scope)):
-                    route, owner = await process.ask(self.find_owner, scope, known)
+                    route, owner = await process.run_query(self.find_owner, scope, known)
             except DataError:
                 await refuse(scope, send, 400, NOT_READABLE)
                 return
@@ -118,17 +117,17 @@ class Router:
                     del self.proxies[breaker]
         return False
 
-    def break_dead_proxies(self, ownership: Ownership, begun: float) -> None:
+    def break_dead_proxies(self, ownership: Ownership, polled_at: float, **kwargs: object) -> None:
         """A process that hangs, or whose machine is gone, does not close its connections."""
         for breaker, (owner, since, _type) in self.proxies.items():
-            if owner.id not in ownership.releases and since < begun and not breaker.expired():
+            if owner.id not in ownership.releases and since < polled_at and not breaker.expired():
                 breaker.reschedule(0)
                 process.note_failure(owner.id)
 
-    def count_sockets(self) -> dict[str, int]:
+    def socket_counts(self) -> SocketCounts:
         """Called in the thread of the heartbeat."""
         proxied = sum(kind == "websocket" for _owner, _since, kind in list(self.proxies.values()))
-        return {"sockets": len(self.local_shards.sockets), "proxied": proxied}
+        return SocketCounts(len(self.local_shards.sockets), proxied)
 
 
 async def opening_of(receive: Receive) -> Message:

@@ -183,7 +183,7 @@ async def test_sent_fork_becomes_a_branch_with_the_same_history(is_alive):
     await host.act(record.id, command_from("kubectl delete pod -n shop --all"))
     before = host.worker.sandboxes[record.id].cluster.digest
     if not is_alive:
-        await host.unload(record.id)
+        await host.lifecycle.unload(record.id)
 
     sent = await sandboxes.send_branch(copy=copy.id, source=record.id, position=position, name="x")
 

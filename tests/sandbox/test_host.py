@@ -12,8 +12,7 @@ from channels.testing import WebsocketCommunicator
 
 from k8sarch.asgi import application
 from k8sarch.cluster import ClusterSpec, Tape, WorldSnapshot, command_from, spec_from
-from k8sarch.sandbox.engine import host as host_module
-from k8sarch.sandbox.engine import questions, saving, worker
+from k8sarch.sandbox.engine import questions, saving, slicer, worker
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.saving import place_of
 from k8sarch.sandbox.engine.worker import Worker
@@ -300,28 +299,26 @@ async def forked(viewer: Viewer) -> dict:
 
 
 async def test_sandbox_without_viewers_makes_room_for_others(monkeypatch):
-    monkeypatch.setattr("k8sarch.sandbox.engine.host.SANDBOXES_ALIVE_MAX", len(host.worker.sandboxes) + 1)
+    monkeypatch.setattr("k8sarch.sandbox.engine.lifecycle.SANDBOXES_ALIVE_MAX", 1)
     first, second = await sandbox_of("a"), await sandbox_of("b")
     await host.open(first.id)  # as a page that prints it does: nobody joins, and nobody leaves
 
-    assert host.has_place_for(second.id, network="")
+    assert host.admission.has_place_for(second.id, network="")
     await host.open(second.id)
 
     assert second.id in host.worker.sandboxes
 
 
 async def test_socket_without_hello_leaks_no_state():
-    left, locks = set(host.left), set(host.locks)
     async with Viewer("/ws/home/"):
         pass
 
-    assert set(host.left) <= left and set(host.locks) <= locks
+    assert not host.lifecycle.unwatched_since and not host.lifecycle._locks
 
 
 async def test_opening_sandboxes_run_one_slice_per_loop_iteration(monkeypatch):
     """Otherwise a hundred slices would follow each other, and nothing else would run for half a second."""
-    monkeypatch.setattr(host_module, "SLICE", 0)
-    host.know_loop()
+    monkeypatch.setattr(slicer, "SLICE", 0)
     passes, computed_in = 0, []
 
     def opening():
@@ -336,7 +333,7 @@ async def test_opening_sandboxes_run_one_slice_per_loop_iteration(monkeypatch):
             await asyncio.sleep(0)
 
     other = asyncio.create_task(other_work())
-    await asyncio.gather(*(host.in_slices(opening()) for _ in range(20)))
+    await asyncio.gather(*(host.slicer.run(opening()) for _ in range(20)))
     other.cancel()
 
     assert len(set(computed_in)) == len(computed_in) == 100
@@ -362,7 +359,7 @@ async def test_command_queued_behind_start_over_runs_in_the_new_attempt():
 async def test_starting_over_needs_no_full_garbage_collection(monkeypatch):
     """A full collection would stop all clusters for seconds."""
     monkeypatch.setattr("k8sarch.sandbox.engine.host.START_OVER_PERIOD", 0.0)
-    monkeypatch.setattr("k8sarch.sandbox.engine.host.DISMANTLED_AFTER", 0.0)
+    monkeypatch.setattr("k8sarch.sandbox.engine.lifecycle.DISPOSED_AFTER", 0.0)
     record = await sandbox_of("a")
     before, closed = await host.open(record.id), host.worker.closed
     for _ in range(5):
@@ -410,7 +407,7 @@ async def test_fork_above_the_limit_per_attempt_is_refused(monkeypatch):
     [(ValueError("a bug"), "restarting it"), (OSError("the disk is full"), "cannot save the clocks")],
 )
 async def test_clock_runs_after_saving_fails(monkeypatch, caplog, error, logged):
-    monkeypatch.setattr("k8sarch.sandbox.engine.host.BEGIN_AGAIN", 0)
+    monkeypatch.setattr("k8sarch.sandbox.engine.host.RESTART_DELAY", 0)
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await viewer.send({"do": "hello"})
@@ -466,7 +463,7 @@ async def test_saver_moves_old_snapshots_to_disk(monkeypatch, tmp_path):
     first, *between, newest = sandbox.branch.snapshots.kept
 
     while host.worker.snapshot_to_pack() is not None:
-        await host.saver.save(host.unload_idle)  # as it is done each second
+        await host.saver.save(host.lifecycle.unload_idle)  # as it is done each second
 
     assert all(isinstance(step.world, StoredSnapshot) for step in between)
     assert isinstance(first.world, WorldSnapshot) and isinstance(newest.world, WorldSnapshot)
@@ -531,7 +528,7 @@ async def test_handover_skips_the_checkpoint_if_replaying_is_faster(seconds, has
     host.worker.run_folding(sandbox, sandbox.cluster.now + seconds * 1_000_000)
     left = sandbox.cluster.now, sandbox.cluster.digest
 
-    await host.unload(sandbox.id, is_wanted=True)
+    await host.lifecycle.hand_over(sandbox.id)
     again = await host.open(sandbox.id)
 
     assert bool(await sync_to_async(checkpoints.shelf().read)(sandbox.id)) == has_checkpoint
@@ -558,7 +555,7 @@ async def test_positions_are_saved_less_often_under_load(monkeypatch):
 
     for _ in range(4):
         await SandboxRecord.objects.aupdate(position=0)
-        await saver.save(host.unload_idle)
+        await saver.save(host.lifecycle.unload_idle)
         saved.append(await SandboxRecord.objects.filter(position__gt=0).acount())
         fast.playback.speed, left.viewers = 60, 0
 

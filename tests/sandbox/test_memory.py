@@ -5,7 +5,7 @@ from uuid import UUID
 
 import pytest
 
-from k8sarch.sandbox.engine import host as host_module
+from k8sarch.sandbox.engine import lifecycle
 from k8sarch.sandbox.engine.host import Host
 from k8sarch.sandbox.limits import UNUSED_KEPT
 from k8sarch.sandbox.storage import checkpoint_files
@@ -14,7 +14,7 @@ from tests.sandbox.test_host import sandbox_of
 
 @pytest.mark.django_db(transaction=True)
 async def test_least_recently_used_sandboxes_are_unloaded(monkeypatch):
-    monkeypatch.setattr(host_module, "UNUSED_MAX", 2)
+    monkeypatch.setattr(lifecycle, "UNUSED_MAX", 2)
     host, names = Host(), []
     for owner in "abcd":
         names.append((await sandbox_of(owner)).id)
@@ -23,9 +23,9 @@ async def test_least_recently_used_sandboxes_are_unloaded(monkeypatch):
 
     oldest = host.worker.sandboxes[names[0]]
     for name in names:
-        host.left[name] -= UNUSED_KEPT
-    host.left[names[0]] -= 1
-    await host.unload_idle()
+        host.lifecycle.unwatched_since[name] -= UNUSED_KEPT
+    host.lifecycle.unwatched_since[names[0]] -= 1
+    await host.lifecycle.unload_idle()
 
     assert list(host.worker.sandboxes) == names[2:]
     assert not oldest.cluster.world.machines, "its memory is free, not only out of reach"

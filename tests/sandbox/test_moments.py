@@ -111,7 +111,7 @@ async def test_moment_is_unchanged_after_its_sandbox_is_deleted():
     sandbox = host.worker.sandboxes[moment.sandbox]
     host.worker.run_folding(sandbox, 300_000_000)
     await sync_to_async(store.delete)(moment.sandbox)
-    await host.forget(moment.sandbox)
+    await host.lifecycle.close_deleted(moment.sandbox)
 
     again = await sync_to_async(moments.found)(moments.token_of(moment))
 
@@ -273,7 +273,7 @@ async def test_moment_times_out_waiting_for_other_moments(monkeypatch):
     moment = await create_moment()
     monkeypatch.setattr(engine_moments, "MOMENT_PATIENCE", 0.0)
 
-    async with host.one_moment.turn("another network"):
+    async with host.moment_queue.turn("another network"):
         with pytest.raises(moments.NoMoment, match="other moments"):
             await engine_moments.keep(host, moment.sandbox, "a", None)
 
@@ -426,8 +426,8 @@ async def test_tape_download_returns_503_on_a_full_server(monkeypatch):
     client = AsyncClient()
     client.cookies["k8sarch_session"] = (await cookie_of("a")).partition("=")[2]
     for name in list(host.worker.sandboxes):
-        await host.unload(name)
-    monkeypatch.setattr("k8sarch.sandbox.engine.host.SANDBOXES_ALIVE_MAX", 0)
+        await host.lifecycle.unload(name)
+    monkeypatch.setattr("k8sarch.sandbox.engine.lifecycle.SANDBOXES_ALIVE_MAX", 0)
 
     response = await client.get(f"/sandboxes/{record.id}/tape/")
 

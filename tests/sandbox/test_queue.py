@@ -8,10 +8,9 @@ from asgiref.sync import sync_to_async
 
 from courses.models import Classroom, Learner, Membership
 from k8sarch.sandbox import limits
-from k8sarch.sandbox.engine import host as host_module
-from k8sarch.sandbox.engine import queue as queue_module
+from k8sarch.sandbox.engine import admission, lifecycle
+from k8sarch.sandbox.engine.admission import Capacity, Queue
 from k8sarch.sandbox.engine.host import host
-from k8sarch.sandbox.engine.queue import Queue, Room
 from k8sarch.sandbox.web import consumers
 from tests.sandbox.test_host import Viewer, cookie_of, sandbox_of
 
@@ -27,22 +26,15 @@ async def page_of(owner: str) -> Viewer:
 
 @pytest.fixture
 def one_place(monkeypatch):
-    """Return a function that leaves the server with one free place, which is not reserved after use."""
-    monkeypatch.setattr(host_module, "PLACE_KEPT", 0.0)
-
-    async def limited() -> None:
-        for name in list(host.worker.sandboxes):
-            await host.unload(name)
-        monkeypatch.setattr(host_module, "SANDBOXES_ALIVE_MAX", 1)
-
-    return limited
+    """A server that runs one cluster, and gives its place away at once."""
+    monkeypatch.setattr(lifecycle, "PLACE_KEPT", 0.0)
+    monkeypatch.setattr(lifecycle, "SANDBOXES_ALIVE_MAX", 1)
 
 
 class TestFullServer:
     pytestmark = socket_test
 
     async def test_queued_pages_get_their_position_and_enter_in_order(self, one_place):
-        await one_place()
         first, second, third = [await page_of(owner) for owner in "abc"]
         async with second, third:
             async with first:
@@ -62,7 +54,6 @@ class TestFullServer:
         assert projection["rights"] == "drive"
 
     async def test_newcomer_does_not_overtake_a_called_page(self, one_place):
-        await one_place()
         first, second, late = [await page_of(owner) for owner in "abc"]
         async with second, late:
             async with first:
@@ -77,19 +68,18 @@ class TestFullServer:
         assert (answer["kind"], answer.get("place")) == ("queue", 1)
 
     async def test_opening_sandbox_takes_exactly_one_place(self, one_place):
-        await one_place()
         record, seen = await sandbox_of("a"), set()
 
         opening = asyncio.create_task(host.open(record.id))
         while not opening.done():
             await asyncio.sleep(0)
-            if host.opening:
-                seen.add((host.free_places(), host.has_place_for(record.id, network="")))
+            if host.lifecycle.opening:
+                seen.add((host.lifecycle.free_places(), host.admission.has_place_for(record.id, network="")))
 
         assert seen == {(0, True)}
 
     async def test_network_limit_does_not_apply_to_class_members(self, monkeypatch):
-        monkeypatch.setattr(queue_module, "NETWORK_ALIVE_MAX", 1)
+        monkeypatch.setattr(admission, "NETWORK_ALIVE_MAX", 1)
         first, second, learner = [await page_of(owner) for owner in "abc"]
         await join_class("c")
 
@@ -110,11 +100,11 @@ class TestFullServer:
         async with page:
             await page.send({"do": "hello"})
             await page.receive("projection")
-            assert host.room().visitors.total() == 1
+            assert host.admission.capacity().visitors.total() == 1
             page.socket.future.cancel()
             await asyncio.wait([page.socket.future])
 
-            assert host.room().visitors.total() == 0
+            assert host.admission.capacity().visitors.total() == 0
 
     async def test_visitor_connections_are_limited_per_network(self, monkeypatch):
         monkeypatch.setattr(consumers, "SOCKETS_A_NETWORK", 2)
@@ -182,9 +172,9 @@ def test_reloaded_page_keeps_its_position():
     queue = waiting("a", "b")
 
     queue.leave("a", "a", 100.0)
-    queue.due(Room(0), 100.0 + limits.PLACE_KEPT)
+    queue.due(Capacity(0), 100.0 + limits.PLACE_KEPT)
     queue.enter("a", "a, reloaded", no_op)
-    queue.due(Room(1), 101.0 + limits.PLACE_KEPT)
+    queue.due(Capacity(1), 101.0 + limits.PLACE_KEPT)
 
     assert called(queue) == ["a"]
 
@@ -193,9 +183,9 @@ def test_absent_page_is_skipped_and_then_removed():
     queue = waiting("a", "b")
 
     queue.leave("a", "a", 100.0)
-    queue.due(Room(1), 100.0)
+    queue.due(Capacity(1), 100.0)
     assert called(queue) == ["b"], "the first whose page is there"
-    queue.due(Room(0), 100.1 + limits.PLACE_KEPT)
+    queue.due(Capacity(0), 100.1 + limits.PLACE_KEPT)
 
     assert list(queue.tickets) == ["b"]
 
@@ -203,16 +193,16 @@ def test_absent_page_is_skipped_and_then_removed():
 def test_unanswered_call_expires():
     queue = waiting("a", "b")
 
-    queue.due(Room(1), 100.0)
-    queue.due(Room(1), 100.0 + limits.ANSWER_TO_CALL_MAX)
+    queue.due(Capacity(1), 100.0)
+    queue.due(Capacity(1), 100.0 + limits.ANSWER_TO_CALL_MAX)
     assert called(queue) == ["a"]
-    queue.due(Room(1), 100.1 + limits.ANSWER_TO_CALL_MAX)
+    queue.due(Capacity(1), 100.1 + limits.ANSWER_TO_CALL_MAX)
 
     assert called(queue) == list(queue.tickets) == ["b"]
 
 
 def test_queue_length_is_limited(monkeypatch):
-    monkeypatch.setattr("k8sarch.sandbox.engine.queue.QUEUE_MAX", 2)
+    monkeypatch.setattr("k8sarch.sandbox.engine.admission.QUEUE_MAX", 2)
     queue = waiting("a", "b")
 
     assert not queue.enter("c", "c", no_op)
@@ -220,7 +210,7 @@ def test_queue_length_is_limited(monkeypatch):
 
 
 def test_class_members_can_enter_a_queue_full_of_visitors(monkeypatch):
-    monkeypatch.setattr("k8sarch.sandbox.engine.queue.QUEUE_MAX", 2)
+    monkeypatch.setattr("k8sarch.sandbox.engine.admission.QUEUE_MAX", 2)
     queue = waiting("a", "b", network=HOSTILE)
 
     assert not queue.enter("c", "c", no_op, OTHER)
@@ -231,13 +221,13 @@ def test_class_members_are_called_before_visitors():
     queue = waiting("visitor", network=HOSTILE)
     queue.enter("learner", "learner", no_op)
 
-    queue.due(Room(1), 100.0)
+    queue.due(Capacity(1), 100.0)
 
     assert called(queue) == ["learner"]
 
 
 def test_visitors_get_half_of_the_places_and_a_quarter_per_network():
-    room = Room(limits.SANDBOXES_ALIVE_MAX)
+    room = Capacity(limits.SANDBOXES_ALIVE_MAX)
 
     started = dict.fromkeys((HOSTILE, OTHER, "203.0.113.0/24", ""), 0)
     for network in started:
@@ -252,15 +242,15 @@ def test_network_at_its_limit_does_not_block_other_networks():
     queue = waiting("a", "b", network=HOSTILE)
     queue.enter("other", "other", no_op, OTHER)
 
-    queue.due(Room(10, Counter({HOSTILE: limits.NETWORK_ALIVE_MAX - 1})), 100.0)
+    queue.due(Capacity(10, Counter({HOSTILE: limits.NETWORK_ALIVE_MAX - 1})), 100.0)
 
     assert called(queue) == ["a", "other"]
 
 
 def test_opening_sandbox_does_not_take_a_second_place():
     queue = waiting("a", "b")
-    queue.due(Room(1), 100.0)
+    queue.due(Capacity(1), 100.0)
 
-    queue.due(Room(1, opening={"a"}), 100.0)
+    queue.due(Capacity(1, opening={"a"}), 100.0)
 
     assert called(queue) == ["a", "b"]

@@ -81,8 +81,7 @@ async def test_fault_hits_loaded_and_unloaded_sandboxes_at_the_same_instant(outc
 
 async def test_fault_hits_a_sandbox_that_is_being_opened(outcomes):
     record = await record_of("a")
-    async with host.lock_of(record.id):
-        sandbox = await host.open_locked(record.id)  # its rows are read
+    async with host.lifecycle.locked(record.id) as sandbox:  # its rows are read
         del host.worker.sandboxes[record.id]  # and it is not there yet
         at = await schedule([record])
         host.worker.sandboxes[record.id] = sandbox
@@ -217,7 +216,7 @@ async def test_loaded_sandbox_without_rows_does_not_block_the_fault(outcomes):
         host.worker.sandboxes[record.id].schedule(fault)
     await SandboxRecord.objects.filter(id=gone.id).adelete()
 
-    host.begin()
+    host.start()
     await until(lambda: outcomes and gone.id not in host.worker.sandboxes)
 
     assert [(each.sandbox_id, each.state) for each in outcomes] == [(other.id, DONE)]
@@ -282,7 +281,7 @@ async def test_preparations_are_read_after_all_due_events(outcomes, monkeypatch)
     while sandbox.cluster.now < at:
         sandbox.cluster.run(at, events_max=1)  # as a slice may end: with more due at its instant
     sandbox.schedule(fault)
-    host.begin()
+    host.start()
     await until(lambda: outcomes)
 
     assert unread == [(0, 0)], "all that was due has happened, and is in the projection"

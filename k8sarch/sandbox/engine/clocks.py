@@ -33,13 +33,7 @@ async def in_memory(host: Host, ids: Iterable[UUID]) -> list[Sandbox]:
     """Return those of the sandboxes that are in memory. Waits for those that are being opened, because they
     may be opening from rows that were read before the change."""
     ids = list(ids)
-    await asyncio.gather(*(opened(host, each) for each in ids if each not in host.worker.sandboxes))
+    await asyncio.gather(
+        *(host.lifecycle.wait_until_unlocked(each) for each in ids if each not in host.worker.sandboxes)
+    )
     return [host.worker.sandboxes[each] for each in ids if each in host.worker.sandboxes]
-
-
-async def opened(host: Host, sandbox_id: UUID) -> None:
-    """Wait until the sandbox is open if somebody is opening it."""
-    lock = host.locks.get(sandbox_id)
-    if lock is not None and lock.locked():
-        async with host.lock_of(sandbox_id):
-            pass

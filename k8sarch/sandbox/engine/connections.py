@@ -6,6 +6,7 @@ for all connections that get it.
 
 import time
 from collections.abc import Callable
+from contextlib import suppress
 from typing import Any
 from uuid import UUID
 
@@ -18,7 +19,7 @@ Message = dict[str, Any]
 
 
 class Connections:
-    """All connections of this process. `on_lost` is called with each one that turns out to be closed."""
+    """All connections of this process. `on_lost` is called with each one that is or will be closed."""
 
     def __init__(self, on_lost: Callable[[UUID, Connection], None]) -> None:
         self.on_lost = on_lost
@@ -40,6 +41,15 @@ class Connections:
         connections.pop(connection, None)
         if not connections:
             self.by_sandbox.pop(sandbox_id, None)
+
+    async def close_all(self, sandbox_id: UUID) -> None:
+        """Close the sockets of a sandbox. Its pages reconnect."""
+        connections = list(self.of(sandbox_id))
+        for connection in connections:
+            self.on_lost(sandbox_id, connection)
+        for connection in connections:
+            with suppress(RuntimeError):  # it closed in the meantime
+                await connection.close(TRY_AGAIN)
 
     # Sending
 

@@ -50,7 +50,7 @@ class Copy:
             return
         gone, play.address = await sync_to_async(self.keep)(play)
         for sandbox_id in gone:
-            await self.host.forget(sandbox_id)
+            await self.host.lifecycle.close_deleted(sandbox_id)
 
     def keep(self, play: Play) -> tuple[list[UUID], str]:
         """Save the copy, with the replayed cluster as its checkpoint. Returns the IDs of copies that were
@@ -123,9 +123,8 @@ class Sent:
 async def fork_of(host: Host, sandbox_id: UUID, at: int) -> Fork:
     """Return what was done in the current branch of a copy that began at the instant `at`. Raises
     RequestError if the copy does not exist any more."""
-    await host.wait_for_arrival(await host.open(sandbox_id))
-    async with host.lock_of(sandbox_id):
-        sandbox = await host.open_locked(sandbox_id)
+    await (await host.open(sandbox_id)).wait_for_arrival()
+    async with host.lifecycle.locked(sandbox_id) as sandbox:
         branch = sandbox.branch
         if sandbox.is_past:
             return Fork(branch.tape.lines, at, branch.end, branch.digest, branch.bands)
@@ -138,7 +137,7 @@ async def send_branch(host: Host, *, source: UUID, attempt: int, branch: str, fo
     """Add a fork to the sandbox that it was copied from, as a new branch. If the owner has started over
     since then, or all letters are taken, it becomes a new sandbox of the owner, called `name`. Raises
     CannotSend."""
-    async with host.lock_of(source):
+    async with host.lifecycle.lock(source):
         kept = await sync_to_async(store.load)(source)
         if kept is None:
             raise CannotSend(_("The learner's sandbox no longer exists, so nothing was sent."))

@@ -49,9 +49,8 @@ async def keep(host: Host, sandbox_id: UUID, owner: str, of: str | None, network
     not exist any more.
     """
     await sync_to_async(moments.check_room)(owner)
-    await host.wait_for_arrival(await host.open(sandbox_id))
-    async with turn_of(host, network), host.lock_of(sandbox_id):
-        sandbox = await host.open_locked(sandbox_id)
+    await (await host.open(sandbox_id)).wait_for_arrival()
+    async with turn_of(host, network), host.lifecycle.locked(sandbox_id) as sandbox:
         if sandbox.stopped:
             raise moments.NoMoment(sandbox.stopped)
         if sandbox.hides:
@@ -73,7 +72,7 @@ async def turn_of(host: Host, network: str) -> AsyncIterator[None]:
     async with AsyncExitStack() as turn:
         try:
             async with asyncio.timeout(MOMENT_PATIENCE):
-                await turn.enter_async_context(host.one_moment.turn(network))
+                await turn.enter_async_context(host.moment_queue.turn(network))
         except TimeoutError:
             message = _("This server is saving other moments. Try again in a minute.")
             raise moments.NoMoment(message) from None
@@ -83,9 +82,8 @@ async def turn_of(host: Host, network: str) -> AsyncIterator[None]:
 async def tape_now(host: Host, sandbox_id: UUID) -> Tape:
     """Return the tape up to the instant that is shown, with its digest. Raises RequestError if the sandbox
     does not exist any more, or hides something that the tape tells."""
-    await host.wait_for_arrival(await host.open(sandbox_id))
-    async with host.lock_of(sandbox_id):
-        sandbox = await host.open_locked(sandbox_id)
+    await (await host.open(sandbox_id)).wait_for_arrival()
+    async with host.lifecycle.locked(sandbox_id) as sandbox:
         if sandbox.hides:
             raise RequestError(_(HIDDEN))
         if sandbox.stopped:  # because of a bug, for which this tape is the report

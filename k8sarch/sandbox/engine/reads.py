@@ -28,12 +28,12 @@ from k8sarch.sandbox.watchdog import TooMuchWork
 async def read(host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget) -> Any:
     """Return the fact ApiAnswered for this call, or None if no API server answers within CLIENT_READ_WITHIN.
     The computing time is taken from `budget`. Raises RequestError."""
-    await host.wait_for_arrival(sandbox)
-    await host.wait_for_rest(sandbox)
+    await sandbox.wait_for_arrival()
+    await sandbox.wait_for_rest()
     if sandbox.stopped:
         raise RequestError(_(sandbox.stopped))
     try:
-        return await host.in_slices(reading(host, sandbox, call, budget))
+        return await host.slicer.run(reading(host, sandbox, call, budget))
     except (Broken, CommandError, TooMuchWork) as error:
         raise RequestError(_(STOPPED)) from error
 

@@ -1,27 +1,45 @@
 """One sandbox in memory."""
 
+import asyncio
 import time
 from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, Protocol
 from uuid import UUID
 
-from k8sarch.cluster import Change, Cluster, Tape, in_short
+from django.utils.translation import gettext as _
+
+from k8sarch.cluster import Change, Cluster, Fact, Tape, in_short
 from k8sarch.explain import is_known
 from k8sarch.sandbox.engine.playback import Playback
 from k8sarch.sandbox.engine.tasks import OpenTask
-from k8sarch.sandbox.limits import QUIET_AFTER, Budget, reasons_budget
+from k8sarch.sandbox.limits import ARRIVAL_MAX, FRAME_PERIOD, QUIET_AFTER, Budget, reasons_budget
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.timers import Timers
 from k8sarch.sandbox.projection.turning_points import Named, Row
+from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.timeline.look_ahead import LookAhead
 from k8sarch.sandbox.timeline.messages import Ring
 from k8sarch.sandbox.timeline.timeline import Timeline
 from k8sarch.sandbox.watchdog import Place, watchdog
+from k8sarch.site.asgi_types import Receive, Scope, Send
 
 FAILURES_SHOWN = 4  # failed requests of one frame
+
+
+class ClientApi(Protocol):
+    """Serves the Kubernetes API of a sandbox to programs outside the site."""
+
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        """Serve a request or a WebSocket."""
+
+    def take(self, fact: Fact) -> None:
+        """Receive each new fact of the cluster. Some are responses to the programs."""
+
+    def disconnect(self) -> None:
+        """End all watches and WebSockets."""
 
 
 @dataclass(slots=True)
@@ -30,11 +48,13 @@ class Output:
 
     notices: list[dict[str, Any]] = field(default_factory=list)  # sent after the next frame
     last_change: int = 0  # number of the last change in a frame
-    last_state: tuple = ()  # instant and state in the last frame
+    last_state: tuple[object, ...] = ()  # instant and state in the last frame
     last_frame_at: float = 0.0  # real clock
     timers: Timers = field(default_factory=Timers)
     turning_points: dict[str, Row] = field(default_factory=dict)  # that were sent
-    turning_points_from: tuple = ()  # the recorded ones, the newest of them, and those that the lesson names
+    turning_points_from: tuple[
+        object, ...
+    ] = ()  # the recorded ones, the newest of them, and those that the lesson names
     next_turning_point: float = 0.0  # the instant of the next one that only needs time to pass
     failures: list[Change] = field(default_factory=list)  # failed requests since the last frame
     has_chatter: bool = True  # a viewer gets the routine messages, too
@@ -62,7 +82,7 @@ class Sandbox:
     stopped: str = ""  # why it cannot run any more, as a sentence
     overworked: Place | None = None  # the step that was interrupted; the host undoes its command
     undone: str = ""  # the command that was undone, until the learner continues
-    client_api: Any = None  # the SandboxGateway, once a program such as kubectl has connected
+    client_api: ClientApi | None = None  # once a program such as kubectl has connected
     is_revealed: bool = False  # its task was done: a cluster that hides its machines shows them from now on
     is_mute: bool = False  # it stopped, and its viewers know
     reasons: Budget = field(default_factory=reasons_budget)  # for questions and component views
@@ -123,6 +143,21 @@ class Sandbox:
     def is_quiet(self, now: float) -> bool:
         """Whether it is steady and has had no command shortly before the real instant `now`."""
         return now - self.acted_at > QUIET_AFTER and self.is_steady
+
+    async def wait_for_arrival(self, seconds_max: float = ARRIVAL_MAX) -> None:
+        """Wait until the sandbox shows the instant that it is on its way to. Raises RequestError if that
+        takes too long."""
+        ends = time.monotonic() + seconds_max
+        while self.timeline.seek is not None:
+            if time.monotonic() > ends:
+                raise RequestError(
+                    _("The cluster is still moving to another moment. Try again when it has arrived.")
+                )
+            await asyncio.sleep(FRAME_PERIOD)
+
+    async def wait_for_rest(self) -> None:
+        """Let other work run, for longer if the last computation for this sandbox took long."""
+        await asyncio.sleep(max(0.0, self.rests_until - time.perf_counter()))
 
     def schedule(self, fault: ScheduledFault | None) -> None:
         """Carry out `fault` at its instant; see scheduled_faults.py. None changes nothing."""

@@ -80,10 +80,6 @@ class Saver:
         self.one_write = asyncio.Lock()
         self.is_disk_refusing = False  # the last save failed
 
-    def forget_loop(self) -> None:
-        """Drop the task of an earlier event loop (tests)."""
-        self.task, self.one_write = None, asyncio.Lock()
-
     def opened(self, sandbox: Sandbox) -> None:
         """Remember the snapshot that the sandbox was opened from: its checkpoint, or else its template."""
         start = sandbox.branch.snapshots.best(sandbox.cluster.now)

@@ -151,8 +151,7 @@ async def open_all(host: Host, sandbox_ids: list[UUID], name: str) -> None:
         if knows(host, sandbox_id):
             continue
         try:
-            async with host.lock_of(sandbox_id):
-                sandbox = await host.open_locked(sandbox_id)
+            async with host.lifecycle.locked(sandbox_id) as sandbox:
                 if sandbox.fault is None:  # it was opened from rows that were read earlier
                     sandbox.schedule(await sync_to_async(fault_rows.fault_of)(sandbox_id))
         except (RequestError, SpecError) as error:
@@ -167,9 +166,9 @@ async def open_all(host: Host, sandbox_ids: list[UUID], name: str) -> None:
 # Carrying out
 
 
-def on_tick(host: Host) -> None:
+def on_tick(sender: Host, **kwargs: object) -> None:
     """Called after each tick: move the sandboxes towards their faults, and carry out those that are due."""
-    due = []
+    host, due = sender, []
     for sandbox in host.worker.sandboxes.values():
         if not sandbox.viewers and sandbox.is_moving:
             sandbox.absorb()  # no frame does it
@@ -216,7 +215,7 @@ async def outcome_of(host: Host, sandbox_id: UUID) -> Outcome | None:
     try:
         return await carry_out(host, sandbox_id)
     except ObjectDoesNotExist:  # its rows were deleted just now, perhaps by another process
-        await host.forget(sandbox_id)
+        await host.lifecycle.close_deleted(sandbox_id)
     except (DatabaseError, store.TooMany) as error:  # TooMany: the writer thread failed
         log.warning("the scheduled fault of sandbox %s was not saved", sandbox_id, exc_info=error)
     return None
@@ -232,13 +231,13 @@ async def turn(lock: asyncio.Lock) -> AsyncIterator[None]:
 
 
 async def carry_out(host: Host, sandbox_id: UUID) -> Outcome | None:
-    async with host.lock_of(sandbox_id):
+    async with host.lifecycle.lock(sandbox_id):
         sandbox = host.worker.sandboxes.get(sandbox_id)
         if sandbox is None or sandbox.fault is None:
             return None
         worker, fault = host.worker, sandbox.fault
         try:
-            async with turn(host.one_fault):
+            async with turn(host.fault_lock):
                 if not is_due(sandbox, fault):
                     return None  # the learner went elsewhere in the meantime
                 if not sandbox.stopped:  # finish everything else that is due here
@@ -248,7 +247,7 @@ async def carry_out(host: Host, sandbox_id: UUID) -> Outcome | None:
                 prepared = prepared_of(sandbox.projection, sandbox.cluster, lines)
                 given = [instructor_line(line) for line in lines]
             await writing.written(fault_rows.finish, sandbox_id, sandbox.branch, sandbox.cluster.now, given)
-            async with turn(host.one_fault):
+            async with turn(host.fault_lock):
                 for line in given:
                     worker.run_guarded(sandbox, worker.give, sandbox, command_from(line))
         finally:
@@ -284,16 +283,15 @@ async def go_to_event(
 async def follow(host: Host, sandbox_id: UUID, at: int | None, event: int, named: tuple[Named, ...]) -> None:
     """Let a sandbox go there with its class. A learner who views the past is brought back to the end."""
     try:
-        async with host.lock_of(sandbox_id):
-            sandbox = await host.open_locked(sandbox_id)
-            await host.wait_for_arrival(sandbox)
+        async with host.lifecycle.locked(sandbox_id) as sandbox:
+            await sandbox.wait_for_arrival()
             if sandbox.stopped or sandbox.fault is not None:
                 return
             missing = event if at is None else missing_events(sandbox, at, event, named)
             if missing > 0:
                 if sandbox.is_past:
                     go_live(host.worker, sandbox)
-                    await host.wait_for_arrival(sandbox)
+                    await sandbox.wait_for_arrival()
                 lead(sandbox, missing, named)
     except (RequestError, SpecError) as error:
         log.warning("sandbox %s does not follow its class: %s", sandbox_id, error)

@@ -33,8 +33,7 @@ UNDONE, KEPT = "undone", "kept"
 
 async def undo_own(host: Host, sandbox_id: UUID, at: int) -> None:
     """Undo everything from the instant `at` on, as the learner asks. Raises RequestError."""
-    async with host.lock_of(sandbox_id):
-        sandbox = await host.open_locked(sandbox_id)
+    async with host.lifecycle.locked(sandbox_id) as sandbox:
         if sandbox.stopped:
             raise RequestError(_(sandbox.stopped))
         if not sandbox.cluster.spec.arrival <= at <= scheduled_faults.end_of(sandbox):
@@ -67,8 +66,7 @@ async def undo_all(host: Host, sandbox_ids: list[UUID], name: str, at: int) -> N
 async def undo(host: Host, sandbox_id: UUID, name: str, at: int) -> None:
     """Undo the fault in one sandbox. Raises RequestError or TooMany if there is no room for another
     branch."""
-    async with host.lock_of(sandbox_id):
-        sandbox = await host.open_locked(sandbox_id)
+    async with host.lifecycle.locked(sandbox_id) as sandbox:
         if sandbox.fault is not None and sandbox.fault.name == name:
             await sync_to_async(fault_rows.cancel)(sandbox_id)
             scheduled_faults.end(sandbox, sandbox.fault, is_done=False)
@@ -84,7 +82,7 @@ async def continue_from_before(host: Host, sandbox: Sandbox, at: int, *, gives_u
     learner no longer needs what came after it."""
     timeline, playback = sandbox.timeline, sandbox.playback
     travel_requests.visit(host.worker, sandbox, at - 1)
-    await host.wait_for_arrival(sandbox, UNDO_ARRIVAL_MAX)
+    await sandbox.wait_for_arrival(UNDO_ARRIVAL_MAX)
     old = timeline.branch
     is_full = free_letter(timeline.branches) is None
     # otherwise only if nothing came after the instructor's commands

@@ -25,10 +25,6 @@ class Verdicts:
         self.waiting: dict[UUID, list[Verdict]] = {}
         self.tasks: set[asyncio.Task[None]] = set()
 
-    def forget_loop(self) -> None:
-        """Drop what belongs to an earlier event loop (tests)."""
-        self.waiting, self.tasks = {}, set()
-
     def listen(self, sandbox_id: UUID, viewer: object, listener: Listener) -> None:
         """Call `listener` with each verdict until the viewer leaves."""
         self.listeners.setdefault(sandbox_id, {})[viewer] = listener

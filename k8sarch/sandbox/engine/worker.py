@@ -94,6 +94,7 @@ class Worker:
         position: int,
         checkpoint: tuple[Cluster, Projection, World] | None = None,
         speed: float = 1,
+        *,
         is_paused: bool = False,
         branches: dict[str, Branch] | None = None,
         letter: str = FIRST,

@@ -15,11 +15,13 @@ from django.utils.translation import gettext_noop
 from k8sarch.cluster import AddMachine, ByInstructor, ClusterSpec, Command
 from k8sarch.explain.completion import completions
 from k8sarch.explain.manifest_fields import fields_at
-from k8sarch.sandbox.engine import handover, questions, undo
 from k8sarch.sandbox.engine import moments as engine_moments
+from k8sarch.sandbox.engine import questions, undo
 from k8sarch.sandbox.engine.connection import Connection
 from k8sarch.sandbox.engine.frames import branches_of, comparison_of, projection_of
-from k8sarch.sandbox.engine.host import ServerFull, host
+from k8sarch.sandbox.engine.host import host
+from k8sarch.sandbox.engine.lifecycle import ServerFull
+from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.limits import (
     COMMANDS_A_SECOND,
     COMMANDS_BURST,
@@ -117,8 +119,7 @@ class SandboxConsumer(PromptConsumer):
             await super().__call__(*asgi)
         finally:
             if self.sandbox_id is not None:
-                host.leave(self.sandbox_id, self.connection)
-                handover.on_leave(host, self.sandbox_id, self.scope.get("shard", ""))
+                host.leave(self.sandbox_id, self.connection, self.scope.get("shard", ""))
 
     async def connect(self) -> None:
         self.connection = Connection(self.tell, self.close_for_now)
@@ -354,14 +355,14 @@ class SandboxConsumer(PromptConsumer):
         """Send the page's place in the queue of a full server; 0 asks it to say hello again."""
         await self.send(text_data=protocol.encoded({"kind": "queue", "place": place}))
 
-    async def show_branches(self, sandbox) -> None:
+    async def show_branches(self, sandbox: Sandbox) -> None:
         """Send the branches, and the compared one."""
         await self.send(text_data=protocol.encoded(branches_of(sandbox)))
         compared = sandbox.timeline.comparison
         if compared is None or compared.is_sent:
             await self.send(text_data=protocol.encoded(comparison_of(sandbox)))
 
-    async def show(self, sandbox, since: int | None = None) -> None:
+    async def show(self, sandbox: Sandbox, since: int | None = None) -> None:
         """Send the whole projection."""
         projection: dict[str, Any] = projection_of(sandbox)
         count = sandbox.cluster.world.journal.count
@@ -382,7 +383,7 @@ class SandboxConsumer(PromptConsumer):
         for notice in host.connections.streams[sandbox.id].printed_since(self.connection.printed):
             await self.send(text_data=protocol.encoded(notice))
 
-    async def before_projection(self, sandbox) -> None:
+    async def before_projection(self, sandbox: Sandbox) -> None:
         """Hook for subclasses: the sandbox is in memory, and its projection is about to be sent."""
 
     async def act(self, do: str, content: dict[str, Any]) -> None:
@@ -419,5 +420,5 @@ class HomeConsumer(SandboxConsumer):
         )
         return record.id, DRIVE
 
-    async def before_projection(self, sandbox) -> None:
+    async def before_projection(self, sandbox: Sandbox) -> None:
         sandbox.turning_points = HOME_TURNING_POINTS

@@ -89,7 +89,7 @@ async def delete(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
     """Delete one of the visitor's sandboxes."""
     await sync_to_async(_mine_or_404)(request, sandbox_id)
     await sync_to_async(store.delete)(sandbox_id)
-    await host.forget(sandbox_id)
+    await host.lifecycle.close_deleted(sandbox_id)
     return redirect("sandbox:mine")
 
 

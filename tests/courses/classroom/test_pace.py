@@ -86,7 +86,7 @@ async def test_hold_applies_to_latecomers_and_survives_restart(room, join, choic
 
     socket, projection = await open_lesson(amara, choice_lesson)
     await socket.disconnect()
-    await host.unload((await sync_to_async(record_of)("Amara")).id)
+    await host.lifecycle.unload((await sync_to_async(record_of)("Amara")).id)
     again, after = await open_lesson(amara, choice_lesson)
 
     assert (projection["held"], projection["paused"]) == (True, True)

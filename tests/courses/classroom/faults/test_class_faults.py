@@ -196,7 +196,7 @@ async def test_fault_after_undo_marks_no_branch_as_instructors(class_of_three, s
 
 
 async def test_undo_on_busy_server_leaves_no_cluster_in_past(class_of_three, signed_in, monkeypatch):
-    monkeypatch.setattr("k8sarch.sandbox.engine.host.ARRIVAL_MAX", -1)  # every seek outlasts it
+    monkeypatch.setattr("k8sarch.sandbox.engine.sandbox.ARRIVAL_MAX", -1)  # every seek outlasts it
     room, _clients = class_of_three
     await posted(signed_in, room, **POWER_CUT)
     await until(is_over)
@@ -228,7 +228,7 @@ async def open_every_branch(record, at: int) -> None:
     host.worker.run_folding(sandbox, at + 9 * SECOND)
     for seconds in (3, 2, 1):
         await host.travel(record, Go(at + seconds * SECOND))
-        await host.wait_for_arrival(sandbox, PATIENCE)
+        await sandbox.wait_for_arrival(PATIENCE)
         await host.act(record, command_from("fault power_off machine=cp-1"))
 
 
@@ -274,7 +274,7 @@ async def test_undo_works_when_all_branches_predate_fault(class_of_three, signed
         lines,
         4,
     )
-    await host.forget(record)
+    await host.lifecycle.close_deleted(record)
     again = await host.open(record)
     assert (again.branch.letter, again.branch.tape.lines, len(again.timeline.branches)) == (shown, lines, 4)
 

@@ -1,0 +1,32 @@
+"""Runs long computations, such as replaying a tape, without blocking the event loop."""
+
+import asyncio
+import time
+from collections.abc import Generator
+from typing import TypeVar
+
+from k8sarch.sandbox.engine.worker import Worker
+from k8sarch.sandbox.limits import SLICE
+
+Result = TypeVar("Result")
+
+
+class Slicer:
+    """Runs one time slice at a time, so that other work waits for one slice at most."""
+
+    def __init__(self, worker: Worker) -> None:
+        self._worker = worker
+        self._lock = asyncio.Lock()
+
+    async def run(self, steps: Generator[None, None, Result]) -> Result:
+        """Exhaust `steps` in slices of SLICE seconds, and return its result."""
+        while True:
+            async with self._lock:
+                ends = time.perf_counter() + SLICE
+                try:
+                    next(steps)
+                    while time.perf_counter() < ends:
+                        next(steps)
+                except StopIteration as end:
+                    return end.value
+                await asyncio.sleep(0 if self._worker.is_failing_over else SLICE)  # time for other work

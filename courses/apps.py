@@ -11,9 +11,14 @@ class CoursesConfig(AppConfig):
         from courses.classroom import receivers  # noqa: F401
         from courses.classroom.faults import class_faults
         from courses.rehearsal import console_parts  # noqa: F401
+        from courses.sandbox_policy import CoursesPolicy
+        from courses.shards import resolve_shard
         from k8sarch.sandbox import api as sandboxes
+        from k8sarch.sharding.resolver import register_resolver
 
         register(lessons_can_be_read)
+        register_resolver(resolve_shard)
+        sandboxes.register_policy(CoursesPolicy())
         sandboxes.on_fault_outcome(class_faults.record_outcomes)
 
 

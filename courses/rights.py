@@ -36,7 +36,5 @@ def member_of(classroom: Classroom, learner_id: str) -> Membership | None:
 
 
 def may_watch(*, user: User | AnonymousUser, owner: str) -> bool:
-    """Whether `user` may watch the owner's sandboxes: only the owner's instructors may. Named in the
-    settings.
-    """
+    """Whether `user` may watch the owner's sandboxes: only the owner's instructors may."""
     return taught_membership(user, owner) is not None

@@ -1,12 +1,11 @@
-"""Says which shard a request belongs to, when several processes serve the site (`k8sarch/sharding/`).
+"""Maps requests to shards, when several processes serve the site (`k8sarch/sharding/`).
 
-A learner lives in the class that their class bar shows, or else alone. An address that names a class or a
-sandbox belongs to that one.
+A learner belongs to the class that their class bar shows, or else to a shard of their own. A URL that names a
+class or a sandbox belongs to the shard of that class or sandbox.
 """
 
 import re
 from importlib import import_module
-from typing import Any
 from uuid import UUID
 
 from django.conf import settings
@@ -22,28 +21,31 @@ from courses.rehearsal import rehearsals
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.sandbox.web.rights import right_to
-from k8sarch.sharding.local_shards import Route, shard_arrived, shard_left
+from k8sarch.sharding.local_shards import shard_arrived, shard_left
 from k8sarch.sharding.models import CLASS, PERSON
+from k8sarch.sharding.resolver import Route
+from k8sarch.site.asgi_types import Scope
 
-OF_CLASS = re.compile(r"/(?:teach|ws)/classes/([0-9]{1,18})/")
-OF_SANDBOX = re.compile(r"/(?:sandboxes|ws/sandboxes|clusters)/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})")
-# The operators' page must go on while the owner of the operator's shard is dead.
+CLASS_URL = re.compile(r"/(?:teach|ws)/classes/([0-9]{1,18})/")
+SANDBOX_URL = re.compile(
+    r"/(?:sandboxes|ws/sandboxes|clusters)/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})"
+)
+# The operators' page must work while the owner of the operator's shard is dead.
 WITHOUT_SHARD = "/operators/state/"
 
 
-def identify(scope: dict[str, Any]) -> Route:
-    """Return the shard of an ASGI scope, and for a WebSocket also who asks and with which right. Named in the
-    settings."""
+def resolve_shard(scope: Scope) -> Route:
+    """Return the shard of an ASGI scope, and for a WebSocket also the user and their right."""
     if scope["path"] == WITHOUT_SHARD:
         return Route()
     request = HttpRequest()
     cookies = parse_cookie(dict(scope["headers"]).get(b"cookie", b"").decode("latin1"))
     store = import_module(settings.SESSION_ENGINE).SessionStore
     request.session = store(cookies.get(settings.SESSION_COOKIE_NAME))
-    named = OF_SANDBOX.match(scope["path"])
-    sandbox_id = UUID(named[1]) if named else None
+    match = SANDBOX_URL.match(scope["path"])
+    sandbox_id = UUID(match[1]) if match else None
     shard = shard_of_sandbox(sandbox_id) if sandbox_id else ""
-    if SESSION_KEY in request.session:  # only instructors have business at the addresses of a class
+    if SESSION_KEY in request.session:  # only instructors may use the URLs of a class
         shard = shard or shard_of_class(scope["path"])
     shard = shard or shard_of_person(known_owner(request.session))
     if scope["type"] != "websocket":
@@ -53,8 +55,8 @@ def identify(scope: dict[str, Any]) -> Route:
 
 
 def shard_of_class(path: str) -> str:
-    named = OF_CLASS.match(path)
-    return f"{CLASS}{int(named[1])}" if named and Classroom.objects.filter(pk=named[1]).exists() else ""
+    match = CLASS_URL.match(path)
+    return f"{CLASS}{int(match[1])}" if match and Classroom.objects.filter(pk=match[1]).exists() else ""
 
 
 def shard_of_sandbox(sandbox_id: UUID) -> str:
@@ -76,21 +78,21 @@ def shard_of_person(owner: str | None) -> str:
 
 
 @receiver(shard_arrived)
-def keep_clocks_held(key: str, **_signal: object) -> None:
+def keep_clocks_held(key: str, **kwargs: object) -> None:
     """The clocks of a class stay held while its console connects to the new owner."""
     if key.startswith(CLASS):
         presence.mark_present(int(key.removeprefix(CLASS)))
 
 
 @receiver(shard_left)
-def stop_recording(key: str, **_signal: object) -> None:
+def stop_recording(key: str, **kwargs: object) -> None:
     """Otherwise this process would end the session that the new owner records."""
     if key.startswith(CLASS):
         recorder.forget(int(key.removeprefix(CLASS)))
 
 
 @receiver(shard_left)
-def stop_rehearsal(key: str, **_signal: object) -> None:
+def stop_rehearsal(key: str, **kwargs: object) -> None:
     """End the rehearsal of a class that has moved. The new owner could neither show nor stop it."""
     if key.startswith(CLASS) and (rehearsal := rehearsals.running(int(key.removeprefix(CLASS)))):
         rehearsal.stop()

@@ -62,7 +62,7 @@ def kept_secret(path: Path) -> str:
 # `up` writes its address here, for commands that visit the running site.
 ADDRESS_FILE = DATA_DIR / "address.txt"
 
-# With PostgreSQL, any number of processes serve the site. Each owns some homes (k8sarch/sharding/).
+# With PostgreSQL, any number of processes serve the site. Each owns some shards (k8sarch/sharding/).
 POSTGRESQL = env.database("DATABASE_URL")
 IS_SHARDED = POSTGRESQL is not None
 PROCESS_NAME = env.text("K8SARCH_NAME", socket.gethostname())[:253]
@@ -223,17 +223,6 @@ AUTH_PASSWORD_VALIDATORS = [
 ]
 LOGIN_URL = "courses:sign_in"
 LOGIN_REDIRECT_URL = "courses:teach"
-
-# Functions of the school that decide who may watch the sandboxes of others. They are named here because the
-# sandbox app does not import the school.
-SANDBOX_MAY_WATCH = "courses.rights.may_watch"
-SANDBOX_RIGHT_IN_COPY = "courses.classroom.help.copies.right_in_copy"
-# Whether a person belongs to the school. Other visitors may use only a part of the running clusters.
-SANDBOX_IS_MEMBER = "courses.people.users.is_member"
-# The page that a sandbox belongs to, if any. Its owner's commands go to the WebSocket of that page.
-SANDBOX_PAGE = "courses.learning.reports.lesson_url_of"
-# The shard of a request, and who sends it.
-SHARD_RESOLVER = "courses.shards.identify"
 
 # User name and address together, because a class behind one router must not lock out its instructor.
 AXES_LOCKOUT_PARAMETERS = [["username", "ip_address"]]

@@ -25,9 +25,7 @@ MEMBER = Prepared(lambda owner: Learner.objects.filter(IS_MEMBER, pk=owner).valu
 
 
 def is_member(*, owner: str | None) -> bool:
-    """Whether that learner has an account or is in a class. `settings.SANDBOX_IS_MEMBER` names this
-    function.
-    """
+    """Whether that learner has an account or is in a class."""
     return owner is not None and bool(MEMBER.rows(owner=owner))
 
 

@@ -31,6 +31,7 @@ from k8sarch.sandbox.engine.tasks import Asked as Asked
 from k8sarch.sandbox.engine.undo import KEPT as KEPT
 from k8sarch.sandbox.engine.undo import UNDONE as UNDONE
 from k8sarch.sandbox.models import Moment, SandboxRecord, TapeLine
+from k8sarch.sandbox.policy import register_policy as register_policy
 from k8sarch.sandbox.projection.commands import is_read_only as is_read_only
 from k8sarch.sandbox.projection.recovery import affected_nodes
 from k8sarch.sandbox.projection.turning_points import Named

@@ -7,7 +7,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
-from typing import Any, NamedTuple
+from typing import Any
 
 from django.db import DatabaseError, IntegrityError
 from django.dispatch import Signal
@@ -26,20 +26,13 @@ from k8sarch.sharding.limits import (
 )
 from k8sarch.sharding.models import CLASS
 from k8sarch.sharding.process import ownership_polled, process
+from k8sarch.sharding.resolver import Route, resolve
 from k8sarch.site.limits import MOVED, TRY_AGAIN
 
 log = logging.getLogger(__name__)
 
 shard_arrived, shard_left = Signal(), Signal()
 """Sent in the event loop, with `key`, when this process begins to serve a shard, and when it has lost it."""
-
-
-class Route(NamedTuple):
-    """Whose request this is. `shard` is "" if any process can serve it. If `identity` changes while a
-    WebSocket is open, that socket is closed."""
-
-    shard: str = ""
-    identity: tuple[Any, ...] = ()
 
 
 @dataclass(eq=False, slots=True)
@@ -66,8 +59,7 @@ class Visit:
 class LocalShards:
     """`used` has the monotonic time of the last use of each shard, and `users` counts its open visits."""
 
-    def __init__(self, identify: Callable[[dict[str, Any]], Route]) -> None:
-        self.identify = identify
+    def __init__(self) -> None:
         self.used: dict[str, float] = {}
         self.users: Counter[str] = Counter()
         self.sockets: set[Visit] = set()
@@ -164,7 +156,7 @@ class LocalShards:
         """Close the sockets whose user has signed out, lost a right, or changed shards."""
         for visit in list(self.sockets):
             if time.monotonic() - visit.checked > RECHECK_PERIOD and visit in self.sockets:
-                if await process.run_query(self.identify, visit.scope) != visit.route:
+                if await process.run_query(resolve, visit.scope) != visit.route:
                     await visit.close(TRY_AGAIN)
                 visit.checked = time.monotonic()
 

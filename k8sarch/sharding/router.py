@@ -10,18 +10,17 @@ import time
 from collections.abc import Awaitable, Callable
 from contextlib import suppress
 
-from django.conf import settings
 from django.db import DatabaseError, DataError
-from django.utils.module_loading import import_string
 from prometheus_client import Counter, Gauge
 
 from k8sarch.sharding import leases, proxy
 from k8sarch.sharding.leases import Ownership
 from k8sarch.sharding.limits import HOPS_MAX, LOOKUPS_AT_ONCE, POLL_PERIOD, RETRY_PERIOD, TAKEOVER_WAIT_MAX
-from k8sarch.sharding.local_shards import LocalShards, Route
+from k8sarch.sharding.local_shards import LocalShards
 from k8sarch.sharding.models import Process
 from k8sarch.sharding.process import SocketCounts, ownership_polled, process
 from k8sarch.sharding.proxy import Message, Proxy, Receive, Scope, Send
+from k8sarch.sharding.resolver import Route, resolve
 from k8sarch.site.fair_queue import FairQueue
 from k8sarch.site.limits import MOVED
 from k8sarch.site.proxies import network_in
@@ -45,8 +44,7 @@ class Router:
 
     def __init__(self, application: Application, is_static: Callable[[str], bool]) -> None:
         self.application, self.is_static = application, is_static
-        self.identify: Callable[[Scope], Route] = import_string(settings.SHARD_RESOLVER)
-        self.local_shards = LocalShards(self.identify)
+        self.local_shards = LocalShards()
         self.turns = FairQueue(LOOKUPS_AT_ONCE)
         self.proxies: dict[asyncio.Timeout, tuple[Process, float, str]] = {}  # → owner, since, type of scope
         ownership_polled.connect(self.break_dead_proxies)
@@ -103,7 +101,7 @@ class Router:
         await refuse(scope, send, 503, NO_SERVER)
 
     def find_owner(self, scope: Scope, known: Route | None) -> tuple[Route, Process | None]:
-        route = known or self.identify(scope)
+        route = known or resolve(scope)
         return route, leases.owner_of(route.shard, process.me) if route.shard else None
 
     async def proxy_to(self, owner: Process, way: Proxy, body: bytes) -> bool:

@@ -9,7 +9,7 @@ from courses.classroom import classes
 from courses.classroom.recording import sessions
 from courses.limits import SESSION_IDLE_SECONDS
 from courses.models import Help
-from courses.shards import identify
+from courses.shards import resolve_shard
 from k8sarch.cluster import ClusterSpec
 from k8sarch.sandbox.storage import store
 from k8sarch.sharding.limits import SHARD_IDLE_MAX
@@ -21,7 +21,7 @@ BACKEND = "django.contrib.auth.backends.ModelBackend"
 def asks(client: Client, path: str, kind: str = "http"):
     cookie = client.cookies.get(settings.SESSION_COOKIE_NAME)
     headers = [(b"cookie", f"{cookie.key}={cookie.coded_value}".encode())] if cookie else []
-    return identify({"type": kind, "path": path, "headers": headers})
+    return resolve_shard({"type": kind, "path": path, "headers": headers})
 
 
 @pytest.fixture

@@ -10,8 +10,9 @@ from k8sarch.sandbox.engine import component_views
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.limits import COMMANDS_BURST, LIFELINES_MAX, MESSAGES_KEPT
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
+from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.storage import store
-from tests.sandbox.test_host import Viewer, cookie_of, sandbox_of
+from tests.sandbox.test_host import Viewer, cookie_of, everybody, sandbox_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 ETCD = {"do": "component_view", "level": "inside", "of": "components/cp-2/etcd"}
@@ -35,8 +36,8 @@ async def test_view_is_sent_at_once_and_again_on_change():
     assert later["at"] > first["at"] and later["view"] != first["view"]
 
 
-async def test_watcher_can_open_a_view_without_changing_the_tape(settings):
-    settings.SANDBOX_MAY_WATCH = "tests.sandbox.test_host.everybody"
+async def test_watcher_can_open_a_view_without_changing_the_tape(monkeypatch):
+    monkeypatch.setattr(get_policy(), "may_watch", everybody)
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("b")) as viewer:
         projection = await send_hello(viewer)

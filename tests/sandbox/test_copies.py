@@ -12,6 +12,7 @@ from k8sarch.sandbox.engine.frames import branches_of, verdict_of
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.tasks import Asked
 from k8sarch.sandbox.models import BranchRecord, SandboxRecord, TapeLine
+from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.requests import Go, Live, ToBranch
 from k8sarch.sandbox.timeline import received_branches
 from k8sarch.sandbox.timeline.branches import Branch, Snapshot, Snapshots
@@ -300,8 +301,8 @@ async def test_viewers_see_a_sent_branch_at_once():
     assert message["current"] == "A"
 
 
-async def test_travel_right_allows_seeking_but_no_commands(settings):
-    settings.SANDBOX_RIGHT_IN_COPY = "tests.sandbox.test_copies.a_traveller"
+async def test_travel_right_allows_seeking_but_no_commands(monkeypatch):
+    monkeypatch.setattr(get_policy(), "right_in_copy", a_traveller)
     record = await sandbox_after((40, CUT), until=60)
     copy = await open_copy(record, sandboxes.position_of(record.id))
     async with Viewer(f"/ws/sandboxes/{copy.id}/", await cookie_of("whoever")) as viewer:

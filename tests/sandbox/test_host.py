@@ -18,6 +18,7 @@ from k8sarch.sandbox.engine.saving import place_of
 from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import COMMANDS_BURST
 from k8sarch.sandbox.models import SandboxRecord, TapeLine
+from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.requests import Go, RequestError
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.timeline import snapshot_file
@@ -151,8 +152,8 @@ async def test_unauthorized_socket_gets_an_error_and_is_closed():
         assert (closed["type"], closed["code"]) == ("websocket.close", GONE)
 
 
-async def test_watcher_can_ask_why_but_cannot_drive(settings):
-    settings.SANDBOX_MAY_WATCH = "tests.sandbox.test_host.everybody"
+async def test_watcher_can_ask_why_but_cannot_drive(monkeypatch):
+    monkeypatch.setattr(get_policy(), "may_watch", everybody)
     record = await sandbox_of("a")
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("b")) as viewer:
         await viewer.send({"do": "hello"})
@@ -256,8 +257,8 @@ async def test_viewers_share_frames_and_resume_with_the_missed_count():
     assert back["resumed"]["changes"] == back["number"] - before["number"] > 0
 
 
-async def test_watcher_follows_the_drivers_seeks_and_forks(settings):
-    settings.SANDBOX_MAY_WATCH = "tests.sandbox.test_host.everybody"
+async def test_watcher_follows_the_drivers_seeks_and_forks(monkeypatch):
+    monkeypatch.setattr(get_policy(), "may_watch", everybody)
     record = await sandbox_of("a")
     async with (
         Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as driver,

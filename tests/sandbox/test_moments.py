@@ -18,9 +18,10 @@ from k8sarch.sandbox.engine import replays
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.replays import Play
 from k8sarch.sandbox.models import Moment, SandboxRecord
+from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import moments, store
-from tests.sandbox.test_host import Viewer, cookie_of, sandbox_of
+from tests.sandbox.test_host import Viewer, cookie_of, everybody, sandbox_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
 CUT = "fault power_off machine=worker-2"
@@ -307,8 +308,8 @@ def is_nora(*, owner):
     return owner == "nora"
 
 
-async def test_visitor_moments_leave_room_for_members(settings, monkeypatch):
-    settings.SANDBOX_IS_MEMBER = "tests.sandbox.test_moments.is_nora"
+async def test_visitor_moments_leave_room_for_members(monkeypatch):
+    monkeypatch.setattr(get_policy(), "is_member", is_nora)
     monkeypatch.setattr(moments, "MOMENTS_MAX", 2)
     moment = await create_moment()
 
@@ -346,8 +347,8 @@ async def test_large_moment_drops_answers_but_keeps_the_selected_one(monkeypatch
     assert part["projection"]["tables"].keys() == whole["projection"]["tables"].keys()
 
 
-async def test_watcher_cannot_create_a_moment(settings):
-    settings.SANDBOX_MAY_WATCH = "tests.sandbox.test_host.everybody"
+async def test_watcher_cannot_create_a_moment(monkeypatch):
+    monkeypatch.setattr(get_policy(), "may_watch", everybody)
     record = await sync_to_async(store.create)(
         owner="a", kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec(workers=2, zones=1)
     )

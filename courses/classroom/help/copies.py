@@ -33,7 +33,7 @@ def owner_of(user: User) -> str:
 
 
 def right_in_copy(*, user: User | AnonymousUser, sandbox_id: UUID) -> str | None:
-    """What `user` may do with a copy, or None. Named in the settings."""
+    """What `user` may do with a copy, or None."""
     help = helps_of(user).filter(sandbox=sandbox_id).first()
     if help is None:
         return None

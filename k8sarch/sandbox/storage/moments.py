@@ -17,12 +17,10 @@ from typing import Any
 from uuid import UUID
 
 import orjson
-from django.conf import settings
 from django.core.signing import BadSignature, Signer
 from django.db import transaction
 from django.db.models import Count, Sum
 from django.utils import timezone
-from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
 
 from k8sarch.cluster import Change, Tape, release, spec_from
@@ -37,6 +35,7 @@ from k8sarch.sandbox.limits import (
     VISITORS_MOMENTS,
 )
 from k8sarch.sandbox.models import Moment, SandboxRecord
+from k8sarch.sandbox.policy import get_policy
 
 ASKABLE = ("pods", "nodes", "machines", "components", "services", "workloads")
 PRINT_BYTES = 4
@@ -153,7 +152,7 @@ def check_room(owner: str) -> None:
             % {"most": MOMENTS_A_DAY}
         )
     all_people = Moment.objects.aggregate(count=Count("*"), size=Sum("size", default=0))
-    part = 1 if import_string(settings.SANDBOX_IS_MEMBER)(owner=owner) else VISITORS_MOMENTS
+    part = 1 if get_policy().is_member(owner=owner) else VISITORS_MOMENTS
     if all_people["count"] >= part * MOMENTS_MAX or all_people["size"] >= part * MOMENTS_BYTES_MAX:
         raise NoMoment(_("This server cannot store more links to moments. Download the tape instead."))
 

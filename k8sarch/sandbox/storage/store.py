@@ -4,12 +4,10 @@ from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
 
-from django.conf import settings
 from django.db import connection, transaction
 from django.db.models import Count, Exists, Model, OuterRef, Sum
 from django.db.models.functions import Length
 from django.utils import timezone
-from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
 
 from k8sarch.cluster import ClusterSpec, Tape, release, spec_from
@@ -25,6 +23,7 @@ from k8sarch.sandbox.limits import (
     VISITOR_COMMANDS_MAX,
 )
 from k8sarch.sandbox.models import BranchRecord, SandboxRecord, StuckStep, TapeLine
+from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.storage import checkpoints
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.watchdog import Place as StepPlace
@@ -240,8 +239,7 @@ def branch_of(record: SandboxRecord, letter: str) -> BranchRecord:
 
 def is_of_visitor(record: SandboxRecord) -> bool:
     """Whether the owner has no account and is in no class."""
-    is_member = import_string(settings.SANDBOX_IS_MEMBER)
-    return record.kind != SandboxRecord.HELP and not is_member(owner=record.owner)
+    return record.kind != SandboxRecord.HELP and not get_policy().is_member(owner=record.owner)
 
 
 def commands_max(record: SandboxRecord) -> int:

@@ -1,15 +1,16 @@
 """Identifies visitors without an account: a browser by a random ID in its session, or a network."""
 
-from typing import Any
 from uuid import uuid4
 
-from django.conf import settings
-from django.utils.module_loading import import_string
+from django.contrib.auth.models import AnonymousUser, User
+from django.contrib.sessions.backends.base import SessionBase
+
+from k8sarch.sandbox.policy import get_policy
 
 OWNER = "owner"
 
 
-def owner_of(session) -> str:
+def owner_of(session: SessionBase) -> str:
     """Return the owner ID of this session; create it at the first call."""
     if OWNER not in session:
         session[OWNER] = new_owner()
@@ -21,14 +22,13 @@ def new_owner() -> str:
     return uuid4().hex
 
 
-def known_owner(session) -> str | None:
+def known_owner(session: SessionBase) -> str | None:
     """Return the owner ID of this session, or None."""
     return session.get(OWNER)
 
 
-def visitor_network(user: Any, session: Any, network: str) -> str:
+def visitor_network(user: User | AnonymousUser, session: SessionBase, network: str) -> str:
     """Return the network of a visitor who has no account and is in no class; "" for everybody else."""
-    is_member = import_string(settings.SANDBOX_IS_MEMBER)
-    if user.is_authenticated or is_member(owner=known_owner(session)):
+    if user.is_authenticated or get_policy().is_member(owner=known_owner(session)):
         return ""
     return network or "unknown"

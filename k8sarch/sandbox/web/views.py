@@ -6,13 +6,13 @@ from asgiref.sync import sync_to_async
 from django.conf import settings
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
-from django.utils.module_loading import import_string
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_GET, require_http_methods, require_POST
 
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.limits import SANDBOXES_A_PERSON
 from k8sarch.sandbox.models import SandboxRecord
+from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.web.forms import NewSandboxForm, TapeFileForm
 from k8sarch.sandbox.web.identity import known_owner, owner_of
@@ -70,7 +70,7 @@ def show(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
     if right is None:
         raise Http404(_("This sandbox does not exist, or you do not have access to it."))
     record = SandboxRecord.objects.get(id=sandbox_id)
-    page = import_string(settings.SANDBOX_PAGE)(record) if right == DRIVE else ""
+    page = get_policy().page_url(record) if right == DRIVE else ""
     return render(
         request,
         "sandbox/show.html",

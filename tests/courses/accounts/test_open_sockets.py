@@ -15,6 +15,7 @@ from courses.classroom import classes, team
 from courses.models import Membership
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.limits import SOCKETS_A_PERSON
+from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.web import open_sockets
 from k8sarch.site.limits import TRY_AGAIN
 from tests.courses.conftest import PASSWORD
@@ -123,9 +124,9 @@ def asked_while_the_learner_leaves(*, user: User, owner: str) -> bool:
 
 
 async def test_learner_who_leaves_during_connect_is_not_watched(
-    room, signed_in, join, choice_lesson, settings
+    room, signed_in, join, choice_lesson, monkeypatch
 ):
-    settings.SANDBOX_MAY_WATCH = f"{__name__}.asked_while_the_learner_leaves"
+    monkeypatch.setattr(get_policy(), "may_watch", asked_while_the_learner_leaves)
     _client, _owner, sandbox = await amara_with_a_cluster(room, join, choice_lesson)
 
     assert await close_code(await open_socket(f"/ws/sandboxes/{sandbox}/", signed_in)) == TRY_AGAIN

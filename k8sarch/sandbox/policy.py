@@ -1,0 +1,42 @@
+"""What the sandbox app needs to know about people and pages. Another app registers the implementation."""
+
+from typing import Protocol
+from uuid import UUID
+
+from django.contrib.auth.models import AnonymousUser, User
+from django.core.exceptions import ImproperlyConfigured
+
+from k8sarch.sandbox.models import SandboxRecord
+
+
+class SandboxPolicy(Protocol):
+    """The methods are synchronous and may query the database. An `owner` is an owner ID."""
+
+    def may_watch(self, *, user: User | AnonymousUser, owner: str) -> bool:
+        """Whether `user` may watch the sandboxes of another person."""
+
+    def right_in_copy(self, *, user: User | AnonymousUser, sandbox_id: UUID) -> str | None:
+        """Return the right of `user` in a copy of a learner's sandbox (see web/rights.py), or None."""
+
+    def is_member(self, *, owner: str | None) -> bool:
+        """Whether the owner has an account or is in a class. Other visitors have lower limits."""
+
+    def page_url(self, record: SandboxRecord) -> str:
+        """Return the URL of the page that a sandbox belongs to, or "". Its owner's commands go to the
+        WebSocket of that page."""
+
+
+_policy: SandboxPolicy | None = None
+
+
+def register_policy(policy: SandboxPolicy) -> None:
+    """Call this in `AppConfig.ready()`."""
+    global _policy
+    _policy = policy
+
+
+def get_policy() -> SandboxPolicy:
+    """Return the registered policy. Raises ImproperlyConfigured if there is none."""
+    if _policy is None:
+        raise ImproperlyConfigured("No app has registered a SandboxPolicy.")
+    return _policy

@@ -61,8 +61,8 @@ from k8sarch.sandbox.limits import (
     API_NODES_MAX,
     API_SOCKETS_MAX,
     API_WATCHES_MAX,
+    size_problem,
 )
-from k8sarch.sandbox.nesting import too_much
 
 log = logging.getLogger(__name__)
 Send = Callable[[dict[str, Any]], Awaitable[None]]
@@ -258,7 +258,7 @@ class Gateway:
                 "the body of the request was in an unknown format - accepted media types include: "
                 f"application/json, {protobuf.MEDIA_TYPE}"
             )
-        if problem := too_much(document, self.nodes_max):
+        if problem := size_problem(document, self.nodes_max):
             raise BadRequest(f"the object {problem}")
         return document
 

@@ -1,8 +1,4 @@
-"""The Kubernetes API of a learner's sandbox, for the real kubectl of its owner.
-
-The address is /clusters/ID/, with the key of models.py as a bearer token. kubectl sends tokens only over
-https. So over plain http, which is for one's own machine and a local network, the key stands in the path:
-/clusters/ID/key/KEY/. Cookies do not count, so no web page can act for a learner.
+"""The Kubernetes API of a learner's sandbox, for the real kubectl of its owner. See also authentication.py.
 
 A request that only reads is answered by a copy of the cluster (sandbox/engine/reads.py). Writes, watches,
 followed logs and `exec` are commands on the tape, like those of the page, with the same limits.
@@ -15,13 +11,10 @@ import asyncio
 import re
 import time
 from collections.abc import AsyncIterator
-from contextlib import asynccontextmanager, suppress
+from contextlib import asynccontextmanager
 from datetime import UTC, datetime
 from itertools import count
 from typing import Any
-from uuid import UUID
-
-from asgiref.sync import sync_to_async
 
 from k8sarch.cluster import (
     EPOCH,
@@ -30,18 +23,14 @@ from k8sarch.cluster import (
     Command,
     CommandError,
     HangUp,
-    NoSuchPath,
     RequestEntityTooLarge,
     ServiceUnavailable,
     StatusError,
-    Unauthorized,
     command_from,
 )
+from k8sarch.gateway.authentication import authenticate
 from k8sarch.gateway.kubernetes_api import Gateway, Receive, Send, respond
-from k8sarch.gateway.models import is_valid
-from k8sarch.sandbox.engine.host import host
-from k8sarch.sandbox.engine.reads import read
-from k8sarch.sandbox.engine.sandbox import Sandbox
+from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.limits import (
     ANSWERED_WITHIN,
     CLIENT_BODY_BYTES_MAX,
@@ -62,13 +51,12 @@ from k8sarch.sandbox.limits import (
 from k8sarch.sandbox.requests import RequestError
 from k8sarch.site.limits import Bucket
 
-ADDRESS = re.compile(r"/clusters/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})(?:/key/([\w-]{1,100}))?(/.*)?")
 FOLLOWS = re.compile(r"[?&](watch|follow)=(?!false|0)", re.IGNORECASE)
 READS = ("GET", "HEAD")
 DRIFT = 5  # seconds by which the ages that a client sees may be wrong
 # Numbers of calls. A tape may have some of an earlier process, so they continue from the real clock.
 NUMBERS = count(time.time_ns() // 1_000_000)
-NO_SERVER = "No server is available to handle this request"  # as haproxy says it
+NO_SERVER = "No server is available to handle this request"  # the words of HAProxy
 NO_PAGE = "this sandbox is not open: open its page, which runs its clock, and try again"
 PAUSED = "the clock of this sandbox is paused, and no API server answered at once; let the clock run"
 MOVED = "the sandbox has moved to another history; try again"
@@ -80,7 +68,7 @@ class SandboxGateway(Gateway):
     calls_max, watches_max, sockets_max = CLIENT_CALLS_MAX, CLIENT_WATCHES_MAX, CLIENT_SOCKETS_MAX
     nodes_max, yaml_bytes_max = CLIENT_NODES_MAX, MANIFEST_LINE_MAX
 
-    def __init__(self, sandbox: Sandbox) -> None:
+    def __init__(self, sandbox: sandboxes.Sandbox) -> None:
         super().__init__(sandbox.cluster, 1)
         self.sandbox = sandbox
         self.commands = Bucket(COMMANDS_A_SECOND, COMMANDS_BURST)
@@ -162,7 +150,7 @@ class SandboxGateway(Gateway):
     async def read(self, call: ApiCall) -> None:
         """Let a copy of the cluster answer. Raises RequestError and ServiceUnavailable."""
         await self.room_to_read()
-        answer = await read(host, self.sandbox, call, self.reading)
+        answer = await sandboxes.read(self.sandbox, call, self.reading)
         if answer is None:
             raise ServiceUnavailable(NO_SERVER)
         self.take(answer)
@@ -173,11 +161,11 @@ class SandboxGateway(Gateway):
         while not self.commands.takes(time.monotonic()):
             await asyncio.sleep(FRAME_PERIOD)
         sandbox = self.sandbox
-        await host.act(sandbox.id, call)
+        await sandboxes.execute(sandbox.id, call)
         branch, playback = sandbox.branch, sandbox.playback
         last = sandbox.cluster.now + ANSWERED_WITHIN
         while not answer.done():
-            if not host.worker.has(sandbox) or sandbox.branch is not branch or sandbox.stopped:
+            if not sandboxes.is_open(sandbox) or sandbox.branch is not branch or sandbox.stopped:
                 raise ServiceUnavailable(MOVED)
             if not sandbox.viewers:
                 raise ServiceUnavailable(NO_PAGE)
@@ -191,7 +179,7 @@ class SandboxGateway(Gateway):
         """End a watch when the sandbox starts over or continues in another branch, or after
         CLIENT_WATCH_MAX. The client then lists and watches again."""
         sandbox, branch, ends = self.sandbox, self.sandbox.branch, time.monotonic() + CLIENT_WATCH_MAX
-        while host.worker.has(sandbox) and sandbox.branch is branch and time.monotonic() < ends:
+        while sandboxes.is_open(sandbox) and sandbox.branch is branch and time.monotonic() < ends:
             await asyncio.sleep(CLOCK_PERIOD)
         self.streams[number].put_nowait(None)
         if sandbox.branch is branch:
@@ -199,13 +187,8 @@ class SandboxGateway(Gateway):
 
     def give(self, command: Command) -> None:
         """End a watch, in a task of its own: the client has gone."""
-
-        async def hang_up() -> None:
-            with suppress(RequestError):
-                await host.act(self.sandbox.id, command)
-
-        if host.worker.has(self.sandbox):
-            host.run_in_background(hang_up())
+        if sandboxes.is_open(self.sandbox):
+            sandboxes.execute_in_background(self.sandbox.id, command)
 
     def disconnect(self) -> None:
         """End all watches and WebSockets."""
@@ -218,9 +201,12 @@ class SandboxGateway(Gateway):
 
 
 async def serve_client(scope: dict[str, Any], receive: Receive, send: Send) -> None:
-    """Serve a request or a WebSocket of a program outside."""
+    """Serve a request or a WebSocket of an API client."""
     try:
-        gateway, scope = await entered(scope)
+        sandbox_id, scope = await authenticate(scope)
+        sandbox = sandboxes.watched_sandbox(sandbox_id)
+        if sandbox is None:
+            raise ServiceUnavailable(NO_PAGE)
     except StatusError as error:
         if scope["type"] == "websocket":
             await receive()
@@ -228,35 +214,9 @@ async def serve_client(scope: dict[str, Any], receive: Receive, send: Send) -> N
         else:
             await respond(send, error.code, error.status())
         return
-    await gateway(scope, receive, send)
-
-
-async def entered(scope: dict[str, Any]) -> tuple[SandboxGateway, dict[str, Any]]:
-    """Check the key of a request. Returns the gateway of its sandbox, and the request as the cluster may see
-    it: without the key. Raises StatusError."""
-    found = ADDRESS.fullmatch(scope["path"])
-    if found is None:
-        raise NoSuchPath
-    sandbox_id, key = UUID(found[1]), found[2] or bearer(scope["headers"])
-    if not key or not await sync_to_async(is_valid)(sandbox_id, key):
-        raise Unauthorized
-    sandbox = host.worker.sandboxes.get(sandbox_id)
-    if sandbox is None or not sandbox.viewers:
-        raise ServiceUnavailable(NO_PAGE)
     if sandbox.client_api is None:
         sandbox.client_api = SandboxGateway(sandbox)
-    skipped = len(scope["path"]) - len(found[3] or "")  # ASCII, so the raw path has as many bytes
-    kept = [(name, value) for name, value in scope["headers"] if name not in (b"authorization", b"cookie")]
-    inner = {**scope, "path": found[3] or "/", "headers": kept}
-    if "raw_path" in scope:
-        inner["raw_path"] = scope["raw_path"][skipped:] or b"/"
-    return sandbox.client_api, inner
-
-
-def bearer(headers: list[tuple[bytes, bytes]]) -> str:
-    """The bearer token of a request, or ""."""
-    value = dict(headers).get(b"authorization", b"").decode("latin-1")
-    return value[7:].strip() if value[:7].lower() == "bearer " else ""
+    await sandbox.client_api(scope, receive, send)
 
 
 def check_line(command: ApiCall) -> None:

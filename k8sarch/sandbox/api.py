@@ -1,6 +1,7 @@
 """The interface of the sandboxes for other apps."""
 
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -9,12 +10,13 @@ from uuid import UUID, uuid5
 from asgiref.sync import async_to_sync, sync_to_async
 from django.db import transaction
 from django.db.models import Exists, OuterRef, Q, QuerySet
+from django.http import HttpRequest
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import ByInstructor, CommandError, command_from, spec_from
+from k8sarch.cluster import ApiCall, ByInstructor, Command, CommandError, Fact, command_from, spec_from
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.checks import Incident
-from k8sarch.sandbox.engine import clocks, copies, scheduled_faults, undo
+from k8sarch.sandbox.engine import clocks, copies, reads, scheduled_faults, undo
 from k8sarch.sandbox.engine.connection import Connection
 from k8sarch.sandbox.engine.copies import CannotSend as CannotSend
 from k8sarch.sandbox.engine.copies import Sent as Sent
@@ -23,6 +25,7 @@ from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.incident_replays import IncidentReplay
 from k8sarch.sandbox.engine.replays import CannotPlay as CannotPlay
 from k8sarch.sandbox.engine.replays import Play, plays
+from k8sarch.sandbox.engine.sandbox import Sandbox as Sandbox
 from k8sarch.sandbox.engine.scheduled_faults import DONE as DONE
 from k8sarch.sandbox.engine.scheduled_faults import REFUSED as REFUSED
 from k8sarch.sandbox.engine.scheduled_faults import Outcome as Outcome
@@ -39,6 +42,8 @@ from k8sarch.sandbox.requests import Go, RequestError, ToBranch
 from k8sarch.sandbox.storage import fault_rows, moments, owners, store
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 from k8sarch.sandbox.web import open_sockets
+from k8sarch.sandbox.web.identity import known_owner
+from k8sarch.sandbox.web.rights import DRIVE, right_to
 from k8sarch.sandbox.web.trial import answer_tape
 from k8sarch.sharding.models import SandboxLock
 from k8sarch.sharding.process import reload_elsewhere
@@ -463,6 +468,58 @@ def recovery(sandbox_id: UUID, attempt: int, branch: str, at: int, before: int) 
     return Recovered(end - at, curve, marks, message, sandbox.playback.is_over)
 
 
+# API clients, such as kubectl
+
+
+def may_drive(request: HttpRequest, sandbox_id: UUID) -> bool:
+    """Whether the sender of a request may change the sandbox."""
+    return right_to(sandbox_id, known_owner(request.session), request.user) == DRIVE
+
+
+def owner_of(sandbox_id: UUID) -> str:
+    """Return the owner ID of a sandbox, or "" if it does not exist."""
+    return store.owner_of(sandbox_id)
+
+
+def watched_sandbox(sandbox_id: UUID) -> Sandbox | None:
+    """Return the sandbox if a page of this process shows it."""
+    sandbox = host.worker.sandboxes.get(sandbox_id)
+    return sandbox if sandbox is not None and sandbox.viewers else None
+
+
+def is_open(sandbox: Sandbox) -> bool:
+    """Whether this object is still in use. It is replaced when the sandbox starts over or is loaded again."""
+    return host.worker.has(sandbox)
+
+
+async def execute(sandbox_id: UUID, command: Command) -> None:
+    """Save a command and carry it out. Raises RequestError."""
+    await host.act(sandbox_id, command)
+
+
+def execute_in_background(sandbox_id: UUID, command: Command) -> None:
+    """Save a command and carry it out in a task that outlives the caller. A refusal is ignored."""
+
+    async def run() -> None:
+        with suppress(RequestError):
+            await host.act(sandbox_id, command)
+
+    host.run_in_background(run())
+
+
+async def read(sandbox: Sandbox, call: ApiCall, budget: limits.Budget) -> Fact | None:
+    """Let a copy of the cluster respond to a read-only call (engine/reads.py). Raises RequestError."""
+    return await reads.read(host, sandbox, call, budget)
+
+
+async def disconnect_clients(sandbox_ids: Iterable[UUID]) -> None:
+    """End the watches and WebSockets that API clients have open in these sandboxes."""
+    for sandbox_id in sandbox_ids:
+        sandbox = host.worker.sandboxes.get(sandbox_id)
+        if sandbox is not None and sandbox.client_api is not None:
+            sandbox.client_api.disconnect()
+
+
 # People
 
 
@@ -473,14 +530,8 @@ def hand_over(*, source: str, target: str) -> None:
     _close_removed(owners.hand_over(source, target))
     reload_elsewhere(given)
 
-    async def disconnect() -> None:
-        for sandbox_id in given:
-            sandbox = host.worker.sandboxes.get(sandbox_id)
-            if sandbox is not None and sandbox.client_api is not None:
-                sandbox.client_api.disconnect()
-
     if given:
-        transaction.on_commit(lambda: async_to_sync(disconnect)())
+        transaction.on_commit(lambda: async_to_sync(disconnect_clients)(given))
 
 
 def export_data(owner: str) -> dict[str, Any]:

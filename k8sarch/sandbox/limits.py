@@ -260,3 +260,21 @@ class Budget:
 
 def reasons_budget() -> Budget:
     return Budget(REASONS_SPENT, REASONS_BURST)
+
+
+def size_problem(value: object, nodes_max: int = API_NODES_MAX) -> str:
+    """Return how a JSON value exceeds the limits of size and depth, as the end of a sentence, or ""."""
+    nodes, level = 0, [value]
+    for _ in range(API_DEPTH_MAX + 1):
+        nodes += len(level)
+        if nodes > nodes_max:
+            return f"has more than {nodes_max} values"
+        level = [
+            inner
+            for outer in level
+            if isinstance(outer, dict | list)
+            for inner in (outer.values() if isinstance(outer, dict) else outer)
+        ]
+        if not level:
+            return ""
+    return f"is nested more than {API_DEPTH_MAX} deep"

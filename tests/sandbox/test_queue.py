@@ -231,7 +231,7 @@ def test_visitors_get_half_of_the_places_and_a_quarter_per_network():
 
     started = dict.fromkeys((HOSTILE, OTHER, "203.0.113.0/24", ""), 0)
     for network in started:
-        while room.is_for(network):
+        while room.admits(network):
             room.take(network)
             started[network] += 1
 

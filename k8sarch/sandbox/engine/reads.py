@@ -7,13 +7,12 @@ usually some milliseconds.
 """
 
 import time
-from collections.abc import Generator
+from collections.abc import Generator, Iterator
 from contextlib import contextmanager
-from typing import Any
 
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import ApiCall, Cluster, CommandError, WorldSnapshot
+from k8sarch.cluster import ApiCall, Cluster, CommandError, Fact, WorldSnapshot
 from k8sarch.sandbox.engine import collector
 from k8sarch.sandbox.engine.guard import STOPPED, Broken, guarded
 from k8sarch.sandbox.engine.host import Host
@@ -25,7 +24,7 @@ from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK
 from k8sarch.sandbox.watchdog import TooMuchWork
 
 
-async def read(host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget) -> Any:
+async def read(host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget) -> Fact | None:
     """Return the fact ApiAnswered for this call, or None if no API server answers within CLIENT_READ_WITHIN.
     The computing time is taken from `budget`. Raises RequestError."""
     await sandbox.wait_for_arrival()
@@ -38,11 +37,13 @@ async def read(host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget) -> A
         raise RequestError(_(STOPPED)) from error
 
 
-def reading(host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget) -> Generator[None, None, Any]:
+def reading(
+    host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget
+) -> Generator[None, None, Fact | None]:
     """Let a copy of the cluster answer, in steps of some milliseconds."""
 
     @contextmanager
-    def step():
+    def step() -> Iterator[None]:
         begun = time.thread_time()
         try:
             with host.worker.measured(sandbox), sandbox.step(), collector.disabled():

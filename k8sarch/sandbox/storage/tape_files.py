@@ -24,8 +24,8 @@ from k8sarch.sandbox.limits import (
     TAPE_FILE_INSTANT_MAX,
     TAPE_FILE_LINE_BYTES_MAX,
     TAPE_LINES_MAX,
+    size_problem,
 )
-from k8sarch.sandbox.nesting import too_much
 
 HEADS = ("cluster", "release", "end", "digest")  # each at most once
 RELEASE = re.compile(r"[0-9a-f]{0,32}")
@@ -108,7 +108,7 @@ def check(lines: list[str], tape: Tape) -> None:
             _("the tape ends after %(most)s of cluster time, the maximum")
             % {"most": format_instant(TAPE_FILE_INSTANT_MAX)}
         )
-    problem = too_much(list(tape.spec.objects))
+    problem = size_problem(list(tape.spec.objects))
     if problem:
         raise TapeError(_("the list of objects %(problem)s") % {"problem": problem})
     places = [place for place, line in enumerate(lines, start=1) if line.startswith("@")]
@@ -131,7 +131,7 @@ def refusal(at: int, line: str) -> str:
     if isinstance(command, ApiCall | HangUp):
         if command.call >= CALLS_MAX:
             return _("the number of the call is too large")
-        problem = too_much(getattr(command, "body", None))
+        problem = size_problem(getattr(command, "body", None))
         return _("the body of the call %(problem)s") % {"problem": problem} if problem else ""
     has_manifest = isinstance(command, Script) or in_short(line)[0] != line
     most = MANIFEST_LINE_MAX if has_manifest else LINE_LETTERS_MAX

@@ -1,0 +1,77 @@
+"""Issues and checks the keys with which API clients use a sandbox.
+
+The URL is /clusters/ID/, with the key as a bearer token. kubectl sends tokens only over https. So over plain
+http, which is for one's own machine and a local network, the key is in the path: /clusters/ID/key/KEY/.
+Cookies are ignored, so no web page can act for a learner.
+"""
+
+import re
+import secrets
+from datetime import timedelta
+from hashlib import sha256
+from uuid import UUID
+
+from asgiref.sync import sync_to_async
+from django.db import transaction
+from django.utils import timezone
+
+from k8sarch.cluster import NoSuchPath, Unauthorized
+from k8sarch.gateway.models import ClientKey
+from k8sarch.sandbox import api as sandboxes
+from k8sarch.sandbox.limits import CLIENT_KEY_HOURS, CLIENT_KEYS_MAX
+from k8sarch.site.asgi_types import Scope
+
+URL = re.compile(r"/clusters/([0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12})(?:/key/([\w-]{1,100}))?(/.*)?")
+
+
+@transaction.atomic
+def new_key(sandbox_id: UUID) -> str:
+    """Create a key for this sandbox and return it. Deletes its oldest keys above CLIENT_KEYS_MAX, and all
+    expired keys."""
+    key = secrets.token_urlsafe(32)
+    ClientKey.objects.filter(expires__lte=timezone.now()).delete()
+    others = ClientKey.objects.filter(sandbox=sandbox_id).order_by("-expires", "-pk")
+    kept = list(others.values_list("pk", flat=True)[: CLIENT_KEYS_MAX - 1])
+    others.exclude(pk__in=kept).delete()
+    expires = timezone.now() + timedelta(hours=CLIENT_KEY_HOURS)
+    ClientKey.objects.create(sandbox_id=sandbox_id, digest=_digest_of(sandbox_id, key), expires=expires)
+    return key
+
+
+async def revoke_keys(sandbox_id: UUID) -> None:
+    """Delete all keys of the sandbox, and close the connections that they opened."""
+    await ClientKey.objects.filter(sandbox=sandbox_id).adelete()
+    await sandboxes.disconnect_clients([sandbox_id])
+
+
+async def authenticate(scope: Scope) -> tuple[UUID, Scope]:
+    """Check the key of a request. Returns the ID of its sandbox, and the request as the cluster may see it:
+    without the key and the prefix of the URL. Raises NoSuchPath and Unauthorized."""
+    match = URL.fullmatch(scope["path"])
+    if match is None:
+        raise NoSuchPath
+    sandbox_id, key = UUID(match[1]), match[2] or _bearer_token(scope["headers"])
+    if not key or not await sync_to_async(_is_valid)(sandbox_id, key):
+        raise Unauthorized
+    skipped = len(scope["path"]) - len(match[3] or "")  # ASCII, so the raw path has as many bytes
+    kept = [(name, value) for name, value in scope["headers"] if name not in (b"authorization", b"cookie")]
+    inner = {**scope, "path": match[3] or "/", "headers": kept}
+    if "raw_path" in scope:
+        inner["raw_path"] = scope["raw_path"][skipped:] or b"/"
+    return sandbox_id, inner
+
+
+def _bearer_token(headers: list[tuple[bytes, bytes]]) -> str:
+    value = dict(headers).get(b"authorization", b"").decode("latin-1")
+    return value[7:].strip() if value[:7].lower() == "bearer " else ""
+
+
+def _is_valid(sandbox_id: UUID, key: str) -> bool:
+    digest, now = _digest_of(sandbox_id, key), timezone.now()
+    return ClientKey.objects.filter(sandbox=sandbox_id, digest=digest, expires__gt=now).exists()
+
+
+def _digest_of(sandbox_id: UUID, key: str) -> str:
+    """The stored form of a key. Keys are random, so a plain hash cannot be guessed. It includes the owner of
+    the sandbox, so that a key becomes invalid when the owner changes."""
+    return sha256(f"{key} {sandboxes.owner_of(sandbox_id)}".encode()).hexdigest()

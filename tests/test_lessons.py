@@ -1,6 +1,8 @@
-"""Every lesson is played: its answer passes its task, doing nothing does not, and its plausible wrong way
-does not and is told why. What it predicts is measured, what it asks to explain is
-recorded link by link, what its words and hints name is there, and the times in its text are those of the run.
+"""Every lesson is played: its answer passes, doing nothing does not, and its wrong answer fails with a
+reason.
+
+The tests also check its predictions, its causal chain, the shapes and hints that it names, and the durations
+in its text.
 """
 
 import re

@@ -1,7 +1,4 @@
-"""Every lesson under the seeds of mastery: its own answer passes its task there too, doing nothing does not.
-
-A learner who is given a seed under which the task cannot be passed would be told a lie.
-"""
+"""Every lesson under the seeds of mastery: its answer passes there too, and doing nothing does not."""
 
 import pytest
 

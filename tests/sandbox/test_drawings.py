@@ -135,7 +135,7 @@ def test_svg_file_has_literal_colours_and_escaped_text(shop):
 
     assert "var(" not in svg and "currentColor" not in svg
     assert "&lt;Shop&gt; &amp; co" in svg
-    assert {'fill="#000000"', 'fill="#FFFFFF"', 'stroke="#1D6C8E"'} <= set(
+    assert {'fill="#000000"', 'fill="#FFFFFF"', 'stroke="#1d6c8e"'} <= set(
         re.findall(r'(?:fill|stroke)="[^"]+"', svg)
     )
 

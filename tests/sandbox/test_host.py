@@ -195,7 +195,7 @@ async def test_invalid_messages_get_errors_and_keep_the_socket_open():
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await viewer.send({"do": "hello"})
         await viewer.receive("projection")
-        for nonsense in (
+        for invalid in (
             "{",
             "[]",
             "x" * 70_000,
@@ -205,7 +205,7 @@ async def test_invalid_messages_get_errors_and_keep_the_socket_open():
             '{"do": "remove_worker", "machine": "cp-1"}',
             '{"do": "add_worker", "zone": "z"}',
         ):
-            await viewer.send(nonsense)
+            await viewer.send(invalid)
             assert (await viewer.receive("error"))["message"].rstrip().endswith(".")
         await viewer.socket.send_to(bytes_data=b"\x00\xff")
         assert (await viewer.receive("error"))["message"]

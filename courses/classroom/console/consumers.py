@@ -102,7 +102,7 @@ class ConsoleConsumer(LiveClassConsumer):
         state = parts.ConsoleState(classroom, self.user, chosen, wall)
         live = {
             name: render_live_part(name, wall=wall)
-            for name in ("head_count", "facts", "nobody", "shown_as_tiles")
+            for name in ("head_count", "facts", "empty_wall", "shown_as_tiles")
         }
         for part in PARTS:
             live |= parts.render_live_templates(part, state, self.csrf_token)

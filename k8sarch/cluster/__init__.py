@@ -25,7 +25,7 @@ from .api.times import EPOCH
 from .api.wall_time import moved, moved_object, moved_time
 from .api.yaml_documents import NotYaml, documents_in_yaml
 from .apiserver.discovery import discovered
-from .apiserver.facts import ObjectStored
+from .apiserver.facts import ObjectStored, RequestRefused
 from .apiserver.health import HEALTH, health_text
 from .apiserver.openapi import openapi
 from .apiserver.proxied import PROXY_PATH
@@ -46,7 +46,7 @@ from .commands import (
     command_typed,
     typed_in,
 )
-from .controllers.facts import EvictionCancelled, EvictionScheduled
+from .controllers.facts import EvictionCancelled, EvictionScheduled, NodeSilent
 from .controllers.manager import ControllerManager
 from .etcd.facts import (
     AlarmDisarmed,
@@ -81,9 +81,11 @@ from .kernel.journal import Change, Fact
 from .kubectl.kubectl import changes_nothing
 from .kubectl.parser import in_short
 from .kubectl.typed import needs_shell
-from .outside.facts import BackendDown, BackendUp, RequestAnswered, RequestFailed
+from .kubelet.facts import ContainerBackedOff, DiskRanShort, MemoryRanShort
+from .outside.facts import BackendDown, BackendSilent, BackendUp, EntryLeft, RequestAnswered, RequestFailed
 from .proxy.facts import RulesSynced
-from .runtime.facts import ContainerStarted, ContainerStopped
+from .runtime.facts import ContainerStarted, ContainerStopped, ImagePullFailed, NameLookedUp
+from .scheduler.facts import PodUnschedulable
 from .snapshot import PackedSnapshot, WorldSnapshot
 from .spec import ClusterSpec, SpecError, spec_from
 from .tape import Tape, TapeError, tape_from
@@ -100,6 +102,7 @@ __all__ = [
     "AlarmRaised",
     "ApiCall",
     "BackendDown",
+    "BackendSilent",
     "BackendUp",
     "BadRequest",
     "ByInstructor",
@@ -111,15 +114,19 @@ __all__ = [
     "Command",
     "CommandError",
     "CommandGiven",
+    "ContainerBackedOff",
     "ContainerStarted",
     "ContainerStopped",
     "ControllerManager",
+    "DiskRanShort",
     "Document",
+    "EntryLeft",
     "EvictionCancelled",
     "EvictionScheduled",
     "Fact",
     "Forbidden",
     "HangUp",
+    "ImagePullFailed",
     "InternalError",
     "Interrupt",
     "Kubectl",
@@ -135,11 +142,15 @@ __all__ = [
     "MachineCameUp",
     "MachineRemoved",
     "MachineWentDown",
+    "MemoryRanShort",
+    "NameLookedUp",
     "NoSuchPath",
+    "NodeSilent",
     "NotYaml",
     "ObjectStored",
     "OtherVersion",
     "PackedSnapshot",
+    "PodUnschedulable",
     "ProcessFrozen",
     "ProcessStarted",
     "ProcessStopped",
@@ -147,6 +158,7 @@ __all__ = [
     "RequestAnswered",
     "RequestEntityTooLarge",
     "RequestFailed",
+    "RequestRefused",
     "RulesSynced",
     "Say",
     "Script",

@@ -14,14 +14,20 @@ terminal, tapes, stories and lessons use.
     instructor fault power_off machine=worker-2     any of these commands, given by the instructor of a class
 """
 
+from __future__ import annotations
+
 from dataclasses import dataclass
-from typing import Any, ClassVar
+from typing import TYPE_CHECKING, Any, ClassVar
 
 import orjson
 
 from .faults import Fault, FaultError, fault_from
 from .kubectl.parser import in_short
 from .kubectl.typed import begins_program
+
+if TYPE_CHECKING:
+    from .cluster import Cluster
+
 
 LINE_MAX = 2 * 1024 * 1024  # characters; enough for a request with a large document
 
@@ -45,11 +51,11 @@ class Command:
         """Describe the command in a sentence that begins with "You"."""
         raise NotImplementedError
 
-    def execute(self, cluster) -> None:
+    def execute(self, cluster: Cluster) -> None:
         """Execute the command now. Raises CommandError before anything has changed."""
         raise NotImplementedError
 
-    def check(self, cluster) -> None:
+    def check(self, cluster: Cluster) -> None:
         """Raise CommandError if the command cannot be executed."""
 
 
@@ -60,16 +66,16 @@ class StartFault(Command):
     fault: Fault
     verb: ClassVar[str] = "fault"
 
-    def line(self):
+    def line(self) -> str:
         return f"fault {self.fault.line()}"
 
-    def describe(self):
+    def describe(self) -> str:
         return self.fault.describe(heals=False)
 
-    def check(self, cluster):
+    def check(self, cluster: Cluster) -> None:
         _place(self.fault, cluster)
 
-    def execute(self, cluster):
+    def execute(self, cluster: Cluster) -> None:
         self.fault.start(cluster.world)
 
 
@@ -80,16 +86,16 @@ class EndFault(Command):
     fault: Fault
     verb: ClassVar[str] = "heal"
 
-    def line(self):
+    def line(self) -> str:
         return f"heal {self.fault.line()}"
 
-    def describe(self):
+    def describe(self) -> str:
         return self.fault.describe(heals=True)
 
-    def check(self, cluster):
+    def check(self, cluster: Cluster) -> None:
         _place(self.fault, cluster)
 
-    def execute(self, cluster):
+    def execute(self, cluster: Cluster) -> None:
         self.fault.end(cluster.world)
 
 
@@ -100,14 +106,14 @@ class Kubectl(Command):
     typed: str
     verb: ClassVar[str] = "kubectl"
 
-    def line(self):
+    def line(self) -> str:
         return self.typed
 
-    def describe(self):
+    def describe(self) -> str:
         head, applied = in_short(self.typed)
         return f"You applied {applied}" if applied else f"You typed: {head}"
 
-    def execute(self, cluster):
+    def execute(self, cluster: Cluster) -> None:
         cluster.workstation_process("kubectl").execute(self.typed)
 
 
@@ -118,13 +124,13 @@ class Etcdctl(Command):
     typed: str
     verb: ClassVar[str] = "etcdctl"
 
-    def line(self):
+    def line(self) -> str:
         return self.typed
 
-    def describe(self):
+    def describe(self) -> str:
         return f"You typed: {self.typed[:80]}"
 
-    def execute(self, cluster):
+    def execute(self, cluster: Cluster) -> None:
         cluster.workstation_process("etcdctl").execute(self.typed)
 
 
@@ -139,15 +145,15 @@ class Script(Command):
     files: tuple[tuple[str, str], ...] = ()
     verb: ClassVar[str] = "shell"
 
-    def line(self):
+    def line(self) -> str:
         written = [self.typed, dict(self.files)] if self.files else self.typed
         return f"{self.verb} {orjson.dumps(written).decode()}"
 
-    def describe(self):
+    def describe(self) -> str:
         first, _, more = self.typed.partition("\n")
         return f"You typed: {first}{' …' if more else ''}"
 
-    def execute(self, cluster):
+    def execute(self, cluster: Cluster) -> None:
         kubectl = cluster.workstation_process("kubectl")
         kubectl.shell.keep_files(self.files)
         kubectl.execute(self.typed)
@@ -160,13 +166,13 @@ class Interrupt(Command):
     typed: str
     verb: ClassVar[str] = "interrupt"
 
-    def line(self):
+    def line(self) -> str:
         return f"{self.verb} {orjson.dumps(self.typed).decode()}"
 
-    def describe(self):
+    def describe(self) -> str:
         return "You pressed Ctrl-C"
 
-    def execute(self, cluster):
+    def execute(self, cluster: Cluster) -> None:
         cluster.workstation_process("kubectl").interrupt(self.typed)
 
 
@@ -178,16 +184,16 @@ class AddMachine(Command):
     zone: str
     verb: ClassVar[str] = "machine"
 
-    def line(self):
+    def line(self) -> str:
         return f"machine add {self.name} zone={self.zone}"
 
-    def describe(self):
+    def describe(self) -> str:
         return f"You put {self.name} into the rack"
 
-    def check(self, cluster):
+    def check(self, cluster: Cluster) -> None:
         cluster.check_new_worker(self.name, self.zone)
 
-    def execute(self, cluster):
+    def execute(self, cluster: Cluster) -> None:
         cluster.add_worker(self.name, self.zone).power_on()
 
 
@@ -198,18 +204,18 @@ class RemoveMachine(Command):
     name: str
     verb: ClassVar[str] = "machine"
 
-    def line(self):
+    def line(self) -> str:
         return f"machine remove {self.name}"
 
-    def describe(self):
+    def describe(self) -> str:
         return f"You took {self.name} out of the rack"
 
-    def check(self, cluster):
+    def check(self, cluster: Cluster) -> None:
         machine = cluster.world.machines.get(self.name)
         if machine is None or machine.role != "worker":
             raise CommandError(f"There is no worker {self.name!r} to take out.")
 
-    def execute(self, cluster):
+    def execute(self, cluster: Cluster) -> None:
         cluster.world.remove_machine(self.name)
 
 
@@ -225,14 +231,14 @@ class ApiCall(Command):
     content_type: str = "application/json"
     verb: ClassVar[str] = "api"
 
-    def line(self):
+    def line(self) -> str:
         body = orjson.dumps(self.body).decode()
         return f"api {self.call} {self.method} {self.path} {self.content_type} {body}"
 
-    def describe(self):
+    def describe(self) -> str:
         return f"You sent {self.method} {self.path.partition('?')[0]}"
 
-    def execute(self, cluster):
+    def execute(self, cluster: Cluster) -> None:
         cluster.workstation_process("api-client").call(
             self.call, self.method, self.path, self.body, self.content_type
         )
@@ -245,13 +251,13 @@ class HangUp(Command):
     call: int
     verb: ClassVar[str] = "api"
 
-    def line(self):
+    def line(self) -> str:
         return f"api {self.call} HANGUP"
 
-    def describe(self):
+    def describe(self) -> str:
         return "You ended a watch"
 
-    def execute(self, cluster):
+    def execute(self, cluster: Cluster) -> None:
         cluster.workstation_process("api-client").disconnect(self.call)
 
 
@@ -262,13 +268,13 @@ class Say(Command):
     text: str
     verb: ClassVar[str] = "say"
 
-    def line(self):
+    def line(self) -> str:
         return f"{self.verb} {orjson.dumps(self.text).decode()}"
 
-    def describe(self):
+    def describe(self) -> str:
         return f"You said: {self.text}"
 
-    def execute(self, cluster):
+    def execute(self, cluster: Cluster) -> None:
         pass
 
 
@@ -279,16 +285,16 @@ class ByInstructor(Command):
     command: Command
     verb: ClassVar[str] = "instructor"
 
-    def line(self):
+    def line(self) -> str:
         return f"{self.verb} {self.command.line()}"
 
-    def describe(self):
+    def describe(self) -> str:
         return f"The instructor{self.command.describe().removeprefix('You')}"
 
-    def check(self, cluster):
+    def check(self, cluster: Cluster) -> None:
         self.command.check(cluster)
 
-    def execute(self, cluster):
+    def execute(self, cluster: Cluster) -> None:
         self.command.execute(cluster)
 
 
@@ -296,10 +302,10 @@ class ByInstructor(Command):
 class ByColleague(ByInstructor):
     """A command from the `past` of a ClusterSpec. It is not among the commands of a tape."""
 
-    def line(self):
+    def line(self) -> str:
         return self.command.line()
 
-    def describe(self):
+    def describe(self) -> str:
         return f"A colleague{self.command.describe().removeprefix('You')}"
 
 
@@ -408,7 +414,7 @@ def _fault(name: str, settings: list[str]) -> Fault:
         raise CommandError(str(error)) from error
 
 
-def _place(fault: Fault, cluster) -> None:
+def _place(fault: Fault, cluster: Cluster) -> None:
     try:
         fault.check(cluster.world)
     except FaultError as error:

@@ -93,17 +93,17 @@ class Writer(pickle.Pickler):
             | {Shared: self.share_container}
         )
 
-    def share(self, thing: Any) -> tuple:
+    def share(self, thing: Any) -> tuple[Any, ...]:
         """Share the object: write only its index in the list."""
         kept = self.kept
         kept.append(thing)
         return shared, (len(kept) - 1,)
 
-    def share_container(self, stand_in: Shared) -> tuple:
+    def share_container(self, stand_in: Shared) -> tuple[Any, ...]:
         """Share a document, or a container that was copied for this snapshot."""
         return self.share(stand_in.value)
 
-    def write_in_part(self, thing: Any) -> tuple:
+    def write_in_part(self, thing: Any) -> tuple[Any, ...]:
         """Write an object, and share its documents and the content of its containers."""
         state = attributes_of(thing)
         for name in DOCUMENTS.get(type(thing), ()):

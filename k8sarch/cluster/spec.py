@@ -7,6 +7,7 @@ import re
 from dataclasses import asdict, dataclass
 from typing import Any
 
+from .api.document import Document
 from .commands import ByColleague, CommandError, StartFault, command_from
 from .faults import Fault
 from .kernel.clock import Instant, parse_duration, seconds
@@ -50,7 +51,7 @@ class ClusterSpec:
     seed: int = 1
     app: str = "shop"
     rate: int = 2  # requests per second from outside
-    objects: tuple = ()
+    objects: tuple[Document, ...] = ()
     past: tuple[str, ...] = ()  # each with its time: "@12s kubectl cordon worker-3"
     etcd_quota: int = 2048  # MiB
     accidents: tuple[str, ...] = ()  # "fault power_off machine=worker-2"
@@ -182,7 +183,7 @@ def accidents_of(spec: ClusterSpec) -> tuple[Fault, ...]:
     return tuple(left.pop(rng.below(len(left))) for _ in spec.accidents)
 
 
-def _number(key: str, value: Any) -> int:
+def _number(key: str, value: object) -> int:
     """Parse a whole number, which can be the text of a YAML scalar. Raises SpecError."""
     text = str(value)
     if isinstance(value, bool) or not (text.isascii() and text.isdigit() and len(text) <= 10):

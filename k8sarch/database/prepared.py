@@ -14,7 +14,7 @@ from uuid import UUID
 from django.db import connection
 from django.db.models import DateTimeField, Expression, Field, QuerySet, UUIDField
 
-CONVERTED: dict[type, Field] = {UUID: UUIDField(), datetime: DateTimeField()}
+CONVERTED: dict[type, "Field[Any, Any]"] = {UUID: UUIDField(), datetime: DateTimeField()}
 
 
 class Argument(Expression):
@@ -36,11 +36,11 @@ class Prepared:
     have the type of its field. A string is not converted to a UUID, and None matches nothing.
     """
 
-    def __init__(self, build: Callable[..., QuerySet]) -> None:
+    def __init__(self, build: Callable[..., QuerySet[Any]]) -> None:
         self.build = build
 
     @cached_property
-    def queryset(self) -> QuerySet:
+    def queryset(self) -> QuerySet[Any]:
         return self.build(*map(Argument, signature(self.build).parameters))
 
     @cached_property

@@ -11,6 +11,7 @@ from collections.abc import Iterable
 from k8sarch.cluster.api.resource import Resource
 from k8sarch.cluster.api.resources import RESOURCES
 from k8sarch.cluster.apiserver.storage import decoded, etcd_key, folder_of
+from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kubectl.generators import GENERATORS
 from k8sarch.cluster.kubectl.parser import EVERYWHERE, SHORT, SWITCHES, WITHOUT_VALUE
 from k8sarch.cluster.kubectl.typed import PROGRAMS
@@ -56,7 +57,7 @@ VALUES = {  # flag → its values
 }
 
 
-def completions(cluster, line: str) -> list[str]:
+def completions(cluster: Cluster, line: str) -> list[str]:
     """Return what the last word of a line can become, sorted. It can be empty."""
     *earlier, command = BEGINS.split(line)
     *words, last = re.split(r"\s+", command.lstrip())
@@ -71,7 +72,7 @@ def completions(cluster, line: str) -> list[str]:
     return sorted({word for word in found if word.startswith(last)})[:WORDS_MAX]
 
 
-def files(cluster) -> list[str]:
+def files(cluster: Cluster) -> list[str]:
     """Return the names of the files in the folder of the terminal."""
     shell = cluster.workstation_process("kubectl").shell
     return shell.files.names(shell.task.folder)
@@ -80,7 +81,7 @@ def files(cluster) -> list[str]:
 class Completion:
     """The words before the last one."""
 
-    def __init__(self, cluster, words: list[str]) -> None:
+    def __init__(self, cluster: Cluster, words: list[str]) -> None:
         self.cluster = cluster
         self.flags: dict[str, str] = {}
         self.verb = ""

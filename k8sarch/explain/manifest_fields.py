@@ -9,6 +9,7 @@ from typing import Any
 
 from k8sarch.cluster.api.resource import Resource
 from k8sarch.cluster.api.resources import RESOURCES
+from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kubectl.verbs.explain import (
     Schema,
     descriptions,
@@ -26,7 +27,7 @@ HEAD = ("apiVersion", "kind", "metadata")
 SET_BY_SERVER = ("status", "managedFields", "selfLink", "uid", "generation", "creationTimestamp")
 
 
-def fields_at(cluster, text: str) -> dict[str, Any]:
+def fields_at(cluster: Cluster, text: str) -> dict[str, Any]:
     """Return what can follow a text.
 
     `place`: where it is, as `spec.template`. `fields`: rows of `name`, `type`, `help` and `needed`. If
@@ -84,7 +85,12 @@ def values_of_head(
 
 
 def in_schema(
-    cluster, kind: type[Resource], path: list[str], siblings: list[str], begun: str, value: str | None
+    cluster: Cluster,
+    kind: type[Resource],
+    path: list[str],
+    siblings: list[str],
+    begun: str,
+    value: str | None,
 ) -> dict[str, Any]:
     """Return the fields at a path, or the values of the field `begun`."""
     group, _, version = kind.api_version.rpartition("/")

@@ -131,7 +131,7 @@ class Player:
             raise StoryError(f"{text!r}: {error}") from error
         return fresh + self.hear()
 
-    def word(self, match: re.Match) -> str:
+    def word(self, match: re.Match[str]) -> str:
         """Return the current value of a placeholder. Raises LookupError."""
         if match[1] != "that":
             self.that = self.view.word(match[1])

@@ -4,14 +4,19 @@ Besides the timers of components, the list has the leases of nodes, and those of
 renewed. These are data that expire; no process wakes up at that moment.
 """
 
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, cast
 
 from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.api.resources.lease import Lease, holder_address
 from k8sarch.cluster.api.times import instant_of
-from k8sarch.cluster.client.leader_election import LEASE_DURATION, holder_of
+from k8sarch.cluster.client.leader_election import LEASE_DURATION, Candidate, holder_of
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.controllers.manager import ControllerManager
+from k8sarch.cluster.etcd.member import EtcdMember
 from k8sarch.cluster.kernel.clock import Instant, seconds
 from k8sarch.cluster.kernel.component import RUNNING, ArmedTimer, Component
+from k8sarch.cluster.kernel.journal import Causes
+from k8sarch.cluster.kernel.world import World
 
 from .view import ClusterView
 
@@ -67,12 +72,12 @@ class Timer(NamedTuple):
     due: Instant
     since: Instant
     then: str
-    because: tuple[int, ...]
+    because: Causes
     waits_on: str
     is_touched: bool
 
 
-def timers_of(cluster) -> list[Timer]:
+def timers_of(cluster: Cluster) -> list[Timer]:
     """Return all running timers of all processes, and the leases."""
     world = cluster.world
     found = [
@@ -88,7 +93,7 @@ class TimerWatcher:
     """Finds the timers that are not just periodic, again and again. Which components can have any, and
     whether a fault affects anything, is computed only after a change of state."""
 
-    def __init__(self, cluster) -> None:
+    def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster
         self.newest_state_change = -1
         self.components: list[Component] = []
@@ -174,12 +179,12 @@ def timer_from(component: Component, name: str, armed: ArmedTimer) -> Timer:
     )
 
 
-def awaited(component: Any, name: str) -> str:
+def awaited(component: Component, name: str) -> str:
     """Return the machine or process whose sign a timer with that name waits for, or ""."""
     if name not in AWAITING:
         return ""
     if name == "election":
-        return component.state.leader or ""
+        return cast(EtcdMember, component).state.leader or ""
     return server_of(component)
 
 
@@ -191,14 +196,14 @@ def queued(component: Component, name: str) -> tuple[str, str]:
     return f"{controller} controller: looks at {key} again", ROUTINE
 
 
-def failures(component: Any, name: str) -> int:
+def failures(component: Component, name: str) -> int:
     """Return how often a key in a controller's queue has failed in a row."""
     controller, _, key = name.removeprefix("queue: ").partition(" ")
-    runner = component.runners.get(controller)
+    runner = cast(ControllerManager, component).runners.get(controller)
     return 0 if runner is None else runner.queue.failures.get(key, 0)
 
 
-def of_a_pod(component: Component, name: str, argument) -> tuple[str, str, str]:
+def of_a_pod(component: Component, name: str, argument: Any) -> tuple[str, str, str]:
     """Describe a timer whose name contains a pod: its key for the scheduler, its uid for a kubelet or a
     machine."""
     head, _, tail = name.partition(": ")
@@ -225,7 +230,7 @@ def server_of(component: Component) -> str:
     return "" if client is None else client.server or client.given_up
 
 
-def anything_down(world) -> bool:
+def anything_down(world: World) -> bool:
     """Whether `is_affected` can be true for anything."""
     if world.links.cuts:
         return True
@@ -238,7 +243,7 @@ def anything_down(world) -> bool:
     return False
 
 
-def is_affected(world, name: str) -> bool:
+def is_affected(world: World, name: str) -> bool:
     """Whether a fault affects a machine, or a process by its address: the machine, its kubelet or the process
     is down."""
     machine_name, _, process = name.partition("/")
@@ -250,7 +255,7 @@ def is_affected(world, name: str) -> bool:
     return world.is_down(machine_name) or bool(process) and world.is_down(f"{machine_name}/{process}")
 
 
-def node_leases(cluster) -> list[Timer]:
+def node_leases(cluster: Cluster) -> list[Timer]:
     """Return the Lease of each node, from the etcd member that has applied the most."""
     store = ClusterView(cluster).store()
     if store is None:
@@ -280,7 +285,7 @@ def node_leases(cluster) -> list[Timer]:
     return found
 
 
-def leader_leases(cluster) -> list[Timer]:
+def leader_leases(cluster: Cluster) -> list[Timer]:
     """Return when each waiting process may take a Lease that its holder no longer renews, by what the process
     itself has seen. A restarted holder has a new identity and waits, too."""
     found = []
@@ -307,8 +312,8 @@ def leader_leases(cluster) -> list[Timer]:
     return found
 
 
-def is_renewed(world, lease: Document) -> bool:
+def is_renewed(world: World, lease: Document) -> bool:
     """Whether the holder of a leader's Lease is there to renew it, or nobody holds it."""
-    process = holder_of(world, lease)
+    process = cast("Candidate | None", holder_of(world, lease))
     is_there = process is not None and process.election.leads and not is_affected(world, process.address)
     return is_there or not Lease.holder.of(lease)

@@ -3,8 +3,12 @@
 from typing import Any
 
 from k8sarch.cluster.api.conditions import condition_status
+from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.api.resources.lease import holder_address
 from k8sarch.cluster.apiserver.storage import FOLDERS
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.etcd.member import EtcdMember
+from k8sarch.cluster.etcd.mvcc import Store
 from k8sarch.cluster.kernel.component import FROZEN, RUNNING
 
 LEASES = {"scheduler-leader": "kube-scheduler", "controller-manager-leader": "kube-controller-manager"}
@@ -16,7 +20,7 @@ def app_label(pod: dict[str, Any]) -> str:
 
 
 class ClusterView:
-    def __init__(self, cluster) -> None:
+    def __init__(self, cluster: Cluster) -> None:
         self.cluster = cluster
         self.world = cluster.world
 
@@ -28,7 +32,7 @@ class ClusterView:
             component for component in found if component is not None and component.alive in (RUNNING, FROZEN)
         ]
 
-    def etcd_members(self) -> list[Any]:
+    def etcd_members(self) -> list[EtcdMember]:
         """Return the running members of etcd, by machine."""
         return self.processes("etcd")
 
@@ -41,19 +45,19 @@ class ClusterView:
         ]
         return max(leaders)[1] if leaders else None
 
-    def store(self) -> Any:
+    def store(self) -> Store | None:
         """Return the store of the etcd member that has applied the most; None if no member runs."""
         members = self.etcd_members()
         if not members:
             return None
         return max(members, key=lambda member: member.store.revision).store
 
-    def stored(self) -> dict[str, dict]:
+    def stored(self) -> dict[str, Document]:
         """Map the keys of etcd to documents, from the member that has applied the most."""
         store = self.store()
         return {} if store is None else {key: store.live[key].value for key in sorted(store.live)}
 
-    def objects(self, resource: str, namespace: str | None = None) -> list[dict]:
+    def objects(self, resource: str, namespace: str | None = None) -> list[Document]:
         """Return the stored objects of a kind, of one namespace or of all, in the order of their keys."""
         prefix = FOLDERS[resource]
         if namespace is not None:
@@ -122,7 +126,7 @@ class ClusterView:
                         counts[node_name] = counts.get(node_name, 0) + 1
                 found = max(sorted(counts), key=counts.__getitem__, default=None)
             case ["accident"]:
-                found = self.cluster.accident and self.cluster.accident.line()
+                found = self.cluster.accident.line() if self.cluster.accident else None
             case _:
                 raise LookupError(f"{{{placeholder}}} is no placeholder")
         if found is None:

@@ -5,6 +5,8 @@ also the name of the definition.
 Source: apiextensions-apiserver `pkg/apiserver/customresource_handler.go`, `pkg/registry/customresource`.
 """
 
+from __future__ import annotations
+
 import copyreg
 from collections.abc import Iterator
 from typing import Any, ClassVar, NamedTuple
@@ -69,7 +71,7 @@ class CustomResource(Resource):
     def problems_of_creation(self) -> Iterator[Problem]:
         return self.all_problems(None)
 
-    def problems_of_update(self, old: Any) -> Iterator[Problem]:
+    def problems_of_update(self, old: CustomResource) -> Iterator[Problem]:
         return self.all_problems(old.document)
 
     def all_problems(self, old: Document | None) -> Iterator[Problem]:
@@ -189,7 +191,7 @@ def made(definition: Document, version: Document) -> type[CustomResource]:
     return kind
 
 
-def recipe(kind: Any) -> tuple:
+def recipe(kind: Any) -> tuple[Any, ...]:
     """Reduce a class for pickle: the function and the arguments that make it again."""
     return custom_kind, (kind.definition, kind.version["name"])
 

@@ -13,6 +13,8 @@ from functools import lru_cache
 from operator import is_
 from typing import Any, NoReturn
 
+from ..kernel.world import World
+
 Document = dict[str, Any]
 Path = str | tuple[str, ...]
 
@@ -119,35 +121,35 @@ class Mutated(TypeError):
     """Code tried to modify a shared document."""
 
 
-def refuse(self, *arguments, **settings) -> NoReturn:
+def refuse(self: object, *arguments: object, **settings: object) -> NoReturn:
     """Replaces every mutator of a frozen document."""
     raise Mutated("this document is shared: make a changed copy with replaced(), without() or merged()")
 
 
-class FrozenDict(dict):
+class FrozenDict(dict[str, Any]):
     """A dict of a stored document."""
 
     __slots__ = ()
     __setitem__ = __delitem__ = __ior__ = clear = pop = popitem = setdefault = update = refuse
 
-    def __reduce__(self):
+    def __reduce__(self) -> tuple[object, ...]:
         return FrozenDict, (dict(self),)
 
-    def __deepcopy__(self, memo):
+    def __deepcopy__(self, memo: object) -> Any:
         return thawed(self)
 
 
-class FrozenList(list):
+class FrozenList(list[Any]):
     """A list of a stored document."""
 
     __slots__ = ()
     __setitem__ = __delitem__ = __iadd__ = __imul__ = append = clear = extend = insert = pop = refuse
     remove = reverse = sort = refuse
 
-    def __reduce__(self):
+    def __reduce__(self) -> tuple[object, ...]:
         return FrozenList, (list(self),)
 
-    def __deepcopy__(self, memo):
+    def __deepcopy__(self, memo: object) -> Any:
         return thawed(self)
 
 
@@ -171,11 +173,11 @@ def thawed(value: Any) -> Any:
     return value
 
 
-def guard_documents(world) -> None:
+def guard_documents(world: World) -> None:
     """Make every API server of this world freeze the documents that it stores. For tests."""
     world.milestones["documents are guarded"] = 1
 
 
-def are_guarded(world) -> bool:
+def are_guarded(world: World) -> bool:
     """Whether the documents of this world are frozen."""
     return "documents are guarded" in world.milestones

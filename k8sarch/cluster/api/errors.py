@@ -10,6 +10,8 @@ from typing import Any, ClassVar, NamedTuple
 
 import orjson
 
+from .document import Document
+
 OMITTED = object()  # the value of a problem that does not print it, because it is large
 
 
@@ -18,7 +20,7 @@ class Problem(NamedTuple):
 
     type: str  # "Required value", "Invalid value", "Duplicate value", "Unsupported value", "Forbidden", …
     field: str  # spec.containers[0].name
-    value: Any = None
+    value: object = None
     detail: str = ""
 
     def __str__(self) -> str:
@@ -59,7 +61,7 @@ def required(field: str, detail: str = "") -> Problem:
     return Problem("Required value", field, None, detail)
 
 
-def invalid(field: str, value: Any, detail: str) -> Problem:
+def invalid(field: str, value: object, detail: str) -> Problem:
     """A value breaks a rule."""
     return Problem("Invalid value", field, value, detail)
 
@@ -69,7 +71,7 @@ def forbidden(field: str, detail: str) -> Problem:
     return Problem("Forbidden", field, None, detail)
 
 
-def duplicate(field: str, value: Any) -> Problem:
+def duplicate(field: str, value: object) -> Problem:
     """A value must be unique, but occurs twice."""
     return Problem("Duplicate value", field, value)
 
@@ -79,7 +81,7 @@ def too_many(field: str, count: int, most: int) -> Problem:
     return Problem("Too many", field, count, f"must have at most {most} items")
 
 
-def unsupported(field: str, value: Any, supported: Iterable[str]) -> Problem:
+def unsupported(field: str, value: object, supported: Iterable[str]) -> Problem:
     """A value is not one of the `supported` ones."""
     return Problem(
         "Unsupported value", field, value, "supported values: " + ", ".join(f'"{each}"' for each in supported)
@@ -100,7 +102,7 @@ class StatusError(Exception):
         self.details = details or {}
 
     def status(self) -> dict[str, Any]:
-        document: dict[str, Any] = {
+        document: Document = {
             "kind": "Status",
             "apiVersion": "v1",
             "metadata": {},

@@ -6,7 +6,7 @@ Simplified: unions such as `['a','b']` and regular expressions are missing.
 """
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import cache
 from operator import eq, ge, gt, le, lt, ne
 from typing import Any, NamedTuple
@@ -39,7 +39,7 @@ class Node(NamedTuple):
 
     kind: str
     value: Any
-    body: tuple = ()
+    body: tuple["Node", ...] = ()
 
 
 def parsed(template: str) -> list[Node]:
@@ -188,7 +188,7 @@ def is_chosen(value: Any, left: list[Step], operator: str | None, right: Any, bu
 
 
 def rendered(
-    nodes: list[Node] | tuple,
+    nodes: Sequence[Node],
     document: Any,
     budget: Budget | None = None,
     missing: str = "",

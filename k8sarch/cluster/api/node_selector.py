@@ -9,10 +9,12 @@ Source: component-helpers, scheduling/corev1/nodeaffinity/nodeaffinity.go.
 import re
 from collections.abc import Mapping
 
+from .document import Document
+
 INT64 = re.compile(r"[+-]?[0-9]{1,19}")
 
 
-def holds(expression: dict, labels: Mapping[str, str]) -> bool:
+def holds(expression: Document, labels: Mapping[str, str]) -> bool:
     """Return whether `labels` satisfy one expression {key, operator, values}."""
     value = labels.get(expression["key"])
     values: list[str] = expression.get("values") or []
@@ -38,7 +40,7 @@ def whole(text: str | None) -> int | None:
     return int(text) if text is not None and INT64.fullmatch(text) else None
 
 
-def term_matches(term: dict, name: str, labels: Mapping[str, str]) -> bool:
+def term_matches(term: Document, name: str, labels: Mapping[str, str]) -> bool:
     """Return whether the node `name` with `labels` satisfies all expressions of a term."""
     expressions, fields = term.get("matchExpressions") or (), term.get("matchFields") or ()
     if not expressions and not fields:
@@ -50,7 +52,7 @@ def term_matches(term: dict, name: str, labels: Mapping[str, str]) -> bool:
 
 
 def matches(
-    node_selector: Mapping[str, str], required: dict | None, name: str, labels: Mapping[str, str]
+    node_selector: Mapping[str, str], required: Document | None, name: str, labels: Mapping[str, str]
 ) -> bool:
     """Return whether a node satisfies both the nodeSelector and the required node affinity."""
     for key, value in node_selector.items():

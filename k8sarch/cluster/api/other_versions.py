@@ -30,7 +30,7 @@ class OtherVersion(NamedTuple):
     def stored_place(self, path: str, query: str) -> tuple[str, str]:
         """Path and query of a request in the stored version."""
 
-        def renamed(selector: re.Match) -> str:
+        def renamed(selector: re.Match[str]) -> str:
             text = selector[0]
             for name, stored in self.fields.items():
                 text = text.replace(name, stored)

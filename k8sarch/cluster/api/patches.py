@@ -154,7 +154,7 @@ def strategically_merged(document: Document, patch: Document, shape: Shape) -> D
     return result
 
 
-def checked_list(value: Any, what: str) -> list:
+def checked_list(value: Any, what: str) -> list[Any]:
     """Return the value, or an empty list for None. Raises BadRequest if it is not a list."""
     if value is None:
         return []
@@ -169,7 +169,7 @@ def hashable(value: Any) -> bytes:
     return orjson.dumps(value, option=orjson.OPT_SORT_KEYS)
 
 
-def missing_from(items: list, others: Any) -> list:
+def missing_from(items: list[Any], others: Any) -> list[Any]:
     """The items that are not in `others`. Raises BadRequest."""
     if not isinstance(others, list):
         raise BadRequest("json: cannot unmarshal value into Go value of type []interface {}")
@@ -177,13 +177,13 @@ def missing_from(items: list, others: Any) -> list:
     return [item for item in items if hashable(item) not in keys]
 
 
-def merged_list(current: list, changes: list, shape: Shape, order: list) -> list:
+def merged_list(current: list[Any], changes: list[Any], shape: Shape, order: list[Any]) -> list[Any]:
     """Merge two lists, by their merge key or as sets of plain values."""
     if not shape.merge_key:
         return current + missing_from(changes, current)
     merge_key = shape.merge_key
     item_shape = shape.item or ANY
-    result: list = list(current)
+    result: list[Any] = list(current)
     places: dict[bytes, list[int]] = {}  # mark of the merge key → positions of its items
     for place, item in enumerate(result):
         places.setdefault(hashable(item.get(merge_key)), []).append(place)
@@ -210,7 +210,7 @@ def merged_list(current: list, changes: list, shape: Shape, order: list) -> list
     return ordered(result, order, merge_key) if order else result
 
 
-def ordered(items: list[Document], order: list, merge_key: str) -> list[Document]:
+def ordered(items: list[Document], order: list[Any], merge_key: str) -> list[Document]:
     """Sort the items in the order that the patch gives. Items that it does not name stay behind their
     predecessor."""
     ranks: dict[bytes, int] = {}

@@ -7,7 +7,7 @@ Source: `staging/src/k8s.io/pod-security-admission`, `policy/check_*.go`, `polic
 """
 
 import re
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Sized
 from typing import Any, NamedTuple
 
 from .document import Document, get
@@ -177,7 +177,7 @@ def quoted(texts: Iterable[str]) -> str:
     return ", ".join(f'"{text}"' for text in texts)
 
 
-def several(noun: str, values: list | dict) -> str:
+def several(noun: str, values: Sized) -> str:
     """The noun, with an s unless there is one value."""
     return noun if len(values) == 1 else f"{noun}s"
 

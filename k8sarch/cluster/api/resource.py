@@ -30,7 +30,7 @@ class Field:
         self.kind = kind
         self.default = default
 
-    def __get__(self, resource, owner=None) -> Any:
+    def __get__(self, resource: "Resource | None", owner: type | None = None) -> Any:
         if resource is None:
             return self
         value: Any = resource.document  # `of`, inlined: every decision reads dozens of fields

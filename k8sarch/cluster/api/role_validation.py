@@ -13,7 +13,7 @@ SUBJECTS = ("ServiceAccount", "User", "Group")
 RBAC = "rbac.authorization.k8s.io"
 
 
-def defaulted_binding(_, binding: Document) -> Document:
+def defaulted_binding(_: type[Resource], binding: Document) -> Document:
     """Return the binding with the default `apiGroup` in its `roleRef` and subjects."""
     filled = {**binding, "roleRef": {"apiGroup": RBAC, "name": "", **binding.get("roleRef", {})}}
     if binding.get("subjects"):

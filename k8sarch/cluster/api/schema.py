@@ -9,6 +9,7 @@ list or a map has at most 1,000 items, because the cluster compares some of them
 only limits the bytes of an object. Empty maps and lists are stored as they were sent; upstream drops them.
 """
 
+from collections.abc import Sized
 from functools import cache
 from importlib.resources import files
 from operator import is_
@@ -16,6 +17,7 @@ from typing import Any, NamedTuple
 
 import orjson
 
+from .document import Document
 from .errors import BadRequest
 from .quantity import canonical, thousandths
 from .resource import Resource
@@ -233,7 +235,7 @@ class Decoding(NamedTuple):
 
 def conformed(
     kind: str,
-    document: dict[str, Any],
+    document: Document,
     old: dict[str, Any] | None = None,
     shape: Shape | None = None,
     is_partial: bool = False,
@@ -381,7 +383,7 @@ def conform_struct(shape: Shape, value: Any, old: Any, path: str, decoding: Deco
     return {**result, **{key: zero for key, zero in shape.required.items() if key not in result}}
 
 
-def check_count(items: list | dict, path: str) -> None:
+def check_count(items: Sized, path: str) -> None:
     """Raise WrongType if a list or a map has too many items."""
     if len(items) > ITEMS_MAX:
         raise WrongType(f"{path} has {len(items)} items; it can have at most {ITEMS_MAX}")

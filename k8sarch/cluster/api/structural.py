@@ -6,13 +6,14 @@ Simplified: `format` is not checked. A schema may have at most 200 branches of `
 `not`, because every object is validated against all of them.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from typing import Any
 
 import orjson
 import re2
 from jsonschema import Draft4Validator, ValidationError
+from jsonschema.protocols import Validator
 from jsonschema.validators import extend
 
 from .document import Document
@@ -187,7 +188,7 @@ def with_defaults(schema: Document, value: Any) -> Any:
 # The errors of an object
 
 
-def matches(validator, wanted: str, value: Any, schema: Document) -> Iterator[ValidationError]:
+def matches(validator: Validator, wanted: str, value: Any, schema: Document) -> Iterator[ValidationError]:
     """The keyword `pattern`."""
     if isinstance(value, str):
         compiled = pattern(wanted)
@@ -195,13 +196,15 @@ def matches(validator, wanted: str, value: Any, schema: Document) -> Iterator[Va
             yield ValidationError("")
 
 
-def has_type(validator, wanted: str, value: Any, schema: Document) -> Iterator[ValidationError]:
+def has_type(validator: Validator, wanted: str, value: Any, schema: Document) -> Iterator[ValidationError]:
     """The keyword `type`. A whole number is also a number."""
     if not (value is None and schema.get("nullable")) and not validator.is_type(value, wanted):
         yield ValidationError("")
 
 
-def has_fields(validator, wanted: list, value: Any, schema: Document) -> Iterator[ValidationError]:
+def has_fields(
+    validator: Validator, wanted: list[str], value: Any, schema: Document
+) -> Iterator[ValidationError]:
     """The keyword `required`. One error stands for all missing fields."""
     if isinstance(value, dict) and not all(name in value for name in wanted):
         yield ValidationError("")
@@ -237,7 +240,7 @@ def problems_in(schema: Document, document: Document) -> Iterator[Problem]:
     yield from duplicates_in(schema, document, "")
 
 
-def path_of(parts: Any) -> str:
+def path_of(parts: Iterable[str | int]) -> str:
     """The path of a value: spec.ports[0].name."""
     text = "".join(f"[{part}]" if isinstance(part, int) else f".{part}" for part in parts)
     return text.removeprefix(".")

@@ -6,7 +6,6 @@ Source: apimachinery `pkg/util/validation/validation.go`, `pkg/api/validation/ob
 
 import re
 from collections.abc import Iterator, Mapping
-from typing import Any
 
 from .document import Document
 from .errors import Problem, forbidden, invalid, required, unsupported
@@ -186,7 +185,7 @@ def owner_problems(references: list[Document]) -> Iterator[Problem]:
 IMMUTABLE = "field is immutable"
 
 
-def immutable(path: str, new: Any, old: Any) -> Iterator[Problem]:
+def immutable(path: str, new: object, old: object) -> Iterator[Problem]:
     """Report a problem if the field at `path` has changed."""
     if new != old:
         yield invalid(path, new, IMMUTABLE)

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from ..api.document import Document
 from ..api.resources import (
     BY_KIND,
     DaemonSet,
@@ -14,8 +15,6 @@ from ..api.resources import (
     VolumeAttachment,
 )
 from ..api.resources.lease import holder_address
-
-Document = dict[str, Any]
 
 
 def describe_change(plural: str, old: Document | None, new: Document) -> str:
@@ -207,12 +206,12 @@ def is_routine(plural: str, old: Document | None, new: Document) -> bool:
     )
 
 
-def conditions_without_times(node: Document) -> list[tuple]:
+def conditions_without_times(node: Document) -> list[tuple[object, ...]]:
     """The conditions without their timestamps."""
     return [(each.get("type"), each.get("status"), each.get("reason")) for each in Node.conditions.of(node)]
 
 
-def user_metadata(node: Document) -> tuple:
+def user_metadata(node: Document) -> tuple[object, ...]:
     """The metadata of a node that people set."""
     metadata = node["metadata"]
     return metadata.get("labels"), metadata.get("annotations"), metadata.get("deletionTimestamp")

@@ -3,7 +3,9 @@
 Source: k8s `pkg/registry/core/componentstatus`, `pkg/registry/core/rest/storage_core.go` (serversToValidate).
 """
 
-from typing import Any
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
 
 from ..api.document import Document
 from ..api.errors import NotFound
@@ -11,6 +13,10 @@ from ..api.resources.reviews import ComponentStatus
 from .operation import Operation
 from .reads import list_document
 from .tables import in_form
+
+if TYPE_CHECKING:
+    from .server import APIServer
+
 
 PORTS = {"controller-manager": 10257, "scheduler": 10259}
 
@@ -26,7 +32,7 @@ def status(name: str, refusal: str) -> Document:
     }
 
 
-def statuses(server: Any) -> list[Document]:
+def statuses(server: APIServer) -> list[Document]:
     """The status of each component, by name."""
     found = [status("etcd-0", "" if server.is_following else "etcdserver: server stopped")]
     for name, port in PORTS.items():
@@ -37,7 +43,7 @@ def statuses(server: Any) -> list[Document]:
     return sorted(found, key=lambda each: each["metadata"]["name"])
 
 
-def answer(server: Any, operation: Operation) -> None:
+def answer(server: APIServer, operation: Operation) -> None:
     """Answer a get or a list."""
     request, found = operation.request, statuses(server)
     if request.verb == "list":

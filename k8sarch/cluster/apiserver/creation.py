@@ -165,7 +165,7 @@ class KnownSpec(NamedTuple):
 
     as_asked: Document
     defaulted: Document
-    containers: list
+    containers: list[Document]
 
 
 KNOWN_SPECS_MAX = 64

@@ -5,8 +5,6 @@ Simplified: the roles of the scheduler, the controllers and the kubelets are mis
 rights (authorization.py).
 """
 
-from typing import Any
-
 from ..api.document import Document
 from ..api.role_validation import RBAC
 
@@ -108,7 +106,7 @@ def role(name: str, rules: tuple[Document, ...], feeds: str = "", gathers: str =
     """A cluster role. `feeds`: the aggregated role that includes its rules. `gathers`: the suffix of the
     label by which an aggregated role selects others."""
     labels = {**DEFAULT, **({f"{AGGREGATE}{feeds}": "true"} if feeds else {})}
-    document: dict[str, Any] = {"metadata": {"name": name, "labels": labels, "annotations": UPDATED}}
+    document: Document = {"metadata": {"name": name, "labels": labels, "annotations": UPDATED}}
     if gathers:
         selector = {"matchLabels": {f"{AGGREGATE}{gathers}": "true"}}
         document["aggregationRule"] = {"clusterRoleSelectors": [selector]}

@@ -7,15 +7,21 @@ Simplified: if you remove the finalizer of a definition by hand, its remaining o
 not listed when the kind is defined again, until the API server restarts.
 """
 
-from typing import Any
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, cast
 
 from ..api.custom_kinds import CustomResource, custom_kind
 from ..api.document import Document
 from ..api.resource import Resource
 from ..api.resources.customresourcedefinition import CLEANUP, CustomResourceDefinition
+from ..kernel.world import World
 from .authentication import APISERVER
 from .messages import Request
 from .watch_cache import DEFINITIONS, WatchCache
+
+if TYPE_CHECKING:
+    from .server import APIServer
 
 
 def defined_kind(request: Request, cache: WatchCache) -> type[Resource] | None:
@@ -34,10 +40,10 @@ def custom_kinds(cache: WatchCache) -> tuple[type[CustomResource], ...]:
     return tuple(kind for kind in kinds if kind is not None)
 
 
-def kinds_defined_in(world: Any) -> tuple[type[CustomResource], ...]:
+def kinds_defined_in(world: World) -> tuple[type[CustomResource], ...]:
     """The custom kinds of a world, from the first API server that has read etcd. For discovery."""
     for machine in world.machines.values():
-        server = machine.components.get("api-server")
+        server = cast("APIServer | None", machine.components.get("api-server"))
         if server is not None and server.cache.is_filled:
             return custom_kinds(server.cache)
     return ()
@@ -46,7 +52,7 @@ def kinds_defined_in(world: Any) -> tuple[type[CustomResource], ...]:
 class Definitions:
     """Deletes the objects of a deleted definition, and then removes its finalizer."""
 
-    def __init__(self, server) -> None:
+    def __init__(self, server: APIServer) -> None:
         self.server = server
 
     def written(self, kind: type[Resource], document: Document) -> None:

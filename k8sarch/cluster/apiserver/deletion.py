@@ -5,8 +5,6 @@ Source: apiserver `pkg/registry/rest/delete.go` (BeforeDelete), `pkg/registry/ge
 `pkg/registry/core/pod/strategy.go` (CheckGracefulDelete), `pkg/registry/core/namespace/storage`.
 """
 
-from typing import Any
-
 from ..api.conditions import with_condition
 from ..api.document import Document
 from ..api.errors import BadRequest, Conflict, Forbidden, Invalid, NotFound, Problem
@@ -106,7 +104,7 @@ def deletion_outcome(
     return Write(document)
 
 
-def check_preconditions(kind: type[Resource], metadata: Document, preconditions: Any) -> None:
+def check_preconditions(kind: type[Resource], metadata: Document, preconditions: Document | None) -> None:
     """Raise Conflict when the object does not have the expected uid or version."""
     if not isinstance(preconditions, dict):
         return

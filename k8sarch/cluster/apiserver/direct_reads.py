@@ -4,7 +4,6 @@ Simplified: the first API server that is ready answers programs in containers at
 cannot write or watch.
 """
 
-from typing import Any
 from urllib.parse import parse_qs
 
 import orjson
@@ -17,6 +16,7 @@ from .authentication import ANONYMOUS, User, authenticated
 from .authorization import authorize
 from .discovery import discovered
 from .reads import list_document, selection_of
+from .server import APIServer
 from .tokens import bearer
 
 FOR_ALL = ("/version", "/healthz", "/livez", "/readyz")
@@ -34,7 +34,7 @@ class ForbiddenPath(StatusError):
 def read_api(world: World, target: str, token: str, method: str = "GET") -> tuple[int, str] | None:
     """Return status and body of a request; None if no API server is ready. `token`: the bearer token, or
     ""."""
-    servers: list[Any] = [machine.components.get("api-server") for machine in world.machines.values()]
+    servers = [world.process_as(f"{machine}/api-server", APIServer) for machine in world.machines]
     server = next((each for each in servers if each is not None and each.is_ready), None)
     if server is None:
         return None
@@ -51,7 +51,7 @@ def indented(document: Document) -> str:
     return orjson.dumps(document, option=orjson.OPT_INDENT_2).decode()
 
 
-def answer_of(server: Any, target: str, user: User, method: str) -> Document | str:
+def answer_of(server: APIServer, target: str, user: User, method: str) -> Document | str:
     """Return what the user reads at a path. Raises StatusError."""
     path, _, query = target.partition("?")
     if path in FOR_ALL[1:]:

@@ -6,8 +6,8 @@ Source: apiserver `pkg/endpoints/discovery`; `k8s.io/api/apidiscovery/v2` for th
 """
 
 import re
-from typing import Any
 
+from ..api.document import Document
 from ..api.errors import NoSuchPath
 from ..api.resource import Resource
 from ..api.resources import SERVED
@@ -15,7 +15,6 @@ from ..api.schema import RELEASE
 from .metrics import METRICS
 from .routes import PARTS
 
-Document = dict[str, Any]
 VERSION: Document = {
     "major": "1",
     "minor": RELEASE.split(".")[1],

@@ -3,7 +3,11 @@
 Each event updates the cache, is recorded in the journal, and continues the requests that wait for it.
 """
 
-from ..api.document import are_guarded, frozen
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
+
+from ..api.document import Document, are_guarded, frozen
 from ..api.resource import Resource
 from ..etcd.messages import (
     DELETE,
@@ -25,6 +29,10 @@ from .facts import CacheFilled, ObjectStored, RoutineStored
 from .messages import Request
 from .operation import Operation
 
+if TYPE_CHECKING:
+    from .server import APIServer
+
+
 WATCH_ID = 1
 CHANGES_REMEMBERED = 1_000  # numbers of the latest changes, kept for servers that see the revisions later
 SYSTEM_NAMESPACES = ("default", "kube-node-lease", "kube-public", "kube-system")
@@ -37,13 +45,13 @@ class EtcdReflector(Part):
 
     __slots__ = ("server", "is_following", "filled_by", "is_guarded")
 
-    def __init__(self, server) -> None:
+    def __init__(self, server: APIServer) -> None:
         self.server = server
         self.is_following = False  # whether the watch of etcd is active
         self.filled_by: Causes = ()  # the change that recorded the filled cache
         self.is_guarded = are_guarded(server.world)
 
-    def refill(self, _) -> None:
+    def refill(self, _: None) -> None:
         """Watch etcd from the last known revision, or read everything if there is none."""
         if self.server.is_refused_by_etcd:
             self.server.refill_later()
@@ -57,7 +65,7 @@ class EtcdReflector(Part):
 
     def objects_read(self, operation: Operation, answer: RangeReply) -> None:
         """etcd returned all objects: fill the cache and start to watch."""
-        objects = []
+        objects: list[tuple[str, str, Document, Causes]] = []
         for key_value in answer.key_values:
             place = storage.place_of(key_value.key)
             if place is not None:
@@ -83,7 +91,7 @@ class EtcdReflector(Part):
         self.is_following = True
         self.do_housekeeping(None)
 
-    def do_housekeeping(self, _) -> None:
+    def do_housekeeping(self, _: None) -> None:
         """Run the controllers that are part of the API server. This repeats every minute."""
         self.server.arm(
             "housekeeping",
@@ -141,14 +149,14 @@ class EtcdReflector(Part):
         if server.reads.waiting:
             server.reads.resume_waiting()
 
-    def document_of(self, event: Event) -> dict:
+    def document_of(self, event: Event) -> Document:
         """The object of an event. For a deletion: its last state, with the revision of the deletion."""
         if event.kind == DELETE:
             assert event.previous is not None, "only what was there can be deleted"
             return self.guarded(storage.decoded(event.previous, event.key_value.mod_revision))
         return self.guarded(storage.decoded(event.key_value))
 
-    def guarded(self, document: dict) -> dict:
+    def guarded(self, document: Document) -> Document:
         """The document, frozen if this world guards its documents."""
         return frozen(document) if self.is_guarded else document
 
@@ -157,7 +165,7 @@ class EtcdReflector(Part):
         plural: str,
         revision: int,
         event: Event | None,
-        document: dict,
+        document: Document,
         because: Causes,
     ) -> int:
         """Record what a revision stored, and keep the number of that change for the other servers."""

@@ -1,8 +1,8 @@
 """Facts about API servers: stored objects and refused requests."""
 
 from dataclasses import dataclass
-from typing import Any
 
+from ..api.document import Document
 from ..kernel.journal import Fact
 
 
@@ -24,7 +24,7 @@ class ObjectStored(Fact):
     name: str
     uid: str
     revision: int
-    document: dict[str, Any]
+    document: Document
     by: str
     what: str
     request: tuple[str, str, str, str, int, str] | tuple[()]

@@ -8,7 +8,9 @@ while one of its logs is followed, the API server notices that within five secon
 go through the kubelet; a real API server connects to the pod.
 """
 
-from typing import Any, NamedTuple
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from ..api.document import Document, get, key_of
 from ..api.errors import BackendError, BadRequest, NotFound, ServiceUnavailable, StatusError
@@ -20,6 +22,10 @@ from .log_options import is_true, log_options
 from .messages import Response, WatchEnded, WatchEvents
 from .operation import Operation
 from .proxied import backend_of, number_of
+
+if TYPE_CHECKING:
+    from .server import APIServer
+
 
 DIAL_TIMEOUT = seconds(30)
 CHECK_PERIOD = seconds(5)
@@ -44,7 +50,7 @@ class Forwarded(NamedTuple):
 class Kubelets:
     """The requests that one API server has forwarded to kubelets."""
 
-    def __init__(self, server: Any) -> None:
+    def __init__(self, server: APIServer) -> None:
         self.server = server
         # number → request that has no answer yet; negative while its kubelet runs a long command
         self.waiting: dict[int, Forwarded] = {}
@@ -85,7 +91,7 @@ class Kubelets:
         number, key, uid = server.next_id(), f"{request.namespace}/{request.name}", pod["metadata"]["uid"]
         if request.subresource == "log":
             options = log_options(request.name or "", request.options, server.now)
-            message: Any = ReadLog(number, key, uid, container, *options)
+            message: ReadLog | RunCommand | ForwardPort = ReadLog(number, key, uid, container, *options)
             path = f"containerLogs/{key}/{container}"
         elif request.subresource == "portforward":
             port, content = text_in(request.body, "port"), text_in(request.body, "request")
@@ -101,7 +107,9 @@ class Kubelets:
             path = f"{request.subresource}/{key}/{container}"
         self.send(operation, pod, message, path)
 
-    def send(self, operation: Operation, pod: Document, message: Any, path: str) -> None:
+    def send(
+        self, operation: Operation, pod: Document, message: ReadLog | RunCommand | ForwardPort, path: str
+    ) -> None:
         """Send a message to the kubelet of a pod's node. Raises StatusError."""
         node_name = get(pod, "spec.nodeName")
         if not node_name:
@@ -181,7 +189,7 @@ class Kubelets:
             self.server.arm("followed logs", CHECK_PERIOD, self.check, then=THEN_CHECK)
         self.following[number] = forwarded
 
-    def check(self, _) -> None:
+    def check(self, _argument: None) -> None:
         """End the followed logs of kubelets that have ended."""
         server = self.server
         for number, (operation, kubelet, _, _) in list(self.following.items()):

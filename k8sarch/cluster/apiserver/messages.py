@@ -8,9 +8,12 @@ WatchEvents with the same number. Documents in messages are shared and never mod
 from dataclasses import field
 from typing import Any
 
+from ..api.document import Document
+from ..kernel.journal import Causes
 from ..kernel.structs import struct
 
-Document = dict[str, Any]
+Options = dict[str, Any]  # of a request; see Request
+WatchEvent = tuple[str, Document, Causes]  # type, object, causes
 
 
 @struct
@@ -42,7 +45,7 @@ class Request:
     name: str | None = None
     subresource: str | None = None
     body: Any = None
-    options: dict[str, Any] = field(default_factory=dict)
+    options: Options = field(default_factory=dict)
     user: str = "system:anonymous"
     agent: str = ""
 
@@ -81,7 +84,7 @@ class WatchEvents:
     """
 
     watch_id: int
-    events: tuple[tuple[str, Document, tuple[int, ...]], ...]
+    events: tuple[WatchEvent, ...]
 
 
 @struct

@@ -7,7 +7,9 @@ Simplified: there is no metrics-server. The API server asks the kubelets for eac
 answers for at most one second.
 """
 
-from typing import Any
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
 
 from ..api.document import Document
 from ..api.errors import MethodNotAllowed, NotFound
@@ -18,6 +20,10 @@ from .kubelet_messages import Measure, Measured, Usage
 from .messages import Response
 from .operation import Operation
 from .reads import selection_of
+
+if TYPE_CHECKING:
+    from .server import APIServer
+
 
 PATIENCE = seconds(1)
 PERIOD = seconds(15)  # --metric-resolution
@@ -55,7 +61,7 @@ class Gathering:
 class Metrics:
     """The requests for metrics that one API server is processing."""
 
-    def __init__(self, server: Any) -> None:
+    def __init__(self, server: APIServer) -> None:
         self.server = server
         self.gathering: dict[int, Gathering] = {}
 

@@ -13,6 +13,7 @@ from zlib import crc32
 import orjson
 
 from ..api.custom_kinds import CustomResource
+from ..api.document import Document
 from ..api.errors import NoSuchPath
 from ..api.resource import Resource
 from ..api.resources import SERVED
@@ -20,7 +21,6 @@ from ..api.schema import PREFIX, RELEASE, SUBRESOURCE_KINDS, definition_name, de
 from .discovery import PART_KINDS, Kinds, kinds_in, path_name
 from .routes import PARTS, PATCH_TYPES
 
-Document = dict[str, Any]
 Customs = tuple[type[CustomResource], ...]
 SCHEMAS = "#/components/schemas/"
 META = "io.k8s.apimachinery.pkg.apis.meta.v1."

@@ -1,7 +1,8 @@
 """A request that is being processed."""
 
-from typing import Any
+from collections.abc import Callable
 
+from ..api.document import Document
 from ..api.resource import Resource
 from ..kernel.clock import Instant
 from ..kernel.journal import Causes
@@ -23,6 +24,7 @@ class Operation:
         "asked",
         "key",
         "step",
+        "when_fresh",
         "is_fresh",
         "attempts",
         "cached",
@@ -45,14 +47,15 @@ class Operation:
         self.because = because
         self.asked = asked
         self.key = ""
-        self.step: Any = None  # called with etcd's answer
+        self.step: Callable[..., None]  # called with etcd's answer; set when etcd is asked
+        self.when_fresh: Callable[..., None]  # of a read: called when the cache has caught up with etcd
         self.is_fresh = False  # whether `current` is known to be the newest version
         self.attempts = 0
         self.cached: Cached | None = None  # the object when the request arrived
-        self.current: dict | None = None
+        self.current: Document | None = None
         self.outcome: Outcome | None = None
         self.taken: frozenset[str] = frozenset()
         self.parent: Operation | None = None  # the deletecollection that this delete is a part of
         self.waits_for = 0  # the revision that the cache must reach first
         self.left = 0  # objects of a deletecollection that are not deleted yet
-        self.items: list[dict] = []
+        self.items: list[Document] = []

@@ -104,7 +104,7 @@ def parse_token(token: str) -> tuple[int, str]:
 
 
 def list_metadata(
-    request: Request, kind: type[Resource], answer: RangeReply, is_selective: Any
+    request: Request, kind: type[Resource], answer: RangeReply, is_selective: object
 ) -> dict[str, Any]:
     """The metadata of a page: its revision, and the continue token if there is more."""
     page = page_of(request, kind)

@@ -6,12 +6,12 @@ Source: `pkg/registry/core/service/storage/storage.go` and `pkg/registry/core/po
 
 import re
 from collections.abc import Callable
-from typing import Any
 
 from ..api.document import Document, get
 from ..api.errors import BadRequest, NotFound, ServiceUnavailable
 from ..api.resources.endpointslice import SERVICE_NAME
 from ..kernel.rng import Rng
+from .admission.attempt import Objects
 from .messages import Request
 from .watch_cache import WatchCache
 
@@ -50,7 +50,7 @@ def port_of(service: Document, port: str) -> Document | None:
 
 
 def pod_behind(
-    service: Document, port: str, objects: Any, below: Callable[[int], int]
+    service: Document, port: str, objects: Objects | WatchCache, below: Callable[[int], int]
 ) -> tuple[Document, int] | None:
     """A random ready pod behind a port of a Service, with the pod's own port; None if there is none.
     `below(count)` returns a random number below `count`."""

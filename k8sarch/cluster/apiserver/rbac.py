@@ -6,9 +6,11 @@ Simplified: users who may write roles can grant rights that they do not have. Th
 aggregated cluster roles itself; upstream, a controller does.
 """
 
+from __future__ import annotations
+
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import NamedTuple
+from typing import TYPE_CHECKING, NamedTuple
 
 from ..api.document import Document
 from ..api.resource import Resource
@@ -16,6 +18,10 @@ from ..api.selectors import from_label_selector, selects
 from .admission.attempt import Objects
 from .authentication import ACCOUNT_PREFIX, APISERVER, User
 from .messages import Request
+
+if TYPE_CHECKING:
+    from .server import APIServer
+
 
 ANY = "*"
 ROLES = "clusterroles"
@@ -85,7 +91,7 @@ def allowed_by(user: User, asked: Asked, objects: Objects) -> str:
 class Aggregation:
     """Keeps the rules of aggregated cluster roles up to date."""
 
-    def __init__(self, server) -> None:
+    def __init__(self, server: APIServer) -> None:
         self.server = server
 
     def written(self, kind: type[Resource]) -> None:

@@ -3,8 +3,12 @@
 Source: apiserver `pkg/storage/cacher/cacher.go`, `pkg/endpoints/handlers/get.go`.
 """
 
-from typing import Any
+from __future__ import annotations
 
+from collections.abc import Callable
+from typing import TYPE_CHECKING
+
+from ..api.document import Document
 from ..api.errors import BadRequest, MethodNotAllowed, NotFound, StatusError, Timeout, TooManyRequests
 from ..api.resource import Resource
 from ..api.resources import Endpoints
@@ -20,6 +24,10 @@ from .outcome import Keep, response_of
 from .tables import check_form, in_form
 from .watch_cache import Selection
 
+if TYPE_CHECKING:
+    from .server import APIServer
+
+
 FRESH_PATIENCE = seconds(3)  # blockTimeout of the watch cache
 
 
@@ -28,7 +36,7 @@ class Reads(Part):
 
     __slots__ = ("server", "waiting")
 
-    def __init__(self, server) -> None:
+    def __init__(self, server: APIServer) -> None:
         self.server = server
         self.waiting: list[Operation] = []  # operations that wait for the cache
 
@@ -93,24 +101,23 @@ class Reads(Part):
             operation.client, Response(request.id, 200, body, {}, kind.deprecations), operation.because
         )
 
-    def when_fresh(self, operation: Operation, step: Any) -> None:
+    def when_fresh(self, operation: Operation, step: Callable[..., None]) -> None:
         """Call `step` when the cache has reached the revision that the request asks for."""
         if not self.server.cache.is_filled:
             raise TooManyRequests("storage is (re)initializing")
         version = request_version(operation.request)
         if version is None:
             operation.current = None
-            operation.outcome = step
+            operation.when_fresh = step
             self.server.ask(operation, Range(self.server.next_id(), storage.HEALTH_KEY), self.freshness_known)
         else:
             self.when_reached(operation, version, step)
 
     def freshness_known(self, operation: Operation, answer: RangeReply) -> None:
         """etcd returned its current revision."""
-        step, operation.outcome = operation.outcome, None
-        self.when_reached(operation, answer.revision, step)
+        self.when_reached(operation, answer.revision, operation.when_fresh)
 
-    def when_reached(self, operation: Operation, revision: int, step: Any) -> None:
+    def when_reached(self, operation: Operation, revision: int, step: Callable[..., None]) -> None:
         """Call `step` as soon as the cache has reached the revision."""
         if self.server.cache.revision >= revision:
             step(operation)
@@ -158,7 +165,7 @@ class Reads(Part):
                 self.server.fail(operation, error)
 
 
-def list_document(kind: type[Resource], items: list[dict], revision: int) -> dict:
+def list_document(kind: type[Resource], items: list[Document], revision: int) -> Document:
     """The list document of a kind as of a revision."""
     return {
         "kind": f"{kind.kind}List",

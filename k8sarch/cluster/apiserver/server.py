@@ -11,9 +11,10 @@ Simplified: there is no audit and no priority and fairness, encoding takes no ti
 compacts the history.
 """
 
+from collections.abc import Callable
 from dataclasses import replace
-from typing import Any
 
+from ..api.document import Document
 from ..api.errors import Expired, StatusError, StoreError, Timeout, Unauthorized
 from ..api.resource import Resource
 from ..api.resources.reviews import ComponentStatus
@@ -23,6 +24,7 @@ from ..etcd.messages import (
     Range,
     RangeReply,
     Refused,
+    Txn,
     TxnReply,
     Watch,
     WatchCancelled,
@@ -32,6 +34,7 @@ from ..etcd.messages import (
 from ..kernel.clock import Instant, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.journal import Causes, merge
+from ..kernel.machine import Machine
 from . import component_status, storage
 from .authentication import authenticated
 from .authorization import authorize, impersonated
@@ -91,7 +94,7 @@ class APIServer(Component):
         "checks",
     )
 
-    def __init__(self, machine, name: str, quota: Quota | None = None) -> None:
+    def __init__(self, machine: Machine, name: str, quota: Quota | None = None) -> None:
         super().__init__(machine, name)
         self.quota = quota or Quota.for_workers(WORKERS_MAX)
         self.etcd = f"{machine.name}/etcd"
@@ -141,7 +144,7 @@ class APIServer(Component):
 
     # Receiving messages
 
-    def receive(self, message, sender: str) -> None:
+    def receive(self, message: object, sender: str) -> None:
         match message:
             case WatchResponse():
                 self.reflector.follow(message)
@@ -254,14 +257,14 @@ class APIServer(Component):
             because = (number,)
         self.answer(client, Response(request.id, error.code, error.status(), {}, error.warnings), because)
 
-    def answer(self, client: str, message: Any, because: Causes) -> None:
+    def answer(self, client: str, message: object, because: Causes) -> None:
         """Send a message to a client over its connection. Does nothing when the client is gone."""
         if client:
             if type(message) is Response:
                 self.recent.finish(client, message.id, self.world.now, message.code, message.body)
             self.world.post(self.address, client, message, because, self.connections.get(client))
 
-    def reply(self, operation: Operation, code: int, body: dict, because: Causes) -> None:
+    def reply(self, operation: Operation, code: int, body: Document, because: Causes) -> None:
         """Send the response of a successful operation."""
         parent = operation.parent
         if parent is not None:
@@ -284,7 +287,7 @@ class APIServer(Component):
 
     # Asking etcd
 
-    def ask(self, operation: Operation, message: Any, step: Any) -> None:
+    def ask(self, operation: Operation, message: Range | Txn, step: Callable[..., None]) -> None:
         """Send a request to etcd. `step(operation, answer)` handles the answer. Raises StoreError if no
         connection is possible."""
         if self.is_refused_by_etcd:
@@ -328,7 +331,7 @@ class APIServer(Component):
         else:
             self.fail(operation, error, trouble)
 
-    def requests_overdue(self, _) -> None:
+    def requests_overdue(self, _: None) -> None:
         """Fail the operations that have waited for etcd for a minute. `pending` is in order of arrival."""
         now = self.world.now
         for number, operation in list(self.pending.items()):

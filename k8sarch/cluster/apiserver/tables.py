@@ -76,7 +76,7 @@ def table(
 
 def row(kind: type[Resource], document: Document, now: Instant, included: str) -> Document:
     """One object as a row of a Table."""
-    view: Any = kind(document)
+    view: Resource = kind(document)
     cells = [column.cell(view, now) for column in kind.columns]
     if included == "None":
         return {"cells": cells}

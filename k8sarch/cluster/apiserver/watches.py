@@ -3,6 +3,11 @@
 Source: apiserver `pkg/endpoints/handlers/watch.go`, `pkg/storage/cacher/cache_watcher.go`.
 """
 
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import TYPE_CHECKING
+
 from ..api.document import Document
 from ..api.errors import TooManyRequests
 from ..api.resource import Resource
@@ -11,11 +16,15 @@ from ..kernel.clock import minutes, seconds
 from ..kernel.component import Part
 from ..kernel.journal import Causes
 from . import pages
-from .messages import Response, WatchEnded, WatchEvents
+from .messages import Response, WatchEnded, WatchEvent, WatchEvents
 from .operation import Operation
 from .reads import request_version, selection_of
 from .tables import check_form, event_in_form
 from .watch_cache import ADDED, BOOKMARK, FirstWatcher, Happening, Selection, Watcher
+
+if TYPE_CHECKING:
+    from .server import APIServer
+
 
 BOOKMARK_PERIOD = minutes(1)
 THEN_BOOKMARKS = "Then it tells its watchers how far it is, and ends the watches whose time is up."
@@ -40,7 +49,7 @@ class Watches(Part):
 
     __slots__ = ("server",)
 
-    def __init__(self, server) -> None:
+    def __init__(self, server: APIServer) -> None:
         self.server = server
 
     def open_watch(self, operation: Operation) -> None:
@@ -63,7 +72,7 @@ class Watches(Part):
         """Start a watch with the current objects as ADDED events."""
         kind = operation.kind
         watcher = self.watcher_of(operation, self.server.cache.revision)
-        events: list = [
+        events: list[WatchEvent] = [
             (ADDED, cached.document, cached.because)
             for _, cached in self.server.cache.selected(kind.plural, watcher.selection)
         ]
@@ -92,7 +101,9 @@ class Watches(Part):
             options,
         )
 
-    def begin_watch(self, operation: Operation, watcher: Watcher, events: list) -> None:
+    def begin_watch(
+        self, operation: Operation, watcher: Watcher, events: Iterable[WatchEvent | None]
+    ) -> None:
         """Acknowledge a watch, and send its first events."""
         self.server.answer(watcher.client, Response(watcher.id, 200, {}), operation.because)
         heard = tuple(event for event in events if event is not None)
@@ -135,7 +146,7 @@ class Watches(Part):
         if self.server.cache.end_watch(client, number):
             self.server.answer(client, WatchEnded(number), ())
 
-    def send_bookmarks(self, _) -> None:
+    def send_bookmarks(self, _: None) -> None:
         """Every minute: send bookmarks to the watchers that requested them, and end watches whose
         time is up. Skip watchers that are ahead of this server, or their version would go back."""
         now, revision = self.server.world.now, self.server.cache.revision
@@ -147,7 +158,7 @@ class Watches(Part):
                 self.send(watcher, ((BOOKMARK, self.bookmark(watcher.kind), ()),), ())
         self.server.arm("bookmarks", BOOKMARK_PERIOD, self.send_bookmarks, then=THEN_BOOKMARKS)
 
-    def bookmark(self, kind: type[Resource]) -> dict:
+    def bookmark(self, kind: type[Resource]) -> Document:
         """The document of a BOOKMARK event."""
         return {
             "kind": kind.kind,
@@ -166,7 +177,7 @@ class Watches(Part):
                 if plural in linked_kinds(watcher):
                     self.announce_linked(watcher, plural, happening.document, happening.because)
 
-    def send(self, watcher: Watcher, events: tuple, because: Causes) -> None:
+    def send(self, watcher: Watcher, events: tuple[WatchEvent, ...], because: Causes) -> None:
         """Send events to a watcher, in the form that it asked for."""
         if watcher.options.get("as") or watcher.kind.converts:
             options, kind, now = watcher.options, watcher.kind, self.server.now

@@ -5,10 +5,12 @@ Source: apiserver `pkg/storage/etcd3/store.go` (GuaranteedUpdate), `pkg/registry
 Simplified: expired events are deleted when another event is created; upstream uses etcd's leases.
 """
 
+from __future__ import annotations
+
 from collections.abc import Iterable
 from dataclasses import replace
 from itertools import chain
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from ..api.document import Document, frozen, get, key_of
 from ..api.errors import AlreadyExists, Conflict, MethodNotAllowed, NotFound, StatusError
@@ -32,6 +34,10 @@ from .reviews import ANSWERS
 from .tokens import issued
 from .update import binding_outcome, update_outcome
 
+if TYPE_CHECKING:
+    from .server import APIServer
+
+
 WORKSTATION = "workstation/"  # clients that people use run here, whatever user name they have
 EVENT_TTL = minutes(60)  # --event-ttl
 EXPIRY_PERIOD = minutes(1)  # interval between searches for expired events
@@ -44,7 +50,7 @@ class Writes(Part):
 
     __slots__ = ("server", "done", "expiry_due", "objects")
 
-    def __init__(self, server) -> None:
+    def __init__(self, server: APIServer) -> None:
         self.server = server
         # revision → operations that are answered when the cache has reached it
         self.done: dict[int, list[Operation]] = {}
@@ -290,7 +296,7 @@ class Writes(Part):
             except StatusError as error:
                 self.server.fail(child, error)
 
-    def object_deleted(self, parent: Operation, body: dict | None, because: Causes) -> None:
+    def object_deleted(self, parent: Operation, body: Document | None, because: Causes) -> None:
         """One object of a deletecollection was deleted, or did not exist any more."""
         if parent.left <= 0:
             return
@@ -354,7 +360,7 @@ class Lookup:
         machine = server.world.machines.get(get(pod, "spec.nodeName"))
         reply = None
         if machine and machine.power and server.world.links.is_open(server.machine.name, machine.name):
-            programs = machine.components["containers"].programs
+            programs = machine.components["containers"].programs  # type: ignore[attr-defined]  # a higher layer
             reply = programs.respond(get(pod, "status.podIP"), port, server.machine.name, path, "", content)
         took = timeout if reply is None else reply.took
         self.waited += min(took, timeout)

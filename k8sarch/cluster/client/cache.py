@@ -6,7 +6,9 @@ Source: client-go, tools/cache/thread_safe_store.go (Indexer).
 
 from collections.abc import Callable, Iterable
 
-NOTHING: dict[str, dict] = {}
+from ..api.document import Document
+
+NOTHING: dict[str, Document] = {}
 
 
 class Index:
@@ -15,12 +17,12 @@ class Index:
 
     __slots__ = ("values_of", "groups", "values")
 
-    def __init__(self, values_of: Callable[[dict], Iterable[str]]) -> None:
+    def __init__(self, values_of: Callable[[Document], Iterable[str]]) -> None:
         self.values_of = values_of
-        self.groups: dict[str, dict[str, dict]] = {}
+        self.groups: dict[str, dict[str, Document]] = {}
         self.values: dict[str, tuple[str, ...]] = {}  # key → the values it is indexed by
 
-    def put(self, key: str, document: dict) -> None:
+    def put(self, key: str, document: Document) -> None:
         """Add an object, or a new version of it."""
         values = tuple(self.values_of(document))
         before = self.values.get(key, ())
@@ -45,6 +47,6 @@ class Index:
             if not group:
                 del self.groups[value]
 
-    def get(self, value: str) -> dict[str, dict]:
+    def get(self, value: str) -> dict[str, Document]:
         """The documents with `value`, by key. Do not modify the result."""
         return self.groups.get(value, NOTHING)

@@ -10,20 +10,24 @@ Simplified: the load balancer chooses a server with one message each way. The cl
 1, 2, 4 and 8 s without an answer.
 """
 
+from collections.abc import Callable
 from dataclasses import field
-from typing import Any
+from typing import Any, Protocol
 
+from ..api.document import Document
 from ..apiserver.certificates import untrusted
 from ..apiserver.messages import (
     ConnectionOpened,
     NoBackend,
     OpenConnection,
+    Options,
     Ping,
     Pong,
     Request,
     Response,
     StopWatch,
     WatchEnded,
+    WatchEvent,
     WatchEvents,
 )
 from ..kernel.clock import Duration, Instant, ms, seconds
@@ -51,7 +55,7 @@ class Reply:
 
     ok: bool
     code: int
-    body: dict
+    body: Document
     reason: str
     because: Causes
     causes: dict[str, Causes] = field(default_factory=dict)  # of a list: key of an item → its causes
@@ -63,14 +67,31 @@ class Reply:
         return self.body.get("message", "")
 
 
+# Called with the reply, and with the `argument` that was given with the call.
+OnReply = Callable[[Reply, Any], object]
+
+
+class Watcher(Protocol):
+    """What a client needs of an informer, or of another reader of a watch."""
+
+    resource: str
+    namespace: str | None
+
+    def connected(self) -> None: ...
+    def disconnected(self) -> None: ...
+    def take(self, events: tuple[WatchEvent, ...]) -> None: ...
+    def refused(self, status: Document) -> None: ...
+    def ended(self, why: str, /) -> None: ...
+
+
 @struct
 class Call:
     """A request that is in progress or waits for a connection."""
 
     request: Request
     deadline: Instant
-    then: Any
-    argument: Any
+    then: OnReply
+    argument: object
     because: Causes
 
 
@@ -120,8 +141,8 @@ class Client(Part):
         self.given_up = ""  # the address of the previous one
         self.is_stopped = True
         self.calls: dict[int, Call] = {}
-        self.watches: dict[int, Any] = {}  # watch id → informer
-        self.informers: list[Any] = []
+        self.watches: dict[int, Watcher] = {}  # watch id → informer
+        self.informers: list[Watcher] = []
         # Request numbers differ from those of an earlier process at this address, whose watches a server may
         # still serve.
         self.last_id = component.machine.starts << 24
@@ -150,7 +171,7 @@ class Client(Part):
             component.close_connection(server)
         self.given_up, self.dial_patience, self.redial_delay = "", DIAL_PATIENCE_FIRST, REDIAL_FIRST
 
-    def dial(self, _) -> None:
+    def dial(self, _: None) -> None:
         """Ask the load balancer for a server, and repeat the request if it does not answer."""
         if self.server is not None or self.is_stopped:
             return
@@ -163,7 +184,7 @@ class Client(Part):
         )
         component.send(self.balancer, OpenConnection(self.given_up))
 
-    def dial_again(self, _) -> None:
+    def dial_again(self, _: None) -> None:
         """The load balancer did not answer."""
         self.dial_patience = min(self.dial_patience * 2, DIAL_PATIENCE_MAX)
         self.dial(None)
@@ -228,7 +249,7 @@ class Client(Part):
             because = self.component.world.because = merge(trouble, call.because)
             call.then(failure(503, "ServiceUnavailable", why, because), call.argument)
 
-    def check_health(self, _) -> None:
+    def check_health(self, _: None) -> None:
         """Ping the connection if it was idle for too long, and close it if the last ping was not answered."""
         component = self.component
         now = component.world.now
@@ -254,7 +275,7 @@ class Client(Part):
 
     # Messages
 
-    def takes(self, message: Any, sender: str) -> bool:
+    def takes(self, message: object, sender: str) -> bool:
         """Handle `message` if it belongs to this client. Returns whether it did."""
         match message:
             case WatchEvents():
@@ -330,11 +351,11 @@ class Client(Part):
         resource: str,
         name: str,
         namespace: str | None = None,
-        then=None,
-        argument=None,
+        then: OnReply | None = None,
+        argument: object = None,
         because: Causes | None = None,
         timeout: Duration = CALL_TIMEOUT,
-        options: dict | None = None,
+        options: Options | None = None,
     ) -> None:
         """Read one object."""
         self.call("get", resource, namespace, name, None, None, options, then, argument, because, timeout)
@@ -343,9 +364,9 @@ class Client(Part):
         self,
         resource: str,
         namespace: str | None = None,
-        options: dict | None = None,
-        then=None,
-        argument=None,
+        options: Options | None = None,
+        then: OnReply | None = None,
+        argument: object = None,
         because: Causes | None = None,
         timeout: Duration = CALL_TIMEOUT,
     ) -> None:
@@ -355,15 +376,15 @@ class Client(Part):
     def create(
         self,
         resource: str,
-        document: dict,
+        document: Document,
         namespace: str | None = None,
         name: str | None = None,
         subresource: str | None = None,
-        then=None,
-        argument=None,
+        then: OnReply | None = None,
+        argument: object = None,
         because: Causes | None = None,
         timeout: Duration = CALL_TIMEOUT,
-        options: dict | None = None,
+        options: Options | None = None,
     ) -> None:
         """Create an object, by default in the namespace of the document. `name` and `subresource` are for
         requests such as pods/x/binding."""
@@ -385,13 +406,13 @@ class Client(Part):
     def update(
         self,
         resource: str,
-        document: dict,
+        document: Document,
         subresource: str | None = None,
-        then=None,
-        argument=None,
+        then: OnReply | None = None,
+        argument: object = None,
         because: Causes | None = None,
         timeout: Duration = CALL_TIMEOUT,
-        options: dict | None = None,
+        options: Options | None = None,
     ) -> None:
         """Replace the version of the object that the document's resourceVersion names."""
         metadata = document["metadata"]
@@ -417,11 +438,11 @@ class Client(Part):
         patch: Any = None,
         subresource: str | None = None,
         kind: str = "merge",
-        then=None,
-        argument=None,
+        then: OnReply | None = None,
+        argument: object = None,
         because: Causes | None = None,
         timeout: Duration = CALL_TIMEOUT,
-        options: dict | None = None,
+        options: Options | None = None,
     ) -> None:
         """Patch an object. `kind`: merge, strategic or json."""
         self.call(
@@ -443,9 +464,9 @@ class Client(Part):
         resource: str,
         name: str,
         namespace: str | None = None,
-        options: dict | None = None,
-        then=None,
-        argument=None,
+        options: Options | None = None,
+        then: OnReply | None = None,
+        argument: object = None,
         because: Causes | None = None,
         timeout: Duration = CALL_TIMEOUT,
     ) -> None:
@@ -460,9 +481,9 @@ class Client(Part):
         name: str | None,
         subresource: str | None,
         body: Any,
-        options: dict | None,
-        then: Any,
-        argument: Any,
+        options: Options | None,
+        then: OnReply | None,
+        argument: object,
         because: Causes | None,
         timeout: Duration,
     ) -> None:
@@ -478,14 +499,14 @@ class Client(Part):
         )
         deadline = world.now + timeout
         self.calls[number] = Call(request, deadline, then or self.ignore_reply, argument, because)
-        if not self.has_deadline_timer or deadline < component.due("client: calls"):
+        if not self.has_deadline_timer or deadline < component.armed["client: calls"].due:
             self.has_deadline_timer = True
             component.arm("client: calls", timeout, self.expire, then=THEN_EXPIRE)
         if self.server is not None:
             component.send(self.server, request, because, self.balancer)
 
     def send(
-        self, request: Request, then: Any, argument: Any, because: Causes | None, timeout: Duration
+        self, request: Request, then: OnReply, argument: object, because: Causes | None, timeout: Duration
     ) -> None:
         """Send a request that was parsed from a path. It gets a new number."""
         self.call(
@@ -502,7 +523,7 @@ class Client(Part):
             timeout,
         )
 
-    def ignore_reply(self, reply: Reply, argument: Any) -> None:
+    def ignore_reply(self, reply: Reply, argument: object) -> None:
         """Ignores the result of a call without `then`."""
 
     def path_names(self) -> tuple[str, ...]:
@@ -527,7 +548,7 @@ class Client(Part):
         """The last change of state, after the change `since`, of anything that our requests can pass."""
         return self.component.changed_since(since, *self.path_names())
 
-    def expire(self, _) -> None:
+    def expire(self, _: None) -> None:
         """Fail the calls that timed out, and set the timer for the next one."""
         component = self.component
         now = component.world.now
@@ -551,8 +572,8 @@ class Client(Part):
 
     def open_watch(
         self,
-        informer: Any,
-        options: dict,
+        informer: Watcher,
+        options: Options,
         verb: str = "watch",
         name: str | None = None,
         subresource: str | None = None,
@@ -569,7 +590,7 @@ class Client(Part):
         assert self.server is not None, "informers watch only while there is a connection"
         self.component.send(self.server, request, (), self.balancer)
 
-    def close_watch(self, informer: Any) -> None:
+    def close_watch(self, informer: Watcher) -> None:
         """End the watch of `informer`."""
         for number in [number for number, watcher in self.watches.items() if watcher is informer]:
             del self.watches[number]

@@ -11,6 +11,7 @@ is full, the oldest is dropped.
 from ..api.document import Document
 from ..api.times import EPOCH, timestamp
 from ..kernel.clock import minutes
+from ..kernel.journal import Causes
 from .client import Client
 
 WALL_EPOCH = int(EPOCH.timestamp()) * 1_000_000_000
@@ -32,7 +33,7 @@ class EventRecorder:
         self.named_at = 0  # the instant in the name of the last event
 
     def note(
-        self, about: Document, type_: str, reason: str, message: str, because: tuple[int, ...] | None = None
+        self, about: Document, type_: str, reason: str, message: str, because: Causes | None = None
     ) -> None:
         """Record an event about the object `about`, whose document needs kind, apiVersion and metadata.
         `type_`: Normal, Warning."""

@@ -14,10 +14,12 @@ watch of another informer reports this. Kinds that only the garbage collector ne
 first linked object on: one that has an owner, or is being deleted.
 """
 
+from collections.abc import Callable, Iterable
 from typing import Any
 
-from ..api.document import key_of
+from ..api.document import Document, key_of
 from ..api.resources import BY_KIND, BY_PLURAL
+from ..apiserver.messages import WatchEvent
 from ..kernel.clock import ms, seconds
 from ..kernel.component import Part
 from ..kernel.journal import Causes
@@ -44,9 +46,14 @@ class Event:
 
     type: str
     key: str
-    old: dict | None
-    new: dict | None
+    old: Document | None
+    new: Document | None
     because: Causes
+
+    @property
+    def document(self) -> Document:
+        """The new version of the object, or the last one if it was deleted."""
+        return self.new or self.old or {}
 
 
 class Informer(Part):
@@ -89,8 +96,8 @@ class Informer(Part):
         namespace: str | None = None,
         field_selector: str | None = None,
         label_selector: str | None = None,
-        then: Any = None,
-        then_synced: Any = None,
+        then: Callable[[Event], None] | None = None,
+        then_synced: Callable[["Informer"], None] | None = None,
         woken_by: "Informer | None" = None,
         begins_with: "Informer | None" = None,
     ) -> None:
@@ -102,9 +109,9 @@ class Informer(Part):
             self.selection["fieldSelector"] = field_selector
         if label_selector:
             self.selection["labelSelector"] = label_selector
-        self.handlers: list[Any] = [then] if then is not None else []
+        self.handlers: list[Callable[[Event], None]] = [then] if then is not None else []
         self.then_synced = then_synced
-        self.cache: dict[str, dict] = {}
+        self.cache: dict[str, Document] = {}
         self.because: dict[str, Causes] = {}  # key → causes of the newest known version
         # for SPEC_EXPLAINS: causes of the last change of the spec
         self.because_of_spec: dict[str, Causes] = {}
@@ -126,7 +133,7 @@ class Informer(Part):
         self.sleepers: dict[str, Informer] = {}
         self.companions: list[Informer] = []  # informers that start together with this one
         self.linked: tuple[str, ...] = ()  # see `report_linked`
-        self.then_linked: Any = None
+        self.then_linked: Callable[..., None] | None = None
         if woken_by is not None:
             woken_by.sleepers[BY_PLURAL[resource].kind] = self
             self.synced = True
@@ -150,12 +157,12 @@ class Informer(Part):
         if self not in self.client.informers:
             self.begin()
 
-    def report_linked(self, resources: tuple[str, ...], then: Any) -> None:
+    def report_linked(self, resources: tuple[str, ...], then: Callable[[str], None]) -> None:
         """Call `then(resource)` when an object of one of `resources` has an owner or is being deleted.
         Each new watch reports it again. Only the informer of namespaces supports this."""
         self.linked, self.then_linked = resources, then
 
-    def index(self, name: str, values_of: Any) -> Index:
+    def index(self, name: str, values_of: Callable[[Document], Iterable[str]]) -> Index:
         """The index `name`, created on first use. `values_of(document)` returns the values that a document is
         indexed by."""
         if name not in self.indices:
@@ -164,7 +171,7 @@ class Informer(Part):
                 index.put(key, document)
         return self.indices[name]
 
-    def add_handler(self, then: Any) -> None:
+    def add_handler(self, then: Callable[[Event], None]) -> None:
         """Call `then(event)` for every change from now on."""
         self.handlers.append(then)
 
@@ -268,7 +275,7 @@ class Informer(Part):
 
     # Called by the client for events of the watch
 
-    def take(self, events: tuple) -> None:
+    def take(self, events: tuple[WatchEvent, ...]) -> None:
         """Handle the events of the watch."""
         self.back_off = BACK_OFF_FIRST
         attempt = self.attempt
@@ -276,7 +283,7 @@ class Informer(Part):
             if self.sleepers and document["kind"] in self.sleepers:
                 self.sleepers.pop(document["kind"]).begin()
                 continue
-            if self.linked and (resource := BY_KIND[document["kind"]].plural) != self.resource:
+            if self.then_linked and (resource := BY_KIND[document["kind"]].plural) != self.resource:
                 self.then_linked(resource)
                 continue
             self.version = document["metadata"]["resourceVersion"]
@@ -285,7 +292,7 @@ class Informer(Part):
                 if attempt != self.attempt:
                     return  # a handler stopped this informer
 
-    def refused(self, status: dict) -> None:
+    def refused(self, status: Document) -> None:
         """The server refused the watch. `status`: the Status document."""
         if status["code"] == GONE:
             self.must_list, self.why = True, "the revision that it had reached is no longer kept"
@@ -297,7 +304,7 @@ class Informer(Part):
         self.attempt += 1
         self.go_on(self.attempt)
 
-    def put(self, type_: str, key: str, document: dict, because: Causes) -> None:
+    def put(self, type_: str, key: str, document: Document, because: Causes) -> None:
         """Update one object in the cache and call the handlers."""
         old = self.cache.get(key)
         if type_ == DELETED:

@@ -18,14 +18,17 @@ standby with a new identity, which has the same effect. A lease is released with
 first and retries for up to 10 s.
 """
 
-from typing import Any
+from collections.abc import Callable
+from typing import Protocol
 
+from ..api.document import Document
 from ..api.resources.lease import Lease, holder_address
 from ..api.times import micro_timestamp
 from ..kernel.clock import Instant, seconds
-from ..kernel.component import Part
+from ..kernel.component import Component, Part
 from ..kernel.journal import merge
 from ..kernel.rng import Rng
+from ..kernel.world import World
 from .client import Client, Reply
 from .facts import LeadershipAcquired, LeadershipLost
 
@@ -36,7 +39,14 @@ JITTER_MAX = RETRY_PERIOD * 12 // 10
 NAMESPACE = "kube-system"
 
 
-def holder_of(world: Any, lease: dict) -> Any:
+class Candidate(Protocol):
+    """A process that takes part in a leader election."""
+
+    address: str
+    election: "LeaderElection"
+
+
+def holder_of(world: World, lease: Document) -> Component | None:
     """The process that holds a leader's Lease. None if it has ended or has a new identity."""
     process = world.process(holder_address(lease))
     election = getattr(process, "election", None)
@@ -63,7 +73,9 @@ class LeaderElection(Part):
         "refused",
     )
 
-    def __init__(self, client: Client, lease: str, on_started: Any, on_stopped: Any) -> None:
+    def __init__(
+        self, client: Client, lease: str, on_started: Callable[[], None], on_stopped: Callable[[], None]
+    ) -> None:
         self.client = client
         self.lease = lease
         component = client.component
@@ -73,7 +85,7 @@ class LeaderElection(Part):
         self.on_started = on_started
         self.on_stopped = on_stopped
         self.leads = False
-        self.record: dict | None = None  # the Lease as last seen
+        self.record: Document | None = None  # the Lease as last seen
         self.record_changed: Instant = 0  # when it last changed, by our own clock
         # number of the change that stored it, or 0 when unknown
         self.record_change = 0
@@ -107,7 +119,7 @@ class LeaderElection(Part):
 
     # Attempts: read the lease, then acquire or renew it if possible
 
-    def attempt(self, _) -> None:
+    def attempt(self, _: None) -> None:
         """Try to acquire or renew the lease. The response schedules the next attempt."""
         if self.leads and not self.must_read:
             # fast path: a conflict shows whether another process has written
@@ -117,7 +129,7 @@ class LeaderElection(Part):
                 "leases", self.lease, NAMESPACE, then=self.read, because=(), timeout=RENEW_DEADLINE
             )
 
-    def read(self, reply: Reply, _) -> None:
+    def read(self, reply: Reply, _: None) -> None:
         """The lease was read, or the request failed."""
         component = self.client.component
         if reply.ok:
@@ -134,7 +146,7 @@ class LeaderElection(Part):
             return
         self.try_again()
 
-    def write(self, lease: dict | None) -> None:
+    def write(self, lease: Document | None) -> None:
         """Write our identity and the current time to the lease."""
         component = self.client.component
         now = micro_timestamp(component.now)
@@ -223,7 +235,7 @@ class LeaderElection(Part):
         self.record = lease
         self.record_change = reply.because[0] if reply.because else 0
 
-    def give_up(self, _) -> None:
+    def give_up(self, _: None) -> None:
         """The lease was not renewed in time: stop before another process can take over."""
         if not self.leads:
             return
@@ -238,7 +250,7 @@ class LeaderElection(Part):
         component.world.because = (number,)
         self.on_stopped()
 
-    def why_silent(self, lease: dict) -> tuple[int, ...]:
+    def why_silent(self, lease: Document) -> tuple[int, ...]:
         """Why the holder stopped renewing: its last renewal, and the change that ended it. That can be its
         own resignation, a change on its machine, or a failure between it and the store. Only the simulation
         knows the second one."""

@@ -6,7 +6,7 @@ Source: client-go, util/workqueue (queue.go, delaying_queue.go, default_rate_lim
 Simplified: there is no overall limit of ten retries per second.
 """
 
-from typing import Any
+from collections.abc import Callable
 
 from ..kernel.clock import Duration, Instant, ms, seconds
 from ..kernel.component import Component
@@ -37,10 +37,12 @@ class WorkQueue:
         "is_stopped",
     )
 
-    def __init__(self, component: Component, name: str, work: Any, workers: int = WORKERS) -> None:
+    def __init__(
+        self, component: Component, name: str, work: Callable[..., None], workers: int = WORKERS
+    ) -> None:
         self.component = component
         self.name = name  # the name of the controller
-        self.work = work
+        self.work: Callable[..., None] | None = work
         self.workers = workers
         # key → source → causes of its latest change, and whether decisions depend on it
         self.pending: dict[str, dict[str, tuple[Causes, bool]]] = {}
@@ -140,12 +142,12 @@ class WorkQueue:
             self.is_woken = True
             self.component.after(0, self.hand_out, None, ())
 
-    def hand_out(self, _) -> None:
+    def hand_out(self, _: None) -> None:
         """Give each free worker the next key that is not being processed."""
         self.is_woken = False
         world = self.component.world
         for key in list(self.pending):
-            if self.is_stopped or len(self.working) >= self.workers:
+            if self.work is None or len(self.working) >= self.workers:
                 return
             if key not in self.working and key in self.pending:
                 sources = self.pending.pop(key)

@@ -10,6 +10,8 @@ Simplified: the range follows from the machine's name; in a real cluster, the co
 assigns it.
 """
 
+from collections.abc import Collection
+
 POD_PREFIX = "10.244."
 NODE_PREFIX = "192.168.0."
 DNS_SERVER = "10.96.0.10"  # the cluster IP of the Service kube-dns, as kubeadm chooses it
@@ -41,7 +43,7 @@ def machine_of(address: str) -> str:
     return f"worker-{address.split('.', 3)[2]}"
 
 
-def address_after(machine: str, last: int, taken) -> tuple[str, int]:
+def address_after(machine: str, last: int, taken: Collection[str]) -> tuple[str, int]:
     """Return the next free pod address of the machine, and its last number.
 
     `last`: the last number of the previous address, 0 at first. `taken`: the addresses in use. Raises

@@ -32,12 +32,13 @@ def connect(component: Component, source: str, address: str, port: int, protocol
 
     `address` is an IPv4 address; see `names.resolve`.
     """
-    own = rules = component.machine.components.get("dataplane")  # None outside the cluster
+    # There is no dataplane outside the cluster.
+    own = rules = component.world.process_as(f"{component.machine.name}/dataplane", Dataplane)
     if address.startswith(NODE_PREFIX):
         node = f"worker-{address.removeprefix(NODE_PREFIX)}"
         if is_silent(component, node):
             return Connection(error=TIMED_OUT)
-        rules = component.world.machines[node].components["dataplane"]
+        rules = component.world.machines[node].component("dataplane", Dataplane)
         reached = through_service(rules, source, "", port, protocol) or Connection(error=REFUSED)
     elif rules is None:
         return Connection(error=TIMED_OUT)

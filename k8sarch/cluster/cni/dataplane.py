@@ -15,6 +15,7 @@ from ..api.document import Document
 from ..kernel.clock import Duration, Instant
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.journal import Causes
+from ..kernel.machine import Machine
 from .address_plan import machine_of, node_address
 from .packets import Endpoint, HealthAnswer, HealthCheck, Question
 from .policies import Policies
@@ -48,7 +49,7 @@ class Rule(NamedTuple):
 class Dataplane(Component):
     """Holds the rules by Service, and chooses an endpoint for each connection."""
 
-    def __init__(self, machine, name: str) -> None:
+    def __init__(self, machine: Machine, name: str) -> None:
         super().__init__(machine, name)
         self.rules: dict[str, Rule] = {}
         # Service → address → number of connections sent there; "" counts refused connections
@@ -150,7 +151,7 @@ class Dataplane(Component):
             return bool(rule.endpoints)
         return any(machine_of(endpoint.ip) == self.machine.name for endpoint in rule.endpoints)
 
-    def receive(self, message, sender: str) -> None:
+    def receive(self, message: object, sender: str) -> None:
         match message:
             case Question():
                 self.pass_on(self, message)
@@ -181,4 +182,4 @@ def drop(entry: tuple[Component, Question]) -> None:
 
 def dataplane_of(component: Component) -> Dataplane:
     """Return the dataplane of the machine on which `component` runs."""
-    return component.machine.components["dataplane"]
+    return component.machine.component("dataplane", Dataplane)

@@ -6,9 +6,12 @@ machine immediately refuses packets that no process on it accepts.
 Simplified: every node has a direct route to the pod range of every other node, so a path has one hop.
 """
 
+from typing import cast
+
+from ..client.leader_election import Candidate
 from ..kernel.clock import seconds
 from ..kernel.component import Component
-from ..kernel.journal import merge
+from ..kernel.journal import Causes, merge
 from .address_plan import machine_of
 from .packets import Answer, Failure, Question
 
@@ -52,7 +55,7 @@ def connection_timed_out(entry: tuple[Component, Question]) -> None:
     refuse(component, question, "the connection timed out after 1 s", because)
 
 
-def refuse(component: Component, question: Question, why: str, because: tuple[int, ...]) -> None:
+def refuse(component: Component, question: Question, why: str, because: Causes) -> None:
     """Report to the sender that there will be no answer.
 
     The causes are those of the endpoint's failure, the rule that led there, and what prevented the rule from
@@ -78,13 +81,13 @@ def cause_of_old_rules(component: Component, node: str) -> tuple[int, ...]:
     ]
     names = [name for name in (node, f"{node}/kube-proxy") if world.is_down(name)]
     if not names and not any(
-        world.process(name).election.leads for name in managers if not world.is_down(name)
+        cast("Candidate", world.process(name)).election.leads for name in managers if not world.is_down(name)
     ):
         names = managers
     return component.changed_since(0, *names)
 
 
-def send_back(component: Component, answer: Answer, because: tuple[int, ...]) -> None:
+def send_back(component: Component, answer: Answer, because: Causes) -> None:
     """Send an answer to its next stop. Answers to clients outside the cluster return through the node that
     received the request."""
     way = answer.way

@@ -35,7 +35,7 @@ PREFIX = "csi-"  # of the names of the attachments that this controller makes
 
 def volumes_of_pod(event: Event, cache: Cache) -> Iterable[str]:
     """Return the volumes of a pod that came to a node, ended, or was removed."""
-    pod, old = event.new or event.old or {}, event.old or {}
+    pod, old = event.document or {}, event.old or {}
     if not cache.all(VOLUMES) or not pod["spec"].get("nodeName"):
         return ()
     if event.new and event.old and old["spec"].get("nodeName") and is_finished(pod) == is_finished(old):
@@ -69,7 +69,7 @@ def is_out_of_service(node: Node) -> bool:
 
 def volume_of_claim(event: Event, cache: Cache) -> Iterable[str]:
     """Return the volume of a claim."""
-    name = get(event.new or event.old or {}, "spec.volumeName")
+    name = get(event.document or {}, "spec.volumeName")
     return (name,) if name else ()
 
 

@@ -5,16 +5,22 @@ triggered it, and yields steps (see `plan`). It neither sends requests nor waits
 needs between two calls is held in a dataclass and is lost with the process.
 """
 
+from __future__ import annotations
+
 from collections.abc import Callable, Iterable, Iterator
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Protocol
 
 from ..api.document import Document
 from ..api.volumes import claim_names
 from ..client.cache import Index
+from ..client.client import Client
 from ..client.informer import Event, Informer
 from ..kernel.clock import Duration, Instant
 from ..kernel.journal import Causes, merge
+from ..kernel.world import World
 from .plan import Read, Step, Update, WriteEvent
+
+Labels = tuple[tuple[str, str], ...]  # of a pod, as a key
 
 DEFINITIONS = "customresourcedefinitions"
 # namespaced resources that can have owners, besides pods and Leases
@@ -34,12 +40,24 @@ OWNED = (
 )
 
 
+class Manager(Protocol):
+    """What the caches need of the controller manager."""
+
+    world: World
+    client: Client
+
+    @property
+    def now(self) -> Instant: ...
+    def silence(self, seen: int, of: str) -> Causes: ...
+    def watch_kind(self, resource: str, /) -> None: ...
+
+
 class Cache:
     """Read access to the caches of the shared informers."""
 
     __slots__ = ("informers", "component", "since")
 
-    def __init__(self, component: Any, informers: dict[str, Informer]) -> None:
+    def __init__(self, component: Manager, informers: dict[str, Informer]) -> None:
         self.component = component
         self.informers = informers
         self.since: Instant = component.now  # when the first informers started
@@ -87,7 +105,7 @@ class Cache:
         found: Index = self.informers[resource].indices[index]
         return found.get(value)
 
-    def tally(self, owner: str) -> dict[tuple, list[int]]:
+    def tally(self, owner: str) -> dict[Labels, list[int]]:
         """Return labels → [active pods, ready pods] for the controller with the uid `owner`; see PodTally."""
         found: Any = self.informers["pods"].indices["tally"]
         return found.get(owner)
@@ -181,7 +199,7 @@ class Controller:
     def on_read(self, step: Read, items: list[Document]) -> None:
         """Called with the objects that a Read step asked for."""
 
-    def on_success(self, step: Any, document: Document, cache: Cache) -> WriteEvent | None:
+    def on_success(self, step: Step, document: Document, cache: Cache) -> WriteEvent | None:
         """Return an event to write after a step created, changed or deleted `document`, or None."""
         return None
 
@@ -190,7 +208,7 @@ class Controller:
         `kept`: pairs of resource and object."""
         return None
 
-    def on_refusal(self, step: Any, message: str, cache: Cache) -> WriteEvent | None:
+    def on_refusal(self, step: Step, message: str, cache: Cache) -> WriteEvent | None:
         """Return an event to write after the API server refused a step, or None."""
         return None
 

@@ -7,7 +7,6 @@ Simplified: schedules follow the clock of the simulated cluster, which starts on
 
 from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
-from typing import Any
 from zoneinfo import ZoneInfo
 
 from ..api.cron import Schedule, schedule_from
@@ -28,8 +27,7 @@ DELAY = ms(100)  # nextScheduleDelta: a margin, so that the key is not handled t
 
 def cron_job_of(event: Event, cache: Cache) -> Iterable[str]:
     """Return the CronJob that owns a Job."""
-    job = event.new or event.old
-    assert job is not None, "an event has at least one version"
+    job = event.document
     key = controller_of(job, "CronJob")
     return () if key is None else (key,)
 
@@ -143,10 +141,10 @@ class CronJobController(Controller):
         yield Create("jobs", job_from(cron_job, name, due.astimezone(ZoneInfo(zone))))
         status["lastScheduleTime"] = scheduled
 
-    def on_success(self, step: Any, document: Document, cache: Cache) -> WriteEvent | None:
+    def on_success(self, step: Step, document: Document, cache: Cache) -> WriteEvent | None:
         return event_of(step, cache)
 
-    def on_refusal(self, step: Any, message: str, cache: Cache) -> WriteEvent | None:
+    def on_refusal(self, step: Step, message: str, cache: Cache) -> WriteEvent | None:
         return event_of(step, cache, message)
 
 
@@ -200,7 +198,7 @@ def delete_old_jobs(cron_job: CronJob, jobs: list[Job]) -> Iterator[Step]:
             yield InParallel(tuple(map(delete, surplus)))
 
 
-def event_of(step: Any, cache: Cache, refusal: str = "") -> WriteEvent | None:
+def event_of(step: Step, cache: Cache, refusal: str = "") -> WriteEvent | None:
     """Return the event about the creation or deletion of a Job. `refusal`: why the API server refused it."""
     if not isinstance(step, Create | Delete):
         return None

@@ -55,7 +55,7 @@ def all_after_node_change(event: Event, cache: Cache) -> Iterable[str]:
     return list(cache.all("daemonsets"))
 
 
-def placement(node: Document) -> tuple[Any, ...]:
+def placement(node: Document) -> tuple[object, ...]:
     """Return the fields of a node that decide which pods can run on it."""
     return node["metadata"].get("labels"), node["spec"].get("taints")
 
@@ -351,8 +351,8 @@ class DaemonSetController(Controller):
         if ready > available:
             yield Requeue(seconds(view.min_ready_seconds), keeps_causes=True)
 
-    def on_success(self, step: Any, document: Document, cache: Cache) -> WriteEvent | None:
+    def on_success(self, step: Step, document: Document, cache: Cache) -> WriteEvent | None:
         return pod_event("daemonsets", step, document, cache)
 
-    def on_refusal(self, step: Any, message: str, cache: Cache) -> WriteEvent | None:
+    def on_refusal(self, step: Step, message: str, cache: Cache) -> WriteEvent | None:
         return refused_pod_event("daemonsets", step, message, cache)

@@ -42,12 +42,11 @@ def services_of_pod(event: Event, cache: Cache) -> Iterable[str]:
 
 def services_of_slice(event: Event, cache: Cache) -> Iterable[str]:
     """Return the Service of a changed slice."""
-    document = event.new or event.old
-    assert document is not None, "an event has at least one version"
+    document = event.document
     return service_of(document)
 
 
-def endpoint_fields(pod: Document) -> tuple:
+def endpoint_fields(pod: Document) -> tuple[object, ...]:
     """Return the fields of a pod that appear in an endpoint."""
     view = Pod(pod)
     return view.ip, view.is_ready, view.is_being_deleted, view.phase, view.node_name, view.labels
@@ -120,7 +119,7 @@ def divided(service: Document, pods: list[Document], cache: Cache) -> list[Conte
     if not has_names:
         groups = [(slice_ports(service, None), pods)]
     else:
-        by_ports: dict[str, tuple[list, list]] = {}
+        by_ports: dict[str, Content] = {}
         for pod in pods:
             ports = slice_ports(service, pod)
             by_ports.setdefault(repr(ports), (ports, []))[1].append(pod)

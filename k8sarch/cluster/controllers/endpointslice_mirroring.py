@@ -21,8 +21,7 @@ ADDRESSES_MAX = 1000  # --mirroring-max-endpoints-per-subset
 
 def with_endpoints(event: Event, cache: Cache) -> Iterable[str]:
     """Return the key of a changed Service, or of the Service of a changed slice, if it has Endpoints."""
-    document = event.new or event.old
-    assert document is not None, "an event has at least one version"
+    document = event.document
     keys = service_of(document) if "addressType" in document else (event.key,)
     return [key for key in keys if cache.find("endpoints", key) is not None]
 

@@ -18,7 +18,7 @@ from .plan import Patch, Step, Why
 
 def all_ingresses(event: Event, cache: Cache) -> Iterable[str]:
     """Return all Ingresses if the pod of an ingress controller changed."""
-    pod = event.new or event.old
+    pod = event.document
     known = cache.all("ingresses")
     return list(known) if known and pod is not None and is_ingress_controller(pod) else ()
 

@@ -9,7 +9,6 @@ Simplified: finished pods are counted at once, not after a second. A Job neither
 """
 
 from collections.abc import Iterable, Iterator
-from typing import Any
 
 from ..api.conditions import find_condition
 from ..api.document import Document, get
@@ -36,8 +35,7 @@ FAILURES = "batch.kubernetes.io/job-index-failure-count"
 
 def job_of_pod(event: Event, cache: Cache) -> Iterable[str]:
     """Return the Job of a pod. If the Job no longer exists, the pod's finalizer must still be removed."""
-    pod = event.new or event.old
-    assert pod is not None, "an event has at least one version"
+    pod = event.document
     key = job_key(pod)
     return () if key is None else (key,)
 
@@ -483,10 +481,10 @@ class JobController(Controller):
         elif ended and verdict is not None:
             yield WriteEvent(document, "Warning", *verdict[1:])
 
-    def on_success(self, step: Any, document: Document, cache: Cache) -> WriteEvent | None:
+    def on_success(self, step: Step, document: Document, cache: Cache) -> WriteEvent | None:
         return pod_event("jobs", step, document, cache)
 
-    def on_refusal(self, step: Any, message: str, cache: Cache) -> WriteEvent | None:
+    def on_refusal(self, step: Step, message: str, cache: Cache) -> WriteEvent | None:
         return refused_pod_event("jobs", step, message, cache)
 
 

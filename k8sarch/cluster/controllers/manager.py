@@ -14,6 +14,7 @@ from ..client.event_recorder import EventRecorder
 from ..client.informer import Event, Informer
 from ..client.leader_election import LeaderElection
 from ..kernel.component import Component
+from ..kernel.machine import Machine
 from . import COMPANIONS, CONTROLLERS, INDICES, ON_DEMAND, RARE, RARE_INDICES, WATCHED
 from .controller import DEFINITIONS, Cache
 from .pod_tally import PodTally
@@ -28,7 +29,7 @@ class ControllerManager(Component):
     parts = tuple(controller.name for controller in CONTROLLERS)
 
     def __init__(
-        self, machine, name: str, balancer: str = BALANCER, controllers_off: tuple[str, ...] = ()
+        self, machine: Machine, name: str, balancer: str = BALANCER, controllers_off: tuple[str, ...] = ()
     ) -> None:
         super().__init__(machine, name)
         self.controllers_off = controllers_off  # as in --controllers=*,-NAME
@@ -42,7 +43,7 @@ class ControllerManager(Component):
         self.client.start()
         self.election.start()
 
-    def receive(self, message: Any, sender: str) -> None:
+    def receive(self, message: object, sender: str) -> None:
         taken = self.client.takes(message, sender)
         assert taken, f"{self.address} cannot be sent {message!r}"
 

@@ -47,7 +47,7 @@ def disk_of(name: str, cache: Cache) -> str:
 
 def volume_of_attachment(event: Event, cache: Cache) -> Iterable[str]:
     """Return the volume that was attached or detached."""
-    name = VolumeAttachment.volume.of(event.new or event.old or {})
+    name = VolumeAttachment.volume.of(event.document or {})
     return (name,) if name else ()
 
 

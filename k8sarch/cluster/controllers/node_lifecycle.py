@@ -27,7 +27,7 @@ from ..api.resources import Node
 from ..api.times import instant_of, timestamp
 from ..client.informer import Event
 from ..kernel.clock import Duration, Instant, seconds
-from ..kernel.journal import merge
+from ..kernel.journal import Causes, merge
 from .controller import Cache, Controller, Watch
 from .facts import EvictionsHalted, NodeHeardAgain, NodeSilent, ZoneStateChanged
 from .plan import InParallel, Patch, Record, Requeue, StartTimer, Step, StopTimer, Update, Why, WriteEvent
@@ -80,7 +80,7 @@ class Health:
     announced: Instant = -1
     must_mark_pods: bool = False  # whether pods must still be marked as not ready
     status: str = ""  # status of Ready at the last `reconcile`
-    ready_causes: tuple[int, ...] = ()  # the causes of that status
+    ready_causes: Causes = ()  # the causes of that status
 
 
 @dataclass(slots=True)
@@ -317,7 +317,7 @@ class NodeLifecycleController(Controller):
         else:
             health.must_mark_pods = False
 
-    def not_ready_steps(self, name: str, cache: Cache, because: tuple[int, ...]) -> Iterator[Step]:
+    def not_ready_steps(self, name: str, cache: Cache, because: Causes) -> Iterator[Step]:
         """Set the Ready condition to False on each pod of the node that is still ready."""
         patches, marked = [], []
         now = timestamp(cache.now)
@@ -383,7 +383,7 @@ class NodeLifecycleController(Controller):
                 yield Requeue(wait)
         if sorted(map(identity, kept)) != sorted(map(identity, taints)):
             changed = {key for key, _ in set(map(identity, taints)) ^ set(map(identity, kept))}
-            because: tuple[int, ...] = ()
+            because: Causes = ()
             if health is not None and changed & {NOT_READY, UNREACHABLE}:
                 because = health.ready_causes
             elif changed & set(PRESSURE_TAINTS.values()):
@@ -457,7 +457,7 @@ class NodeLifecycleController(Controller):
         return max((health.ready_causes for health in self.memory.nodes.values()), default=())
 
 
-def main_cause(causes: tuple[int, ...]) -> int:
+def main_cause(causes: Causes) -> int:
     """Return the main cause, or 0 if there is none."""
     return causes[0] if causes else 0
 

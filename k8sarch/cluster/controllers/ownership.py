@@ -90,24 +90,24 @@ def release_pods(owner: Document, view: Resource, cache: Cache) -> Iterator[Step
             )
 
 
-def owner_of_step(resource: str, step: Any, cache: Cache) -> Document | None:
+def owner_of_step(resource: str, step: Step, cache: Cache) -> Document | None:
     """Return the workload of this kind whose pod a step creates or deletes."""
     if isinstance(step, Create | Delete) and step.resource == "pods":
         return cache.find(resource, controller_of(step.document, BY_PLURAL[resource].kind) or "")
     return None
 
 
-def pod_event(resource: str, step: Any, document: Document, cache: Cache) -> WriteEvent | None:
+def pod_event(resource: str, step: Step, document: Document, cache: Cache) -> WriteEvent | None:
     """Return the event after a workload's controller created or deleted a pod."""
     owner = owner_of_step(resource, step, cache)
-    if owner is None:
+    if owner is None or not isinstance(step, Create | Delete):
         return None
     verb, name = ("Created", document) if isinstance(step, Create) else ("Deleted", step.document)
     reason = "SuccessfulCreate" if isinstance(step, Create) else "SuccessfulDelete"
     return WriteEvent(owner, "Normal", reason, f"{verb} pod: {name['metadata']['name']}")
 
 
-def refused_pod_event(resource: str, step: Any, message: str, cache: Cache) -> WriteEvent | None:
+def refused_pod_event(resource: str, step: Step, message: str, cache: Cache) -> WriteEvent | None:
     """Return the event after the API server refused to create or delete a pod."""
     owner = owner_of_step(resource, step, cache)
     if owner is None:

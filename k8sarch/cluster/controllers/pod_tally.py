@@ -8,16 +8,16 @@ from typing import NamedTuple
 
 from ..api.document import Document
 from ..api.pod_state import is_active, is_ready
-from .controller import controller_uid
+from .controller import Labels, controller_uid
 
-NONE: dict[tuple, list[int]] = {}
+NONE: dict[Labels, list[int]] = {}
 
 
 class Entry(NamedTuple):
     """How one pod is counted."""
 
     owner: str
-    labels: tuple[tuple[str, str], ...]
+    labels: Labels
     is_ready: bool
 
 
@@ -28,7 +28,7 @@ class PodTally:
 
     def __init__(self) -> None:
         self.entries: dict[str, Entry] = {}
-        self.counts: dict[str, dict[tuple, list[int]]] = {}
+        self.counts: dict[str, dict[Labels, list[int]]] = {}
 
     def put(self, key: str, pod: Document) -> None:
         """Add a pod or update its entry."""
@@ -53,7 +53,7 @@ class PodTally:
                 if not counts:
                     del self.counts[entry.owner]
 
-    def get(self, owner: str) -> dict[tuple, list[int]]:
+    def get(self, owner: str) -> dict[Labels, list[int]]:
         """Return the counts of one owner. Do not modify the result."""
         return self.counts.get(owner, NONE)
 

@@ -8,12 +8,13 @@ event SuccessfulCreate is not written, and terminatingReplicas is not counted.
 """
 
 from collections.abc import Iterator
-from typing import Any
+from typing import Any, cast
 
 from ..api.conditions import find_condition
 from ..api.document import Document, key_of
 from ..api.pod_state import is_active
 from ..api.resources import BY_KIND, Pod
+from ..api.resources.replicaset import ReplicaSet
 from ..api.selectors import selector_of, selects
 from ..api.times import instant_of, timestamp
 from ..client.informer import Event
@@ -36,9 +37,9 @@ PHASE_RANK = {"Pending": 0, "Unknown": 1, "Running": 2}
 DELETION_COST = "controller.kubernetes.io/pod-deletion-cost"
 
 
-def view_of(replica_set: Document) -> Any:
+def view_of(replica_set: Document) -> ReplicaSet:
     """Return the view of a ReplicaSet or a ReplicationController. They have the same fields."""
-    return BY_KIND[replica_set["kind"]](replica_set)
+    return cast(ReplicaSet, BY_KIND[replica_set["kind"]](replica_set))
 
 
 def ready_since(pod: Document) -> Instant | None:
@@ -54,7 +55,7 @@ def whole_log2(age: int) -> int:
     return max(age * 1000, 0).bit_length()
 
 
-def deletion_rank(pod: Document, now: Instant) -> tuple:
+def deletion_rank(pod: Document, now: Instant) -> tuple[bool, int, bool, int, int, int, int, str]:
     """Sort key: the first pod is deleted first."""
     view = Pod(pod)
     since = ready_since(pod)
@@ -211,7 +212,7 @@ class ReplicaSetController(Controller):
         if next_look is not None:
             yield Requeue(next_look, keeps_causes=True)
 
-    def on_refusal(self, step: Any, message: str, cache: Cache) -> WriteEvent | None:
+    def on_refusal(self, step: Step, message: str, cache: Cache) -> WriteEvent | None:
         owner = owner_of_step(self.resource, step, cache) if isinstance(step, Create) else None
         if owner is None:
             return None

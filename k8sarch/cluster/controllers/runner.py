@@ -11,8 +11,8 @@ Simplified: instead of counting creations and deletions, an expectation stores t
 written, and is fulfilled when the informer has reached it.
 """
 
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from typing import Any
 
 from ..api.document import Document, key_of, split_key
 from ..api.resources import BY_PLURAL
@@ -140,7 +140,7 @@ class Runner:
         for timer in self.timers:
             self.component.disarm(timer)
 
-    def tick(self, _) -> None:
+    def tick(self, _: None) -> None:
         """Enqueue the keys that the controller returns from `due_keys`."""
         if self.is_stopped:
             return
@@ -360,7 +360,7 @@ class Runner:
                 )
         client.agent = ""
 
-    def handle_reply(self, reply: Reply, argument: tuple[Plan, Any]) -> None:
+    def handle_reply(self, reply: Reply, argument: tuple[Plan, RequestStep]) -> None:
         """Handle the reply to one step."""
         plan, step = argument
         if self.is_stopped:
@@ -384,7 +384,7 @@ class Runner:
             plan.kept += [
                 (step.resource, each) for each in reply.body["items"] if each["metadata"].get("finalizers")
             ]
-        elif reply.ok and not isinstance(step, VerifyGone):
+        elif reply.ok and not isinstance(step, VerifyGone | InParallel):
             self.expect(plan.key, step.resource, reply, step)
             note = self.controller.on_success(step, reply.body, self.cache)
             if note is not None:
@@ -463,7 +463,7 @@ class Handler:
 
     __slots__ = ("runner", "keys")
 
-    def __init__(self, runner: Runner, keys: Any) -> None:
+    def __init__(self, runner: Runner, keys: Callable[..., Iterable[str]]) -> None:
         self.runner = runner
         self.keys = keys
 

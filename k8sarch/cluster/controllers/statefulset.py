@@ -9,7 +9,6 @@ v1.34; for updates and events v1.37.
 """
 
 from collections.abc import Iterator
-from typing import Any
 
 from ..api.document import Document, get, without
 from ..api.pod_state import is_finished, is_ready
@@ -318,10 +317,10 @@ class StatefulSetController(Controller):
         if ready > available:
             yield Requeue(seconds(view.min_ready_seconds), keeps_causes=True)
 
-    def on_success(self, step: Any, document: Document, cache: Cache) -> WriteEvent | None:
+    def on_success(self, step: Step, document: Document, cache: Cache) -> WriteEvent | None:
         return event_of(step, cache, "Successful", "successful")
 
-    def on_refusal(self, step: Any, message: str, cache: Cache) -> WriteEvent | None:
+    def on_refusal(self, step: Step, message: str, cache: Cache) -> WriteEvent | None:
         return event_of(step, cache, "Failed", f"failed error: {message}")
 
 
@@ -359,10 +358,10 @@ def restore_claims(members: Members) -> Iterator[Step]:
                     yield Create("persistentvolumeclaims", claim)
 
 
-def event_of(step: Any, cache: Cache, reason: str, outcome: str) -> WriteEvent | None:
+def event_of(step: Step, cache: Cache, reason: str, outcome: str) -> WriteEvent | None:
     """Return the event about the creation or deletion of a pod, or about its refusal."""
     owner = owner_of_step("statefulsets", step, cache)
-    if owner is None:
+    if owner is None or not isinstance(step, Create | Delete):
         return None
     verb = "Create" if isinstance(step, Create) else "Delete"
     return WriteEvent(

@@ -51,8 +51,7 @@ def taints_of_node(event: Event, cache: Cache) -> Iterable[str]:
 
 def node_of_pod(event: Event, cache: Cache) -> Iterable[str]:
     """Return the node if it is tainted and the pod is new there, changed its tolerations, or is gone."""
-    pod = event.new or event.old
-    assert pod is not None, "an event has at least one version"
+    pod = event.document
     name = pod["spec"].get("nodeName")
     if not name or not no_execute_taints(cache.find("nodes", name)):
         return ()

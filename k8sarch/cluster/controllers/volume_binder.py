@@ -55,7 +55,7 @@ MIGRATED = {
 def volume_and_claims(event: Event, cache: Cache) -> Iterable[str]:
     """Return the volume, and its claim. For a volume that has become free: the first claim that it
     satisfies."""
-    volume = event.new or event.old or {}
+    volume = event.document or {}
     reference = get(volume, "spec.claimRef")
     if reference:
         return event.key, f"{reference.get('namespace')}/{reference.get('name')}"
@@ -69,7 +69,7 @@ def volume_and_claims(event: Event, cache: Cache) -> Iterable[str]:
 
 def claim_and_volume(event: Event, cache: Cache) -> Iterable[str]:
     """Return the claim and its volume."""
-    name = get(event.new or event.old or {}, "spec.volumeName")
+    name = get(event.document or {}, "spec.volumeName")
     return (event.key, name) if name else (event.key,)
 
 
@@ -84,7 +84,7 @@ def claims_of_class(event: Event, cache: Cache) -> Iterable[str]:
 
 def claims_of_pod(event: Event, cache: Cache) -> Iterable[str]:
     """Return the claims of a pod that was created, bound to a node, shut down or deleted."""
-    pod, old = event.new or event.old or {}, event.old or {}
+    pod, old = event.document or {}, event.old or {}
     if (
         event.new
         and event.old

@@ -18,7 +18,8 @@ from typing import Any
 
 from ..kernel.clock import Instant, ms, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
-from ..kernel.journal import merge
+from ..kernel.journal import Causes, merge
+from ..kernel.machine import Machine
 from ..kernel.structs import struct
 from . import mvcc, raft
 from .facts import (
@@ -99,8 +100,8 @@ class Waiting:
     """A client's request that is not answered yet."""
 
     client: str
-    request: Any
-    because: tuple[int, ...]
+    request: Any  # a Txn, Compact, Alarm or Range, depending on what it waits for
+    because: Causes
     asked: Instant
 
 
@@ -136,7 +137,7 @@ class EtcdMember(Component):
 
     def __init__(
         self,
-        machine,
+        machine: Machine,
         name: str,
         peers: tuple[str, ...],
         content: tuple[KeyValue, ...] = (),
@@ -150,17 +151,17 @@ class EtcdMember(Component):
         self.store = mvcc.Store(content)
         self.quota = quota
         # Messages of clients, with their causes, that wait for a defragmentation. None: there is none.
-        self.postponed: list[tuple] | None = None
+        self.postponed: list[tuple[object, str, Causes]] | None = None
         self.watchers = Watchers()
         self.applied = 0
         # The change by which we began to follow our current or last leader.
         self.followed = 0
         self.last_role_change = 0  # our last change of role or leader
         self.leader_since: Instant = 0
-        self.queue: deque[tuple] = deque()  # waiting plans, each with its causes
+        self.queue: deque[tuple[Causes, raft.Plan]] = deque()  # waiting plans, each with its causes
         self.syncing = False  # a disk write is in progress
         # Leader: commands that wait for the disk, with their causes.
-        self.proposed: list[tuple] = []
+        self.proposed: list[tuple[Command, Causes]] = []
         # A plan is being executed; new ones are queued.
         self.busy = False
         # Numbers of our proposals and reads. They are higher than those of earlier processes.
@@ -224,22 +225,22 @@ class EtcdMember(Component):
 
     # Receiving messages
 
-    def receive(self, message, sender: str) -> None:
+    def receive(self, message: object, sender: str) -> None:
         kind = type(message)
         if kind in FROM_PEERS:
             plan = RULES[kind](self.state, message, sender, self.world.now)
             if plan:
                 self.carry_out(plan)
-        elif kind is ReadIndexRequest:
+        elif type(message) is ReadIndexRequest:
             self.read_index(sender, message.number)
-        elif kind is ReadIndexReply:
+        elif type(message) is ReadIndexReply:
             self.read_index_known(message.number, message.index)
-        elif kind is Forward:
+        elif type(message) is Forward:
             self.propose(message.command, self.world.because)
         else:
             self.serve(message, sender)
 
-    def serve(self, message, sender: str) -> None:
+    def serve(self, message: object, sender: str) -> None:
         """Handle a message of a client."""
         if self.postponed is not None:
             self.postponed.append((message, sender, self.world.because))
@@ -282,7 +283,7 @@ class EtcdMember(Component):
 
     # Plans
 
-    def carry_out(self, plan) -> None:
+    def carry_out(self, plan: raft.Plan) -> None:
         """Execute a plan, or queue it while the disk is busy or another plan is being executed."""
         if self.busy or self.syncing:
             self.queue.append((self.world.because, plan))
@@ -322,7 +323,7 @@ class EtcdMember(Component):
             self.log_file.sync(self, self.synced, None, ())
         self.world.because = context
 
-    def synced(self, _) -> None:
+    def synced(self, _: None) -> None:
         """The sync has finished: continue with the steps that waited for it."""
         self.syncing = False
         self.busy = True
@@ -386,7 +387,7 @@ class EtcdMember(Component):
             self.followed = number
             self.after(0, self.leader_known)  # not now: the current plan must finish first
 
-    def with_returned_member(self, because: tuple[int, ...]) -> tuple[int, ...]:
+    def with_returned_member(self, because: Causes) -> tuple[int, ...]:
         """Add the reason why a majority is possible now: a member that came back after we began to ask."""
         latest = max(map(self.last_change_of, self.state.members))
         return merge((latest,), because) if because and latest > because[0] else because
@@ -429,7 +430,7 @@ class EtcdMember(Component):
         """A time-out of `ticks` ticks, counted from the next tick."""
         return ticks * raft.HEARTBEAT_PERIOD + self.rng.below(raft.HEARTBEAT_PERIOD)
 
-    def election_due(self, _) -> None:
+    def election_due(self, _: None) -> None:
         self.carry_out(raft.step(self.state, raft.ELECTION_DUE, self.address, self.world.now))
 
     def beat(self, step: Beat) -> None:
@@ -443,7 +444,7 @@ class EtcdMember(Component):
             "Then it tells its followers that it leads.",
         )
 
-    def heartbeat_due(self, _) -> None:
+    def heartbeat_due(self, _: None) -> None:
         if is_quiescent(self):
             self.beat(BEAT)
             Quiescence(self)
@@ -483,7 +484,7 @@ class EtcdMember(Component):
         """Whether the database has no room for a write. Free pages in the file do not count."""
         return cost > 0 and self.store.size + cost >= self.quota
 
-    def propose(self, command: Command, because: tuple[int, ...]) -> None:
+    def propose(self, command: Command, because: Causes) -> None:
         """Append the command if we lead, else forward it to the leader. Without a leader, a command of
         another member is dropped."""
         state = self.state
@@ -496,13 +497,13 @@ class EtcdMember(Component):
         elif state.leader:
             self.send(state.leader, Forward(command), because)
 
-    def append(self, commands: tuple) -> None:
+    def append(self, commands: tuple[tuple[Command, Causes], ...]) -> None:
         """On the leader: append commands, each with its causes, and replicate them."""
         if self.quiescence is not None:
             self.quiescence.begin_write()
         self.carry_out(raft.on_propose(self.state, raft.Propose(commands), self.address, self.world.now))
 
-    def leader_known(self, _) -> None:
+    def leader_known(self, _: None) -> None:
         """The leader is known again: send the proposals and reads that waited for one."""
         if not self.state.leader:
             return
@@ -735,7 +736,7 @@ class EtcdMember(Component):
         try:
             found = self.store.range(request)
         except mvcc.StoreError as error:
-            answer: Any = Refused(request.id, error.reason, WHY[error.reason], error.compact_revision)
+            answer: object = Refused(request.id, error.reason, WHY[error.reason], error.compact_revision)
         else:
             answer = RangeReply(request.id, self.store.revision, found.key_values, found.count)
         self.send(waiting.client, answer, waiting.because)
@@ -762,7 +763,7 @@ class EtcdMember(Component):
                 "Then the request that waits longest is answered: timed out.",
             )
 
-    def requests_overdue(self, _) -> None:
+    def requests_overdue(self, _: None) -> None:
         """Answer the requests that timed out. Each dict is in order of arrival."""
         now = self.world.now
         oldest: Instant | None = None

@@ -12,6 +12,7 @@ nested transactions or watch filters.
 
 from typing import Any
 
+from ..kernel.journal import Causes
 from ..kernel.structs import struct
 
 # Between members
@@ -35,7 +36,7 @@ class Entry:
 
     index: int
     term: int
-    because: tuple[int, ...]
+    because: Causes
     command: Command | None
 
 
@@ -45,7 +46,7 @@ class Snapshot:
 
     index: int
     term: int
-    content: tuple
+    content: tuple[Any, ...]
 
 
 @struct
@@ -230,7 +231,7 @@ class Txn:
     compares: tuple[Compare, ...]
     success: tuple[Put | Delete | Get, ...]
     failure: tuple[Put | Delete | Get, ...] = ()
-    note: tuple = ()
+    note: tuple[str | int, ...] = ()
 
 
 @struct

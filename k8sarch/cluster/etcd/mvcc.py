@@ -20,6 +20,7 @@ from typing import Any
 
 import orjson
 
+from ..kernel.journal import Causes
 from ..kernel.structs import struct
 from .messages import (
     COMPACTED,
@@ -57,7 +58,7 @@ class Revision:
     the database. `frees`: how many of them, and of earlier ones, its compaction frees."""
 
     number: int
-    because: tuple[int, ...]
+    because: Causes
     events: tuple[Event, ...]
     adds: int
     frees: int
@@ -97,6 +98,10 @@ class Found:
 
     key_values: tuple[KeyValue, ...]
     count: int
+
+
+# Revision, compacted revision, size and bytes in use; the live keys; the history; the alarms.
+Content = tuple[tuple[int, int, int, int], dict[str, KeyValue], tuple[Revision, ...], tuple[str, ...]]
 
 
 class Store:
@@ -177,7 +182,7 @@ class Store:
     # Writing
 
     def txn(
-        self, request: Txn, because: tuple[int, ...]
+        self, request: Txn, because: Causes
     ) -> tuple[bool, tuple[tuple[KeyValue, ...], ...], Revision | None]:
         """Execute a transaction. Returns whether its compares held, the result of each operation, and the new
         revision, if any."""
@@ -216,7 +221,7 @@ class Store:
             self.compact(number - HISTORY_MAX + 1)
         return succeeded, results, revision
 
-    def is_next(self, revision: Revision, because: tuple[int, ...]) -> bool:
+    def is_next(self, revision: Revision, because: Causes) -> bool:
         """Whether the same transaction would give this revision here. Compares values, because a member that
         read its log again has other objects."""
         for event in revision.events:
@@ -280,12 +285,12 @@ class Store:
 
     # Snapshots
 
-    def frozen(self) -> tuple:
+    def frozen(self) -> Content:
         """The whole content, as a value that later writes do not change."""
         numbers = self.revision, self.compacted, self.size, self.in_use
         return numbers, self.live.copy(), tuple(self.history), self.alarms
 
-    def thaw(self, content: tuple) -> None:
+    def thaw(self, content: Content) -> None:
         """Replace the content by what `frozen` returned."""
         numbers, live, history, self.alarms = content
         self.revision, self.compacted, self.size, self.in_use = numbers
@@ -300,7 +305,7 @@ OPERATIONS: dict[type, Callable[..., tuple[KeyValue, ...]]] = {
 }
 
 
-def new_revision(number: int, because: tuple[int, ...], events: tuple[Event, ...]) -> Revision:
+def new_revision(number: int, because: Causes, events: tuple[Event, ...]) -> Revision:
     """Return a revision with its sizes. Compacting it frees the earlier values of its keys, and the records
     of its deletions."""
     adds = frees = 0

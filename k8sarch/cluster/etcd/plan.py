@@ -4,9 +4,7 @@ Steps are executed in order. After a Save, Store or StoreSnapshot, all later ste
 plans, wait until the data is on the disk.
 """
 
-from typing import Any
-
-from ..kernel.journal import Fact
+from ..kernel.journal import Causes, Fact
 from ..kernel.structs import struct
 from .messages import Entry, Snapshot
 
@@ -49,8 +47,8 @@ class Send:
     """Send a message. `because` None means the causes of the event that produced this plan."""
 
     to: str
-    message: Any
-    because: tuple[int, ...] | None = None
+    message: object
+    because: Causes | None = None
 
 
 @struct
@@ -104,5 +102,7 @@ class Answer:
     number: int
     index: int
 
+
+Step = Save | Store | StoreSnapshot | Send | Confirm | Apply | Restore | Listen | Beat | Record | Answer
 
 LISTEN, LISTEN_FRESH, BEAT = Listen(), Listen(fresh=True), Beat()

@@ -11,14 +11,20 @@ is sent. A failure during the two milliseconds of such an exchange takes effect 
 answer does not make the leader repeat an append that has begun in the meantime.
 """
 
+from __future__ import annotations
+
 from dataclasses import dataclass
-from typing import Any
+from typing import TYPE_CHECKING
 
 from ..kernel.clock import Duration, Instant
 from ..kernel.component import DEAD, RUNNING, ArmedTimer
 from ..kernel.journal import Causes
 from . import raft
 from .messages import AppendReply, HeartbeatReply
+
+if TYPE_CHECKING:
+    from .member import EtcdMember
+
 
 HEARTBEAT, ELECTION = "heartbeat", "election"  # the names of a member's timers
 
@@ -27,7 +33,7 @@ HEARTBEAT, ELECTION = "heartbeat", "election"  # the names of a member's timers
 class Follower:
     """A follower, and what heartbeats need of it. These parts remain when its process ends."""
 
-    member: Any
+    member: EtcdMember
     state: raft.RaftState
     timer: ArmedTimer
     timeout: Duration
@@ -35,13 +41,13 @@ class Follower:
     latency: Duration
 
 
-def is_quiescent(leader) -> bool:
+def is_quiescent(leader: EtcdMember) -> bool:
     """Whether this member leads a quiescent group, and nothing is under way in it."""
     world, state = leader.world, leader.state
     if state.role != raft.LEADER or leader.syncing or state.log.commit != state.log.last_index:
         return False
     for peer in state.peers:
-        member = world.process(peer)
+        member = world.process_as(peer, type(leader))
         if not (
             member is not None
             and member.alive == RUNNING
@@ -71,13 +77,14 @@ class Quiescence:
         "is_shown",
     )
 
-    def __init__(self, leader) -> None:
+    def __init__(self, leader: EtcdMember) -> None:
         self.world = world = leader.world
         self.alive = RUNNING
         self.leader, self.state, self.timer = leader, leader.state, leader.suspend(HEARTBEAT)
         self.followers: dict[str, Follower] = {}
         for peer, progress in self.state.progress.items():
-            member = world.process(peer)
+            member = world.process_as(peer, type(leader))
+            assert member is not None, "all members of a quiescent group run"
             latency = world.links.latency(leader.machine.name, member.machine.name)
             timer = member.suspend(ELECTION)
             self.followers[peer] = Follower(member, member.state, timer, member.timeout, progress, latency)
@@ -122,7 +129,7 @@ class Quiescence:
             self.is_shown = True
             self.world.event_queue.enter_for_viewer(self.next_beat, self, self.beat_due)
 
-    def beat_due(self, _) -> None:
+    def beat_due(self, _: None) -> None:
         self.is_shown = False
         self.catch_up()
         self.show()
@@ -168,7 +175,7 @@ class Quiescence:
         follower, world = self.followers[sender], self.world
         if not reply.accepted or reply.index > follower.progress.match:
             return False
-        if self.is_recorded:
+        if world.wire is not None and world.records_heartbeats:
             arrival = world.now + follower.latency
             world.wire.append((world.now, arrival, sender, self.state.me, reply, "done", world.because))
         return True
@@ -176,6 +183,7 @@ class Quiescence:
     def record_heartbeats(self, sent: Instant, because: Causes) -> None:
         """Add the heartbeats to all followers, and their answers, to the recorded messages."""
         state, wire = self.state, self.world.wire
+        assert wire is not None, "messages are being recorded"
         answer = HeartbeatReply(state.term, state.round)
         for peer, follower in self.followers.items():
             heartbeat = raft.heartbeat_for(state, follower.progress)

@@ -13,7 +13,6 @@ time-out; etcd's transport reports the loss.
 """
 
 from collections.abc import Callable, Sequence
-from typing import Any
 
 from ..kernel.clock import Instant, ms
 from ..kernel.structs import struct
@@ -56,6 +55,7 @@ from .plan import (
     Restore,
     Save,
     Send,
+    Step,
     Store,
     StoreSnapshot,
 )
@@ -76,8 +76,8 @@ SNAPSHOT_KEPT_BEHIND = 500  # entries kept before a snapshot for slow followers;
 FOLLOWER, PRE_CANDIDATE, CANDIDATE, LEADER = "follower", "pre-candidate", "candidate", "leader"
 PROBE, REPLICATE, SNAPSHOT = "probe", "replicate", "snapshot"
 
-Plan = Sequence[Any]  # steps of plan.py, in the order of execution
-NOTHING: tuple = ()
+Plan = Sequence[Step]  # in the order of execution
+NOTHING: Plan = ()
 
 
 @struct
@@ -180,7 +180,7 @@ class RaftState:
         return tuple(sorted((self.me, *self.peers)))
 
 
-def step(state: RaftState, message, sender: str, now: Instant) -> Plan:
+def step(state: RaftState, message: object, sender: str, now: Instant) -> Plan:
     """Handle `message` from `sender` at `now`, by a clock that never goes backwards. Updates `state` and
     returns the plan."""
     return RULES[type(message)](state, message, sender, now)
@@ -189,11 +189,11 @@ def step(state: RaftState, message, sender: str, now: Instant) -> Plan:
 # Elections
 
 
-def on_election_due(state: RaftState, _, sender: str, now: Instant) -> Plan:
+def on_election_due(state: RaftState, _: ElectionDue, sender: str, now: Instant) -> Plan:
     """No leader was heard for a whole election time-out: start a pre-vote (thesis 9.6)."""
     if state.role == LEADER:
         return NOTHING
-    plan: list = []
+    plan: list[Step] = []
     if state.leader:
         plan.append(
             Record(
@@ -220,14 +220,14 @@ def on_election_due(state: RaftState, _, sender: str, now: Instant) -> Plan:
     return plan
 
 
-def start_election(state: RaftState) -> list:
+def start_election(state: RaftState) -> list[Step]:
     """Become a candidate in a new term and vote for ourselves. The vote is on disk before the requests are
     sent."""
     become(state, CANDIDATE, leader="")
     state.term += 1
     state.vote = state.me
     state.votes = {state.me: True}
-    plan: list = [Record(ElectionStarted(state.me, state.term, pre=False)), Save(state.term, state.me)]
+    plan: list[Step] = [Record(ElectionStarted(state.me, state.term, pre=False)), Save(state.term, state.me)]
     if not state.peers:
         return [*plan, *become_leader(state)]
     request = VoteRequest(state.term, state.log.last_index, state.log.last_term)
@@ -287,7 +287,9 @@ def on_vote_reply(state: RaftState, message: VoteReply, sender: str, now: Instan
     return count_vote(state, sender, message.granted, now, become_leader)
 
 
-def count_vote(state: RaftState, voter: str, granted: bool, now: Instant, won) -> Plan:
+def count_vote(
+    state: RaftState, voter: str, granted: bool, now: Instant, won: Callable[[RaftState], Plan]
+) -> Plan:
     """Count a vote. Returns `won(state)` when a majority says yes, and the plan to follow when a majority
     says no."""
     state.votes.setdefault(voter, granted)
@@ -320,9 +322,9 @@ def become(state: RaftState, role: str, leader: str) -> None:
     state.reads, state.postponed = [], []
 
 
-def enter_term(state: RaftState, term: int) -> list:
+def enter_term(state: RaftState, term: int) -> list[Step]:
     """Become a follower without a leader in a later term. The caller must plan the Save."""
-    plan: list = []
+    plan: list[Step] = []
     if state.role == LEADER:
         plan.append(Record(LeaderSteppedDown(state.me, state.term, term, 0, len(state.peers) + 1)))
     state.term, state.vote = term, ""
@@ -331,7 +333,7 @@ def enter_term(state: RaftState, term: int) -> list:
     return plan
 
 
-def follow(state: RaftState, term: int, leader: str, now: Instant) -> list:
+def follow(state: RaftState, term: int, leader: str, now: Instant) -> list[Step]:
     """Become a follower in `term`, of `leader` if it is known."""
     if term > state.term:
         plan = [*enter_term(state, term), Save(term, "")]
@@ -345,7 +347,7 @@ def follow(state: RaftState, term: int, leader: str, now: Instant) -> list:
     return plan
 
 
-def become_leader(state: RaftState) -> list:
+def become_leader(state: RaftState) -> list[Step]:
     """Become leader and append an empty entry, because only an entry of our own term commits the entries
     before it (5.4.2)."""
     voters = tuple(sorted(voter for voter, granted in state.votes.items() if granted))
@@ -372,7 +374,7 @@ def on_propose(state: RaftState, message: Propose, sender: str, now: Instant) ->
     return append(state, message.commands)
 
 
-def append(state: RaftState, commands: tuple[tuple[Command | None, tuple[int, ...]], ...]) -> list:
+def append(state: RaftState, commands: tuple[tuple[Command | None, tuple[int, ...]], ...]) -> list[Step]:
     """Append new entries of our term. They go to the followers and to our own disk at the same time (thesis
     10.2.1)."""
     log = state.log
@@ -381,7 +383,7 @@ def append(state: RaftState, commands: tuple[tuple[Command | None, tuple[int, ..
         [Entry(index + place, term, because, command) for place, (command, because) in enumerate(commands, 1)]
     )
     log.put(entries)
-    plan: list = []
+    plan: list[Step] = []
     for peer, progress in state.progress.items():
         send_missing(state, peer, progress, plan)
     plan += [Store(entries, log.commit), Confirm(log.last_index, term)]
@@ -389,7 +391,7 @@ def append(state: RaftState, commands: tuple[tuple[Command | None, tuple[int, ..
 
 
 def send_missing(
-    state: RaftState, peer: str, progress: Progress, plan: list, even_if_empty: bool = False
+    state: RaftState, peer: str, progress: Progress, plan: list[Step], even_if_empty: bool = False
 ) -> None:
     """Send `peer` the entries that it lacks, unless it must wait; send a snapshot when they are compacted."""
     log = state.log
@@ -459,7 +461,7 @@ def on_append(state: RaftState, message: AppendEntries, leader: str, now: Instan
     return plan
 
 
-def accept_leader(state: RaftState, term: int, leader: str, now: Instant) -> list:
+def accept_leader(state: RaftState, term: int, leader: str, now: Instant) -> list[Step]:
     """A message from the leader of `term`, which is not before ours: restart the election timer, and follow
     the leader if we did not yet."""
     if term == state.term and state.leader == leader:
@@ -478,7 +480,7 @@ def on_append_reply(state: RaftState, message: AppendReply, peer: str, now: Inst
         return NOTHING
     progress = state.progress[peer]
     progress.active = True
-    plan: list = []
+    plan: list[Step] = []
     if not message.accepted:
         if step_back(state, progress, message):
             send_missing(state, peer, progress, plan, even_if_empty=True)
@@ -521,12 +523,12 @@ def on_persisted(state: RaftState, message: Persisted, sender: str, now: Instant
     if state.role != LEADER or message.term != state.term:
         return NOTHING
     state.stable = max(state.stable, message.index)
-    plan: list = []
+    plan: list[Step] = []
     advance_commit(state, plan)
     return plan
 
 
-def advance_commit(state: RaftState, plan: list) -> None:
+def advance_commit(state: RaftState, plan: list[Step]) -> None:
     """Advance the commit index if a majority has more entries of our term, and tell the followers
     (figure 8)."""
     log = state.log
@@ -549,7 +551,7 @@ def advance_commit(state: RaftState, plan: list) -> None:
 # Heartbeats
 
 
-def on_heartbeat_due(state: RaftState, _, sender: str, now: Instant) -> Plan:
+def on_heartbeat_due(state: RaftState, _: HeartbeatDue, sender: str, now: Instant) -> Plan:
     """Send heartbeats (every 100 ms). On every 10th one, check the quorum."""
     if state.role != LEADER:
         return NOTHING
@@ -575,7 +577,7 @@ def check_quorum(state: RaftState, now: Instant) -> Plan:
     return NOTHING
 
 
-def heartbeats(state: RaftState) -> list:
+def heartbeats(state: RaftState) -> list[Step]:
     return [Send(peer, heartbeat_for(state, progress)) for peer, progress in state.progress.items()]
 
 
@@ -633,7 +635,7 @@ def on_heartbeat_reply(state: RaftState, message: HeartbeatReply, peer: str, now
     progress.active = True
     if progress.mode == REPLICATE and progress.match == state.log.last_index and progress.round == round_:
         return NOTHING
-    plan: list = []
+    plan: list[Step] = []
     if round_ > progress.round:
         progress.round = round_
         confirm_reads(state, plan)
@@ -655,7 +657,7 @@ def on_read_index(state: RaftState, message: ReadIndexRequest, sender: str, now:
     return read_index(state, sender, message.number) if state.role == LEADER else NOTHING
 
 
-def read_index(state: RaftState, asked_by: str, number: int) -> list:
+def read_index(state: RaftState, asked_by: str, number: int) -> list[Step]:
     """Remember the commit index, and ask all followers whether we still lead (thesis 6.4)."""
     log = state.log
     if log.term_at(log.commit) != state.term:
@@ -681,18 +683,18 @@ def on_round_answered(state: RaftState, term: int, round_: int) -> Plan:
     for progress in state.progress.values():
         if round_ > progress.round:
             progress.round = round_
-    plan: list = []
+    plan: list[Step] = []
     answer_reads(state, round_, plan)
     return plan
 
 
-def confirm_reads(state: RaftState, plan: list) -> None:
+def confirm_reads(state: RaftState, plan: list[Step]) -> None:
     """Answer the reads that a majority has confirmed."""
     heard_rounds = sorted([state.round, *[progress.round for progress in state.progress.values()]])
     answer_reads(state, heard_rounds[-state.quorum], plan)
 
 
-def answer_reads(state: RaftState, confirmed: int, plan: list) -> None:
+def answer_reads(state: RaftState, confirmed: int, plan: list[Step]) -> None:
     """Answer the reads of the rounds up to `confirmed`."""
     while state.reads and state.reads[0][0] <= confirmed:
         _, index, asked_by, number = state.reads.pop(0)
@@ -735,7 +737,7 @@ def compact(state: RaftState, snapshot: Snapshot) -> None:
     state.log.compact(snapshot.index - SNAPSHOT_KEPT_BEHIND)
 
 
-RULES: dict[type, Callable[..., Any]] = {
+RULES: dict[type, Callable[..., Plan]] = {
     ElectionDue: on_election_due,
     HeartbeatDue: on_heartbeat_due,
     Propose: on_propose,

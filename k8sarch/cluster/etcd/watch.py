@@ -8,8 +8,7 @@ Simplified: a watcher that is behind catches up at once; etcd synchronizes such 
 512 at a time. A watch does not end when its member loses the leader (clients of etcd can ask for that).
 """
 
-from typing import Any
-
+from ..kernel.journal import Causes
 from ..kernel.structs import struct
 from .messages import COMPACTED, WHY, Event, Watch, WatchCancelled, WatchCreated, WatchResponse
 from .mvcc import Revision, Store, StoreError
@@ -20,8 +19,8 @@ class Envelope:
     """A message to a client, with its causes."""
 
     to: str
-    message: Any
-    because: tuple[int, ...] = ()
+    message: object
+    because: Causes = ()
 
 
 class Watcher:

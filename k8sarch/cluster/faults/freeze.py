@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import ClassVar
 
+from ..kernel.world import World
 from .fault import ProcessFault
 
 
@@ -14,13 +15,13 @@ class Freeze(ProcessFault):
     label: ClassVar[str] = "Freeze a process"
     preview: ClassVar[str] = "It keeps its memory and does nothing."
 
-    def start(self, world):
+    def start(self, world: World) -> None:
         self.target(world).freeze(self.process)
 
-    def end(self, world):
+    def end(self, world: World) -> None:
         self.target(world).thaw(self.process)
 
-    def describe(self, heals):
+    def describe(self, heals: bool) -> str:
         return (
             f"You resumed {self.spoken_name()} on {self.machine}"
             if heals

@@ -5,6 +5,7 @@ power failure.
 from dataclasses import dataclass
 from typing import ClassVar
 
+from ..kernel.world import World
 from .fault import MachineFault
 
 
@@ -16,13 +17,13 @@ class Isolate(MachineFault):
     label: ClassVar[str] = "Pull the network cable"
     preview: ClassVar[str] = "It runs, but nothing reaches it."
 
-    def start(self, world):
+    def start(self, world: World) -> None:
         self.target(world).cut_cable()
 
-    def end(self, world):
+    def end(self, world: World) -> None:
         self.target(world).join_cable()
 
-    def describe(self, heals):
+    def describe(self, heals: bool) -> str:
         return (
             f"You plugged the cable of {self.machine} in again"
             if heals

@@ -7,6 +7,7 @@ when.
 from dataclasses import dataclass
 from typing import ClassVar
 
+from ..kernel.world import World
 from .fault import ProcessFault
 
 
@@ -18,13 +19,13 @@ class KillProcess(ProcessFault):
     label: ClassVar[str] = "Crash a process"
     preview: ClassVar[str] = "Its memory is gone; the rest of the machine runs on."
 
-    def start(self, world):
+    def start(self, world: World) -> None:
         self.target(world).kill(self.process)
 
-    def end(self, world):
+    def end(self, world: World) -> None:
         self.target(world).start(self.process)
 
-    def describe(self, heals):
+    def describe(self, heals: bool) -> str:
         if heals:
             return f"You started {self.spoken_name()} on {self.machine} again"
         return f"You crashed {self.spoken_name()} on {self.machine}"

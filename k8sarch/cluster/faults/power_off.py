@@ -5,6 +5,7 @@ notified.
 from dataclasses import dataclass
 from typing import ClassVar
 
+from ..kernel.world import World
 from .fault import MachineFault
 
 
@@ -16,13 +17,13 @@ class PowerOff(MachineFault):
     label: ClassVar[str] = "Cut the power"
     preview: ClassVar[str] = "The machine stops at once."
 
-    def start(self, world):
+    def start(self, world: World) -> None:
         self.target(world).power_off()
 
-    def end(self, world):
+    def end(self, world: World) -> None:
         self.target(world).power_on()
 
-    def describe(self, heals):
+    def describe(self, heals: bool) -> str:
         if heals:
             return f"You restored the power of {self.machine}"
         return f"You cut the power of {self.machine}"

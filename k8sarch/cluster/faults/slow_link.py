@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from typing import ClassVar
 
 from ..kernel.clock import ms
+from ..kernel.world import World
 from .fault import MachineFault
 
 EXTRA = ms(400)
@@ -21,13 +22,13 @@ class SlowLink(MachineFault):
     label: ClassVar[str] = "Slow its network"
     preview: ClassVar[str] = "Each message takes 0.4 s longer."
 
-    def start(self, world):
+    def start(self, world: World) -> None:
         self.target(world).slow_cable(EXTRA)
 
-    def end(self, world):
+    def end(self, world: World) -> None:
         self.target(world).restore_cable()
 
-    def describe(self, heals):
+    def describe(self, heals: bool) -> str:
         return (
             f"You made the network of {self.machine} fast again"
             if heals

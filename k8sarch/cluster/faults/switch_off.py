@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import ClassVar
 
 from ..kernel.facts import Switched
+from ..kernel.machine import Machine
 from ..kernel.world import World
 from .fault import NOT_KILLABLE, Fault, FaultError, spoken_name
 
@@ -35,7 +36,7 @@ class SwitchOff(Fault):
             )
             raise FaultError(f"No machine runs {self.process!r}; there are {', '.join(known)}.")
 
-    def machines(self, world: World) -> list:
+    def machines(self, world: World) -> list[Machine]:
         """Return the machines of the cluster that have the program."""
         if self.process in NOT_KILLABLE:
             return []

@@ -5,12 +5,19 @@ Everything that it holds must pickle: no closures, generators or open files. Its
 process ends; data that must survive belongs in a file on the machine's disk.
 """
 
-from typing import Any, NamedTuple
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, NamedTuple
 
 from .clock import FOREVER, Duration, Instant
 from .disk import File
-from .journal import Fact, merge
+from .event_queue import Callback
+from .journal import Causes, Fact, merge
 from .rng import Rng
+
+if TYPE_CHECKING:
+    from .machine import Machine
+
 
 DEAD, RUNNING, FROZEN = 0, 1, 2
 SUSPENDED: Instant = -1  # `queued` of a timer without an event
@@ -20,7 +27,7 @@ class ConnectionRefused(NamedTuple):
     """The machine is reachable, but nothing listens at `to`. `message` was not delivered."""
 
     to: str
-    message: Any
+    message: Any  # the sender knows what it has sent
 
 
 class ConnectionClosed(NamedTuple):
@@ -32,13 +39,15 @@ class ConnectionClosed(NamedTuple):
 class ArmedTimer:
     """A running timer: it calls `method(argument)` at the instant `due`.
 
-    `since`: when it was started. `queued`: the instant of its event in the agenda. Restarting a timer changes
-    only `due`, so `queued` can be earlier.
+    `since`: when it was started. `queued`: the instant of its event in the event queue. Restarting a timer
+    changes only `due`, so `queued` can be earlier.
     """
 
     __slots__ = ("due", "queued", "method", "argument", "because", "then", "since")
 
-    def __init__(self, due: Instant, method, argument, because: tuple[int, ...], then: str, since: Instant):
+    def __init__(
+        self, due: Instant, method: Callback, argument: object, because: Causes, then: str, since: Instant
+    ) -> None:
         self.due = self.queued = due
         self.method = method
         self.argument = argument
@@ -47,7 +56,7 @@ class ArmedTimer:
         self.since = since
 
 
-def attributes_of(thing: Any) -> dict[str, Any]:
+def attributes_of(thing: object) -> dict[str, Any]:
     """The attributes of an object, with or without slots."""
     state: Any = object.__getstate__(thing)
     in_dict, in_slots = state if isinstance(state, tuple) else (state, None)
@@ -60,7 +69,7 @@ class Part:
     __slots__ = ()
 
 
-def is_part(thing: Any, whole: Any) -> bool:
+def is_part(thing: object, whole: object) -> bool:
     """Whether `thing` is a helper object of `whole`: it refers back to `whole` and is not itself a
     process."""
     if isinstance(thing, Part):
@@ -88,13 +97,15 @@ class Component:
 
     parts: tuple[str, ...] = ()  # parts that can be switched off, by name
 
-    def __init__(self, machine, name: str) -> None:
+    def __init__(self, machine: Machine, name: str) -> None:
         self.machine = machine
         self.name = name
         self.address = f"{machine.name}/{name}"
         self.world = machine.world
         self.alive = RUNNING
-        self.backlog: list[tuple] = []  # events that wait while the process is frozen
+        self.backlog: list[
+            tuple[Callback, object, Causes]
+        ] = []  # events that wait while the process is frozen
         self.armed: dict[str, ArmedTimer] = {}
         # peer address → the process that forwards the connection, if any
         self.connections: dict[str, str | None] = {}
@@ -116,7 +127,7 @@ class Component:
         identifies the process, and what pending timers and messages still read.
         """
         machine, name, address, connections = self.machine, self.name, self.address, self.connections
-        parts: list[Any] = [self]
+        parts: list[object] = [self]
         while parts:
             part = parts.pop()
             for attribute, value in attributes_of(part).items():
@@ -127,7 +138,7 @@ class Component:
         self.machine, self.name, self.address = machine, name, address
         self.alive, self.connections = DEAD, connections
 
-    def receive(self, message, sender: str) -> None:
+    def receive(self, message: object, sender: str) -> None:
         """Handle a message from the component at the address `sender`."""
         raise NotImplementedError(f"{self.address} cannot be sent {message!r}")
 
@@ -136,7 +147,7 @@ class Component:
         """The current time by the machine's own clock."""
         return self.world.now + self.machine.clock_skew
 
-    def send(self, to: str, message, because: tuple[int, ...] | None = None, via: str | None = None) -> None:
+    def send(self, to: str, message: object, because: Causes | None = None, via: str | None = None) -> None:
         """Send `message` to the component at the address `to`. Delivery is not guaranteed.
 
         `via` is the address of a process that forwards the message (a load balancer). It must run, and both
@@ -145,7 +156,9 @@ class Component:
         world = self.world
         world.post(self.address, to, message, world.because if because is None else because, via)
 
-    def after(self, delay: Duration, method, argument=None, because: tuple[int, ...] | None = None) -> None:
+    def after(
+        self, delay: Duration, method: Callback, argument: object = None, because: Causes | None = None
+    ) -> None:
         """Call `method(argument)` after `delay`, unless the process ends before."""
         world = self.world
         world.enter(delay, self, method, argument, world.because if because is None else because)
@@ -154,9 +167,9 @@ class Component:
         self,
         name: str,
         delay: Duration,
-        method,
-        argument=None,
-        because: tuple[int, ...] | None = (),
+        method: Callback,
+        argument: object = None,
+        because: Causes | None = (),
         then: str = "",
     ) -> None:
         """Start the timer `name`, or restart it if it is running. `then` tells people what happens when it
@@ -216,7 +229,7 @@ class Component:
         world.because = timer.because
         timer.method(timer.argument)
 
-    def record(self, fact: Fact, because: tuple[int, ...] | None = None) -> int:
+    def record(self, fact: Fact, because: Causes | None = None) -> int:
         """Add `fact` to the journal and return the number of the change."""
         world = self.world
         return world.journal.enter(world.now, world.because if because is None else because, fact)

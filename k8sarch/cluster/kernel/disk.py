@@ -5,7 +5,17 @@ cache: they survive the end of the process and are lost when the machine loses p
 changed after they are written.
 """
 
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any
+
 from .clock import Duration, ms
+from .event_queue import Callback
+from .journal import Causes
+
+if TYPE_CHECKING:
+    from .component import Component
+
 
 # etcd's hardware guide asks for a 99th percentile of fsync below 10 ms; a good SSD takes about 1 ms
 SYNC_LATENCY = ms(1)
@@ -16,17 +26,19 @@ class File:
 
     __slots__ = ("disk", "synced", "written", "reached")
 
-    def __init__(self, disk: "Disk") -> None:
+    def __init__(self, disk: Disk) -> None:
         self.disk = disk
-        self.synced: list = []
-        self.written: list = []
+        self.synced: list[Any] = []
+        self.written: list[Any] = []
         self.reached = 0  # number of records that were ever flushed to the disk
 
-    def write(self, record) -> None:
+    def write(self, record: object) -> None:
         """Append `record`. It survives a power failure only after the next sync has finished."""
         self.written.append(record)
 
-    def sync(self, component, then, argument=None, because: tuple[int, ...] | None = None) -> None:
+    def sync(
+        self, component: Component, then: Callback, argument: object = None, because: Causes | None = None
+    ) -> None:
         """Flush everything written so far to the disk, then call `then(argument)` in `component` if it is
         still running."""
         world = component.world
@@ -39,7 +51,7 @@ class File:
             world.because if because is None else because,
         )
 
-    def arrived(self, sync: tuple) -> None:
+    def arrived(self, sync: tuple[int, Component, Callback, object]) -> None:
         """Finish a sync: the records up to the number `goal` are on the disk."""
         goal, component, then, argument = sync
         count = goal - self.reached
@@ -49,7 +61,7 @@ class File:
             self.reached = goal
         component.machine.world.run_in(component, then, argument)  # a dead component has only its machine
 
-    def replace(self, records: list) -> None:
+    def replace(self, records: list[Any]) -> None:
         """Replace the whole content atomically, like renaming a finished file over the old one.
 
         Simplified: this takes no time. The caller syncs next, and that takes time.
@@ -57,7 +69,7 @@ class File:
         self.reached += len(self.written)
         self.synced, self.written = list(records), []
 
-    def records(self) -> list:
+    def records(self) -> list[Any]:
         """What a process reads when it opens the file."""
         return self.synced + self.written
 
@@ -79,7 +91,7 @@ class Disk:
             self.files[name] = File(self)
         return self.files[name]
 
-    def lose_power(self) -> "Disk":
+    def lose_power(self) -> Disk:
         """Return the disk as the machine finds it after a power failure, without unsynced data. Syncs in
         progress end with the old object."""
         self.alive = False

@@ -10,11 +10,26 @@ An entry is the tuple (instant, order, owner, function, argument, because). `fun
 """
 
 from collections import deque
+from collections.abc import Callable
 from heapq import heappush
+from typing import Any, Protocol
 
 from .clock import Instant, ms
+from .journal import Causes
 
 SOON = ms(100)  # includes disk syncs and etcd's heartbeat; the value does not change the order of events
+
+# What an event calls, with one argument. It must pickle: a bound method or a module-level function.
+Callback = Callable[[Any], object]
+# Instant, order, owner, function, argument, causes. Each kind of event has its own owner and argument.
+QueuedEvent = tuple[Instant, int, Any, Callback, Any, Causes]
+
+
+class Owner(Protocol):
+    """What an event belongs to. The event happens only while its owner is running."""
+
+    @property
+    def alive(self) -> int: ...
 
 
 class EventQueue:
@@ -23,12 +38,14 @@ class EventQueue:
     __slots__ = ("at_once", "soon", "later", "order")
 
     def __init__(self) -> None:
-        self.at_once: deque[tuple] = deque()
-        self.soon: list[tuple] = []  # also holds all messages, however slow their link is
-        self.later: list[tuple] = []
+        self.at_once: deque[QueuedEvent] = deque()
+        self.soon: list[QueuedEvent] = []  # also holds all messages, however slow their link is
+        self.later: list[QueuedEvent] = []
         self.order = 0
 
-    def enter(self, now: Instant, at: Instant, owner, function, argument, because: tuple[int, ...]) -> None:
+    def enter(
+        self, now: Instant, at: Instant, owner: Owner, function: Callback, argument: object, because: Causes
+    ) -> None:
         """Schedule `function(argument)` for the instant `at`, which must not be before `now`."""
         self.order = order = self.order + 1
         if at <= now:
@@ -37,7 +54,7 @@ class EventQueue:
             heap = self.soon if at - now <= SOON else self.later
             heappush(heap, (at, order, owner, function, argument, because))
 
-    def enter_for_viewer(self, at: Instant, owner, function) -> None:
+    def enter_for_viewer(self, at: Instant, owner: Owner, function: Callback) -> None:
         """Schedule an event that is needed only while messages are recorded; at most one for each instant.
         It does not increase `order`, which must depend on the tape alone."""
         heappush(self.soon, (at, 0, owner, function, None, ()))

@@ -48,7 +48,7 @@ class Fact:
         """The fact as one sentence for people."""
         raise NotImplementedError(f"{type(self).__name__} does not say anything")
 
-    def __reduce__(self: Any) -> tuple:
+    def __reduce__(self: Any) -> tuple[object, ...]:
         """Pickle the arguments of the constructor. This loads twice as fast as the default for frozen
         dataclasses. A checkpoint can contain thousands of facts."""
         return type(self), tuple([getattr(self, name) for name in self.__match_args__])

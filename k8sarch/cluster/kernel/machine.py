@@ -3,6 +3,10 @@
 This is the hardware. The API object that describes it is a Node.
 """
 
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, Any, TypeVar
+
 from .clock import FOREVER, Duration, Instant
 from .component import FROZEN, RUNNING, Component, ConnectionClosed
 from .disk import Disk
@@ -20,6 +24,11 @@ from .facts import (
     ProcessStopped,
     ProcessThawed,
 )
+
+if TYPE_CHECKING:
+    from .world import World
+
+C = TypeVar("C", bound=Component)
 
 
 class Machine:
@@ -41,7 +50,7 @@ class Machine:
         "starts",
     )
 
-    def __init__(self, world, name: str, role: str, zone: str) -> None:
+    def __init__(self, world: World, name: str, role: str, zone: str) -> None:
         self.world = world
         self.name = name
         self.role = role
@@ -50,10 +59,14 @@ class Machine:
         self.clock_skew: Duration = 0
         self.disk = Disk()
         self.certificates: Instant = FOREVER  # when those in its files expire; see `certify`
-        self.programs: dict[str, tuple[type[Component], dict]] = {}
+        self.programs: dict[str, tuple[type[Component], dict[str, Any]]] = {}
         self.components: dict[str, Component] = {}
         self.off: dict[str, bool] = {}  # programs that do not start with the machine
         self.starts = 0  # gives a restarted process new random numbers
+
+    def component(self, name: str, kind: type[C]) -> C:
+        """The running process `name`, which is a `kind`. Raises KeyError."""
+        return self.components[name]  # type: ignore[return-value]  # the name determines the class
 
     def power_on(self) -> None:
         """Switch the machine on. Every program starts with empty memory and the synced data on the disk."""
@@ -153,7 +166,7 @@ class Machine:
         programs."""
         return self.certificates <= self.world.now
 
-    def check_certificates(self, _) -> None:
+    def check_certificates(self, _: None) -> None:
         """Record that the certificates have expired, unless they were renewed."""
         if self.has_expired:
             self.world.state_changed(self.name, CertificatesExpired(self.name))

@@ -5,9 +5,13 @@ Source: Steele, Lea & Flood, "Fast splittable pseudorandom number generators" (2
 state of a stream is one 64-bit number, which keeps pickled worlds small.
 """
 
+from collections.abc import Sequence
 from hashlib import blake2b
+from typing import TypeVar
 
 MASK = (1 << 64) - 1
+
+T = TypeVar("T")
 
 
 class Rng:
@@ -38,6 +42,6 @@ class Rng:
             f"{0x8000 | low >> 48 & 0x3FFF:04x}-{low & 0xFFFFFFFFFFFF:012x}"
         )
 
-    def pick(self, choices):
+    def pick(self, choices: Sequence[T]) -> T:
         """One of `choices`, a sequence that is not empty."""
         return choices[self.below(len(choices))]

@@ -7,15 +7,15 @@ restores them.
 
 from heapq import heappop, heappush
 from sys import intern, maxsize
-from typing import Protocol
+from typing import Any, Protocol
 
 from .clock import Duration, Instant
 from .component import DEAD, FROZEN, RUNNING, Component, ConnectionClosed, ConnectionRefused, attributes_of
-from .event_queue import EventQueue
+from .event_queue import Callback, EventQueue, Owner
 from .facts import MachineAdded, MachineRemoved, MachineWentDown, ProcessStopped
-from .journal import Fact, Journal
+from .journal import Causes, Fact, Journal
 from .links import Links
-from .machine import Machine
+from .machine import C, Machine
 from .structs import struct
 
 HELD_MAX = 1_000  # messages of one connection that wait for a cable; about what a socket buffer holds
@@ -37,6 +37,13 @@ class Route:
     at_source: dict[str, Component]
     at_target: dict[str, Component]
     at_hop: dict[str, Component]
+
+
+# A message in transit: sender, to, message, via, when it was sent, its route, and the sending process if the
+# message belongs to an open connection.
+Parcel = tuple[str, str, object, str | None, Instant, Route, Component | None]
+# A recorded message: sent, arrived, sender, to, message, outcome ("done", "refused" or "lost"), causes.
+WireRecord = tuple[Instant, Instant, str, str, object, str, Causes]
 
 
 class Quiescence(Protocol):
@@ -87,7 +94,7 @@ class World:
     def __init__(self, seed: int) -> None:
         self.seed = seed
         self.now: Instant = 0
-        self.because: tuple[int, ...] = ()  # the causes of the event that is being processed
+        self.because: Causes = ()  # the causes of the event that is being processed
         self.event_queue = EventQueue()
         self.journal = Journal()
         self.links = Links()
@@ -98,23 +105,26 @@ class World:
         self.newest_state_change = 0
         self.milestones: dict[str, int] = {}  # kind of milestone → the highest number that was reached
         # details of things in progress, kept for the component that records them later
-        self.details: dict[str, tuple] = {}
-        self.rounds: dict[int, tuple] = {}  # revision of etcd → how it was committed, until it is recorded
+        self.details: dict[str, Causes] = {}
+        self.rounds: dict[
+            int, tuple[Any, ...]
+        ] = {}  # revision of etcd → how it was committed, until it is recorded
         self.revisions: dict[int, int] = {}  # recent revision of etcd → the change that recorded it
-        # Messages that arrived or were lost, recorded only while a viewer needs them: (sent, arrived, sender,
-        # to, message, done | refused | lost, because)
-        self.wire: list[tuple] | None = None
+        # Messages that arrived or were lost, recorded only while a viewer needs them
+        self.wire: list[WireRecord] | None = None
         self.records_heartbeats = (
             True  # whether `wire` includes the messages of `quiescence`; they need extra events
         )
-        self.routes: dict[tuple, Route] = {}  # (sender, to, via) → route, cached
+        self.routes: dict[tuple[str, str, str | None], Route] = {}  # (sender, to, via) → route, cached
         # (sender, to) → messages that an open connection retransmits when its route works again
-        self.held: dict[tuple[str, str], list[tuple]] = {}
+        self.held: dict[tuple[str, str], list[tuple[Parcel, Causes]]] = {}
         self.quiescence: Quiescence | None = None
 
     # Time
 
-    def enter(self, delay: Duration, owner, function, argument, because: tuple[int, ...]) -> None:
+    def enter(
+        self, delay: Duration, owner: Owner, function: Callback, argument: object, because: Causes
+    ) -> None:
         """Call `function(argument)` after `delay`, if `owner` is still running then."""
         self.event_queue.enter(self.now, self.now + delay, owner, function, argument, because)
 
@@ -147,7 +157,7 @@ class World:
             self.quiescence.catch_up()
         return happened
 
-    def run_in(self, component: Component, function, argument) -> None:
+    def run_in(self, component: Component, function: Callback, argument: object) -> None:
         """Call `function(argument)` in `component` now. If the component is frozen, call it later; if it is
         dead, never."""
         if component.alive == RUNNING:
@@ -185,6 +195,10 @@ class World:
         machine_name, _, process = address.partition("/")
         machine = self.machines.get(machine_name)
         return None if machine is None else machine.components.get(process)
+
+    def process_as(self, address: str, kind: type[C]) -> C | None:
+        """Like `process`, for a caller that knows the class of the process."""
+        return self.process(address)  # type: ignore[return-value]  # the name determines the class
 
     def processes_on(self, name: str) -> dict[str, Component]:
         """The processes of a machine, now and later; none if it does not exist."""
@@ -235,7 +249,7 @@ class World:
 
     # Messages
 
-    def post(self, sender: str, to: str, message, because: tuple[int, ...], via: str | None) -> None:
+    def post(self, sender: str, to: str, message: object, because: Causes, via: str | None) -> None:
         """Deliver `message`. A message to a machine that is cut off or has no power is lost, unless it
         belongs to an open connection: TCP then sends it again when the network works."""
         route = self.routes.get((sender, to, via)) or self.route(sender, to, via)
@@ -251,7 +265,7 @@ class World:
                 return
             arrival += links.extra_latency(route.source, route.target)
             arrival = links.in_order(route.source, route.target, now, arrival)
-        # Agenda.enter, inlined to save a call per message.
+        # EventQueue.enter, inlined to save a call per message.
         event_queue = self.event_queue
         event_queue.order = order = event_queue.order + 1
         heappush(event_queue.soon, (arrival, order, self, self.arrive, parcel, because))
@@ -291,7 +305,7 @@ class World:
             and route.hop_process in route.at_hop
         )
 
-    def arrive(self, parcel: tuple) -> None:
+    def arrive(self, parcel: Parcel) -> None:
         """Deliver a message at the end of its route."""
         sender, to, message, via, _, route, _ = parcel
         component = route.at_target.get(route.process)
@@ -310,7 +324,7 @@ class World:
         else:
             self.deliver(parcel)
 
-    def deliver(self, parcel: tuple) -> None:
+    def deliver(self, parcel: Parcel) -> None:
         """Give a message to its process. It has arrived, so the state of the network no longer matters."""
         sender, to, message, via, sent, route, owner = parcel
         component = route.at_target[route.process]
@@ -327,7 +341,7 @@ class World:
                 self.wire.append((sent, self.now, sender, to, message, "done", self.because))
             component.receive(message, sender)
 
-    def handle_cut(self, parcel: tuple, because: tuple[int, ...]) -> None:
+    def handle_cut(self, parcel: Parcel, because: Causes) -> None:
         """Handle a message whose route is cut: drop it, or keep it for a retransmission if it belongs to an
         open connection."""
         self.record_loss(parcel, "lost", because)
@@ -347,10 +361,10 @@ class World:
         for waiting in held.values():
             for parcel, because in waiting:
                 sender, to, message, via, _, _, owner = parcel
-                if owner.alive != DEAD and to in owner.connections:
+                if owner is not None and owner.alive != DEAD and to in owner.connections:
                     self.post(sender, to, message, because, via)
 
-    def record_loss(self, parcel: tuple, outcome: str, because: tuple[int, ...]) -> None:
+    def record_loss(self, parcel: Parcel, outcome: str, because: Causes) -> None:
         """Add a message that did not arrive to `wire`, if messages are being recorded."""
         if self.wire is not None:
             sender, to, message, _, sent, route, _ = parcel
@@ -371,7 +385,7 @@ class World:
                         self.because,
                     )
 
-    def under_way(self) -> list[tuple]:
+    def under_way(self) -> list[WireRecord]:
         """The messages that were sent and have not arrived, in order of arrival. They have the form of the
         entries in `wire`, with the outcome "way"."""
         found = []
@@ -383,7 +397,7 @@ class World:
 
     # Pickling: without recorded messages and cached routes
 
-    def __getstate__(self) -> tuple[None, dict]:
+    def __getstate__(self) -> tuple[None, dict[str, object]]:
         return None, attributes_of(self) | {"wire": None, "records_heartbeats": True, "routes": {}}
 
 

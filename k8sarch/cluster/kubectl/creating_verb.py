@@ -9,6 +9,7 @@ from typing import Any
 
 from ..api.document import Document
 from ..api.resource import Resource
+from ..client.client import OnReply, Reply
 from .parser import UsageError
 from .printers import document_text, full_name
 from .verb import REQUEST_TIMEOUT, Verb
@@ -29,9 +30,11 @@ EMPTY_STATUS: dict[str, Document] = {
 class CreatingVerb(Verb):
     """A verb that creates objects, one after another, so that a namespace exists before its contents."""
 
-    waiting: tuple[tuple[Callable[..., None], tuple], ...] = ()  # calls for the objects that come later
+    waiting: tuple[
+        tuple[Callable[..., None], tuple[object, ...]], ...
+    ] = ()  # calls for the objects that come later
 
-    def send_each(self, send: Callable[..., None], objects: Sequence[tuple]) -> None:
+    def send_each(self, send: Callable[..., None], objects: Sequence[tuple[object, ...]]) -> None:
         """Call `send(*object)` for each object, as soon as the requests for the previous one are done."""
         self.waiting = tuple((send, each) for each in objects)
         self.pending = len(objects)
@@ -62,7 +65,7 @@ class CreatingVerb(Verb):
                 "allowed formats are: json,name,yaml"
             )
 
-    def make(self, kind: type[Resource], document: Document, said: str, then: Any = None) -> None:
+    def make(self, kind: type[Resource], document: Document, said: str, then: OnReply | None = None) -> None:
         """Create an object, or only print it with `--dry-run=client`. `then` handles the reply; by default
         `made`."""
         if self.dry_run == "client":
@@ -85,7 +88,7 @@ class CreatingVerb(Verb):
             options=options,
         )
 
-    def made(self, reply: Any, asked: tuple[type[Resource], str]) -> None:
+    def made(self, reply: Reply, asked: tuple[type[Resource], str]) -> None:
         """Handle the reply for one object."""
         if reply.ok:
             self.print_warnings(reply)

@@ -1,18 +1,23 @@
 """The machine on which a shell of the terminal runs, as its programs see it."""
 
-from collections.abc import Callable, Mapping
+from __future__ import annotations
+
+from collections.abc import Mapping
 from datetime import datetime, timedelta
 from types import MappingProxyType
-from typing import Any
+from typing import TYPE_CHECKING, cast
 
 from ..api.times import EPOCH
 from ..kernel.clock import Instant
-from ..kernel.component import Component
 from ..runtime.container_config import User
 from ..runtime.image import Image
-from ..runtime.shell.call import Call
+from ..runtime.shell.call import Call, Program
 from ..runtime.shell.files import FULL_DISK
 from ..runtime.surroundings import TOOLS
+
+if TYPE_CHECKING:
+    from .kubectl import Kubectl
+
 
 PROGRAMS = TOOLS["debian"] - {"apt", "apt-get", "getent", "perl"}
 
@@ -26,10 +31,11 @@ class Host:
     is_busybox = False
     log = None
     user = User()
-    own_programs: Mapping[str, Callable[[Call], Any]] = MappingProxyType({})
+    own_programs: Mapping[str, Program] = MappingProxyType({})
 
-    def __init__(self, kubectl: Component) -> None:
+    def __init__(self, kubectl: Kubectl) -> None:
         self.kubectl = kubectl
+        self.machine = kubectl.machine
 
     def has(self, name: str) -> bool:
         """Return whether there is such a program."""
@@ -53,3 +59,8 @@ class Host:
     def free_disk(self) -> int:
         """Return the free bytes on the disk."""
         return FULL_DISK // 2
+
+
+def host_of(call: Call) -> Host:
+    """The machine on which one of its own programs runs."""
+    return cast(Host, call.host)

@@ -4,6 +4,7 @@ Simplified: it can only tell whether the machine has power. The controller of wo
 """
 
 from ..runtime.shell.call import Call
+from .host import host_of
 
 CONTROLS = {"on": "Up/On", "off": "Down/Off", "cycle": "Cycle", "reset": "Reset", "soft": "Soft"}
 
@@ -12,7 +13,7 @@ def ipmitool(call: Call) -> int:
     """ipmitool"""
     options, words = call.options("IHUPpLfCy")
     name, is_controller, _ = options.get("H", "").partition("-bmc")
-    machine = call.host.kubectl.world.machines.get(name)
+    machine = host_of(call).kubectl.world.machines.get(name)
     if not is_controller or machine is None or machine.role == "outside":
         call.tasks.write(call.task, 2, "Error: Unable to establish IPMI v2 / RMCP+ session\n")
         return 1

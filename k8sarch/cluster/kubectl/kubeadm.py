@@ -5,13 +5,13 @@ Simplified: `renew` has only `all`, and other commands of kubeadm are missing.
 """
 
 from datetime import timedelta
-from typing import Any
 
 from ..api.times import EPOCH
 from ..apiserver.certificates import AUTHORITIES, VALID_FOR
 from ..kernel.clock import Duration, Instant, days, minutes, seconds
 from ..kernel.machine import Machine
 from ..runtime.shell.call import Call
+from .host import host_of
 from .printers import aligned
 
 FIRST = "cp-1"  # `kubeadm init` ran there; only this machine has super-admin.conf
@@ -44,7 +44,7 @@ DONE = (
 
 def kubeadm(call: Call) -> int:
     """kubeadm"""
-    machine: Machine = call.host.machine
+    machine = host_of(call).machine
     match [word for word in call.arguments if not word.startswith("-")]:
         case ["certs", "check-expiration"]:
             call.print(f"{preface(machine, 'check-expiration')}\n{expirations(machine)}")
@@ -106,7 +106,7 @@ def short_duration(duration: Duration) -> str:
     """
     if duration <= -2 * seconds(1):
         return "<invalid>"
-    units: list[tuple[str, Any]] = [("y", days(365)), ("d", days(1)), ("h", minutes(60)), ("m", minutes(1))]
+    units: list[tuple[str, int]] = [("y", days(365)), ("d", days(1)), ("h", minutes(60)), ("m", minutes(1))]
     for letter, unit in units:
         if duration >= unit:
             return f"{duration // unit}{letter}"

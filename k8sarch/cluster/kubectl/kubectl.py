@@ -16,6 +16,7 @@ from ..kernel.clock import seconds
 from ..kernel.component import Component
 from ..kernel.facts import INTERRUPTED, TerminalPrinted, TerminalWrote
 from ..kernel.journal import Causes, merge
+from ..kernel.machine import Machine
 from . import ssh
 from .parser import DISCOVERED, Arguments, UsageError, parse
 from .printers import PRINTED_MAX
@@ -56,7 +57,7 @@ class Kubectl(Component):
     """kubectl on the workstation. `namespace`: the default namespace of its context."""
 
     def __init__(
-        self, machine, name: str, namespace: str = "default", user: str = "kubernetes-admin"
+        self, machine: Machine, name: str, namespace: str = "default", user: str = "kubernetes-admin"
     ) -> None:
         super().__init__(machine, name)
         self.namespace = namespace
@@ -65,7 +66,7 @@ class Kubectl(Component):
         self.scripts: list[Script] = []
         self.shell = Shell()
 
-    def receive(self, message, sender: str) -> None:
+    def receive(self, message: object, sender: str) -> None:
         assert self.client.takes(message, sender), f"{self.address} cannot be sent {message!r}"
 
     def execute(self, line: str) -> None:
@@ -145,8 +146,12 @@ class Kubectl(Component):
     def drop(self, script: Script) -> None:
         """End the commands of a script whose process has ended."""
         processes = script.tasks.tasks if script in self.scripts else ()
-        own = [each for each in self.running if each.run is not None and each.run.script is script]
-        for verb in [each for each in own if each.run.task.number not in processes]:
+        ended = [
+            verb
+            for verb in self.running
+            if verb.run is not None and verb.run.script is script and verb.run.task.number not in processes
+        ]
+        for verb in ended:
             verb.hang_up()
             self.running.remove(verb)
             if not self.running:

@@ -4,12 +4,19 @@ Other lines of the terminal send them with curl and wget. Such a verb has its po
 each request in `serve`, until it is ended.
 """
 
+from __future__ import annotations
+
 from dataclasses import dataclass
-from typing import Any
+from typing import TYPE_CHECKING
 
 from ..kernel.clock import Instant
 from ..runtime.shell.call import Later
-from ..runtime.shell.commands.network import HttpRequest, Reply
+from ..runtime.shell.commands.network import HttpRequest, HttpResponse
+
+if TYPE_CHECKING:
+    from .kubectl import Kubectl
+    from .script import Script
+
 
 LOCALHOST = "127.0.0.1"
 
@@ -20,22 +27,22 @@ class LocalRequest:
 
     request: HttpRequest
     reply: Later
-    script: Any
+    script: Script
     began: Instant
 
-    def answer(self, reply: Reply) -> None:
+    def answer(self, reply: HttpResponse) -> None:
         """Give the reply to curl or wget."""
         kubectl = self.script.kubectl
         self.reply.arrive(reply._replace(address=LOCALHOST, took=kubectl.world.now - self.began))
         kubectl.after(0, self.script.go_on)
 
 
-def is_free(port: int, kubectl: Any) -> bool:
+def is_free(port: int, kubectl: Kubectl) -> bool:
     """Return whether no command listens on a port."""
     return not any(port in verb.ports for verb in kubectl.running)
 
 
-def reply_from(response: str) -> Reply:
+def reply_from(response: str) -> HttpResponse:
     """Parse an HTTP response."""
     head, _, text = response.partition("\r\n\r\n")
-    return Reply(int(head.split()[1]), text)
+    return HttpResponse(int(head.split()[1]), text)

@@ -6,20 +6,27 @@ Invalid lines raise UsageError with the message of kubectl, cobra or pflag. A li
 Source: `k8s.io/cli-runtime/pkg/resource/builder.go` (types and names), `github.com/spf13/pflag` and `cobra`.
 """
 
+from __future__ import annotations
+
 import re
 import shlex
 from collections.abc import Mapping
 from contextvars import ContextVar
 from dataclasses import dataclass, field
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import orjson
 
 from ..api.custom_kinds import CustomResource
+from ..api.document import Document
 from ..api.resource import Resource
 from ..api.resources import RESOURCES
 from ..api.schema import Decoding, WrongType, conform, metadata_shape
 from ..kernel.clock import Duration, parse_duration
+
+if TYPE_CHECKING:
+    from .verb import Verb
+
 
 DOCUMENTS_MAX = 100
 NAMES_SHOWN = 3  # objects that the description of a command names
@@ -83,6 +90,7 @@ UNSUPPORTED = {
     "plugin": "there are no plugins",
 }
 
+Verbs = Mapping[str, "type[Verb]"]  # by name
 Target = tuple[type[Resource], str | None]
 
 
@@ -103,7 +111,7 @@ class Arguments:
     verb: str
     words: list[str] = field(default_factory=list)
     flags: dict[str, str] = field(default_factory=dict)
-    documents: list[dict] = field(default_factory=list)
+    documents: list[Document] = field(default_factory=list)
     command: list[str] = field(default_factory=list)  # the words after "--", for verbs that run a command
     repeated: dict[str, list[str]] = field(default_factory=dict)  # by long name, all values of a flag
     sources: list[str] = field(default_factory=list)  # the file of each document, unless it is STDIN
@@ -157,7 +165,7 @@ def duration_of(text: str) -> Duration:
     return sum(map(parse_duration, parts))
 
 
-def parse(line: str, verbs: Mapping[str, Any]) -> Arguments:
+def parse(line: str, verbs: Verbs) -> Arguments:
     """Parse a line. `verbs`: by name, each with `flags` and `usage`. Raises UsageError."""
     words, documents = split(line)
     arguments = arguments_of(line, words, verbs)
@@ -165,7 +173,7 @@ def parse(line: str, verbs: Mapping[str, Any]) -> Arguments:
     return arguments
 
 
-def arguments_of(line: str, words: list[str], verbs: Mapping[str, Any]) -> Arguments:
+def arguments_of(line: str, words: list[str], verbs: Verbs) -> Arguments:
     """Parse the words of a line. Raises UsageError."""
     if words[:1] == ["kubectl"]:
         words = words[1:]
@@ -210,7 +218,7 @@ def unsupported(words: str, why: str) -> str:
     return f"error: kubectl {words} is not possible in this terminal: {UNSUPPORTED[why]}"
 
 
-def split(line: str) -> tuple[list[str], list[dict]]:
+def split(line: str) -> tuple[list[str], list[Document]]:
     """Return the words of a line, and the JSON objects in it."""
     start = start_of_documents(line)
     documents = [] if start is None else documents_of(line[start:])
@@ -245,13 +253,13 @@ def in_short(line: str) -> tuple[str, str]:
     return head, ", ".join(names[:NAMES_SHOWN]) + (f" and {rest} more" if rest > 0 else "")
 
 
-def documents_of(text: str) -> list[dict]:
+def documents_of(text: str) -> list[Document]:
     """Return the objects in a JSON text: a single one or an array. Raises UsageError."""
     found = json_of(text)
     return objects_in(found if isinstance(found, list) else [found])
 
 
-def objects_in(found: list[Any]) -> list[dict]:
+def objects_in(found: list[Any]) -> list[Document]:
     """Return the objects of manifests. A List stands for its items. Raises UsageError."""
     found = [
         item
@@ -277,7 +285,7 @@ def check_number(documents: list[Any]) -> None:
         raise UsageError(f"error: a command takes at most {DOCUMENTS_MAX} objects")
 
 
-def items_of(document: dict) -> list[Any]:
+def items_of(document: Document) -> list[Any]:
     """Return the items of a List."""
     items = document.get("items")
     return items if isinstance(items, list) else []
@@ -304,11 +312,10 @@ def inner_values(value: Any) -> list[Any]:
     return value if isinstance(value, list) else []
 
 
-def flag_of(
-    word: str, rest: list[str], verb: str, known: set[str], verbs: Mapping[str, Any]
-) -> tuple[str, str]:
+def flag_of(word: str, rest: list[str], verb: str, known: set[str], verbs: Verbs) -> tuple[str, str]:
     """Return name and value of one of the `known` flags. A separate value is removed from `rest`."""
-    with_value, short = (), SHORT
+    with_value: tuple[str, ...] = ()
+    short = SHORT
     if verb in verbs:
         with_value, short = verbs[verb].with_value, {**SHORT, **verbs[verb].short}
     name, equals, value = word.partition("=")
@@ -348,13 +355,13 @@ def usage_hint(verb: str) -> str:
     return f"See 'kubectl {verb} --help' for usage." if verb else "See 'kubectl --help' for usage."
 
 
-def help_text(verbs: Mapping[str, Any]) -> str:
+def help_text(verbs: Verbs) -> str:
     """Return the usage of all verbs."""
     lines = [f"  {line}" for verb in verbs.values() for line in verb.usage.split("\n")]
     return "\n".join(["kubectl controls the Kubernetes cluster manager.", "", "Usage:", *lines])
 
 
-def suggestion(word: str, verbs: Mapping[str, Any]) -> str:
+def suggestion(word: str, verbs: Verbs) -> str:
     """Return cobra's suggestion of similar verbs, with an edit distance of at most two."""
     near = [verb for verb in verbs if distance(word.lower(), verb) <= 2 or verb.startswith(word.lower())]
     return "".join(["\n\nDid you mean this?", *(f"\n\t{verb}" for verb in near)]) if near else ""
@@ -397,7 +404,7 @@ def kind_named(word: str) -> type[Resource]:
     raise UsageError(f'error: the server doesn\'t have a resource type "{word}"')
 
 
-def kind_of(document: dict[str, Any], source: str = "STDIN") -> type[Resource]:
+def kind_of(document: Document, source: str = "STDIN") -> type[Resource]:
     """Return the kind of a manifest. Raises UsageError if there is none in its API version.
 
     Source: `k8s.io/cli-runtime/pkg/resource/mapper.go` (infoForData).

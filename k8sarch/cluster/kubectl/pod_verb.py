@@ -4,14 +4,13 @@ The pod can be given by what owns it: `deployment/web`.
 Source: `k8s.io/kubectl/pkg/polymorphichelpers/attachablepodforobject.go`, `pkg/cmd/util/podcmd/podcmd.go`.
 """
 
-from typing import Any
-
 from ..api.custom_kinds import CustomResource
 from ..api.document import Document, get
 from ..api.pod_state import is_ready
 from ..api.resource import Resource
 from ..api.resources import Pod
 from ..api.selectors import format_selector, from_label_selector, from_map
+from ..client.client import OnReply, Reply
 from .parser import Target, target_of
 from .verb import REQUEST_TIMEOUT, Verb
 
@@ -29,7 +28,7 @@ class PodVerb(Verb):
     def begin(self) -> None:
         self.read(*self.target, self.target_read)
 
-    def target_read(self, reply: Any, target: tuple) -> None:
+    def target_read(self, reply: Reply, target: tuple[type[Resource], str]) -> None:
         """Use the pod, or list the pods that the object selects."""
         kind, _ = target
         if not reply.ok:
@@ -59,7 +58,7 @@ class PodVerb(Verb):
             timeout=REQUEST_TIMEOUT,
         )
 
-    def pods_listed(self, reply: Any, _: Any) -> None:
+    def pods_listed(self, reply: Reply, _: object) -> None:
         """Use one of the pods."""
         if not reply.ok:
             self.print_refusal(reply)
@@ -77,7 +76,7 @@ class PodVerb(Verb):
         """Work on the pod."""
         raise NotImplementedError(f"kubectl {self.arguments.verb} uses no pod")
 
-    def exec(self, pod: str, container: str, command: list[str], then: Any, stdin: str = "") -> None:
+    def exec(self, pod: str, container: str, command: list[str], then: OnReply, stdin: str = "") -> None:
         """Run a command in a container. `then(reply, None)` is called when it has ended."""
         self.pending += 1
         self.client.call(
@@ -94,7 +93,7 @@ class PodVerb(Verb):
             REQUEST_TIMEOUT,
         )
 
-    def print_result(self, reply: Any, _: Any) -> None:
+    def print_result(self, reply: Reply, _: object) -> None:
         """Print what a command printed, and its exit code if it failed."""
         if reply.ok:
             text = reply.body["stdout"] + reply.body["stderr"]
@@ -107,7 +106,7 @@ class PodVerb(Verb):
             self.print_exec_refusal(reply)
         self.request_done()
 
-    def print_exec_refusal(self, reply: Any) -> None:
+    def print_exec_refusal(self, reply: Reply) -> None:
         """Print why a command was not run."""
         if "text" in reply.body:
             self.print_error(f"error: unable to upgrade connection: {reply.body['text']}")

@@ -14,7 +14,7 @@ import yaml
 from yaml.emitter import Emitter
 from yaml.resolver import Resolver
 
-from ..api.document import thawed
+from ..api.document import Document, thawed
 from ..api.resource import Resource
 
 GAP = 3
@@ -50,8 +50,8 @@ def aligned(rows: list[list[str]], known: list[int] | None = None) -> str:
 
 
 def table(
-    columns: list[dict],
-    rows: list[dict],
+    columns: list[Document],
+    rows: list[Document],
     is_wide: bool = False,
     with_namespace: bool = False,
     with_labels: bool = False,
@@ -90,7 +90,7 @@ def cell_text(value: str | int) -> str:
     return f"{first}..." if more else first
 
 
-def labels_text(document: dict) -> str:
+def labels_text(document: Document) -> str:
     """Format labels as `--show-labels` does."""
     labels = document["metadata"].get("labels") or {}
     return ",".join(f"{key}={labels[key]}" for key in sorted(labels)) or "<none>"
@@ -107,12 +107,12 @@ def full_name(kind: type[Resource], name: str) -> str:
     return f"{qualified_singular(kind)}/{name}"
 
 
-def document_text(documents: list[dict], is_single: bool, format: str) -> str:
+def document_text(documents: list[Document], is_single: bool, format: str) -> str:
     """Format one object, or a List of them, as JSON or YAML. A List ends after PRINTED_MAX characters: the
     rest would be cut."""
     if is_single:
         return formatted(thawed(documents[0]), format)
-    items: list[dict] = []
+    items: list[Document] = []
     size = 0
     for document in documents:
         if size > PRINTED_MAX:
@@ -123,7 +123,7 @@ def document_text(documents: list[dict], is_single: bool, format: str) -> str:
     return formatted(whole, format)
 
 
-def formatted(value: dict, format: str) -> str:
+def formatted(value: Document, format: str) -> str:
     if format == "json":
         return json.dumps(value, indent=4, sort_keys=True, ensure_ascii=False)
     return yaml_text(value).rstrip("\n")

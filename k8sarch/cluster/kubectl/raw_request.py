@@ -1,5 +1,6 @@
 """Requests to any path of the API server, for `kubectl proxy` and `kubectl get --raw`."""
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
@@ -12,6 +13,7 @@ from ..apiserver.definitions import kinds_defined_in
 from ..apiserver.discovery import discovered
 from ..apiserver.health import HEALTH, health_text
 from ..apiserver.proxied import PROXY_PATH
+from ..client.client import Reply
 from .verb import REQUEST_TIMEOUT, Verb
 
 ROOT = ("/api", "/api/v1", "/apis", *HEALTH, "/openapi/v2", "/openapi/v3", "/version")
@@ -23,7 +25,7 @@ class RawRequest:
     text or as a document. `known`: the body, if it is the same on all servers."""
 
     verb: Verb
-    then: Any
+    then: Callable[..., None]
     argument: Any = None
     known: Any = None
 
@@ -60,7 +62,7 @@ class RawRequest:
         except NoSuchPath:
             return None
 
-    def answered(self, reply: Any, _: Any) -> None:
+    def answered(self, reply: Reply, _: object) -> None:
         """Pass on the answer."""
         body = thawed(reply.body)
         if self.known is not None and reply.ok:

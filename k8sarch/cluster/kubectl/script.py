@@ -8,13 +8,15 @@ curl and wget reach node ports, and the local ports of `kubectl port-forward` an
 internet.
 """
 
+from __future__ import annotations
+
 import posixpath
 import re
 import shlex
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from contextlib import suppress
 from sys import intern
-from typing import Any
+from typing import TYPE_CHECKING, cast
 
 from ..api.yaml_documents import NotYaml, documents_in_yaml
 from ..cni.address_plan import machine_of
@@ -22,8 +24,9 @@ from ..cni.connections import REFUSED, connect
 from ..kernel.clock import Instant, minutes, ms
 from ..kernel.facts import INTERRUPTED, TerminalWrote
 from ..kernel.journal import Causes, merge
-from ..runtime.shell.call import Call, Later, Pause
-from ..runtime.shell.commands.network import UNKNOWN_HOST, HttpRequest, Reply
+from ..runtime.containers import Containers
+from ..runtime.shell.call import Call, Later, Outcome, Pause, Program
+from ..runtime.shell.commands.network import UNKNOWN_HOST, HttpRequest, HttpResponse
 from ..runtime.shell.commands.system import kill
 from ..runtime.shell.commands.text import cat
 from ..runtime.shell.files import FileFault, Files, Space, Volume
@@ -41,6 +44,10 @@ from .typed import PROGRAMS
 from .verb import Verb
 from .verbs import VERBS
 
+if TYPE_CHECKING:
+    from .kubectl import Kubectl
+
+
 SCRIPTS_MAX = 8  # that run at the same time
 LASTS_MAX = minutes(60)
 PIPE_MAX = 1_048_576
@@ -57,7 +64,7 @@ NOTICES = ("Warning: ", "No resources found")  # kubectl prints these as errors
 class Run:
     """One kubectl command in a script. `exit_code`: None while it runs."""
 
-    def __init__(self, script: "Script", task: Task) -> None:
+    def __init__(self, script: Script, task: Task) -> None:
         self.script = script
         self.task = task
         self.text = ""  # output that the task has not printed yet
@@ -83,7 +90,7 @@ class Run:
         self.script.refusals = merge(verb.refusal_causes, self.script.refusals)
 
 
-def run_kubectl(call: Call) -> Any:
+def run_kubectl(call: Call) -> Outcome:
     """kubectl"""
     run: Run = call.memory or started(call)
     for descriptor, text in ((2, run.errors), (1, run.text)):
@@ -94,7 +101,7 @@ def run_kubectl(call: Call) -> Any:
 
 def started(call: Call) -> Run:
     """Start a kubectl command. If it is not valid, the result already has the error."""
-    script = call.host.script
+    script = cast("Workstation", call.host).script
     run = Run(script, call.task)
     try:
         arguments = arguments_of(shlex.join(["kubectl", *call.arguments]), call.arguments, VERBS)
@@ -185,7 +192,7 @@ def no_editor(call: Call) -> int:
 
 def end_jobs(call: Call) -> int:
     """kill, also for the jobs and processes of earlier lines"""
-    script = call.host.script
+    script = cast("Workstation", call.host).script
     options = [word for word in call.arguments if word.startswith("-")]
     words = call.arguments[len(options) :]
     jobs = {f"%{number}": str(process) for number, process in script.running_jobs().items()}
@@ -207,7 +214,7 @@ def run_elsewhere(call: Call) -> int:
 
 def list_jobs(call: Call) -> int:
     """jobs"""
-    script = call.host.script
+    script = cast("Workstation", call.host).script
     for number, process in script.running_jobs().items():
         owner = next(each for each in script.kubectl.scripts if each.has_process(str(process)))
         call.print(f"[{number}]   Running                 {owner.line}\n")
@@ -219,7 +226,7 @@ class Workstation(Host):
 
     hostname = "workstation"
     ip = "198.51.100.10"
-    own_programs: Mapping[str, Callable[[Call], Any]] = {
+    own_programs: Mapping[str, Program] = {
         **dict.fromkeys(("kubectl", "k"), run_kubectl),
         **dict.fromkeys(("less", "more"), cat),
         **dict.fromkeys(("vi", "vim", "nano", "code"), no_editor),
@@ -231,7 +238,7 @@ class Workstation(Host):
         "ipmitool": ipmitool,
     }
 
-    def __init__(self, script: "Script") -> None:
+    def __init__(self, script: Script) -> None:
         super().__init__(script.kubectl)
         self.script = script
 
@@ -245,22 +252,22 @@ class Workstation(Host):
         self.script.shell.jobs[number] = process
         return number
 
-    def fetch(self, request: HttpRequest) -> Reply | Later:
+    def fetch(self, request: HttpRequest) -> HttpResponse | Later:
         """Send an HTTP request to a local port or to a node port."""
         kubectl, host, port = self.script.kubectl, request.host, request.port
         if host in LOCALHOSTS:
             verb = next((each for each in kubectl.running if port in each.ports), None)
             if verb is None:
-                return Reply(error=REFUSED, address=LOCALHOST)
+                return HttpResponse(error=REFUSED, address=LOCALHOST)
             asked = LocalRequest(request, Later(), self.script, kubectl.world.now)
             kubectl.after(0, verb.serve, asked)
             return asked.reply
         if not IPV4.fullmatch(host):
-            return Reply(error=UNKNOWN_HOST)
+            return HttpResponse(error=UNKNOWN_HOST)
         reached = connect(kubectl, self.ip, host, port)
         if reached.error:
-            return Reply(error=reached.error, address=host, took=ms(1))
-        containers = kubectl.world.machines[machine_of(reached.ip)].components["containers"]
+            return HttpResponse(error=reached.error, address=host, took=ms(1))
+        containers = kubectl.world.machines[machine_of(reached.ip)].component("containers", Containers)
         reply = containers.programs.respond(
             reached.ip, reached.port, self.ip, request.path, request.named or host
         )
@@ -296,7 +303,7 @@ class Shell:
 class Script:
     """A running script: one line, or several such as a loop."""
 
-    def __init__(self, kubectl: Any, shell: Shell, line: str) -> None:
+    def __init__(self, kubectl: Kubectl, shell: Shell, line: str) -> None:
         self.kubectl = kubectl
         self.shell = shell
         self.line = line
@@ -325,7 +332,7 @@ class Script:
         self.root.parent, self.root.background = 0, self.shell.task.background
         self.go_on()
 
-    def go_on(self, _: Any = None) -> None:
+    def go_on(self, _: object = None) -> None:
         """Run the programs until all of them wait."""
         if self not in self.kubectl.scripts:
             return

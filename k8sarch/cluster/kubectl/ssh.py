@@ -8,23 +8,29 @@ files only the log of the API server. A worker has systemctl. A program always s
 real kubelet waits longer each time. ssh reports at once that a machine does not answer, not after seconds.
 """
 
+from __future__ import annotations
+
 import posixpath
 import re
-from collections.abc import Callable, Mapping
-from typing import Any
+from collections.abc import Mapping
+from typing import TYPE_CHECKING
 
 from ..apiserver.certificates import LOG
 from ..kernel.clock import seconds
 from ..kernel.machine import Machine
-from ..runtime.shell.call import Call, Pause
+from ..runtime.shell.call import Call, Outcome, Pause, Program
 from ..runtime.shell.files import Files, Space, Volume
 from ..runtime.shell.parser import parse
 from ..runtime.shell.task import Pipe, Task
 from ..runtime.shell.tasks import PATH, Tasks
 from ..runtime.shell.words import SyntaxFault
-from .host import Host
+from .host import Host, host_of
 from .kubeadm import kubeadm
 from .systemctl import systemctl
+
+if TYPE_CHECKING:
+    from .kubectl import Kubectl
+
 
 FAILED = 255
 RESTARTED_AFTER = seconds(1)
@@ -41,14 +47,14 @@ LOGS = "var/log/containers"
 KUBECONFIG = ("/root/.kube", "/root/.kube/config")
 
 
-def sudo(call: Call) -> Any:
+def sudo(call: Call) -> Outcome:
     """sudo: the shell already runs as root"""
     return call.arguments or 0
 
 
 def killall(call: Call) -> int:
     """killall and pkill: end programs of the control plane, which then start again"""
-    machine: Machine = call.host.machine
+    machine = host_of(call).machine
     world, status = machine.world, 0
     because = world.because
     for name in [word for word in call.arguments if not word.startswith("-")]:
@@ -65,7 +71,7 @@ def killall(call: Call) -> int:
 class Node(Host):
     """A machine of the cluster."""
 
-    def __init__(self, kubectl: Any, machine: Machine) -> None:
+    def __init__(self, kubectl: Kubectl, machine: Machine) -> None:
         super().__init__(kubectl)
         self.machine = machine
         self.hostname = machine.name
@@ -74,13 +80,13 @@ class Node(Host):
 class Worker(Node):
     """A worker."""
 
-    own_programs: Mapping[str, Callable[[Call], Any]] = {"systemctl": systemctl, "sudo": sudo}
+    own_programs: Mapping[str, Program] = {"systemctl": systemctl, "sudo": sudo}
 
 
 class ControlPlane(Node):
     """A machine of the control plane."""
 
-    own_programs: Mapping[str, Callable[[Call], Any]] = {
+    own_programs: Mapping[str, Program] = {
         "kubeadm": kubeadm,
         **dict.fromkeys(("killall", "pkill"), killall),
         "sudo": sudo,
@@ -94,7 +100,7 @@ class Session:
     """A command on another machine."""
 
     def __init__(self, call: Call, machine: Machine, line: str) -> None:
-        node = HOSTS[machine.role](call.host.kubectl, machine)
+        node = HOSTS[machine.role](host_of(call).kubectl, machine)
         self.tasks = Tasks(node, files_of(machine), call.tasks.now)
         self.output, self.errors = Pipe(), Pipe()
         shell = Task(0, 0, 0, (), [None, None, None])
@@ -103,7 +109,7 @@ class Session:
         shell.exported = dict.fromkeys(shell.variables)
         self.root = self.tasks.fork(shell, parse(line), [None, self.output, self.errors])
 
-    def go_on(self, call: Call) -> Any:
+    def go_on(self, call: Call) -> Outcome:
         """Run until the command ends or waits. Its steps count as those of the caller."""
         tasks = self.tasks
         while True:
@@ -120,7 +126,7 @@ class Session:
                 return Pause(None if wake is None else wake - call.tasks.now, self)
 
 
-def ssh(call: Call) -> Any:
+def ssh(call: Call) -> Outcome:
     """ssh"""
     if call.memory is not None:
         return call.memory.go_on(call)
@@ -149,14 +155,14 @@ def scp(call: Call) -> int:
         return FAILED
     if machine.role != "control-plane":
         return call.complain("/etc/kubernetes/admin.conf: No such file or directory")
-    call.host.kubectl.machine.certify(machine.certificates)
+    host_of(call).kubectl.machine.certify(machine.certificates)
     call.print("admin.conf                                    100% 5654     5.5MB/s   00:00\n")
     return 0
 
 
 def reached(call: Call, name: str) -> Machine | None:
     """Return the machine with this name, or report why there is no connection."""
-    world = call.host.kubectl.world
+    world = host_of(call).kubectl.world
     machine: Machine | None = world.machines.get(name)
     if machine is None or machine.role not in HOSTS:
         call.complain(f"Could not resolve hostname {name}: Name or service not known")

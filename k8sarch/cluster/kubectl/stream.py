@@ -3,9 +3,12 @@
 Simplified: if its connection is lost, the command ends without an error message.
 """
 
+from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
+from ..api.document import Document
+from ..apiserver.messages import WatchEvent
 from .verb import Verb
 
 
@@ -17,7 +20,7 @@ class Stream:
     resource: str
     namespace: str | None
     options: dict[str, Any]
-    then: Any
+    then: Callable[[str, Document, "Stream"], None]
     argument: Any = None  # for `then`
     log_of: str = ""  # the pod whose log is followed
 
@@ -35,7 +38,7 @@ class Stream:
         else:
             self.verb.client.open_watch(self, self.options)
 
-    def take(self, events: tuple) -> None:
+    def take(self, events: tuple[WatchEvent, ...]) -> None:
         """Pass on the events from the server, and show the output."""
         for type_, document, _ in events:
             if self in self.verb.streams:
@@ -43,7 +46,7 @@ class Stream:
         if self in self.verb.streams:
             self.verb.flush()
 
-    def refused(self, status: dict) -> None:
+    def refused(self, status: Document) -> None:
         """Print the error."""
         self.verb.print_error(f"Error from server ({status.get('reason')}): {status.get('message')}")
         self.ended("")
@@ -57,7 +60,7 @@ class Stream:
         """Close the stream soon. The client still iterates over its streams now."""
         self.verb.kubectl.after(0, self.lost)
 
-    def lost(self, _: Any) -> None:
+    def lost(self, _: object) -> None:
         """Close the stream after the connection was lost."""
         if self in self.verb.streams:
             self.ended("")

@@ -4,6 +4,7 @@ Simplified: it knows kubelet and containerd, and starts and stops nothing.
 """
 
 from ..runtime.shell.call import Call
+from .host import host_of
 
 NOT_RUNNING, NO_SUCH_UNIT = 3, 4  # exit codes
 UNITS = {  # service → (process, description)
@@ -21,7 +22,7 @@ def systemctl(call: Call) -> int:
         call.tasks.write(call.task, 2, f"Unit {name}.service could not be found.\n")
         return NO_SUCH_UNIT
     process, description = UNITS[name]
-    runs = process in call.host.machine.components
+    runs = process in host_of(call).machine.components
     if verb == "is-active":
         call.print("active\n" if runs else "failed\n")
     elif verb == "status":

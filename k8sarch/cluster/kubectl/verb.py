@@ -7,18 +7,29 @@ verb refers only to picklable data, so that a running command is saved with the 
 Simplified: with `--as`, the groups follow from the user name, where the real kubectl also needs `--as-group`.
 """
 
+from __future__ import annotations
+
 from collections.abc import Iterator
 from contextlib import contextmanager
-from typing import Any, ClassVar
+from typing import TYPE_CHECKING, Any, ClassVar
 
+from ..api.document import Document
 from ..api.resource import Resource
 from ..api.resources.horizontalpodautoscaler import HorizontalPodAutoscalerV1, autoscaler_from_v1
 from ..apiserver.certificates import UNTRUSTED
-from ..client.client import Client
+from ..apiserver.messages import Options
+from ..client.client import Client, OnReply, Reply, Watcher
 from ..kernel.clock import minutes, seconds
-from ..kernel.journal import merge
+from ..kernel.journal import Causes, merge
+from .local_port import LocalRequest
 from .parser import Arguments, Target, UsageError, kind_of, targets
 from .printers import full_name
+
+if TYPE_CHECKING:
+    from .kubectl import Kubectl
+    from .script import Run
+    from .stream import Stream
+
 
 NONE_FOUND = "No resources found"
 # The API server reports a time-out after 60 s. kubectl itself would wait forever.
@@ -58,7 +69,7 @@ class OtherUser(Client):
         name: str | None,
         subresource: str | None,
         body: Any,
-        options: dict | None,
+        options: Options | None,
         *rest: Any,
         **named: Any,
     ) -> None:
@@ -66,28 +77,28 @@ class OtherUser(Client):
         with self.identified(options) as options:
             self.client.call(verb, resource, namespace, name, subresource, body, options, *rest, **named)
 
-    def open_watch(self, informer: Any, options: dict, *rest: Any, **named: Any) -> None:
+    def open_watch(self, informer: Watcher, options: Options | None, *rest: Any, **named: Any) -> None:
         """Start a watch as the other user."""
         with self.identified(options) as options:
             self.client.open_watch(informer, options, *rest, **named)
 
     @contextmanager
-    def identified(self, options: dict | None) -> Iterator[dict]:
+    def identified(self, options: Options | None) -> Iterator[Options]:
         """Lend the client the other user's name, and add its token and groups to a request's options."""
         own, self.client.user = self.client.user, self.user
         yield {**(options or {}), **self.options}
         self.client.user = own
 
-    def close_watch(self, informer: Any) -> None:
+    def close_watch(self, informer: Watcher) -> None:
         """End a watch."""
         self.client.close_watch(informer)
 
-    def __getstate__(self) -> tuple[dict, dict]:
+    def __getstate__(self) -> tuple[dict[str, object], dict[str, object]]:
         """Pickle would take the properties below for the slots of a Client, and could not restore them."""
         return vars(self), {"user": self.user}
 
     @property
-    def informers(self) -> list[Any]:  # type: ignore[override]
+    def informers(self) -> list[Watcher]:  # type: ignore[override]
         """The watches of the connection."""
         return self.client.informers
 
@@ -103,7 +114,7 @@ class HungUp(Client):
     def __init__(self) -> None:
         """Create a client without a component."""
 
-    def call(self, *asked: Any, **named: Any) -> None:
+    def call(self, *asked: object, **named: Any) -> None:
         """Send nothing."""
 
 
@@ -118,21 +129,21 @@ class Verb:
     takes_command: ClassVar[bool] = False  # whether a command may follow after "--"
     ports: dict[int, int] = {}  # on which it listens → the port that it forwards to; see local_port.py
 
-    def __init__(self, kubectl, arguments: Arguments) -> None:
+    def __init__(self, kubectl: Kubectl, arguments: Arguments) -> None:
         self.kubectl = kubectl
         user, token = arguments.flags.get("as", ""), arguments.flags.get("token", "")
         groups = arguments.values("as-group")
         self.client = OtherUser(kubectl.client, user, token, groups) if user or token else kubectl.client
         self.arguments = arguments
-        self.run: Any = None  # the `Run` of a command in a script; see script.py
-        self.streams: list[Any] = []  # its open watches; see stream.py
+        self.run: Run | None = None  # the `Run` of a command in a script; see script.py
+        self.streams: list[Stream] = []  # its open watches; see stream.py
         self.shown = 0  # how many of the texts in `printed` are shown already
-        self.because: tuple[int, ...] = kubectl.world.because  # the user's command: the cause of all requests
+        self.because: Causes = kubectl.world.because  # the user's command: the cause of all requests
         self.printed: list[str] = []
         self.errors: list[str] = []  # error messages, printed at the end
         self.has_failed = False
         self.has_found = False  # whether the selector matched an object of any kind
-        self.refusal_causes: tuple[int, ...] = ()  # causes of the refusals, latest first
+        self.refusal_causes: Causes = ()  # causes of the refusals, latest first
         self.pending = 0  # number of pending replies
 
     # Defined by each verb
@@ -145,7 +156,7 @@ class Verb:
         """Send the first requests."""
         raise NotImplementedError(f"kubectl {self.arguments.verb} does nothing")
 
-    def serve(self, asked: Any) -> None:
+    def serve(self, asked: LocalRequest) -> None:
         """Answer a request to one of its `ports`, now or later."""
         raise NotImplementedError(f"kubectl {self.arguments.verb} serves nothing")
 
@@ -170,7 +181,7 @@ class Verb:
         if not selects and any(name is None for _, name in self.wanted):
             raise UsageError("error: resource(s) were provided, but no name was specified")
 
-    def manifests(self) -> list[tuple[type[Resource], dict]]:
+    def manifests(self) -> list[tuple[type[Resource], Document]]:
         """Return the kind and the object of each manifest. Those of an unknown kind are reported, and left
         out. Raises UsageError if nothing is left."""
         found = []
@@ -206,7 +217,7 @@ class Verb:
             )
         self.request_done()
 
-    def selected(self, reply: Any, kind: type[Resource]) -> None:
+    def selected(self, reply: Reply, kind: type[Resource]) -> None:
         """Visit the objects that match the selector."""
         if reply.ok:
             for document in reply.body["items"]:
@@ -223,7 +234,7 @@ class Verb:
         """Process one object. By default, read it and call `process`."""
         self.read(kind, name, self.handle_read)
 
-    def handle_read(self, reply: Any, target: tuple) -> None:
+    def handle_read(self, reply: Reply, target: tuple[type[Resource], str]) -> None:
         """Handle the reply to a read."""
         if reply.ok:
             self.process(reply.body, *target)
@@ -231,11 +242,11 @@ class Verb:
             self.print_refusal(reply)
         self.request_done()
 
-    def process(self, document: dict, kind: type[Resource], name: str) -> None:
+    def process(self, document: Document, kind: type[Resource], name: str) -> None:
         """Process an object that was read."""
         raise NotImplementedError(f"kubectl {self.arguments.verb} reads nothing")
 
-    def read(self, kind: type[Resource], name: str | None, then: Any) -> None:
+    def read(self, kind: type[Resource], name: str | None, then: OnReply) -> None:
         """Read an object. `then(reply, (kind, name))` is called with the reply."""
         self.pending += 1
         self.client.get(
@@ -274,7 +285,7 @@ class Verb:
             options=options,
         )
 
-    def changed(self, reply: Any, text: str) -> None:
+    def changed(self, reply: Reply, text: str) -> None:
         """Handle the reply to a write. `text` is printed on success."""
         if reply.ok:
             self.output_written(reply, text)
@@ -294,7 +305,7 @@ class Verb:
         if texts:
             self.kubectl.write(self, texts)
 
-    def output_written(self, reply: Any, text: str) -> None:
+    def output_written(self, reply: Reply, text: str) -> None:
         """Print the warnings of the API server about a write, and then `text`."""
         self.print_warnings(reply)
         self.output(text)
@@ -305,13 +316,13 @@ class Verb:
             self.errors.append(text)
         self.has_failed = True
 
-    def print_refusal(self, reply: Any) -> None:
+    def print_refusal(self, reply: Reply) -> None:
         """Print the error for a request that was refused or had no reply."""
         self.refusal_causes = merge(reply.because, self.refusal_causes)
         self.print_warnings(reply)
         self.print_error(refusal(reply))
 
-    def print_warnings(self, reply: Any) -> None:
+    def print_warnings(self, reply: Reply) -> None:
         """Print the warnings of the API server."""
         for warning in reply.warnings:
             self.output(f"Warning: {warning}")
@@ -349,7 +360,7 @@ def how_to_enter(pod: str, namespace: str, container: str, shell: str) -> str:
     return f"To enter it: kubectl exec -it {pod} -n {namespace} -c {container} -- {shell}"
 
 
-def refusal(reply: Any) -> str:
+def refusal(reply: Reply) -> str:
     """Return kubectl's error message for a refused request.
 
     Source: `k8s.io/kubectl/pkg/cmd/util/helpers.go`, StandardErrorMessage and checkErr.
@@ -371,7 +382,7 @@ def refusal(reply: Any) -> str:
     )
 
 
-def invalid(status: dict) -> str:
+def invalid(status: Document) -> str:
     """Return the message for an invalid object: a single cause on the same line, several as a list."""
     details = status.get("details") or {}
     head = f'The {details.get("kind", "")} "{details.get("name", "")}" is invalid: '

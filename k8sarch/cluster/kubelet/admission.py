@@ -6,6 +6,7 @@ Simplified: only CPU, memory, ephemeral storage and the number of pods are check
 """
 
 from ..api.amounts import ZERO, pod_amounts
+from ..api.document import Document
 from ..api.quantity import thousandths
 from .node_status import CAPACITY
 
@@ -13,7 +14,7 @@ CPU, MEMORY, STORAGE, PODS = "cpu", "memory", "ephemeral-storage", "pods"
 CAPACITIES = {name: thousandths(CAPACITY[name]) for name in (CPU, MEMORY, STORAGE, PODS)}
 
 
-def requests_of(pod: dict) -> dict[str, int]:
+def requests_of(pod: Document) -> dict[str, int]:
     """Return the requests of a pod in thousandths: of cores, bytes and pods."""
     asked = pod_amounts(pod["spec"], "requests")
     return {**{name: asked.get(name, ZERO).size for name in (CPU, MEMORY, STORAGE)}, PODS: 1000}

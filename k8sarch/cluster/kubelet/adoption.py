@@ -7,7 +7,9 @@ no state except what the API and the runtime report.
 Source: pkg/kubelet/kubelet_pods.go (HandlePodCleanups).
 """
 
-from typing import Any
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
 
 from ..kernel.journal import merge
 from ..runtime.container_states import RUNNING as SEEN_RUNNING
@@ -27,11 +29,14 @@ from .pod_actions import (
 )
 from .pod_status import UNKNOWN_CODE, UNKNOWN_REASON
 
+if TYPE_CHECKING:
+    from .kubelet import Kubelet
+
 
 class Adoption:
     """The part of the kubelet that adopts and stops existing containers."""
 
-    def __init__(self, kubelet: Any) -> None:
+    def __init__(self, kubelet: Kubelet) -> None:
         self.kubelet = kubelet
         self.pods = kubelet.pods
 

@@ -7,12 +7,14 @@ Simplified: the values that replace the references `$(NAME)` of a container are 
 Linux accepts more.
 """
 
+from __future__ import annotations
+
 import re
 from collections import ChainMap
 from collections.abc import Mapping
-from typing import Any
+from typing import TYPE_CHECKING
 
-from ..api.document import get
+from ..api.document import Document, get
 from ..api.pod_spec import quality_of_service
 from ..api.quantity import thousandths
 from ..runtime.container_config import DEFAULT, ContainerConfig, User
@@ -23,6 +25,10 @@ from .pod_actions import ContainerWorker, PodWorker
 from .pod_status import display_name
 from .resolvers import resolver_of
 from .sources import CONFIG_MAPS, SECRETS, Sources, Unavailable
+
+if TYPE_CHECKING:
+    from .kubelet import Kubelet
+
 
 REFERENCE = re.compile(r"\$(?:\$|\(([^()]*)\))")
 HOSTNAME_MAX = 63
@@ -62,7 +68,7 @@ class Expansion:
         return "".join((*parts, text[end:]))
 
 
-def config_of(kubelet: Any, worker: PodWorker, container: ContainerWorker) -> ContainerConfig:
+def config_of(kubelet: Kubelet, worker: PodWorker, container: ContainerWorker) -> ContainerConfig:
     """Return how to run a container. Raises Unavailable."""
     spec, pod, expansion = container.spec, worker.pod["spec"], Expansion()
     check_user(worker, container)
@@ -87,7 +93,7 @@ def config_of(kubelet: Any, worker: PodWorker, container: ContainerWorker) -> Co
     )
 
 
-def limits_of(container: dict) -> tuple[int, int]:
+def limits_of(container: Document) -> tuple[int, int]:
     """Return the limits of a container: the memory in bytes and the CPU in millicores; 0 for none."""
     memory, cpu = (
         thousandths(get(container, ("resources", "limits", name), "0")) for name in ("memory", "cpu")
@@ -95,7 +101,7 @@ def limits_of(container: dict) -> tuple[int, int]:
     return memory // 1_000, cpu
 
 
-def user_of(pod: dict, container: dict, image: str) -> User:
+def user_of(pod: Document, container: Document, image: str) -> User:
     """Return the user and groups that the securityContext of the pod and that of the container set, or else
     those of the image."""
     context = {**pod, **container}
@@ -106,7 +112,7 @@ def user_of(pod: dict, container: dict, image: str) -> User:
     return User(user, group, tuple(sorted(groups)), owner)
 
 
-def oom_score(pod: dict, container: dict) -> int:
+def oom_score(pod: Document, container: Document) -> int:
     """Return the oom_score_adj of a container: the less it requested, the sooner the kernel kills it.
 
     Source: pkg/kubelet/qos/policy.go.
@@ -167,7 +173,7 @@ def environment_of(
     return values
 
 
-def key_value(sources: Sources, namespace: str, chosen: dict) -> str | None:
+def key_value(sources: Sources, namespace: str, chosen: Document) -> str | None:
     """Return the value of a configMapKeyRef or secretKeyRef; None if it is missing and optional. Raises
     Unavailable."""
     for field, resource, kind in (
@@ -183,7 +189,7 @@ def key_value(sources: Sources, namespace: str, chosen: dict) -> str | None:
     return None
 
 
-def service_variables(services: list[dict], worker: PodWorker) -> dict[str, str]:
+def service_variables(services: list[Document], worker: PodWorker) -> dict[str, str]:
     """Return the variables for the Services of the pod's namespace, and always for default/kubernetes."""
     namespace = worker.pod["metadata"]["namespace"]
     links = worker.pod["spec"].get("enableServiceLinks", True)

@@ -11,20 +11,27 @@ Simplified: a pod on a node that is cut off keeps its disk after this was detach
 the mode Block is mounted as a folder, and `volumeDevices` have no effect.
 """
 
-from typing import Any
+from __future__ import annotations
 
-from ..api.document import get
+from typing import TYPE_CHECKING
+
+from ..api.document import Document, get
 from ..api.volumes import claim_names, claims_by_volume, is_attachable, unique_name
+from ..client.client import Reply
+from ..client.informer import Event
 from ..kernel.journal import Causes, merge
 from .pod_actions import NO_SANDBOX, PodWorker
+
+if TYPE_CHECKING:
+    from .kubelet import Kubelet
 
 
 class Disks:
     """The part of the kubelet that knows the volumes of claims."""
 
-    def __init__(self, kubelet: Any) -> None:
+    def __init__(self, kubelet: Kubelet) -> None:
         self.kubelet = kubelet
-        self.volumes: dict[str, dict[str, dict]] = {}  # pod uid → claim → its PersistentVolume
+        self.volumes: dict[str, dict[str, Document]] = {}  # pod uid → claim → its PersistentVolume
         self.errors: dict[str, dict[str, str]] = {}  # pod uid → claim → why it has no volume
         self.asked: dict[str, int] = {}  # pod uid → how many of its claims are being read
         self.because: Causes = ()  # why the volumes in use changed last
@@ -42,7 +49,7 @@ class Disks:
                     "persistentvolumeclaims", claim, namespace, self.claim_read, (worker, claim), ()
                 )
 
-    def claim_read(self, reply: Any, argument: tuple[PodWorker, str]) -> None:
+    def claim_read(self, reply: Reply, argument: tuple[PodWorker, str]) -> None:
         """Read the volume to which a claim is bound."""
         name = get(reply.body, "spec.volumeName")
         if not reply.ok:
@@ -52,12 +59,12 @@ class Disks:
         else:
             self.kubelet.client.get("persistentvolumes", name, None, self.volume_read, argument, ())
 
-    def volume_read(self, reply: Any, argument: tuple[PodWorker, str]) -> None:
+    def volume_read(self, reply: Reply, argument: tuple[PodWorker, str]) -> None:
         """Remember the volume of a claim."""
         error = "" if reply.ok else f"failed to fetch PV from API server: {reply.message}"
         self.answered(argument, reply.body if reply.ok else None, error)
 
-    def answered(self, argument: tuple[PodWorker, str], volume: dict | None, error: str) -> None:
+    def answered(self, argument: tuple[PodWorker, str], volume: Document | None, error: str) -> None:
         """Continue with the pod when all its claims are read."""
         worker, claim = argument
         if self.kubelet.pods.workers.get(worker.uid) is not worker:
@@ -90,7 +97,7 @@ class Disks:
             unique_name(volume) in self.reported for volume in self.attachable(worker)
         )
 
-    def attachable(self, worker: PodWorker) -> list[dict]:
+    def attachable(self, worker: PodWorker) -> list[Document]:
         """Return the known volumes of a pod that must be attached."""
         return [volume for volume in self.volumes.get(worker.uid, {}).values() if is_attachable(volume)]
 
@@ -113,7 +120,7 @@ class Disks:
             worker.because = merge(worker.because, self.attached_because)
         return True
 
-    def node_changed(self, event: Any) -> None:
+    def node_changed(self, event: Event) -> None:
         """Handle a new version of the node."""
         if attached_to(event.new) != attached_to(event.old):
             self.attached_because = event.because
@@ -147,7 +154,7 @@ class Disks:
                 self.kubelet.pods.sync(worker)
 
 
-def attached_to(node: dict | None) -> list[str]:
+def attached_to(node: Document | None) -> list[str]:
     """Return the unique names of the volumes that are attached to a node."""
     return [entry["name"] for entry in get(node or {}, "status.volumesAttached") or ()]
 
@@ -157,7 +164,7 @@ def uses_volumes(worker: PodWorker) -> bool:
     return worker.sandbox != NO_SANDBOX or not (worker.is_ending or worker.is_finished)
 
 
-def complaint(pod: dict, missing: list[str], errors: dict[str, str]) -> str:
+def complaint(pod: Document, missing: list[str], errors: dict[str, str]) -> str:
     """Return the text of the event for a pod that waits for its volumes. `missing`: the claims whose volume
     is not attached. `errors`: claim → why it has no volume."""
     claims, namespace = claims_by_volume(pod), pod["metadata"]["namespace"]

@@ -5,7 +5,7 @@ Source: pkg/fieldpath/fieldpath.go, pkg/api/v1/resource/helpers.go, pkg/kubelet/
 
 import json
 
-from ..api.document import get
+from ..api.document import Document, get
 from ..api.quantity import thousandths
 from ..cni.address_plan import node_address
 from .node_status import CAPACITY
@@ -33,7 +33,7 @@ def field_value(worker: PodWorker, path: str) -> str:
     return "" if found is None else str(found)
 
 
-def resource_value(worker: PodWorker, container: str, reference: dict) -> str:
+def resource_value(worker: PodWorker, container: str, reference: Document) -> str:
     """Return the value of a resourceFieldRef, for example limits.memory. The default of a limit is the
     capacity of the node."""
     part, _, name = reference["resource"].partition(".")

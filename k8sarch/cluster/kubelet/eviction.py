@@ -21,20 +21,27 @@ one pod after the other for the node to refuse. An emptyDir in memory counts as 
 removed only under disk pressure, not also every five minutes.
 """
 
+from __future__ import annotations
+
 from dataclasses import dataclass
-from typing import Any
+from typing import TYPE_CHECKING
 
 from ..api.amounts import ZERO, Amount, amounts_of, pod_amounts
-from ..api.document import get
+from ..api.document import Document, get
 from ..api.pod_spec import is_critical, quality_of_service
 from ..api.taints import tolerated_for
 from ..kernel.clock import Instant, minutes, seconds
-from ..kernel.journal import merge
+from ..kernel.journal import Causes, merge
 from ..runtime.containers import containers_of
 from ..runtime.image import MEBIBYTE
+from ..runtime.runtime import Runtime
 from ..runtime.shell.files import FULL_DISK
 from .facts import DiskRanShort, MemoryRanShort
 from .pod_actions import EVICTED, GRACE_MIN, PodWorker
+
+if TYPE_CHECKING:
+    from .kubelet import Kubelet
+
 
 PERIOD = seconds(10)
 MEMORY, STORAGE = "memory", "ephemeral-storage"
@@ -53,13 +60,13 @@ class Shortage:
     """When a resource was last short, and the change that says so."""
 
     at: Instant
-    because: tuple[int, ...]
+    because: Causes
 
 
 class Eviction:
     """The part of the kubelet that protects the node's memory and disk."""
 
-    def __init__(self, kubelet: Any) -> None:
+    def __init__(self, kubelet: Kubelet) -> None:
         self.kubelet = kubelet
         self.checked_at = -PERIOD
         self.shortages: dict[str, Shortage] = {}  # by resource
@@ -79,7 +86,7 @@ class Eviction:
         """The last shortages."""
         return merge(*(shortage.because for shortage in self.shortages.values()))
 
-    def refusal(self, pod: dict) -> tuple[str, str] | None:
+    def refusal(self, pod: Document) -> tuple[str, str] | None:
         """Return reason and message if a new pod is refused because the node runs short of something."""
         conditions = self.conditions
         if not conditions or is_critical(pod):
@@ -130,7 +137,7 @@ class Eviction:
 
     def remove_images(self) -> bool:
         """Remove the images that no container uses. Returns whether that frees enough disk space."""
-        runtime = self.kubelet.world.process(self.kubelet.runtime)
+        runtime = self.kubelet.world.process_as(self.kubelet.runtime, Runtime)
         if runtime is not None:
             runtime.images.remove_unused(self.shortages[STORAGE].because)
         return containers_of(self.kubelet).free_disk() >= THRESHOLDS[STORAGE]
@@ -186,7 +193,7 @@ class Eviction:
         what = "disk space" if resource == STORAGE else resource
         self.evict(worker, message, f"its node has too little free {what}", self.shortages[resource].because)
 
-    def evict(self, worker: PodWorker, message: str, why: str, because: tuple[int, ...]) -> None:
+    def evict(self, worker: PodWorker, message: str, why: str, because: Causes) -> None:
         """Stop a pod, and report why."""
         self.kubelet.events.note(worker.pod, "Warning", EVICTED, message, because)
         worker.grace = GRACE_MIN
@@ -226,7 +233,7 @@ class Eviction:
         return ""
 
 
-def has_storage_limit(spec: dict) -> bool:
+def has_storage_limit(spec: Document) -> bool:
     """Return whether a pod limits its own disk space."""
     return any(get(volume, "emptyDir.sizeLimit") for volume in spec.get("volumes") or ()) or any(
         STORAGE in (get(container, "resources.limits") or ()) for container in spec["containers"]

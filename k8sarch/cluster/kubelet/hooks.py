@@ -7,12 +7,18 @@ Source: pkg/kubelet/lifecycle/handlers.go, pkg/kubelet/kuberuntime/kuberuntime_c
 Simplified: a container counts as started while its postStart hook still runs. HTTP hooks always succeed.
 """
 
-from typing import Any, NamedTuple
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
 
 from ..kernel.clock import Duration, seconds
 from ..runtime.container_states import RUNNING
 from ..runtime.containers import containers_of
 from .pod_actions import ContainerWorker, PodWorker
+
+if TYPE_CHECKING:
+    from .kubelet import Kubelet
+
 
 POST_START, PRE_STOP = "postStart", "preStop"
 
@@ -24,7 +30,7 @@ class HookResult(NamedTuple):
     is_ok: bool = True
 
 
-def run_hook(kubelet: Any, worker: PodWorker, container: ContainerWorker, name: str) -> HookResult:
+def run_hook(kubelet: Kubelet, worker: PodWorker, container: ContainerWorker, name: str) -> HookResult:
     """Run the hook `name` of a running container, if it has one."""
     hook = (container.spec.get("lifecycle") or {}).get(name) or {}
     if "sleep" in hook:

@@ -21,6 +21,8 @@ from ..client.event_recorder import EventRecorder
 from ..client.informer import Informer
 from ..kernel.clock import Instant, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
+from ..kernel.journal import Causes
+from ..kernel.machine import Machine
 from ..runtime.messages import (
     ContainerExited,
     ContainerRunning,
@@ -35,6 +37,7 @@ from ..runtime.messages import (
     ServingChanged,
     Status,
 )
+from ..runtime.runtime import Runtime
 from .adoption import Adoption
 from .disks import Disks
 from .eviction import Eviction
@@ -55,7 +58,7 @@ RUNTIME_CHECK_PERIOD = seconds(5)
 class Kubelet(Component):
     """The agent of one node."""
 
-    def __init__(self, machine, name: str) -> None:
+    def __init__(self, machine: Machine, name: str) -> None:
         super().__init__(machine, name)
         self.runtime = f"{machine.name}/runtime"
         self.client = Client(self, user=f"system:node:{machine.name}")
@@ -88,7 +91,7 @@ class Kubelet(Component):
         self.was_restarted = False
         self.runtime_answers = False
         self.runtime_heard: Instant | None = None  # time of the runtime's last answer
-        self.runtime_because: tuple[int, ...] = ()  # the last known change of the runtime's state
+        self.runtime_because: Causes = ()  # the last known change of the runtime's state
         self.is_check_answered = True
 
     def start(self) -> None:
@@ -96,7 +99,7 @@ class Kubelet(Component):
         self.heartbeat.start()
         self.check_runtime(None)
 
-    def receive(self, message, sender: str) -> None:
+    def receive(self, message: object, sender: str) -> None:
         if self.client.takes(message, sender):
             return
         match message:
@@ -130,7 +133,7 @@ class Kubelet(Component):
 
     def has_image(self, reference: str) -> bool:
         """Return whether the runtime has an image. Simulated without a request."""
-        runtime = self.world.process(self.runtime)
+        runtime = self.world.process_as(self.runtime, Runtime)
         return runtime is not None and reference in runtime.images.sizes
 
     def tell(
@@ -142,7 +145,7 @@ class Kubelet(Component):
 
     # Runtime health
 
-    def check_runtime(self, _) -> None:
+    def check_runtime(self, _: None) -> None:
         """Ask the runtime for its status. No answer before the next check counts as a failure."""
         if not self.is_check_answered:
             self.runtime_silent(is_frozen=True)

@@ -9,10 +9,15 @@ changed or after 5 min. After a change or a restart, the next interval is 2.5 to
 (delayAfterNodeStatusChange).
 """
 
-from typing import Any
+from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
+from ..api.document import Document
+from ..client.client import Reply
+from ..client.informer import Event
 from ..kernel.clock import Duration, Instant, minutes, ms, seconds
-from ..kernel.journal import merge
+from ..kernel.journal import Causes, merge
 from ..kernel.rng import Rng
 from .facts import NodeReadinessReported, NodeRegistered
 from .node_status import (
@@ -23,6 +28,10 @@ from .node_status import (
     node_document,
     readiness,
 )
+
+if TYPE_CHECKING:
+    from .kubelet import Kubelet
+
 
 LEASE_PERIOD = seconds(10)
 STATUS_PERIOD = seconds(10)
@@ -36,13 +45,13 @@ LEASES = "kube-node-lease"
 class NodeHeartbeat:
     """The part of the kubelet that maintains the Node and its Lease."""
 
-    def __init__(self, kubelet: Any) -> None:
+    def __init__(self, kubelet: Kubelet) -> None:
         self.kubelet = kubelet
         self.name: str = kubelet.machine.name
-        self.because: tuple[int, ...] = ()  # the causes of this kubelet's start
-        self.node: dict | None = None  # the newest known version
+        self.because: Causes = ()  # the causes of this kubelet's start
+        self.node: Document | None = None  # the newest known version
         self.verdict: tuple[str, str, str] | None = None  # the last recorded readiness
-        self.verdict_because: tuple[int, ...] = ()
+        self.verdict_because: Causes = ()
         self.reported: Instant | None = None  # when the status was last written successfully
         self.report_period = REPORT_PERIOD
         self.rng = Rng(kubelet.world.seed, f"{kubelet.address} reports")
@@ -51,7 +60,7 @@ class NodeHeartbeat:
         self.has_failed_write = False  # whether a write has failed since then
         self.status_tries = 0
         self.registration_delay: Duration = BACK_OFF_FIRST
-        self.lease: dict | None = None
+        self.lease: Document | None = None
         self.lease_tries = 0
         self.lease_delay: Duration = BACK_OFF_FIRST
 
@@ -63,14 +72,14 @@ class NodeHeartbeat:
 
     # The Node object
 
-    def register(self, _) -> None:
+    def register(self, _: None) -> None:
         """Create the Node object. An existing one is kept."""
         kubelet = self.kubelet
         verdict = readiness(kubelet.runtime_heard, kubelet.now)
         document = node_document(self.name, kubelet.machine.zone, verdict, kubelet.now)
         kubelet.client.create("nodes", document, then=self.registered, because=self.because)
 
-    def registered(self, reply, _) -> None:
+    def registered(self, reply: Reply, _: None) -> None:
         """Handle the reply to the registration, and retry it if necessary."""
         kubelet = self.kubelet
         if reply.ok:
@@ -87,14 +96,14 @@ class NodeHeartbeat:
             return
         self.update_status(None)
 
-    def node_changed(self, event) -> None:
+    def node_changed(self, event: Event) -> None:
         """Handle a new version of the Node from the informer."""
         self.node = event.new
         self.kubelet.disks.node_changed(event)
         if self.reported is None and self.node is not None:
             self.update_status(None)
 
-    def update_status(self, _) -> None:
+    def update_status(self, _: None) -> None:
         """Check the node's conditions periodically."""
         kubelet = self.kubelet
         jitter = kubelet.rng.below(STATUS_PERIOD * 4 // 100)
@@ -124,7 +133,7 @@ class NodeHeartbeat:
         conditions, changed = conditions_of(verdict, present, kubelet.now, pressures)
         is_old = self.reported is None or kubelet.world.now - self.reported >= self.report_period
         in_use = kubelet.disks.in_use()
-        status: dict = {"conditions": conditions}
+        status: Document = {"conditions": conditions}
         because = merge(self.verdict_because, kubelet.eviction.because) if changed else ()
         if in_use != kubelet.disks.reported:
             status["volumesInUse"] = in_use or None
@@ -148,12 +157,12 @@ class NodeHeartbeat:
                 because=merge(self.unblocking_causes(present), because),
             )
 
-    def tell(self, type_: str, reason: str, message: str, because: tuple[int, ...]) -> None:
+    def tell(self, type_: str, reason: str, message: str, because: Causes) -> None:
         """Write an event about the node."""
         if self.node is not None:
             self.kubelet.events.note(self.node, type_, reason, message, because)
 
-    def unblocking_causes(self, conditions: list[dict]) -> tuple[int, ...]:
+    def unblocking_causes(self, conditions: list[Document]) -> tuple[int, ...]:
         """Return why a status can be written now that could not be written before.
 
         This is the last event on this machine. If a write has failed, or the node became Unknown although
@@ -168,7 +177,7 @@ class NodeHeartbeat:
             return kubelet.client.path_change(self.written)
         return here
 
-    def status_written(self, reply, _) -> None:
+    def status_written(self, reply: Reply, _: None) -> None:
         """Handle the reply to a status write. A failed write is retried immediately, up to five times."""
         self.is_reporting = False
         if reply.ok:
@@ -184,7 +193,7 @@ class NodeHeartbeat:
 
     # The Lease
 
-    def renew(self, _) -> None:
+    def renew(self, _: None) -> None:
         """Renew the Lease, based on its last known version."""
         self.lease_tries = 0
         self.send_renewal()
@@ -198,7 +207,7 @@ class NodeHeartbeat:
         spec = {**self.lease["spec"], "renewTime": micro_timestamp(kubelet.now)}
         kubelet.client.update("leases", {**self.lease, "spec": spec}, then=self.renewed, because=())
 
-    def renewed(self, reply, _) -> None:
+    def renewed(self, reply: Reply, _: None) -> None:
         """Schedule the next renewal, or retry after a failure."""
         if reply.ok:
             self.lease = reply.body
@@ -212,7 +221,7 @@ class NodeHeartbeat:
             self.lease = None
         self.send_renewal()
 
-    def lease_read(self, reply, _) -> None:
+    def lease_read(self, reply: Reply, _: None) -> None:
         """Renew the Lease that was read. Create it if it does not exist."""
         if reply.ok:
             self.lease, self.lease_delay = reply.body, BACK_OFF_FIRST
@@ -224,7 +233,7 @@ class NodeHeartbeat:
         else:
             self.back_off()
 
-    def lease_created(self, reply, _) -> None:
+    def lease_created(self, reply: Reply, _: None) -> None:
         """Handle the reply to the creation of the Lease. A new Lease needs no renewal yet."""
         if reply.ok:
             self.lease, self.lease_delay = reply.body, BACK_OFF_FIRST

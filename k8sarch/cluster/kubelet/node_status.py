@@ -8,6 +8,7 @@ Simplified: the first Lease of a node has no owner, so it stays when the Node is
 
 from collections.abc import Sequence
 
+from ..api.document import Document
 from ..api.schema import RELEASE
 from ..api.times import micro_timestamp, timestamp
 from ..cni.address_plan import node_address, pod_range
@@ -50,8 +51,8 @@ def readiness(heard: Instant | None, now: Instant) -> tuple[str, str, str]:
 
 
 def conditions_of(
-    verdict: tuple[str, str, str], present: list, now: Instant, pressures: Sequence[str] = ()
-) -> tuple[list[dict], bool]:
+    verdict: tuple[str, str, str], present: list[Document], now: Instant, pressures: Sequence[str] = ()
+) -> tuple[list[Document], bool]:
     """Return the node's conditions, and whether they differ from `present` in more than the heartbeat time.
 
     `pressures`: those of PRESSURES that are True. Conditions written by others are kept.
@@ -65,13 +66,15 @@ def conditions_of(
     for type_, status, reason, message in wanted:
         old = known.pop(type_, None)
         same = old is not None and old["status"] == status
-        changed = changed or not same or (old.get("reason"), old.get("message")) != (reason, message)
+        changed = (
+            changed or old is None or not same or (old.get("reason"), old.get("message")) != (reason, message)
+        )
         written.append(
             {
                 "type": type_,
                 "status": status,
                 "lastHeartbeatTime": timestamp(now),
-                "lastTransitionTime": (old if same else {}).get("lastTransitionTime", timestamp(now)),
+                "lastTransitionTime": (old if old and same else {}).get("lastTransitionTime", timestamp(now)),
                 "reason": reason,
                 "message": message,
             }
@@ -79,7 +82,7 @@ def conditions_of(
     return list(known.values()) + written, changed
 
 
-def node_document(name: str, zone: str, verdict: tuple[str, str, str], now: Instant) -> dict:
+def node_document(name: str, zone: str, verdict: tuple[str, str, str], now: Instant) -> Document:
     """Return the Node object that the kubelet registers."""
     address = node_address(name)
     conditions, _ = conditions_of(verdict, [], now)
@@ -120,7 +123,7 @@ def node_document(name: str, zone: str, verdict: tuple[str, str, str], now: Inst
     }
 
 
-def extended_changes(node: dict) -> dict[str, str | None]:
+def extended_changes(node: Document) -> dict[str, str | None]:
     """Return the patch of `allocatable` that makes its extended resources those of `capacity`.
 
     Source: pkg/kubelet/nodestatus/setters.go (MachineInfo).
@@ -133,9 +136,9 @@ def extended_changes(node: dict) -> dict[str, str | None]:
     return {name: capacity.get(name) for name in names if capacity.get(name) != allocatable.get(name)}
 
 
-def lease_document(name: str, uid: str, now: Instant) -> dict:
+def lease_document(name: str, uid: str, now: Instant) -> Document:
     """Return the Lease that the kubelet renews as a heartbeat."""
-    document: dict = {
+    document: Document = {
         "apiVersion": "coordination.k8s.io/v1",
         "kind": "Lease",
         "metadata": {"name": name, "namespace": "kube-node-lease"},

@@ -10,7 +10,9 @@ Source: pkg/kubelet/pod_workers.go, kuberuntime_manager.go (computePodActions), 
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
+from ..api.document import Document
 from ..kernel.clock import Duration, Instant, seconds
+from ..kernel.journal import Causes
 from .back_off import BackOff
 from .probes import STARTUP, ProbeState
 
@@ -52,7 +54,7 @@ class ContainerWorker:
     first."""
 
     name: str
-    spec: dict
+    spec: Document
     role: str = MAIN
     stage: str = WAITING
     attempt: int = -1
@@ -67,11 +69,11 @@ class ContainerWorker:
     retry_at: Instant = 0  # when a failed image pull or start is repeated
     last_words: str = ""  # its termination message, or the runtime's error
     # (id, exit code, reason, started, finished, last words) of the previous instance
-    last: tuple | None = None
+    last: tuple[str, int, str, Instant, Instant, str] | None = None
     crash_back_off: BackOff = field(default_factory=BackOff)
     pull_back_off: BackOff = field(default_factory=BackOff)
     probes: dict[str, ProbeState] = field(default_factory=dict)
-    because: tuple[int, ...] = ()  # causes of its last change
+    because: Causes = ()  # causes of its last change
 
     def apply(self, move: str) -> None:
         """Apply an event. It must be valid in the current stage."""
@@ -118,11 +120,11 @@ class PodWorker:
 
     key: str
     uid: str
-    pod: dict
-    because: tuple[int, ...]
+    pod: Document
+    because: Causes
     accepted_at: Instant
     containers: dict[str, ContainerWorker]
-    status_causes: tuple[int, ...] = ()
+    status_causes: Causes = ()
     are_volumes_ready: bool = True
     volumes_delay: Duration = 0  # the back-off of its volumes
     volumes_retry_at: Instant = 0
@@ -138,8 +140,8 @@ class PodWorker:
     killed: tuple[str, str] | None = None  # reason and message; the kubelet ended it before its time
     is_disrupted: bool = False  # it was evicted because its node ran short of something
     has_storage_limit: bool = False  # it limits its own disk space
-    conditions: dict[str, dict] = field(default_factory=dict)
-    status: dict | None = None  # the status that was last written
+    conditions: dict[str, Document] = field(default_factory=dict)
+    status: Document | None = None  # the status that was last written
     is_writing: bool = False  # whether a PATCH of the status is pending
     is_deleting: bool = False  # whether the final DELETE is pending
     is_done: bool = False  # it has finished, and its status is written

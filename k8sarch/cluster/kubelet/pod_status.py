@@ -10,6 +10,7 @@ Simplified: the status of a pod and its conditions have no observedGeneration.
 """
 
 from ..api.conditions import condition_status
+from ..api.document import Document
 from ..api.pod_state import FINISHED_PHASES
 from ..api.times import timestamp
 from ..kernel.clock import Duration, Instant
@@ -33,7 +34,7 @@ UNKNOWN_REASON = "ContainerStatusUnknown"
 UNKNOWN_CODE = 137
 
 
-def status_of(worker: PodWorker, host_ip: str, now: Instant, is_final: bool = False) -> dict:
+def status_of(worker: PodWorker, host_ip: str, now: Instant, is_final: bool = False) -> Document:
     """Return the pod status. `is_final`: nothing of the pod is left on the node, and its API object is
     about to be deleted."""
     phase = worker.phase
@@ -64,18 +65,18 @@ def status_of(worker: PodWorker, host_ip: str, now: Instant, is_final: bool = Fa
     return status
 
 
-def statuses_of(worker: PodWorker, is_final: bool, *roles: str) -> list[dict]:
+def statuses_of(worker: PodWorker, is_final: bool, *roles: str) -> list[Document]:
     """Return the statuses of the containers with one of these roles."""
     return [container_status(worker, container, is_final) for container in worker.having(*roles)]
 
 
-def statuses_in(status: dict) -> list[dict]:
+def statuses_in(status: Document) -> list[Document]:
     """Return the statuses of all containers, including init and ephemeral ones, from the status of a pod."""
     fields = ("initContainerStatuses", "containerStatuses", "ephemeralContainerStatuses")
     return [known for field in fields for known in status.get(field) or ()]
 
 
-def conditions_of(worker: PodWorker, phase: str, at: str) -> list[dict]:
+def conditions_of(worker: PodWorker, phase: str, at: str) -> list[Document]:
     """Return the kubelet's own conditions, followed by those that others wrote."""
     waiting = [container.name for container in worker.having(SIDECAR, MAIN) if not container.is_ready]
     is_finished = phase in FINISHED_PHASES
@@ -123,7 +124,7 @@ def closed_gates(worker: PodWorker) -> str:
     return ", ".join(messages)
 
 
-def condition(worker: PodWorker, type_: str, status: str, reason: str, message: str, at: str) -> dict:
+def condition(worker: PodWorker, type_: str, status: str, reason: str, message: str, at: str) -> Document:
     """Return a condition. Its transition time changes only with its status."""
     known = worker.conditions.get(type_)
     if known is not None and (known["status"], known.get("reason", ""), known.get("message", "")) == (
@@ -146,7 +147,7 @@ def condition(worker: PodWorker, type_: str, status: str, reason: str, message: 
     return made
 
 
-def container_status(worker: PodWorker, container: ContainerWorker, is_final: bool = False) -> dict:
+def container_status(worker: PodWorker, container: ContainerWorker, is_final: bool = False) -> Document:
     """Return one entry of containerStatuses."""
     state = container_state(worker, container, is_final)
     last = container.last
@@ -171,7 +172,7 @@ def container_status(worker: PodWorker, container: ContainerWorker, is_final: bo
     return status
 
 
-def container_state(worker: PodWorker, container: ContainerWorker, is_final: bool) -> dict:
+def container_state(worker: PodWorker, container: ContainerWorker, is_final: bool) -> Document:
     """Return the container state (waiting, running or terminated) with upstream's reasons."""
     if container.has_process and not is_final:
         return {"running": {"startedAt": timestamp(container.started_at)}}
@@ -232,7 +233,7 @@ def terminated(
     started_at: Instant,
     finished_at: Instant,
     message: str = "",
-) -> dict:
+) -> Document:
     """Return the state of an instance that has ended."""
     state = {
         "exitCode": exit_code,

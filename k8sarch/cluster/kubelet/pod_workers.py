@@ -8,13 +8,16 @@ run and are restarted if necessary.
 Source: pkg/kubelet/kubelet.go (syncLoop, HandlePodAdditions, HandlePodCleanups), pod_workers.go.
 """
 
-from typing import Any
+from __future__ import annotations
 
-from ..api.document import key_of
+from typing import TYPE_CHECKING
+
+from ..api.document import Document, key_of
 from ..api.pod_state import is_finished
 from ..api.times import instant_of
+from ..client.informer import Event, Informer
 from ..kernel.clock import seconds
-from ..kernel.journal import merge
+from ..kernel.journal import Causes, merge
 from ..runtime.containers import containers_of as containers_of_machine
 from ..runtime.messages import (
     PullImage,
@@ -51,6 +54,7 @@ from .pod_actions import (
     Restart,
     RunSandbox,
     Start,
+    Step,
     Stop,
     Wait,
     WaitForVolumes,
@@ -59,6 +63,10 @@ from .pod_actions import (
 from .pod_status import UNKNOWN_CODE, UNKNOWN_REASON, differs, instance, present_message, statuses_in
 from .sources import Unavailable
 from .volumes import has_token
+
+if TYPE_CHECKING:
+    from .kubelet import Kubelet
+
 
 WRITTEN = (
     "phase",
@@ -82,7 +90,7 @@ RETRY_PERIOD = seconds(10)  # backOffPeriod in pkg/kubelet/pod_workers.go
 class PodWorkers:
     """The part of the kubelet that runs pods."""
 
-    def __init__(self, kubelet: Any) -> None:
+    def __init__(self, kubelet: Kubelet) -> None:
         self.kubelet = kubelet
         self.runtime = kubelet.runtime
         self.workers: dict[str, PodWorker] = {}  # by uid
@@ -98,7 +106,7 @@ class PodWorkers:
 
     # Desired state from the API
 
-    def start(self, _) -> None:
+    def start(self, _: Informer | None) -> None:
         """Start to run pods, if both lists have arrived."""
         kubelet = self.kubelet
         if self.is_open or not self.is_listed or not kubelet.pod_informer.synced:
@@ -110,7 +118,7 @@ class PodWorkers:
             )
         kubelet.adoption.stop_orphans()
 
-    def pod_changed(self, event) -> None:
+    def pod_changed(self, event: Event) -> None:
         """Handle a pod event from the informer."""
         if not self.is_open:
             return
@@ -119,14 +127,14 @@ class PodWorkers:
         if event.new is not None:
             self.update_pod(event.new, because)
             return
-        worker = self.workers.get(event.old["metadata"]["uid"])
+        worker = self.workers.get(event.document["metadata"]["uid"])
         if worker is not None:
             worker.is_gone = True
             grace = worker.pod["metadata"].get("deletionGracePeriodSeconds")
             self.end(worker, "the API no longer has it", because, grace)
             self.sync(worker)
 
-    def update_pod(self, document: dict, because: tuple[int, ...]) -> None:
+    def update_pod(self, document: Document, because: Causes) -> None:
         """Handle a new version of a pod."""
         metadata = document["metadata"]
         worker = self.workers.get(metadata["uid"])
@@ -153,7 +161,7 @@ class PodWorkers:
             self.kubelet.status.write(worker)
         self.sync(worker)
 
-    def update_containers(self, worker: PodWorker, because: tuple[int, ...]) -> None:
+    def update_containers(self, worker: PodWorker, because: Causes) -> None:
         """Add new ephemeral containers, and restart a container whose image was changed."""
         for name, new in containers_of(worker.pod["spec"]).items():
             known = worker.containers.setdefault(name, new)
@@ -165,7 +173,7 @@ class PodWorkers:
                     text = f"Container {name} definition changed, will be restarted"
                     self.kubelet.events.note(worker.pod, "Normal", "Killing", text, because)
 
-    def accept(self, document: dict, because: tuple[int, ...]) -> PodWorker | None:
+    def accept(self, document: Document, because: Causes) -> PodWorker | None:
         """Create a worker for a pod. Returns None if the pod has already finished."""
         kubelet, uid, key = self.kubelet, document["metadata"]["uid"], key_of(document)
         seen = self.found.pop(uid, None)
@@ -222,7 +230,7 @@ class PodWorkers:
         self.kubelet.events.note(worker.pod, "Normal", *DEADLINE, worker.because)
         self.kill(worker, DEADLINE, OVERDUE, worker.because)
 
-    def kill(self, worker: PodWorker, failure: tuple[str, str], why: str, because: tuple[int, ...]) -> None:
+    def kill(self, worker: PodWorker, failure: tuple[str, str], why: str, because: Causes) -> None:
         """Stop all containers of a pod that is not deleted. It then has failed. `failure`: the reason and the
         message of its status."""
         worker.killed = failure
@@ -231,7 +239,7 @@ class PodWorkers:
         self.kubelet.status.write(worker)
         self.sync(worker)
 
-    def restore_status(self, worker: PodWorker, status: dict) -> None:
+    def restore_status(self, worker: PodWorker, status: Document) -> None:
         """Restore state that only the API has: conditions, restart counts, and containers that ended with
         the power or an earlier kubelet."""
         worker.status = {name: status[name] for name in WRITTEN if name in status}
@@ -245,9 +253,9 @@ class PodWorkers:
             ):
                 container.attempt = known.get("restartCount", 0)
                 old = (known.get("containerID") or "").removeprefix("containerd://")
-                container.last = (old, UNKNOWN_CODE, UNKNOWN_REASON, 0, 0)
+                container.last = (old, UNKNOWN_CODE, UNKNOWN_REASON, 0, 0, "")
 
-    def end(self, worker: PodWorker, why: str, because: tuple[int, ...], grace_seconds: int | None) -> None:
+    def end(self, worker: PodWorker, why: str, because: Causes, grace_seconds: int | None) -> None:
         """Stop the pod. A later call can only shorten the grace period."""
         grace = max(worker.grace if grace_seconds is None else seconds(grace_seconds), GRACE_MIN)
         if worker.is_ending:
@@ -298,7 +306,7 @@ class PodWorkers:
             self.used[name] = self.used.get(name, 0) + amount
         worker.requests = requests
 
-    def resize(self, worker: PodWorker, because: tuple[int, ...]) -> None:
+    def resize(self, worker: PodWorker, because: Causes) -> None:
         """Change the resources of running containers to those of the pod's spec, if the node has enough. If
         not, try again when another pod ends.
 
@@ -320,7 +328,7 @@ class PodWorkers:
         self.kubelet.status.write(worker)
 
     def resize_container(
-        self, worker: PodWorker, container: ContainerWorker, spec: dict, because: tuple[int, ...]
+        self, worker: PodWorker, container: ContainerWorker, spec: Document, because: Causes
     ) -> None:
         """Change the resources of a container. Restart it if its resizePolicy demands this."""
         before, after = (limits_and_requests(each) for each in (container.spec, spec))
@@ -350,7 +358,7 @@ class PodWorkers:
         if any(isinstance(step, Restart) for step in steps):
             self.sync(worker)
 
-    def execute(self, worker: PodWorker, step: Any) -> None:
+    def execute(self, worker: PodWorker, step: Step) -> None:
         """Execute one step."""
         match step:
             case MountVolumes():
@@ -451,7 +459,7 @@ class PodWorkers:
         kubelet.tell(worker, container, "Created", "Container created")
         self.send_request(StartContainer(worker.uid, container.name, image, attempt, config), because)
 
-    def send_request(self, message: Any, because: tuple[int, ...]) -> None:
+    def send_request(self, message: object, because: Causes) -> None:
         """Send a request to the runtime."""
         self.kubelet.send(self.runtime, message, because)
 
@@ -460,7 +468,7 @@ class PodWorkers:
         worker: PodWorker,
         container: ContainerWorker,
         why: str,
-        because: tuple[int, ...],
+        because: Causes,
         grace_seconds: int | None = None,
     ) -> None:
         """Stop a container within the grace period, by default the pod's: run its preStop hook, then ask the
@@ -500,18 +508,18 @@ class PodWorkers:
         self.sync(worker)
 
 
-def resources_of(pod: dict) -> list[dict]:
+def resources_of(pod: Document) -> list[Document]:
     """Return the resources of the containers of a pod."""
     return [each.get("resources") or {} for each in pod["spec"]["containers"]]
 
 
-def limits_and_requests(container: dict) -> dict[str, tuple]:
+def limits_and_requests(container: Document) -> dict[str, tuple[str | None, ...]]:
     """Return the limit and the request of a container for each kind of resource that can change."""
     parts = [(container.get("resources") or {}).get(part) or {} for part in ("limits", "requests")]
     return {name: tuple(part.get(name) for part in parts) for name in ("cpu", "memory")}
 
 
-def containers_of(spec: dict) -> dict[str, ContainerWorker]:
+def containers_of(spec: Document) -> dict[str, ContainerWorker]:
     """Return a worker for each container of a pod, in the order in which they start."""
     found = {}
     for field, role in (("initContainers", INIT), ("containers", MAIN), ("ephemeralContainers", EPHEMERAL)):

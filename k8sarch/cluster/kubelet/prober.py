@@ -4,14 +4,21 @@ Probes go directly to the container's process, so they work even when the runtim
 the thresholds.
 """
 
-from typing import Any
+from __future__ import annotations
 
-from ..kernel.journal import merge
+from typing import TYPE_CHECKING
+
+from ..api.document import Document
+from ..kernel.journal import Causes, merge
 from ..runtime.messages import Probe, ProbeResult, ServingChanged
 from .facts import ProbeFailed, ReadinessChanged
 from .pod_actions import STOPPING, ContainerWorker, PodWorker
 from .pod_status import statuses_in
 from .probes import KINDS, LIVENESS, READINESS, STARTUP, ProbeState, probes_of
+
+if TYPE_CHECKING:
+    from .kubelet import Kubelet
+
 
 CONTAINERS = "containers"
 
@@ -19,7 +26,7 @@ CONTAINERS = "containers"
 class Prober:
     """The part of the kubelet that probes containers."""
 
-    def __init__(self, kubelet: Any) -> None:
+    def __init__(self, kubelet: Kubelet) -> None:
         self.kubelet = kubelet
         self.containers = f"{kubelet.machine.name}/{CONTAINERS}"
 
@@ -33,7 +40,7 @@ class Prober:
             for probe in container.probes.values():
                 self.plan(worker, container, probe)
 
-    def restore_results(self, container: ContainerWorker, status: dict | None) -> None:
+    def restore_results(self, container: ContainerWorker, status: Document | None) -> None:
         """Initialize the probes of an adopted container from its last status in the API."""
         for known in statuses_in(status or {}):
             if known["name"] == container.name and known.get("ready"):
@@ -81,7 +88,7 @@ class Prober:
     def resume(self, message: ServingChanged) -> None:
         """Resume probing, because the container's answer would change."""
         worker, container = self.kubelet.pods.find(message.uid, message.container)
-        if container is None or not container.has_process:
+        if worker is None or container is None or not container.has_process:
             return
         for probe in container.probes.values():
             if probe.kind == STARTUP and probe.result or probe.kind != STARTUP and not container.has_started:
@@ -93,9 +100,9 @@ class Prober:
         """Count a result, and act if the state of the probe changed."""
         kubelet = self.kubelet
         worker, container = kubelet.pods.find(message.uid, message.container)
-        probe = (
-            container.probes.get(message.probe) if container is not None and container.has_process else None
-        )
+        if worker is None or container is None or not container.has_process:
+            return
+        probe = container.probes.get(message.probe)
         if probe is None or probe.kind != READINESS and container.stage == STOPPING:
             return  # the result is not needed any more
         because = kubelet.world.because
@@ -121,7 +128,7 @@ class Prober:
         container: ContainerWorker,
         probe: ProbeState,
         message: ProbeResult,
-        because: tuple[int, ...],
+        because: Causes,
     ) -> None:
         """Handle a changed probe state: stop the container, or update the pod's status."""
         kubelet = self.kubelet

@@ -16,6 +16,7 @@ fails; a real kubelet discards its result.
 
 from dataclasses import dataclass
 
+from ..api.document import Document
 from ..kernel.clock import Duration, Instant, seconds
 
 READINESS, LIVENESS, STARTUP = "readiness", "liveness", "startup"
@@ -62,7 +63,7 @@ class ProbeState:
         return anchor + -(-(earliest - anchor) // self.period) * self.period
 
 
-def port_number(container: dict, port: int | str) -> int:
+def port_number(container: Document, port: int | str) -> int:
     """Return the number of a port, which may be given by its name; 0 if there is none."""
     if isinstance(port, int) or port.isdecimal():
         return int(port)
@@ -70,7 +71,7 @@ def port_number(container: dict, port: int | str) -> int:
     return next(named, 0)
 
 
-def probes_of(container: dict) -> dict[str, ProbeState]:
+def probes_of(container: Document) -> dict[str, ProbeState]:
     """Return the probes of a container spec by kind, before their first result."""
     found = {}
     for kind, field in KINDS.items():

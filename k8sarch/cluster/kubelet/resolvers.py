@@ -5,12 +5,13 @@ Source: pkg/kubelet/network/dns/dns.go (GetPodDNS, appendDNSConfig).
 Simplified: the nodes have no search domains.
 """
 
+from ..api.document import Document
 from ..cni.names import Resolver, cluster_resolver
 
 NODE_RESOLVER = Resolver(("192.168.0.254",), (), ())  # what a node itself uses
 
 
-def resolver_of(pod: dict) -> Resolver | None:
+def resolver_of(pod: Document) -> Resolver | None:
     """Return the resolver of a pod, or None for that of a usual pod."""
     spec = pod["spec"]
     policy, config = spec.get("dnsPolicy") or "ClusterFirst", spec.get("dnsConfig") or {}

@@ -5,10 +5,12 @@ Messages that do not match the current stage of a container are outdated or redu
 Simplified: the runtime reports an exit at once. The kubelet's generic PLEG asks the runtime every second.
 """
 
-from typing import Any
+from __future__ import annotations
+
+from typing import TYPE_CHECKING
 
 from ..kernel.clock import seconds
-from ..kernel.journal import merge
+from ..kernel.journal import Causes, merge
 from ..runtime.images import pull_error
 from ..runtime.messages import (
     START_ERROR,
@@ -36,13 +38,17 @@ from .pod_actions import (
 )
 from .pod_status import display_name, duration_text, present_message
 
+if TYPE_CHECKING:
+    from .kubelet import Kubelet
+
+
 ERR_IMAGE_PULL_SHOWN = seconds(2)  # our own value; then ErrImagePull becomes ImagePullBackOff
 
 
 class RuntimeEvents:
     """The part of the kubelet that handles messages of the runtime."""
 
-    def __init__(self, kubelet: Any) -> None:
+    def __init__(self, kubelet: Kubelet) -> None:
         self.kubelet = kubelet
 
     def sandbox_runs(self, message: SandboxRunning) -> None:
@@ -69,7 +75,7 @@ class RuntimeEvents:
     def image_present(self, message: ImagePresent) -> None:
         """An image is available on the node."""
         worker, container = self.kubelet.pods.find(message.uid, message.container)
-        if container is None or container.stage != PULLING:
+        if worker is None or container is None or container.stage != PULLING:
             return
         container.apply("pulled")
         container.has_image, container.reason, container.message = True, "", ""
@@ -87,7 +93,7 @@ class RuntimeEvents:
     def image_refused(self, message: ImageRefused) -> None:
         """An image could not be pulled."""
         worker, container = self.kubelet.pods.find(message.uid, message.container)
-        if container is None or container.stage not in (PULLING, STARTING):
+        if worker is None or container is None or container.stage not in (PULLING, STARTING):
             return
         now, because = self.kubelet.now, self.kubelet.world.because
         container.apply("pull failed" if container.stage == PULLING else "lost")
@@ -156,7 +162,7 @@ class RuntimeEvents:
         container: ContainerWorker,
         id_: str,
         started_at: int,
-        because: tuple[int, ...],
+        because: Causes,
     ) -> None:
         """Update the state of a container that runs, and start its probes."""
         container.id, container.started_at = id_, started_at
@@ -170,12 +176,14 @@ class RuntimeEvents:
     def container_exited(self, message: ContainerExited) -> None:
         """A container exited."""
         worker, container = self.kubelet.pods.find(message.uid, message.container)
+        if worker is None or container is None:
+            return
         because = self.kubelet.world.because
-        if container is not None and container.stage == STARTING and message.reason == START_ERROR:
+        if container.stage == STARTING and message.reason == START_ERROR:
             container.id, container.started_at = message.id, message.finished_at
             container.attempt += 1
             self.kubelet.events.note(worker.pod, "Warning", "Failed", f"Error: {message.message}", because)
-        if container is not None and container.id == message.id and container.allows("exited"):
+        if container.id == message.id and container.allows("exited"):
             container.apply("exited")
             container.last_words = message.message
             self.set_exited(
@@ -191,7 +199,7 @@ class RuntimeEvents:
         exit_code: int,
         finished_at: int,
         reason: str,
-        because: tuple[int, ...],
+        because: Causes,
     ) -> None:
         """Update the state of a container that exited. Record the back-off, if it must wait before its
         restart."""

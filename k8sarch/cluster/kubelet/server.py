@@ -8,9 +8,11 @@ validateContainerLogStatus), pkg/kubelet/kuberuntime/logs/logs.go.
 Simplified: a followed log is read twice a second.
 """
 
+from __future__ import annotations
+
 import re
 from dataclasses import dataclass
-from typing import Any
+from typing import TYPE_CHECKING
 
 from ..api.document import Document, get
 from ..api.times import micro_timestamp
@@ -28,7 +30,12 @@ from ..apiserver.kubelet_messages import (
 from ..kernel.clock import Instant, ms, seconds
 from ..runtime.container_states import RUNNING
 from ..runtime.containers import SYSTEM_MEMORY, containers_of
+from ..runtime.log import LogLine
 from .pod_status import statuses_in
+
+if TYPE_CHECKING:
+    from .kubelet import Kubelet
+
 
 FOLLOW_PERIOD = ms(500)
 ANNOUNCED = seconds(20)  # the run time from which API servers are told of a command; they wait for 30 s
@@ -61,7 +68,7 @@ class Follower:
 class Server:
     """The part of the kubelet that answers API servers."""
 
-    def __init__(self, kubelet: Any) -> None:
+    def __init__(self, kubelet: Kubelet) -> None:
         self.kubelet = kubelet
         self.followers: dict[tuple[str, int], Follower] = {}
 
@@ -129,7 +136,7 @@ class Server:
         else:
             self.kubelet.after(FOLLOW_PERIOD, self.read_on, follower, ())
 
-    def lines(self, request: ReadLog, container_id: str) -> list:
+    def lines(self, request: ReadLog, container_id: str) -> list[LogLine]:
         """Return the log of the current or the previous instance of a container."""
         containers = containers_of(self.kubelet)
         _, process = containers.find(request.uid, request.container)
@@ -147,7 +154,7 @@ class Server:
         """Run a command in a container, and answer when it has ended. Raises RequestError."""
         containers = containers_of(self.kubelet)
         sandbox, process = containers.find(request.uid, request.container)
-        if process is None or process.state != RUNNING:
+        if sandbox is None or process is None or process.state != RUNNING:
             raise RequestError(f'container not found ("{request.container}")')
         if not request.command:
             waits = containers.programs.waits_for_lines(process)
@@ -249,14 +256,14 @@ def plain_id(container_id: str) -> str:
     return container_id.rpartition("//")[2]
 
 
-def remember(follower: Follower, lines: list) -> None:
+def remember(follower: Follower, lines: list[LogLine]) -> None:
     """Record that all `lines` were sent to a follower."""
     if lines:
         follower.at = lines[-1].at
         follower.seen = sum(line.at == follower.at for line in lines)
 
 
-def text_of(lines: list, with_timestamps: bool) -> str:
+def text_of(lines: list[LogLine], with_timestamps: bool) -> str:
     """Return the lines as text, optionally each with its time in nanoseconds."""
     if with_timestamps:
         return "".join(f"{micro_timestamp(line.at)[:-1]}000Z {line.text}\n" for line in lines)

@@ -12,14 +12,22 @@ of the ConfigMap kube-root-ca.crt as known. It requests one token for all pods o
 it.
 """
 
-from base64 import b64decode
-from typing import Any, NamedTuple
+from __future__ import annotations
 
+from base64 import b64decode
+from typing import TYPE_CHECKING, NamedTuple
+
+from ..api.document import Document
 from ..api.resources import BY_PLURAL
 from ..api.resources.serviceaccount import CERTIFICATE, DEFAULT_ACCOUNT, ROOT_CERTIFICATE, TOKEN_SECONDS
-from ..client.informer import Informer
+from ..client.client import Reply
+from ..client.informer import Event, Informer
 from ..kernel.clock import seconds
 from .pod_actions import PodWorker
+
+if TYPE_CHECKING:
+    from .kubelet import Kubelet
+
 
 CONFIG_MAPS, SECRETS, SERVICES, ACCOUNTS = "configmaps", "secrets", "services", "serviceaccounts"
 FOLLOWED_MAX = 1_000
@@ -45,7 +53,7 @@ class Unavailable(Exception):
 class Sources:
     """The part of the kubelet that watches the objects to which its pods refer."""
 
-    def __init__(self, kubelet: Any) -> None:
+    def __init__(self, kubelet: Kubelet) -> None:
         self.kubelet = kubelet
         self.informers: dict[Source, Informer] = {}
         self.users: dict[Source, dict[str, bool]] = {}  # source → uids of the pods that refer to it
@@ -108,7 +116,7 @@ class Sources:
             ACCOUNTS, body, source.namespace, source.name, "token", self.token_issued, source, ()
         )
 
-    def token_issued(self, reply: Any, source: Source) -> None:
+    def token_issued(self, reply: Reply, source: Source) -> None:
         """Keep the token, or request it again later."""
         if source not in self.users:
             return  # the last pod that needed it has gone
@@ -125,9 +133,9 @@ class Sources:
         if source in self.users:
             self.request_token(source)
 
-    def changed(self, event: Any) -> None:
+    def changed(self, event: Event) -> None:
         """Called when an object changed. Files in volumes are updated at the next sync of each pod."""
-        document = event.new or event.old
+        document = event.document
         for resource in (CONFIG_MAPS, SECRETS):
             if document["kind"] == BY_PLURAL[resource].kind:
                 source = Source(resource, document["metadata"]["namespace"], document["metadata"]["name"])
@@ -135,12 +143,12 @@ class Sources:
                 for uid in self.users.get(source, ()):
                     self.kubelet.volumes.update_later(self.kubelet.pods.workers[uid], event.because)
 
-    def services(self) -> list[dict]:
+    def services(self) -> list[Document]:
         """Return all Services."""
         informer = self.informers.get(ALL_SERVICES)
         return list(informer.cache.values()) if informer is not None else []
 
-    def data(self, resource: str, namespace: str, reference: dict, field: str = "name") -> dict[str, str]:
+    def data(self, resource: str, namespace: str, reference: Document, field: str = "name") -> dict[str, str]:
         """Return the decoded values of the ConfigMap or Secret to which a pod refers; none if it is missing
         and optional. Raises Unavailable.
 
@@ -170,25 +178,25 @@ def is_root_certificate(source: Source) -> bool:
     return source.resource == CONFIG_MAPS and source.name == ROOT_CERTIFICATE
 
 
-def account_of(pod: dict) -> Source:
+def account_of(pod: Document) -> Source:
     """Return the service account of a pod."""
     return Source(
         ACCOUNTS, pod["metadata"]["namespace"], pod["spec"].get("serviceAccountName") or DEFAULT_ACCOUNT
     )
 
 
-def is_sample(container: dict) -> bool:
+def is_sample(container: Document) -> bool:
     """Return whether a container belongs to the sample application, which needs no variables and whose normal
     events are only facts of the simulation."""
     return container.get("image", "").startswith("shop/")
 
 
-def sources_of(pod: dict) -> dict[Source, bool]:
+def sources_of(pod: Document) -> dict[Source, bool]:
     """Return the sources that a pod needs, as the keys of a dict."""
     namespace, spec = pod["metadata"]["namespace"], pod["spec"]
     found: dict[Source, bool] = {}
 
-    def add(resource: str, reference: dict | None, field: str = "name") -> None:
+    def add(resource: str, reference: Document | None, field: str = "name") -> None:
         if reference and reference.get(field):
             source = Source(resource, namespace, reference[field])
             if not is_root_certificate(source):

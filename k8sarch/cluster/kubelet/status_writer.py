@@ -10,14 +10,22 @@ Source: pkg/kubelet/status/status_manager.go.
 Simplified: all fields except conditions are sent each time; upstream sends only the differences.
 """
 
-from typing import Any
+from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
+from ..api.document import Document
 from ..api.pod_state import FINISHED_PHASES
+from ..client.client import Reply
 from ..cni.address_plan import node_address
 from ..kernel.clock import seconds
 from ..kernel.journal import merge
 from .pod_actions import PodWorker
 from .pod_status import status_of
+
+if TYPE_CHECKING:
+    from .kubelet import Kubelet
+
 
 RETRY_PERIOD = seconds(10)
 NOTHING_SAID = {"reason": None, "message": None}
@@ -26,7 +34,7 @@ NOTHING_SAID = {"reason": None, "message": None}
 class StatusWriter:
     """The part of the kubelet that writes pod status."""
 
-    def __init__(self, kubelet: Any) -> None:
+    def __init__(self, kubelet: Kubelet) -> None:
         self.kubelet = kubelet
         self.host_ip = node_address(kubelet.machine.name)
         self.pending: dict[str, bool] = {}  # pods whose status changed during a write, or whose write failed
@@ -49,7 +57,7 @@ class StatusWriter:
             "pods", name, namespace, patch, "status", "strategic", self.written, worker, because
         )
 
-    def written(self, reply, worker: PodWorker) -> None:
+    def written(self, reply: Reply, worker: PodWorker) -> None:
         """Handle the reply to a status write."""
         worker.is_writing = False
         if not reply.ok and reply.reason != "NotFound":
@@ -72,7 +80,7 @@ class StatusWriter:
                 then="Then it retries the status that it could not write.",
             )
 
-    def retry_all(self, _) -> None:
+    def retry_all(self, _: None) -> None:
         """Repeat all failed writes."""
         pending, self.pending = self.pending, {}
         for uid in pending:
@@ -105,7 +113,7 @@ class StatusWriter:
             "pods", name, namespace, options, then=self.deleted, argument=worker, because=because
         )
 
-    def deleted(self, reply, worker: PodWorker) -> None:
+    def deleted(self, reply: Reply, worker: PodWorker) -> None:
         """Remove the worker, or repeat the DELETE later."""
         worker.is_deleting = False
         if reply.ok or reply.reason in ("NotFound", "Conflict"):
@@ -114,7 +122,7 @@ class StatusWriter:
             self.retry_later(worker)
 
 
-def mergeable(status: dict, written: dict | None) -> dict:
+def mergeable(status: Document, written: Document | None) -> Document:
     """Return the status as a strategic merge patch.
 
     It contains only the conditions that differ from those last `written`, with removed fields set to null. If

@@ -13,16 +13,25 @@ pod waiting. The containers of the sample application have no token. A pod is sy
 every 60 to 90 s).
 """
 
-from typing import Any
+from __future__ import annotations
 
+from typing import TYPE_CHECKING
+
+from ..api.document import Document
 from ..api.resources.serviceaccount import TOKEN_PATH
 from ..api.volumes import claims_by_volume
 from ..kernel.clock import ms, seconds
+from ..kernel.journal import Causes
 from ..runtime.container_config import Mount
 from ..runtime.containers import containers_of
+from .container_configs import Expansion
 from .downward_api import field_value, resource_value
 from .pod_actions import READY, ContainerWorker, PodWorker
 from .sources import CONFIG_MAPS, SECRETS, Unavailable, account_of, is_sample
+
+if TYPE_CHECKING:
+    from .kubelet import Kubelet
+
 
 RETRY_FIRST = ms(500)
 RETRY_MAX = seconds(122)
@@ -46,7 +55,7 @@ Files = tuple[tuple[str, str], ...]
 class Volumes:
     """The part of the kubelet that prepares volumes."""
 
-    def __init__(self, kubelet: Any) -> None:
+    def __init__(self, kubelet: Kubelet) -> None:
         self.kubelet = kubelet
 
     def prepare(self, worker: PodWorker) -> None:
@@ -63,7 +72,7 @@ class Volumes:
             worker.volumes_delay = min(worker.volumes_delay * 2 or RETRY_FIRST, RETRY_MAX)
             worker.volumes_retry_at = self.kubelet.now + worker.volumes_delay
 
-    def note_failure(self, worker: PodWorker, volume: dict, error: str) -> None:
+    def note_failure(self, worker: PodWorker, volume: Document, error: str) -> None:
         """Write the event that a volume could not be mounted."""
         text = f'MountVolume.SetUp failed for volume "{volume["name"]}" : {error}'
         self.kubelet.events.note(worker.pod, "Warning", "FailedMount", text, worker.because)
@@ -74,7 +83,7 @@ class Volumes:
             if has_token(volume):
                 self.note_failure(worker, volume, f"failed to fetch token: {error}")
 
-    def update_later(self, worker: PodWorker, because: tuple[int, ...]) -> None:
+    def update_later(self, worker: PodWorker, because: Causes) -> None:
         """Update the files of a running pod at its next sync."""
         timer = f"{worker.uid}: files"
         if worker.sandbox == READY and self.kubelet.due(timer) is None:
@@ -93,7 +102,7 @@ class Volumes:
                 containers_of(self.kubelet).update_files(worker.uid, self.key_of(worker, volume), files)
 
     def mounts_of(
-        self, worker: PodWorker, container: ContainerWorker, values: dict[str, str], expansion: Any
+        self, worker: PodWorker, container: ContainerWorker, values: dict[str, str], expansion: Expansion
     ) -> tuple[Mount, ...]:
         """Return the mounts of a container. Raises Unavailable."""
         volumes = {volume["name"]: volume for volume in worker.pod["spec"].get("volumes") or ()}
@@ -118,7 +127,7 @@ class Volumes:
             mounts.append(Mount(HOSTS_PATH, f"pod {worker.uid}/hosts", hosts, False, "hosts"))
         return tuple(mounts)
 
-    def key_of(self, worker: PodWorker, volume: dict) -> str:
+    def key_of(self, worker: PodWorker, volume: Document) -> str:
         """Return the key under which the files of a volume are stored. Mounts with the same key share their
         files; those of a `disk` are shared by all machines."""
         claim = claims_by_volume(worker.pod).get(volume.get("name", ""))
@@ -133,7 +142,7 @@ class Volumes:
             else f"disk {found['metadata']['name']}"
         )
 
-    def files_of(self, worker: PodWorker, volume: dict) -> Files:
+    def files_of(self, worker: PodWorker, volume: Document) -> Files:
         """Return the files of a volume whose content comes from the API; no files for others. Raises
         Unavailable."""
         if "projected" not in volume:
@@ -143,7 +152,7 @@ class Volumes:
             files.update(self.part_files(worker, part, "name"))
         return tuple(files.items())
 
-    def part_files(self, worker: PodWorker, part: dict, secret_field: str) -> Files:
+    def part_files(self, worker: PodWorker, part: Document, secret_field: str) -> Files:
         """Return the files of a volume, or of one source of a projected volume. Raises Unavailable."""
         sources, namespace = self.kubelet.sources, worker.pod["metadata"]["namespace"]
         if "configMap" in part:
@@ -169,7 +178,7 @@ class Volumes:
         return ()
 
 
-def has_token(volume: dict) -> bool:
+def has_token(volume: Document) -> bool:
     """Return whether a volume contains a token of the pod's service account."""
     return any("serviceAccountToken" in part for part in (volume.get("projected") or {}).get("sources") or ())
 
@@ -190,7 +199,7 @@ def hosts_file(worker: PodWorker) -> str:
     return "\n".join(lines) + "\n"
 
 
-def chosen_files(chosen: dict, data: dict[str, str], missing: str) -> Files:
+def chosen_files(chosen: Document, data: dict[str, str], missing: str) -> Files:
     """Return a file for each key, or for each of `items`. Raises Unavailable with the text `missing`."""
     items = chosen.get("items")
     if not items:

@@ -7,13 +7,15 @@ leave it as changes.
 
 from typing import Any
 
+from ..api.document import Document
 from ..api.errors import StatusError
 from ..apiserver import routes
 from ..apiserver.log_options import is_true
-from ..apiserver.messages import Request
+from ..apiserver.messages import Request, WatchEvent
 from ..client.client import Client, Reply
 from ..kernel.clock import Instant, seconds
 from ..kernel.component import Component
+from ..kernel.machine import Machine
 from .facts import ApiAnswered, ApiStreamed, ApiStreamEnded
 
 USER = "kubernetes-admin"
@@ -49,12 +51,12 @@ class Stream:
         if self.is_answered:
             self.end()
 
-    def take(self, events: tuple) -> None:
+    def take(self, events: tuple[WatchEvent, ...]) -> None:
         """Record the events from the server."""
         for type_, document, because in events:
             self.api_client.record(ApiStreamed(self.call, type_, document), because)
 
-    def refused(self, status: dict) -> None:
+    def refused(self, status: Document) -> None:
         """Report that the server refused the watch, and end the stream."""
         self.api_client.record(ApiStreamed(self.call, "ERROR", status))
         self.end()
@@ -87,14 +89,14 @@ class LogStream(Stream):
         self.is_open = False
         super().disconnected()
 
-    def take(self, events: tuple) -> None:
+    def take(self, events: tuple[WatchEvent, ...]) -> None:
         """Record the next part of the log."""
         if not self.is_answered:
             self.is_answered = True
             self.api_client.record(ApiAnswered(self.call, OK, {}))
         super().take(events)
 
-    def refused(self, status: dict) -> None:
+    def refused(self, status: Document) -> None:
         """Answer with the error."""
         self.api_client.forget(self.call)
         self.api_client.record(ApiAnswered(self.call, status["code"], status))
@@ -103,7 +105,7 @@ class LogStream(Stream):
 class ApiClient(Component):
     """Sends requests on behalf of clients outside the simulation."""
 
-    def __init__(self, machine, name: str) -> None:
+    def __init__(self, machine: Machine, name: str) -> None:
         super().__init__(machine, name)
         self.client = Client(self, user=USER)
         self.streams: dict[int, Stream] = {}
@@ -112,7 +114,7 @@ class ApiClient(Component):
     def start(self) -> None:
         self.client.start()
 
-    def receive(self, message, sender: str) -> None:
+    def receive(self, message: object, sender: str) -> None:
         assert self.client.takes(message, sender), f"{self.address} cannot be sent {message!r}"
 
     def call(self, call: int, method: str, path: str, body: Any, content_type: str) -> None:

@@ -42,7 +42,8 @@ from ..etcd.messages import (
 from ..kernel.clock import Instant, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.facts import TerminalPrinted
-from ..kernel.journal import merge
+from ..kernel.journal import Causes, merge
+from ..kernel.machine import Machine
 
 ALL_KEYS = ("/", "0")  # all keys begin with a slash, and "0" is the character after it
 STOPPED_FOR = seconds(3)  # between stopping the API servers and the restore
@@ -115,11 +116,11 @@ def alarm_text(member: str) -> str:
 class Etcdctl(Component):
     """Executes one line at a time. Its output is recorded as TerminalPrinted."""
 
-    def __init__(self, machine, name: str) -> None:
+    def __init__(self, machine: Machine, name: str) -> None:
         super().__init__(machine, name)
         self.line = ""  # empty: nothing is running
         self.typed = Typed((), {}, "")
-        self.because: tuple[int, ...] = ()
+        self.because: Causes = ()
         self.count = 0  # number of requests
         self.asked: list[str] = []  # the members that the command is for
         self.statuses: dict[str, StatusReply] = {}
@@ -175,7 +176,7 @@ class Etcdctl(Component):
                 return
         self.wait()
 
-    def ask(self, request: Any) -> None:
+    def ask(self, request: object) -> None:
         """Send a request to one member."""
         for member in self.asked[:1]:
             self.send(member, request)
@@ -199,7 +200,7 @@ class Etcdctl(Component):
         self.record(TerminalPrinted(self.line, text, exit_code), merge(self.because, self.world.because))
         self.line, self.operations = "", []
 
-    def time_out(self, _) -> None:
+    def time_out(self, _: None) -> None:
         """Give up, because etcd does not answer."""
         if self.typed.words == ("defrag",):
             self.next_id()  # a late answer does not count
@@ -207,7 +208,7 @@ class Etcdctl(Component):
         else:
             self.end("Error: context deadline exceeded", 1)
 
-    def receive(self, message, sender: str) -> None:
+    def receive(self, message: Any, sender: str) -> None:
         if isinstance(message, ConnectionClosed | ConnectionRefused):
             return  # the command times out
         if not self.line or message.id != self.count:
@@ -267,7 +268,7 @@ class Etcdctl(Component):
         self.file(self.file_name).replace([content])
         self.file(self.file_name).sync(self, self.saved)
 
-    def saved(self, _) -> None:
+    def saved(self, _: None) -> None:
         """The file is on the disk."""
         self.end(f"Snapshot saved at {self.file_name}")
 
@@ -278,7 +279,7 @@ class Etcdctl(Component):
                 machine.kill(API_SERVER)
                 self.stopped.append(machine)
 
-    def compare(self, _) -> None:
+    def compare(self, _: None) -> None:
         """Read the present content of etcd, to compare it with the snapshot."""
         self.wait()
         for member in self.members()[:1]:

@@ -3,6 +3,7 @@
 from dataclasses import dataclass
 from typing import Any, ClassVar
 
+from ..api.document import Document
 from ..kernel.clock import Duration, ms
 from ..kernel.journal import Fact
 
@@ -142,7 +143,7 @@ class ApiStreamed(Fact):
 
     call: int
     type: str
-    document: dict[str, Any]
+    document: Document
 
     def describe(self) -> str:
         return f"Watch {self.call} from outside received {self.type}"

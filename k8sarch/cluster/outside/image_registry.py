@@ -16,7 +16,7 @@ BYTES_PER_SECOND = 50_000_000
 class ImageRegistry(Component):
     """Sends image layers after the time that the download takes."""
 
-    def receive(self, message, sender: str) -> None:
+    def receive(self, message: object, sender: str) -> None:
         match message:
             case FetchImage():
                 image, why = image_named(message.image), why_refused(message.image)

@@ -4,10 +4,13 @@ This is recorded as a user's command, so that the causes of every pod of the app
 While the control plane is starting, refused requests are repeated every second.
 """
 
-from ..client.client import Client
+from ..api.document import Document
+from ..client.client import Client, Reply
 from ..kernel.clock import seconds
 from ..kernel.component import Component
 from ..kernel.facts import CommandGiven
+from ..kernel.journal import Causes
+from ..kernel.machine import Machine
 from .shop import shop_objects
 
 BEGINS = seconds(3)
@@ -30,27 +33,27 @@ PLURALS = {
 class Installer(Component):
     """Creates the objects of the application and of the cluster spec, one after the other."""
 
-    def __init__(self, machine, name: str, app: str, objects: tuple) -> None:
+    def __init__(self, machine: Machine, name: str, app: str, objects: tuple[Document, ...]) -> None:
         super().__init__(machine, name)
         self.client = Client(self, user="kubernetes-admin")
         self.app = app
-        self.waiting: list[dict] = (shop_objects() if app == "shop" else []) + list(objects)
+        self.waiting: list[Document] = (shop_objects() if app == "shop" else []) + list(objects)
 
     def start(self) -> None:
         self.client.start()
         if self.waiting:
             self.after(BEGINS, self.open, because=())
 
-    def receive(self, message, sender: str) -> None:
+    def receive(self, message: object, sender: str) -> None:
         assert self.client.takes(message, sender), f"{self.address} cannot be sent {message!r}"
 
-    def open(self, _) -> None:
+    def open(self, _: None) -> None:
         """Record the command and create the first object."""
         what = "the shop" if self.app == "shop" else "the objects of this cluster"
         number = self.record(CommandGiven(f"open {self.app}", f"You opened {what}"), because=())
         self.create_next((number,))
 
-    def create_next(self, because: tuple[int, ...]) -> None:
+    def create_next(self, because: Causes) -> None:
         """Create the next object."""
         if not self.waiting:
             return
@@ -59,7 +62,7 @@ class Installer(Component):
             PLURALS[document["kind"]], document, then=self.answered, argument=because, because=because
         )
 
-    def answered(self, reply, because: tuple[int, ...]) -> None:
+    def answered(self, reply: Reply, because: Causes) -> None:
         """Continue with the next object, or retry after an error."""
         if reply.ok or reply.reason in DONE:
             del self.waiting[0]

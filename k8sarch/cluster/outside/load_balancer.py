@@ -19,7 +19,8 @@ answer, the client is sent to another one after 5 s.
 from ..apiserver.messages import ConnectionOpened, NoBackend, OpenConnection, Readiness, ReadyCheck
 from ..kernel.clock import seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
-from ..kernel.journal import merge
+from ..kernel.journal import Causes, merge
+from ..kernel.machine import Machine
 from .facts import BackendDown, BackendSilent, BackendUp
 
 CHECK_PERIOD = seconds(10)  # inter
@@ -44,7 +45,7 @@ class Backend:
 class LoadBalancer(Component):
     """Distributes connections over the API servers that are ready."""
 
-    def __init__(self, machine, name: str, backends: tuple[str, ...]) -> None:
+    def __init__(self, machine: Machine, name: str, backends: tuple[str, ...]) -> None:
         super().__init__(machine, name)
         self.backends = [Backend(address) for address in backends]
         self.turn = 0
@@ -64,7 +65,7 @@ class LoadBalancer(Component):
                 f"Then it asks whether {backend.address} is ready.",
             )
 
-    def receive(self, message, sender: str) -> None:
+    def receive(self, message: object, sender: str) -> None:
         match message:
             case OpenConnection():
                 self.open(message, sender)
@@ -171,7 +172,7 @@ class LoadBalancer(Component):
             backend.asked = 0
             self.count_result(backend, False, "connection refused")
 
-    def count_result(self, backend: Backend, is_good: bool, why: str, because: tuple[int, ...] = ()) -> None:
+    def count_result(self, backend: Backend, is_good: bool, why: str, because: Causes = ()) -> None:
         """Count a check result, and change the state of the server after two contradicting results in a row.
 
         `because`: the causes of the result.

@@ -14,7 +14,8 @@ from ..cni.packets import NOT_CHOSEN, Answer, HealthAnswer, HealthCheck, Questio
 from ..cni.routes import CONNECT_TIMEOUT, DATAPLANE, cause_of_silence, is_silent
 from ..kernel.clock import Instant, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
-from ..kernel.journal import merge
+from ..kernel.journal import Causes, merge
+from ..kernel.machine import Machine
 from .facts import EntryJoined, EntryLeft, RequestAnswered, RequestFailed
 
 BEGINS = seconds(20)  # by then, a cluster started at 0 has installed the sample application
@@ -30,7 +31,7 @@ class Users(Component):
     a tenth."""
 
     def __init__(
-        self, machine, name: str, rate: int = 2, service: str = "shop/web", begins: Instant = BEGINS
+        self, machine: Machine, name: str, rate: int = 2, service: str = "shop/web", begins: Instant = BEGINS
     ) -> None:
         super().__init__(machine, name)
         self.service = service
@@ -49,7 +50,7 @@ class Users(Component):
         self.arm("health checks", first, self.check, then=THEN_CHECK)
         self.after(max(self.begins - self.world.now, 0), self.send_one, None, ())
 
-    def receive(self, message, sender: str) -> None:
+    def receive(self, message: object, sender: str) -> None:
         match message:
             case Answer():
                 self.answered(message)
@@ -65,7 +66,7 @@ class Users(Component):
 
     # Requests
 
-    def send_one(self, _) -> None:
+    def send_one(self, _: None) -> None:
         """Send the next request, and fail those that have waited too long."""
         self.after(
             self.interval + self.rng.below(self.interval // 10 + 1) - self.interval // 20,
@@ -118,9 +119,7 @@ class Users(Component):
         number, node = entry
         self.fail(number, f"{node} did not answer in 1 s", "", cause_of_silence(self, node))
 
-    def fail(
-        self, number: int, why: str, at_pod: str, because: tuple[int, ...], hop: str = "", by: str = ""
-    ) -> None:
+    def fail(self, number: int, why: str, at_pod: str, because: Causes, hop: str = "", by: str = "") -> None:
         """Record the failure of a request, once."""
         known = self.pending.pop(number, None)
         if known is not None:
@@ -128,7 +127,7 @@ class Users(Component):
 
     # Health checks
 
-    def check(self, _) -> None:
+    def check(self, _: None) -> None:
         """Evaluate the last health checks and start the next ones. A new node is not used until its first
         success."""
         self.arm("health checks", CHECK_PERIOD, self.check, then=THEN_CHECK)

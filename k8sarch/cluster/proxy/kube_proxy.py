@@ -12,12 +12,13 @@ rules.
 """
 
 from ..client.client import Client
-from ..client.informer import Informer
+from ..client.informer import Event, Informer
 from ..cni.dataplane import dataplane_of
 from ..cni.services import KnownService
 from ..kernel.clock import Instant, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
-from ..kernel.journal import merge
+from ..kernel.journal import Causes, merge
+from ..kernel.machine import Machine
 from .facts import RulesRemoved, RulesSynced
 from .ingress_agent import IngressAgent
 from .policy_agent import PolicyAgent
@@ -30,7 +31,7 @@ BY_SERVICE = "by service"
 class KubeProxy(Component):
     """Keeps the rules of its node in line with the API."""
 
-    def __init__(self, machine, name: str) -> None:
+    def __init__(self, machine: Machine, name: str) -> None:
         super().__init__(machine, name)
         self.client = Client(self, user="system:kube-proxy")
         self.services = Informer(self.client, "services", then=self.service_changed, then_synced=self.synced)
@@ -48,12 +49,12 @@ class KubeProxy(Component):
         self.ingress_agent = IngressAgent(self, self.client, dataplane, self.services)
         self.client.start()
 
-    def receive(self, message, sender: str) -> None:
+    def receive(self, message: object, sender: str) -> None:
         if self.client.takes(message, sender) or isinstance(message, (ConnectionClosed, ConnectionRefused)):
             return
         raise AssertionError(f"{self.address} cannot be sent {message!r}")
 
-    def synced(self, _) -> None:
+    def synced(self, _: Informer) -> None:
         """Called when an informer has its first complete list. After the second, rules of deleted Services
         are checked too."""
         if self.services.synced and self.slices.synced:
@@ -61,15 +62,15 @@ class KubeProxy(Component):
                 self.due_services.setdefault(service, ())
             self.plan_sync()
 
-    def service_changed(self, event) -> None:
+    def service_changed(self, event: Event) -> None:
         self.make_due(event.key, event.because)
 
-    def slice_changed(self, event) -> None:
+    def slice_changed(self, event: Event) -> None:
         """Update the rules of the Service of a changed slice."""
-        for service in services_of(event.new or event.old):
+        for service in services_of(event.document):
             self.make_due(service, event.because)
 
-    def make_due(self, service: str, because: tuple[int, ...]) -> None:
+    def make_due(self, service: str, because: Causes) -> None:
         """Include `service` in the next sync."""
         self.due_services[service] = merge(because, self.due_services.get(service, ()))
         if self.services.synced and self.slices.synced:
@@ -85,7 +86,7 @@ class KubeProxy(Component):
                 then="Then it updates the rules of its node.",
             )
 
-    def sync(self, _) -> None:
+    def sync(self, _: None) -> None:
         """Update the rules of all Services that are due."""
         self.synced_at = self.world.now
         due, self.due_services = self.due_services, {}

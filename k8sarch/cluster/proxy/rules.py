@@ -8,6 +8,9 @@ Simplified: topology hints are ignored. The Service `kubernetes` has no rules; p
 without them.
 """
 
+from collections.abc import Iterable
+
+from ..api.document import Document
 from ..api.resources.service import AFFINITY_TIMEOUT, API_ADDRESS
 from ..cni.dataplane import Policy
 from ..cni.packets import Endpoint
@@ -16,14 +19,14 @@ from ..kernel.clock import seconds
 SERVICE_LABEL = "kubernetes.io/service-name"
 
 
-def services_of(endpoint_slice: dict) -> tuple[str, ...]:
+def services_of(endpoint_slice: Document) -> tuple[str, ...]:
     """Return the key of the Service to which a slice belongs, if there is one."""
     metadata = endpoint_slice["metadata"]
     name = (metadata.get("labels") or {}).get(SERVICE_LABEL)
     return (f"{metadata['namespace']}/{name}",) if name else ()
 
 
-def endpoints_of(slices) -> tuple[Endpoint, ...]:
+def endpoints_of(slices: Iterable[Document]) -> tuple[Endpoint, ...]:
     """Return the usable endpoints of all slices of a Service, without duplicates, sorted by address (as
     text)."""
     ready: dict[str, str] = {}
@@ -45,7 +48,7 @@ def endpoints_of(slices) -> tuple[Endpoint, ...]:
     return tuple(Endpoint(address, chosen[address]) for address in sorted(chosen))
 
 
-def policy_of(service: dict) -> Policy | None:
+def policy_of(service: Document) -> Policy | None:
     """Return the session affinity and traffic policies of a Service, or None if it has none."""
     spec = service["spec"]
     affinity = (spec.get("sessionAffinityConfig") or {}).get("clientIP") or {}
@@ -59,7 +62,7 @@ def policy_of(service: dict) -> Policy | None:
     return policy if any(policy) else None
 
 
-def has_rules(service: dict) -> bool:
+def has_rules(service: Document) -> bool:
     """Return whether a Service needs rules. Headless Services, external names and `kubernetes` do not."""
     spec = service.get("spec") or {}
     return spec.get("type") != "ExternalName" and spec.get("clusterIP") not in ("None", API_ADDRESS)

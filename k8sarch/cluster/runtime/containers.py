@@ -8,7 +8,6 @@ exits if it is running.
 
 from dataclasses import dataclass, field
 from hashlib import blake2b
-from typing import Any
 
 from ..cni.address_plan import address_after
 from ..cni.dataplane import dataplane_of
@@ -18,6 +17,7 @@ from ..cni.routes import refuse, send_back
 from ..kernel.clock import Duration, Instant, ms, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.journal import Causes, merge
+from ..kernel.machine import Machine
 from .container_config import DEFAULT, ContainerConfig
 from .container_states import ABSENT, CREATE, EXIT, EXITED, RUNNING, START, next_state
 from .cpu_time import CpuTime
@@ -146,7 +146,7 @@ def container_id(uid: str, container: str, attempt: int) -> str:
 class Containers(Component):
     """The containers of a worker, by pod uid and by address."""
 
-    def __init__(self, machine, name: str) -> None:
+    def __init__(self, machine: Machine, name: str) -> None:
         super().__init__(machine, name)
         self.sandboxes: dict[str, Sandbox] = {}
         self.by_ip: dict[str, Sandbox] = {}
@@ -303,7 +303,7 @@ class Containers(Component):
         command.
         """
         sandbox, process = self.find(uid, container)
-        assert process is not None and process.state == RUNNING, f"{container} of {uid} does not run"
+        assert sandbox and process and process.state == RUNNING, f"{container} of {uid} does not run"
         programs = self.programs
         if task:
             output = programs.resume(sandbox, process, task, stdin, is_open)
@@ -468,7 +468,7 @@ class Containers(Component):
         self.send(f"{self.machine.name}/runtime", exit_of(sandbox.uid, process), (process.change,))
 
     def set_serving(
-        self, uid: str, process: Process, is_serving: bool, because: tuple[int, ...] | None = None
+        self, uid: str, process: Process, is_serving: bool, because: Causes | None = None
     ) -> None:
         """Set whether the process accepts requests, and notify its prober."""
         if process.is_serving != is_serving:
@@ -478,7 +478,7 @@ class Containers(Component):
 
     # Network
 
-    def receive(self, message, sender: str) -> None:
+    def receive(self, message: object, sender: str) -> None:
         match message:
             case Question():
                 self.handle_question(message)
@@ -499,7 +499,7 @@ class Containers(Component):
         if process is not None:
             process.prober = sender
         is_steady = True
-        if process is not None and process.state == RUNNING and answers_by_path(process, probe):
+        if sandbox and process and process.state == RUNNING and answers_by_path(process, probe):
             is_ok, output = self.programs.check(sandbox, process, probe)
             is_steady = is_ok and process.is_steady and not probe.command and probe.path != ALL_HEALTHY
         else:
@@ -640,6 +640,6 @@ def exit_of(uid: str, process: Process) -> ContainerExited:
     )
 
 
-def containers_of(component: Component) -> Any:
+def containers_of(component: Component) -> Containers:
     """Return the containers of the machine on which `component` runs."""
-    return component.machine.components["containers"]
+    return component.machine.component("containers", Containers)

@@ -7,13 +7,17 @@ Simplified: images share no layers.
 """
 
 from collections import deque
-from typing import Any
+from typing import TYPE_CHECKING, cast
 
 from ..cni.routes import cause_of_silence
 from ..kernel.clock import Instant, minutes, seconds
 from ..kernel.component import Component
+from ..kernel.journal import Causes
 from .facts import ImagePulled, ImagePullFailed, ImageRemoved
 from .messages import FetchImage, ImageLayers, ImagePresent, ImageRefused, PullImage
+
+if TYPE_CHECKING:
+    from .containers import Containers
 
 FILE = "images"
 AGE_MIN = minutes(2)  # imageMinimumGCAge
@@ -85,17 +89,17 @@ class ImageStore:
         component.disarm("image pull")
         file.sync(component, self.stored, None, (change, *because))
 
-    def stored(self, _) -> None:
+    def stored(self, _: None) -> None:
         """The image is on disk."""
         self.finish(self.component.world.because, True)
 
-    def remove_unused(self, because: tuple[int, ...]) -> None:
+    def remove_unused(self, because: Causes) -> None:
         """Remove the images that no container uses, except new ones.
 
         Source: pkg/kubelet/images/image_gc_manager.go (DeleteUnusedImages).
         """
         component = self.component
-        sandboxes = component.machine.components["containers"].sandboxes.values()
+        sandboxes = cast("Containers", component.machine.components["containers"]).sandboxes.values()
         used = {each.reference for sandbox in sandboxes for each in sandbox.processes.values()}
         for image in list(self.sizes):
             age = component.now - self.pulled.get(image, -AGE_MIN)
@@ -104,20 +108,20 @@ class ImageStore:
                 component.record(ImageRemoved(component.machine.name, image), because)
         component.file(FILE).replace(list(self.sizes.items()))
 
-    def timed_out(self, _) -> None:
+    def timed_out(self, _: None) -> None:
         """The registry did not answer in time."""
         registry = self.registry.partition("/")[0]
         self.pending_fetch = 0
         self.failed(f"dial tcp: lookup {registry}: i/o timeout", cause_of_silence(self.component, registry))
 
-    def failed(self, why: str, because: tuple[int, ...]) -> None:
+    def failed(self, why: str, because: Causes) -> None:
         """Record the failure and answer the request."""
         component = self.component
         image = self.waiting[0][0].image
         change = component.record(ImagePullFailed(component.machine.name, image, why), because)
         self.finish((change,), False, why)
 
-    def finish(self, because: tuple[int, ...], is_here: bool, why: str = "") -> None:
+    def finish(self, because: Causes, is_here: bool, why: str = "") -> None:
         """Answer the current request and start the next one."""
         message, sender, asked, _ = self.waiting.popleft()
         self.is_pulling = False
@@ -130,7 +134,7 @@ class ImageStore:
             )
         self.start_next()
 
-    def send_present(self, message: PullImage, sender: str, took: int, because: Any) -> None:
+    def send_present(self, message: PullImage, sender: str, took: int, because: Causes) -> None:
         """Report that the image is available."""
         present = ImagePresent(message.uid, message.container, message.image, took, self.sizes[message.image])
         self.component.send(sender, present, because)

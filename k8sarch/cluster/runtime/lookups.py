@@ -10,7 +10,9 @@ Simplified: the memory usage of a DNS server is proportional to the queries of t
 server does not run, no query gets an answer; a real node refuses one a second for each pod (icmp_ratelimit).
 """
 
-from typing import Any, NamedTuple
+from __future__ import annotations
+
+from typing import TYPE_CHECKING, NamedTuple
 
 from ..cni.address_plan import machine_of
 from ..cni.dataplane import dataplane_of
@@ -20,6 +22,10 @@ from ..cni.routes import cause_of_silence, is_silent
 from ..kernel.clock import Duration, ms, seconds
 from ..kernel.journal import Causes
 from .container_states import RUNNING
+
+if TYPE_CHECKING:
+    from .containers import Containers, Process, Sandbox
+
 
 PERIOD = seconds(10)
 NO_ANSWER = seconds(5)  # until the resolver asks again
@@ -32,22 +38,22 @@ class Lookup(NamedTuple):
     """The lookup of `name` for a request. `left`: the full names that are still to be tried. `is_second`:
     whether the first of them has been tried once without an answer."""
 
-    sandbox: Any
-    process: Any
+    sandbox: Sandbox
+    process: Process
     question: Question
     name: str
     left: tuple[str, ...]
     is_second: bool = False
 
 
-def names_to_try(sandbox: Any, process: Any, name: str) -> tuple[str, ...]:
+def names_to_try(sandbox: Sandbox, process: Process, name: str) -> tuple[str, ...]:
     """Return the full names that a resolver tries for a host outside the cluster. Only the last exists."""
     resolver = process.config.resolver or cluster_resolver(sandbox.pod.partition("/")[0])
     names = resolver.candidates(name)
     return tuple(names[: names.index(name.lower().rstrip(".")) + 1])
 
 
-def look_up(entry: tuple[Any, Lookup]) -> None:
+def look_up(entry: tuple[Containers, Lookup]) -> None:
     """Ask for one full name after the other. Then the request goes on, or it fails."""
     containers, lookup = entry
     took: Duration = 0
@@ -63,13 +69,13 @@ def look_up(entry: tuple[Any, Lookup]) -> None:
     containers.after(took, containers.call_next, lookup[:3])
 
 
-def give_up(entry: tuple[Any, Lookup]) -> None:
+def give_up(entry: tuple[Containers, Lookup]) -> None:
     """Fail a request because no DNS server answers."""
     containers, lookup = entry
     containers.fail_without_address(lookup.process, lookup.question, lookup.name)
 
 
-def ask(containers: Any, sandbox: Any, process: Any) -> Causes | None:
+def ask(containers: Containers, sandbox: Sandbox, process: Process) -> Causes | None:
     """Ask a DNS server for a full name. Returns None, or why there is no answer."""
     because = cause_of_silent_dns(containers, sandbox.ip)
     rules = dataplane_of(containers)
@@ -80,15 +86,19 @@ def ask(containers: Any, sandbox: Any, process: Any) -> Causes | None:
     machine = machine_of(endpoint.ip)
     if is_silent(containers, machine):
         return cause_of_silence(containers, machine)
-    return answer(containers.world.machines[machine].components["containers"], endpoint.ip, process.change)
+    return answer(
+        containers.world.machine(machine).component("containers", type(containers)),
+        endpoint.ip,
+        process.change,
+    )
 
 
-def answer(containers: Any, ip: str, asker: int) -> Causes | None:
+def answer(containers: Containers, ip: str, asker: int) -> Causes | None:
     """Count the queries to the DNS server with this address. Returns None, or why it does not run. `asker`:
     the change that started the program that asks."""
     sandbox = containers.by_ip.get(ip)
     process = None if sandbox is None else sandbox.server()
-    if process is None:
+    if sandbox is None or process is None:
         ended = (
             [each.change for each in sandbox.processes.values()] if sandbox else [containers.released.get(ip)]
         )

@@ -5,12 +5,12 @@ Simplified: only web servers for files and a few samples of the documentation re
 
 import posixpath
 import re
-from typing import Any
 
 from ..kernel.clock import seconds
 from .policy_server import RULES_FILE, log_line, reviewed
 from .root_files import ROOTS
 from .shell.files import Files
+from .surroundings import Surroundings
 
 ECHO = "\n\nHostname: {hostname}\n\nRequest Information:\n\tclient_address={client}\n\treal path={path}\n"
 WHOAMI = "Hostname: {hostname}\nIP: 127.0.0.1\nIP: {ip}\nRemoteAddr: {client}:41234\nGET {path} HTTP/1.1\n"
@@ -35,7 +35,7 @@ COLOUR = "/etc/greeter/colour"  # a file that the image greeter reads for each r
 
 
 def page(
-    surroundings: Any, files: Files, root: str, path: str, client: str, content: str = ""
+    surroundings: Surroundings, files: Files, root: str, path: str, client: str, content: str = ""
 ) -> tuple[int, str]:
     """Return the status and the body. `root`: the folder that the server was told to serve, or "".
     `content`: the body of the request."""

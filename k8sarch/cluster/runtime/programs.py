@@ -7,8 +7,10 @@ Simplified: `kubectl exec` and exec probes execute their command at once, and re
 that it takes.
 """
 
+from __future__ import annotations
+
 import re
-from typing import Any
+from typing import TYPE_CHECKING
 
 from ..api.resources.ingress import CONTROLLERS
 from ..cni.address_plan import machine_of
@@ -28,11 +30,15 @@ from .pages import ALL_HEALTHY, HEALTHY, page
 from .root_files import files_of_image
 from .shell.call import Call
 from .shell.commands import find_program
-from .shell.commands.network import HttpRequest, Reply
+from .shell.commands.network import HttpRequest, HttpResponse
 from .shell.files import VOLUME_BYTES_MAX, Files, Place, Space, Volume
-from .shell.task import Command, Input, Pipe
+from .shell.task import Command, Input, Pipe, Sink, Task
 from .shell.tasks import Tasks
 from .surroundings import Surroundings, has_command
+
+if TYPE_CHECKING:
+    from .containers import Containers, Process, Sandbox
+
 
 PASSED_ON = "passed on"  # replaces the host in requests of an ingress controller, which prevents a loop
 START_TIME = ms(20)  # until a new process executes its first instruction
@@ -73,7 +79,7 @@ def command_of(image: Image, config: ContainerConfig) -> tuple[str, ...]:
 class Programs:
     """The part of `Containers` that runs commands."""
 
-    def __init__(self, containers: Any) -> None:
+    def __init__(self, containers: Containers) -> None:
         self.containers = containers
         self.space = Space()
 
@@ -90,14 +96,14 @@ class Programs:
 
     # Starting and continuing
 
-    def start(self, sandbox: Any, process: Any) -> bool:
+    def start(self, sandbox: Sandbox, process: Process) -> bool:
         """Start the command of a container. Returns False if its image's server has to be started instead."""
         words = command_of(process.image, process.config)
         if not words:
             return False
         tasks = process.tasks = self.tasks(sandbox, process)
         source = Pipe(writers=1) if process.config.has_stdin else None
-        sinks = [source, process.log, process.log]
+        sinks: list[Sink] = [source, process.log, process.log]
         task = tasks.start(words, dict(process.config.env), process.config.working_dir, sinks)
         call = Call(tasks, task, list(words), None)
         if find_program(call, words[0]) is None:
@@ -112,24 +118,24 @@ class Programs:
         self.plan(sandbox, process, self.containers.now + START_TIME)
         return True
 
-    def plan(self, sandbox: Any, process: Any, wake: Instant | None) -> None:
+    def plan(self, sandbox: Sandbox, process: Process, wake: Instant | None) -> None:
         """Continue at `wake`, or earlier if an event happens."""
         if wake is not None and wake != process.wakes:
             delay = max(wake - self.containers.now, 0)
             self.containers.after(delay, self.wake, (sandbox, process, wake), (process.change,))
         process.wakes = wake
 
-    def wake(self, entry: tuple[Any, Any, Instant]) -> None:
+    def wake(self, entry: tuple[Sandbox, Process, Instant]) -> None:
         """Continue the tasks of a container that are due."""
         sandbox, process, wake = entry
         if process.state == RUNNING and process.wakes == wake:
             process.wakes = None
             self.go_on(sandbox, process)
 
-    def go_on(self, sandbox: Any, process: Any, why: str = "it ended by itself") -> None:
+    def go_on(self, sandbox: Sandbox, process: Process, why: str = "it ended by itself") -> None:
         """Execute the tasks of a container, and update its state."""
         containers, tasks = self.containers, process.tasks
-        if process.state != RUNNING:
+        if tasks is None or process.state != RUNNING:
             return
         wake = tasks.run(containers.now)
         if 1 not in tasks.tasks:
@@ -140,19 +146,19 @@ class Programs:
             containers.set_serving(sandbox.uid, process, bool(process.ports))
         self.plan(sandbox, process, wake)
 
-    def signal(self, sandbox: Any, process: Any, why: str) -> None:
+    def signal(self, sandbox: Sandbox, process: Process, why: str) -> None:
         """Send SIGTERM to the first process of a container."""
-        process.tasks.signal(1, "TERM")
+        self.tasks(sandbox, process).signal(1, "TERM")
         self.go_on(sandbox, process, why)
 
-    def tasks(self, sandbox: Any, process: Any) -> Tasks:
+    def tasks(self, sandbox: Sandbox, process: Process) -> Tasks:
         """Return the tasks of a container, or new ones if it runs the server of its image."""
         if process.tasks is not None:
             return process.tasks
         surroundings = Surroundings(self.containers, sandbox, process)
         return Tasks(surroundings, self.files(sandbox, process), self.containers.now)
 
-    def termination_message(self, process: Any) -> str:
+    def termination_message(self, process: Process) -> str:
         """Return the termination message of an ended container."""
         path = process.config.message_path
         if process.files is not None and process.files.is_file(path) and process.files.read(path):
@@ -165,7 +171,7 @@ class Programs:
     # Commands in a running container
 
     def execute(
-        self, sandbox: Any, process: Any, command: tuple[str, ...], stdin: str, is_open: bool = False
+        self, sandbox: Sandbox, process: Process, command: tuple[str, ...], stdin: str, is_open: bool = False
     ) -> Output:
         """Run a command for at most an hour: to its end, or until it waits for input that can still come."""
         tasks = self.tasks(sandbox, process)
@@ -184,19 +190,21 @@ class Programs:
             return Output("", f"{failed}{missing(command[0] if command else '')}: unknown\n", NOT_EXECUTABLE)
         return self.advance(sandbox, process, task, (source, output, errors))
 
-    def resume(self, sandbox: Any, process: Any, number: int, stdin: str, is_open: bool) -> Output:
+    def resume(self, sandbox: Sandbox, process: Process, number: int, stdin: str, is_open: bool) -> Output:
         """Give more input to a command that waits for it."""
         tasks = process.tasks
         streams = None if tasks is None else tasks.open.pop(number, None)
-        if streams is None or number not in tasks.tasks:
+        if tasks is None or streams is None or number not in tasks.tasks:
             return Output("", "", 137)
         streams[0].text += stdin
         streams[0].writers = int(is_open)
         return self.advance(sandbox, process, tasks.tasks[number], streams)
 
-    def advance(self, sandbox: Any, process: Any, task: Any, streams: tuple[Pipe, Pipe, Pipe]) -> Output:
+    def advance(
+        self, sandbox: Sandbox, process: Process, task: Task, streams: tuple[Pipe, Pipe, Pipe]
+    ) -> Output:
         """Let a command go on. Returns what it prints."""
-        tasks, (source, output, errors) = process.tasks, streams
+        tasks, (source, output, errors) = self.tasks(sandbox, process), streams
         began = now = self.containers.now
         printed, complaints, size = [], [], 0
         for _ in range(EXEC_PAUSES_MAX):
@@ -221,19 +229,21 @@ class Programs:
         self.go_on(sandbox, process, "a command in the container ended it")
         return Output("".join(printed), "".join(complaints), status, now - began)
 
-    def waits_for_lines(self, process: Any) -> bool:
+    def waits_for_lines(self, process: Process) -> bool:
         """Return whether the first process of a container is waiting for input."""
         first = None if process.tasks is None else process.tasks.tasks.get(1)
         return first is not None and first.reads is not None and first.needs_input
 
-    def type_text(self, sandbox: Any, process: Any, text: str) -> None:
+    def type_text(self, sandbox: Sandbox, process: Process, text: str) -> None:
         """Write to the standard input of the first process of a container."""
-        process.tasks.tasks[1].reads.text += text
+        stdin = self.tasks(sandbox, process).tasks[1].reads
+        assert stdin is not None, "see waits_for_lines"
+        stdin.text += text
         self.go_on(sandbox, process, "it was ended from its terminal")
 
     # Files
 
-    def files(self, sandbox: Any, process: Any) -> Files:
+    def files(self, sandbox: Sandbox, process: Process) -> Files:
         """Return the file system of a container."""
         if process.files is None:
             own = Volume()
@@ -252,10 +262,11 @@ class Programs:
             process.files = Files(own, places, self.space, config.user.id == 0, config.has_fixed_root)
         return process.files
 
-    def update_control_group(self, process: Any) -> None:
+    def update_control_group(self, process: Process) -> None:
         """Write the files in which the kernel reports the usage and the limits of a container."""
         config, used = process.config, process.used_memory
         quota = process.cpu.budget if config.cpu_limit else "max"
+        assert process.files is not None, "the container has tasks, and so files"
         process.files.places[-1].volume.contents.update(
             {
                 f"{CONTROL_GROUP}cpu.max": f"{quota} {PERIOD}\n",
@@ -265,7 +276,7 @@ class Programs:
             }
         )
 
-    def volume(self, sandbox: Any, mount: Mount) -> Volume:
+    def volume(self, sandbox: Sandbox, mount: Mount) -> Volume:
         """Return a volume of the pod, of this machine, or of the storage shared by all machines."""
         if mount.files or mount.volume.startswith("pod "):
             volume = sandbox.volumes.setdefault(mount.volume, Volume())
@@ -289,10 +300,13 @@ class Programs:
 
     # Requests
 
+    def containers_at(self, ip: str) -> Containers | None:
+        """Return the containers of the machine that has a pod's address; None if it has no power."""
+        return self.containers.world.process_as(f"{machine_of(ip)}/containers", type(self.containers))
+
     def server_at(self, ip: str, port: int) -> tuple[Files, ContainerConfig] | None:
         """Return the files and the configuration of the container that serves a port of a pod."""
-        machine = self.containers.world.machines.get(machine_of(ip))
-        containers = None if machine is None else machine.components.get("containers")
+        containers = self.containers_at(ip)
         if containers is None or ip not in containers.by_ip:
             return None
         sandbox = containers.by_ip[ip]
@@ -301,29 +315,34 @@ class Programs:
                 return containers.programs.files(sandbox, process), process.config
         return None
 
-    def ask_pod(self, ip: str, port: int, client: str, path: str, host: str = "", content: str = "") -> Reply:
+    def ask_pod(
+        self, ip: str, port: int, client: str, path: str, host: str = "", content: str = ""
+    ) -> HttpResponse:
         """Send a request to a pod on any machine. `host`: the Host header."""
-        machine = self.containers.world.machines.get(machine_of(ip))
-        containers = None if machine is None else machine.components.get("containers")
+        containers = self.containers_at(ip)
         return (
-            Reply(error=REFUSED)
+            HttpResponse(error=REFUSED)
             if containers is None
             else containers.programs.respond(ip, port, client, path, host, content)
         )
 
-    def ask_service(self, surroundings: Surroundings, name: str) -> Reply:
+    def ask_service(self, surroundings: Surroundings, name: str) -> HttpResponse:
         """Send a request to the first port of a Service in the namespace of a container."""
         namespace = surroundings.sandbox.pod.partition("/")[0]
         service = dataplane_of(self.containers).services.get(f"{namespace}/{name}")
         if service is None:
-            return Reply(error=REFUSED)
+            return HttpResponse(error=REFUSED)
         port = service.document["spec"]["ports"][0]["port"]
         return surroundings.fetch(HttpRequest(name, port, HEALTHY))
 
-    def respond(self, ip: str, port: int, client: str, path: str, host: str = "", content: str = "") -> Reply:
+    def respond(
+        self, ip: str, port: int, client: str, path: str, host: str = "", content: str = ""
+    ) -> HttpResponse:
         """Answer a request to a pod of this machine."""
         sandbox = self.containers.by_ip.get(ip)
-        for process in sandbox.processes.values() if sandbox is not None else ():
+        if sandbox is None:
+            return HttpResponse(error=TIMED_OUT)
+        for process in sandbox.processes.values():
             if process.is_serving and CONTROLLERS.search(process.reference) and port in (80, 443):
                 unknown = "404 page not found" if process.image.name == "traefik" else "default backend - 404"
                 return self.pass_on(ip, host.partition(":")[0], path, unknown)
@@ -337,7 +356,7 @@ class Programs:
                 if (name := process.setting("LOOKS_UP")) and path not in (HEALTHY, ALL_HEALTHY):
                     names = names_to_try(sandbox, process, name)
                     if any(ask(self.containers, sandbox, process) is not None for _ in names):
-                        return Reply(502, f"cannot look up {name}\n", took=took + LOOKUP_TIMEOUT)
+                        return HttpResponse(502, f"cannot look up {name}\n", took=took + LOOKUP_TIMEOUT)
                     took += len(names) * ANSWER_TIME
                 if path == ALL_HEALTHY and process.image.calls:
                     asked = self.ask_service(surroundings, process.image.calls)
@@ -347,10 +366,10 @@ class Programs:
                 if process.image.program in ("nginx", "httpd"):
                     line = f'{client} - - "GET {path} HTTP/1.1" {status} {len(text)} "-" "-"\n'
                     process.log.write(self.containers.now, line)
-                return Reply(status, text, took=took)
-        return Reply(error=TIMED_OUT if sandbox is None else REFUSED)
+                return HttpResponse(status, text, took=took)
+        return HttpResponse(error=REFUSED)
 
-    def check(self, sandbox: Any, process: Any, probe: Probe) -> tuple[bool, str]:
+    def check(self, sandbox: Sandbox, process: Process, probe: Probe) -> tuple[bool, str]:
         """Answer a probe. Returns whether it succeeded, and the error message.
 
         Source: pkg/probe/http, tcp and exec.
@@ -377,13 +396,13 @@ class Programs:
         is_ok = 200 <= reply.status < 400
         return is_ok, "" if is_ok else f"HTTP probe failed with statuscode: {reply.status}"
 
-    def pass_on(self, ip: str, host: str, path: str, unknown: str) -> Reply:
+    def pass_on(self, ip: str, host: str, path: str, unknown: str) -> HttpResponse:
         """Respond as an ingress controller: pass the request to the Service for its host and path. `unknown`:
         the answer if there is none."""
         node = dataplane_of(self.containers)
         found = None if host == PASSED_ON else backend_for(node.ingresses.values(), host, path)
         if found is None or "service" not in found[1]:
-            return Reply(404, unknown)
+            return HttpResponse(404, unknown)
         namespace, target = found[0], found[1]["service"]
         service = node.services.get(f"{namespace}/{target['name']}")
         port = None if service is None else service.port(target["port"])
@@ -391,10 +410,10 @@ class Programs:
             reached = connect(self.containers, ip, service.cluster_ip, port)
             if not reached.error:
                 reply = self.ask_pod(reached.ip, reached.port, ip, path, PASSED_ON)
-                return Reply(502, "502 Bad Gateway") if reply.error else reply
-        return Reply(503, "503 Service Temporarily Unavailable")
+                return HttpResponse(502, "502 Bad Gateway") if reply.error else reply
+        return HttpResponse(503, "503 Service Temporarily Unavailable")
 
-    def listens(self, sandbox: Any, process: Any, port: int) -> bool:
+    def listens(self, sandbox: Sandbox, process: Process, port: int) -> bool:
         """Return whether a server listens on a port. Its ports are those of its image, and all numbers in its
         arguments, the variable PORT and the configuration of nginx."""
         ports = process.ports or process.image.ports
@@ -410,7 +429,7 @@ class Programs:
         return str(port) in re.findall(r"\d{1,5}", words)
 
 
-def web_root(process: Any) -> str:
+def web_root(process: Process) -> str:
     """Return the folder that a command such as `httpd -h` serves, or ""."""
     tasks = process.tasks.tasks.values() if process.tasks else ()
     return next((task.variables.get("WEB_ROOT", "") for task in tasks if task.ports), "")

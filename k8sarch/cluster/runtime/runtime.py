@@ -9,6 +9,7 @@ Source: cri-api, runtime.v1; containerd with one shim for each pod.
 
 from ..kernel.clock import ms
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
+from ..kernel.machine import Machine
 from .container_states import RUNNING
 from .containers import containers_of, exit_of
 from .image_store import ImageStore
@@ -39,12 +40,12 @@ START_LATENCY = ms(150)  # snapshot, create and start
 class Runtime(Component):
     """Executes the kubelet's requests."""
 
-    def __init__(self, machine, name: str, registry: str = REGISTRY) -> None:
+    def __init__(self, machine: Machine, name: str, registry: str = REGISTRY) -> None:
         super().__init__(machine, name)
         self.images = ImageStore(self, registry)
         self.listener = ""  # address of the kubelet that last sent ListPods; it receives all exits
 
-    def receive(self, message, sender: str) -> None:
+    def receive(self, message: object, sender: str) -> None:
         match message:
             case RunPodSandbox():
                 self.after(SANDBOX_LATENCY, self.run_sandbox, (message, sender))

@@ -3,11 +3,13 @@
 Simplified: all hosts on the internet exist, and answer with a page that contains their name.
 """
 
+from __future__ import annotations
+
 import re
 from collections.abc import Iterable, Mapping
 from datetime import datetime, timedelta
 from types import MappingProxyType
-from typing import Any
+from typing import TYPE_CHECKING
 
 from ..api.resources.service import API_PORT, api_server_address
 from ..api.times import EPOCH
@@ -30,8 +32,13 @@ from .container_config import ContainerConfig, User
 from .facts import NameLookedUp
 from .image import Image
 from .log import Log
-from .shell.commands.network import UNKNOWN_HOST, HttpRequest, Reply
+from .shell.call import Program
+from .shell.commands.network import UNKNOWN_HOST, HttpRequest, HttpResponse
 from .shell.files import Files
+
+if TYPE_CHECKING:
+    from .containers import Containers, Process, Sandbox
+
 
 COMMON = """[ arch awk base64 basename cat chgrp chmod chown cp cut date dd df dirname du echo egrep env
 expr fallocate false fgrep find grep head hostname id install kill ln ls md5sum mkdir mktemp mount mv nice
@@ -85,9 +92,9 @@ class Surroundings:
     """The container and its network, as its commands see them."""
 
     __slots__ = ("containers", "sandbox", "process")
-    own_programs: Mapping[str, Any] = MappingProxyType({})  # those that no other machine has
+    own_programs: Mapping[str, Program] = MappingProxyType({})  # those that no other machine has
 
-    def __init__(self, containers: Any, sandbox: Any, process: Any) -> None:
+    def __init__(self, containers: Containers, sandbox: Sandbox, process: Process) -> None:
         self.containers = containers
         self.sandbox = sandbox
         self.process = process
@@ -250,12 +257,12 @@ class Surroundings:
             return reached.error
         return self.containers.programs.server_at(reached.ip, reached.port) or REFUSED
 
-    def fetch(self, request: HttpRequest) -> Reply:
+    def fetch(self, request: HttpRequest) -> HttpResponse:
         """Send an HTTP request."""
         host, port, path = request.host, request.port, request.path
         _, addresses = self.look_up(host)
         if not addresses:
-            return Reply(error=UNKNOWN_HOST, took=0 if self.has_dns else LOOKUP_TIMEOUT)
+            return HttpResponse(error=UNKNOWN_HOST, took=0 if self.has_dns else LOOKUP_TIMEOUT)
         address = addresses[0]
         if address.startswith("127."):
             reply = self.containers.programs.respond(self.ip, port, self.ip, path, "", request.content)
@@ -264,16 +271,20 @@ class Surroundings:
             # policies apply after the address of a Service was replaced
             target = API_ENDPOINT if address == API_SERVER else (address, port)
             if not self.may_leave(*target):
-                return Reply(error=TIMED_OUT, address=address)
+                return HttpResponse(error=TIMED_OUT, address=address)
         if address == OUTSIDE:
             text = f"<!DOCTYPE html>\n<title>{host}</title>\n"
-            return Reply(200 if port in (80, 443) else 0, text, address=address, took=ms(50))
+            return HttpResponse(200 if port in (80, 443) else 0, text, address=address, took=ms(50))
         if address == API_SERVER and port == 443:
             answer = read_api(self.containers.world, path, request.token, request.method)
-            return Reply(*answer, address=address, took=ms(5)) if answer else Reply(error=TIMED_OUT)
+            return (
+                HttpResponse(*answer, address=address, took=ms(5))
+                if answer
+                else HttpResponse(error=TIMED_OUT)
+            )
         reached = connect(self.containers, self.ip, address, port)
         if reached.error:
-            return Reply(error=reached.error, address=address, took=ms(1))
+            return HttpResponse(error=reached.error, address=address, took=ms(1))
         named, content = request.named or host, request.content
         programs = self.containers.programs
         reply = programs.ask_pod(reached.ip, reached.port, self.ip, path, named, content)

@@ -18,6 +18,7 @@ from itertools import chain
 from operator import add, itemgetter
 from typing import Any, NamedTuple
 
+from ..api.document import Document
 from ..kernel.rng import Rng
 from .snapshot import UNKNOWN, NodeInfo, PodInfo, Results, Snapshot
 from .volumes import Volumes
@@ -55,8 +56,8 @@ class Cycle:
         self,
         snapshot: Snapshot,
         nodes: list[NodeInfo],
-        services: dict[str, dict],
-        replica_sets: dict[str, dict],
+        services: dict[str, Document],
+        replica_sets: dict[str, Document],
         volumes: Volumes,
     ) -> None:
         self.snapshot = snapshot
@@ -287,6 +288,6 @@ def first_refusal(pod: PodInfo, node: NodeInfo, cycle: Cycle, filters: list[Plug
     return None
 
 
-def rank(row: tuple) -> tuple[int, str]:
+def rank(row: tuple[str, int, object]) -> tuple[int, str]:
     """Sort key: highest total first, then by name."""
     return -row[1], row[0]

@@ -10,7 +10,7 @@ Simplified: the informers run only on the leader (upstream: DelayCacheUntilActiv
 millisecond.
 """
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from ..api.conditions import find_condition, with_condition
 from ..api.document import Document, get, key_of, replaced, split_key
@@ -24,6 +24,7 @@ from ..client.leader_election import LeaderElection
 from ..kernel.clock import minutes, ms, seconds
 from ..kernel.component import Component
 from ..kernel.journal import Causes, merge
+from ..kernel.machine import Machine
 from .facts import BindingFailed, PodScheduledTo, PodsPreempted, PodUnschedulable
 from .framework import Choice, Cycle, Framework, NoFit, Verdict
 from .plugins import PLUGINS
@@ -55,7 +56,7 @@ class Decided(NamedTuple):
 class Scheduler(Component):
     """One scheduler process. Only the holder of the Lease schedules pods."""
 
-    def __init__(self, machine, name: str, balancer: str = BALANCER) -> None:
+    def __init__(self, machine: Machine, name: str, balancer: str = BALANCER) -> None:
         super().__init__(machine, name)
         self.client = Client(self, "system:kube-scheduler", balancer)
         self.election = LeaderElection(self.client, LEASE, self.begin, self.end)
@@ -83,7 +84,7 @@ class Scheduler(Component):
         """Release the Lease (ReleaseOnCancel in cmd/kube-scheduler/app/options/options.go)."""
         self.election.release()
 
-    def receive(self, message: Any, sender: str) -> None:
+    def receive(self, message: object, sender: str) -> None:
         taken = self.client.takes(message, sender)
         assert taken, f"{self.address} cannot be sent {message!r}"
 
@@ -209,7 +210,7 @@ class Scheduler(Component):
             and self.snapshot.placed.get(key_of(pod)) is None
         )
 
-    def retry_pods(self, event: str, because: tuple[int, ...]) -> None:
+    def retry_pods(self, event: str, because: Causes) -> None:
         """Retry the pods that `event` may have made schedulable."""
         if self.queue.states and self.queue.retry_pods(event, self.retry_on, self.world.now, because):
             self.start_cycle()
@@ -493,7 +494,7 @@ class Scheduler(Component):
             because=(number,),
         )
 
-    def flush(self, _) -> None:
+    def flush(self, _: None) -> None:
         """Retry the pods that have been unschedulable for five minutes."""
         if self.queue.flush(self.world.now):
             self.start_cycle()

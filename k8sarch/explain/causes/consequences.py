@@ -86,7 +86,7 @@ def sizes_of(records: Records, below: list[Change], root: Change) -> dict[int, i
 
 def kind_of(change: Change) -> str:
     """Return the kind of change, for the counts."""
-    fact: Any = change.fact
+    fact = change.fact
     if is_stored(change):
         if fact.routine:
             return "routine writes"

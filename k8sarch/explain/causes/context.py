@@ -4,6 +4,7 @@ from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
+from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.api.resources import BY_PLURAL
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.journal import Change, Journal
@@ -32,7 +33,7 @@ class Answer:
 
 # The records of the last journal, because a page asks many times between two changes. This cache belongs to
 # the process and does not influence answers.
-LAST: list[tuple[tuple, Records]] = []
+LAST: list[tuple[tuple[object, ...], Records]] = []
 
 
 def records_of(journal: Journal, hides: bool = False) -> Records:
@@ -57,7 +58,7 @@ class Context:
         self.records = records or records_of(cluster.world.journal)
 
     @cached_property
-    def stored(self) -> dict[str, dict[str, dict]]:
+    def stored(self) -> dict[str, dict[str, Document]]:
         """Map plural → key → document, from the etcd member that has applied the most."""
         return {
             plural: {
@@ -69,7 +70,7 @@ class Context:
             for plural in BY_PLURAL
         }
 
-    def object(self, resource: str, key: str) -> dict | None:
+    def object(self, resource: str, key: str) -> Document | None:
         return self.stored.get(resource, {}).get(key)
 
     def change(self, change: Change | None) -> int:

@@ -5,11 +5,16 @@ A table is {kind, title, head, rows, notes, mark}. Cells are text. `mark` is the
 None.
 """
 
+from collections.abc import Iterable
 from typing import Any
 
 from k8sarch.cluster.apiserver.admission import plugin_names
+from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused
 from k8sarch.cluster.apiserver.stages import STAGES, is_read_first
+from k8sarch.cluster.controllers.facts import PlanMade
+from k8sarch.cluster.etcd.facts import LeaderElected
 from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.scheduler.facts import PodScheduledTo
 
 from ..records.differences import differences
 from .fields import shown
@@ -41,7 +46,7 @@ def table(
 def evidence_of(records: Records, change: Change, plan: Change | None = None) -> list[Table]:
     """Return the tables for a link, the most important first."""
     found = [*evidence_of(records, plan)] if plan is not None else []
-    fact: Any = change.fact
+    fact = change.fact
     if is_stored(change):
         changed = diff(records, change)
         return [*found, *([changed] if changed else []), *request(change), *round_(records, change)]
@@ -62,7 +67,7 @@ def evidence_of(records: Records, change: Change, plan: Change | None = None) ->
 # The scheduler
 
 
-def scores(fact: Any) -> list[Table]:
+def scores(fact: PodScheduledTo) -> list[Table]:
     """Return a table of nodes and plugins, with each score times its weight, and a table of the refused
     nodes."""
     rows, found = [], []
@@ -95,7 +100,7 @@ def scores(fact: Any) -> list[Table]:
     return found
 
 
-def refusals(verdicts: Any, title: str) -> Table:
+def refusals(verdicts: Iterable[Iterable[str]], title: str) -> Table:
     """Return a table of nodes, plugins and reasons."""
     return table("refusals", title, ["node", "plugin", "reason"], [list(verdict) for verdict in verdicts])
 
@@ -105,7 +110,7 @@ def refusals(verdicts: Any, title: str) -> Table:
 
 def comparison(change: Change) -> Table:
     """Return what a controller compared, and its steps."""
-    fact: Any = change.fact
+    fact: PlanMade = change.fact
     rows = [[what, desired, observed] for what, desired, observed in fact.compared]
     steps = [
         f"{verb} {resource}{f' {name}' if name else ''}{f' × {count}' if count > 1 else ''}"
@@ -127,7 +132,7 @@ def comparison(change: Change) -> Table:
 
 def request(change: Change) -> list[Table]:
     """Return the stages that a write has passed."""
-    fact: Any = change.fact
+    fact: ObjectStored = change.fact
     if not fact.request:
         return []
     client, server, verb, resource, asked, agent = fact.request
@@ -159,7 +164,7 @@ def request(change: Change) -> list[Table]:
 
 def round_(records: Records, change: Change) -> list[Table]:
     """Return the log entry, and the members that had it when it was committed."""
-    fact: Any = change.fact
+    fact: ObjectStored = change.fact
     if not fact.round:
         return []
     term, index, leader, holders = fact.round
@@ -181,7 +186,7 @@ def round_(records: Records, change: Change) -> list[Table]:
 
 def votes(records: Records, change: Change) -> Table:
     """Return who voted for a leader, and when."""
-    fact: Any = change.fact
+    fact: LeaderElected = change.fact
     given = {
         other.fact.member: other.at
         for other in records.of_fact("VoteGranted")
@@ -211,7 +216,7 @@ def votes(records: Records, change: Change) -> Table:
 
 def refused(change: Change) -> Table:
     """Return the stages that a refused write has passed, and the one that refused it."""
-    fact: Any = change.fact
+    fact: RequestRefused = change.fact
     ended, _, plugin = fact.stage.partition(": ")
     rows = []
     for stage in STAGES:
@@ -240,7 +245,7 @@ def refused(change: Change) -> Table:
 
 def diff(records: Records, change: Change) -> Table | None:
     """Return the fields that differ from the previous revision."""
-    fact: Any = change.fact
+    fact: ObjectStored = change.fact
     if fact.verb != "updated":
         return None
     before = records.version_before(change)

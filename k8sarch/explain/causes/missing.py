@@ -2,10 +2,14 @@
 
 from typing import Any
 
+from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.api.resources import Pod
 from k8sarch.cluster.api.selectors import from_map, selects
+from k8sarch.cluster.apiserver.facts import ObjectStored
 from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.scheduler.facts import PodUnschedulable
 from k8sarch.cluster.scheduler.queue import back_off
+from k8sarch.cluster.scheduler.scheduler import Scheduler
 
 from .context import Answer, Context
 from .evidence import refusals, table
@@ -17,7 +21,7 @@ from .words import capital, counted, listed, program, seconds_of
 OURS = "default-scheduler"
 
 
-def unschedulable(context: Context, key: str, document: dict | None) -> Answer:
+def unschedulable(context: Context, key: str, document: Document | None) -> Answer:
     """Explain why a pod has no node."""
     if document is None:
         return Answer(f"Why does {key} have no node?", missing=f"There is no pod {key} now.")
@@ -44,7 +48,7 @@ def unschedulable(context: Context, key: str, document: dict | None) -> Answer:
         return without_scheduler(context, key, answer)
     verdict = last_verdict(context, key)
     if verdict is not None and name_of(verdict) == "PodUnschedulable":
-        fact: Any = verdict.fact
+        fact: PodUnschedulable = verdict.fact
         answer.message = f"No node can take it: {fact.message}"
         answer.tables.append(refusals(fact.refusals, "Each node, and the plugin that refused it"))
         answer.number = verdict.number
@@ -82,7 +86,7 @@ def without_scheduler(context: Context, key: str, answer: Answer) -> Answer:
     return answer
 
 
-def place_in_queue(context: Context, scheduler: Any, key: str) -> str:
+def place_in_queue(context: Context, scheduler: Scheduler, key: str) -> str:
     """Describe the position of a pod in the scheduler's queue."""
     queue = scheduler.queue
     place, pod = queue.states.get(key), queue.pods.get(key)
@@ -90,13 +94,13 @@ def place_in_queue(context: Context, scheduler: Any, key: str) -> str:
     if not scheduler.is_ready():
         return f"{capital(program(scheduler.address))} leads and has not read everything yet."
     match place:
-        case "unschedulable":
+        case "unschedulable" if pod:
             return (
                 "It waits for five minutes, or for a change that could satisfy one of these plugins: "
                 f"{listed(list(pod.refused_by))}; "
                 f"the scheduler has tried {counted(pod.attempts, 'time')}, last at {seconds_of(pod.tried)}."
             )
-        case "backing off" | "failed":
+        case "backing off" | "failed" if pod:
             left = max(pod.tried + back_off(pod.attempts) - now, 0)
             return f"It is in back-off after {counted(pod.attempts, 'attempt')}, for {seconds_of(left)} more."
         case "active":
@@ -142,7 +146,7 @@ def missing_endpoint(context: Context, service: str, pod: str) -> Answer:
 
 def is_slice_of(change: Change, service: str) -> bool:
     """Whether the change stored a slice of that Service."""
-    fact: Any = change.fact
+    fact: ObjectStored = change.fact
     if fact.resource != "endpointslices":
         return False
     labels = fact.document["metadata"].get("labels") or {}
@@ -160,7 +164,7 @@ def start_of_readiness(slices: list[Change], pod: str, ready: bool) -> int:
 
 
 def why_never_listed(
-    context: Context, document: dict, service: str, found: dict, pod: str, answer: Answer
+    context: Context, document: Document, service: str, found: Document, pod: str, answer: Answer
 ) -> Answer:
     """Explain why no slice ever listed a pod."""
     selector = document["spec"].get("selector") or {}

@@ -1,11 +1,14 @@
 """Answers the questions about each kind of thing: finds the change that gave it its state, and adds other
 facts."""
 
-from typing import Any
+from typing import Any, cast
 
 from k8sarch.cluster.api.conditions import condition_status
 from k8sarch.cluster.api.pod_state import FINISHED_PHASES, is_ready
 from k8sarch.cluster.api.resources import BY_PLURAL
+from k8sarch.cluster.apiserver.facts import ObjectStored
+from k8sarch.cluster.client.leader_election import Candidate
+from k8sarch.cluster.etcd.facts import LeaderElected
 from k8sarch.cluster.kernel.journal import Change
 
 from .context import Answer, Context, UnknownReference
@@ -211,7 +214,7 @@ def leader(context: Context, of: str) -> Answer:
     """Explain the last change of leadership, of etcd or of a lease."""
     if of == "etcd":
         change = context.records.last("LeaderElected")
-        fact: Any = change.fact if change else None
+        fact: LeaderElected | None = change.fact if change else None
         title = (
             f"Why does etcd on {fact.member.partition('/')[0]} lead term {fact.term}?"
             if fact
@@ -219,7 +222,7 @@ def leader(context: Context, of: str) -> Answer:
         )
         answer = Answer(title, context.change(change))
         leads = context.view.etcd_leader()
-        if change is None or (leads is not None and leads == fact.member.partition("/")[0]):
+        if fact is None or (leads is not None and leads == fact.member.partition("/")[0]):
             return answer
         lost = context.records.last("LeaderSteppedDown", "LeaderLost")
         answer = Answer(
@@ -228,14 +231,15 @@ def leader(context: Context, of: str) -> Answer:
         )
     elif of in ("kube-scheduler", "kube-controller-manager"):
         change = context.records.last(*LEASE_FACTS, lease=of)
-        last: Any = change.fact if change else None
         if change is None or name_of(change) == "LeadershipLost":
             answer = Answer(f"Why does nobody lead {of}?", context.change(change))
-        elif is_leading(context, last.leader):
-            answer = Answer(f"Why does {program(last.leader)} lead {of}?", context.change(change))
+        elif is_leading(context, change.fact.leader):
+            answer = Answer(f"Why does {program(change.fact.leader)} lead {of}?", context.change(change))
         else:
             changes = context.world.state_changes
-            number = max(changes.get(name, 0) for name in (last.leader, last.leader.partition("/")[0]))
+            number = max(
+                changes.get(name, 0) for name in (change.fact.leader, change.fact.leader.partition("/")[0])
+            )
             answer = Answer(f"Why does nobody lead {of}?", number)
             answer.waits = waits(context, (of,))
     else:
@@ -249,7 +253,7 @@ def leader(context: Context, of: str) -> Answer:
 
 def is_leading(context: Context, address: str) -> bool:
     """Whether the process holds its Lease and acts as leader."""
-    process: Any = context.world.process(address)
+    process = cast("Candidate | None", context.world.process(address))
     return process is not None and process.election.leads
 
 
@@ -285,7 +289,7 @@ def versions(context: Context) -> list[tuple[tuple[str, str], list[Change]]]:
 
 def service_of(change: Change) -> str:
     """Return the Service that a slice belongs to."""
-    fact: Any = change.fact
+    fact: ObjectStored = change.fact
     name = (fact.document["metadata"].get("labels") or {}).get("kubernetes.io/service-name")
     return f"{fact.namespace}/{name}"
 
@@ -347,7 +351,7 @@ def field_answer(context: Context, resource: str, key: str, path: str) -> Answer
         else f"Why does {kind} {key} have no {path}?"
     )
     answer = Answer(title, setter.number)
-    fact: Any = setter.fact
+    fact: ObjectStored = setter.fact
     if setter is alive[0] and fact.verb != "created":
         answer.message = (
             f"It had this value already in rev {fact.revision} at {seconds_of(setter.at)}, the oldest that "
@@ -371,7 +375,7 @@ def field_answer(context: Context, resource: str, key: str, path: str) -> Answer
 def history(alive: list[Change], parts: list[str]) -> list[list[str]]:
     """Return the last twelve values of a field, newest first."""
     rows: list[list[str]] = []
-    last: Any = None
+    last: object = None
     for version in alive:
         value = value_at(version.fact.document, parts)
         if not rows or value != last:

@@ -3,6 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
+from k8sarch.cluster.apiserver.facts import ObjectStored
 from k8sarch.cluster.kernel.clock import Instant
 from k8sarch.cluster.kernel.journal import Change
 
@@ -20,7 +21,7 @@ def is_stored(change: Change) -> bool:
     return name_of(change) in STORED
 
 
-def key_of(fact: Any) -> str:
+def key_of(fact: ObjectStored) -> str:
     """Return namespace/name of the object that a fact stored, or only its name."""
     return f"{fact.namespace}/{fact.name}" if fact.namespace else fact.name
 
@@ -45,7 +46,7 @@ class Records:
         self.children: dict[int, list[int]] | None = None
         self.versions: dict[tuple[str, str], list[int]] | None = None
         self.by_name: dict[str, list[Change]] | None = None
-        self.answers: dict[tuple, Any] = {}  # cache of repeated questions about the same changes
+        self.answers: dict[tuple[object, ...], Any] = {}  # cache of repeated questions about the same changes
 
     def find(self, number: int) -> Change | None:
         """Return the change with that number; None if it does not exist or is no longer kept."""
@@ -94,14 +95,14 @@ class Records:
             self.versions = {}
             for change in self.changes.values():
                 if is_stored(change):
-                    fact: Any = change.fact
+                    fact: ObjectStored = change.fact
                     self.versions.setdefault((fact.resource, key_of(fact)), []).append(change.number)
         return [self.changes[number] for number in self.versions.get((resource, key), ())]
 
     def version_before(self, change: Change) -> Change | None:
         """Return the previous revision of the same object, if it is kept and the object was not recreated in
         between."""
-        fact: Any = change.fact
+        fact: ObjectStored = change.fact
         before = None
         for version in self.versions_of(fact.resource, key_of(fact)):
             if version.number >= change.number:

@@ -5,9 +5,10 @@ The rules that applied are the node's last RulesSynced before the end of the req
 tell which pod had which address.
 """
 
-from typing import Any
-
+from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.outside.facts import RequestAnswered, RequestFailed
+from k8sarch.cluster.proxy.facts import RulesSynced
 
 from .context import Answer, Context
 from .evidence import table
@@ -31,7 +32,7 @@ def request_answer(context: Context, number: int) -> Answer:
 
 def failed(context: Context, change: Change) -> Answer:
     """Explain a failed request."""
-    fact: Any = change.fact
+    fact: RequestFailed = change.fact
     source, _, target = fact.hop.partition(">")
     answer = Answer(f"Why did request {fact.request} fail?", change.number)
     if not fact.by:
@@ -67,7 +68,9 @@ def failed(context: Context, change: Change) -> Answer:
     return answer
 
 
-def why_still_named(context: Context, fact: Any, service: str, change: Change, rule: Change | None) -> str:
+def why_still_named(
+    context: Context, fact: RequestFailed, service: str, change: Change, rule: Change | None
+) -> str:
     """Explain why the rules still contained an endpoint that did not answer."""
     ended = context.records.find(change.because[0]) if change.because else None
     dropped = dropped_at(context, fact.by, service, fact.at_pod, change.number)
@@ -89,7 +92,7 @@ def why_still_named(context: Context, fact: Any, service: str, change: Change, r
 def dropped_at(context: Context, node: str, service: str, pod: str, number: int) -> Change | None:
     """Return the next rules of a node that do not contain the pod."""
     for change in context.records.of_fact("RulesSynced"):
-        fact: Any = change.fact
+        fact: RulesSynced = change.fact
         if (
             change.number > number
             and fact.node == node
@@ -102,7 +105,7 @@ def dropped_at(context: Context, node: str, service: str, pod: str, number: int)
 
 def answered(context: Context, change: Change) -> Answer:
     """Explain a successful request: each hop with the rules that chose its endpoint."""
-    fact: Any = change.fact
+    fact: RequestAnswered = change.fact
     rows, node, asker = [], fact.entry, "users"
     for pod in fact.path:
         app = app_of(context, pod)
@@ -141,7 +144,7 @@ def rules_of(context: Context, node: str, service: str, number: int) -> Change |
     return change if change is not None and name_of(change) == "RulesSynced" else None
 
 
-def document_of(context: Context, pod: str) -> dict:
+def document_of(context: Context, pod: str) -> Document:
     """Return the current or last document of a pod."""
     found = context.object("pods", pod)
     if found is None:

@@ -6,9 +6,14 @@ depends on their consequence.
 """
 
 from collections.abc import Callable
-from typing import Any
 
+from k8sarch.cluster.api.document import Document
+from k8sarch.cluster.apiserver.facts import ObjectStored
+from k8sarch.cluster.controllers.facts import NodeSilent
+from k8sarch.cluster.kernel.facts import MachineWentDown
 from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.proxy.facts import RulesSynced
+from k8sarch.cluster.scheduler.facts import PodScheduledTo
 
 from .records import Records, is_stored, key_of, name_of
 from .words import (
@@ -44,7 +49,7 @@ def describe(
 
 def detail(records: Records, change: Change, plan: Change | None = None, child: Change | None = None) -> str:
     """Return the second line: the details behind the sentence."""
-    fact: Any = change.fact
+    fact = change.fact
     if is_stored(change):
         parts = [f"rev {fact.revision}"]
         if plan is not None and name_of(plan) == "PodScheduledTo":
@@ -83,7 +88,7 @@ def detail(records: Records, change: Change, plan: Change | None = None, child: 
 
 def stored(records: Records, change: Change, plan: Change | None) -> str:
     """Describe a write by its effect on the object."""
-    fact: Any = change.fact
+    fact: ObjectStored = change.fact
     special = OBJECTS.get(fact.resource)
     if special is not None:
         said = special(records, change, fact, plan)
@@ -101,7 +106,7 @@ def stored(records: Records, change: Change, plan: Change | None) -> str:
     return f"{capital(author_of(fact).partition(' on ')[0] or 'somebody')} {did} {kind} {key_of(fact)}{about}"
 
 
-def pod(records: Records, change: Change, fact: Any, plan: Change | None) -> str:
+def pod(records: Records, change: Change, fact: ObjectStored, plan: Change | None) -> str:
     """Describe a write of a pod."""
     key, writer, why = (
         key_of(fact),
@@ -143,7 +148,7 @@ NODE_VOLUMES = {  # what is new about the volumes of a node → how a sentence a
 }
 
 
-def node(records: Records, change: Change, fact: Any, plan: Change | None) -> str:
+def node(records: Records, change: Change, fact: ObjectStored, plan: Change | None) -> str:
     """Describe a write of a node: another condition, taint or use."""
     if fact.verb != "updated":
         return ""
@@ -161,7 +166,7 @@ def node(records: Records, change: Change, fact: Any, plan: Change | None) -> st
     return f"Node {fact.name} {' and '.join(words)}" if words else ""
 
 
-def endpoints_of(document: dict) -> dict[str, bool]:
+def endpoints_of(document: Document) -> dict[str, bool]:
     """Map the key of each pod in a slice to its readiness."""
     found = {}
     for endpoint in document.get("endpoints") or ():
@@ -172,7 +177,7 @@ def endpoints_of(document: dict) -> dict[str, bool]:
     return found
 
 
-def slice_(records: Records, change: Change, fact: Any, plan: Change | None) -> str:
+def slice_(records: Records, change: Change, fact: ObjectStored, plan: Change | None) -> str:
     """Describe what a new version of a slice says differently about its pods."""
     service = (fact.document["metadata"].get("labels") or {}).get("kubernetes.io/service-name", fact.name)
     if fact.verb == "deleted":
@@ -196,7 +201,7 @@ def slice_(records: Records, change: Change, fact: Any, plan: Change | None) -> 
     )
 
 
-def workload(records: Records, change: Change, fact: Any, plan: Change | None) -> str:
+def workload(records: Records, change: Change, fact: ObjectStored, plan: Change | None) -> str:
     """Describe a write of a Deployment or ReplicaSet."""
     kind, writer = fact.document["kind"], capital(author_of(fact).partition(" on ")[0])
     if fact.verb == "created":
@@ -208,7 +213,7 @@ def workload(records: Records, change: Change, fact: Any, plan: Change | None) -
     return ""
 
 
-def lease(records: Records, change: Change, fact: Any, plan: Change | None) -> str:
+def lease(records: Records, change: Change, fact: ObjectStored, plan: Change | None) -> str:
     """Describe a write of a Lease."""
     if fact.verb == "deleted":
         return ""
@@ -231,14 +236,14 @@ OBJECTS: dict[str, Callable[..., str]] = {
 
 
 def silent(records: Records, change: Change, child: Change | None) -> str:
-    fact: Any = change.fact
+    fact: NodeSilent = change.fact
     return f"{seconds_of(fact.grace).replace('.0 s', ' s')} of grace ended with no news of {fact.node}"
 
 
 def went_down(records: Records, change: Change, child: Change | None) -> str:
     """Describe a power failure from the view of its consequence: a missing kubelet or a missing etcd
     member."""
-    fact: Any = change.fact
+    fact: MachineWentDown = change.fact
     match name_of(child) if child is not None else "":
         case "NodeSilent":
             return f"The kubelet of {fact.machine} stopped: the machine lost its power"
@@ -253,18 +258,18 @@ def last_sign_of_life(records: Records, change: Change, child: Change) -> str:
         return ""
     for parent in records.parents(child):
         if parent.number != change.number and is_stored(parent):
-            fact: Any = parent.fact
+            fact: ObjectStored = parent.fact
             what = "lease renewal" if fact.resource == "leases" else "status"
             return f"its last {what} at {seconds_of(parent.at)}, rev {fact.revision}"
     return ""
 
 
 def scheduled(records: Records, change: Change, child: Change | None) -> str:
-    fact: Any = change.fact
+    fact: PodScheduledTo = change.fact
     return f"The scheduler chose {fact.node} for {fact.pod}: {best_by(fact)}"
 
 
-def best_by(fact: Any) -> str:
+def best_by(fact: PodScheduledTo) -> str:
     """Explain why the chosen node won, from the table of scores."""
     count = len(fact.scores)
     if count < 2:
@@ -292,7 +297,7 @@ def best_by(fact: Any) -> str:
 def siblings(records: Records, change: Change) -> list[Change]:
     """Return the same new rule on all nodes that have it because of the same change, in the order of their
     numbers."""
-    fact: Any = change.fact
+    fact: RulesSynced = change.fact
     reason = change.because[:1]
     return [
         other
@@ -312,7 +317,7 @@ def pod_at(records: Records, ip: str, number: int) -> str:
 def rules(records: Records, change: Change, child: Change | None) -> str:
     """Describe new rules of kube-proxy: which pods were added and removed, on all nodes with the same
     change."""
-    fact: Any = change.fact
+    fact: RulesSynced = change.fact
     earlier = records.last("RulesSynced", before=change.number, node=fact.node, service=fact.service)
     before: tuple[str, ...] | None = None if earlier is None else earlier.fact.endpoints
     nodes = machine_names(

@@ -1,7 +1,8 @@
 """Words that several sentences use: authors, lists, counts, instants."""
 
 from collections.abc import Iterable, Sequence
-from typing import Any
+
+from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused
 
 WRITERS = {
     "system:kube-scheduler": "the scheduler",
@@ -103,7 +104,7 @@ def author(user: str, client: str = "", agent: str = "") -> str:
     return f"{CONTROLLERS.get(agent) or WRITERS.get(user, user.removeprefix('system:'))}{where}"
 
 
-def author_of(fact: Any) -> str:
+def author_of(fact: ObjectStored | RequestRefused) -> str:
     """Return who wrote a revision, or sent a refused request."""
     user = getattr(fact, "by", "") or getattr(fact, "user", "")
     if hasattr(fact, "request"):

@@ -15,6 +15,8 @@ between programs, and `message_bytes.py` one of those messages.
 from collections.abc import Callable
 from typing import Any
 
+from k8sarch.cluster.cluster import Cluster
+
 from . import (
     api_server,
     controller_manager,
@@ -44,7 +46,7 @@ VIEWS: dict[str, Callable[..., dict[str, Any]]] = {
 }
 
 
-def check(cluster, level: str, of: str, lifelines: tuple[str, ...] = ()) -> None:
+def check(cluster: Cluster, level: str, of: str, lifelines: tuple[str, ...] = ()) -> None:
     """Check that a view exists. Raises UnknownPlace."""
     for line in lifelines:
         address_of(cluster, f"components/{line}")
@@ -56,7 +58,7 @@ def check(cluster, level: str, of: str, lifelines: tuple[str, ...] = ()) -> None
         sequence.chosen(cluster, of, [])
 
 
-def place_of(cluster, of: str) -> str:
+def place_of(cluster: Cluster, of: str) -> str:
     """Return the address of a program that has a view. Raises UnknownPlace."""
     address = address_of(cluster, of)
     if address.partition("/")[2] not in VIEWS:
@@ -64,7 +66,7 @@ def place_of(cluster, of: str) -> str:
     return address
 
 
-def view(cluster, of: str, last: int = 0) -> dict[str, Any]:
+def view(cluster: Cluster, of: str, last: int = 0) -> dict[str, Any]:
     """Return the view of the reference `of` ("components/cp-2/etcd"). `last`: the last index of etcd's log to
     show; 0 follows the log. Raises UnknownPlace."""
     if of.startswith(link.REFERENCE):
@@ -76,7 +78,7 @@ def view(cluster, of: str, last: int = 0) -> dict[str, Any]:
     return VIEWS[program](cluster, address)
 
 
-def messages_around(cluster, of: str, messages: list[Message]) -> dict[str, Any]:
+def messages_around(cluster: Cluster, of: str, messages: list[Message]) -> dict[str, Any]:
     """Return the messages between the program in `of` and the programs it talks to. Raises UnknownPlace."""
     if of.startswith(link.REFERENCE):
         return sequence.over(cluster, link.ends_of(cluster, of), messages)

@@ -17,7 +17,10 @@ from collections import Counter
 from typing import Any
 
 from k8sarch.cluster.apiserver.recent import HandledRequest
+from k8sarch.cluster.apiserver.server import APIServer
 from k8sarch.cluster.apiserver.stages import is_read_first
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.etcd.member import EtcdMember
 from k8sarch.cluster.kernel.clock import seconds
 
 from .etcd import leader_of
@@ -43,8 +46,8 @@ RATE_WINDOW = seconds(10)
 READS = ("get", "list", "watch")
 
 
-def view(cluster, address: str) -> dict[str, Any]:
-    server = cluster.world.process(address)
+def view(cluster: Cluster, address: str) -> dict[str, Any]:
+    server = cluster.world.process_as(address, APIServer)
     machine = address.partition("/")[0]
     base: dict[str, Any] = {"title": f"API server on {machine}", "facts": [], "believes": []}
     if server is None:
@@ -68,16 +71,16 @@ def view(cluster, address: str) -> dict[str, Any]:
     }
 
 
-def store_revisions(cluster, machine: str) -> dict[str, int]:
+def store_revisions(cluster: Cluster, machine: str) -> dict[str, int]:
     """Return the revision of this machine's etcd member, and the latest that any member has applied."""
     world = cluster.world
-    members = [world.process(f"{name}/etcd") for name in sorted(world.machines)]
+    members = [world.process_as(f"{name}/etcd", EtcdMember) for name in sorted(world.machines)]
     found = [member.store.revision for member in members if member is not None]
-    own = world.process(f"{machine}/etcd")
+    own = world.process_as(f"{machine}/etcd", EtcdMember)
     return {"own": own.store.revision if own is not None else 0, "latest": max(found, default=0)}
 
 
-def facts(server, cache: dict[str, int]) -> list[list[str]]:
+def facts(server: APIServer, cache: dict[str, int]) -> list[list[str]]:
     """Return the line above the drawing."""
     under_way = sum(not each.code for each in server.recent.requests)
     ready = "yes" if server.is_ready else "no"
@@ -92,7 +95,7 @@ def facts(server, cache: dict[str, int]) -> list[list[str]]:
     ]
 
 
-def beliefs(cluster, server, cache: dict[str, int]) -> list[dict[str, Any]]:
+def beliefs(cluster: Cluster, server: APIServer, cache: dict[str, int]) -> list[dict[str, Any]]:
     """Compare the watch cache with etcd."""
     rows = [
         {
@@ -103,7 +106,9 @@ def beliefs(cluster, server, cache: dict[str, int]) -> list[dict[str, Any]]:
         }
     ]
     machine = server.machine.name
-    members = {name: cluster.world.process(f"{name}/etcd") for name in sorted(cluster.world.machines)}
+    members = {
+        name: cluster.world.process_as(f"{name}/etcd", EtcdMember) for name in sorted(cluster.world.machines)
+    }
     leader = leader_of(cluster, {name: each for name, each in members.items() if each is not None})
     own = members.get(machine)
     if own is not None:
@@ -121,7 +126,7 @@ def beliefs(cluster, server, cache: dict[str, int]) -> list[dict[str, Any]]:
     return rows
 
 
-def shown(server) -> list[HandledRequest]:
+def shown(server: APIServer) -> list[HandledRequest]:
     """Return the last requests, newest first; those in progress come before all others."""
     requests = list(reversed(server.recent.requests))
     requests.sort(key=lambda each: each.code != 0)
@@ -152,7 +157,7 @@ def request_row(each: HandledRequest, now: int) -> dict[str, Any]:
     }
 
 
-def watches(server) -> list[dict[str, Any]]:
+def watches(server: APIServer) -> list[dict[str, Any]]:
     """Return who watches what, and since which revision."""
     rows = []
     for watcher in server.cache.all_watchers():
@@ -174,7 +179,7 @@ def watches(server) -> list[dict[str, Any]]:
     return sorted(rows, key=lambda row: (row["client"], row["kind"]))
 
 
-def clients(cluster, server) -> list[dict[str, Any]]:
+def clients(cluster: Cluster, server: APIServer) -> list[dict[str, Any]]:
     """Return the connected clients, with their watches and their requests within RATE_WINDOW."""
     since = cluster.now - RATE_WINDOW
     asked = Counter(each.client for each in server.recent.requests if each.asked >= since)

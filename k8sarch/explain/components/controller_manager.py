@@ -1,10 +1,13 @@
 """The inside of a controller-manager: every controller with its queue, its back-offs, its last plans, and its
 desired and observed state."""
 
-from typing import Any
+from typing import Any, cast
 
+from k8sarch.cluster.client.informer import Informer
+from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.controllers import CONTROLLERS
 from k8sarch.cluster.controllers.facts import PlanMade
+from k8sarch.cluster.controllers.manager import ControllerManager
 
 from .decisions import newest
 from .gaps import series
@@ -16,11 +19,11 @@ PLANS_SOUGHT = 60
 KEYS_SHOWN = 12
 
 
-def view(cluster, address: str) -> dict[str, Any]:
+def view(cluster: Cluster, address: str) -> dict[str, Any]:
     """`controllers` rows: {name, works, pending, working, later, expected, plans, gap}."""
     machine = address.partition("/")[0]
     title = f"controller-manager on {machine}"
-    component = cluster.world.process(address)
+    component = cluster.world.process_as(address, ControllerManager)
     if component is None:
         return {
             "title": title,
@@ -48,11 +51,17 @@ def view(cluster, address: str) -> dict[str, Any]:
         ],
         "lease": lease,
         "controllers": rows,
-        "believes": [believed(lease), *seen(cluster, component.client.informers)],
+        "believes": [believed(lease), *seen(cluster, cast(list[Informer], component.client.informers))],
     }
 
 
-def controller(component: Any, name: str, plans: list[dict], gap: dict | None, is_on: bool) -> dict[str, Any]:
+def controller(
+    component: ControllerManager,
+    name: str,
+    plans: list[dict[str, Any]],
+    gap: dict[str, Any] | None,
+    is_on: bool,
+) -> dict[str, Any]:
     """Return one controller: its queue if this process leads, and its last plans, even if another process
     made them."""
     runner = component.runners.get(name)
@@ -85,7 +94,7 @@ def controller(component: Any, name: str, plans: list[dict], gap: dict | None, i
     return found
 
 
-def plans_of(cluster) -> dict[str, list[dict[str, Any]]]:
+def plans_of(cluster: Cluster) -> dict[str, list[dict[str, Any]]]:
     """Map each controller to its last plans, newest first."""
     found: dict[str, list[dict[str, Any]]] = {}
     for change in newest(cluster, lambda each: isinstance(each.fact, PlanMade), PLANS_SOUGHT):

@@ -7,12 +7,12 @@ from typing import Any
 
 from k8sarch.cluster.api.resources import BY_PLURAL
 from k8sarch.cluster.apiserver.storage import ROOT, place_of, writer_of
-from k8sarch.cluster.etcd.messages import Alarm, Compact, Delete, Get, Put, Range, Txn
+from k8sarch.cluster.etcd.messages import Alarm, Command, Compact, Delete, Get, Put, Range, Txn
 
 EMPTY = "empty"
 
 
-def about(command: Any) -> dict[str, str]:
+def about(command: Command | None) -> dict[str, str]:
     """Return {what, full, verb, key} for the command of a log entry; None is the empty entry of a new leader.
     `what` is short enough for a cell, `full` is a sentence, `verb` is create, update, delete, compact,
     alarm or empty."""
@@ -51,7 +51,7 @@ def about(command: Any) -> dict[str, str]:
 
 def main_operation(request: Txn) -> Any:
     """Return the operation on the object itself, without the other operations of a transaction."""
-    operations: list[Any] = list(request.success)
+    operations: list[Put | Delete | Get] = list(request.success)
     writing = [each for each in operations if not isinstance(each, Get)] or operations
     objects = [each for each in writing if place_of(each.key) is not None]
     return (objects or writing)[0]
@@ -109,7 +109,7 @@ def put_words(key: str, value: Any, verb: str) -> str:
     return called(key)
 
 
-def request_words(request: Any) -> str:
+def request_words(request: Range | Txn | Compact) -> str:
     """Describe a client's request to etcd: "put lease worker-1", "read pod shop/web-x"."""
     if isinstance(request, Range):
         return f"{called(request.key)}{' and what follows' if request.end else ''}"

@@ -8,8 +8,10 @@ reached, dropped}. A cell is {term, what, full, change, state} or None; its stat
 Source: Raft paper, figure 2 and section 5.3; etcd `raftpb`.
 """
 
+from collections.abc import Mapping
 from typing import Any
 
+from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd import raft
 from k8sarch.cluster.etcd.facts import (
     ElectionStarted,
@@ -21,6 +23,7 @@ from k8sarch.cluster.etcd.facts import (
 )
 from k8sarch.cluster.etcd.member import EtcdMember
 from k8sarch.cluster.etcd.messages import AppendEntries, Entry
+from k8sarch.cluster.etcd.raft_log import RaftLog
 from k8sarch.cluster.kernel.component import FROZEN
 from k8sarch.cluster.kernel.facts import CableCut, LinkSlowed, MachineWentDown, ProcessFrozen, ProcessStopped
 
@@ -33,12 +36,12 @@ CHAIN_MAX = 12  # changes to check between an election and its cause
 OUTAGES = (CableCut, LinkSlowed, MachineWentDown, ProcessFrozen, ProcessStopped)
 
 
-def view(cluster, address: str, last: int = 0) -> dict[str, Any]:
+def view(cluster: Cluster, address: str, last: int = 0) -> dict[str, Any]:
     """`last`: the last index of the window; 0 follows the newest entry."""
     world = cluster.world
     machine = address.partition("/")[0]
     names = [name for name in sorted(world.machines) if "etcd" in world.machines[name].programs]
-    members = {name: world.process(f"{name}/etcd") for name in names}
+    members = {name: world.process_as(f"{name}/etcd", EtcdMember) for name in names}
     leader = leader_of(cluster, members)
     running = [member for member in members.values() if member is not None]
     newest = max([member.state.log.last_index for member in running], default=0)
@@ -60,7 +63,7 @@ def view(cluster, address: str, last: int = 0) -> dict[str, Any]:
     }
 
 
-def leader_of(cluster, members: dict[str, EtcdMember | None]) -> EtcdMember | None:
+def leader_of(cluster: Cluster, members: Mapping[str, EtcdMember | None]) -> EtcdMember | None:
     """Return the leader of the latest term. A member that is cut off may still believe that it leads."""
     leaders = [
         (member.state.term, name)
@@ -70,7 +73,7 @@ def leader_of(cluster, members: dict[str, EtcdMember | None]) -> EtcdMember | No
     return members[max(leaders)[1]] if leaders else None
 
 
-def members_reached(cluster, member: EtcdMember) -> int:
+def members_reached(cluster: Cluster, member: EtcdMember) -> int:
     """Count the members, including itself, that `member` can reach now."""
     world = cluster.world
     return 1 + sum(
@@ -80,7 +83,12 @@ def members_reached(cluster, member: EtcdMember) -> int:
     )
 
 
-def facts(cluster, members: dict, leader: EtcdMember | None, member: EtcdMember | None) -> list[list[str]]:
+def facts(
+    cluster: Cluster,
+    members: Mapping[str, EtcdMember | None],
+    leader: EtcdMember | None,
+    member: EtcdMember | None,
+) -> list[list[str]]:
     """Return the line above the drawing: quorum, whether writes are possible, revision."""
     count = len(members)
     needed = count // 2 + 1
@@ -106,7 +114,7 @@ def facts(cluster, members: dict, leader: EtcdMember | None, member: EtcdMember 
     return lines
 
 
-def last_gap(cluster, leader: EtcdMember | None) -> int:
+def last_gap(cluster: Cluster, leader: EtcdMember | None) -> int:
     """Return how long there was no leader before `leader`; 0 if unknown. Starts at the event that stopped the
     previous leader."""
     journal = cluster.world.journal
@@ -129,7 +137,12 @@ def last_gap(cluster, leader: EtcdMember | None) -> int:
 
 
 def member_row(
-    cluster, name: str, member: EtcdMember | None, leader: EtcdMember | None, indexes: list[int], here: bool
+    cluster: Cluster,
+    name: str,
+    member: EtcdMember | None,
+    leader: EtcdMember | None,
+    indexes: list[int],
+    here: bool,
 ) -> dict[str, Any]:
     """Return one member; see the module for its fields."""
     cut = name in cluster.world.links.cuts
@@ -167,7 +180,7 @@ def member_row(
     return row
 
 
-def lag(cluster, member: EtcdMember, leader: EtcdMember, agreed: int) -> dict[str, Any]:
+def lag(cluster: Cluster, member: EtcdMember, leader: EtcdMember, agreed: int) -> dict[str, Any]:
     """Return what a member lacks of the leader's log, what of that is on its way, and what the leader
     believes about the member (match, next, mode). `agreed`: the last index up to which both logs are the
     same."""
@@ -191,7 +204,7 @@ def lag(cluster, member: EtcdMember, leader: EtcdMember, agreed: int) -> dict[st
     return found
 
 
-def conflicting(log, lead: raft.RaftState | None) -> int:
+def conflicting(log: RaftLog, lead: raft.RaftState | None) -> int:
     """Return the first index at which this log and the leader's have different entries; 0 if they agree."""
     if lead is None:
         return 0
@@ -202,7 +215,7 @@ def conflicting(log, lead: raft.RaftState | None) -> int:
     return 0
 
 
-def cell(log, lead: raft.RaftState | None, index: int, conflict: int) -> dict[str, Any] | None:
+def cell(log: RaftLog, lead: raft.RaftState | None, index: int, conflict: int) -> dict[str, Any] | None:
     """Return the cell at `index`: in this log, still to come from the leader, or None."""
     if log.offset < index <= log.last_index and not (conflict and index >= conflict):
         return entry_cell(log.entry(index), "held")
@@ -226,7 +239,7 @@ def entry_cell(entry: Entry, state: str) -> dict[str, Any]:
     }
 
 
-def drops(cluster, member: EtcdMember, conflict: int) -> list[dict[str, Any]]:
+def drops(cluster: Cluster, member: EtcdMember, conflict: int) -> list[dict[str, Any]]:
     """Return entries of this member that were never committed: those that it will drop, or has dropped, with
     the change that recorded it."""
     log = member.state.log
@@ -255,7 +268,9 @@ def drops(cluster, member: EtcdMember, conflict: int) -> list[dict[str, Any]]:
     return gone[-DROPS_SHOWN:]
 
 
-def beliefs(cluster, members: dict, leader: EtcdMember | None) -> list[dict[str, Any]]:
+def beliefs(
+    cluster: Cluster, members: Mapping[str, EtcdMember | None], leader: EtcdMember | None
+) -> list[dict[str, Any]]:
     """Return which leader each member knows, in which term, and whether that is wrong."""
     so = "nobody" if leader is None else f"{leader.machine.name} in term {leader.state.term}"
     rows = []

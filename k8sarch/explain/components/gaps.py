@@ -8,9 +8,12 @@ from collections.abc import Callable
 from typing import Any
 
 from k8sarch.cluster.api.conditions import condition_status
+from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.api.pod_state import is_ready
 from k8sarch.cluster.apiserver.facts import ObjectStored
 from k8sarch.cluster.apiserver.storage import FOLDERS, decoded
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.kernel.journal import Change
 
 from ..view import ClusterView
 from .decisions import newest
@@ -22,28 +25,28 @@ CHANGES_MAX = 1_500
 Pair = tuple[int, int]
 
 
-def of_deployment(document: dict) -> Pair:
+def of_deployment(document: Document) -> Pair:
     """Return desired and available pods."""
     return document["spec"].get("replicas", 1), (document.get("status") or {}).get("availableReplicas") or 0
 
 
-def of_replicaset(document: dict) -> Pair:
+def of_replicaset(document: Document) -> Pair:
     """Return desired and existing pods."""
     return document["spec"].get("replicas", 1), (document.get("status") or {}).get("replicas") or 0
 
 
-def of_node(document: dict) -> Pair:
+def of_node(document: Document) -> Pair:
     """Return 1, and whether the node is Ready."""
     return 1, int(condition_status(document, "Ready") == "True")
 
 
-def of_pod(document: dict) -> Pair:
+def of_pod(document: Document) -> Pair:
     """Return whether a pod is ready to be an endpoint."""
     labels = document["metadata"].get("labels") or {}
     return int(is_ready(document) and "app" in labels and "deletionTimestamp" not in document["metadata"]), 0
 
 
-def of_slice(document: dict) -> Pair:
+def of_slice(document: Document) -> Pair:
     """Return the number of ready endpoints in a slice."""
     ready = [each for each in document.get("endpoints") or () if (each.get("conditions") or {}).get("ready")]
     labels = document["metadata"].get("labels") or {}
@@ -51,7 +54,7 @@ def of_slice(document: dict) -> Pair:
 
 
 # controller → (what is counted, the resources to count it from)
-GAPS: dict[str, tuple[str, dict[str, Callable[[dict], Pair]]]] = {
+GAPS: dict[str, tuple[str, dict[str, Callable[[Document], Pair]]]] = {
     "deployment": ("pods wanted and available", {"deployments": of_deployment}),
     "replicaset": ("pods wanted and there", {"replicasets": of_replicaset}),
     "endpointslice": ("ready pods and ready endpoints", {"pods": of_pod, "endpointslices": of_slice}),
@@ -59,7 +62,7 @@ GAPS: dict[str, tuple[str, dict[str, Callable[[dict], Pair]]]] = {
 }
 
 
-def series(cluster) -> dict[str, dict[str, Any]]:
+def series(cluster: Cluster) -> dict[str, dict[str, Any]]:
     """Map each controller to {what, points}."""
     resources = {resource for _, counted in GAPS.values() for resource in counted}
     since = max(cluster.now - SPAN, 0)
@@ -76,7 +79,9 @@ def series(cluster) -> dict[str, dict[str, Any]]:
     }
 
 
-def points(cluster, counted: dict[str, Callable[[dict], Pair]], changes: list[Any]) -> list[list[int]]:
+def points(
+    cluster: Cluster, counted: dict[str, Callable[[Document], Pair]], changes: list[Change]
+) -> list[list[int]]:
     """Return one series."""
     mine = [change for change in changes if change.fact.resource in counted]
     values = beginning(cluster, counted, mine)
@@ -97,10 +102,12 @@ def points(cluster, counted: dict[str, Callable[[dict], Pair]], changes: list[An
     return found[-POINTS_MAX:]
 
 
-def beginning(cluster, counted: dict[str, Callable[[dict], Pair]], changes: list[Any]) -> dict[tuple, Pair]:
+def beginning(
+    cluster: Cluster, counted: dict[str, Callable[[Document], Pair]], changes: list[Change]
+) -> dict[tuple[str, str | None, str], Pair]:
     """Return the values before the first of `changes`. Objects that one of them created did not exist; for
     others the first known value is used."""
-    values: dict[tuple, Pair] = {}
+    values: dict[tuple[str, str | None, str], Pair] = {}
     store = ClusterView(cluster).store()
     if store is not None:
         for resource, value_of in counted.items():
@@ -110,6 +117,7 @@ def beginning(cluster, counted: dict[str, Callable[[dict], Pair]], changes: list
                 values[resource, namespace or None, name] = value_of(decoded(store.live[key]))
     for change in reversed(changes):
         fact = change.fact
-        key = (fact.resource, fact.namespace, fact.name)
-        values[key] = (0, 0) if fact.verb == "created" else counted[fact.resource](fact.document)
+        values[fact.resource, fact.namespace, fact.name] = (
+            (0, 0) if fact.verb == "created" else counted[fact.resource](fact.document)
+        )
     return values

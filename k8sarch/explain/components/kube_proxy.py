@@ -7,7 +7,11 @@ cut off. So the view shows them as long as the machine has power.
 
 from typing import Any
 
+from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.apiserver.storage import FOLDERS, decoded
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.cni.dataplane import Dataplane
+from k8sarch.cluster.proxy.kube_proxy import KubeProxy
 from k8sarch.cluster.proxy.rules import endpoints_of, has_rules, services_of
 
 from ..view import ClusterView
@@ -16,7 +20,7 @@ from .watching import connection, seen
 RULES_SHOWN = 40
 
 
-def view(cluster, address: str) -> dict[str, Any]:
+def view(cluster: Cluster, address: str) -> dict[str, Any]:
     """`rules` rows: {service, cluster_ip, endpoints, so, differs, refused, change}. An endpoint is {ip,
     pod, count, wrong}; `wrong` is "gone" if no slice lists it as usable, "missing" if the rules do not
     contain it."""
@@ -30,8 +34,8 @@ def view(cluster, address: str) -> dict[str, Any]:
             "believes": [],
             "absent": f"{machine_name} has no power, and its kernel no rules.",
         }
-    component = cluster.world.process(address)
-    rows = rules_of(cluster, machine.components["dataplane"])
+    component = cluster.world.process_as(address, KubeProxy)
+    rows = rules_of(cluster, machine.component("dataplane", Dataplane))
     wrong = sum(row["differs"] for row in rows)
     facts = [["Rules", str(len(rows))], ["Out of date", str(wrong)]]
     believes = [belief(row) for row in rows if row["differs"]]
@@ -58,18 +62,18 @@ def view(cluster, address: str) -> dict[str, Any]:
     }
 
 
-def rules_of(cluster, dataplane: Any) -> list[dict[str, Any]]:
+def rules_of(cluster: Cluster, dataplane: Dataplane) -> list[dict[str, Any]]:
     """Return a row for each Service that has a rule here or should have one."""
     services, slices = stored(cluster)
     names = sorted({*dataplane.rules, *services})
     return [row(name, services.get(name), slices.get(name, []), dataplane) for name in names]
 
 
-def stored(cluster) -> tuple[dict[str, dict], dict[str, list[dict]]]:
+def stored(cluster: Cluster) -> tuple[dict[str, Document], dict[str, list[Document]]]:
     """Return the stored Services that need rules, and the slices of each."""
     store = ClusterView(cluster).store()
-    services: dict[str, dict] = {}
-    slices: dict[str, list[dict]] = {}
+    services: dict[str, Document] = {}
+    slices: dict[str, list[Document]] = {}
     if store is None:
         return services, slices
     for key in store.keys_between(FOLDERS["services"], FOLDERS["services"] + "~"):
@@ -83,7 +87,7 @@ def stored(cluster) -> tuple[dict[str, dict], dict[str, list[dict]]]:
     return services, slices
 
 
-def row(name: str, service: dict | None, slices: list[dict], dataplane: Any) -> dict[str, Any]:
+def row(name: str, service: Document | None, slices: list[Document], dataplane: Dataplane) -> dict[str, Any]:
     """Return one Service: its current rule, and what it should be."""
     rule, counts = dataplane.rules.get(name), dataplane.counts.get(name, {})
     believed = {} if rule is None else {endpoint.ip: endpoint.pod for endpoint in rule.endpoints}

@@ -7,11 +7,14 @@ All three can differ. During a partition the kubelet continues with the last sta
 from typing import Any
 
 from k8sarch.cluster.api.conditions import condition_status
-from k8sarch.cluster.api.document import key_of
+from k8sarch.cluster.api.document import Document, key_of
 from k8sarch.cluster.api.pod_state import is_ready
 from k8sarch.cluster.api.times import instant_of
 from k8sarch.cluster.apiserver.storage import FOLDERS, decoded
-from k8sarch.cluster.kubelet.pod_actions import MAIN, SIDECAR, WAITING
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.kubelet.kubelet import Kubelet
+from k8sarch.cluster.kubelet.pod_actions import MAIN, SIDECAR, WAITING, ContainerWorker, PodWorker
+from k8sarch.cluster.runtime.containers import Containers, Sandbox
 
 from ..view import ClusterView
 from .watching import connection, seen
@@ -19,14 +22,14 @@ from .watching import connection, seen
 PODS_SHOWN = 30
 
 
-def view(cluster, address: str) -> dict[str, Any]:
+def view(cluster: Cluster, address: str) -> dict[str, Any]:
     """`pods` rows: {pod, uid, stored, worker, runs, differs}; `timers` [word, due]."""
     machine_name = address.partition("/")[0]
     machine = cluster.world.machines[machine_name]
-    component = cluster.world.process(address)
+    component = cluster.world.process_as(address, Kubelet)
     title = f"kubelet of {machine_name}"
     stored = stored_pods(cluster, machine_name)
-    processes = {} if not machine.power else machine.components["containers"].sandboxes
+    processes = {} if not machine.power else machine.component("containers", Containers).sandboxes
     if component is None:
         left = sum(
             1
@@ -61,7 +64,7 @@ def view(cluster, address: str) -> dict[str, Any]:
     }
 
 
-def facts(kubelet: Any, count: int) -> list[list[str]]:
+def facts(kubelet: Kubelet, count: int) -> list[list[str]]:
     """Return the line above the drawing."""
     return [
         connection(kubelet.client),
@@ -70,7 +73,7 @@ def facts(kubelet: Any, count: int) -> list[list[str]]:
     ]
 
 
-def timers(kubelet: Any) -> list[list[Any]]:
+def timers(kubelet: Kubelet) -> list[list[Any]]:
     """Return the kubelet's periodic tasks, soonest first: [word, due]."""
     names = {
         "lease": "renews its lease",
@@ -81,7 +84,7 @@ def timers(kubelet: Any) -> list[list[Any]]:
     return sorted(found, key=lambda each: each[1])
 
 
-def stored_pods(cluster, machine: str) -> dict[str, dict]:
+def stored_pods(cluster: Cluster, machine: str) -> dict[str, Document]:
     """Map uid → pod for the pods that are bound to the node."""
     return {
         pod["metadata"]["uid"]: pod
@@ -90,9 +93,11 @@ def stored_pods(cluster, machine: str) -> dict[str, dict]:
     }
 
 
-def pod_row(kubelet: Any, uid: str, stored: dict | None, worker: Any, sandbox: Any) -> dict[str, Any]:
+def pod_row(
+    kubelet: Kubelet, uid: str, stored: Document | None, worker: PodWorker | None, sandbox: Sandbox | None
+) -> dict[str, Any]:
     """Return one pod: as stored, as the kubelet knows it, and as it runs."""
-    key = key_of(stored) if stored else worker.key if worker else sandbox.pod
+    key = key_of(stored) if stored else worker.key if worker else sandbox.pod if sandbox else uid
     return {
         "pod": key,
         "uid": uid,
@@ -105,7 +110,7 @@ def pod_row(kubelet: Any, uid: str, stored: dict | None, worker: Any, sandbox: A
     }
 
 
-def stored_words(pod: dict) -> dict[str, Any]:
+def stored_words(pod: Document) -> dict[str, Any]:
     """Return the stored state of a pod."""
     metadata, status = pod["metadata"], pod.get("status") or {}
     return {
@@ -115,7 +120,7 @@ def stored_words(pod: dict) -> dict[str, Any]:
     }
 
 
-def worker_row(kubelet: Any, worker: Any) -> dict[str, Any]:
+def worker_row(kubelet: Kubelet, worker: PodWorker) -> dict[str, Any]:
     """Return the kubelet's state of a pod."""
     return {
         "sandbox": worker.sandbox,
@@ -128,7 +133,7 @@ def worker_row(kubelet: Any, worker: Any) -> dict[str, Any]:
     }
 
 
-def container_row(kubelet: Any, worker: Any, container: Any) -> dict[str, Any]:
+def container_row(kubelet: Kubelet, worker: PodWorker, container: ContainerWorker) -> dict[str, Any]:
     """Return one container: its stage, its back-off, its probes."""
     timer = f"{worker.uid} {container.name}: back-off"
     due = kubelet.due(timer) if container.stage == WAITING or not container.has_process else None
@@ -159,7 +164,7 @@ def container_row(kubelet: Any, worker: Any, container: Any) -> dict[str, Any]:
 # Beliefs
 
 
-def node_row(cluster, kubelet: Any) -> dict[str, Any]:
+def node_row(cluster: Cluster, kubelet: Kubelet) -> dict[str, Any]:
     """Compare the readiness that the kubelet reports with the stored Node."""
     verdict = kubelet.heartbeat.verdict
     mine = "nothing yet" if verdict is None else f"Ready={verdict[0]}"
@@ -170,7 +175,7 @@ def node_row(cluster, kubelet: Any) -> dict[str, Any]:
     return {"what": "its node, as the cluster has it", "believed": mine, "so": so, "differs": mine != so}
 
 
-def lease_row(cluster, kubelet: Any) -> dict[str, Any]:
+def lease_row(cluster: Cluster, kubelet: Kubelet) -> dict[str, Any]:
     """Compare the last renewal of the lease that the kubelet knows with the stored one."""
     lease = kubelet.heartbeat.lease
     mine = None if lease is None else instant_of(lease["spec"].get("renewTime"))

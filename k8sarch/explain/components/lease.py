@@ -6,11 +6,14 @@ from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.api.resources.lease import holder_address
 from k8sarch.cluster.apiserver.storage import FOLDERS
 from k8sarch.cluster.client.leader_election import holder_of
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.controllers.manager import ControllerManager
+from k8sarch.cluster.scheduler.scheduler import Scheduler
 
 from ..view import ClusterView
 
 
-def lease_of(cluster, component: Any) -> dict[str, Any]:
+def lease_of(cluster: Cluster, component: Scheduler | ControllerManager) -> dict[str, Any]:
     """Return {name, leads, holder, held_by, lasts, free, gives_up, tries}. Instants are in microseconds, or
     None.
 
@@ -36,7 +39,7 @@ def lease_of(cluster, component: Any) -> dict[str, Any]:
     }
 
 
-def named(cluster, lease: Document | None) -> str:
+def named(cluster: Cluster, lease: Document | None) -> str:
     """Return the address of the process that holds a Lease, and whether it has restarted with another
     identity."""
     if lease is None:

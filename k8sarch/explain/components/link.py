@@ -8,6 +8,11 @@ cable, and whether data get through).
 
 from typing import Any
 
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.kernel.journal import Causes
+from k8sarch.cluster.kernel.links import Links
+from k8sarch.cluster.kernel.world import Parcel
+
 from . import messages as wire
 from .messages import Message
 from .reference import UnknownPlace
@@ -17,7 +22,7 @@ HELD_SHOWN = 20
 CONNECTIONS_SHOWN = 40
 
 
-def ends_of(cluster, of: str) -> tuple[str, ...]:
+def ends_of(cluster: Cluster, of: str) -> tuple[str, ...]:
     """Return the one or two machines in a reference. Raises UnknownPlace."""
     ends = tuple(of.removeprefix(REFERENCE).split("|"))
     machines = cluster.world.machines
@@ -26,7 +31,7 @@ def ends_of(cluster, of: str) -> tuple[str, ...]:
     return ends
 
 
-def view(cluster, of: str) -> dict[str, Any]:
+def view(cluster: Cluster, of: str) -> dict[str, Any]:
     """Raises UnknownPlace."""
     world = cluster.world
     ends = ends_of(cluster, of)
@@ -62,7 +67,7 @@ def view(cluster, of: str) -> dict[str, Any]:
     }
 
 
-def held_row(parcel: tuple, because: tuple[int, ...], place: int) -> dict[str, Any]:
+def held_row(parcel: Parcel, because: Causes, place: int) -> dict[str, Any]:
     """Return a message that waits for the cable, as a row of messages.py."""
     sender, to, message, _, sent, _, _ = parcel
     return wire.row(Message(sent, sent, sender, to, message, "way", because, place))
@@ -84,7 +89,9 @@ def touches(sender: str, to: str, ends: tuple[str, ...]) -> bool:
     )
 
 
-def way(links, held: dict, one: str, other: str) -> dict[str, Any]:
+def way(
+    links: Links, held: dict[tuple[str, str], list[tuple[Parcel, Causes]]], one: str, other: str
+) -> dict[str, Any]:
     """Return the state of the path between two machines."""
     waiting = sum(len(each) for (sender, to), each in held.items() if touches(sender, to, (one, other)))
     return {
@@ -97,7 +104,7 @@ def way(links, held: dict, one: str, other: str) -> dict[str, Any]:
     }
 
 
-def connections_over(cluster, ends: tuple[str, ...]) -> list[dict[str, Any]]:
+def connections_over(cluster: Cluster, ends: tuple[str, ...]) -> list[dict[str, Any]]:
     """Return the TCP connections over the cable. Each appears once, even if both ends have it."""
     world = cluster.world
     found: dict[tuple[str, ...], dict[str, Any]] = {}

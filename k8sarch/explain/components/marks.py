@@ -6,10 +6,11 @@ A mark is {at, on, message, change, you, kind}. `on`: the address of its lifelin
 
 from typing import Any
 
+from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd import facts as etcd
 from k8sarch.cluster.kernel import facts as kernel
 from k8sarch.cluster.kernel.clock import Instant
-from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.kernel.journal import Change, Fact, Journal
 
 MACHINE_MESSAGES = {
     kernel.CableCut: ("you pull its cable", "its cable is cut"),
@@ -25,7 +26,7 @@ MACHINE_MESSAGES = {
 }
 
 
-def marks(cluster, since: Instant, lifelines: tuple[str, ...]) -> list[dict[str, Any]]:
+def marks(cluster: Cluster, since: Instant, lifelines: tuple[str, ...]) -> list[dict[str, Any]]:
     """Return the marks on these lifelines since `since`, oldest first."""
     found = []
     journal = cluster.world.journal
@@ -41,9 +42,9 @@ def marks(cluster, since: Instant, lifelines: tuple[str, ...]) -> list[dict[str,
     return found[::-1]
 
 
-def mark_of(journal, change: Change, line: str) -> dict[str, Any] | None:
+def mark_of(journal: Journal, change: Change, line: str) -> dict[str, Any] | None:
     """Return the mark of a change on the lifeline `line`, or None."""
-    fact: Any = change.fact
+    fact = change.fact
     message = MACHINE_MESSAGES.get(type(fact))
     machine, _, program = line.partition("/")
     if message is not None:
@@ -73,7 +74,7 @@ def mark_of(journal, change: Change, line: str) -> dict[str, Any] | None:
     }
 
 
-def member_message(fact: Any) -> tuple[str, str]:
+def member_message(fact: Fact) -> tuple[str, str]:
     """Return (kind, text) for an event of an etcd member; ("", "") if it has no mark."""
     match fact:
         case etcd.LeaderLost():
@@ -95,7 +96,7 @@ def member_message(fact: Any) -> tuple[str, str]:
     return "", ""
 
 
-def is_act(journal, change: Change) -> bool:
+def is_act(journal: Journal, change: Change) -> bool:
     """Whether a command caused the change directly."""
     behind = journal.find(change.because[0]) if change.because else None
     return behind is not None and isinstance(behind.fact, kernel.CommandGiven)

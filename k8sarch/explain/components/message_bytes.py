@@ -15,6 +15,7 @@ import orjson
 
 from k8sarch.cluster.api.resources import BY_PLURAL
 from k8sarch.cluster.apiserver import messages as api
+from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.component import ConnectionClosed, ConnectionRefused
 from k8sarch.cluster.runtime import messages as runtime
 
@@ -70,7 +71,7 @@ METHODS = {
 }
 
 
-def bytes_of(cluster, of: str, messages: list[Message]) -> dict[str, Any]:
+def bytes_of(cluster: Cluster, of: str, messages: list[Message]) -> dict[str, Any]:
     """Return the view of the message "message/ID", or of the last message of a component. Raises
     UnknownPlace."""
     found = found_in(cluster, of, messages)
@@ -112,7 +113,7 @@ def beside(message: Message, messages: list[Message]) -> dict[str, str]:
     }
 
 
-def found_in(cluster, of: str, messages: list[Message]) -> Message | None:
+def found_in(cluster: Cluster, of: str, messages: list[Message]) -> Message | None:
     """Return the message that a reference names, or None."""
     if of.startswith(REFERENCE):
         name = of.removeprefix(REFERENCE)

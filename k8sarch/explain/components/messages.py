@@ -7,14 +7,17 @@ messages have the names of etcd (raftpb), which also appear in its logs.
 """
 
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple
 
 from k8sarch.cluster.apiserver import messages as api
 from k8sarch.cluster.cni import packets
 from k8sarch.cluster.etcd import messages as etcd
+from k8sarch.cluster.etcd.messages import PreVoteReply, VoteReply
 from k8sarch.cluster.kernel.clock import Instant
 from k8sarch.cluster.kernel.component import ConnectionClosed, ConnectionRefused
+from k8sarch.cluster.kernel.journal import Causes
+from k8sarch.cluster.kernel.world import WireRecord
 from k8sarch.cluster.runtime import messages as runtime
 
 from .entry_words import about, called, request_words
@@ -33,7 +36,7 @@ class Message(NamedTuple):
     to: str
     content: Any
     outcome: str
-    because: tuple[int, ...]
+    because: Causes
     number: int
 
     @property
@@ -42,7 +45,7 @@ class Message(NamedTuple):
         return f"{self.sent}:{self.sender}:{self.to}:{self.number}"
 
 
-def numbered(wire: Iterable[tuple], counts: dict[tuple, int]) -> list[Message]:
+def numbered(wire: Iterable[WireRecord], counts: dict[tuple[int, str, str], int]) -> list[Message]:
     """Convert entries of the world's `wire` to messages with numbers. `counts` is passed from call to
     call."""
     found = []
@@ -69,7 +72,7 @@ def row(message: Message) -> dict[str, Any]:
     }
 
 
-def kind_of(content: Any) -> str:
+def kind_of(content: object) -> str:
     """Return one of KINDS."""
     kind = KIND_OF.get(type(content))
     if kind is not None:
@@ -109,7 +112,7 @@ KIND_OF: dict[type, str] = {
 }
 
 
-def describe(content: Any) -> str:
+def describe(content: object) -> str:
     """Describe a message in a line."""
     speaker = DESCRIBERS.get(type(content))
     return speaker(content) if speaker is not None else plainly(content)
@@ -141,7 +144,7 @@ def append_reply(message: etcd.AppendReply) -> str:
     return f"MsgAppResp: refused, entry {message.index} is not the leader's; try after {message.hint_index}"
 
 
-def yes(message: Any) -> str:
+def yes(message: PreVoteReply | VoteReply) -> str:
     return "yes" if message.granted else "no"
 
 
@@ -187,7 +190,7 @@ def answer(message: packets.Answer) -> str:
     return f"failed: {message.failure.why}" if message.failure else "answered"
 
 
-DESCRIBERS: dict[type, Any] = {
+DESCRIBERS: dict[type, Callable[[Any], str]] = {
     etcd.PreVoteRequest: lambda message: f"MsgPreVote, would-be term {message.term}",
     etcd.PreVoteReply: lambda message: f"MsgPreVoteResp: {yes(message)}",
     etcd.VoteRequest: lambda message: (
@@ -234,7 +237,7 @@ def significant(messages: list[Message]) -> list[Message]:
     only the last RHYTHM_KEPT are included."""
     kept: list[int] = []
     rhythm: list[int] = []
-    known: dict[tuple, tuple] = {}
+    known: dict[tuple[object, ...], tuple[object, ...]] = {}
     for place, message in enumerate(messages):
         kind = type(message.content)
         if kind not in RHYTHM:
@@ -245,7 +248,7 @@ def significant(messages: list[Message]) -> list[Message]:
         is_lost = message.outcome == "lost"
         entries = message.content.entries if kind is etcd.AppendEntries else ()
         several = len(entries) > 1 and not is_lost
-        news: tuple[Any, ...] = (message.content.term, is_lost, getattr(message.content, "accepted", True))
+        news: tuple[object, ...] = (message.content.term, is_lost, getattr(message.content, "accepted", True))
         if is_lost and entries:
             news = (*news, entries[-1].index)  # the loss of another entry is a new loss
         first = None if kind is etcd.PreVoteRequest else (message.content.term, False, True)

@@ -1,11 +1,13 @@
 """Finds the program that a reference names: "components/cp-2/etcd" → "cp-2/etcd"."""
 
+from k8sarch.cluster.cluster import Cluster
+
 
 class UnknownPlace(LookupError):
     """Nothing in this cluster has that name. The text is for the user."""
 
 
-def address_of(cluster, of: str) -> str:
+def address_of(cluster: Cluster, of: str) -> str:
     """Return the address of the program in `of`, whether it runs or not. Raises UnknownPlace."""
     parts = of.split("/")
     if len(parts) != 3 or parts[0] != "components":
@@ -18,7 +20,7 @@ def address_of(cluster, of: str) -> str:
     return f"{parts[1]}/{parts[2]}"
 
 
-def unpowered(cluster, address: str) -> str:
+def unpowered(cluster: Cluster, address: str) -> str:
     """Return a sentence that says why the program does not run; "" if it runs."""
     world = cluster.world
     name, _, program = address.partition("/")

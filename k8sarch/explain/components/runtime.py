@@ -7,14 +7,18 @@ stopped.
 
 from typing import Any
 
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.kernel.machine import Machine
+from k8sarch.cluster.kubelet.kubelet import Kubelet
 from k8sarch.cluster.runtime.container_states import MOVES
-from k8sarch.cluster.runtime.containers import Sandbox
+from k8sarch.cluster.runtime.containers import Containers, Sandbox
 from k8sarch.cluster.runtime.image import MEBIBYTE
+from k8sarch.cluster.runtime.runtime import Runtime
 
 IMAGES_SHOWN = 20
 
 
-def view(cluster, address: str) -> dict[str, Any]:
+def view(cluster: Cluster, address: str) -> dict[str, Any]:
     """`sandboxes` rows, `images` [reference, bytes], `pulls` rows, `moves`: the table of state transitions,
     [[state, [[move, next], …]], …]."""
     machine_name = address.partition("/")[0]
@@ -27,9 +31,9 @@ def view(cluster, address: str) -> dict[str, Any]:
             "believes": [],
             "absent": f"{machine_name} has no power; no container runs.",
         }
-    component = cluster.world.process(address)
-    containers = machine.components["containers"]
-    kubelet = cluster.world.process(f"{machine_name}/kubelet")
+    component = cluster.world.process_as(address, Runtime)
+    containers = machine.component("containers", Containers)
+    kubelet = cluster.world.process_as(f"{machine_name}/kubelet", Kubelet)
     rows = [sandbox_row(containers, kubelet, sandbox) for sandbox in containers.sandboxes.values()]
     running = sum(each["state"] == "running" for row in rows for each in row["containers"])
     return {
@@ -52,7 +56,7 @@ def view(cluster, address: str) -> dict[str, Any]:
     }
 
 
-def sandbox_row(containers: Any, kubelet: Any, sandbox: Sandbox) -> dict[str, Any]:
+def sandbox_row(containers: Containers, kubelet: Kubelet | None, sandbox: Sandbox) -> dict[str, Any]:
     """Return one pod's sandbox with its containers."""
     return {
         "pod": sandbox.pod,
@@ -81,21 +85,19 @@ def sandbox_row(containers: Any, kubelet: Any, sandbox: Sandbox) -> dict[str, An
     }
 
 
-def restart_of(kubelet: Any, sandbox: Sandbox, container: str) -> list[int] | None:
+def restart_of(kubelet: Kubelet | None, sandbox: Sandbox, container: str) -> list[int] | None:
     """Return since when and until when the kubelet waits to restart a container, or None."""
-    timer = f"{sandbox.uid} {container}: back-off"
-    if kubelet is None or kubelet.due(timer) is None:
-        return None
-    return [kubelet.armed_at(timer), kubelet.due(timer)]
+    timer = None if kubelet is None else kubelet.armed.get(f"{sandbox.uid} {container}: back-off")
+    return None if timer is None else [timer.since, timer.due]
 
 
-def images_of(machine: Any, component: Any) -> list[list[Any]]:
+def images_of(machine: Machine, component: Runtime | None) -> list[list[Any]]:
     """Return the images on the disk: reference and bytes."""
     sizes = component.images.sizes if component is not None else dict(machine.disk.file("images").records())
     return [[reference, size] for reference, size in sorted(sizes.items())][:IMAGES_SHOWN]
 
 
-def pulls_of(runtime: Any) -> list[dict[str, Any]]:
+def pulls_of(runtime: Runtime) -> list[dict[str, Any]]:
     """Return the downloads, which run one after the other."""
     images = runtime.images
     return [
@@ -110,7 +112,7 @@ def pulls_of(runtime: Any) -> list[dict[str, Any]]:
     ]
 
 
-def beliefs(machine: str, kubelet: Any, containers: Any) -> list[dict[str, Any]]:
+def beliefs(machine: str, kubelet: Kubelet | None, containers: Containers) -> list[dict[str, Any]]:
     """Compare what the kubelet believes about each container with its process."""
     if kubelet is None:
         return [

@@ -5,9 +5,11 @@ from typing import Any
 
 from k8sarch.cluster.api.pod_state import is_finished
 from k8sarch.cluster.apiserver.storage import FOLDERS, decoded
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.kernel.journal import Change
 from k8sarch.cluster.scheduler.facts import BindingFailed, PodScheduledTo, PodUnschedulable
-from k8sarch.cluster.scheduler.queue import UNSCHEDULABLE_MAX, back_off
-from k8sarch.cluster.scheduler.scheduler import FLUSH_PERIOD
+from k8sarch.cluster.scheduler.queue import UNSCHEDULABLE_MAX, QueuedPod, back_off
+from k8sarch.cluster.scheduler.scheduler import FLUSH_PERIOD, Scheduler
 from k8sarch.cluster.scheduler.snapshot import NodeInfo, PodInfo
 
 from ..view import ClusterView
@@ -25,11 +27,11 @@ PLACES = {
 }
 
 
-def view(cluster, address: str) -> dict[str, Any]:
+def view(cluster: Cluster, address: str) -> dict[str, Any]:
     """`queues` {name: rows}, `nodes` rows, `decisions` rows, newest first."""
     machine = address.partition("/")[0]
     title = f"scheduler on {machine}"
-    component = cluster.world.process(address)
+    component = cluster.world.process_as(address, Scheduler)
     decisions = decisions_of(cluster)
     if component is None:
         return {
@@ -56,7 +58,7 @@ def view(cluster, address: str) -> dict[str, Any]:
     }
 
 
-def queues_of(scheduler: Any) -> dict[str, list[dict[str, Any]]]:
+def queues_of(scheduler: Scheduler) -> dict[str, list[dict[str, Any]]]:
     """Return each queue with its pods, in the order in which they will be tried."""
     queue, now = scheduler.queue, scheduler.world.now
     found: dict[str, list[dict[str, Any]]] = {"active": [], "back-off": [], "unschedulable": []}
@@ -80,7 +82,7 @@ def queues_of(scheduler: Any) -> dict[str, list[dict[str, Any]]]:
     return {name: rows[:QUEUED_SHOWN] for name, rows in found.items()}
 
 
-def flushed_at(scheduler: Any, pod: Any) -> int:
+def flushed_at(scheduler: Scheduler, pod: QueuedPod) -> int:
     """Return when an unschedulable pod is tried again without an event that could help: at the first periodic
     check after it has waited for five minutes."""
     overdue = pod.tried + UNSCHEDULABLE_MAX
@@ -88,12 +90,12 @@ def flushed_at(scheduler: Any, pod: Any) -> int:
     return overdue if look is None else look + max(-((look - overdue) // FLUSH_PERIOD), 0) * FLUSH_PERIOD
 
 
-def waits_for(scheduler: Any, plugins: tuple[str, ...]) -> list[str]:
+def waits_for(scheduler: Scheduler, plugins: tuple[str, ...]) -> list[str]:
     """Return the events after which a refused pod is tried again."""
     return list(dict.fromkeys(event for plugin in plugins for event in scheduler.retry_on.get(plugin, ())))
 
 
-def nodes_of(cluster, scheduler: Any) -> list[dict[str, Any]]:
+def nodes_of(cluster: Cluster, scheduler: Scheduler) -> list[dict[str, Any]]:
     """Return each node as the snapshot has it, and as the stored objects have it."""
     true = true_nodes(cluster)
     rows = []
@@ -128,7 +130,7 @@ def resources(node: NodeInfo | None, assumed: Any = ()) -> dict[str, Any] | None
     }
 
 
-def true_nodes(cluster) -> dict[str, NodeInfo]:
+def true_nodes(cluster: Cluster) -> dict[str, NodeInfo]:
     """Return the stored nodes with their pods, counted as in a snapshot."""
     store = ClusterView(cluster).store()
     found: dict[str, NodeInfo] = {}
@@ -176,7 +178,7 @@ def said(node: dict[str, Any] | None) -> str:
     return f"{node['pods']} pods, {(node['cpu'] - node['used_cpu']) / 1000:g} CPU free{taints}{cordoned}"
 
 
-def decisions_of(cluster) -> list[dict[str, Any]]:
+def decisions_of(cluster: Cluster) -> list[dict[str, Any]]:
     """Return the last decisions of all schedulers."""
     kinds = (PodScheduledTo, PodUnschedulable, BindingFailed)
     return [
@@ -185,7 +187,7 @@ def decisions_of(cluster) -> list[dict[str, Any]]:
     ]
 
 
-def decision(change: Any) -> dict[str, Any]:
+def decision(change: Change) -> dict[str, Any]:
     """Return one decision: {pod, node, by, at, change, scores, plugins, refusals, message}."""
     fact = change.fact
     scores = getattr(fact, "scores", ())

@@ -8,8 +8,10 @@ a part of a lifeline; its kind is leads or cut, and `to` is None if it still las
 from collections import Counter
 from typing import Any
 
+from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd import raft
 from k8sarch.cluster.etcd.facts import LeaderElected, LeaderSteppedDown
+from k8sarch.cluster.etcd.member import EtcdMember
 from k8sarch.cluster.kernel.clock import Instant, seconds
 from k8sarch.cluster.kernel.facts import CableCut, CableJoined
 
@@ -26,7 +28,7 @@ LINES_MAX = 8
 QUIET = ("raft", "probe", "traffic")  # kinds that a program's own diagram leaves out, except for etcd
 
 
-def around(cluster, address: str, messages: list[Message]) -> dict[str, Any]:
+def around(cluster: Cluster, address: str, messages: list[Message]) -> dict[str, Any]:
     """Return the messages between a program and those it talks to most; for etcd, the interesting messages of
     Raft."""
     if address.endswith("/etcd"):
@@ -40,7 +42,7 @@ def around(cluster, address: str, messages: list[Message]) -> dict[str, Any]:
 
 
 def between(
-    cluster, of: str, lines: tuple[str, ...], kinds: tuple[str, ...], messages: list[Message]
+    cluster: Cluster, of: str, lines: tuple[str, ...], kinds: tuple[str, ...], messages: list[Message]
 ) -> dict[str, Any]:
     """Return the view of the messages between the lifelines `lines`, or the default ones for `of`. `kinds`
     limits the messages if it is not empty. Raises UnknownPlace."""
@@ -63,7 +65,7 @@ def between(
     }
 
 
-def over(cluster, ends: tuple[str, ...], messages: list[Message]) -> dict[str, Any]:
+def over(cluster: Cluster, ends: tuple[str, ...], messages: list[Message]) -> dict[str, Any]:
     """Return the messages over a cable, or between two machines, for the programs with the most messages."""
     passed = [each for each in messages if touches(each.sender, each.to, ends)]
     raft = wire.significant([each for each in passed if wire.kind_of(each.content) == "raft"])
@@ -84,18 +86,17 @@ def among(messages: list[Message], lines: tuple[str, ...]) -> list[Message]:
     return [each for each in messages if each.sender in lines and each.to in lines]
 
 
-def members_in_order(cluster, address: str) -> tuple[str, ...]:
+def members_in_order(cluster: Cluster, address: str) -> tuple[str, ...]:
     """Return all members of etcd, with the selected one first and the leader in the middle. So no message
     between leader and follower crosses a third lifeline."""
     machines = cluster.world.machines
     members = [f"{name}/etcd" for name in sorted(machines) if "etcd" in machines[name].programs]
-    leads = [
-        name
+    terms = {
+        name: member.state.term
         for name in members
-        for member in (cluster.world.process(name),)
-        if member is not None and member.state.role == raft.LEADER
-    ]
-    leader = max(leads, key=lambda name: cluster.world.process(name).state.term, default=address)
+        if (member := cluster.world.process_as(name, EtcdMember)) and member.state.role == raft.LEADER
+    }
+    leader = max(terms, key=terms.__getitem__, default=address)
     others = [name for name in members if name not in (address, leader)]
     if leader == address:
         half = (len(others) + 1) // 2
@@ -112,7 +113,7 @@ def peers_of(address: str, messages: list[Message]) -> tuple[str, ...]:
     return tuple(sorted(best, key=lambda peer: (not peer.startswith(f"{machine}/"), peer)))
 
 
-def chosen(cluster, of: str, messages: list[Message]) -> tuple[str, ...]:
+def chosen(cluster: Cluster, of: str, messages: list[Message]) -> tuple[str, ...]:
     """Return the default lifelines for a reference. Raises UnknownPlace."""
     if of.startswith("links/"):
         ends = ends_of(cluster, of)
@@ -124,14 +125,18 @@ def chosen(cluster, of: str, messages: list[Message]) -> tuple[str, ...]:
     return (address, *peers_of(address, own))
 
 
-def choices(cluster) -> list[str]:
+def choices(cluster: Cluster) -> list[str]:
     """Return every program that can be a lifeline."""
     machines = cluster.world.machines
     return [f"{name}/{program}" for name in machines for program in machines[name].programs]
 
 
 def sequence(
-    cluster, lines: tuple[str, ...], messages: list[Message], here: str = "", since: Instant | None = None
+    cluster: Cluster,
+    lines: tuple[str, ...],
+    messages: list[Message],
+    here: str = "",
+    since: Instant | None = None,
 ) -> dict[str, Any]:
     """Return the last ROWS_MAX messages and marks on the lifelines."""
     since = max(cluster.now - WINDOW, 0) if since is None else since
@@ -156,7 +161,7 @@ def sequence(
     }
 
 
-def bands(cluster, since: Instant, lines: tuple[str, ...]) -> list[dict[str, Any]]:
+def bands(cluster: Cluster, since: Instant, lines: tuple[str, ...]) -> list[dict[str, Any]]:
     """Return when each program led, and when its cable was cut."""
     found: list[dict[str, Any]] = []
     recent = []
@@ -184,7 +189,7 @@ def bands(cluster, since: Instant, lines: tuple[str, ...]) -> list[dict[str, Any
                 begun = open_lead[0] if open_lead else since
                 found.append({"on": line, "from": begun, "to": change.at, "kind": "leads", "term": fact.term})
                 open_lead = None
-        member = cluster.world.process(line)
+        member = cluster.world.process_as(line, EtcdMember)
         if machine in cluster.world.links.cuts:
             found.append(
                 {"on": line, "from": open_cut if had_cut else since, "to": None, "kind": "cut", "term": 0}

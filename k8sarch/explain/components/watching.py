@@ -1,22 +1,27 @@
 """Compares the informers of a client with the watch cache of the most up-to-date API server."""
 
+from collections.abc import Sequence
 from typing import Any
 
 from k8sarch.cluster.api.resource import Resource
 from k8sarch.cluster.api.resources import BY_PLURAL
 from k8sarch.cluster.api.selectors import parse_fields, parse_labels
+from k8sarch.cluster.apiserver.server import APIServer
 from k8sarch.cluster.apiserver.watch_cache import Selection, Watcher
+from k8sarch.cluster.client.client import Client
+from k8sarch.cluster.client.informer import Informer
+from k8sarch.cluster.cluster import Cluster
 
 from ..view import ClusterView
 
 
-def freshest(cluster) -> Any:
+def freshest(cluster: Cluster) -> APIServer | None:
     """Return the most up-to-date API server; None if none has filled its cache."""
     servers = [server for server in ClusterView(cluster).processes("api-server") if server.cache.is_filled]
     return max(servers, key=lambda server: server.cache.revision, default=None)
 
 
-def events_for(server: Any, informer: Any) -> list[dict[str, Any]]:
+def events_for(server: APIServer, informer: Informer) -> list[dict[str, Any]]:
     """Return the events in the watch cache that `informer` gets, oldest first: {revision, type, key}."""
     kind = BY_PLURAL.get(informer.resource, Resource)
     labels, fields = informer.selection.get("labelSelector"), informer.selection.get("fieldSelector")
@@ -40,7 +45,7 @@ def events_for(server: Any, informer: Any) -> list[dict[str, Any]]:
     return found
 
 
-def seen(cluster, informers: list[Any]) -> list[dict[str, Any]]:
+def seen(cluster: Cluster, informers: Sequence[Informer]) -> list[dict[str, Any]]:
     """Return a row for each informer that has not got all events, and one for all others."""
     server = freshest(cluster)
     if server is None or not informers:
@@ -78,7 +83,7 @@ def listed(names: list[str]) -> str:
     return names[0] if len(names) == 1 else f"{', '.join(names[:-1])} and {names[-1]}"
 
 
-def connection(client: Any) -> list[str]:
+def connection(client: Client) -> list[str]:
     """Return the row that says which API server a client uses."""
     if client.server:
         return ["API server", client.server.partition("/")[0]]

@@ -9,6 +9,8 @@ nothing to show, `absent` with the reason.
 from collections.abc import Callable
 from typing import Any
 
+from k8sarch.cluster.cluster import Cluster
+
 from ..components.reference import UnknownPlace
 from . import document, raft_log, revisions, watch_stream
 
@@ -20,7 +22,7 @@ RECORDS: dict[str, Callable[..., dict[str, Any]]] = {
 }
 
 
-def read(cluster, what: str, of: str, before: int = 0) -> dict[str, Any]:
+def read(cluster: Cluster, what: str, of: str, before: int = 0) -> dict[str, Any]:
     """Return the record `what` of the reference `of`. Raises UnknownPlace."""
     if what not in RECORDS:
         raise UnknownPlace(f"There is no record {what[:40]!r}; there are {', '.join(RECORDS)}.")

@@ -4,13 +4,14 @@ a request."""
 from typing import Any
 
 from k8sarch.cluster.apiserver.storage import decoded
+from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kubectl.printers import document_text
 
 from ..view import ClusterView
 from .reference import Place, place_named
 
 
-def view(cluster, of: str, before: int = 0) -> dict[str, Any]:
+def view(cluster: Cluster, of: str, before: int = 0) -> dict[str, Any]:
     """`text` is YAML; `revision` the revision of the last write."""
     place = place_named(cluster, of)
     if not isinstance(place, Place):

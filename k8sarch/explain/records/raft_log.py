@@ -3,14 +3,16 @@
 from typing import Any
 
 from k8sarch.cluster.apiserver.storage import ROOT, writer_of
-from k8sarch.cluster.etcd.messages import Alarm, Command, Compact, Delete, Put
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.etcd.member import EtcdMember
+from k8sarch.cluster.etcd.messages import Alarm, Command, Compact, Delete, Entry, Put
 
 from ..components.reference import address_of
 
 WINDOW = 60
 
 
-def view(cluster, of: str, before: int = 0) -> dict[str, Any]:
+def view(cluster: Cluster, of: str, before: int = 0) -> dict[str, Any]:
     """`entries`, newest first, each {index, term, what, keys, by, state, change}; state is one of applied,
     committed, appended."""
     members = [
@@ -19,7 +21,7 @@ def view(cluster, of: str, before: int = 0) -> dict[str, Any]:
         if "etcd" in machine.programs
     ]
     address = address_of(cluster, of if of in members else members[0])
-    member = cluster.world.process(address)
+    member = cluster.world.process_as(address, EtcdMember)
     shown = {
         "title": f"Raft log of etcd on {address.partition('/')[0]}",
         "of": f"components/{address}",
@@ -40,7 +42,7 @@ def view(cluster, of: str, before: int = 0) -> dict[str, Any]:
     }
 
 
-def row(entry: Any, commit: int, applied: int) -> dict[str, Any]:
+def row(entry: Entry, commit: int, applied: int) -> dict[str, Any]:
     """Return one entry."""
     what, by = describe_command(entry.command)
     state = "applied" if entry.index <= applied else "committed" if entry.index <= commit else "appended"

@@ -6,6 +6,7 @@ from typing import NamedTuple
 from k8sarch.cluster.api.resource import Resource
 from k8sarch.cluster.api.resources import BY_PLURAL
 from k8sarch.cluster.apiserver.storage import etcd_key
+from k8sarch.cluster.cluster import Cluster
 
 from ..components.reference import UnknownPlace
 
@@ -38,7 +39,7 @@ class Place(NamedTuple):
         return f"{self.kind.kind} {self.namespace + '/' if self.namespace else ''}{self.name}"
 
 
-def place_named(cluster, of: str) -> Place | str:
+def place_named(cluster: Cluster, of: str) -> Place | str:
     """Return the object for `of`, or a sentence that says why there is none. Raises UnknownPlace."""
     table, _, rest = of.partition("/")
     parts = rest.split("/")
@@ -69,7 +70,7 @@ def stored(resource: str, names: list[str], of: str) -> Place:
     return Place(kind, names[0] if kind.namespaced else None, names[-1])
 
 
-def of_machine(cluster, name: str) -> Place | str:
+def of_machine(cluster: Cluster, name: str) -> Place | str:
     """Return the Node of a machine."""
     machine = cluster.world.machines.get(name)
     if machine is None:
@@ -81,7 +82,7 @@ def of_machine(cluster, name: str) -> Place | str:
     )
 
 
-def of_component(cluster, machine: str, program: str) -> Place | str:
+def of_component(cluster: Cluster, machine: str, program: str) -> Place | str:
     """Return the Lease of a component, if it has one."""
     found = cluster.world.machines.get(machine)
     if found is None or program not in found.programs:

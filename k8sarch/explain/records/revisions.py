@@ -9,6 +9,8 @@ import orjson
 
 from k8sarch.cluster.apiserver.facts import ObjectStored
 from k8sarch.cluster.apiserver.storage import decoded, writer_of
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.etcd.mvcc import Store
 
 from ..view import ClusterView
 from .differences import differences
@@ -30,7 +32,7 @@ class Written(NamedTuple):
     change: int | None
 
 
-def view(cluster, of: str, before: int = 0) -> dict[str, Any]:
+def view(cluster: Cluster, of: str, before: int = 0) -> dict[str, Any]:
     """`revisions`, newest first, each {revision, verb, by, at, change, kept, fields: [[path, old, new]],
     more}."""
     place = place_named(cluster, of)
@@ -58,7 +60,7 @@ def view(cluster, of: str, before: int = 0) -> dict[str, Any]:
     }
 
 
-def from_changes(cluster, place: Place) -> dict[int, Written]:
+def from_changes(cluster: Cluster, place: Place) -> dict[int, Written]:
     """Return the recorded revisions by number."""
     found = {}
     plural, namespace, name = place.kind.plural, place.namespace, place.name
@@ -76,7 +78,7 @@ def from_changes(cluster, place: Place) -> dict[int, Written]:
     return found
 
 
-def from_history(cluster, place: Place, store: Any) -> dict[int, Written]:
+def from_history(cluster: Cluster, place: Place, store: Store) -> dict[int, Written]:
     """Return the revisions that only etcd still has, by number."""
     recorded = from_changes(cluster, place)
     found = {}
@@ -86,7 +88,9 @@ def from_history(cluster, place: Place, store: Any) -> dict[int, Written]:
                 verb = (
                     "deleted" if event.key_value.value is None else "updated" if event.previous else "created"
                 )
-                shown = event.previous if event.key_value.value is None else event.key_value
+                shown = (
+                    event.previous if event.key_value.value is None and event.previous else event.key_value
+                )
                 found[revision.number] = Written(
                     revision.number,
                     verb,

@@ -5,9 +5,14 @@ informer's selection. The informer's own version says which of them it has got. 
 record shows both the last event that it saw and those that it missed.
 """
 
-from typing import Any
+from typing import Any, cast
 
 from k8sarch.cluster.apiserver.facts import ObjectStored
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.controllers.manager import ControllerManager
+from k8sarch.cluster.kubelet.kubelet import Kubelet
+from k8sarch.cluster.proxy.kube_proxy import KubeProxy
+from k8sarch.cluster.scheduler.scheduler import Scheduler
 
 from ..components.reference import UnknownPlace
 from ..components.watching import events_for, freshest
@@ -16,7 +21,7 @@ WINDOW = 60
 CLIENTS = ("scheduler", "controller-manager", "kubelet", "kube-proxy")
 
 
-def view(cluster, of: str, before: int = 0) -> dict[str, Any]:
+def view(cluster: Cluster, of: str, before: int = 0) -> dict[str, Any]:
     """`events`, newest first, each {revision, type, key, at, change, seen}. `of` is a watcher
     ("watchers/worker-2/kubelet/pods"), or a component, for its first watcher."""
     watchers = watchers_of(cluster)
@@ -70,19 +75,21 @@ def view(cluster, of: str, before: int = 0) -> dict[str, Any]:
     }
 
 
-def watchers_of(cluster) -> dict[str, Any]:
+def watchers_of(cluster: Cluster) -> dict[str, Any]:
     """Return every informer of every running component by its reference, in the order of the machines."""
     found: dict[str, Any] = {}
     for machine in cluster.world.machines.values():
         for process in CLIENTS:
-            component = machine.components.get(process)
+            component = cast(
+                "Kubelet | KubeProxy | Scheduler | ControllerManager | None", machine.components.get(process)
+            )
             if component is not None:
                 for informer in component.client.informers:
                     found.setdefault(f"watchers/{component.address}/{informer.resource}", informer)
     return found
 
 
-def stored_at(cluster, revisions: set[int]) -> dict[int, dict[str, int]]:
+def stored_at(cluster: Cluster, revisions: set[int]) -> dict[int, dict[str, int]]:
     """Return the instant and the change of each of these revisions that is still recorded."""
     return {
         change.fact.revision: {"at": change.at, "change": change.number}

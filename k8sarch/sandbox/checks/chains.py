@@ -149,7 +149,7 @@ def needs(
 
 def words_of(effect: Change, called: Called) -> dict[str, Any]:
     """Return the values of the lesson's placeholders: the pod and the node of the effect."""
-    fact: Any = effect.fact
+    fact = effect.fact
     if type(fact).__name__ in WRITES:
         return {"pod": called(key_of(effect)), "node": fact.document.get("spec", {}).get("nodeName", "")}
     pod = getattr(fact, "pod", "") or getattr(fact, "at_pod", "")

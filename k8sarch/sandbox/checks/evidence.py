@@ -5,7 +5,9 @@ from copy import deepcopy
 from dataclasses import dataclass, field
 from typing import Any
 
-from k8sarch.cluster import Change
+from k8sarch.cluster import Change, Cluster
+from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.sandbox.projection.rows import Tables
 
 CHANGES_KEPT = 20_000
 # the same as DECISIONS_SIZE_MAX of the journal, which has the same changes
@@ -82,12 +84,12 @@ class Begun:
 class Evidence:
     """What a check may look at. The learner's time begins at `arrival` (microseconds)."""
 
-    before: dict[str, dict[str, dict]]
+    before: Tables
     arrival: int
     changes: list[Change] = field(default_factory=list)
     # name of a fact, or "stored RESOURCE" → its changes
     kinds: dict[str, list[Change]] = field(default_factory=dict)
-    now: dict[str, dict[str, dict]] = field(default_factory=dict)
+    now: Tables = field(default_factory=dict)
     turning_points: dict[str, dict[str, Any]] = field(default_factory=dict)  # all, by number of the change
     # numbers of commands that failed at once and changed nothing
     failed: set[int] = field(default_factory=set)
@@ -95,7 +97,7 @@ class Evidence:
     size: int = 0  # of all changes together
 
     @classmethod
-    def opening(cls, cluster, projection) -> "Evidence":
+    def opening(cls, cluster: Cluster, projection: Projection) -> "Evidence":
         """Start collecting evidence. Decisions that are still in the journal count, too."""
         evidence = cls(
             {
@@ -135,7 +137,7 @@ class Evidence:
         for change in changes:
             self.take(change)
 
-    def look(self, cluster, projection) -> None:
+    def look(self, cluster: Cluster, projection: Projection) -> None:
         """Update the current tables."""
         self.now, self.at = projection.tables, cluster.now
         self.turning_points = projection.turning_points.rows

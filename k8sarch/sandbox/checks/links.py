@@ -132,7 +132,7 @@ def end_before(evidence: Evidence, began: Change) -> Change | None:
 
 def place_of(change: Change) -> tuple[str, str]:
     """Return the machine and the process whose state changed; no process for the machine itself."""
-    fact: Any = change.fact
+    fact = change.fact
     return fact.machine, getattr(fact, "process", "")
 
 

@@ -15,6 +15,7 @@ from k8sarch.sandbox.checks.history import (
     stored,
     wait_of,
 )
+from k8sarch.sandbox.projection.rows import Row
 
 RULES_IN_STEP = 3_000_000  # microseconds; after that a running kube-proxy has applied a change
 
@@ -181,7 +182,7 @@ def pods_replaced_elsewhere(evidence: Evidence, since: int, machine: str) -> Par
     return working("The replacements are not ready yet.")
 
 
-def replaced(evidence: Evidence, machine: str, cut: int) -> tuple[dict[str, dict], list[Change]]:
+def replaced(evidence: Evidence, machine: str, cut: int) -> tuple[dict[str, Row], list[Change]]:
     """Return the pods that the power cut ended, and for each a write that made a replacement ready; none
     before all of them have one."""
     pods = victims(evidence, machine, cut)
@@ -205,10 +206,10 @@ def replaced(evidence: Evidence, machine: str, cut: int) -> tuple[dict[str, dict
     return pods, sorted(ready.values())[: len(pods)] if len(ready) >= len(pods) else []
 
 
-def victims(evidence: Evidence, machine: str, cut: int | None) -> dict[str, dict]:
+def victims(evidence: Evidence, machine: str, cut: int | None) -> dict[str, Row]:
     """Map the key of each pod that was on the machine when its power was cut to {owner, deleting,
     marked_at}."""
-    pods: dict[str, dict] = {}
+    pods: dict[str, Row] = {}
     if cut is None:
         return pods
     for change in stored(evidence, "pods"):
@@ -226,7 +227,7 @@ def victims(evidence: Evidence, machine: str, cut: int | None) -> dict[str, dict
     return {key: pod for key, pod in pods.items() if pod["owner"]}
 
 
-def replacement_ready(evidence: Evidence, key: str, pod: dict, machine: str) -> bool:
+def replacement_ready(evidence: Evidence, key: str, pod: Row, machine: str) -> bool:
     """Whether the owner has a ready pod elsewhere that was created after this one was marked for deletion."""
     return any(
         row["owner"].endswith(f" {pod['owner']}")

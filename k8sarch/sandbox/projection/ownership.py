@@ -10,6 +10,7 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
+from k8sarch.cluster import Document
 from k8sarch.diagrams import Box, Drawing, Line
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.limits import GRAPH_BOXES_MAX
@@ -43,7 +44,7 @@ class Graph:
     lines: dict[tuple[str, str], Line] = field(default_factory=dict)
     left_out: int = 0
 
-    def put(self, resource: str, document: dict) -> bool:
+    def put(self, resource: str, document: Document) -> bool:
         """Add a box for an object. Returns False if there was no room for it."""
         reference = reference_of(resource, document)
         if reference in self.boxes:
@@ -54,7 +55,7 @@ class Graph:
         self.boxes[reference] = self.box(resource, document, reference)
         return True
 
-    def box(self, resource: str, document: dict, reference: str) -> Box:
+    def box(self, resource: str, document: Document, reference: str) -> Box:
         metadata = document["metadata"]
         pod = (
             self.tables["pods"].get(f"{metadata.get('namespace')}/{metadata['name']}")
@@ -76,7 +77,7 @@ class Graph:
             self.lines[above, below] = Line(key_of(above), key_of(below), message, kind)
 
 
-def reference_of(resource: str, document: dict) -> str:
+def reference_of(resource: str, document: Document) -> str:
     """Return the reference of an object on the map: "pods/shop/web-x", "nodes/worker-1",
     "object/replicasets/shop/web-5cc"."""
     metadata = document["metadata"]
@@ -91,7 +92,7 @@ def key_of(reference: str) -> str:
     return "".join(sign if sign.isalnum() else "_" for sign in reference)
 
 
-def figures(document: dict) -> str:
+def figures(document: Document) -> str:
     """Return how many replicas are ready and desired, if the object has replicas."""
     wanted, has = document.get("spec", {}).get("replicas"), document.get("status", {}).get("readyReplicas", 0)
     return f", {has} of {wanted} ready" if wanted is not None else ""
@@ -102,7 +103,7 @@ def ownership(view: ClusterView, tables: Mapping[str, Mapping[str, Any]], refere
     reference."""
     documents = {resource: view.objects(resource) for resource in RESOURCES}
     by_uid = {each["metadata"]["uid"]: (name, each) for name, list_ in documents.items() for each in list_}
-    below: dict[str, list[tuple[str, dict]]] = {}
+    below: dict[str, list[tuple[str, Document]]] = {}
     for resource, each in by_uid.values():
         for owner in each["metadata"].get("ownerReferences", ()):
             below.setdefault(owner["uid"], []).append((resource, each))
@@ -133,7 +134,9 @@ def ownership(view: ClusterView, tables: Mapping[str, Mapping[str, Any]], refere
     )
 
 
-def roots(asked: tuple[str, dict], by_uid: Mapping[str, tuple[str, dict]]) -> Iterable[tuple[str, dict]]:
+def roots(
+    asked: tuple[str, Document], by_uid: Mapping[str, tuple[str, Document]]
+) -> Iterable[tuple[str, Document]]:
     """Return the topmost owners, or the object itself if it has no owner."""
     owners = [
         by_uid[each["uid"]]
@@ -145,7 +148,7 @@ def roots(asked: tuple[str, dict], by_uid: Mapping[str, tuple[str, dict]]) -> It
     return [root for owner in owners for root in roots(owner, by_uid)]
 
 
-def grow(graph: Graph, top: tuple[str, dict], below: Mapping[str, list[tuple[str, dict]]]) -> None:
+def grow(graph: Graph, top: tuple[str, Document], below: Mapping[str, list[tuple[str, Document]]]) -> None:
     """Add everything that `top` owns, level by level."""
     level = [top] if graph.put(*top) else []
     while level:
@@ -160,7 +163,7 @@ def grow(graph: Graph, top: tuple[str, dict], below: Mapping[str, list[tuple[str
         level = following
 
 
-def points(graph: Graph, asked: tuple[str, dict], documents: Mapping[str, list[dict]]) -> None:
+def points(graph: Graph, asked: tuple[str, Document], documents: Mapping[str, list[Document]]) -> None:
     """Add what the object refers to without owning it, and what refers to it."""
     resource, document = asked
     metadata = document["metadata"]
@@ -188,7 +191,7 @@ def points(graph: Graph, asked: tuple[str, dict], documents: Mapping[str, list[d
                 graph.join(reference_of("nodes", node), reference, "watches", _("runs it"))
 
 
-def point_to_pods(graph: Graph, slice_: dict, pods: list[dict]) -> None:
+def point_to_pods(graph: Graph, slice_: Document, pods: list[Document]) -> None:
     """Add the pods behind the endpoints of a slice."""
     named = {each.get("targetRef", {}).get("uid") for each in slice_.get("endpoints") or ()}
     for pod in pods:
@@ -196,7 +199,7 @@ def point_to_pods(graph: Graph, slice_: dict, pods: list[dict]) -> None:
             graph.join(reference_of("endpointslices", slice_), reference_of("pods", pod), "watches")
 
 
-def contain(graph: Graph, pod: dict) -> None:
+def contain(graph: Graph, pod: Document) -> None:
     """Add the containers of a pod, each with its image."""
     above = reference_of("pods", pod)
     for container in pod["spec"].get("containers", ()):

@@ -1,16 +1,29 @@
 """Answers the requests of a drawer: a record of the cluster, or its routine timers. Computed only on
 request."""
 
-from typing import Any
+from typing import Any, Protocol
 
+from k8sarch.cluster import Cluster
 from k8sarch.explain import UNTIL, records
+from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.timers import routine_rows
 from k8sarch.sandbox.requests import Read, RequestError
 
 OBJECTS = ("document", "revisions")  # records that the API server has
 
 
-def answer_to(sandbox, request: Read) -> dict[str, Any]:
+class Readable(Protocol):
+    """What is read of a sandbox."""
+
+    @property
+    def cluster(self) -> Cluster: ...
+    @property
+    def projection(self) -> Projection: ...
+    @property
+    def hides(self) -> bool: ...
+
+
+def answer_to(sandbox: Readable, request: Read) -> dict[str, Any]:
     """Return {kind: "read", what, of, before, at, given, view} at the sandbox's instant. Raises
     RequestError."""
     cluster = sandbox.cluster

@@ -16,7 +16,15 @@ marked for deletion. The track `up` of the timeline shows the same.
 
 from typing import Any
 
-from k8sarch.cluster import Change, condition_status
+from k8sarch.cluster import (
+    Change,
+    ContainerStopped,
+    Fact,
+    MachineRemoved,
+    MachineWentDown,
+    ObjectStored,
+    condition_status,
+)
 from k8sarch.sandbox.projection.rows import Tables
 
 SHOP = "shop/"
@@ -55,12 +63,12 @@ class Tally:
         elif name == "RequestRefused":
             self.refused += self.stood is not None
         elif name in NATURE:
-            self.nature(name, fact, tables)
+            self.nature(fact, tables)
         else:
             return None
         return self.row(change.at, tables)
 
-    def pod(self, fact: Any) -> None:
+    def pod(self, fact: ObjectStored) -> None:
         """Count a write of a pod object."""
         key = f"{fact.namespace}/{fact.name}"
         if fact.verb == "deleted":
@@ -71,11 +79,11 @@ class Tally:
             is_ready = condition_status(fact.document, "Ready") == "True"
             (self.said_ready.add if is_ready else self.said_ready.discard)(key)
 
-    def nature(self, name: str, fact: Any, tables: Tables) -> None:
+    def nature(self, fact: Fact, tables: Tables) -> None:
         """Containers stopped. Those that start again have to become ready first."""
-        if name == "ContainerStopped":
+        if isinstance(fact, ContainerStopped):
             self.said_ready.discard(fact.pod)
-        elif name in ("MachineWentDown", "MachineRemoved"):
+        elif isinstance(fact, MachineWentDown | MachineRemoved):
             self.said_ready -= {key for key, pod in tables["pods"].items() if pod["node"] == fact.machine}
 
     def row(self, at: int, tables: Tables) -> dict[str, Any]:

@@ -19,7 +19,32 @@ from fnmatch import fnmatchcase
 from typing import Any, NamedTuple
 
 from k8sarch.cluster import (
+    AlarmDisarmed,
+    AlarmRaised,
+    BackendDown,
+    BackendSilent,
     Change,
+    ContainerBackedOff,
+    ContainerStarted,
+    ContainerStopped,
+    DiskRanShort,
+    EntryLeft,
+    EvictionCancelled,
+    EvictionScheduled,
+    Fact,
+    ImagePullFailed,
+    LeaderElected,
+    LeaderLost,
+    LeadershipAcquired,
+    LeadershipLost,
+    MemoryRanShort,
+    NameLookedUp,
+    NodeSilent,
+    ObjectStored,
+    PodUnschedulable,
+    RequestAnswered,
+    RequestFailed,
+    RequestRefused,
     condition_status,
     find_condition,
     in_short,
@@ -148,7 +173,7 @@ class TurningPoints:
 
     def take(self, change: Change) -> None:
         """Add a row if the change is a turning point."""
-        fact: Any = change.fact
+        fact = change.fact
         if type(fact).__name__ == "CommandGiven":
             if fact.describes.startswith("A colleague"):  # see ClusterSpec.past
                 self.begun = change.at  # its effects can be turning points
@@ -171,7 +196,7 @@ class TurningPoints:
     def follow_command(self, change: Change) -> None:
         """Forget the last command if it failed at once and changed nothing. A command for a container may
         have changed something there, whatever its exit code."""
-        fact: Any = change.fact
+        fact = change.fact
         name = type(fact).__name__
         if name == "ObjectStored":
             self.command = 0
@@ -217,19 +242,19 @@ class TurningPoints:
 
     # The visitors of the shop
 
-    def request_failed(self, fact: Any) -> Found:
+    def request_failed(self, fact: RequestFailed) -> Found:
         self.is_failing = True
         of = f"pods/{fact.at_pod}" if fact.at_pod else ""
         if fact.entry and not fact.by:  # the request reached no node
             of = f"machines/{fact.entry}"
         return Found("request_failed", of, "A request gets no answer.")
 
-    def request_answered(self, fact: Any) -> Found | None:
+    def request_answered(self, fact: RequestAnswered) -> Found | None:
         if fact.routine:
             return None
         return Found("request_slow", "", f"A visitor waited {fact.latency // 1_000} ms for a page.")
 
-    def errors_over(self, fact: Any) -> Found | None:
+    def errors_over(self, fact: Fact) -> Found | None:
         """The rules of a node have changed, and no longer lead to pods that cannot answer."""
         if not self.is_failing or self.leads_astray():
             return None
@@ -262,21 +287,21 @@ class TurningPoints:
         )
         return Found("shop_complete", newest[1], "All pods of the shop are ready.")
 
-    def entry_left(self, fact: Any) -> Found:
+    def entry_left(self, fact: EntryLeft) -> Found:
         message = f"The load balancer sends no more visitors to {fact.machine}."
         return Found("entry_left", f"machines/{fact.machine}", message, fact.machine)
 
     # Objects in the API server
 
-    def stored(self, fact: Any) -> Found | None:
+    def stored(self, fact: ObjectStored) -> Found | None:
         finder = STORED.get(fact.resource)
         return None if finder is None else finder(self, fact)
 
-    def node_silent(self, fact: Any) -> None:
+    def node_silent(self, fact: NodeSilent) -> None:
         """The node controller marks the node as Unknown next."""
         self.silences[fact.node] = fact.grace
 
-    def node_stored(self, fact: Any) -> Found | None:
+    def node_stored(self, fact: ObjectStored) -> Found | None:
         node, what = fact.name, fact.what
         if "Ready is Unknown" in what:
             message = f"Last sign of life {self.silences[node] // 1_000_000} s ago: {node} is now Unknown."
@@ -289,13 +314,13 @@ class TurningPoints:
             )
         return None
 
-    def eviction_scheduled(self, fact: Any) -> None:
+    def eviction_scheduled(self, fact: EvictionScheduled) -> None:
         self.evictions[fact.pod] = fact
 
-    def eviction_cancelled(self, fact: Any) -> None:
+    def eviction_cancelled(self, fact: EvictionCancelled) -> None:
         self.evictions.pop(fact.pod, None)
 
-    def pod_stored(self, fact: Any) -> Found | None:
+    def pod_stored(self, fact: ObjectStored) -> Found | None:
         key = f"{fact.namespace}/{fact.name}"
         node, pod = fact.document.get("spec", {}).get("nodeName", ""), self.called(key)
         if fact.verb == "created":
@@ -316,37 +341,37 @@ class TurningPoints:
             return Found("pod_bound", f"pods/{key}", f"The scheduler chooses {node} for {pod}.")
         return None
 
-    def replicaset_stored(self, fact: Any) -> Found | None:
+    def replicaset_stored(self, fact: ObjectStored) -> Found | None:
         if fact.verb != "created" and "scaled" not in fact.what:
             return None
         message = "The ReplicaSet asks for another number of pods."
         return Found("replicaset_scaled", self.leading("controller-manager"), message)
 
-    def deployment_stored(self, fact: Any) -> Found | None:
+    def deployment_stored(self, fact: ObjectStored) -> Found | None:
         progress = find_condition(fact.document, "Progressing")
         if progress is None or progress.get("reason") != "ProgressDeadlineExceeded":
             return None
         message = f"The rollout of {fact.name} has made no progress for too long."
         return Found("rollout_stuck", self.leading("controller-manager"), message, fact.name)
 
-    def job_stored(self, fact: Any) -> Found | None:
+    def job_stored(self, fact: ObjectStored) -> Found | None:
         for condition, message in (("Complete", "has done its work"), ("Failed", "has failed for good")):
             if fact.verb != "deleted" and condition_status(fact.document, condition) == "True":
                 message = f"The Job {fact.name} {message}."
                 return Found("job_finished", self.leading("controller-manager"), message, fact.name)
         return None
 
-    def namespace_stored(self, fact: Any) -> Found | None:
+    def namespace_stored(self, fact: ObjectStored) -> Found | None:
         if fact.verb != "deleted":
             return None
         message = f"The namespace {fact.name} is empty and gone."
         return Found("namespace_removed", self.leading("controller-manager"), message, fact.name)
 
-    def request_refused(self, fact: Any) -> Found:
+    def request_refused(self, fact: RequestRefused) -> Found:
         message = f"The API server refuses a request with code {fact.code}."
         return Found("request_refused", f"components/{fact.server}", message, str(fact.code))
 
-    def attachment_stored(self, fact: Any) -> Found | None:
+    def attachment_stored(self, fact: ObjectStored) -> Found | None:
         node = fact.document["spec"]["nodeName"]
         if fact.verb == "deleted":
             return Found("disk_detached", f"machines/{node}", f"A disk is detached from {node}.", node)
@@ -356,38 +381,38 @@ class TurningPoints:
 
     # Leaders
 
-    def leader_lost(self, fact: Any) -> Found:
+    def leader_lost(self, fact: LeaderLost) -> Found:
         message = f"etcd on {machine_of(fact.member)} hears nothing from its leader."
         return Found("leader_lost", f"components/{fact.member}", message)
 
-    def leader_elected(self, fact: Any) -> Found:
+    def leader_elected(self, fact: LeaderElected) -> Found:
         leader = machine_of(fact.member)
         message = f"{leader} is the new leader of etcd."
         return Found("leader_elected", f"components/{fact.member}", message, leader)
 
-    def alarm_raised(self, fact: Any) -> Found:
+    def alarm_raised(self, fact: AlarmRaised) -> Found:
         message = "etcd's database is full: it refuses every write except deletions."
         return Found("alarm_raised", f"components/{fact.member}", message)
 
-    def alarm_disarmed(self, fact: Any) -> Found:
+    def alarm_disarmed(self, fact: AlarmDisarmed) -> Found:
         return Found("alarm_disarmed", f"components/{fact.members[0]}", "etcd accepts writes again.")
 
-    def lease_taken(self, fact: Any) -> Found:
+    def lease_taken(self, fact: LeadershipAcquired) -> Found:
         machine, _, program = fact.leader.partition("/")
         message = f"The {program} on {machine} takes over."
         return Found("lease_taken", f"components/{fact.leader}", message, program)
 
-    def lease_lost(self, fact: Any) -> Found:
+    def lease_lost(self, fact: LeadershipLost) -> Found:
         machine, _, program = fact.leader.partition("/")
         message = f"The {program} on {machine} cannot renew its Lease and stops acting."
         return Found("lease_lost", f"components/{fact.leader}", message, program)
 
-    def backend_down(self, fact: Any) -> Found:
+    def backend_down(self, fact: BackendDown) -> Found:
         machine = machine_of(fact.backend)
         message = f"Clients are no longer sent to the API server on {machine}."
         return Found("backend_down", f"components/{fact.backend}", message, machine)
 
-    def backend_silent(self, fact: Any) -> Found | None:
+    def backend_silent(self, fact: BackendSilent) -> Found | None:
         if not fact.waited:
             return None
         machine = machine_of(fact.backend)
@@ -396,39 +421,39 @@ class TurningPoints:
 
     # Scheduler and nodes
 
-    def memory_short(self, fact: Any) -> Found:
+    def memory_short(self, fact: MemoryRanShort) -> Found:
         message = f"{fact.node} has too little free memory: its kubelet evicts pods."
         return Found("memory_short", f"machines/{fact.node}", message, fact.node)
 
-    def disk_short(self, fact: Any) -> Found:
+    def disk_short(self, fact: DiskRanShort) -> Found:
         message = f"{fact.node} has too little free disk space: its kubelet makes room."
         return Found("disk_short", f"machines/{fact.node}", message, fact.node)
 
-    def pod_unschedulable(self, fact: Any) -> Found:
+    def pod_unschedulable(self, fact: PodUnschedulable) -> Found:
         message = f"No node fits {self.called(fact.pod)}: it waits."
         return Found("pod_unschedulable", self.leading("scheduler"), message)
 
-    def container_started(self, fact: Any) -> Found:
+    def container_started(self, fact: ContainerStarted) -> Found:
         return Found(
             "container_started", f"pods/{fact.pod}", f"The container of {self.called(fact.pod)} runs."
         )
 
-    def container_stopped(self, fact: Any) -> Found:
+    def container_stopped(self, fact: ContainerStopped) -> Found:
         message = f"The container of {self.called(fact.pod)} ended with code {fact.exit_code}."
         return Found("container_stopped", f"pods/{fact.pod}", message, f"{fact.pod} {fact.exit_code}")
 
-    def container_backed_off(self, fact: Any) -> Found:
+    def container_backed_off(self, fact: ContainerBackedOff) -> Found:
         wait = fact.delay // 1_000_000
         message = f"The container of {self.called(fact.pod)} stopped again: its kubelet waits {wait} s."
         return Found("container_backed_off", f"pods/{fact.pod}", message, str(wait))
 
-    def name_looked_up(self, fact: Any) -> Found:
+    def name_looked_up(self, fact: NameLookedUp) -> Found:
         message = (
             f"{fact.name} leads to {fact.address}." if fact.address else f"DNS has no answer for {fact.name}."
         )
         return Found("name_looked_up", f"pods/{fact.pod}", message, f"{fact.name} {fact.address}")
 
-    def image_pull_failed(self, fact: Any) -> Found:
+    def image_pull_failed(self, fact: ImagePullFailed) -> Found:
         return Found("image_pull_failed", f"machines/{fact.node}", f"{fact.node} cannot get the image.")
 
 

@@ -5,7 +5,7 @@ Simplified: the cost of a CEL expression is counted in other units than upstream
 It is not estimated when a rule is created.
 """
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import Any
 
 from ..document import Document
@@ -148,7 +148,7 @@ class Evaluation:
                 return self.indexed(values[0], values[1], name == "_[?_]")
         return self.applied(name, values)
 
-    def applied(self, name: str, values: list) -> Any:
+    def applied(self, name: str, values: list[Any]) -> Any:
         """The result of the overload that takes these values."""
         kinds = [TYPES[type(value)] for value in values]
         for overload in FUNCTIONS.get(name, ()):
@@ -174,7 +174,7 @@ class Evaluation:
             raise Failure(NO_OVERLOAD)
         return found
 
-    def decided(self, decides: bool, conditions: Any) -> bool:
+    def decided(self, decides: bool, conditions: Iterable[Any]) -> bool:
         """`decides` if any of the conditions has this value. An error counts only if none has."""
         failure = None
         for condition in conditions:

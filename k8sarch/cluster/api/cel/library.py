@@ -37,7 +37,7 @@ class TooLarge(Exception):
 class Maybe(NamedTuple):
     """An optional value: () or (value,)."""
 
-    found: tuple
+    found: tuple[Any, ...]
 
 
 class Quantity(NamedTuple):
@@ -286,7 +286,7 @@ def split(text: str, separator: str, count: int = -1) -> list[str]:
     return text.split(separator, count - 1 if count > 0 else -1)
 
 
-def join(texts: list, separator: str = "") -> str:
+def join(texts: list[str], separator: str = "") -> str:
     if any(not isinstance(each, str) for each in texts):
         raise Failure("no such overload")
     fits(sum(map(len, texts)) + len(texts) * len(separator))
@@ -320,19 +320,19 @@ def find(text: str, wanted: str) -> str:
     return found[0] if found else ""
 
 
-def formatted(text: str, values: list) -> str:
+def formatted(text: str, values: list[Any]) -> str:
     """Replace %s, %d, %f, %e, %x, %X, %o, %b and %% as `format` does."""
     rest = iter(values)
     letters = len(text)
 
-    def shown(found: re.Match) -> str:
+    def shown(found: re.Match[str]) -> str:
         nonlocal letters
         value = unlimited(found)
         letters += len(value)
         fits(letters)
         return value
 
-    def unlimited(found: re.Match) -> str:
+    def unlimited(found: re.Match[str]) -> str:
         digits, verb = found.groups()
         if verb == "%":
             return "%"
@@ -397,7 +397,7 @@ add("base64::encode(bytes) string", lambda raw: base64.b64encode(raw).decode())
 def of_plain(function: Callable[..., Any]) -> Callable[..., Any]:
     """Restrict a function to lists of texts, numbers and times. Others could take very long to compare."""
 
-    def checked(*lists: list) -> Any:
+    def checked(*lists: list[Any]) -> Any:
         if not all(isinstance(each, PLAIN) for items in lists for each in items):
             raise Failure("no such overload")
         try:
@@ -410,7 +410,7 @@ def of_plain(function: Callable[..., Any]) -> Callable[..., Any]:
     return checked
 
 
-def total(items: list) -> Any:
+def total(items: list[Any]) -> Any:
     """The sum of numbers or durations."""
     found = sum(items[1:], items[0]) if items else 0
     return in_range(found) if isinstance(found, int) else found
@@ -426,7 +426,7 @@ add("sets::equivalent(list, list) bool", of_plain(lambda one, other: keys(other)
 add("sets::intersects(list, list) bool", of_plain(lambda one, other: not keys(one).isdisjoint(keys(other))))
 
 
-def keys(items: list) -> Any:
+def keys(items: list[Any]) -> Any:
     """The different items."""
     return dict.fromkeys(items).keys()
 

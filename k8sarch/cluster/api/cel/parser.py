@@ -150,7 +150,7 @@ def string_of(word: str, is_raw: bool, at: int) -> str | bytes:
     return body.encode(errors="replace") if "b" in prefix[0].lower() else body
 
 
-def unescaped(found: re.Match) -> str:
+def unescaped(found: re.Match[str]) -> str:
     """The character of an escape."""
     code = found[1]
     if code[0] in "xuU" and len(code) > 1:

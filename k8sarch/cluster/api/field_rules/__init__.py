@@ -20,7 +20,7 @@ from .rule import WHOLE, Implied, Required, Rules
 
 RULES: dict[str, Rules] = pods.RULES | storage.RULES | network.RULES | cluster.RULES
 PROBLEMS_MAX = 100
-EMPTY: tuple = ("", [], None)
+EMPTY: tuple[object, ...] = ("", [], None)
 
 
 def field_problems(kind: type[Resource], document: Document, old: Document | None = None) -> list[Problem]:

@@ -66,7 +66,7 @@ def optional(rule: Rule) -> Rule:
 def unique(field: str = "") -> Rule:
     """Return a rule that refuses duplicates in a list. If `field` is given, only that field is compared."""
 
-    def rule(items: list, path: str) -> Iterator[Problem]:
+    def rule(items: list[Any], path: str) -> Iterator[Problem]:
         seen = set()
         for place, item in enumerate(items):
             value = item.get(field) if field else item

@@ -101,7 +101,7 @@ def pod_labels_cell(template: Resource, now: Instant) -> str:
     return format_selector(from_map(labels)) or "<none>"
 
 
-def with_pod_defaults(_, document: Document) -> Document:
+def with_pod_defaults(_: type[Resource], document: Document) -> Document:
     return {**document, "template": defaulted_template(document.get("template") or {})}
 
 

@@ -8,7 +8,7 @@ Simplified: only the plugins that matter for our kinds.
 """
 
 from collections.abc import Callable
-from typing import Any
+from types import ModuleType
 
 from ...api.document import Document
 from ...api.errors import StatusError
@@ -36,7 +36,7 @@ from .attempt import Attempt, Objects
 
 Plugin = Callable[[Attempt, Objects], Document]
 
-PLUGINS: tuple[Any, ...] = (
+PLUGINS: tuple[ModuleType, ...] = (
     namespace_lifecycle,
     limit_ranger,
     service_account,

@@ -5,13 +5,14 @@ Source: `plugin/pkg/admission/network/defaultingressclass/admission.go`.
 
 from ...api.document import Document
 from ...api.resources import IngressClass
+from .attempt import Attempt, Objects
 
 VERBS = ("create",)
 RESOURCES = ("ingresses",)
 OLD_ANNOTATION = "kubernetes.io/ingress.class"
 
 
-def admit(attempt, objects) -> Document:
+def admit(attempt: Attempt, objects: Objects) -> Document:
     """Fill in spec.ingressClassName."""
     document = attempt.document
     spec = document["spec"]

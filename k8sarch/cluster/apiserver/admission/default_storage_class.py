@@ -5,12 +5,13 @@ Source: `plugin/pkg/admission/storage/storageclass/setdefault/admission.go`.
 
 from ...api.document import Document
 from ...api.volumes import default_class
+from .attempt import Attempt, Objects
 
 VERBS = ("create",)
 RESOURCES = ("persistentvolumeclaims",)
 
 
-def admit(attempt, objects) -> Document:
+def admit(attempt: Attempt, objects: Objects) -> Document:
     """Set spec.storageClassName. An empty name asks for no class, and is kept."""
     document = attempt.document
     default = default_class(objects.all("storageclasses"))

@@ -5,6 +5,7 @@ Source: `plugin/pkg/admission/defaulttolerationseconds/admission.go`.
 """
 
 from ...api.document import Document
+from .attempt import Attempt, Objects
 
 VERBS = ("create", "update")
 RESOURCES = ("pods",)
@@ -16,7 +17,7 @@ DEFAULTS: tuple[Document, ...] = tuple(
 )
 
 
-def admit(attempt, objects) -> Document:
+def admit(attempt: Attempt, objects: Objects) -> Document:
     """Add the missing tolerations."""
     document = attempt.document
     tolerations = document["spec"].get("tolerations") or []

@@ -12,13 +12,14 @@ from ...api.errors import Forbidden
 from ...api.pod_spec import quality_of_service
 from ...api.quantity import canonical, thousandths
 from ...api.resources.limitrange import CLAIM, CONTAINER, POD, LimitRange
+from .attempt import Attempt, Objects
 
 VERBS = ("create", "update")
 RESOURCES = ("pods", "persistentvolumeclaims")
 ANNOTATION = "kubernetes.io/limit-ranger"
 
 
-def admit(attempt, objects) -> Document:
+def admit(attempt: Attempt, objects: Objects) -> Document:
     """Apply the defaults of all LimitRanges in the namespace, then check the object against them."""
     document, is_pod = attempt.document, attempt.kind.plural == "pods"
     if is_pod and attempt.verb == "update" or "deletionTimestamp" in document["metadata"]:

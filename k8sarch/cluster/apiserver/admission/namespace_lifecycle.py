@@ -7,20 +7,21 @@ Source: `plugin/namespace/lifecycle/admission.go` of apiserver.
 from ...api.document import Document
 from ...api.errors import Forbidden, NotFound
 from ...api.resources.namespace import IMMORTAL, Namespace
+from .attempt import Attempt, Objects
 
 VERBS = ("create", "delete")
 RESOURCES = ("*",)
 
 
-def admit(attempt, objects) -> Document:
+def admit(attempt: Attempt, objects: Objects) -> Document:
     kind = attempt.kind
     if attempt.verb == "delete":
         if kind is Namespace and attempt.name in IMMORTAL:
             raise Forbidden(kind.qualified(), attempt.name, "this namespace may not be deleted")
     elif kind.namespaced:
-        found = objects.find("namespaces", attempt.namespace)
+        found = objects.find("namespaces", attempt.namespace or "")
         if found is None:
-            raise NotFound("namespaces", attempt.namespace)
+            raise NotFound("namespaces", attempt.namespace or "")
         if Namespace(found).is_being_deleted:
             why = (
                 f"unable to create new content in namespace {attempt.namespace} because it is being "

@@ -6,13 +6,14 @@ Source: `plugin/pkg/admission/noderestriction/admission.go`.
 from ...api.document import Document
 from ...api.errors import Forbidden
 from ...api.resources import Pod
+from .attempt import Attempt, Objects
 
 VERBS = ("create", "update", "delete")
 RESOURCES = ("nodes", "nodes/status", "pods", "pods/status", "pods/eviction", "leases")
 LEASE_NAMESPACE = "kube-node-lease"
 
 
-def admit(attempt, objects) -> Document:
+def admit(attempt: Attempt, objects: Objects) -> Document:
     """Refuse a kubelet's write to objects of other nodes."""
     node = attempt.user.node
     if node:
@@ -22,7 +23,7 @@ def admit(attempt, objects) -> Document:
     return attempt.document
 
 
-def refusal(node: str, attempt) -> str:
+def refusal(node: str, attempt: Attempt) -> str:
     """The reason to refuse the write, or empty if it is allowed."""
     plural = attempt.kind.plural
     if plural == "nodes":

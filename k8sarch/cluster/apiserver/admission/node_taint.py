@@ -4,13 +4,14 @@ Source: `plugin/pkg/admission/nodetaint/admission.go`.
 """
 
 from ...api.document import Document
+from .attempt import Attempt, Objects
 
 VERBS = ("create",)
 RESOURCES = ("nodes",)
 NOT_READY: Document = {"key": "node.kubernetes.io/not-ready", "effect": "NoSchedule"}
 
 
-def admit(attempt, objects) -> Document:
+def admit(attempt: Attempt, objects: Objects) -> Document:
     """Add the taint node.kubernetes.io/not-ready:NoSchedule."""
     document = attempt.document
     taints = document["spec"].get("taints") or []

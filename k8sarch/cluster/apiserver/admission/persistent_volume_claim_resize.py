@@ -7,15 +7,17 @@ from ...api.document import Document
 from ...api.errors import Forbidden
 from ...api.resources import StorageClass
 from ...api.volumes import storage_of
+from .attempt import Attempt, Objects
 
 VERBS = ("update",)
 RESOURCES = ("persistentvolumeclaims",)
 SIZE = "spec.resources.requests.storage"
 
 
-def admit(attempt, objects) -> Document:
+def admit(attempt: Attempt, objects: Objects) -> Document:
     """Refuse a larger request without such a class."""
     document = attempt.document
+    assert attempt.old is not None, "an update has an old version"
     if storage_of(document, SIZE) > storage_of(attempt.old, SIZE):
         storage = objects.find("storageclasses", document["spec"].get("storageClassName") or "")
         if storage is None or not StorageClass(storage).allows_expansion:

@@ -11,6 +11,7 @@ from ...api.document import Document, get
 from ...api.errors import Forbidden, Invalid
 from ...api.pod_security import PRIVILEGED, Level, details_of, findings, policy_of
 from ...api.resources import CronJob, Namespace, Pod
+from .attempt import Attempt, Objects
 
 VERBS = ("create", "update")
 WORKLOADS = (
@@ -27,13 +28,13 @@ RESOURCES = ("namespaces", "pods", "pods/ephemeralcontainers", *WORKLOADS)
 PODS_MAX = 3000  # pods that are checked when a namespace gets a stricter level
 
 
-def admit(attempt, objects) -> Document:
+def admit(attempt: Attempt, objects: Objects) -> Document:
     """Check a pod, a workload, or the labels of a namespace. Changes nothing."""
     document = attempt.document
     if attempt.kind is Namespace:
         check_labels(attempt, objects)
         return document
-    namespace = objects.find("namespaces", attempt.namespace)
+    namespace = objects.find("namespaces", attempt.namespace or "")
     policy, _ = policy_of((namespace or {"metadata": {}})["metadata"].get("labels") or {})
     is_pod = attempt.kind is Pod
     if policy.warn.level == PRIVILEGED and (policy.enforce.level == PRIVILEGED or not is_pod):
@@ -55,7 +56,7 @@ def admit(attempt, objects) -> Document:
     return document
 
 
-def images(pod: Document) -> list[tuple]:
+def images(pod: Document) -> list[tuple[str, str, str]]:
     """The names and images of all containers. Nothing else in a pod that matters here can change."""
     return [
         (key, container.get("name"), container.get("image"))
@@ -64,7 +65,7 @@ def images(pod: Document) -> list[tuple]:
     ]
 
 
-def template_of(attempt) -> Document | None:
+def template_of(attempt: Attempt) -> Document | None:
     """The pod template of a workload."""
     if attempt.kind.plural == "podtemplates":
         return attempt.document.get("template")
@@ -72,7 +73,7 @@ def template_of(attempt) -> Document | None:
     return get(attempt.document, path)
 
 
-def check_labels(attempt, objects) -> None:
+def check_labels(attempt: Attempt, objects: Objects) -> None:
     """Refuse invalid levels. Warn about running pods that violate a stricter level."""
     policy, problems = policy_of(attempt.document["metadata"].get("labels") or {})
     old_labels = attempt.old["metadata"].get("labels") or {} if attempt.old is not None else {}
@@ -85,7 +86,7 @@ def check_labels(attempt, objects) -> None:
     attempt.warnings.extend(warnings_for(attempt.name, level, objects))
 
 
-def warnings_for(namespace: str, level: Level, objects) -> list[str]:
+def warnings_for(namespace: str, level: Level, objects: Objects) -> list[str]:
     """How the pods in a namespace violate a level. Pods with the same violations share a sentence."""
     pods = [pod for pod in objects.all("pods") if pod["metadata"]["namespace"] == namespace]
     names: dict[str, list[str]] = {}

@@ -6,12 +6,13 @@ Source: `plugin/pkg/admission/priority/admission.go`.
 from ...api.document import Document
 from ...api.errors import Forbidden
 from ...api.resources import PriorityClass
+from .attempt import Attempt, Objects
 
 VERBS = ("create", "update")
 RESOURCES = ("pods", "priorityclasses")
 
 
-def admit(attempt, objects) -> Document:
+def admit(attempt: Attempt, objects: Objects) -> Document:
     """Fill in spec.priority and spec.preemptionPolicy of a new pod, or check a class."""
     if attempt.kind is PriorityClass:
         check_default(attempt, objects)
@@ -20,7 +21,7 @@ def admit(attempt, objects) -> Document:
     return attempt.document
 
 
-def with_priority(attempt, objects) -> Document:
+def with_priority(attempt: Attempt, objects: Objects) -> Document:
     """The pod with the priority of its class, or of the default class."""
     document = attempt.document
     spec = document["spec"]
@@ -52,13 +53,13 @@ def with_priority(attempt, objects) -> Document:
     }
 
 
-def default_class(objects) -> Document | None:
+def default_class(objects: Objects) -> Document | None:
     """The class of pods that name none: among several defaults, the one with the lowest value."""
     defaults = [each for each in objects.all("priorityclasses") if each.get("globalDefault")]
     return min(defaults, key=PriorityClass.value.of, default=None)
 
 
-def check_default(attempt, objects) -> None:
+def check_default(attempt: Attempt, objects: Objects) -> None:
     """Refuse a second default class."""
     default = default_class(objects)
     if attempt.document.get("globalDefault") and default and default["metadata"]["name"] != attempt.name:

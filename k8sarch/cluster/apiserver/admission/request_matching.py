@@ -11,7 +11,7 @@ from typing import Any
 from ...api.cel import Evaluation, Failure, TooExpensive, parsed
 from ...api.document import Document
 from ...api.resources import Namespace
-from ...api.selectors import from_label_selector, selects
+from ...api.selectors import Selector, from_label_selector, selects
 from .attempt import Attempt, Objects
 
 # These kinds are exempt, so that nobody locks themselves out.
@@ -35,9 +35,9 @@ def matches(attempt: Attempt, objects: Objects, target: Document, rules: str = "
     )
 
 
-def from_selector(target: Document, field: str) -> Any:
+def from_selector(target: Document, field: str) -> Selector:
     """A selector of labels. Without one, everything matches."""
-    return from_label_selector(target.get(field) or {})
+    return from_label_selector(target.get(field) or {}) or ()
 
 
 def namespace_labels(attempt: Attempt, objects: Objects) -> Document:

@@ -13,12 +13,13 @@ from ...api.document import Document
 from ...api.errors import Forbidden
 from ...api.quota_usage import counted_plural, in_scope, missing_resources, usage, used_by
 from ...api.resources import ResourceQuota
+from .attempt import Attempt, Objects
 
 VERBS = ("create",)
 RESOURCES = ("*",)
 
 
-def admit(attempt, objects) -> Document:
+def admit(attempt: Attempt, objects: Objects) -> Document:
     """Check the object against all quotas of its namespace. A quota applies as soon as it has a status."""
     counted: dict[str, Amounts] = {}
     for quota in objects.all("resourcequotas"):
@@ -27,7 +28,7 @@ def admit(attempt, objects) -> Document:
     return attempt.document
 
 
-def check(quota: Document, attempt, objects, counted: dict[str, Amounts]) -> None:
+def check(quota: Document, attempt: Attempt, objects: Objects, counted: dict[str, Amounts]) -> None:
     """Raise Forbidden when the object exceeds the quota, or does not specify a resource that the quota
     limits. `counted` caches what the namespace uses, by the scopes of the quotas."""
     kind, document = attempt.kind, attempt.document

@@ -12,6 +12,7 @@ from ...api.errors import Forbidden
 from ...api.resources.serviceaccount import DEFAULT_ACCOUNT, ROOT_CERTIFICATE, TOKEN_PATH, TOKEN_SECONDS
 from ...kernel.rng import Rng
 from ..names import generated_name
+from .attempt import Attempt, Objects
 
 VERBS = ("create",)
 RESOURCES = ("pods",)
@@ -34,10 +35,10 @@ MOUNTED_MAX = 64
 # (identity of a list of containers, name of the volume) → the list, and the same with the mount. The pods of
 # a ReplicaSet share their containers, see KNOWN_SPECS. The cache belongs to the process and not to a world,
 # and does not change any result.
-MOUNTED: dict[tuple[int, str], tuple[list, list]] = {}
+MOUNTED: dict[tuple[int, str], tuple[list[Document], list[Document]]] = {}
 
 
-def admit(attempt, objects) -> Document:
+def admit(attempt: Attempt, objects: Objects) -> Document:
     """Set spec.serviceAccountName and the deprecated spec.serviceAccount, mount the token, and copy the
     imagePullSecrets of the account."""
     document = attempt.document
@@ -76,7 +77,7 @@ def with_token(spec: Document, rng: Rng) -> Document:
     return {**spec, **mounted, "volumes": volumes}
 
 
-def with_mount(containers: list, volume: str) -> list:
+def with_mount(containers: list[Document], volume: str) -> list[Document]:
     """Return the containers with a mount of the token; the same list if none of them needs it."""
     known = MOUNTED.get((id(containers), volume))
     if known is not None and known[0] is containers:

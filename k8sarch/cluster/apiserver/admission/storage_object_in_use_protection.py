@@ -5,12 +5,13 @@ Source: `plugin/pkg/admission/storage/storageobjectinuseprotection/admission.go`
 
 from ...api.document import Document
 from ...api.volumes import PROTECTION
+from .attempt import Attempt, Objects
 
 VERBS = ("create",)
 RESOURCES = ("persistentvolumes", "persistentvolumeclaims")
 
 
-def admit(attempt, objects) -> Document:
+def admit(attempt: Attempt, objects: Objects) -> Document:
     """Add the finalizer."""
     document, finalizer = attempt.document, PROTECTION[attempt.kind.plural]
     metadata = document["metadata"]

@@ -5,7 +5,6 @@ its own form for some of them.
 """
 
 import re
-from typing import Any
 
 from ...api.document import Document, get
 from ...api.selectors import format_selector, from_map
@@ -140,7 +139,7 @@ def fields(content: Document, level: int) -> list[str]:
     return lines
 
 
-def go_text(value: Any) -> str:
+def go_text(value: object) -> str:
     """A plain value as Go prints it."""
     return str(value).lower() if isinstance(value, bool) else "<nil>" if value is None else str(value)
 

@@ -1,7 +1,6 @@
 """Describes the workloads that are not in pods.py, and autoscalers."""
 
 from collections.abc import Iterable
-from typing import Any
 
 from ...api.document import Document, get
 from ...api.resources.horizontalpodautoscaler import source_of
@@ -21,7 +20,7 @@ NUMBERS = {
 }
 
 
-def given(title: str, value: Any, suffix: str = "") -> list[str]:
+def given(title: str, value: object, suffix: str = "") -> list[str]:
     """A line with a value, if there is one."""
     return [] if value is None or value == "" else [f"{title}:\t{value}{suffix}"]
 

@@ -13,10 +13,11 @@ from typing import Any, ClassVar
 import orjson
 
 from ...api.custom_kinds import CustomResource
-from ...api.document import without
+from ...api.document import Document, without
 from ...api.patches import hashable
 from ...api.resource import Resource
 from ...api.schema import ANY, Shape, shapes
+from ...client.client import Reply
 from ..creating_verb import CREATE_FLAGS, CreatingVerb
 from ..descriptions.text import LAST_APPLIED
 from ..parser import UsageError
@@ -42,7 +43,7 @@ class Apply(CreatingVerb):
             raise UsageError(
                 "error: must specify one of -f and -k" if path is None else no_file(self.arguments)
             )
-        self.described: list[tuple[type[Resource], str, dict]] = []
+        self.described: list[tuple[type[Resource], str, Document]] = []
         for kind, document in self.manifests():
             name = (document.get("metadata") or {}).get("name")
             if not isinstance(name, str) or not name:
@@ -54,7 +55,7 @@ class Apply(CreatingVerb):
     def begin(self) -> None:
         self.send_each(self.send, self.described)
 
-    def send(self, kind: type[Resource], name: str, document: dict) -> None:
+    def send(self, kind: type[Resource], name: str, document: Document) -> None:
         """Get an object, to find out whether it exists."""
         self.client.get(
             kind.plural,
@@ -66,15 +67,15 @@ class Apply(CreatingVerb):
             timeout=REQUEST_TIMEOUT,
         )
 
-    def namespace_of(self, kind: type[Resource], document: dict) -> str | None:
+    def namespace_of(self, kind: type[Resource], document: Document) -> str | None:
         """Return the namespace from the manifest, or the default one."""
         return document["metadata"].get("namespace") or self.namespace_for(kind)
 
-    def written(self, document: dict) -> dict:
+    def written(self, document: Document) -> Document:
         """Return what is sent for a manifest."""
         return with_last_applied(document)
 
-    def found(self, reply: Any, wanted: tuple) -> None:
+    def found(self, reply: Reply, wanted: tuple[type[Resource], str, Document]) -> None:
         """Create the object if it does not exist, or else patch it."""
         kind, name, document = wanted
         namespace = self.namespace_of(kind, document)
@@ -117,7 +118,7 @@ class Apply(CreatingVerb):
                 options=options,
             )
 
-    def applied(self, reply: Any, done: tuple) -> None:
+    def applied(self, reply: Reply, done: tuple[type[Resource], Document | None]) -> None:
         """Handle the reply for one object. `done`: its kind, and the object before if there was one."""
         kind, was = done
         said = "created"
@@ -127,7 +128,7 @@ class Apply(CreatingVerb):
         self.made(reply, (kind, said))
 
 
-def last_applied(last: str | None) -> dict:
+def last_applied(last: str | None) -> Document:
     """Return the last applied manifest. Return an empty dict if the annotation is missing or invalid."""
     try:
         before = orjson.loads(last) if last else {}
@@ -136,7 +137,7 @@ def last_applied(last: str | None) -> dict:
     return before if isinstance(before, dict) else {}
 
 
-def with_last_applied(document: dict) -> dict:
+def with_last_applied(document: Document) -> Document:
     """Return the manifest with itself in its last-applied annotation."""
     metadata = document["metadata"]
     annotations = {
@@ -146,7 +147,7 @@ def with_last_applied(document: dict) -> dict:
     return {**document, "metadata": {**metadata, "annotations": {**annotations, LAST_APPLIED: written}}}
 
 
-def difference(before: dict, after: dict, shape: Shape) -> dict:
+def difference(before: Document, after: Document, shape: Shape) -> Document:
     """Return the strategic merge patch that sets everything in `after` and removes what is only in
     `before`."""
     patch: dict[str, Any] = {}
@@ -163,7 +164,7 @@ def difference(before: dict, after: dict, shape: Shape) -> dict:
     return patch
 
 
-def list_difference(before: list, after: list, shape: Shape) -> list:
+def list_difference(before: list[Document], after: list[Document], shape: Shape) -> list[Document]:
     """Return the patch for a list whose items are merged by key."""
     key, item = shape.merge_key, shape.item or ANY
     were = {hashable(each.get(key)): each for each in before if isinstance(each, dict)}

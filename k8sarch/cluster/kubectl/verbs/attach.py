@@ -5,11 +5,10 @@ Simplified: it does not attach to a shell. With `-i`, it prints the `kubectl exe
 one, and the terminal of the page runs that.
 """
 
-from typing import Any
-
 from ...api.document import Document, get
 from ...api.pod_state import is_finished
 from ...api.resources import Pod
+from ...client.client import Reply
 from ..parser import UsageError, kind_named
 from ..pod_verb import PodVerb, containers_of
 from ..stream import Stream
@@ -71,7 +70,7 @@ class Attach(PodVerb):
             REQUEST_TIMEOUT,
         )
 
-    def attached(self, reply: Any, where: tuple[str, str]) -> None:
+    def attached(self, reply: Reply, where: tuple[str, str]) -> None:
         """Print the output of the container as it comes, or how to open its shell."""
         pod, container = where
         if not reply.ok:

@@ -4,9 +4,8 @@ Source: `k8s.io/kubectl/pkg/cmd/auth/cani.go`, `whoami.go`.
 Simplified: `auth reconcile` is missing.
 """
 
-from typing import Any
-
 from ...api.document import Document, get
+from ...client.client import Reply
 from ..descriptions.access import RULE_TITLES, rule_rows
 from ..parser import UsageError, kind_named
 from ..printers import aligned
@@ -80,7 +79,7 @@ class Auth(Verb):
             timeout=REQUEST_TIMEOUT,
         )
 
-    def answered(self, reply: Any, _: Any) -> None:
+    def answered(self, reply: Reply, _: object) -> None:
         """Print the answer."""
         if not reply.ok:
             self.print_refusal(reply)

@@ -4,11 +4,10 @@ Source: `k8s.io/kubectl/pkg/cmd/version/version.go`, `clusterinfo/clusterinfo.go
 `apiresources/apiresources.go`.
 """
 
-from typing import Any
-
 from ...api.custom_kinds import CustomResource
 from ...api.resources import Namespace
 from ...apiserver.discovery import VERSION, discovered
+from ...client.client import Reply
 from ..parser import DISCOVERED, UsageError
 from ..printers import aligned
 from ..verb import REQUEST_TIMEOUT, SERVER, Verb
@@ -40,7 +39,7 @@ class ClusterInfo(Verb):
             timeout=REQUEST_TIMEOUT,
         )
 
-    def answered(self, reply: Any, _: Any) -> None:
+    def answered(self, reply: Reply, _: object) -> None:
         """Print the text if the API server has answered, even with an error."""
         if reply.ok or "metadata" in reply.body:
             self.output(self.text())

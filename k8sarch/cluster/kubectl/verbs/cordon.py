@@ -2,6 +2,7 @@
 
 from typing import ClassVar
 
+from ...api.document import Document
 from ...api.resource import Resource
 from ...api.resources import Node
 from ..parser import UsageError
@@ -27,7 +28,7 @@ class Cordon(Verb):
     def begin(self) -> None:
         self.visit_all()
 
-    def process(self, document: dict, kind: type[Resource], name: str) -> None:
+    def process(self, document: Document, kind: type[Resource], name: str) -> None:
         word = f"{self.arguments.verb}ed"
         if Node.unschedulable.of(document) == self.unschedulable:
             self.output(f"node/{name} already {word}")

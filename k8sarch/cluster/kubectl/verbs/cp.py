@@ -4,12 +4,13 @@ Source: `k8s.io/kubectl/pkg/cmd/cp/cp.go`.
 """
 
 import posixpath
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from ...api.document import Document, get
 from ...api.pod_state import is_finished
+from ...client.client import Reply
 from ...runtime.shell.commands.files import END_OF_ARCHIVE, packed, unpacked
-from ...runtime.shell.files import FileFault
+from ...runtime.shell.files import FileFault, Files
 from ..parser import UsageError
 from ..pod_verb import PodVerb
 
@@ -49,7 +50,7 @@ class Cp(PodVerb):
         self.set_pod(remote.pod)
 
     @property
-    def files(self) -> Any:
+    def files(self) -> Files:
         """The files of the workstation."""
         return self.kubectl.shell.files
 
@@ -73,7 +74,7 @@ class Cp(PodVerb):
         else:
             self.exec(self.pod, self.container, ["test", "-d", self.target_place.path], self.tested)
 
-    def tested(self, reply: Any, _: Any) -> None:
+    def tested(self, reply: Reply, _: object) -> None:
         """Send the files. In a folder that exists, they keep their name."""
         if not reply.ok:
             self.print_exec_refusal(reply)
@@ -89,7 +90,7 @@ class Cp(PodVerb):
         self.exec(self.pod, self.container, command, self.print_result, archive)
         self.request_done()
 
-    def packed(self, reply: Any, _: Any) -> None:
+    def packed(self, reply: Reply, _: object) -> None:
         """Write the files from the container."""
         if not reply.ok or reply.body["exitCode"]:
             self.print_result(reply, None)

@@ -1,9 +1,8 @@
 """`kubectl create`: creates an object from flags, or the objects in manifests."""
 
-from typing import Any
-
 from ...api.document import Document
 from ...api.resource import Resource
+from ...client.client import Reply
 from ...kernel.clock import seconds
 from ..creating_verb import CREATE_FLAGS, CreatingVerb
 from ..generators import FLAGS, GENERATORS, SHORT
@@ -116,7 +115,7 @@ class Create(CreatingVerb):
             REQUEST_TIMEOUT,
         )
 
-    def token_made(self, reply: Any, _: Any) -> None:
+    def token_made(self, reply: Reply, _: object) -> None:
         """Print the token."""
         if reply.ok:
             self.output(reply.body["status"]["token"])
@@ -125,7 +124,7 @@ class Create(CreatingVerb):
             self.print_error(f"error: failed to create token: {reply.message}")
         self.request_done()
 
-    def source_read(self, reply: Any, _: Any) -> None:
+    def source_read(self, reply: Reply, _: object) -> None:
         """Create a Job from a CronJob."""
         names = self.arguments.words[1:]
         if not reply.ok:
@@ -158,7 +157,7 @@ class Create(CreatingVerb):
             self.make(kind_named("Job"), job, "created", self.created)
         self.request_done()
 
-    def created(self, reply: Any, asked: tuple[type[Resource], str]) -> None:
+    def created(self, reply: Reply, asked: tuple[type[Resource], str]) -> None:
         """Handle the reply for one object. An object from flags has an error of its own."""
         kind, _ = asked
         is_plain = self.arguments.documents or kind.kind in PLAIN_ERRORS or "metadata" not in reply.body

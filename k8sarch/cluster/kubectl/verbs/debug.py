@@ -5,10 +5,9 @@ Simplified: it does not attach to the new container, and neither copies pods nor
 prints the `kubectl exec` command that opens a shell there, and the terminal of the page runs that.
 """
 
-from typing import Any
-
 from ...api.document import Document, get
 from ...api.resources import Pod
+from ...client.client import Reply
 from ...kernel.clock import ms
 from ..parser import UsageError
 from ..pod_verb import PodVerb
@@ -76,7 +75,7 @@ class Debug(PodVerb):
             timeout=REQUEST_TIMEOUT,
         )
 
-    def added(self, reply: Any, name: str) -> None:
+    def added(self, reply: Reply, name: str) -> None:
         """With -i, wait until the container runs, and print the command that opens a shell in it."""
         if not reply.ok:
             self.print_refusal(reply)

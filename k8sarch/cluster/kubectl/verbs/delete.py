@@ -8,6 +8,7 @@ Source: `k8s.io/kubectl/pkg/cmd/delete/delete.go`.
 
 from typing import Any
 
+from ...api.document import Document
 from ...api.resource import Resource
 from ..parser import UsageError
 from ..printers import qualified_singular
@@ -63,7 +64,9 @@ class Delete(Verb):
             return 0
         return 1 if grace == 0 and not force else grace
 
-    def described_by(self, kind: type[Resource], document: dict) -> tuple[type[Resource], str, str | None]:
+    def described_by(
+        self, kind: type[Resource], document: Document
+    ) -> tuple[type[Resource], str, str | None]:
         """Return kind, name and namespace of the object in a manifest."""
         metadata = document.get("metadata") or {}
         if not metadata.get("name"):

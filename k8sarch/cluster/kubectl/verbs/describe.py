@@ -3,11 +3,12 @@
 Source: `k8s.io/kubectl/pkg/cmd/describe/describe.go`, `pkg/describe/describe.go`.
 """
 
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from ...api.document import Document
 from ...api.resource import Resource
 from ...api.selectors import format_selector, selector_of
+from ...client.client import Reply
 from ..descriptions import Related, built_in_kind, description
 from ..parser import UsageError, targets
 from ..verb import REQUEST_TIMEOUT, Verb
@@ -66,7 +67,7 @@ class Describe(Verb):
                     timeout=REQUEST_TIMEOUT,
                 )
 
-    def list_kind(self, number: int, kind: type[Resource], prefix: str, missing: Any = None) -> None:
+    def list_kind(self, number: int, kind: type[Resource], prefix: str, missing: Reply | None = None) -> None:
         """List the objects of a kind whose names begin with `prefix`. `missing`: the answer to print if there
         are none."""
         selector = self.arguments.flags.get("selector")
@@ -80,7 +81,7 @@ class Describe(Verb):
             timeout=REQUEST_TIMEOUT,
         )
 
-    def got(self, reply: Any, asked: tuple) -> None:
+    def got(self, reply: Reply, asked: tuple[int, type[Resource], str]) -> None:
         """Describe the object. If no object has that name, use it as a prefix."""
         number, kind, name = asked
         if reply.ok:
@@ -93,7 +94,7 @@ class Describe(Verb):
             self.print_refusal(reply)
         self.finish_request()
 
-    def listed(self, reply: Any, asked: tuple) -> None:
+    def listed(self, reply: Reply, asked: tuple[int, str, Reply | None]) -> None:
         """Describe the objects of a list."""
         number, prefix, missing = asked
         if not reply.ok:
@@ -122,7 +123,7 @@ class Describe(Verb):
                 timeout=REQUEST_TIMEOUT,
             )
 
-    def collected(self, reply: Any, asked: tuple[Described, str]) -> None:
+    def collected(self, reply: Reply, asked: tuple[Described, str]) -> None:
         """Keep a list of related objects. It is empty if the user may not read them."""
         described, resource = asked
         described.related[resource] = reply.body["items"] if reply.ok else []

@@ -4,11 +4,11 @@ Source: `k8s.io/kubectl/pkg/cmd/diff/diff.go`.
 """
 
 from difflib import unified_diff
-from typing import Any
 
 from ...api.document import Document, thawed, without
 from ...api.resource import Resource
 from ...api.times import micro_timestamp
+from ...client.client import Reply
 from ..parser import UsageError
 from ..printers import yaml_text
 from .apply import Apply
@@ -34,11 +34,11 @@ class Diff(Apply):
         except UsageError as error:
             raise UsageError(error.text.replace("kubectl apply", "kubectl diff"), TROUBLE) from error
 
-    def written(self, document: dict) -> dict:
+    def written(self, document: Document) -> Document:
         """Return the manifest as it is: its copy in an annotation would differ, too."""
         return document
 
-    def applied(self, reply: Any, done: tuple) -> None:
+    def applied(self, reply: Reply, done: tuple[type[Resource], Document | None]) -> None:
         """Keep the object as it is and as it would be."""
         kind, live = done
         if reply.ok:

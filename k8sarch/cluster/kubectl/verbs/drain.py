@@ -5,9 +5,8 @@ Source: `k8s.io/kubectl/pkg/cmd/drain/drain.go`, `k8s.io/kubectl/pkg/drain/drain
 Simplified: one node at a time; without --timeout, it waits ten minutes, not forever.
 """
 
-from typing import Any
-
 from ...api.resources import Node, Pod
+from ...client.client import Reply
 from ...kernel.clock import minutes, parse_duration, seconds
 from ..parser import UsageError
 from ..verb import REQUEST_TIMEOUT, Verb
@@ -51,7 +50,7 @@ class Drain(Verb):
             "nodes", self.node, None, then=self.got_node, because=self.because, timeout=REQUEST_TIMEOUT
         )
 
-    def got_node(self, reply: Any, _) -> None:
+    def got_node(self, reply: Reply, _: object) -> None:
         """Cordon the node, unless it already is."""
         if not reply.ok:
             self.print_refusal(reply)
@@ -71,7 +70,7 @@ class Drain(Verb):
                 timeout=REQUEST_TIMEOUT,
             )
 
-    def cordoned(self, reply: Any, _) -> None:
+    def cordoned(self, reply: Reply, _: object) -> None:
         """Handle the reply to the cordon."""
         if reply.ok:
             self.output(f"node/{self.node} cordoned")
@@ -91,7 +90,7 @@ class Drain(Verb):
             timeout=REQUEST_TIMEOUT,
         )
 
-    def listed(self, reply: Any, _) -> None:
+    def listed(self, reply: Reply, _: object) -> None:
         """Evict the pods, or report why this is not allowed."""
         if not reply.ok:
             self.print_refusal(reply)
@@ -148,7 +147,7 @@ class Drain(Verb):
             timeout=REQUEST_TIMEOUT,
         )
 
-    def evicted(self, reply: Any, key: str) -> None:
+    def evicted(self, reply: Reply, key: str) -> None:
         """Handle the reply to an eviction. If there were too many requests, retry later."""
         if key not in self.remaining:
             return
@@ -177,7 +176,7 @@ class Drain(Verb):
                 timeout=REQUEST_TIMEOUT,
             )
 
-    def pod_checked(self, reply: Any, key: str) -> None:
+    def pod_checked(self, reply: Reply, key: str) -> None:
         """The pod is gone if it was not found or has another uid. Otherwise check again after a second."""
         if key not in self.remaining:
             return

@@ -3,11 +3,10 @@
 Source: `k8s.io/kubectl/pkg/cmd/events/events.go`, `event_printer.go`.
 """
 
-from typing import Any
-
 from ...api.document import Document
 from ...api.resources import Event
 from ...api.resources.event import last_seen_cell
+from ...client.client import Reply
 from ..parser import UsageError, target_of
 from ..printers import aligned
 from ..stream import Stream
@@ -46,7 +45,7 @@ class Events(Verb):
             timeout=REQUEST_TIMEOUT,
         )
 
-    def listed(self, reply: Any, _: Any) -> None:
+    def listed(self, reply: Reply, _: object) -> None:
         """Print the events."""
         if reply.ok:
             self.show([Event(each) for each in reply.body["items"]])

@@ -3,6 +3,7 @@
 Source: `k8s.io/kubectl/pkg/cmd/expose/expose.go`.
 """
 
+from ...api.document import Document
 from ...api.resource import Resource
 from ...api.resources import Deployment, Pod, ReplicaSet, ReplicationController, Service
 from ..creating_verb import CREATE_FLAGS, CreatingVerb
@@ -34,7 +35,7 @@ class Expose(CreatingVerb):
         for kind, name in self.wanted:
             self.visit(kind, str(name))
 
-    def process(self, document: dict, kind: type[Resource], name: str) -> None:
+    def process(self, document: Document, kind: type[Resource], name: str) -> None:
         try:
             service = service_for(kind, document, self.port, self.arguments.flags)
         except UsageError as error:
@@ -44,7 +45,9 @@ class Expose(CreatingVerb):
         self.make(Service, service, "exposed")
 
 
-def service_for(kind: type[Resource], document: dict, port: int | None, flags: dict[str, str]) -> dict:
+def service_for(
+    kind: type[Resource], document: Document, port: int | None, flags: dict[str, str]
+) -> Document:
     """Return the Service for the pods of a workload, or for one pod. Raises UsageError."""
     if kind not in EXPOSED:
         raise UsageError(f"error: cannot expose a {kind.kind}")
@@ -59,7 +62,7 @@ def service_for(kind: type[Resource], document: dict, port: int | None, flags: d
     if not ports:
         raise UsageError(NO_PORT)
     target = flags.get("target-port", "")
-    written: list[dict] = [
+    written: list[Document] = [
         {
             "port": each,
             "protocol": protocol,
@@ -72,7 +75,7 @@ def service_for(kind: type[Resource], document: dict, port: int | None, flags: d
     metadata = {"name": flags.get("name") or document["metadata"]["name"]}
     if document["metadata"].get("labels"):
         metadata["labels"] = document["metadata"]["labels"]
-    spec: dict = {"selector": selector, "ports": written}
+    spec: Document = {"selector": selector, "ports": written}
     if "type" in flags:
         spec["type"] = flags["type"]
     if "cluster-ip" in flags:
@@ -80,7 +83,7 @@ def service_for(kind: type[Resource], document: dict, port: int | None, flags: d
     return {"apiVersion": "v1", "kind": "Service", "metadata": metadata, "spec": spec}
 
 
-def selector_of(kind: type[Resource], document: dict) -> dict:
+def selector_of(kind: type[Resource], document: Document) -> Document:
     """Return the labels that select the pods of an object. Raises UsageError."""
     if kind is Pod:
         selector = document["metadata"].get("labels")
@@ -97,7 +100,7 @@ def selector_of(kind: type[Resource], document: dict) -> dict:
     return selector
 
 
-def container_ports(document: dict) -> list[int]:
+def container_ports(document: Document) -> list[int]:
     """Return the ports in the container specs."""
     spec = document["spec"].get("template", document)["spec"]
     return [

@@ -9,10 +9,11 @@ from typing import Any
 import orjson
 
 from ...api import jsonpath
-from ...api.document import get
+from ...api.document import Document, get
 from ...api.errors import StatusError
 from ...api.resource import Resource
 from ...apiserver.tables import TABLE
+from ...client.client import Reply
 from ..local_port import reply_from
 from ..parser import UsageError, targets
 from ..printers import FORMATS, aligned, document_text, full_name, table
@@ -96,7 +97,7 @@ class Get(Verb):
 
     def read_template(self, template: str) -> None:
         """Parse what the format needs: a JSONPath, or columns. Raises UsageError."""
-        self.columns: list[tuple[str, list]] = []
+        self.columns: list[tuple[str, list[jsonpath.Node]]] = []
         if self.format not in ("jsonpath", "custom-columns"):
             return
         if not template:
@@ -123,7 +124,7 @@ class Get(Verb):
             except StatusError as error:
                 self.fail(f"Error from server ({error.reason}): {error.message}")
             return
-        self.found: list[tuple[type[Resource], dict] | None] = [None] * len(self.wanted)
+        self.found: list[tuple[type[Resource], Document] | None] = [None] * len(self.wanted)
         self.pending = len(self.wanted)
         for number, (kind, name) in enumerate(self.wanted):
             asked: dict[str, Any] = {
@@ -138,7 +139,7 @@ class Get(Verb):
             else:
                 self.client.get(kind.plural, name, self.namespace_for(kind), options=self.form, **asked)
 
-    def raw_answered(self, reply: Any, body: Any, _: Any) -> None:
+    def raw_answered(self, reply: Reply, body: Any, _: object) -> None:
         """Print an answer as it came."""
         if not reply.ok:
             self.print_refusal(reply)
@@ -150,7 +151,7 @@ class Get(Verb):
             self.output(body.removesuffix("\n"))
         self.end()
 
-    def answered(self, reply: Any, asked: tuple) -> None:
+    def answered(self, reply: Reply, asked: tuple[int, type[Resource]]) -> None:
         """Handle the reply for one target. After the last one, print everything."""
         number, kind = asked
         if reply.ok:
@@ -171,7 +172,7 @@ class Get(Verb):
             self.watch(kind, reply.body)
         self.request_done()
 
-    def watch(self, kind: type[Resource], body: dict) -> None:
+    def watch(self, kind: type[Resource], body: Document) -> None:
         """Print each later change of what was read."""
         self.flush()
         name = self.wanted[0][1]
@@ -181,7 +182,7 @@ class Get(Verb):
         namespace = None if self.everywhere else self.namespace_for(kind)
         Stream(self, kind.plural, namespace, options, self.changed_to)
 
-    def changed_to(self, _: str, document: dict, stream: Stream) -> None:
+    def changed_to(self, _: str, document: Document, stream: Stream) -> None:
         """Print an object that has changed."""
         self.is_event = True
         self.found = [(self.wanted[0][0], document)]
@@ -189,11 +190,11 @@ class Get(Verb):
 
     def show(self) -> None:
         """Print the objects, grouped by kind."""
-        grouped: dict[type[Resource], list[dict]] = {}
-        columns: dict[type[Resource], list[dict]] = {}
+        grouped: dict[type[Resource], list[Document]] = {}
+        columns: dict[type[Resource], list[Document]] = {}
         for kind, body in filter(None, self.found):
             columns[kind] = body.get("columnDefinitions", [])
-            grouped.setdefault(kind, []).extend(body.get("rows", body.get("items", [body])))
+            grouped.setdefault(kind, []).extend(body["rows"] if "rows" in body else body.get("items", [body]))
         if "sort-by" in self.arguments.flags:
             path = self.arguments.flags["sort-by"].strip("{}").removeprefix(".")
             grouped = {kind: sorted(found, key=SortKey(path).of) for kind, found in grouped.items()}
@@ -216,7 +217,7 @@ class Get(Verb):
         else:
             self.output("\n\n".join(self.table_of(kind, columns[kind], rows) for kind, rows in shown))
 
-    def show_template(self, documents: list[dict]) -> None:
+    def show_template(self, documents: list[Document]) -> None:
         """Print what a JSONPath finds, or a table of the chosen columns."""
         try:
             if self.format == "custom-columns":
@@ -238,12 +239,12 @@ class Get(Verb):
         """Whether one object was asked for by its name, or has changed."""
         return self.is_event or len(self.wanted) == 1 and self.wanted[0][1] is not None
 
-    def show_documents(self, documents: list[dict]) -> None:
+    def show_documents(self, documents: list[Document]) -> None:
         """Print the objects as JSON or YAML."""
         if documents or not (self.is_single or self.has_failed):
             self.output(document_text(documents, self.is_single, self.format))
 
-    def table_of(self, kind: type[Resource], columns: list[dict], rows: list[dict]) -> str:
+    def table_of(self, kind: type[Resource], columns: list[Document], rows: list[Document]) -> str:
         """Return the table of one kind. If there are several kinds, the names include the kind."""
         several = len({kind.kind for kind, _ in self.wanted}) > 1
         is_first = not self.has_header
@@ -273,7 +274,7 @@ class SortKey:
     def __init__(self, path: str) -> None:
         self.path = path
 
-    def of(self, document: dict) -> tuple:
+    def of(self, document: Document) -> tuple[object, ...]:
         """Return the sort key of a document, or of a row of a Table."""
         value = get(document.get("object", document), self.path)
         return (value is not None, 0, value) if isinstance(value, int) else (value is not None, 1, str(value))

@@ -5,6 +5,7 @@ Source: `k8s.io/kubectl/pkg/cmd/label/label.go`, `annotate/annotate.go`.
 
 from typing import ClassVar
 
+from ...api.document import Document
 from ...api.resource import Resource
 from ..parser import UsageError
 from ..printers import full_name
@@ -38,7 +39,7 @@ class Label(Verb):
     def begin(self) -> None:
         self.visit_all()
 
-    def process(self, document: dict, kind: type[Resource], name: str) -> None:
+    def process(self, document: Document, kind: type[Resource], name: str) -> None:
         present = document["metadata"].get(self.field) or {}
         taken = [
             key

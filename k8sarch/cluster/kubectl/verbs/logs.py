@@ -3,10 +3,10 @@
 Source: `k8s.io/kubectl/pkg/cmd/logs/logs.go`, `pkg/polymorphichelpers/logsforobject.go`.
 """
 
-from typing import Any
-
 from ...api.document import Document
+from ...api.resource import Resource
 from ...api.resources import Pod
+from ...client.client import Reply
 from ..parser import UsageError
 from ..pod_verb import PodVerb, containers_of, usefulness
 from ..stream import Stream
@@ -76,7 +76,7 @@ class Logs(PodVerb):
         else:
             super().begin()
 
-    def target_read(self, reply: Any, target: tuple) -> None:
+    def target_read(self, reply: Reply, target: tuple[type[Resource], str]) -> None:
         """Use the object. If it is missing, print the error that only `kubectl logs` has."""
         if reply.reason == "NotFound":
             self.print_error(
@@ -86,7 +86,7 @@ class Logs(PodVerb):
         else:
             super().target_read(reply, target)
 
-    def pods_listed(self, reply: Any, _: Any) -> None:
+    def pods_listed(self, reply: Reply, _: object) -> None:
         """Print the logs of the pods that a selector chooses, or that there are none."""
         if reply.ok and not reply.body["items"] and "selector" in self.arguments.flags:
             self.output(f"No resources found in {self.namespace} namespace.")
@@ -138,7 +138,7 @@ class Logs(PodVerb):
         for line in part["text"].split("\n")[:-1]:
             self.output(stream.argument + line)
 
-    def answered(self, reply: Any, asked: tuple[int, str]) -> None:
+    def answered(self, reply: Reply, asked: tuple[int, str]) -> None:
         """Keep one log. After the last one, print all."""
         place, prefix = asked
         if reply.ok:

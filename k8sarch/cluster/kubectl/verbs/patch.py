@@ -3,10 +3,10 @@
 Simplified: the patch must be JSON; the real kubectl also accepts YAML.
 """
 
-from typing import Any
-
+from ...api.document import Document
 from ...api.json_problems import json_problem
 from ...api.resource import Resource
+from ...client.client import Reply
 from ..parser import UsageError, json_of
 from ..printers import full_name
 from ..verb import REQUEST_TIMEOUT, Verb
@@ -40,7 +40,7 @@ class Patch(Verb):
     def begin(self) -> None:
         self.visit_all()
 
-    def process(self, document: dict, kind: type[Resource], name: str) -> None:
+    def process(self, document: Document, kind: type[Resource], name: str) -> None:
         self.pending += 1
         self.client.patch(
             kind.plural,
@@ -56,7 +56,7 @@ class Patch(Verb):
             options={"fieldManager": "kubectl-patch"},
         )
 
-    def patched(self, reply: Any, target: tuple) -> None:
+    def patched(self, reply: Reply, target: tuple[type[Resource], str, Document]) -> None:
         """Handle the reply for one object."""
         kind, name, document = target
         if reply.ok:

@@ -6,12 +6,13 @@ is noticed at the next request.
 """
 
 from datetime import timedelta
-from typing import Any
 
 from ...api.document import Document, get
+from ...api.resource import Resource
 from ...api.resources import Pod, Service
 from ...api.times import EPOCH
-from ...runtime.shell.commands.network import EMPTY, Reply
+from ...client.client import Reply
+from ...runtime.shell.commands.network import EMPTY, HttpResponse
 from ..local_port import LocalRequest, is_free, reply_from
 from ..parser import UsageError
 from ..pod_verb import PodVerb
@@ -36,7 +37,7 @@ class PortForward(PodVerb):
         self.set_pod(self.arguments.words[0])
         self.service: Document | None = None
 
-    def target_read(self, reply: Any, target: tuple) -> None:
+    def target_read(self, reply: Reply, target: tuple[type[Resource], str]) -> None:
         """Remember a Service: its ports differ from those of its pods."""
         if reply.ok and target[0] is Service:
             self.service = reply.body
@@ -122,12 +123,12 @@ class PortForward(PodVerb):
             REQUEST_TIMEOUT,
         )
 
-    def answered(self, reply: Any, asked: LocalRequest) -> None:
+    def answered(self, reply: Reply, asked: LocalRequest) -> None:
         """Return the response of the pod. An error ends the command."""
         if reply.ok:
             asked.answer(reply_from(reply.body["response"]))
             return
-        asked.answer(Reply(error=EMPTY))
+        asked.answer(HttpResponse(error=EMPTY))
         if self not in self.kubectl.running:
             return
         local, remote = asked.request.port, self.ports[asked.request.port]

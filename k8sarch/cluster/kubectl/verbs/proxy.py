@@ -10,7 +10,8 @@ from typing import Any
 
 from ...api.errors import StatusError
 from ...apiserver.direct_reads import indented
-from ...runtime.shell.commands.network import Reply
+from ...client.client import Reply
+from ...runtime.shell.commands.network import HttpResponse
 from ..local_port import LocalRequest, is_free, reply_from
 from ..parser import UsageError
 from ..raw_request import RawRequest
@@ -43,21 +44,21 @@ class Proxy(Verb):
         """Send a request to the API server, or refuse it."""
         request = asked.request
         if REJECTED.match(request.path):
-            asked.answer(Reply(403, "Forbidden"))
+            asked.answer(HttpResponse(403, "Forbidden"))
             return
         try:
             raw = RawRequest(self, self.answered, asked)
             raw.send(request.method, request.path, request.content, request.media)
         except StatusError as error:
-            asked.answer(Reply(error.code, indented(error.status())))
+            asked.answer(HttpResponse(error.code, indented(error.status())))
 
-    def answered(self, reply: Any, body: Any, asked: LocalRequest) -> None:
+    def answered(self, reply: Reply, body: Any, asked: LocalRequest) -> None:
         """Return the answer of the API server."""
         if isinstance(body, str):
-            asked.answer(Reply(reply.code, body))
+            asked.answer(HttpResponse(reply.code, body))
         elif "response" in body:
             asked.answer(reply_from(body["response"]))
         elif reply.ok or "metadata" in body:
-            asked.answer(Reply(reply.code, indented(body)))
+            asked.answer(HttpResponse(reply.code, indented(body)))
         else:  # not from a server
-            asked.answer(Reply(502))
+            asked.answer(HttpResponse(502))

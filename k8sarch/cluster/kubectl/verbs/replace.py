@@ -4,9 +4,9 @@ Source: `k8s.io/kubectl/pkg/cmd/replace/replace.go`, `k8s.io/cli-runtime/pkg/res
 Simplified: `--force` is missing.
 """
 
-from typing import Any
-
+from ...api.document import Document
 from ...api.resource import Resource
+from ...client.client import Reply
 from ..creating_verb import CREATE_FLAGS, CreatingVerb
 from ..parser import UsageError
 from ..verb import REQUEST_TIMEOUT
@@ -33,7 +33,7 @@ class Replace(CreatingVerb):
     def begin(self) -> None:
         self.send_each(self.send, self.described)
 
-    def send(self, kind: type[Resource], document: dict) -> None:
+    def send(self, kind: type[Resource], document: Document) -> None:
         """Replace an object. Without a version in the manifest, get the stored one first."""
         metadata = document["metadata"]
         namespace = metadata.get("namespace") or self.namespace_for(kind)
@@ -51,7 +51,7 @@ class Replace(CreatingVerb):
             timeout=REQUEST_TIMEOUT,
         )
 
-    def found(self, reply: Any, wanted: tuple[type[Resource], dict]) -> None:
+    def found(self, reply: Reply, wanted: tuple[type[Resource], Document]) -> None:
         """Replace the stored version."""
         kind, document = wanted
         if reply.ok:
@@ -61,7 +61,7 @@ class Replace(CreatingVerb):
             self.print_refusal(reply)
             self.request_done()
 
-    def put(self, kind: type[Resource], document: dict) -> None:
+    def put(self, kind: type[Resource], document: Document) -> None:
         """Send the object."""
         if self.dry_run == "client":
             self.show(kind, document, "replaced")

@@ -7,14 +7,13 @@ Source: `k8s.io/kubectl/pkg/polymorphichelpers/rollout_status.go`, `objectrestar
 Simplified: `history`, `undo`, `pause` and `resume` know only Deployments.
 """
 
-from typing import Any
-
 from ...api.document import Document, get, without
 from ...api.resource import Resource
 from ...api.resources import Deployment, ReplicaSet
 from ...api.resources.deployment import REVISION
 from ...api.selectors import format_selector, from_label_selector
 from ...api.times import timestamp
+from ...client.client import Reply
 from ..descriptions.containers import template
 from ..descriptions.text import LAST_APPLIED
 from ..parser import UsageError
@@ -60,7 +59,7 @@ class Rollout(Verb):
     def begin(self) -> None:
         self.visit_all()
 
-    def process(self, document: dict, kind: type[Resource], name: str) -> None:
+    def process(self, document: Document, kind: type[Resource], name: str) -> None:
         if self.action == "restart" and kind.kind in RESTARTED:
             self.restart(kind, Deployment(document))
         elif self.action == "status" and kind.kind in VIEWERS:
@@ -152,7 +151,7 @@ class Rollout(Verb):
             timeout=REQUEST_TIMEOUT,
         )
 
-    def revisions_listed(self, reply: Any, deployment: Document) -> None:
+    def revisions_listed(self, reply: Reply, deployment: Document) -> None:
         """Print the revisions, or go back to one."""
         if reply.ok:
             own = [ReplicaSet(each) for each in reply.body["items"]]

@@ -15,6 +15,7 @@ from ...api.patches import patched
 from ...api.pod_state import is_finished
 from ...api.resource import Resource
 from ...api.resources import Pod, Service
+from ...client.client import OnReply, Reply
 from ...kernel.clock import ms, seconds
 from ..creating_verb import CREATE_FLAGS, CreatingVerb
 from ..parser import UsageError
@@ -112,7 +113,7 @@ class Run(CreatingVerb):
             self.make(Service, service, "created")
         self.make(Pod, self.document, "created", self.created)
 
-    def created(self, reply: Any, asked: tuple[type[Resource], str]) -> None:
+    def created(self, reply: Reply, asked: tuple[type[Resource], str]) -> None:
         """End, or wait for the pod."""
         if not reply.ok or not self.is_attached or self.dry_run == "server":
             self.made(reply, asked)
@@ -123,7 +124,7 @@ class Run(CreatingVerb):
     # Attached: until the pod has finished
 
     def ask(
-        self, verb: str, subresource: str | None, then: Any, options: dict[str, Any] | None = None
+        self, verb: str, subresource: str | None, then: OnReply, options: dict[str, Any] | None = None
     ) -> None:
         """Ask about the pod."""
         self.client.call(
@@ -140,11 +141,11 @@ class Run(CreatingVerb):
             REQUEST_TIMEOUT,
         )
 
-    def look(self, _: Any) -> None:
+    def look(self, _: object) -> None:
         """Check whether the pod has finished."""
         self.ask("get", None, self.looked)
 
-    def looked(self, reply: Any, _: Any) -> None:
+    def looked(self, reply: Reply, _: object) -> None:
         """Print the log of a finished pod, or check again later."""
         if not reply.ok:
             self.print_refusal(reply)
@@ -164,7 +165,7 @@ class Run(CreatingVerb):
             self.print_error("error: timed out waiting for the condition")
             self.remove()
 
-    def logged(self, reply: Any, _: Any) -> None:
+    def logged(self, reply: Reply, _: object) -> None:
         """Print the log."""
         if not reply.ok:
             self.print_refusal(reply)
@@ -179,7 +180,7 @@ class Run(CreatingVerb):
         else:
             self.request_done()
 
-    def changed_named(self, reply: Any, _: Any) -> None:
+    def changed_named(self, reply: Reply, _: object) -> None:
         """The pod is deleted."""
         self.changed(reply, f'pod "{self.name}" deleted from {self.namespace} namespace')
 

@@ -1,9 +1,8 @@
 """`kubectl scale`: changes the number of replicas."""
 
-from typing import Any
-
-from ...api.document import get
+from ...api.document import Document, get
 from ...api.resource import Resource
+from ...client.client import Reply
 from ..parser import UsageError
 from ..verb import Verb
 
@@ -28,14 +27,14 @@ class Scale(Verb):
     def begin(self) -> None:
         self.visit_all()
 
-    def handle_read(self, reply: Any, target: tuple) -> None:
+    def handle_read(self, reply: Reply, target: tuple[type[Resource], str]) -> None:
         if reply.reason == "NotFound":
             self.print_error(f"error: no objects passed to scale {reply.message}")
             self.request_done()
         else:
             super().handle_read(reply, target)
 
-    def process(self, document: dict, kind: type[Resource], name: str) -> None:
+    def process(self, document: Document, kind: type[Resource], name: str) -> None:
         now = get(document, "spec.replicas", 1)
         if (
             self.current is not None

@@ -6,11 +6,11 @@ Simplified: `set subject` is missing.
 """
 
 import re
-from typing import Any
 
 from ...api.custom_kinds import CustomResource
 from ...api.document import Document
 from ...api.resource import Resource
+from ...client.client import Reply
 from ..parser import UsageError, target_of
 from ..verb import Verb
 
@@ -85,7 +85,7 @@ class Set(Verb):
         else:
             self.visit_all()
 
-    def source_read(self, reply: Any, source: tuple[type[Resource], str]) -> None:
+    def source_read(self, reply: Reply, source: tuple[type[Resource], str]) -> None:
         """Make a variable of each key in a ConfigMap or Secret, and change the objects."""
         kind, name = source
         if not reply.ok:

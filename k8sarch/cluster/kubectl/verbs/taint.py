@@ -3,6 +3,7 @@
 Source: `k8s.io/kubectl/pkg/cmd/taint/taint.go`, `utils.go`.
 """
 
+from ...api.document import Document
 from ...api.pod_spec import EFFECTS
 from ...api.resource import Resource
 from ...api.resources import Node
@@ -35,7 +36,7 @@ class Taint(Verb):
     def begin(self) -> None:
         self.visit_all()
 
-    def process(self, document: dict, kind: type[Resource], name: str) -> None:
+    def process(self, document: Document, kind: type[Resource], name: str) -> None:
         taints = list(Node.taints.of(document))
         for key, effect in self.removed:
             kept = [taint for taint in taints if taint["key"] != key or effect not in ("", taint["effect"])]
@@ -62,12 +63,12 @@ class Taint(Verb):
         )
 
 
-def is_same(taint: dict, other: dict) -> bool:
+def is_same(taint: Document, other: Document) -> bool:
     """Return whether two taints have the same key and effect. A node can have such a pair only once."""
     return taint["key"] == other["key"] and taint["effect"] == other["effect"]
 
 
-def taint_from(spec: str) -> dict:
+def taint_from(spec: str) -> Document:
     """Parse KEY=VALUE:EFFECT or KEY:EFFECT. Raises UsageError."""
     pair, colon, effect = spec.partition(":")
     key, equals, value = pair.partition("=")

@@ -3,10 +3,11 @@
 Source: `k8s.io/kubectl/pkg/cmd/top/top_pod.go`, `top_node.go`, `pkg/metricsutil/metrics_printer.go`.
 """
 
-from typing import Any
+from typing import TypeVar
 
 from ...api.document import Document
 from ...api.quantity import thousandths
+from ...client.client import OnReply, Reply
 from ..parser import UsageError
 from ..printers import aligned
 from ..verb import REQUEST_TIMEOUT, Verb
@@ -15,6 +16,7 @@ COLUMNS = ["CPU(cores)", "MEMORY(bytes)"]
 NODE_COLUMNS = ["NAME", "CPU(cores)", "CPU(%)", "MEMORY(bytes)", "MEMORY(%)"]
 UNKNOWN = ["<unknown>"] * 4
 SORTED = ("", "cpu", "memory")
+T = TypeVar("T")
 
 
 class Top(Verb):
@@ -41,7 +43,7 @@ class Top(Verb):
         if self.is_about_nodes:
             self.ask(plural, self.nodes_listed, "")
 
-    def ask(self, resource: str, then: Any, name: str) -> None:
+    def ask(self, resource: str, then: OnReply, name: str) -> None:
         """Get one object, or list all."""
         self.pending += 1
         selector = self.arguments.flags.get("selector")
@@ -59,7 +61,7 @@ class Top(Verb):
             REQUEST_TIMEOUT,
         )
 
-    def measured(self, reply: Any, _: Any) -> None:
+    def measured(self, reply: Reply, _: object) -> None:
         """Keep the metrics."""
         if reply.ok:
             self.metrics = reply.body.get("items", [reply.body])
@@ -67,7 +69,7 @@ class Top(Verb):
             self.print_refusal(reply)
         self.finish()
 
-    def nodes_listed(self, reply: Any, _: Any) -> None:
+    def nodes_listed(self, reply: Reply, _: object) -> None:
         """Keep the allocatable resources of the nodes."""
         if reply.ok:
             named = {each["metadata"]["name"]: each["status"]["allocatable"] for each in reply.body["items"]}
@@ -119,7 +121,7 @@ class Top(Verb):
                 rows.append((names, amounts([one["usage"] for one in containers])))
         return [[*names, *texts(used)] for names, used in self.in_order(rows)]
 
-    def in_order(self, rows: list[tuple[Any, tuple[int, int]]]) -> list[tuple[Any, tuple[int, int]]]:
+    def in_order(self, rows: list[tuple[T, tuple[int, int]]]) -> list[tuple[T, tuple[int, int]]]:
         """The rows in the order of --sort-by: the largest first."""
         field = SORTED.index(self.arguments.flags.get("sort-by", ""))
         return sorted(rows, key=lambda row: -row[1][field - 1]) if field else rows

@@ -4,11 +4,10 @@ Source: `k8s.io/kubectl/pkg/cmd/wait/wait.go`, `condition.go`, `json.go`, `delet
 Simplified: it polls twice a second; the real one watches.
 """
 
-from typing import Any
-
 from ...api import jsonpath
 from ...api.document import Document, get
 from ...api.resource import Resource
+from ...client.client import Reply
 from ...kernel.clock import ms
 from ..parser import UsageError
 from ..printers import full_name
@@ -55,7 +54,7 @@ class Wait(Verb):
         self.deadline = self.kubectl.world.now + self.limit
         self.visit_all()
 
-    def handle_read(self, reply: Any, target: tuple[type[Resource], str]) -> None:
+    def handle_read(self, reply: Reply, target: tuple[type[Resource], str]) -> None:
         """Check an object, and check again later if it does not meet the condition yet."""
         kind, name = target
         is_missing = reply.reason == "NotFound"

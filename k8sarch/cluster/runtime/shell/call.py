@@ -1,11 +1,24 @@
 """The interface between the shell and the commands of a container."""
 
-import posixpath
-from collections.abc import Mapping
-from types import MappingProxyType
-from typing import Any, NamedTuple
+from __future__ import annotations
 
-from ...kernel.clock import Duration
+import posixpath
+from collections.abc import Callable, Mapping
+from datetime import datetime
+from types import MappingProxyType
+from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, cast
+
+from ...kernel.clock import Duration, Instant
+from ..container_config import User
+from ..image import Image
+from ..log import Log
+from .files import Files
+from .task import Task
+
+if TYPE_CHECKING:
+    from ..surroundings import Surroundings
+    from .tasks import Tasks
+
 
 DEVICE_SIZE = 512  # bytes that a read from a device returns
 INPUTS_MAX = 2_097_152  # characters of all files that one command reads
@@ -31,6 +44,36 @@ class Pause(NamedTuple):
     memory: Any = True
 
 
+# What a command returns; see the package `commands`.
+Outcome = int | Pause | list[str] | None
+Program = Callable[["Call"], Outcome]
+
+
+class Host(Protocol):
+    """The container or machine in which a shell runs."""
+
+    @property
+    def own_programs(self) -> Mapping[str, Program]: ...
+    @property
+    def hostname(self) -> str: ...
+    @property
+    def ip(self) -> str: ...
+    @property
+    def image(self) -> Image: ...
+    @property
+    def user(self) -> User: ...
+    @property
+    def log(self) -> Log | None: ...
+    @property
+    def is_busybox(self) -> bool: ...
+    def has(self, name: str) -> bool: ...
+    def has_own(self, word: str) -> bool: ...
+    def date(self, now: Instant) -> datetime: ...
+    def random(self) -> int: ...
+    def allocate(self, size: int, cpu: int) -> None: ...
+    def free_disk(self) -> int: ...
+
+
 class Later:
     """The memory of a command that waits for an answer. `value`: what the command gets when it is called
     again; before the answer arrives, that of a time-out."""
@@ -39,36 +82,42 @@ class Later:
 
     def __init__(self) -> None:
         self.value: Any = None
-        self.task: Any = None
+        self.task: Task | None = None
 
     def arrive(self, value: Any) -> None:
         """Let the command continue with this answer, if it still waits."""
-        self.value, command = value, self.task.command
-        if command is not None and command.memory is self:
-            self.task.wakes = 0
+        self.value, task = value, self.task
+        if task is not None and task.command is not None and task.command.memory is self:
+            task.wakes = 0
 
 
 class Call:
     """One call of a command. `memory`: None in the first call, then that of its last `Pause`."""
 
-    __slots__ = ("tasks", "task", "name", "arguments", "memory")
+    __slots__ = ("tasks", "task", "word", "name", "arguments", "memory")
 
-    def __init__(self, tasks: Any, task: Any, words: list[str], memory: Any) -> None:
+    def __init__(self, tasks: Tasks, task: Task, words: list[str], memory: Any) -> None:
         self.tasks = tasks
         self.task = task
+        self.word = words[0]  # as it was typed
         self.name = posixpath.basename(words[0])
         self.arguments = words[1:]
         self.memory = memory.value if isinstance(memory, Later) else memory
 
     @property
-    def files(self) -> Any:
+    def files(self) -> Files:
         """The file system of the container."""
         return self.tasks.files
 
     @property
-    def host(self) -> Any:
-        """The container and its network."""
+    def host(self) -> Host:
+        """The container or machine in which the command runs."""
         return self.tasks.host
+
+    @property
+    def container(self) -> Surroundings:
+        """The host and its network, for the programs that only containers have."""
+        return cast("Surroundings", self.tasks.host)
 
     def print(self, text: str) -> None:
         """Write to the standard output."""

@@ -20,7 +20,7 @@ class Parameter(NamedTuple):
 
     name: str
     operator: str
-    word: tuple
+    word: "Word"
     is_quoted: bool
 
 
@@ -34,17 +34,19 @@ class Substitution(NamedTuple):
 class Arithmetic(NamedTuple):
     """`$((…))`"""
 
-    word: tuple
+    word: "Word"
     is_quoted: bool
 
 
 class Items(NamedTuple):
     """The value of an array in bash: `(…)`. It is the only part of its word."""
 
-    words: tuple
+    words: tuple["Word", ...]
 
 
-Word = tuple[Text | Parameter | Substitution | Arithmetic, ...]
+WordPart = Text | Parameter | Substitution | Arithmetic
+Word = tuple[WordPart, ...]
+Value = Word | tuple[Items]  # of an assignment
 
 
 class Redirect(NamedTuple):
@@ -62,13 +64,13 @@ class Substitute(NamedTuple):
     """`$(…)`: run `code`, and keep its output for the next instruction that is no `Substitute`."""
 
     number: int
-    code: tuple
+    code: "Code"
 
 
 class Simple(NamedTuple):
     """A command with its assignments, pairs of name and word."""
 
-    assignments: tuple[tuple[str, Word], ...]
+    assignments: tuple[tuple[str, Value], ...]
     words: tuple[Word, ...]
     redirects: tuple[Redirect, ...]
 
@@ -147,7 +149,7 @@ class Group(NamedTuple):
 class Pipeline(NamedTuple):
     """Run each part in a process of its own. A single part is a subshell."""
 
-    parts: tuple[tuple, ...]
+    parts: tuple["Code", ...]
     is_background: bool = False
 
 
@@ -155,11 +157,30 @@ class Function(NamedTuple):
     """Define a function."""
 
     name: str
-    code: tuple
+    code: "Code"
 
 
 class ReadScript(NamedTuple):
     """Read the next command from the standard input, and run it."""
 
 
-Code = tuple
+Instruction = (
+    Substitute
+    | Simple
+    | Jump
+    | JumpIf
+    | Invert
+    | Check
+    | Again
+    | Loop
+    | For
+    | Next
+    | Case
+    | Match
+    | Leave
+    | Group
+    | Pipeline
+    | Function
+    | ReadScript
+)
+Code = tuple[Instruction, ...]

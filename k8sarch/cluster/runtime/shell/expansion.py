@@ -4,14 +4,21 @@ Source: POSIX.1-2017, Shell Command Language, 2.6. The order is: parameters, com
 arithmetic, then field splitting, then file names.
 """
 
+from __future__ import annotations
+
 import posixpath
 import re
 from collections.abc import Iterable
-from typing import Any
+from typing import TYPE_CHECKING
 
 from .arithmetic import ArithmeticFault, evaluate
-from .code import Arithmetic, Parameter, Substitution, Text, Word
+from .code import Arithmetic, Parameter, Substitution, Text, Word, WordPart
 from .patterns import escaped, matches, search, wildcard
+
+if TYPE_CHECKING:
+    from .task import Task
+    from .tasks import Tasks
+
 
 VALUE_MAX = 65_536
 LETTERS_MAX = 1_048_576  # to which the words of one command can expand, with all intermediate values
@@ -26,7 +33,7 @@ class ExpansionFault(Exception):
 class Expansion:
     """Expands words for `task`. `results`: the output of its command substitutions, by number."""
 
-    def __init__(self, task: Any, tasks: Any, results: dict[int, str]) -> None:
+    def __init__(self, task: Task, tasks: Tasks, results: dict[int, str]) -> None:
         self.task = task
         self.files = tasks.files
         self.host = tasks.host
@@ -110,7 +117,7 @@ class Expansion:
             found = further[:FIELDS_MAX]
         return ["/" * is_absolute + name for name in found] or [text]
 
-    def values(self, part: Any) -> list[str]:
+    def values(self, part: WordPart) -> list[str]:
         """Return the value of a part of a word; several for `$@`. Raises ExpansionFault if the command gets
         too long."""
         found = self.unlimited(part)
@@ -119,7 +126,7 @@ class Expansion:
             raise ExpansionFault("Argument list too long")
         return found
 
-    def unlimited(self, part: Any) -> list[str]:
+    def unlimited(self, part: WordPart) -> list[str]:
         """Return the value of a part of a word, of any length."""
         if isinstance(part, Text):
             return [part.text]

@@ -8,7 +8,6 @@ Simplified: no aliases, process substitution, `select` or `coproc`.
 import re
 from collections.abc import Iterator
 from functools import lru_cache
-from typing import Any
 
 from .code import (
     Again,
@@ -18,6 +17,7 @@ from .code import (
     For,
     Function,
     Group,
+    Instruction,
     Invert,
     Items,
     Jump,
@@ -33,6 +33,7 @@ from .code import (
     Substitute,
     Substitution,
     Text,
+    Value,
     Word,
 )
 from .words import DEPTH_MAX, SyntaxFault, WordReader
@@ -59,7 +60,7 @@ def parse(script: str) -> Code:
     return code
 
 
-def substitutions_in(thing: Any) -> Iterator[Substitution]:
+def substitutions_in(thing: object) -> Iterator[Substitution]:
     """Yield the command substitutions in the words of an instruction."""
     if isinstance(thing, Substitution):
         yield thing
@@ -96,7 +97,7 @@ class Parser(WordReader):
         self.depth += 1
         if self.depth > DEPTH_MAX:
             raise SyntaxFault("syntax error: nested too deeply")
-        code: list = []
+        code: list[Instruction] = []
         while True:
             self.lines()
             if self.at >= len(self.text) or self.reserved() in ends and self.reserved():
@@ -193,7 +194,7 @@ class Parser(WordReader):
         """Return `code` with redirections around it."""
         return (*self.with_substitutions(Group(redirects, len(code) + 1)), *code, Leave())
 
-    def with_substitutions(self, instruction: tuple) -> Code:
+    def with_substitutions(self, instruction: Instruction) -> Code:
         """Return an instruction behind the command substitutions that its words need."""
         numbers = [part.number for part in substitutions_in(instruction)]
         return (*(Substitute(number, self.substitutions[number]) for number in numbers), instruction)
@@ -323,7 +324,7 @@ class Parser(WordReader):
 
     def simple(self) -> Code:
         """Read assignments, words and redirections."""
-        assignments: list[tuple[str, Word]] = []
+        assignments: list[tuple[str, Value]] = []
         words: list[Word] = []
         redirects: list[Redirect] = []
         while True:
@@ -334,7 +335,7 @@ class Parser(WordReader):
             found = ASSIGNMENT.match(self.text, self.at) if not words else None
             if found:
                 self.at = found.end()
-                value: tuple = ()
+                value: Value = ()
                 if self.text.startswith("(", self.at):
                     value = (self.items(),)
                 elif not self.text.startswith((" ", "\t"), self.at):

@@ -84,6 +84,10 @@ def ranges_of(text: str) -> tuple[tuple[str, str], ...]:
     return tuple((found[1], found[2] or found[1]) for found in re.finditer(r"(.)(?:-(.))?", text, re.DOTALL))
 
 
+Instruction = Characters | Split | Save | At | int  # an int is a relative jump
+Program = tuple[Instruction, ...]
+
+
 class Expression:
     """Reads an extended regular expression."""
 
@@ -93,7 +97,7 @@ class Expression:
         self.groups = 0
         self.depth = 0
 
-    def alternatives(self) -> list:
+    def alternatives(self) -> list[Instruction]:
         """Read up to a closing parenthesis or the end."""
         self.depth += 1
         if self.depth > DEPTH_MAX:
@@ -106,16 +110,16 @@ class Expression:
         self.depth -= 1
         return code
 
-    def sequence(self) -> list:
+    def sequence(self) -> list[Instruction]:
         """Read atoms with their repetitions."""
-        code: list = []
+        code: list[Instruction] = []
         while self.at < len(self.text) and self.text[self.at] not in "|)":
             code += self.repeated(self.atom())
             if len(code) > PROGRAM_MAX:
                 raise BadPattern("the expression is too long")
         return code
 
-    def repeated(self, atom: list) -> list:
+    def repeated(self, atom: list[Instruction]) -> list[Instruction]:
         """Read the repetitions behind an atom."""
         while self.at < len(self.text):
             character = self.text[self.at]
@@ -142,7 +146,7 @@ class Expression:
             self.at += 1
         return atom
 
-    def atom(self) -> list:
+    def atom(self) -> list[Instruction]:
         """Read a character, a set, a group or an assertion."""
         character = self.text[self.at]
         self.at += 1
@@ -194,7 +198,7 @@ class Expression:
 
 
 @lru_cache(maxsize=256)
-def regular(text: str, is_extended: bool = True) -> tuple:
+def regular(text: str, is_extended: bool = True) -> Program:
     """Compile a regular expression. Raises BadPattern."""
     if not is_extended:  # in a basic expression, these are special only behind a backslash
         text = re.sub(r"\\([(){}|+?])|([(){}|+?])", lambda found: found[1] or "\\" + found[2], text)
@@ -207,10 +211,10 @@ def regular(text: str, is_extended: bool = True) -> tuple:
 
 
 @lru_cache(maxsize=256)
-def wildcard(text: str, is_whole: bool = True) -> tuple:
+def wildcard(text: str, is_whole: bool = True) -> Program:
     """Compile a shell pattern with * ? [ ] and backslashes. `is_whole`: it has to match the whole text."""
     expression = Expression(text[:PROGRAM_MAX])
-    code: list = []
+    code: list[Instruction] = []
     while expression.at < len(expression.text):
         character = expression.text[expression.at]
         expression.at += 1
@@ -228,7 +232,7 @@ def wildcard(text: str, is_whole: bool = True) -> tuple:
     return (Save(0), At("^"), *code, At("$"), Save(1)) if is_whole else (Save(0), *code, Save(1))
 
 
-def search(program: tuple, text: str, start: int = 0, ignore_case: bool = False) -> dict[int, int] | None:
+def search(program: Program, text: str, start: int = 0, ignore_case: bool = False) -> dict[int, int] | None:
     """Return the first match as the boundaries of its groups, {0: start, 1: end, 2: …}, or None."""
     text = text[:TEXT_MAX]
     found: dict[int, int] | None = None
@@ -249,14 +253,22 @@ def search(program: tuple, text: str, start: int = 0, ignore_case: bool = False)
             if place == len(program):
                 found = saved
                 break
-            if character and contains(program[place], character, ignore_case):
+            if character and contains(program[place], character, ignore_case):  # type: ignore[arg-type]
                 threads.append((place + 1, saved))
         if not threads and found is not None:
             break
     return found
 
 
-def follow(program: tuple, place: int, saved: dict, text: str, at: int, current: list, seen: set) -> None:
+def follow(
+    program: Program,
+    place: int,
+    saved: dict[int, int],
+    text: str,
+    at: int,
+    current: list[tuple[int, dict[int, int]]],
+    seen: set[int],
+) -> None:
     """Add the instructions that read a character and can be reached from `place`, in their order."""
     stack = [(place, saved)]
     while stack:
@@ -274,7 +286,7 @@ def follow(program: tuple, place: int, saved: dict, text: str, at: int, current:
             stack += [(place + step.second, saved), (place + step.first, saved)]
         elif isinstance(step, Save):
             stack.append((place + 1, saved | {step.slot: at}))
-        elif is_at(step.place, text, at):
+        elif isinstance(step, At) and is_at(step.place, text, at):
             stack.append((place + 1, saved))
 
 

@@ -56,7 +56,14 @@ class Block:
 
     __slots__ = ("end", "again", "items", "status", "word", "sinks")
 
-    def __init__(self, end: int = 0, again: int = 0, items: Any = None, word: str = "", sinks: Any = None):
+    def __init__(
+        self,
+        end: int = 0,
+        again: int = 0,
+        items: list[str] | None = None,
+        word: str = "",
+        sinks: list[Sink] | None = None,
+    ) -> None:
         self.end = end
         self.again = again  # the target of `continue`; 0 if this is not a loop
         self.items = items

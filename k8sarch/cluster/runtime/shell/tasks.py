@@ -10,11 +10,10 @@ Simplified: an endless loop without a pause runs about a hundred commands per se
 
 import posixpath
 import shlex
-from typing import Any
 
 from ...kernel.clock import Instant, seconds
 from ..log import Log
-from .call import Call, Exit, NeedsInput, Pause
+from .call import Call, Exit, Host, NeedsInput, Pause
 from .code import (
     Again,
     Case,
@@ -23,6 +22,7 @@ from .code import (
     For,
     Function,
     Group,
+    Instruction,
     Invert,
     Items,
     Jump,
@@ -38,7 +38,7 @@ from .code import (
     Substitute,
     Text,
 )
-from .commands import find_command
+from .commands import find_command, find_program
 from .expansion import Expansion, ExpansionFault
 from .files import FileFault, Files
 from .parser import parse
@@ -75,7 +75,7 @@ class Tasks:
         "open",
     )
 
-    def __init__(self, host: Any, files: Files, now: Instant, pipe_size: int = OUTPUT_MAX) -> None:
+    def __init__(self, host: Host, files: Files, now: Instant, pipe_size: int = OUTPUT_MAX) -> None:
         self.host = host
         self.files = files
         self.tasks: dict[int, Task] = {}
@@ -89,6 +89,10 @@ class Tasks:
         self.open: dict[int, tuple[Pipe, Pipe, Pipe]] = {}
 
     # Starting and ending
+
+    def has_program(self, call: Call, word: str) -> bool:
+        """Whether `word` names a program that `call` could run."""
+        return find_program(call, word) is not None
 
     def start(
         self, arguments: tuple[str, ...], environment: dict[str, str], folder: str, sinks: list[Sink]
@@ -286,7 +290,7 @@ class Tasks:
             task.frames.append(frame)
             raise Exit(task.status)
 
-    def control(self, task: Task, frame: Frame, step: Any, expansion: Expansion) -> None:
+    def control(self, task: Task, frame: Frame, step: Instruction, expansion: Expansion) -> None:
         """Execute an instruction for control flow."""
         here = frame.at - 1
         match step:
@@ -369,7 +373,8 @@ class Tasks:
         if step.is_background:
             task.background, task.status = children[-1], 0
             if "i" in task.options and task.number == task.root:  # a shell on a terminal
-                self.write(task, 2, f"[{self.host.job(children[-1])}] {children[-1]}\n")
+                job = self.host.job(children[-1])  # type: ignore[attr-defined]  # only a terminal has jobs
+                self.write(task, 2, f"[{job}] {children[-1]}\n")
         else:
             task.waits, task.awaited = children, children[-1]
 

@@ -6,7 +6,7 @@ Source: POSIX.1-2017, Shell Command Language (2.2, Quoting; 2.6, Word Expansions
 import re
 from typing import Self
 
-from .code import Arithmetic, Code, Parameter, Simple, Substitution, Text, Word
+from .code import Arithmetic, Code, Parameter, Simple, Substitution, Text, Word, WordPart
 from .escapes import unescape
 
 DEPTH_MAX = 40
@@ -79,7 +79,7 @@ class WordReader:
     def word(self, ends: str = ENDS_WORD) -> Word | None:
         """Read a word if one is next."""
         self.blank()
-        parts: list = []
+        parts: list[WordPart] = []
         begin = self.at
         text = self.text
         while self.at < len(text) and text[self.at] not in ends:
@@ -128,7 +128,7 @@ class WordReader:
 
     def quoted(self, end: str) -> Word:
         """Read text with expansions up to the quote `end`, or to the end of the text if it is empty."""
-        parts: list = []
+        parts: list[WordPart] = []
         literal: list[str] = []
         text = self.text
         while True:
@@ -232,7 +232,7 @@ class WordReader:
 
     def within_braces(self, is_quoted: bool) -> Word:
         """Read the word of an operator up to the closing brace."""
-        parts: list = []
+        parts: list[WordPart] = []
         while not self.text.startswith("}", self.at):
             if self.at >= len(self.text):
                 raise SyntaxFault('syntax error: missing "}"', True)
@@ -255,7 +255,7 @@ class WordReader:
 
     def arithmetic(self) -> Word:
         """Read an arithmetic expression up to its `))`."""
-        parts: list = []
+        parts: list[WordPart] = []
         level = 0
         while True:
             if self.at >= len(self.text):

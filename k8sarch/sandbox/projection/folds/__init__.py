@@ -3,8 +3,6 @@
 A fold is a function `(projection, change, fact)`. Every kind of fact is either in FOLDS or in UNDRAWN.
 """
 
-from collections.abc import Callable
-
 from k8sarch.sandbox.projection.folds import (
     api_server,
     commands,
@@ -18,9 +16,10 @@ from k8sarch.sandbox.projection.folds import (
     runtime,
     users,
 )
+from k8sarch.sandbox.projection.rows import Fold
 
 # By the name of the fact's class.
-FOLDS: dict[str, Callable[..., None]] = {
+FOLDS: dict[str, Fold] = {
     **api_server.FOLDS,
     **commands.FOLDS,
     **controllers.FOLDS,

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 from k8sarch.cluster import Change, Document, ObjectStored, find_condition
 from k8sarch.sandbox.projection.nicknames import nickname
 from k8sarch.sandbox.projection.recovery import EVICTED, SILENT
-from k8sarch.sandbox.projection.rows import Row
+from k8sarch.sandbox.projection.rows import Fold, Row
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
@@ -310,7 +310,7 @@ _BY_RESOURCE = {
 }
 
 
-FOLDS = {
+FOLDS: dict[str, Fold] = {
     "ObjectStored": _object_stored,
     "RoutineStored": _object_stored,
 }

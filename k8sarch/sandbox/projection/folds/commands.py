@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from k8sarch.cluster import Change, CommandGiven
 from k8sarch.sandbox.projection.commands import is_read_only
+from k8sarch.sandbox.projection.rows import Fold
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
@@ -28,6 +29,6 @@ def _command_given(projection: Projection, change: Change, fact: CommandGiven) -
             )
 
 
-FOLDS = {
+FOLDS: dict[str, Fold] = {
     "CommandGiven": _command_given,
 }

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from k8sarch.cluster import Change, EvictionCancelled, EvictionScheduled
+from k8sarch.sandbox.projection.rows import Fold
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
@@ -14,14 +15,14 @@ def _eviction_changed(
     projection: Projection, change: Change, fact: EvictionScheduled | EvictionCancelled
 ) -> None:
     """Taint eviction scheduled the deletion of a pod, or cancelled it."""
-    if type(fact).__name__ == "EvictionScheduled":
+    if isinstance(fact, EvictionScheduled):
         projection.evictions[fact.pod] = fact.due
     else:
         projection.evictions.pop(fact.pod, None)
     projection.add_event(change, "event", f"pods/{fact.pod}")
 
 
-FOLDS = {
+FOLDS: dict[str, Fold] = {
     "EvictionScheduled": _eviction_changed,
     "EvictionCancelled": _eviction_changed,
 }

@@ -15,6 +15,7 @@ from k8sarch.cluster import (
 )
 from k8sarch.sandbox.projection.folds.availability import update_writable
 from k8sarch.sandbox.projection.folds.events import subject_of
+from k8sarch.sandbox.projection.rows import Fold
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
@@ -71,13 +72,13 @@ def _leader_lost(projection: Projection, change: Change, fact: LeaderLost) -> No
 
 def _alarm_changed(projection: Projection, change: Change, fact: AlarmRaised | AlarmDisarmed) -> None:
     """etcd has no space for writes, or again allows them."""
-    is_full = type(fact).__name__ == "AlarmRaised"
+    is_full = isinstance(fact, AlarmRaised)
     projection.set("metrics", "shop", full=is_full)
     projection.add_event(change, "event", subject_of(change), warning=is_full)
     update_writable(projection, change)
 
 
-FOLDS = {
+FOLDS: dict[str, Fold] = {
     "LeaderElected": _leader_elected,
     "LeaderFollowed": _leader_followed,
     "LeaderSteppedDown": _leader_stepped_down,

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from k8sarch.cluster import Change, Fact
+from k8sarch.sandbox.projection.rows import Fold
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
@@ -32,7 +33,7 @@ def subject_of(change: Change) -> str:
     return f"change/{change.number}"
 
 
-FOLDS = {
+FOLDS: dict[str, Fold] = {
     **dict.fromkeys(
         (
             "ElectionStarted",

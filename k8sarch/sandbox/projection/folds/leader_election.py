@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from k8sarch.cluster import Change, LeadershipAcquired, LeadershipLost
+from k8sarch.sandbox.projection.rows import Fold
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
@@ -17,7 +18,7 @@ def _leadership_changed(
 ) -> None:
     """A scheduler or controller-manager started or stopped leading."""
     program = LEADERS.get(fact.lease)
-    leads, key = type(fact).__name__ == "LeadershipAcquired", fact.leader
+    leads, key = isinstance(fact, LeadershipAcquired), fact.leader
     if program is None or key not in projection.tables["components"]:
         return
     projection.set(
@@ -26,7 +27,7 @@ def _leadership_changed(
     projection.add_event(change, "leader", f"components/{key}", warning=not leads)
 
 
-FOLDS = {
+FOLDS: dict[str, Fold] = {
     "LeadershipAcquired": _leadership_changed,
     "LeadershipLost": _leadership_changed,
 }

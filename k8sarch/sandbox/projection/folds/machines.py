@@ -21,6 +21,7 @@ from k8sarch.cluster import (
     Switched,
 )
 from k8sarch.sandbox.projection.folds.availability import update_writable
+from k8sarch.sandbox.projection.rows import Fold
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
@@ -163,7 +164,7 @@ def _switched(projection: Projection, change: Change, fact: Switched) -> None:
         projection.set("switches", key, process=fact.process, part=fact.part, change=change.number)
 
 
-FOLDS = {
+FOLDS: dict[str, Fold] = {
     "MachineAdded": _machine_added,
     "MachineRemoved": _machine_removed,
     "MachineWentDown": _machine_went_down,

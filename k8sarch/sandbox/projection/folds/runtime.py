@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from k8sarch.cluster import Change, ContainerStarted, ContainerStopped
+from k8sarch.sandbox.projection.rows import Fold
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
@@ -14,13 +15,13 @@ def _container_changed(
     projection: Projection, change: Change, fact: ContainerStarted | ContainerStopped
 ) -> None:
     """A container started or stopped, whatever the cluster believes about its pod."""
-    stopped = type(fact).__name__ == "ContainerStopped"
+    stopped = isinstance(fact, ContainerStopped)
     if fact.pod in projection.tables["pods"]:
         projection.set("pods", fact.pod, stopped=stopped)
     projection.add_event(change, "event", f"pods/{fact.pod}", warning=stopped)
 
 
-FOLDS = {
+FOLDS: dict[str, Fold] = {
     "ContainerStarted": _container_changed,
     "ContainerStopped": _container_changed,
 }

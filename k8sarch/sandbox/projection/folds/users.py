@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING
 
 from k8sarch.cluster import Change, RequestAnswered, RequestFailed
+from k8sarch.sandbox.projection.rows import Fold
 from k8sarch.sandbox.projection.visitors import RUNS_MAX, runs_to_join
 
 if TYPE_CHECKING:
@@ -100,7 +101,7 @@ def _count_traffic(projection: Projection, change: Change) -> None:
         )
 
 
-FOLDS = {
+FOLDS: dict[str, Fold] = {
     "RequestAnswered": _request_answered,
     "RequestFailed": _request_failed,
 }

@@ -6,10 +6,7 @@
 - None, when its status will be that of a task that it waits for.
 """
 
-from collections.abc import Callable
-from typing import Any
-
-from ..call import Call
+from ..call import Call, Program
 from .control import CONTROL, run_script
 from .files import BINARY, FILES
 from .network import NETWORK, serve
@@ -17,19 +14,19 @@ from .programs import PROGRAMS
 from .system import SYSTEM
 from .text import TEXT
 
-COMMANDS: dict[str, Callable[[Call], Any]] = {**PROGRAMS, **FILES, **NETWORK, **SYSTEM, **TEXT}
+COMMANDS: dict[str, Program] = {**PROGRAMS, **FILES, **NETWORK, **SYSTEM, **TEXT}
 FOLDERS = ("/bin", "/usr/bin", "/usr/local/bin", "/sbin", "/usr/sbin", "/usr/local/sbin")
 
 
-def find_command(call: Call) -> Callable[[Call], Any]:
+def find_command(call: Call) -> Program:
     """Return what runs the first word of a command."""
-    word = call.task.command.arguments[0]
+    word = call.word
     if word in CONTROL and word not in call.host.own_programs:
         return CONTROL[word]
     return find_program(call, word) or not_found
 
 
-def find_program(call: Call, word: str) -> Callable[[Call], Any] | None:
+def find_program(call: Call, word: str) -> Program | None:
     """Return a program of the container, or None."""
     folder, _, name = word.rpartition("/")
     if word in call.host.own_programs:
@@ -43,7 +40,7 @@ def find_program(call: Call, word: str) -> Callable[[Call], Any] | None:
 
 def not_found(call: Call) -> int:
     """Report that there is no such command."""
-    word = call.task.command.arguments[0]
+    word = call.word
     call.name = call.task.name
     if call.task.is_bash:
         return call.complain(f"line 1: {word}: command not found", 127)

@@ -1,12 +1,9 @@
 """The commands that are part of the shell, because they change its state."""
 
-from collections.abc import Callable
-from typing import Any
-
 from ....kernel.clock import seconds
 from ..arithmetic import ArithmeticFault, evaluate
-from ..call import Call, Exit, Pause
-from ..code import ReadScript, Simple, Text
+from ..call import Call, Exit, Outcome, Pause, Program
+from ..code import Code, ReadScript, Simple, Text
 from ..parser import parse
 from ..signals import signal_name
 from ..words import SyntaxFault
@@ -16,7 +13,7 @@ SHELLS = ("sh", "bash", "ash", "dash", "zsh")
 LONG_OPTIONS = {"errexit": "e", "nounset": "u", "xtrace": "x"}  # of `set -o`
 
 
-def shell(call: Call) -> Any:
+def shell(call: Call) -> Outcome:
     """sh: run a command line, a script, or the standard input."""
     arguments = list(call.arguments)
     options = ""
@@ -38,17 +35,19 @@ def shell(call: Call) -> Any:
             return call.complain(f"can't open '{name}': No such file or directory", 2)
         script = call.files.read(call.path(name))
     else:
-        return replace_by(call, (ReadScript(),), call.name, [], options)
+        replace_by(call, (ReadScript(),), call.name, [], options)
+        return None
     try:
         code = parse(script)
     except SyntaxFault as fault:
         return call.complain(str(fault), 2)
-    return replace_by(call, code, name, arguments, options)
+    replace_by(call, code, name, arguments, options)
+    return None
 
 
-def run_script(call: Call) -> Any:
+def run_script(call: Call) -> Outcome:
     """Run a file as a program."""
-    word = call.task.command.arguments[0]
+    word = call.word
     text = call.files.read(call.path(word))
     first = text.partition("\n")[0]
     interpreter = first[2:].split() if first.startswith("#!") else ["sh"]
@@ -57,7 +56,7 @@ def run_script(call: Call) -> Any:
     return [*(interpreter or ["sh"]), call.path(word), *call.arguments]
 
 
-def replace_by(call: Call, code: tuple, name: str, arguments: list[str], options: str) -> None:
+def replace_by(call: Call, code: Code, name: str, arguments: list[str], options: str) -> None:
     """Run `code` in a new shell: in this task if the command replaced its shell, otherwise in a child."""
     task = call.task
     environment = task.environment()
@@ -228,7 +227,7 @@ def run_file(call: Call) -> int:
     return 0
 
 
-def replace_shell(call: Call) -> Any:
+def replace_shell(call: Call) -> Outcome:
     """exec"""
     if not call.arguments:
         return 0
@@ -251,7 +250,7 @@ def set_trap(call: Call) -> int:
     return 0
 
 
-def wait(call: Call) -> Any:
+def wait(call: Call) -> Outcome:
     """wait"""
     tasks, task = call.tasks, call.task
     if task.signals and call.memory is not None:
@@ -274,15 +273,13 @@ def let(call: Call) -> int:
 
 def locate(call: Call) -> int:
     """type, which, and command -v"""
-    from . import find_program
-
     status = 0
     for word in call.arguments:
         if word.startswith("-"):
             continue
         if word in CONTROL or word in call.task.functions:
             call.print(f"{word} is a shell builtin\n" if call.name == "type" else f"{word}\n")
-        elif find_program(call, word):
+        elif call.tasks.has_program(call, word):
             path = word if "/" in word else f"/usr/bin/{word}"
             call.print(f"{word} is {path}\n" if call.name == "type" else f"{path}\n")
         else:
@@ -292,14 +289,14 @@ def locate(call: Call) -> int:
     return status
 
 
-def run_command(call: Call) -> Any:
+def run_command(call: Call) -> Outcome:
     """command"""
     if call.arguments[:1] in (["-v"], ["-V"]):
         return locate(call)
     return list(call.arguments) or 0
 
 
-def run_limited(call: Call) -> Any:
+def run_limited(call: Call) -> Outcome:
     """timeout"""
     options, words = call.options("sk", until_operand=True)
     if call.memory is not None:
@@ -327,7 +324,7 @@ def duration_of(text: str) -> int | None:
     return (int(whole or 0) * 1_000_000 + int(part[:6].ljust(6, "0"))) * (unit or 1)
 
 
-def sleep(call: Call) -> Any:
+def sleep(call: Call) -> Outcome:
     """sleep"""
     if call.memory is not None:
         return 0
@@ -342,7 +339,7 @@ def sleep(call: Call) -> Any:
     return Pause(min(total, seconds(10**9))) if total else 0
 
 
-CONTROL: dict[str, Callable[[Call], Any]] = {
+CONTROL: dict[str, Program] = {
     **dict.fromkeys((":", "true"), succeed),
     "false": fail,
     "exit": leave_shell,

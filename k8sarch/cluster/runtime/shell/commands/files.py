@@ -1,12 +1,10 @@
 """Commands about files."""
 
 import posixpath
-from collections.abc import Callable
 from itertools import pairwise
 from tarfile import DIRTYPE, HeaderError, TarInfo
-from typing import Any
 
-from ..call import INPUTS_MAX, Call, Pause, count_of
+from ..call import INPUTS_MAX, Call, Outcome, Pause, Program, count_of
 from ..files import FULL_DISK, FileFault, Files
 from ..patterns import matches
 
@@ -228,7 +226,7 @@ def bytes_of(text: str) -> int | None:
     return int(digits) * unit if digits.isdecimal() and len(digits) < 13 and unit else None
 
 
-def write_zeros(call: Call) -> Any:
+def write_zeros(call: Call) -> Outcome:
     """dd: writes zeros"""
     values = dict(argument.partition("=")[::2] for argument in call.arguments)
     size, count = bytes_of(values.get("bs", "512")), values.get("count", "1")
@@ -361,7 +359,7 @@ def archive(call: Call) -> int:
             call.print(f"{name}\n")
         if "x" in options and content is None:
             call.files.make_directory(path, True)
-        elif "x" in options:
+        elif "x" in options and content is not None:
             call.files.make_directory(posixpath.dirname(path), True)
             call.files.write(path, content)
     return 0
@@ -393,7 +391,7 @@ def unpacked(archive: str) -> list[tuple[str, str | None]]:
     return found
 
 
-FILES: dict[str, Callable[[Call], Any]] = {
+FILES: dict[str, Program] = {
     "ls": list_files,
     "mkdir": make_folders,
     "touch": touch,

@@ -5,15 +5,14 @@ time.
 """
 
 import re
-from collections.abc import Callable
 from itertools import pairwise
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 from ....cni.address_plan import DNS_SERVER
 from ....cni.connections import REFUSED, TIMED_OUT
 from ....cni.names import LOOKUP_TIMEOUT
 from ....kernel.clock import Duration, ms, seconds
-from ..call import Call, Later, Pause, count_of
+from ..call import Call, Later, Outcome, Pause, Program, count_of
 from .control import duration_of
 
 URL = re.compile(r"(?:(https?)://)?(?:[^/@]*@)?(\[[^]]*\]|[^/:?#]*)(?::(\d{1,5}))?([/?#].*)?$", re.DOTALL)
@@ -48,7 +47,7 @@ class HttpRequest(NamedTuple):
     media: str = "application/json"  # the type of the content
 
 
-class Reply(NamedTuple):
+class HttpResponse(NamedTuple):
     """The answer of a server. `error`: REFUSED, TIMED_OUT, UNKNOWN_HOST or EMPTY if there was none."""
 
     status: int = 0
@@ -79,22 +78,22 @@ def parts_of(url: str) -> tuple[str, int, str]:
 def send_request(
     call: Call, url: tuple[str, int, str], header: str, limit: Duration, method: str = "", content: str = ""
 ) -> Pause:
-    """Send an HTTP request, and call the command again with the `Reply` as its memory."""
+    """Send an HTTP request, and call the command again with the `HttpResponse` as its memory."""
     title, _, value = header.partition(":")
     named = value.strip() if title.lower() == "host" else ""
     token = value.strip().removeprefix("Bearer ") if title.lower() == "authorization" else ""
     media = value.strip() if title.lower() == "content-type" else "application/json"
     method = method or ("POST" if content else "GET")
-    reply = call.host.fetch(HttpRequest(*url, named, token, method, content, media))
+    reply = call.container.fetch(HttpRequest(*url, named, token, method, content, media))
     if isinstance(reply, Later):
-        reply.task, reply.value = call.task, Reply(error=TIMED_OUT, took=limit)
+        reply.task, reply.value = call.task, HttpResponse(error=TIMED_OUT, took=limit)
         return Pause(limit, reply)
     if reply.error == TIMED_OUT or reply.took > limit:
         return Pause(limit, reply._replace(error=TIMED_OUT, took=limit))
     return Pause(reply.took + ms(1), reply)
 
 
-def wget(call: Call) -> Any:
+def wget(call: Call) -> Outcome:
     """wget"""
     options, urls = call.options(
         "OTtPUo",
@@ -139,7 +138,7 @@ def wget(call: Call) -> Any:
     return 0
 
 
-def curl(call: Call) -> Any:
+def curl(call: Call) -> Outcome:
     """curl"""
     options, urls = call.options("oHXdmAuwTbecFx", CURL_OPTIONS)
     if not urls:
@@ -189,7 +188,7 @@ def curl(call: Call) -> Any:
     return 0
 
 
-def written_out(call: Call, options: dict[str, str], reply: Reply) -> None:
+def written_out(call: Call, options: dict[str, str], reply: HttpResponse) -> None:
     """Print the text of `curl -w`."""
     text = (
         options.get("w", "")
@@ -200,7 +199,7 @@ def written_out(call: Call, options: dict[str, str], reply: Reply) -> None:
     call.print(text.replace("\\n", "\n"))
 
 
-def wait_for_dns(call: Call) -> Any:
+def wait_for_dns(call: Call) -> Outcome:
     """Wait in vain for the answer of a DNS server."""
     if call.memory is None:
         return Pause(LOOKUP_TIMEOUT)
@@ -208,14 +207,14 @@ def wait_for_dns(call: Call) -> Any:
     return 2 if call.name == "getent" else 1
 
 
-def look_up(call: Call) -> Any:
+def look_up(call: Call) -> Outcome:
     """nslookup"""
-    if not call.host.has_dns:
+    if not call.container.has_dns:
         return wait_for_dns(call)
     _, words = call.options()
     name = words[0] if words else "localhost"
-    full, addresses = call.host.look_up(name)
-    if call.host.has_old_nslookup:
+    full, addresses = call.container.look_up(name)
+    if call.container.has_old_nslookup:
         call.print(
             f"Server:    {DNS_SERVER}\nAddress 1: {DNS_SERVER} kube-dns.kube-system.svc.cluster.local\n\n"
         )
@@ -225,7 +224,7 @@ def look_up(call: Call) -> Any:
         call.print(f"Name:      {name}\n" + "".join(rows))
         return 0
     call.print(f"Server:\t\t{DNS_SERVER}\nAddress:\t{DNS_SERVER}:53\n\n")
-    aliases = call.host.aliases(name)
+    aliases = call.container.aliases(name)
     call.print("".join(f"{one}\tcanonical name = {other}\n" for one, other in pairwise(aliases)))
     if not addresses and not aliases:
         call.print(f"** server can't find {name}: NXDOMAIN\n\n")
@@ -234,15 +233,15 @@ def look_up(call: Call) -> Any:
     return 0
 
 
-def dig(call: Call) -> Any:
+def dig(call: Call) -> Outcome:
     """dig, host and getent hosts"""
-    if not call.host.has_dns:
+    if not call.container.has_dns:
         return wait_for_dns(call)
     words = [
         word for word in call.arguments if not word.startswith(("+", "-", "@")) and word not in ("hosts", "A")
     ]
     name = words[0] if words else ""
-    full, addresses = call.host.look_up(name)
+    full, addresses = call.container.look_up(name)
     if call.name == "getent":
         call.print("".join(f"{address:15} {full}\n" for address in addresses[:1]))
         return 0 if addresses else 2
@@ -262,11 +261,11 @@ def dig(call: Call) -> Any:
     return 0
 
 
-def ping(call: Call) -> Any:
+def ping(call: Call) -> Outcome:
     """ping"""
     options, words = call.options("cwWi")
     name = words[0] if words else ""
-    _, addresses = call.host.look_up(name)
+    _, addresses = call.container.look_up(name)
     if not addresses:
         return call.complain(f"bad address '{name}'")
     most = count_of(options.get("c", ""), 0)
@@ -274,7 +273,7 @@ def ping(call: Call) -> Any:
     if sent == 0:
         call.print(f"PING {name} ({addresses[0]}): 56 data bytes\n")
     if not most or sent < most:
-        is_there = call.host.reaches(addresses[0])
+        is_there = call.container.reaches(addresses[0])
         if is_there:
             call.print(f"64 bytes from {addresses[0]}: seq={sent} ttl=62 time=0.312 ms\n")
         return Pause(seconds(1), (sent + 1, received + is_there))
@@ -286,7 +285,7 @@ def ping(call: Call) -> Any:
     return int(received == 0)
 
 
-def netcat(call: Call) -> Any:
+def netcat(call: Call) -> Outcome:
     """nc and telnet: listen, or try a port"""
     options, words = call.options("pwesc")
     if "l" in options or "--listen" in options:
@@ -297,7 +296,7 @@ def netcat(call: Call) -> Any:
     host, number = words[0], int(words[1])
     reply = call.memory
     if reply is None:
-        reply = call.host.fetch(HttpRequest(host, number, "/"))
+        reply = call.container.fetch(HttpRequest(host, number, "/"))
         limit = duration_of(options.get("w", "")) or seconds(130)
         return Pause(limit if reply.error == TIMED_OUT else ms(2), reply)
     if reply.error == UNKNOWN_HOST:
@@ -317,17 +316,17 @@ def serve_on(call: Call, port: int) -> Pause:
     return Pause(None)
 
 
-def serve(call: Call) -> Any:
+def serve(call: Call) -> Outcome:
     """The server of the image"""
     if call.memory is None:
-        return Pause(call.host.work(call.host.image.starts or 0), "starting")
+        return Pause(call.container.work(call.host.image.starts or 0), "starting")
     if call.memory == "starting":
         call.print("".join(f"{line}\n" for line in call.host.image.prints))
     call.task.ports = call.host.image.ports or (0,)
     return Pause(None, "serving")
 
 
-def web_server(call: Call) -> Any:
+def web_server(call: Call) -> Outcome:
     """httpd of busybox"""
     options, _ = call.options("phcu")
     port = options.get("p", "80").rpartition(":")[2]
@@ -346,7 +345,7 @@ def interfaces(call: Call) -> int:
     return 0
 
 
-NETWORK: dict[str, Callable[[Call], Any]] = {
+NETWORK: dict[str, Program] = {
     "wget": wget,
     "curl": curl,
     "nslookup": look_up,

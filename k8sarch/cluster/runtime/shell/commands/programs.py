@@ -1,12 +1,10 @@
 """Interpreters and clients of databases, as far as manifests use them."""
 
 import re
-from collections.abc import Callable
-from typing import Any
 
 from ....kernel.clock import seconds
 from ...image import MEBIBYTE
-from ..call import Call, Pause, count_of
+from ..call import Call, Outcome, Pause, Program, count_of
 from .control import succeed
 from .network import serve
 from .python import python
@@ -33,13 +31,13 @@ PI_DIGITS_MAX = 5_000
 CACHE_GROWTH = 10  # MiB in a second
 
 
-def nginx(call: Call) -> Any:
+def nginx(call: Call) -> Outcome:
     """nginx"""
     options, _ = call.options("gcsp")
     checks = "nginx: the configuration file /etc/nginx/nginx.conf syntax is ok\n"
     checks += "nginx: configuration file /etc/nginx/nginx.conf test is successful\n"
     if "v" in options or "V" in options:
-        call.tasks.write(call.task, 2, f"nginx version: nginx/{call.host.version}\n")
+        call.tasks.write(call.task, 2, f"nginx version: nginx/{call.container.version}\n")
     elif "t" in options or "T" in options:
         call.tasks.write(call.task, 2, checks)
         call.print("# configuration file /etc/nginx/nginx.conf:\n" if "T" in options else "")
@@ -53,13 +51,13 @@ def nginx(call: Call) -> Any:
 
 def ask_server(call: Call) -> int:
     """The client or the health check of the server that runs in the container"""
-    if not call.host.is_serving:
+    if not call.container.is_serving:
         return call.complain(REFUSALS.get(call.name, "connection refused"))
     call.print(ANSWERS.get(call.name, ""))
     return 0
 
 
-def perl(call: Call) -> Any:
+def perl(call: Call) -> Outcome:
     """perl: prints pi, as in the example of a Job, or a text"""
     script = " ".join(call.arguments)
     digits = re.search(r"bpi\((\d{1,5})\)", script)
@@ -90,7 +88,7 @@ def pi(digits: int) -> str:
     return f"{text[0]}.{text[1:digits]}"
 
 
-def interpreter(call: Call) -> Any:
+def interpreter(call: Call) -> Outcome:
     """node, ruby, java, php and others: a program that stays, unless it only shows its version"""
     if {"-v", "--version", "-version", "version"} & set(call.arguments):
         call.print(VERSIONS.get(call.name, f"{call.name} 1.0") + "\n")
@@ -103,7 +101,7 @@ def interpreter(call: Call) -> Any:
     return serve(call) if call.arguments else 0
 
 
-def install(call: Call) -> Any:
+def install(call: Call) -> Outcome:
     """apk, apt-get, yum, dnf and pip: the packages are there after some seconds"""
     names = [word for word in call.arguments if not word.startswith("-")]
     if names[:1] not in (["install"], ["add"]):
@@ -111,7 +109,7 @@ def install(call: Call) -> Any:
     if call.memory is None:
         return Pause(seconds(2))
     for name in names[1:20]:
-        call.host.install(name.partition("=")[0])
+        call.container.install(name.partition("=")[0])
         call.print(f"Setting up {name[:60]} ...\n")
     return 0
 
@@ -124,7 +122,7 @@ def hello(call: Call) -> int:
     return 0
 
 
-def cache(call: Call) -> Any:
+def cache(call: Call) -> Outcome:
     """cache, the program of the image of this name. `call.memory`: the MiB that it uses"""
     used = call.memory or 0
     limit = count_of(call.task.environment().get("CACHE_SIZE", ""), 0)
@@ -137,7 +135,7 @@ def cache(call: Call) -> Any:
     return Pause(seconds(1), used + CACHE_GROWTH)
 
 
-PROGRAMS: dict[str, Callable[[Call], Any]] = {
+PROGRAMS: dict[str, Program] = {
     "nginx": nginx,
     **dict.fromkeys(
         ("mysqladmin", "pg_isready", "mongosh", "mongo", "rabbitmqctl",

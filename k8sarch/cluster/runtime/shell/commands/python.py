@@ -12,7 +12,7 @@ import re
 from typing import Any, NamedTuple
 
 from ....kernel.clock import Duration
-from ..call import Call, Pause
+from ..call import Call, Outcome, Pause
 from .network import serve_on
 
 SCRIPT_MAX = 8_192
@@ -167,7 +167,7 @@ class Script:
                 self.pause = 0
                 return None
             case "os.environ.get" | "os.getenv":
-                return self.call.task.environment().get(first, values[1] if len(values) > 1 else None)
+                return self.call.task.environment().get(first or "", values[1] if len(values) > 1 else None)
             case "random.randint":
                 return first + self.call.host.random() % max(values[1] - first + 1, 1)
             case "random.random":
@@ -270,7 +270,7 @@ def compared(operator: ast.cmpop, left: Any, right: Any) -> bool:
     raise Unknown
 
 
-def python(call: Call) -> Any:
+def python(call: Call) -> Outcome:
     """python: -c, -m http.server, or a file"""
     if call.memory is not None:
         return replay(call, *call.memory)
@@ -315,7 +315,7 @@ def evaluate(script: Script, text: str) -> int:
     return 0
 
 
-def replay(call: Call, events: list[Event], status: int) -> Any:
+def replay(call: Call, events: list[Event], status: int) -> Outcome:
     """Print the output that is due, and wait for the next event."""
     events = list(events)
     while events:

@@ -14,8 +14,9 @@ import shlex
 from itertools import pairwise
 from typing import Any
 
+from ...container_config import ContainerConfig
 from ..call import Call, count_of
-from ..files import FileFault
+from ..files import FileFault, Files
 from ..patterns import matches
 
 DATA = "/data/dump.rdb"
@@ -45,7 +46,7 @@ def redis_client(call: Call) -> int:
     """redis-cli"""
     options, words = call.options("hpanu", until_operand=True)
     host, port = options.get("h") or "127.0.0.1", options.get("p") or str(PORT)
-    server = call.host.server_at(host, count_of(port, 0))
+    server = call.container.server_at(host, count_of(port, 0))
     if isinstance(server, str):
         call.tasks.write(call.task, 2, f"Could not connect to Redis at {host}:{port}: {server}\n")
         return 1
@@ -55,7 +56,7 @@ def redis_client(call: Call) -> int:
     return 0
 
 
-def answered(server: tuple[Any, Any], words: list[str]) -> str:
+def answered(server: tuple[Files, ContainerConfig], words: list[str]) -> str:
     """Run one command. Returns the answer as redis-cli prints it without a terminal."""
     files, config = server
     name, arguments = words[0].upper(), words[1:]
@@ -142,7 +143,7 @@ def range_of(first: int, last: int, length: int) -> tuple[int, int]:
     return max(first, 0), last + 1
 
 
-def settings_of(files: Any, config: Any) -> dict[str, str]:
+def settings_of(files: Files, config: ContainerConfig) -> dict[str, str]:
     """Return the settings of a server: those in its arguments, and those in its configuration file when it
     started."""
     words = [*config.command, *config.args]

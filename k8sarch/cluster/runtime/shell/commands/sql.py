@@ -33,7 +33,9 @@ def mysql(call: Call) -> int:
     """mysql and mariadb"""
     options = read_options(call.arguments, MYSQL_OPTIONS)
     host, user, port = options.get("host") or "localhost", options.get("user") or "root", options.get("port")
-    server = call.host.server_at(host, int(port) if port and port.isdecimal() and len(port) < 6 else 3306)
+    server = call.container.server_at(
+        host, int(port) if port and port.isdecimal() and len(port) < 6 else 3306
+    )
     if isinstance(server, str):
         problem = f"ERROR 2003 (HY000): Can't connect to MySQL server on '{host}:{port or 3306}' ({server})"
         return refused(call, problem, 1)
@@ -53,8 +55,8 @@ def mysql(call: Call) -> int:
     for query in queries(call, options.get("execute")):
         if query.lower() == "show databases":
             own = [env[name] for name in ("MYSQL_DATABASE", "MARIADB_DATABASE") if name in env]
-            names = ("information_schema", "mysql", "performance_schema", "sys", *own)
-            call.print("".join(f"{name}\n" for name in ("Database", *sorted(names))))
+            databases = ("information_schema", "mysql", "performance_schema", "sys", *own)
+            call.print("".join(f"{name}\n" for name in ("Database", *sorted(databases))))
         elif constant := CONSTANT.match(query):
             text = constant[1].strip("'")
             call.print(f"{text}\n{text}\n")
@@ -65,7 +67,7 @@ def psql(call: Call) -> int:
     """psql"""
     options = read_options(call.arguments, PSQL_OPTIONS)
     host, port = options.get("host", ""), options.get("port")
-    server = call.host.server_at(
+    server = call.container.server_at(
         host or "localhost", int(port) if port and port.isdecimal() and len(port) < 6 else 5432
     )
     if isinstance(server, str):

@@ -4,13 +4,12 @@ Simplified: every container sees its own processes only, and runs as root.
 """
 
 import re
-from collections.abc import Callable
 from datetime import timedelta
-from typing import Any
 
 from ....kernel.clock import seconds
-from ..call import Call, Pause, count_of
+from ..call import Call, Outcome, Pause, Program, count_of
 from ..signals import signal_name
+from ..task import Task
 from .conditions import test
 from .control import SHELLS, fail, locate, run_limited, shell, sleep, succeed
 
@@ -53,7 +52,7 @@ def hostname(call: Call) -> int:
     return 0
 
 
-def environment(call: Call) -> Any:
+def environment(call: Call) -> Outcome:
     """env and printenv"""
     words = list(call.arguments)
     if call.name == "printenv" and words:
@@ -145,7 +144,7 @@ def send_all(call: Call, targets: list[int], name: str) -> bool:
     return False not in found
 
 
-def program_names(task: Any) -> list[str]:
+def program_names(task: Task) -> list[str]:
     """Return the names by which killall and pidof find a task."""
     return [task.name, task.command.arguments[0] if task.command is not None else ""]
 
@@ -185,20 +184,20 @@ def print_fixed(call: Call) -> int:
     return int(call.name == "tty")
 
 
-def run_rest(call: Call) -> Any:
+def run_rest(call: Call) -> Outcome:
     """nohup, nice, time and others: run their operands as a command"""
     _, words = call.options("neio", until_operand=True)
     return (words[1:] if call.name in ("su-exec", "gosu") else words) or 0
 
 
-def watch(call: Call) -> Any:
+def watch(call: Call) -> Outcome:
     """watch: every two seconds, or as -n says"""
     options, words = call.options("n", until_operand=True)
     period = max(count_of(options.get("n", ""), 2), 1)
     return ["sh", "-c", f"while true; do {' '.join(words)}; sleep {period}; done"] if words else 1
 
 
-def allocate(call: Call) -> Any:
+def allocate(call: Call) -> Outcome:
     """stress: use processors and memory"""
     if call.memory is not None:
         return 0
@@ -216,7 +215,7 @@ def allocate(call: Call) -> Any:
     return Pause(seconds(int(limit[1])) if limit else None)
 
 
-SYSTEM: dict[str, Callable[[Call], Any]] = {
+SYSTEM: dict[str, Program] = {
     **dict.fromkeys(SHELLS, shell),
     "true": succeed,
     "false": fail,

@@ -8,12 +8,11 @@ import binascii
 import hashlib
 import re
 import shlex
-from collections.abc import Callable
 from typing import Any
 
 from ....kernel.clock import ms, seconds
 from ..arithmetic import combine
-from ..call import Call, Pause, count_of
+from ..call import Call, Outcome, Pause, Program, count_of
 from ..escapes import unescape
 from ..expansion import LETTERS_MAX
 from ..patterns import regular, search
@@ -85,7 +84,7 @@ def printf(call: Call) -> int:
     return status
 
 
-def cat(call: Call) -> Any:
+def cat(call: Call) -> Outcome:
     """cat"""
     _, names = call.options()
     if names and names != ["-"]:
@@ -96,7 +95,7 @@ def cat(call: Call) -> Any:
     return Pause(0) if has_more else 0
 
 
-def tee(call: Call) -> Any:
+def tee(call: Call) -> Outcome:
     """tee"""
     options, names = call.options()
     text, has_more = call.some()
@@ -109,7 +108,7 @@ def tee(call: Call) -> Any:
     return Pause(0) if has_more else 0
 
 
-def head(call: Call) -> Any:
+def head(call: Call) -> Outcome:
     """head"""
     options, names = with_count(call)
     if not names and "c" not in options:
@@ -135,7 +134,7 @@ def with_count(call: Call) -> tuple[dict[str, str], list[str]]:
     return call.options("nc")
 
 
-def tail(call: Call) -> Any:
+def tail(call: Call) -> Outcome:
     """tail; with -f, it looks once a second."""
     options, names = with_count(call)
     if call.memory is not None:
@@ -194,7 +193,7 @@ def wc(call: Call) -> int:
     return 0
 
 
-def grep(call: Call) -> Any:
+def grep(call: Call) -> Outcome:
     """grep; without files and context it prints lines as they arrive"""
     options, words = call.options("eABCm")
     expression = options.get("e") or (words.pop(0) if words else None)
@@ -441,7 +440,7 @@ def digest(call: Call) -> int:
     return 0
 
 
-def xargs(call: Call) -> Any:
+def xargs(call: Call) -> Outcome:
     """xargs: one command with all arguments, or one for each line (-I) or for some arguments (-n, -L)"""
     options, words = call.options("InLPd", until_operand=True)
     text, command, mark = call.read(), words or ["echo"], options.get("I")
@@ -494,7 +493,7 @@ def reverse(call: Call) -> int:
     return 0
 
 
-TEXT: dict[str, Callable[[Call], Any]] = {
+TEXT: dict[str, Program] = {
     "echo": echo,
     "printf": printf,
     "cat": cat,

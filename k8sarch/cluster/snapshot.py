@@ -16,7 +16,7 @@ from typing import Any
 
 import brotli
 
-from .apiserver.watch_cache import Cached, Happening, WatchCache
+from .apiserver.watch_cache import Cached, CachedEvent, WatchCache
 from .client.cache import Index
 from .client.informer import Informer
 from .client.leader_election import LeaderElection
@@ -30,7 +30,7 @@ from .kubelet.node_heartbeat import NodeHeartbeat
 from .kubelet.pod_actions import ContainerWorker, PodWorker
 from .scheduler.snapshot import PodInfo
 
-UNCHANGING = (KeyValue, Revision, Entry, Snapshot, Cached, Happening, PodInfo, KnownService)
+UNCHANGING = (KeyValue, Revision, Entry, Snapshot, Cached, CachedEvent, PodInfo, KnownService)
 # Attributes that hold a document, which is shared.
 DOCUMENTS: dict[type, tuple[str, ...]] = {
     PodWorker: ("pod", "status"),

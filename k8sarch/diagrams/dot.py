@@ -1,6 +1,6 @@
 """Converts a drawing to DOT, the language of Graphviz.
 
-Contains no colours, fonts or files, only boxes, lines and positions; `theme.py` adds the look. One unit of a
+Contains no colours, fonts or files, only boxes, lines and positions; `theme.py` adds the style. One unit of a
 drawing is one pixel of the article's column, and one point for Graphviz.
 
 Every box has an explicit label. Without one, a node loses its text in the first drawing of a process, because
@@ -20,7 +20,7 @@ FACT_SIZE = 11
 
 @dataclass(frozen=True, slots=True)
 class Box:
-    """One thing in a drawing. `kind` names its look in `theme.py`. `lesson` is a key of `links`, usually the
+    """One thing in a drawing. `kind` names its style in `theme.py`. `lesson` is a key of `links`, usually the
     number of a lesson."""
 
     key: str

@@ -25,8 +25,8 @@ ElementTree.register_namespace("", SVG)
 
 
 @dataclass(frozen=True, slots=True)
-class Look:
-    """The look of one kind of box, line or frame. Colours are names of custom properties."""
+class Style:
+    """The style of one kind of box, line or frame. Colours are names of custom properties."""
 
     fill: str = "none"
     stroke: str = "none"
@@ -43,14 +43,14 @@ class Look:
 CORNERS = {2: "8", 7: "24"}  # for the rounded square and the pill
 
 
-def pod_looks() -> dict[str, Look]:
-    """Return the looks `pod-STATE-APP`. The outline stands for the app and the fill for the state, as on the
+def pod_styles() -> dict[str, Style]:
+    """Return the styles `pod-STATE-APP`. The outline stands for the app and the fill for the state, as on the
     map (shapes/pod.js)."""
-    looks: dict[str, Look] = {}
+    styles: dict[str, Style] = {}
     for app in range(1, 9):
         corners = CORNERS.get(app, "0")
-        hue = Look(f"app{app}bg", f"app{app}", "1.75", radius=corners, fact="ink2", keeps=app not in CORNERS)
-        looks |= {
+        hue = Style(f"app{app}bg", f"app{app}", "1.75", radius=corners, fact="ink2", keeps=app not in CORNERS)
+        styles |= {
             f"pod-ready-{app}": hue,
             f"pod-completed-{app}": hue,
             f"pod-starting-{app}": replace(hue, fill="surface", dash="3.5 3", fact="wait"),
@@ -62,30 +62,30 @@ def pod_looks() -> dict[str, Look]:
             f"pod-unknown-{app}": replace(hue, fill="surface", stroke="unk", dash="2 2.5", hatch=True),
             f"pod-stopped-{app}": replace(hue, fill="paper", stroke="ink2"),
         }
-    return looks
+    return styles
 
 
-LOOKS = {
-    "component": Look("surface", "ink2"),
-    "standby": Look("none", "line2", "1", "3 3", name="ink2"),
-    "object": Look("sunken", "line2", "1", radius="0"),
-    "unknown": Look("unkbg", "unk", "1.3", "4 3"),
-    "waiting": Look("waitbg", "wait", "1.3", "4 3", name="wait", fact="ink2"),
-    "lost": Look("failbg", "fail", "1.75", name="fail", fact="ink2"),
-    "you": Look("youbg", "you", "1.3", name="you", fact="ink2"),
-    "span": Look("sunken", "line2", "1", radius="0"),
-    "tick": Look("ink", "ink", "1", radius="0"),
-    "plain": Look(name="ink2"),
-    "frame": Look("none", "line2", "1.25", radius="6"),
-    "machine": Look("surface", "line2", "1.25", radius="6"),
-    "machine-lost": Look("paper", "fail", "1.75", radius="6", fact="fail"),
-    "stopped": Look("none", "off", "1.3", name="ink3", struck=True),
-    "zone": Look("none", "line", "1", radius="8"),
-    "asks": Look("ink2", "ink2", "1.3", fact="ink2"),
-    "watches": Look("ink2", "ink2", "1.3", "4 3", fact="ink2"),
-    "axis": Look("line2", "line2", "1", fact="ink3"),
-    "loses": Look("fail", "fail", "1.3", "4 3", fact="fail"),
-    **pod_looks(),
+STYLES = {
+    "component": Style("surface", "ink2"),
+    "standby": Style("none", "line2", "1", "3 3", name="ink2"),
+    "object": Style("sunken", "line2", "1", radius="0"),
+    "unknown": Style("unkbg", "unk", "1.3", "4 3"),
+    "waiting": Style("waitbg", "wait", "1.3", "4 3", name="wait", fact="ink2"),
+    "lost": Style("failbg", "fail", "1.75", name="fail", fact="ink2"),
+    "you": Style("youbg", "you", "1.3", name="you", fact="ink2"),
+    "span": Style("sunken", "line2", "1", radius="0"),
+    "tick": Style("ink", "ink", "1", radius="0"),
+    "plain": Style(name="ink2"),
+    "frame": Style("none", "line2", "1.25", radius="6"),
+    "machine": Style("surface", "line2", "1.25", radius="6"),
+    "machine-lost": Style("paper", "fail", "1.75", radius="6", fact="fail"),
+    "stopped": Style("none", "off", "1.3", name="ink3", struck=True),
+    "zone": Style("none", "line", "1", radius="8"),
+    "asks": Style("ink2", "ink2", "1.3", fact="ink2"),
+    "watches": Style("ink2", "ink2", "1.3", "4 3", fact="ink2"),
+    "axis": Style("line2", "line2", "1", fact="ink3"),
+    "loses": Style("fail", "fail", "1.3", "4 3", fact="fail"),
+    **pod_styles(),
 }
 FRAMED = ("frame", "machine", "machine-lost")  # their text is at the top
 TOKENS = STATIC / "css" / "tokens.css"
@@ -106,7 +106,7 @@ def as_file(svg: str, face: str = "Arial, Helvetica, sans-serif") -> str:
 
 
 def themed(raw: str, drawing: Drawing, name: str) -> str:
-    """Return the SVG of Graphviz with our look. `name` makes its IDs unique on a page with several
+    """Return the SVG of Graphviz with our style. `name` makes its IDs unique on a page with several
     figures."""
     # Graphviz has just written this text, so it is safe to parse.
     source = ElementTree.fromstring(raw.encode())
@@ -130,7 +130,7 @@ def themed(raw: str, drawing: Drawing, name: str) -> str:
         page, f"{{{SVG}}}g", {"transform": translation_of(groups.attrib["transform"])}
     )
     for group in groups.findall(f"{{{SVG}}}g"):
-        whole.append(with_look(group, name))
+        whole.append(with_style(group, name))
     if whole.find(f".//*[@fill='url(#{name}-hatch)']") is not None:
         page.insert(2, hatching(name))
     return ElementTree.tostring(page, encoding="unicode")
@@ -165,10 +165,10 @@ def translation_of(raw: str) -> str:
     return raw[raw.index("translate") :]
 
 
-def with_look(group: ElementTree.Element, name: str) -> ElementTree.Element:
-    """Return one node, edge or cluster with the look of its class, its link, and a unique ID."""
+def with_style(group: ElementTree.Element, name: str) -> ElementTree.Element:
+    """Return one node, edge or cluster with the style of its class, its link, and a unique ID."""
     role, kind, *sides = group.attrib["class"].split()
-    look = LOOKS[kind]
+    style = STYLES[kind]
     result = ElementTree.Element(
         f"{{{SVG}}}g",
         {
@@ -185,9 +185,9 @@ def with_look(group: ElementTree.Element, name: str) -> ElementTree.Element:
     for part in group.iter():
         shape = part.tag.removeprefix(f"{{{SVG}}}")
         if shape in PARTS:
-            drawn = PARTS[shape](part, look, role)
+            drawn = PARTS[shape](part, style, role)
             target.append(drawn)
-            if look.hatch and shape in ("polygon", "ellipse", "path"):
+            if style.hatch and shape in ("polygon", "ellipse", "path"):
                 over = ElementTree.SubElement(target, drawn.tag, drawn.attrib)
                 over.set("fill", f"url(#{name}-hatch)")
     outlines = [part for part in target if part.tag.removeprefix(f"{{{SVG}}}") in OUTLINES]
@@ -232,16 +232,16 @@ def extent(box: ElementTree.Element) -> tuple[float, float, float, float]:
     return left, top, width, height
 
 
-def outline(part: ElementTree.Element, look: Look, role: str) -> ElementTree.Element:
+def outline(part: ElementTree.Element, style: Style, role: str) -> ElementTree.Element:
     """Draw a box, a border or an arrow head."""
     if role == "edge":
         return ElementTree.Element(
-            f"{{{SVG}}}polygon", {"points": part.attrib["points"], "fill": colour(look.fill)}
+            f"{{{SVG}}}polygon", {"points": part.attrib["points"], "fill": colour(style.fill)}
         )
-    if look.keeps:
+    if style.keeps:
         return ElementTree.Element(
             f"{{{SVG}}}polygon",
-            {"points": part.attrib["points"], "fill": colour(look.fill), **stroke_of(look)},
+            {"points": part.attrib["points"], "fill": colour(style.fill), **stroke_of(style)},
         )
     points = [tuple(map(float, point.split(","))) for point in part.attrib["points"].split()]
     left, right = min(x for x, _ in points), max(x for x, _ in points)
@@ -253,24 +253,24 @@ def outline(part: ElementTree.Element, look: Look, role: str) -> ElementTree.Ele
             "y": f"{top:.2f}",
             "width": f"{right - left:.2f}",
             "height": f"{bottom - top:.2f}",
-            "rx": look.radius,
-            "fill": colour(look.fill),
-            **stroke_of(look),
+            "rx": style.radius,
+            "fill": colour(style.fill),
+            **stroke_of(style),
         },
     )
 
 
-def round_outline(part: ElementTree.Element, look: Look, role: str) -> ElementTree.Element:
+def round_outline(part: ElementTree.Element, style: Style, role: str) -> ElementTree.Element:
     """Draw an ellipse."""
     kept = {key: part.attrib[key] for key in ("cx", "cy", "rx", "ry")}
-    return ElementTree.Element(f"{{{SVG}}}ellipse", {**kept, "fill": colour(look.fill), **stroke_of(look)})
+    return ElementTree.Element(f"{{{SVG}}}ellipse", {**kept, "fill": colour(style.fill), **stroke_of(style)})
 
 
-def stroke(part: ElementTree.Element, look: Look, role: str) -> ElementTree.Element:
-    return ElementTree.Element(f"{{{SVG}}}path", {"d": part.attrib["d"], "fill": "none", **stroke_of(look)})
+def stroke(part: ElementTree.Element, style: Style, role: str) -> ElementTree.Element:
+    return ElementTree.Element(f"{{{SVG}}}path", {"d": part.attrib["d"], "fill": "none", **stroke_of(style)})
 
 
-def words(part: ElementTree.Element, look: Look, role: str) -> ElementTree.Element:
+def words(part: ElementTree.Element, style: Style, role: str) -> ElementTree.Element:
     """Draw one line of text: bold in the colour of the name, or small in that of the fact."""
     size = part.attrib["font-size"]
     is_name = float(size) == NAME_SIZE
@@ -281,23 +281,23 @@ def words(part: ElementTree.Element, look: Look, role: str) -> ElementTree.Eleme
             "y": part.attrib["y"],
             "text-anchor": part.attrib["text-anchor"],
             "font-size": f"{float(size):g}",
-            "fill": colour(look.name if is_name else look.fact),
+            "fill": colour(style.name if is_name else style.fact),
         },
     )
     if part.attrib.get("font-weight") == "bold":
         result.set("font-weight", "700")
-    if is_name and look.struck:
+    if is_name and style.struck:
         result.set("text-decoration", "line-through")
     result.text = (part.text or "").strip()
     return result
 
 
-def stroke_of(look: Look) -> dict[str, str]:
-    """Return the stroke attributes of a look."""
-    if look.stroke == "none":
+def stroke_of(style: Style) -> dict[str, str]:
+    """Return the stroke attributes of a style."""
+    if style.stroke == "none":
         return {"stroke": "none"}
-    pen = {"stroke": colour(look.stroke), "stroke-width": look.width}
-    return pen | ({"stroke-dasharray": look.dash} if look.dash else {})
+    pen = {"stroke": colour(style.stroke), "stroke-width": style.width}
+    return pen | ({"stroke-dasharray": style.dash} if style.dash else {})
 
 
 def colour(token: str) -> str:

@@ -41,7 +41,7 @@ def main(arguments: list[str]) -> int:
         text = sys.stdin.read() if options.file == "-" else Path(options.file).read_text()
         playable, end = playable_from(text)
         if isinstance(playable, Story):
-            return tell(playable, options.why)
+            return print_story(playable, options.why)
         until = parse_duration(options.until) if options.until else end or minutes(10)
         return play(playable, until, options.json, options.why)
     except (OSError, UnicodeDecodeError, StoryError, CommandError, ValueError, UnknownReference) as error:
@@ -92,7 +92,7 @@ def reasons(cluster: Cluster, why: str, as_json: bool = False) -> list[str]:
     return [orjson.dumps(answer).decode()] if as_json else as_lines(answer)
 
 
-def tell(story: Story, why: str | None = None) -> int:
+def print_story(story: Story, why: str | None = None) -> int:
     """Play a story, and print it with the results, and with the reasons for a thing at its end."""
     player = player_of(story)
     seen, unmet = play_story(story, player)

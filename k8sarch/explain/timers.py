@@ -100,7 +100,7 @@ class TimerWatcher:
         self.armed: list[dict[str, ArmedTimer]] = []  # of each component
         self.counted = TURNS
 
-    def look(self) -> tuple[list[Timer], int]:
+    def collect(self) -> tuple[list[Timer], int]:
         """Return the timers of `timers_of` that people wait for or that a fault affects, and the number of
         all timers. Nine of ten are only counted."""
         world = self.cluster.world

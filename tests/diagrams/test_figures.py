@@ -9,7 +9,7 @@ from xml.etree import ElementTree
 import pytest
 
 from k8sarch.diagrams import FIGURES, UnknownFigure, figure_svg
-from k8sarch.diagrams.theme import COLUMN, LOOKS, SVG
+from k8sarch.diagrams.theme import COLUMN, STYLES, SVG
 
 ROOT = Path(__file__).parents[2]
 LESSONS = sorted((ROOT / "courses/content/kubernetes-architecture").glob("[0-9][0-9]-*/[0-9][0-9]-*.md"))
@@ -85,11 +85,11 @@ def test_without_links_a_figure_is_an_image(name):
 
 
 @each_figure
-def test_every_kind_of_a_figure_has_a_look(name):
+def test_every_kind_of_a_figure_has_a_style(name):
     drawing = FIGURES[name]({})
 
     kinds = {part.kind for part in (*drawing.boxes, *drawing.lines, *drawing.frames)}
-    assert kinds <= LOOKS.keys()
+    assert kinds <= STYLES.keys()
 
 
 @each_figure

@@ -9,11 +9,11 @@ from django.test import Client
 
 from k8sarch.cluster import Cluster, ClusterSpec, command_from
 from k8sarch.diagrams import as_file, drawing_svg
-from k8sarch.diagrams.theme import LOOKS, TOKENS, tokens
+from k8sarch.diagrams.theme import STYLES, TOKENS, tokens
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.projection.ownership import NothingToDraw, ownership
-from k8sarch.sandbox.projection.pod_states import WORDS, look_of
+from k8sarch.sandbox.projection.pod_states import WORDS, style_of
 from k8sarch.sandbox.projection.printed import moment_drawing
 from k8sarch.sandbox.projection.projection import Projection
 from tests.sandbox.test_pages import FORM
@@ -143,7 +143,7 @@ def test_svg_file_has_literal_colours_and_escaped_text(shop):
 def test_drawings_and_stylesheets_use_only_colour_tokens():
     """One palette: tokens.css. The stage's sheets name its colours and write none of their own."""
     names = {
-        name for style in LOOKS.values() for name in (style.fill, style.stroke, style.name, style.fact)
+        name for style in STYLES.values() for name in (style.fill, style.stroke, style.name, style.fact)
     } - {"none"}
 
     assert names <= set(tokens())
@@ -154,12 +154,12 @@ def test_drawings_and_stylesheets_use_only_colour_tokens():
 
 @pytest.mark.parametrize("state", WORDS)
 def test_each_pod_state_has_a_style_for_each_app(state):
-    assert {f"pod-{state}-{app}" for app in range(1, 9)} <= set(LOOKS)
+    assert {f"pod-{state}-{app}" for app in range(1, 9)} <= set(STYLES)
 
 
 def test_apps_have_distinct_shapes(shop):
     _cluster, projection = shop
-    shapes = {row["app"]: look_of(row)[1] for row in projection.tables["pods"].values()}
+    shapes = {row["app"]: style_of(row)[1] for row in projection.tables["pods"].values()}
 
     assert shapes == {"web": "ellipse", "api": "box", "db": "hexagon"}
 

@@ -288,7 +288,7 @@ def volume_shared(monkeypatch):
 
 def nobody_preempted(monkeypatch):
     """Urgent pods wait like all others."""
-    monkeypatch.setattr(scheduler, "find_room", lambda *arguments: "no")
+    monkeypatch.setattr(scheduler, "find_candidate", lambda *arguments: "no")
 
 
 def quota_ignored(monkeypatch):

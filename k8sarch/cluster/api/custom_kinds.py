@@ -149,11 +149,11 @@ def custom_kind(definition: Document, version: str = "") -> type[CustomResource]
             return None
         if len(KINDS) >= KINDS_MAX:
             KINDS.clear()
-        known = KINDS[id(spec), version] = Known(spec, made(definition, found[0]))
+        known = KINDS[id(spec), version] = Known(spec, make_kind(definition, found[0]))
     return known.kind
 
 
-def made(definition: Document, version: Document) -> type[CustomResource]:
+def make_kind(definition: Document, version: Document) -> type[CustomResource]:
     """Make the class for a version."""
     spec = definition["spec"]
     names = CustomResourceDefinition.names.of(CustomResourceDefinition.defaulted(definition))
@@ -191,9 +191,9 @@ def made(definition: Document, version: Document) -> type[CustomResource]:
     return kind
 
 
-def recipe(kind: Any) -> tuple[Any, ...]:
+def reduce_kind(kind: Any) -> tuple[Any, ...]:
     """Reduce a class for pickle: the function and the arguments that make it again."""
     return custom_kind, (kind.definition, kind.version["name"])
 
 
-copyreg.pickle(CustomKind, recipe)
+copyreg.pickle(CustomKind, reduce_kind)

@@ -259,8 +259,8 @@ class Invalid(StatusError):
 
     def __init__(self, kind: str, name: str, problems: Iterable[Problem]) -> None:
         listed = list(problems)
-        said = [str(problem) for problem in listed]
-        text = said[0] if len(said) == 1 else f"[{', '.join(said)}]"
+        messages = [str(problem) for problem in listed]
+        text = messages[0] if len(messages) == 1 else f"[{', '.join(messages)}]"
         details = object_details(kind, name)
         details["causes"] = [problem.cause() for problem in listed]
         super().__init__(f'{kind} "{name}" is invalid: {text}', details)

@@ -344,9 +344,9 @@ def selinux_options(pod: Pod) -> Finding | None:
     setters = pod.setters(breaks)
     if not setters:
         return None
-    said = [those(sorted(types), "type")] if types else []
-    said += [f"{name} may not be set" for name in ("user", "role") if name in fields]
-    return "seLinuxOptions", f"{setters} set forbidden securityContext.seLinuxOptions: {'; '.join(said)}"
+    details = [those(sorted(types), "type")] if types else []
+    details += [f"{name} may not be set" for name in ("user", "role") if name in fields]
+    return "seLinuxOptions", f"{setters} set forbidden securityContext.seLinuxOptions: {'; '.join(details)}"
 
 
 def seccomp_profile(pod: Pod) -> Finding | None:
@@ -417,11 +417,11 @@ def no_capabilities(pod: Pod) -> Finding | None:
     names = pod.failing(
         lambda container: "ALL" not in (get(context_of(container), "capabilities.drop") or ())
     )
-    said = [f'{those(names)} must set securityContext.capabilities.drop=["ALL"]'] if names else []
+    details = [f'{those(names)} must set securityContext.capabilities.drop=["ALL"]'] if names else []
     added = capabilities_added(pod, ("NET_BIND_SERVICE",), reason)
     if added is not None:
-        said.append(added[1])
-    return (reason, "; ".join(said)) if said else None
+        details.append(added[1])
+    return (reason, "; ".join(details)) if details else None
 
 
 def restricted_volumes(pod: Pod) -> Finding | None:

@@ -27,8 +27,8 @@ LOG_LINES = 100
 
 def expiry(expires: Instant, now: Instant) -> str:
     """The error for a certificate that has expired."""
-    said = "x509: certificate has expired or is not yet valid"
-    return f"{said}: current time {timestamp(now)} is after {timestamp(expires)}"
+    message = "x509: certificate has expired or is not yet valid"
+    return f"{message}: current time {timestamp(now)} is after {timestamp(expires)}"
 
 
 def untrusted(expires: Instant, now: Instant) -> str:

@@ -63,30 +63,30 @@ def waiting_reasons(pod: Pod) -> list[str]:
 
 def node_changed(old: Document, new: Document) -> str:
     before, after = Node(old), Node(new)
-    said = []
+    changes = []
     for condition in sorted(after.conditions, key=lambda each: each["type"] != "Ready"):
         was = before.condition(condition["type"])
         if was is None or was.get("status") != condition.get("status"):
-            said.append(f"{condition['type']} is {condition.get('status')}")
+            changes.append(f"{condition['type']} is {condition.get('status')}")
     if after.unschedulable != before.unschedulable:
-        said.append("cordoned" if after.unschedulable else "uncordoned")
+        changes.append("cordoned" if after.unschedulable else "uncordoned")
     taints_before, taints_after = [list(map(taint_text, node.taints)) for node in (before, after)]
-    said += [f"tainted {taint}" for taint in taints_after if taint not in taints_before]
-    said += [f"no longer tainted {taint}" for taint in taints_before if taint not in taints_after]
-    said += volume_changes(old, new)
-    return ", ".join(said) or "changed"
+    changes += [f"tainted {taint}" for taint in taints_after if taint not in taints_before]
+    changes += [f"no longer tainted {taint}" for taint in taints_before if taint not in taints_after]
+    changes += volume_changes(old, new)
+    return ", ".join(changes) or "changed"
 
 
 def volume_changes(old: Document, new: Document) -> list[str]:
     """Describe how the volumes of a node changed."""
-    said = []
+    changes = []
     for field, more, less in (
         ("volumesAttached", "volume attached", "volume detached"),
         ("volumesInUse", "volume in use", "volume released"),
     ):
         before, after = [len((node.get("status") or {}).get(field) or ()) for node in (old, new)]
-        said += [more if after > before else less] if after != before else []
-    return said
+        changes += [more if after > before else less] if after != before else []
+    return changes
 
 
 def taint_text(taint: Document) -> str:

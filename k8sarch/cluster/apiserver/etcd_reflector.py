@@ -137,11 +137,11 @@ class EtcdReflector(Part):
                 continue
             causes = (number,) if number else because
             if event.kind == DELETE:
-                happening = cache.removed(plural, key, revision, document, causes, world.now)
+                cached_event = cache.removed(plural, key, revision, document, causes, world.now)
             else:
                 value = event.key_value.value
-                happening = cache.stored(plural, key, revision, document, causes, value, world.now)
-            server.watches.notify(plural, happening)
+                cached_event = cache.stored(plural, key, revision, document, causes, value, world.now)
+            server.watches.notify(plural, cached_event)
         if not is_known:
             cache.revision = revision
         for operation in server.writes.done.pop(revision, ()):

@@ -323,14 +323,14 @@ def conflict(kind: type[Resource], name: str, conflicts: list[tuple[Manager, Pat
     ]
     error.details = {**object_details(kind.qualified(), name), "causes": causes}
     if len(causes) == 1:
-        said = f"1 conflict: {causes[0]['message']}: {causes[0]['field']}"
+        summary = f"1 conflict: {causes[0]['message']}: {causes[0]['field']}"
     else:
         fields: dict[str, list[str]] = {}
         for manager, path in conflicts:
             fields.setdefault(manager.described(), []).append(f"- {readable(path)}")
         parts = [f"conflicts with {who}:\n" + "\n".join(fields[who]) for who in sorted(fields)]
-        said = f"{len(causes)} conflicts: " + "\n".join(parts)
-    error.message = f"Apply failed with {said}"
+        summary = f"{len(causes)} conflicts: " + "\n".join(parts)
+    error.message = f"Apply failed with {summary}"
     return error
 
 

@@ -47,7 +47,7 @@ class PodMetrics(Resource):
 METRICS: dict[str, type[Resource]] = {kind.plural: kind for kind in (NodeMetrics, PodMetrics)}
 
 
-class Gathering:
+class PendingScrape:
     """A request that waits for the answers of kubelets. `measured`: node → answer."""
 
     __slots__ = ("operation", "nodes", "measured")
@@ -63,7 +63,7 @@ class Metrics:
 
     def __init__(self, server: APIServer) -> None:
         self.server = server
-        self.gathering: dict[int, Gathering] = {}
+        self.gathering: dict[int, PendingScrape] = {}
 
     def begin(self, operation: Operation) -> None:
         """Ask the kubelets of all nodes that the request concerns. Raises StatusError."""
@@ -77,7 +77,7 @@ class Metrics:
                 for each in self.selected(operation)
             )
         )
-        gathering = Gathering(operation, [node for node in nodes if node])
+        gathering = PendingScrape(operation, [node for node in nodes if node])
         number = server.next_id()
         self.gathering[number] = gathering
         for node in gathering.nodes:

@@ -99,8 +99,8 @@ def index(custom: Customs) -> Document:
     """/openapi/v3. Clients cache each document until its hash changes, with the release or a definition."""
     versions = dict.fromkeys((kind.api_version for kind in SERVED), RELEASE)
     for kind in custom:
-        said = orjson.dumps([versions.get(kind.api_version), kind.definition["spec"]])
-        versions[kind.api_version] = str(crc32(said))
+        content = orjson.dumps([versions.get(kind.api_version), kind.definition["spec"]])
+        versions[kind.api_version] = str(crc32(content))
     return {
         "paths": {
             folder(each): {"serverRelativeURL": f"/openapi/v3/{folder(each)}?hash={hashed}"}
@@ -128,15 +128,15 @@ def group_version_document(group_version: str, kinds: Kinds) -> Document:
 def paths_of(kind: type[Resource]) -> Document:
     """The paths of a kind with their operations."""
     root = f"/{folder(kind.api_version)}"
-    home = f"{root}/namespaces/{{namespace}}" if kind.namespaced else root
-    home, root = f"{home}/{path_name(kind)}", f"{root}/{path_name(kind)}"
+    collection = f"{root}/namespaces/{{namespace}}" if kind.namespaced else root
+    collection, root = f"{collection}/{path_name(kind)}", f"{root}/{path_name(kind)}"
     named = ("namespace",) if kind.namespaced else ()
     full = definition_name(kind)
     group, _, version = kind.api_version.rpartition("/")
     known = {"group": group, "version": version, "kind": kind.kind}
     places = [
-        (home, named, ("list", "create", "deletecollection")),
-        (f"{home}/{{name}}", (*named, "name"), ("get", "update", "patch", "delete")),
+        (collection, named, ("list", "create", "deletecollection")),
+        (f"{collection}/{{name}}", (*named, "name"), ("get", "update", "patch", "delete")),
         *([(root, (), ("list",))] if kind.namespaced else []),
     ]
     paths = {}
@@ -148,7 +148,7 @@ def paths_of(kind: type[Resource]) -> Document:
         name, part_group, part_version = PART_KINDS.get(part, (kind.kind, group, version))
         body = SUBRESOURCE_KINDS.get(name, full)
         of_part = {"group": part_group, "version": part_version, "kind": name}
-        paths[f"{home}/{{name}}/{part}"] = path_item((*named, "name"), PARTS[part], body, of_part)
+        paths[f"{collection}/{{name}}/{part}"] = path_item((*named, "name"), PARTS[part], body, of_part)
     if issubclass(kind, CustomResource):
         for item in paths.values():
             if "patch" in item:
@@ -171,7 +171,7 @@ def operation(verb: str, body: str, known: Document) -> Document:
     answer = {"list": f"{body}List", "delete": f"{META}Status", "deletecollection": f"{META}Status"}.get(
         verb, body
     )
-    said: Document = {
+    described: Document = {
         "x-kubernetes-action": ACTIONS.get(verb, verb),
         "x-kubernetes-group-version-kind": known,
         "parameters": [
@@ -186,15 +186,15 @@ def operation(verb: str, body: str, known: Document) -> Document:
         },
     }
     if verb in ("create", "update"):
-        said["requestBody"] = {"required": True, "content": {"application/json": reference(body)}}
+        described["requestBody"] = {"required": True, "content": {"application/json": reference(body)}}
     elif verb == "patch":
-        said["requestBody"] = {
+        described["requestBody"] = {
             "required": True,
             "content": {each: reference(f"{META}Patch") for each in PATCH_TYPES},
         }
     elif verb in ("delete", "deletecollection"):
-        said["requestBody"] = {"content": {"application/json": reference(f"{META}DeleteOptions")}}
-    return said
+        described["requestBody"] = {"content": {"application/json": reference(f"{META}DeleteOptions")}}
+    return described
 
 
 def reference(name: str) -> Document:

@@ -94,8 +94,8 @@ def check_match(match: str | None, version: str, token: str | None) -> None:
 def parse_token(token: str) -> tuple[int, str]:
     """The revision and first key of a continue token. Raises BadRequest."""
     try:
-        said = orjson.loads(urlsafe_b64decode(token + "=" * (-len(token) % 4)))
-        form, revision, start = said["v"], said["rv"], said["start"]
+        content = orjson.loads(urlsafe_b64decode(token + "=" * (-len(token) % 4)))
+        form, revision, start = content["v"], content["rv"], content["start"]
     except (Base64Error, ValueError, KeyError, TypeError) as error:
         raise BadRequest(f"continue key is not valid: {error}") from error
     if form != FORM or not isinstance(revision, int) or not isinstance(start, str) or revision < 0:

@@ -42,7 +42,7 @@ class Cached:
 
 
 @struct
-class Happening:
+class CachedEvent:
     """A change of one object, kept for later watchers. For a deletion, `document` is the last state with the
     new revision."""
 
@@ -117,11 +117,16 @@ class Watcher:
         self.until = until
         self.options = options  # of the request; they say in which form it gets its events
 
-    def event_for(self, happening: Happening) -> tuple[str, Document, Causes] | None:
+    def event_for(self, cached_event: CachedEvent) -> tuple[str, Document, Causes] | None:
         """The event for this watcher, or None. Its selection can turn a change into ADDED or DELETED."""
-        if happening.revision <= self.since:
+        if cached_event.revision <= self.since:
             return None
-        type_, document, old, because = happening.type, happening.document, happening.old, happening.because
+        type_, document, old, because = (
+            cached_event.type,
+            cached_event.document,
+            cached_event.old,
+            cached_event.because,
+        )
         if self.takes_all:
             return type_, document, because
         takes = self.selection.takes
@@ -143,8 +148,8 @@ class FirstWatcher(Watcher):
 
     __slots__ = ()
 
-    def event_for(self, happening: Happening) -> tuple[str, Document, Causes] | None:
-        event = super().event_for(happening)
+    def event_for(self, cached_event: CachedEvent) -> tuple[str, Document, Causes] | None:
+        event = super().event_for(cached_event)
         if event is not None:
             self.since = NEVER
         return event
@@ -160,7 +165,7 @@ class WatchCache:
         # Each by the plural of a kind. Most kinds have neither objects nor watchers, and so no entry.
         self.objects: dict[str, dict[str, Cached]] = {}
         self.watchers: dict[str, dict[tuple[str, int], Watcher]] = {}
-        self.history: dict[str, list[Happening]] = {}
+        self.history: dict[str, list[CachedEvent]] = {}
         self.filled_at = 0  # the revision at which the history begins
         self.horizon: dict[str, int] = {}  # the same for kinds whose history begins later
         self.is_filled = False
@@ -197,9 +202,9 @@ class WatchCache:
         """Key → the causes of the object's deletion, as far as the history goes back. For clients that missed
         it and list again."""
         return {
-            key_of(happening.document): happening.because
-            for happening in self.history.get(plural, ())
-            if happening.type == DELETED
+            key_of(cached_event.document): cached_event.because
+            for cached_event in self.history.get(plural, ())
+            if cached_event.type == DELETED
         }
 
     def selected(self, plural: str, selection: Selection) -> list[tuple[str, Cached]]:
@@ -236,7 +241,7 @@ class WatchCache:
         because: Causes,
         value: Document,
         now: Instant,
-    ) -> Happening:
+    ) -> CachedEvent:
         """Add an object that was created or changed."""
         if plural == DEFINITIONS:
             self.horizon.setdefault(key, self.revision)
@@ -250,37 +255,39 @@ class WatchCache:
             because = merge(because, was.because[1:] or was.because)
         objects[key] = Cached(document, because, value)
         return self.remember(
-            plural, Happening(revision, ADDED if old is None else MODIFIED, document, old, because, now)
+            plural, CachedEvent(revision, ADDED if old is None else MODIFIED, document, old, because, now)
         )
 
     def removed(
         self, plural: str, key: str, revision: int, document: Document, because: Causes, now: Instant
-    ) -> Happening:
+    ) -> CachedEvent:
         """Remove a deleted object. `document` is its last state, at the revision of the deletion."""
         was = self.objects.get(plural, {}).pop(key, None)
         if plural == DEFINITIONS:
             for table in (self.objects, self.history, self.horizon):
                 table.pop(key, None)
         old = document if was is None else was.document
-        return self.remember(plural, Happening(revision, DELETED, document, old, because, now))
+        return self.remember(plural, CachedEvent(revision, DELETED, document, old, because, now))
 
-    def remember(self, plural: str, happening: Happening) -> Happening:
+    def remember(self, plural: str, cached_event: CachedEvent) -> CachedEvent:
         """Add a change to the history, for later watchers."""
-        self.revision = happening.revision
+        self.revision = cached_event.revision
         history = self.history.setdefault(plural, [])
-        history.append(happening)
-        while len(history) > (HISTORY_MAX if happening.at - history[0].at < EVENT_FRESH else HISTORY_MIN):
+        history.append(cached_event)
+        while len(history) > (HISTORY_MAX if cached_event.at - history[0].at < EVENT_FRESH else HISTORY_MIN):
             self.horizon[plural] = history.pop(0).revision
-        return happening
+        return cached_event
 
     # Watchers
 
-    def missed(self, plural: str, since: int) -> list[Happening]:
+    def missed(self, plural: str, since: int) -> list[CachedEvent]:
         """The changes of a kind after the revision `since`. Raises Expired when they are no longer kept."""
         horizon = self.horizon.get(plural, self.filled_at)
         if since < horizon:
             raise Expired(f"too old resource version: {since} ({horizon})")
-        return [happening for happening in self.history.get(plural, ()) if happening.revision > since]
+        return [
+            cached_event for cached_event in self.history.get(plural, ()) if cached_event.revision > since
+        ]
 
     def watch(self, watcher: Watcher) -> None:
         """Add a watcher."""
@@ -305,10 +312,10 @@ class WatchCache:
         """The watchers of a kind, oldest first."""
         return self.watchers.get(plural, {}).values()
 
-    def concerned(self, plural: str, happening: Happening) -> Iterable[Watcher]:
+    def concerned(self, plural: str, cached_event: CachedEvent) -> Iterable[Watcher]:
         """The watchers that a change may concern, oldest first. Skips the kubelets of other nodes without
         checking their selectors (upstream: indexedWatchers)."""
         if plural != "pods":
             return self.watchers_of(plural)
-        nodes = ("", Pod.node_name.of(happening.document), Pod.node_name.of(happening.old or {}))
+        nodes = ("", Pod.node_name.of(cached_event.document), Pod.node_name.of(cached_event.old or {}))
         return [watcher for watcher in self.watchers_of(plural) if watcher.node in nodes]

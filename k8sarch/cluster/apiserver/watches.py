@@ -20,7 +20,7 @@ from .messages import Response, WatchEnded, WatchEvent, WatchEvents
 from .operation import Operation
 from .reads import request_version, selection_of
 from .tables import check_form, event_in_form
-from .watch_cache import ADDED, BOOKMARK, FirstWatcher, Happening, Selection, Watcher
+from .watch_cache import ADDED, BOOKMARK, CachedEvent, FirstWatcher, Selection, Watcher
 
 if TYPE_CHECKING:
     from .server import APIServer
@@ -66,7 +66,7 @@ class Watches(Part):
         else:
             missed = self.server.cache.missed(operation.kind.plural, version)
             watcher = self.watcher_of(operation, version)
-            self.begin_watch(operation, watcher, [watcher.event_for(happening) for happening in missed])
+            self.begin_watch(operation, watcher, [watcher.event_for(cached_event) for cached_event in missed])
 
     def watch_from_all(self, operation: Operation) -> None:
         """Start a watch with the current objects as ADDED events."""
@@ -166,16 +166,16 @@ class Watches(Part):
             "metadata": {"resourceVersion": str(self.server.cache.revision)},
         }
 
-    def notify(self, plural: str, happening: Happening) -> None:
+    def notify(self, plural: str, cached_event: CachedEvent) -> None:
         """Send an event to all watchers of the kind that it matches."""
-        for watcher in self.server.cache.concerned(plural, happening):
-            heard = watcher.event_for(happening)
+        for watcher in self.server.cache.concerned(plural, cached_event):
+            heard = watcher.event_for(cached_event)
             if heard is not None:
-                self.send(watcher, (heard,), happening.because)
-        if plural not in ("leases", "pods") and is_linked(happening.document):  # these are always watched
+                self.send(watcher, (heard,), cached_event.because)
+        if plural not in ("leases", "pods") and is_linked(cached_event.document):  # these are always watched
             for watcher in self.server.cache.watchers_of("namespaces"):
                 if plural in linked_kinds(watcher):
-                    self.announce_linked(watcher, plural, happening.document, happening.because)
+                    self.announce_linked(watcher, plural, cached_event.document, cached_event.because)
 
     def send(self, watcher: Watcher, events: tuple[WatchEvent, ...], because: Causes) -> None:
         """Send events to a watcher, in the form that it asked for."""

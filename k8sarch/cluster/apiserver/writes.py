@@ -208,8 +208,8 @@ class Writes(Part):
                     *(Put(claim, key) for claim in outcome.claims),
                     *(Delete(claim) for claim in outcome.freed),
                 )
-                looks = tuple(Get(each) for each in (key, *outcome.claims))
-                message = Txn(self.server.next_id(), compares, puts, looks, note)
+                reads = tuple(Get(each) for each in (key, *outcome.claims))
+                message = Txn(self.server.next_id(), compares, puts, reads, note)
             else:
                 message = Txn(self.server.next_id(), (compare,), (put,), (Get(key),), note)
         self.server.ask(operation, message, self.written)

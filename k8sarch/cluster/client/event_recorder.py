@@ -32,7 +32,7 @@ class EventRecorder:
         self.spent: dict[str, tuple[int, int]] = {}
         self.named_at = 0  # the instant in the name of the last event
 
-    def note(
+    def record(
         self, about: Document, type_: str, reason: str, message: str, because: Causes | None = None
     ) -> None:
         """Record an event about the object `about`, whose document needs kind, apiVersion and metadata.

@@ -59,7 +59,7 @@ class LeaderElection(Part):
     __slots__ = (
         "client",
         "lease",
-        "dice",
+        "identity_rng",
         "identity",
         "on_started",
         "on_stopped",
@@ -80,7 +80,9 @@ class LeaderElection(Part):
         self.lease = lease
         component = client.component
         # a separate random stream, so that identities do not influence other decisions
-        self.dice = Rng(component.world.seed, f"{component.address}#{component.machine.starts} identity")
+        self.identity_rng = Rng(
+            component.world.seed, f"{component.address}#{component.machine.starts} identity"
+        )
         self.identity = self.new_identity()
         self.on_started = on_started
         self.on_stopped = on_stopped
@@ -97,7 +99,7 @@ class LeaderElection(Part):
 
     def new_identity(self) -> str:
         """A new identity, unique on this machine over all starts."""
-        return f"{self.client.component.machine.name}_{self.dice.uuid()}"
+        return f"{self.client.component.machine.name}_{self.identity_rng.uuid()}"
 
     def start(self) -> None:
         """Start to compete for the lease."""

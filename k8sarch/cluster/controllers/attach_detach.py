@@ -47,7 +47,7 @@ def volumes_of_pod(event: Event, cache: Cache) -> Iterable[str]:
 def volumes_of_node(event: Event, cache: Cache) -> Iterable[str]:
     """Return the volumes that are attached to a node, if the node changed in a way that matters to them."""
     attachments = cache.all(ATTACHMENTS)
-    if not attachments or (event.new and event.old and concerns(event.new) == concerns(event.old)):
+    if not attachments or (event.new and event.old and detach_state(event.new) == detach_state(event.old)):
         return ()
     return [
         VolumeAttachment.volume.of(attachment)
@@ -56,7 +56,7 @@ def volumes_of_node(event: Event, cache: Cache) -> Iterable[str]:
     ]
 
 
-def concerns(node: Document) -> tuple[Any, bool, bool]:
+def detach_state(node: Document) -> tuple[Any, bool, bool]:
     """Return the state that decides whether volumes can be detached from a node: which volumes it uses, and
     whether it is ready and out of service."""
     view = Node(node)
@@ -178,8 +178,8 @@ def refuse(volume: str, pods: list[Document], users: list[Document], told: list[
     for pod in pods:
         if pod["metadata"]["uid"] not in told:
             told.append(pod["metadata"]["uid"])
-            said = f'Waiting for detach for volume "{volume}" {why}'
-            yield WriteEvent(pod, "Warning", "FailedAttachVolume", said)
+            message = f'Waiting for detach for volume "{volume}" {why}'
+            yield WriteEvent(pod, "Warning", "FailedAttachVolume", message)
 
 
 def users_by_node(volume: Document, cache: Cache) -> dict[str, list[Document]]:
@@ -209,20 +209,20 @@ def report(volume: Document, attachment: Document, pods: list[Document], cache: 
         left = asked + ATTACH_MAX - cache.now
         if left <= 0:
             source = volume["spec"]["csi"]
-            said = (
+            message = (
                 f'AttachVolume.Attach failed for volume "{key}" : timed out waiting for external-attacher of '
                 f"{source.get('driver')} CSI driver to attach volume {source.get('volumeHandle')}"
             )
             for pod in pods:
-                yield WriteEvent(pod, "Warning", "FailedAttachVolume", said)
+                yield WriteEvent(pod, "Warning", "FailedAttachVolume", message)
         yield Requeue(left if left > 0 else ATTACH_MAX)
     elif all(entry["name"] != name for entry in entries):
         name_of_node = node["metadata"]["name"]
         yield Why(f"The kubelet of {name_of_node} can now use {disk_of(key, cache)}: it is attached")
         yield with_attached(node, [*entries, {"name": name, "devicePath": ""}])
         for pod in pods:
-            said = f'AttachVolume.Attach succeeded for volume "{key}" '
-            yield WriteEvent(pod, "Normal", "SuccessfulAttachVolume", said)
+            message = f'AttachVolume.Attach succeeded for volume "{key}" '
+            yield WriteEvent(pod, "Normal", "SuccessfulAttachVolume", message)
 
 
 def with_attached(node: Document, entries: list[Document]) -> Patch:

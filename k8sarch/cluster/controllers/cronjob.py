@@ -73,13 +73,13 @@ class CronJobController(Controller):
             if job.is_finished:
                 if job.uid in known:
                     end = "Complete" if job.is_true("Complete") else "Failed"
-                    said = f"Saw completed job: {job.name}, condition: {end}"
-                    yield WriteEvent(document, "Normal", "SawCompletedJob", said)
+                    message = f"Saw completed job: {job.name}, condition: {end}"
+                    yield WriteEvent(document, "Normal", "SawCompletedJob", message)
             elif SCHEDULED in job.annotations or job.uid in known:
                 status["active"].append(reference_to(job))
             else:
-                said = f"Saw a job that the controller did not create or forgot: {job.name}"
-                yield WriteEvent(document, "Warning", "UnexpectedJob", said)
+                message = f"Saw a job that the controller did not create or forgot: {job.name}"
+                yield WriteEvent(document, "Warning", "UnexpectedJob", message)
         ends = [job.completion_time for job in jobs if job.completion_time]
         if ends and max(ends) > (cron_job.last_successful_time or ""):
             status["lastSuccessfulTime"] = max(ends)

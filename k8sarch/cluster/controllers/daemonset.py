@@ -261,13 +261,13 @@ class DaemonSetController(Controller):
             if since + 2 * BACK_OFF_MAX < daemons.now:
                 wait = 0
             self.failures[place] = min(max(2 * wait, BACK_OFF_FIRST), BACK_OFF_MAX), daemons.now
-        said = "kill" if phase == "Failed" else "delete"
+        action = "kill" if phase == "Failed" else "delete"
         yield WriteEvent(
             daemons.document,
             "Warning" if phase == "Failed" else "Normal",
             f"{phase}DaemonPod",
             f"Found {phase.lower()} daemon pod {daemons.view.namespace}/{name} on node {node}, will try to "
-            f"{said} it",
+            f"{action} it",
         )
         return True
 

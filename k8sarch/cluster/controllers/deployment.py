@@ -236,8 +236,8 @@ class DeploymentController(Controller):
             },
         )
         if replicas:
-            said = f"Scaled up replica set {name} from 0 to {replicas}"
-            yield WriteEvent(deployment, "Normal", "ScalingReplicaSet", said)
+            message = f"Scaled up replica set {name} from 0 to {replicas}"
+            yield WriteEvent(deployment, "Normal", "ScalingReplicaSet", message)
         condition = progressing_condition("True", "NewReplicaSetCreated", f'Created new replica set "{name}"')
         status = {
             **(deployment.get("status") or {}),

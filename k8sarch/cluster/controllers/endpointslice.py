@@ -57,7 +57,7 @@ def is_selected(service: Document, pod: Document) -> bool:
     return selects(from_map(service["spec"].get("selector")), pod["metadata"].get("labels"))
 
 
-def is_ours(endpoint_slice: Document) -> bool:
+def is_managed(endpoint_slice: Document) -> bool:
     """Return whether this controller manages the slice. Others are left unchanged."""
     return endpoint_slice["metadata"].get("labels", {}).get(MANAGED_BY_LABEL) == MANAGED_BY
 
@@ -159,7 +159,7 @@ class EndpointSliceController(Controller):
         slices = [
             document
             for document in cache.group("endpointslices", "service", key).values()
-            if "deletionTimestamp" not in document["metadata"] and is_ours(document)
+            if "deletionTimestamp" not in document["metadata"] and is_managed(document)
         ]
         slices.sort(key=key_of)
         steps = slice_steps(Service(service), MANAGED_BY, slices, parts)

@@ -20,7 +20,7 @@ from .controller import Cache, Controller, Watch, itself
 from .ownership import is_selected
 from .plan import Patch, Read, Requeue, Step, Update, Why, WriteEvent
 from .replica_calculator import Proposal, Unknown, proposal_for
-from .scaling_rules import KEPT, READY, WITHIN, Change, Recommendation, decided
+from .scaling_rules import KEPT, READY, WITHIN, Change, Recommendation, stabilize_replicas
 
 PERIOD = seconds(15)  # --horizontal-pod-autoscaler-sync-period
 METRICS = "pods.metrics.k8s.io"
@@ -98,12 +98,12 @@ class HorizontalPodAutoscalerController(Controller):
         conditions = Conditions(scaler, now)
         status = dict(document.get("status") or {})
         if target is None:
-            said = (
+            message = (
                 f"the HPA controller was unable to get the target's current scale: "
                 f'{resource or scaler.target_kind} "{scaler.target_name}" not found'
             )
-            conditions.set("AbleToScale", False, ("FailedGetScale", said))
-            yield WriteEvent(document, "Warning", "FailedGetScale", said.partition(": ")[2])
+            conditions.set("AbleToScale", False, ("FailedGetScale", message))
+            yield WriteEvent(document, "Warning", "FailedGetScale", message.partition(": ")[2])
         else:
             current = get(target, "spec.replicas", 1)
             pods = [
@@ -166,8 +166,8 @@ class HorizontalPodAutoscalerController(Controller):
                 reason = f"FailedGet{metric['type']}Metric"
                 failure = failure or f"failed to get {source} utilization: {unknown}"
                 yield WriteEvent(scaler.document, "Warning", reason, failure)
-                said = f"the HPA was unable to compute the replica count: {failure}"
-                conditions.set("ScalingActive", False, (reason, said))
+                message = f"the HPA was unable to compute the replica count: {failure}"
+                conditions.set("ScalingActive", False, (reason, message))
         best = max(proposals, key=lambda each: each.replicas, default=None)
         status["currentMetrics"] = [proposal.status for proposal in proposals] or None
         if not proposals:
@@ -183,7 +183,9 @@ class HorizontalPodAutoscalerController(Controller):
             return current, ""
         found = f"the HPA was able to successfully calculate a replica count from {best.name}"
         conditions.set("ScalingActive", True, ("ValidMetricFound", found))
-        decision = decided(scaler, current, best.replicas, memory.recommended, memory.changes, conditions.now)
+        decision = stabilize_replicas(
+            scaler, current, best.replicas, memory.recommended, memory.changes, conditions.now
+        )
         memory.recommended.append(Recommendation(conditions.now, best.replicas))
         if decision.able is not READY or decision.replicas == current:
             conditions.set("AbleToScale", True, decision.able)

@@ -463,7 +463,7 @@ class JobController(Controller):
         if tracked:
             yield Why(f"Job {job.key} counts {counted_in_words(len(tracked), 'finished pod')}")
             status["uncountedTerminatedPods"] = {part: uids for part, uids in uncounted.items() if uids}
-            yield from status_update(document, tidy(status))
+            yield from status_update(document, without_zero_counters(status))
             yield InParallel(tuple(map(without_tracking, tracked)))
             return  # the changed pods bring the Job back, with its new resourceVersion
         for part, uids in uncounted.items():
@@ -475,7 +475,7 @@ class JobController(Controller):
             set_condition(status, ended, *verdict[1:], run.now)
             if not ends_badly:
                 status["completionTime"] = timestamp(run.now)
-        yield from status_update(document, tidy(status))
+        yield from status_update(document, without_zero_counters(status))
         if ended == "Complete":
             yield WriteEvent(document, "Normal", "Completed", "Job completed")
         elif ended and verdict is not None:
@@ -550,7 +550,7 @@ def suspension(run: Run, status: Document) -> Iterator[Step]:
         yield WriteEvent(run.job.document, "Normal", "Resumed", "Job resumed")
 
 
-def tidy(status: Document) -> Document:
+def without_zero_counters(status: Document) -> Document:
     """Return the status without counters that are 0, which upstream leaves out."""
     empty = ("active", "succeeded", "failed", "completedIndexes", "conditions")
     return {key: value for key, value in status.items() if value or key not in empty}

@@ -68,7 +68,7 @@ class NamespaceController(Controller):
             f"{with_group(resource)} has {count} resource instances" for resource, count in resources.items()
         ]
         waits = [f"{finalizer} in {count} resource instances" for finalizer, count in finalizers.items()]
-        said = (
+        verdicts = (
             *SUCCEEDED,
             (
                 "NamespaceContentRemaining",
@@ -91,7 +91,7 @@ class NamespaceController(Controller):
                 "reason": reason,
                 "message": message,
             }
-            for type_, status, reason, message in said
+            for type_, status, reason, message in verdicts
         ]
         known = get(namespace, "status.conditions", [])
         if [each["message"] for each in known] == [each["message"] for each in conditions]:

@@ -75,8 +75,8 @@ class NetworkDiskProvisioner(Provisioner):
         for attachment in cache.all(ATTACHMENTS).values():
             if VolumeAttachment.volume.of(attachment) == name:
                 node = VolumeAttachment.node.of(attachment)
-                said = f"persistentvolume {name} is still attached to node {node}"
-                yield WriteEvent(volume, "Warning", "VolumeFailedDelete", said)
+                message = f"persistentvolume {name} is still attached to node {node}"
+                yield WriteEvent(volume, "Warning", "VolumeFailedDelete", message)
                 return
         yield from super().delete(volume, cache)
 
@@ -147,18 +147,18 @@ class NetworkDiskResizer(Controller):
             return
         capacity = {"storage": claim.requested}
         if storage_of(volume, "spec.capacity.storage") < size:
-            said = f"External resizer is resizing volume {claim.volume}"
-            yield WriteEvent(document, "Normal", "Resizing", said)
+            message = f"External resizer is resizing volume {claim.volume}"
+            yield WriteEvent(document, "Normal", "Resizing", message)
             yield Why(f"Claim {key} asks for {claim.requested}: its disk grows")
             yield Patch(VOLUMES, claim.volume, {"spec": {"capacity": capacity}})
         pods = cache.group("pods", "claims", key).values()
         if any(Pod.phase.of(pod) == "Running" for pod in pods):
             yield Why(f"The file system of claim {key} grows to {claim.requested}")
             yield Patch(CLAIMS, key, {"status": {"capacity": capacity, "conditions": None}}, "status")
-            said = f'MountVolume.NodeExpandVolume succeeded for volume "{claim.volume}"'
-            yield WriteEvent(document, "Normal", "FileSystemResizeSuccessful", said)
+            message = f'MountVolume.NodeExpandVolume succeeded for volume "{claim.volume}"'
+            yield WriteEvent(document, "Normal", "FileSystemResizeSuccessful", message)
         elif not claim.is_true(RESIZE_PENDING["type"]):
             condition = {**RESIZE_PENDING, "lastTransitionTime": timestamp(cache.now)}
             yield Patch(CLAIMS, key, {"status": {"conditions": [condition]}}, "status")
-            said = "Require file system resize of volume on node"
-            yield WriteEvent(document, "Normal", "FileSystemResizeRequired", said)
+            message = "Require file system resize of volume on node"
+            yield WriteEvent(document, "Normal", "FileSystemResizeRequired", message)

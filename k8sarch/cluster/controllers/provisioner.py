@@ -69,19 +69,19 @@ class Provisioner(Controller):
             or cache.find(VOLUMES, name) is not None
         ):
             return
-        said = f'External provisioner is provisioning volume for claim "{claim.key}"'
-        yield WriteEvent(claim.document, "Normal", "Provisioning", said)
+        message = f'External provisioner is provisioning volume for claim "{claim.key}"'
+        yield WriteEvent(claim.document, "Normal", "Provisioning", message)
         node = claim.annotations.get(SELECTED_NODE, "")
         wrong = self.problem(claim, node)
         if wrong:
-            said = f'failed to provision volume with StorageClass "{claim.storage_class}": {wrong}'
-            yield WriteEvent(claim.document, "Warning", "ProvisioningFailed", said)
+            message = f'failed to provision volume with StorageClass "{claim.storage_class}": {wrong}'
+            yield WriteEvent(claim.document, "Warning", "ProvisioningFailed", message)
             return
         what, fields = self.place(claim, node, storage, cache)
         yield Why(f"Claim {claim.key} gets {what}")
         yield Create(VOLUMES, volume_for(claim, name, self.driver, storage, fields))
-        said = f"Successfully provisioned volume {name}"
-        yield WriteEvent(claim.document, "Normal", "ProvisioningSucceeded", said)
+        message = f"Successfully provisioned volume {name}"
+        yield WriteEvent(claim.document, "Normal", "ProvisioningSucceeded", message)
 
 
 def volume_for(

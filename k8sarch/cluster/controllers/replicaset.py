@@ -86,16 +86,16 @@ def count_available(pods: list[Document], min_ready: Duration, now: Instant) -> 
 
     `min_ready`: how long a pod must have been ready to be available.
     """
-    available, next_look = 0, None
+    available, recheck_after = 0, None
     for pod in pods:
         since = ready_since(pod)
         if since is not None:
             left = since + min_ready - now
             if left <= 0:
                 available += 1
-            elif next_look is None or left < next_look:
-                next_look = left
-    return available, next_look
+            elif recheck_after is None or left < recheck_after:
+                recheck_after = left
+    return available, recheck_after
 
 
 class Counts:
@@ -182,9 +182,9 @@ class ReplicaSetController(Controller):
     def write_status(self, replica_set: Document, counts: "Counts", cache: Cache) -> Iterator[Step]:
         """Write the status if it changed."""
         view = view_of(replica_set)
-        available, next_look = counts.ready, None
+        available, recheck_after = counts.ready, None
         if view.min_ready_seconds:
-            available, next_look = count_available(
+            available, recheck_after = count_available(
                 pods_of(replica_set, cache), seconds(view.min_ready_seconds), cache.now
             )
         status: dict[str, Any] = {"replicas": counts.active}
@@ -209,8 +209,8 @@ class ReplicaSetController(Controller):
             status["conditions"] = [condition]
         if replica_set.get("status") != status:
             yield Update(self.resource, {**replica_set, "status": status}, "status")
-        if next_look is not None:
-            yield Requeue(next_look, keeps_causes=True)
+        if recheck_after is not None:
+            yield Requeue(recheck_after, keeps_causes=True)
 
     def on_refusal(self, step: Step, message: str, cache: Cache) -> WriteEvent | None:
         owner = owner_of_step(self.resource, step, cache) if isinstance(step, Create) else None

@@ -260,7 +260,7 @@ class Runner:
                     component.record(fact, plan.base if because is None else because),
                 )
             case WriteEvent(about, type_, reason, message):
-                self.events.note(about, type_, reason, message, plan.because)
+                self.events.record(about, type_, reason, message, plan.because)
             case StartTimer(timer, delay, then, fact, because, key):
                 causes = plan.base if because is None else because
                 if fact is not None:
@@ -379,7 +379,7 @@ class Runner:
             plan.refusal = plan.refusal or reply.reason or "Unknown"  # an error of etcd has no reason
             note = self.controller.on_refusal(step, reply.message, self.cache)
             if note is not None:
-                self.events.note(note.about, note.type, note.reason, note.message, plan.because)
+                self.events.record(note.about, note.type, note.reason, note.message, plan.because)
         elif reply.ok and isinstance(step, Empty):
             plan.kept += [
                 (step.resource, each) for each in reply.body["items"] if each["metadata"].get("finalizers")
@@ -388,7 +388,7 @@ class Runner:
             self.expect(plan.key, step.resource, reply, step)
             note = self.controller.on_success(step, reply.body, self.cache)
             if note is not None:
-                self.events.note(note.about, note.type, note.reason, note.message, plan.because)
+                self.events.record(note.about, note.type, note.reason, note.message, plan.because)
         if plan.answers_due:
             return
         if plan.refusal:

@@ -64,7 +64,7 @@ def rules_of(scaler: HorizontalPodAutoscaler, direction: str) -> Document:
     return (scaler.behavior or {}).get(direction) or {}
 
 
-def decided(
+def stabilize_replicas(
     scaler: HorizontalPodAutoscaler,
     current: int,
     desired: int,

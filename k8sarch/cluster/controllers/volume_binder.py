@@ -122,7 +122,7 @@ def sync_claim(document: Document, cache: Cache) -> Iterator[Step]:
     """Bind a claim, or check that it still has its volume."""
     claim = PersistentVolumeClaim(document)
     if claim.is_being_deleted and not is_used(claim, cache):
-        yield from unprotected(document, CLAIMS, "no pod uses it")
+        yield from remove_protection(document, CLAIMS, "no pod uses it")
         return
     volume = cache.find(VOLUMES, claim.volume) if claim.volume else None
     if BIND_COMPLETED in claim.annotations:
@@ -142,11 +142,11 @@ def sync_claim(document: Document, cache: Cache) -> Iterator[Step]:
     elif volume is not None:
         why = mismatch(volume, document)
         if get(volume, "spec.claimRef") and not is_reserved_for(volume, document):
-            said = f'volume "{claim.volume}" already bound to a different claim.'
-            yield WriteEvent(document, "Warning", "FailedBinding", said)
+            message = f'volume "{claim.volume}" already bound to a different claim.'
+            yield WriteEvent(document, "Warning", "FailedBinding", message)
         elif why and not get(volume, "spec.claimRef"):
-            said = f'Cannot bind to requested volume "{claim.volume}": {why}'
-            yield WriteEvent(document, "Warning", "VolumeMismatch", said)
+            message = f'Cannot bind to requested volume "{claim.volume}": {why}'
+            yield WriteEvent(document, "Warning", "VolumeMismatch", message)
         else:
             yield from bind(volume, document)
 
@@ -171,8 +171,8 @@ def find_volume(claim: PersistentVolumeClaim, cache: Cache) -> Iterator[Step]:
     elif claim.storage_class:
         yield from ask_provisioner(claim, storage)
     else:
-        said = "no persistent volumes available for this claim and no storage class is set"
-        yield WriteEvent(document, "Normal", "FailedBinding", said)
+        message = "no persistent volumes available for this claim and no storage class is set"
+        yield WriteEvent(document, "Normal", "FailedBinding", message)
 
 
 def consumer_event(claim: PersistentVolumeClaim, cache: Cache) -> WriteEvent:
@@ -183,24 +183,24 @@ def consumer_event(claim: PersistentVolumeClaim, cache: Cache) -> WriteEvent:
         if not pod["spec"].get("nodeName")
     ]
     if not names:
-        said = "waiting for first consumer to be created before binding"
-        return WriteEvent(claim.document, "Normal", "WaitForFirstConsumer", said)
+        message = "waiting for first consumer to be created before binding"
+        return WriteEvent(claim.document, "Normal", "WaitForFirstConsumer", message)
     noun = "pod" if len(names) == 1 else "pods"
-    said = f"waiting for {noun} {','.join(names)} to be scheduled"
-    return WriteEvent(claim.document, "Normal", "WaitForPodScheduled", said)
+    message = f"waiting for {noun} {','.join(names)} to be scheduled"
+    return WriteEvent(claim.document, "Normal", "WaitForPodScheduled", message)
 
 
 def ask_provisioner(claim: PersistentVolumeClaim, storage: Document | None) -> Iterator[Step]:
     """Tell the provisioner of the claim's StorageClass that a volume is needed."""
     if storage is None:
-        said = f'storageclass.storage.k8s.io "{claim.storage_class}" not found'
-        yield WriteEvent(claim.document, "Warning", "ProvisioningFailed", said)
+        message = f'storageclass.storage.k8s.io "{claim.storage_class}" not found'
+        yield WriteEvent(claim.document, "Warning", "ProvisioningFailed", message)
         return
     asked: str = storage["provisioner"]
     provisioner: str = MIGRATED.get(asked) or asked
     if provisioner.startswith("kubernetes.io/"):
-        said = f"no volume plugin matched name: {provisioner}"
-        yield WriteEvent(claim.document, "Warning", "ProvisioningFailed", said)
+        message = f"no volume plugin matched name: {provisioner}"
+        yield WriteEvent(claim.document, "Warning", "ProvisioningFailed", message)
         return
     if claim.annotations.get(PROVISIONER) != provisioner:
         yield Why(f"Claim {claim.key} finds no volume: {provisioner} must provision one")
@@ -282,7 +282,7 @@ def sync_volume(document: Document, cache: Cache) -> Iterator[Step]:
     volume = PersistentVolume(document)
     reference = volume.claim
     if volume.is_being_deleted and volume.phase != "Bound":
-        yield from unprotected(document, VOLUMES, "it is not bound")
+        yield from remove_protection(document, VOLUMES, "it is not bound")
         return
     if not reference.get("uid"):
         yield from with_phase(volume, "Available", "is free")
@@ -329,7 +329,7 @@ def reclaim(volume: PersistentVolume) -> Iterator[Step]:
     yield WriteEvent(document, "Warning", "VolumeFailedDelete", why)
 
 
-def unprotected(document: Document, resource: str, why: str) -> Iterator[Step]:
+def remove_protection(document: Document, resource: str, why: str) -> Iterator[Step]:
     """Remove the finalizer that protects an object while it is in use."""
     finalizers = document["metadata"].get("finalizers") or []
     left = [each for each in finalizers if each != PROTECTION[resource]]

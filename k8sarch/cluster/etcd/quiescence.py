@@ -1,9 +1,10 @@
-"""A quiescent group: all members run, reach each other without delay, and follow the same leader.
+"""Skips the heartbeats of an etcd cluster in which nothing changes.
 
-In such a group, heartbeats and most answers tell nobody anything new, so they need no events. The heartbeat
-timer and the election timers are suspended. `catch_up` computes what the heartbeats would have done to them,
-and the world calls it before anybody can look. Any change of state of a machine, cable or process ends the
-quiescent, and so does a write that a heartbeat may meet. Entries are always replicated message by message.
+The cluster is quiescent while all members run, reach each other without delay, and follow the same leader.
+Heartbeats and most responses then carry no new information, so they need no events. The heartbeat timer and
+the election timers are suspended. `catch_up` computes what the heartbeats would have done to them; the world
+calls it before its state can be read. Quiescence ends when a machine, cable or process changes its state, or
+when a write could overlap a heartbeat. Entries are always replicated message by message.
 Measured: a quiet cluster has 42 events in a simulated second, instead of 98.
 
 Simplified: while all members of etcd work, a heartbeat or an answer without news is certain to arrive once it
@@ -31,7 +32,7 @@ HEARTBEAT, ELECTION = "heartbeat", "election"  # the names of a member's timers
 
 @dataclass(slots=True)
 class Follower:
-    """A follower, and what heartbeats need of it. These parts remain when its process ends."""
+    """The state of a follower that heartbeats change. It stays readable after its process has ended."""
 
     member: EtcdMember
     state: raft.RaftState
@@ -42,7 +43,7 @@ class Follower:
 
 
 def is_quiescent(leader: EtcdMember) -> bool:
-    """Whether this member leads a quiescent group, and nothing is under way in it."""
+    """Whether this member is the leader and all followers are up to date."""
     world, state = leader.world, leader.state
     if state.role != raft.LEADER or leader.syncing or state.log.commit != state.log.last_index:
         return False
@@ -60,7 +61,7 @@ def is_quiescent(leader: EtcdMember) -> bool:
 
 
 class Quiescence:
-    """The time for which a group is quiescent. It begins when a heartbeat is due."""
+    """One period of quiescence. It begins when a heartbeat is due."""
 
     __slots__ = (
         "world",
@@ -74,7 +75,7 @@ class Quiescence:
         "began",
         "next_beat",
         "last_sent",
-        "is_shown",
+        "is_scheduled",
     )
 
     def __init__(self, leader: EtcdMember) -> None:
@@ -96,9 +97,9 @@ class Quiescence:
         self.write_time = 2 * latencies[-1] + 2 * leader.machine.disk.sync_latency
         self.began = self.next_beat = world.now
         self.last_sent: tuple[Instant, Causes] = (world.now, self.timer.because)  # the latest heartbeat
-        self.is_shown = False  # whether an event waits for the next heartbeat, see `show`
+        self.is_scheduled = False  # whether an event waits for the next heartbeat, see `schedule_recording`
         self.catch_up()
-        self.show()
+        self.schedule_recording()
 
     @property
     def is_recorded(self) -> bool:
@@ -123,19 +124,19 @@ class Quiescence:
                 timer = follower.timer
                 timer.since, timer.due, timer.because = sent, arrival + follower.timeout, because
 
-    def show(self) -> None:
-        """While messages are recorded, catch up at every heartbeat, so that each gets its place."""
-        if self.is_recorded and not self.is_shown:
-            self.is_shown = True
-            self.world.event_queue.enter_for_viewer(self.next_beat, self, self.beat_due)
+    def schedule_recording(self) -> None:
+        """While messages are recorded, catch up at every heartbeat, so that each one is recorded in order."""
+        if self.is_recorded and not self.is_scheduled:
+            self.is_scheduled = True
+            self.world.event_queue.enter_for_viewer(self.next_beat, self, self.heartbeat_due)
 
-    def beat_due(self, _: None) -> None:
-        self.is_shown = False
+    def heartbeat_due(self, _: None) -> None:
+        self.is_scheduled = False
         self.catch_up()
-        self.show()
+        self.schedule_recording()
 
     def end(self) -> None:
-        """Something has changed, so the members go on with real timers and messages."""
+        """End the quiescence: the members resume their timers and send real heartbeats."""
         self.catch_up()
         self.state.beats += (self.next_beat - self.began) // raft.HEARTBEAT_PERIOD
         self.alive, self.world.quiescence = DEAD, None

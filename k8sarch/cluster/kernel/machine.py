@@ -180,7 +180,7 @@ class Machine:
         """Reconnect the machine to the network."""
         if self.world.links.join(self.name):
             self.world.state_changed(self.name, CableJoined(self.name))
-            self.world.send_again()
+            self.world.retransmit()
 
     def slow_cable(self, extra: Duration) -> None:
         """Add `extra` latency to every message from and to the machine."""

@@ -50,7 +50,7 @@ class Quiescence(Protocol):
     """Periodic work that needs no events while no machine, cable or process changes; see
     etcd/quiescence.py."""
 
-    def show(self) -> None:
+    def schedule_recording(self) -> None:
         """Time is about to pass. Add the messages of the work to `wire`, if they are being recorded."""
 
     def catch_up(self) -> None:
@@ -136,7 +136,7 @@ class World:
         """
         at_once, soon, later = self.event_queue.at_once, self.event_queue.soon, self.event_queue.later
         if self.quiescence is not None:
-            self.quiescence.show()
+            self.quiescence.schedule_recording()
         happened = 0
         while happened < events_max:
             heap = soon if soon and (not later or soon[0] < later[0]) else later
@@ -223,7 +223,7 @@ class World:
             default=0,
         )
 
-    def is_dark(self, name: str) -> bool:
+    def is_powered_off(self, name: str) -> bool:
         """Whether a machine has no power, or does not exist."""
         return name not in self.machines or not self.machines[name].power
 
@@ -309,7 +309,7 @@ class World:
         """Deliver a message at the end of its route."""
         sender, to, message, via, _, route, _ = parcel
         component = route.at_target.get(route.process)
-        if (component is None and self.is_dark(route.target)) or (
+        if (component is None and self.is_powered_off(route.target)) or (
             via is not None and route.hop_process not in route.at_hop
         ):
             self.record_loss(parcel, "lost", self.because)
@@ -351,7 +351,7 @@ class World:
             if len(waiting) < HELD_MAX:
                 waiting.append((parcel, because))
 
-    def send_again(self) -> None:
+    def retransmit(self) -> None:
         """Retransmit, in order, the messages that waited for a cable and whose connection is still open.
 
         Simplified: TCP retries with growing delays and could take some seconds to notice; here the

@@ -65,13 +65,15 @@ class CreatingVerb(Verb):
                 "allowed formats are: json,name,yaml"
             )
 
-    def make(self, kind: type[Resource], document: Document, said: str, then: OnReply | None = None) -> None:
+    def make(
+        self, kind: type[Resource], document: Document, operation: str, then: OnReply | None = None
+    ) -> None:
         """Create an object, or only print it with `--dry-run=client`. `then` handles the reply; by default
         `made`."""
         if self.dry_run == "client":
             if kind.namespaced and "namespace" in self.arguments.flags:
                 document = {**document, "metadata": {"namespace": self.namespace, **document["metadata"]}}
-            self.show(kind, as_go_writes(document), said)
+            self.show(kind, as_go_writes(document), operation)
             self.request_done()
             return
         options = {"fieldManager": f"kubectl-{self.arguments.verb}", "fieldValidation": "Strict"}
@@ -82,7 +84,7 @@ class CreatingVerb(Verb):
             document,
             (document.get("metadata") or {}).get("namespace") or self.namespace_for(kind),
             then=then or self.made,
-            argument=(kind, said),
+            argument=(kind, operation),
             because=self.because,
             timeout=REQUEST_TIMEOUT,
             options=options,
@@ -97,7 +99,7 @@ class CreatingVerb(Verb):
             self.print_refusal(reply)
         self.request_done()
 
-    def show(self, kind: type[Resource], document: Document, said: str) -> None:
+    def show(self, kind: type[Resource], document: Document, operation: str) -> None:
         """Print the object in the chosen format, or a line such as "pod/web created"."""
         name = full_name(kind, document["metadata"].get("name", ""))
         if self.format in ("json", "yaml"):
@@ -106,7 +108,7 @@ class CreatingVerb(Verb):
             self.output(name)
         else:
             how = {"client": " (dry run)", "server": " (server dry run)"}.get(self.dry_run, "")
-            self.output(f"{name} {said}{how}")
+            self.output(f"{name} {operation}{how}")
 
 
 def as_go_writes(document: Document) -> Document:

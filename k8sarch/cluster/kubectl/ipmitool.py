@@ -26,4 +26,4 @@ def ipmitool(call: Call) -> int:
                 f"Set Chassis Power Control to {CONTROLS[control]} failed: Insufficient privilege level\n"
             )
             return 1
-    return call.complain("here, only `chassis power status` works")
+    return call.print_error("here, only `chassis power status` works")

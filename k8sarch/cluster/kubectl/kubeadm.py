@@ -49,14 +49,14 @@ def kubeadm(call: Call) -> int:
         case ["certs", "check-expiration"]:
             call.print(f"{preface(machine, 'check-expiration')}\n{expirations(machine)}")
         case ["certs", "renew", "all"]:
-            said = [
+            lines = [
                 f"{long_name} renewed" if has(machine, name) else f"MISSING! {long_name}"
                 for name, (_, long_name) in CERTIFICATES.items()
             ]
-            call.print("\n".join((preface(machine, "renew"), *said, "", DONE, "")))
+            call.print("\n".join((preface(machine, "renew"), *lines, "", DONE, "")))
             machine.certify(machine.world.now + VALID_FOR)
         case _:
-            return call.complain("here, only `certs check-expiration` and `certs renew all` are possible")
+            return call.print_error("here, only `certs check-expiration` and `certs renew all` are possible")
     return 0
 
 

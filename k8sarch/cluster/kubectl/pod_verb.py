@@ -70,7 +70,7 @@ class PodVerb(Verb):
 
     def use_one_of(self, pods: list[Document]) -> None:
         """Work on the best of several pods."""
-        self.use(max(pods, key=usefulness))
+        self.use(max(pods, key=pod_rank))
 
     def use(self, pod: Document) -> None:
         """Work on the pod."""
@@ -133,7 +133,9 @@ class PodVerb(Verb):
 
 def containers_of(pod: Document) -> list[tuple[str, str]]:
     """The names of all containers of a pod, each with kubectl's mark for its type: ("setup", " (init)")."""
-    return [(each["name"], said) for part, said in CONTAINERS.items() for each in pod["spec"].get(part) or ()]
+    return [
+        (each["name"], suffix) for part, suffix in CONTAINERS.items() for each in pod["spec"].get(part) or ()
+    ]
 
 
 def selected_labels(kind: type[Resource], document: Document) -> str:
@@ -145,6 +147,6 @@ def selected_labels(kind: type[Resource], document: Document) -> str:
     return format_selector(from_map(selector) if is_map else from_label_selector(selector))
 
 
-def usefulness(pod: Document) -> tuple[bool, bool, bool]:
+def pod_rank(pod: Document) -> tuple[bool, bool, bool]:
     """The sort key by which kubectl chooses a pod: the highest wins (ActivePods in `podutils`)."""
     return bool(get(pod, "spec.nodeName")), get(pod, "status.phase") == "Running", is_ready(pod)

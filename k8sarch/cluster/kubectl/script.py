@@ -148,8 +148,8 @@ def read_manifests(call: Call, arguments: Arguments) -> None:
             try:
                 found = objects_in([each for each in documents_in_yaml(text) if each is not None])
             except NotYaml as error:
-                said = f"error: error parsing {title}: error converting YAML to JSON: yaml: {error}"
-                raise UsageError(said) from error
+                message = f"error: error parsing {title}: error converting YAML to JSON: yaml: {error}"
+                raise UsageError(message) from error
             arguments.documents += found
             arguments.sources += [title] * len(found)
             check_number(arguments.documents)
@@ -187,7 +187,7 @@ def text_of(call: Call, name: str) -> str:
 
 def no_editor(call: Call) -> int:
     """vi, nano and others"""
-    return call.complain("there is no editor here; use “Apply manifest”, or cat > FILE <<EOF")
+    return call.print_error("there is no editor here; use “Apply manifest”, or cat > FILE <<EOF")
 
 
 def end_jobs(call: Call) -> int:
@@ -209,7 +209,7 @@ def end_jobs(call: Call) -> int:
 def run_elsewhere(call: Call) -> int:
     """kubeadm"""
     line = " ".join(("ssh cp-1", call.name, *call.arguments))
-    return call.complain(f"this program is on the machines of the control plane. Try: {line}", 127)
+    return call.print_error(f"this program is on the machines of the control plane. Try: {line}", 127)
 
 
 def list_jobs(call: Call) -> int:

@@ -60,7 +60,7 @@ def killall(call: Call) -> int:
     for name in [word for word in call.arguments if not word.startswith("-")]:
         process = PROGRAMS.get(name, "")
         if process not in machine.components:
-            status = call.complain(f"{name}: no process found")
+            status = call.print_error(f"{name}: no process found")
             continue
         machine.terminate(process)
         world.enter(RESTARTED_AFTER, world, machine.start, process, world.because)
@@ -132,7 +132,7 @@ def ssh(call: Call) -> Outcome:
         return call.memory.go_on(call)
     _, words = call.options("ilopF", until_operand=True)
     if len(words) < 2:
-        return call.complain(
+        return call.print_error(
             'a command is needed, such as: ssh cp-1 "kubeadm certs check-expiration"', FAILED
         )
     machine = reached(call, words[0].rpartition("@")[2])
@@ -141,7 +141,7 @@ def ssh(call: Call) -> Outcome:
     try:
         return Session(call, machine, " ".join(words[1:])).go_on(call)
     except SyntaxFault as fault:
-        return call.complain(f"bash: {fault}", 2)
+        return call.print_error(f"bash: {fault}", 2)
 
 
 def scp(call: Call) -> int:
@@ -149,12 +149,12 @@ def scp(call: Call) -> int:
     _, words = call.options("iloPF")
     source = ADMIN_CONF.fullmatch(words[0]) if len(words) == 2 else None
     if source is None or call.path(words[1]) not in KUBECONFIG:
-        return call.complain("only this is possible: scp cp-1:/etc/kubernetes/admin.conf ~/.kube/config")
+        return call.print_error("only this is possible: scp cp-1:/etc/kubernetes/admin.conf ~/.kube/config")
     machine = reached(call, source["host"])
     if machine is None:
         return FAILED
     if machine.role != "control-plane":
-        return call.complain("/etc/kubernetes/admin.conf: No such file or directory")
+        return call.print_error("/etc/kubernetes/admin.conf: No such file or directory")
     host_of(call).kubectl.machine.certify(machine.certificates)
     call.print("admin.conf                                    100% 5654     5.5MB/s   00:00\n")
     return 0
@@ -165,9 +165,9 @@ def reached(call: Call, name: str) -> Machine | None:
     world = host_of(call).kubectl.world
     machine: Machine | None = world.machines.get(name)
     if machine is None or machine.role not in HOSTS:
-        call.complain(f"Could not resolve hostname {name}: Name or service not known")
+        call.print_error(f"Could not resolve hostname {name}: Name or service not known")
     elif world.is_down(name):
-        call.complain(f"connect to host {name} port 22: No route to host")
+        call.print_error(f"connect to host {name} port 22: No route to host")
     else:
         return machine
     return None

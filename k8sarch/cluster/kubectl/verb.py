@@ -264,11 +264,11 @@ class Verb:
         kind: type[Resource],
         name: str,
         patch: Any,
-        said: str,
+        operation: str,
         subresource: str | None = None,
         patch_type: str = "strategic",
     ) -> None:
-        """Patch an object. On success, print "KIND/NAME said"."""
+        """Patch an object. On success, print "KIND/NAME operation"."""
         self.pending += 1
         options = {"fieldManager": f"kubectl-{self.arguments.verb}"}
         self.client.patch(
@@ -279,7 +279,7 @@ class Verb:
             subresource,
             patch_type,
             then=self.changed,
-            argument=f"{full_name(kind, name)} {said}",
+            argument=f"{full_name(kind, name)} {operation}",
             because=self.because,
             timeout=REQUEST_TIMEOUT,
             options=options,

@@ -112,8 +112,8 @@ class Disks:
         ]
         if errors:
             self.find(worker)
-            text = complaint(worker.pod, missing, errors)
-            self.kubelet.events.note(worker.pod, "Warning", "FailedMount", text, worker.because)
+            text = wait_message(worker.pod, missing, errors)
+            self.kubelet.events.record(worker.pod, "Warning", "FailedMount", text, worker.because)
         if errors or missing:
             return False
         if self.attachable(worker):
@@ -164,7 +164,7 @@ def uses_volumes(worker: PodWorker) -> bool:
     return worker.sandbox != NO_SANDBOX or not (worker.is_ending or worker.is_finished)
 
 
-def complaint(pod: Document, missing: list[str], errors: dict[str, str]) -> str:
+def wait_message(pod: Document, missing: list[str], errors: dict[str, str]) -> str:
     """Return the text of the event for a pod that waits for its volumes. `missing`: the claims whose volume
     is not attached. `errors`: claim → why it has no volume."""
     claims, namespace = claims_by_volume(pod), pod["metadata"]["namespace"]

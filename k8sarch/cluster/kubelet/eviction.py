@@ -114,7 +114,7 @@ class Eviction:
             return
         resource = starved[0]
         because = self.shortages[resource].because
-        kubelet.heartbeat.tell(
+        kubelet.heartbeat.record_event(
             "Warning", "EvictionThresholdMet", f"Attempting to reclaim {resource}", because
         )
         if resource == STORAGE and self.remove_images():
@@ -195,7 +195,7 @@ class Eviction:
 
     def evict(self, worker: PodWorker, message: str, why: str, because: Causes) -> None:
         """Stop a pod, and report why."""
-        self.kubelet.events.note(worker.pod, "Warning", EVICTED, message, because)
+        self.kubelet.events.record(worker.pod, "Warning", EVICTED, message, because)
         worker.grace = GRACE_MIN
         self.kubelet.pods.kill(worker, (EVICTED, message), why, because)
 

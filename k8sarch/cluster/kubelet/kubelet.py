@@ -136,12 +136,12 @@ class Kubelet(Component):
         runtime = self.world.process_as(self.runtime, Runtime)
         return runtime is not None and reference in runtime.images.sizes
 
-    def tell(
+    def record_event(
         self, worker: PodWorker, container: ContainerWorker, reason: str, message: str, type_: str = "Normal"
     ) -> None:
         """Write an event about a container, unless it is one of the sample application."""
         if not is_sample(container.spec):
-            self.events.note(worker.pod, type_, reason, message, container.because or worker.because)
+            self.events.record(worker.pod, type_, reason, message, container.because or worker.because)
 
     # Runtime health
 

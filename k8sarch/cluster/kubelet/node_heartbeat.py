@@ -157,10 +157,10 @@ class NodeHeartbeat:
                 because=merge(self.unblocking_causes(present), because),
             )
 
-    def tell(self, type_: str, reason: str, message: str, because: Causes) -> None:
+    def record_event(self, type_: str, reason: str, message: str, because: Causes) -> None:
         """Write an event about the node."""
         if self.node is not None:
-            self.kubelet.events.note(self.node, type_, reason, message, because)
+            self.kubelet.events.record(self.node, type_, reason, message, because)
 
     def unblocking_causes(self, conditions: list[Document]) -> tuple[int, ...]:
         """Return why a status can be written now that could not be written before.

@@ -95,8 +95,8 @@ def conditions_of(worker: PodWorker, phase: str, at: str) -> list[Document]:
     closed = closed_gates(worker) if ready[0] == "True" else ""
     pod_ready = ("False", "ReadinessGatesNotReady", closed) if closed else ready
     has_network = ("True" if worker.sandbox == READY else "False", "", "")
-    said = zip(OWN_CONDITIONS, (has_network, initialized, pod_ready, ready), strict=True)
-    own = [condition(worker, type_, *verdict, at) for type_, verdict in said]
+    verdicts = zip(OWN_CONDITIONS, (has_network, initialized, pod_ready, ready), strict=True)
+    own = [condition(worker, type_, *verdict, at) for type_, verdict in verdicts]
     present = (worker.pod.get("status") or {}).get("conditions") or ()
     foreign = [known for known in present if known["type"] not in (*OWN_CONDITIONS, RESIZE_PENDING)]
     if not any(known["type"] == "PodScheduled" for known in foreign):

@@ -171,7 +171,7 @@ class PodWorkers:
                     known.must_restart = known.role == MAIN
                     self.stop(worker, known, "its image was changed", because)
                     text = f"Container {name} definition changed, will be restarted"
-                    self.kubelet.events.note(worker.pod, "Normal", "Killing", text, because)
+                    self.kubelet.events.record(worker.pod, "Normal", "Killing", text, because)
 
     def accept(self, document: Document, because: Causes) -> PodWorker | None:
         """Create a worker for a pod. Returns None if the pod has already finished."""
@@ -227,7 +227,7 @@ class PodWorkers:
         """Stop a pod that has exceeded its activeDeadlineSeconds."""
         if worker.is_ending or worker.is_finished:
             return
-        self.kubelet.events.note(worker.pod, "Normal", *DEADLINE, worker.because)
+        self.kubelet.events.record(worker.pod, "Normal", *DEADLINE, worker.because)
         self.kill(worker, DEADLINE, OVERDUE, worker.because)
 
     def kill(self, worker: PodWorker, failure: tuple[str, str], why: str, because: Causes) -> None:
@@ -340,7 +340,7 @@ class PodWorkers:
         if any(policies.get(name) == "RestartContainer" for name in changed):
             if container.stage == RUNNING and not worker.is_ending:
                 text = f"Container {container.name} resize requires restart"
-                self.kubelet.events.note(worker.pod, "Normal", "Killing", text, because)
+                self.kubelet.events.record(worker.pod, "Normal", "Killing", text, because)
                 self.stop(worker, container, "its resources were changed", because)
         else:
             containers_of_machine(self.kubelet).set_limits(worker.uid, container.name, *limits_of(spec))
@@ -390,11 +390,13 @@ class PodWorkers:
                 self.renew(container)
                 if container.spec["imagePullPolicy"] != "Always":
                     text = present_message(container.spec["image"])
-                    self.kubelet.tell(worker, container, "Pulled", text)
+                    self.kubelet.record_event(worker, container, "Pulled", text)
             case Wait(name, until):
                 self.wait(worker, worker.containers[name], until)
             case Stop(name):
-                self.kubelet.tell(worker, worker.containers[name], "Killing", f"Stopping container {name}")
+                self.kubelet.record_event(
+                    worker, worker.containers[name], "Killing", f"Stopping container {name}"
+                )
                 if worker.stops_since is None:
                     worker.stops_since = self.kubelet.now
                 why = "its pod was evicted" if worker.is_evicted else "its pod has ended"
@@ -428,18 +430,18 @@ class PodWorkers:
         kubelet, image = self.kubelet, container.spec["image"]
         policy, wrong = container.spec["imagePullPolicy"], name_error(image)
         if wrong:
-            kubelet.tell(worker, container, "InspectFailed", wrong, "Warning")
-            kubelet.tell(worker, container, "Failed", "Error: InvalidImageName", "Warning")
+            kubelet.record_event(worker, container, "InspectFailed", wrong, "Warning")
+            kubelet.record_event(worker, container, "Failed", "Error: InvalidImageName", "Warning")
             self.delay_start(worker, container, "InvalidImageName", wrong)
             return
         if policy == "Never" and not kubelet.has_image(image):
             text = f'Container image "{image}" is not present with pull policy of Never'
-            kubelet.tell(worker, container, "ErrImageNeverPull", text, "Warning")
+            kubelet.record_event(worker, container, "ErrImageNeverPull", text, "Warning")
             self.delay_start(worker, container, "ErrImageNeverPull", text)
             return
         container.apply("pull")
         if policy == "Always" or not kubelet.has_image(image):
-            kubelet.tell(worker, container, "Pulling", f'Pulling image "{image}"')
+            kubelet.record_event(worker, container, "Pulling", f'Pulling image "{image}"')
         self.send_request(PullImage(worker.uid, container.name, image, policy == "Always"), worker.because)
 
     def start_container(self, worker: PodWorker, container: ContainerWorker) -> None:
@@ -451,12 +453,12 @@ class PodWorkers:
             config = config_of(kubelet, worker, container)
         except Unavailable as error:
             self.delay_start(worker, container, "CreateContainerConfigError", str(error))
-            kubelet.events.note(worker.pod, "Warning", "Failed", f"Error: {error}", worker.because)
+            kubelet.events.record(worker.pod, "Warning", "Failed", f"Error: {error}", worker.because)
             return
         container.apply("start")
         because = merge(container.because, worker.because)
         image, attempt = container.spec["image"], container.attempt + 1
-        kubelet.tell(worker, container, "Created", "Container created")
+        kubelet.record_event(worker, container, "Created", "Container created")
         self.send_request(StartContainer(worker.uid, container.name, image, attempt, config), because)
 
     def send_request(self, message: object, because: Causes) -> None:
@@ -479,7 +481,7 @@ class PodWorkers:
             grace -= kubelet.now - worker.stops_since
         hook = run_hook(kubelet, worker, container, PRE_STOP)
         if not hook.is_ok or hook.took > grace:
-            kubelet.events.note(worker.pod, "Warning", "FailedPreStopHook", "PreStopHook failed", because)
+            kubelet.events.record(worker.pod, "Warning", "FailedPreStopHook", "PreStopHook failed", because)
         took = max(min(hook.took, grace), 0)
         request = StopContainer(worker.uid, container.name, max(grace - took, GRACE_MIN), why)
         if not took:

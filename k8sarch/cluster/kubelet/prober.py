@@ -113,9 +113,9 @@ class Prober:
             because = (kubelet.record(failed),)
             text = f"{probe.kind.capitalize()} probe failed: {message.output}"
             if probe.kind == READINESS and not probe.result:
-                kubelet.tell(worker, container, "Unhealthy", text, "Warning")
+                kubelet.record_event(worker, container, "Unhealthy", text, "Warning")
             else:
-                kubelet.events.note(worker.pod, "Warning", "Unhealthy", text, because)
+                kubelet.events.record(worker.pod, "Warning", "Unhealthy", text, because)
         changed = probe.observe(message.is_ok)
         if not (probe.is_settled and message.is_steady):
             self.plan(worker, container, probe)
@@ -136,7 +136,7 @@ class Prober:
             # do not stop a container twice
             if container.allows("stop") and not worker.is_ending:
                 text = f"Container {container.name} failed {probe.kind} probe, will be restarted"
-                kubelet.tell(worker, container, "Killing", text)
+                kubelet.record_event(worker, container, "Killing", text)
                 container.must_restart = worker.policy != "Never"
                 grace = container.spec[KINDS[probe.kind]].get("terminationGracePeriodSeconds")
                 kubelet.pods.stop(worker, container, f"its {probe.kind} probe failed", because, grace)

@@ -79,15 +79,15 @@ class RuntimeEvents:
             return
         container.apply("pulled")
         container.has_image, container.reason, container.message = True, "", ""
-        said = present_message(message.image)
+        event_message = present_message(message.image)
         if message.took:
             container.because = merge(self.kubelet.world.because, container.because)
             took = duration_text(message.took)
-            said = (
+            event_message = (
                 f'Successfully pulled image "{message.image}" in {took} ({took} including waiting). '
                 f"Image size: {message.size} bytes."
             )
-        self.kubelet.tell(worker, container, "Pulled", said)
+        self.kubelet.record_event(worker, container, "Pulled", event_message)
         self.kubelet.pods.sync(worker)
 
     def image_refused(self, message: ImageRefused) -> None:
@@ -104,14 +104,14 @@ class RuntimeEvents:
         container.reason = "ErrImagePull"
         container.message = pull_error(message.image, message.why)
         worker.status_causes = merge(because, worker.status_causes)
-        self.kubelet.events.note(
+        self.kubelet.events.record(
             worker.pod,
             "Warning",
             "Failed",
             f'Failed to pull image "{message.image}": {container.message}',
             because,
         )
-        self.kubelet.tell(worker, container, "Failed", "Error: ErrImagePull", "Warning")
+        self.kubelet.record_event(worker, container, "Failed", "Error: ErrImagePull", "Warning")
         self.kubelet.status.write(worker)
         self.kubelet.arm(
             f"{worker.uid} {container.name}: pull",
@@ -132,10 +132,10 @@ class RuntimeEvents:
             and worker.uid in self.kubelet.pods.workers
         ):
             container.reason = "ImagePullBackOff"
-            said = f'Back-off pulling image "{container.spec["image"]}"'
-            container.message = f"{said}: ErrImagePull: {container.message}"
-            self.kubelet.tell(worker, container, "BackOff", said)
-            self.kubelet.tell(worker, container, "Failed", "Error: ImagePullBackOff", "Warning")
+            event_message = f'Back-off pulling image "{container.spec["image"]}"'
+            container.message = f"{event_message}: ErrImagePull: {container.message}"
+            self.kubelet.record_event(worker, container, "BackOff", event_message)
+            self.kubelet.record_event(worker, container, "Failed", "Error: ImagePullBackOff", "Warning")
             worker.status_causes = merge(container.because, worker.status_causes)
             self.kubelet.status.write(worker)
 
@@ -148,10 +148,12 @@ class RuntimeEvents:
             container.apply("started")
             container.attempt += 1
             self.set_running(worker, container, message.id, message.started_at, self.kubelet.world.because)
-            self.kubelet.tell(worker, container, "Started", "Container started")
+            self.kubelet.record_event(worker, container, "Started", "Container started")
             if not run_hook(self.kubelet, worker, container, POST_START).is_ok:
-                self.kubelet.tell(worker, container, "FailedPostStartHook", "PostStartHook failed", "Warning")
-                self.kubelet.tell(worker, container, "Killing", "FailedPostStartHook")
+                self.kubelet.record_event(
+                    worker, container, "FailedPostStartHook", "PostStartHook failed", "Warning"
+                )
+                self.kubelet.record_event(worker, container, "Killing", "FailedPostStartHook")
                 self.kubelet.pods.stop(worker, container, "its postStart hook failed", container.because)
             self.kubelet.status.write(worker)
             self.kubelet.pods.sync(worker)
@@ -182,7 +184,7 @@ class RuntimeEvents:
         if container.stage == STARTING and message.reason == START_ERROR:
             container.id, container.started_at = message.id, message.finished_at
             container.attempt += 1
-            self.kubelet.events.note(worker.pod, "Warning", "Failed", f"Error: {message.message}", because)
+            self.kubelet.events.record(worker.pod, "Warning", "Failed", f"Error: {message.message}", because)
         if container.id == message.id and container.allows("exited"):
             container.apply("exited")
             container.last_words = message.message
@@ -214,4 +216,4 @@ class RuntimeEvents:
             container.because = (kubelet.record(fact, because),)
             worker.status_causes = merge(container.because, worker.status_causes)
             message = f"Back-off restarting failed container {container.name} in pod {display_name(worker)}"
-            kubelet.events.note(worker.pod, "Warning", "BackOff", message, container.because)
+            kubelet.events.record(worker.pod, "Warning", "BackOff", message, container.because)

@@ -75,7 +75,7 @@ class Volumes:
     def note_failure(self, worker: PodWorker, volume: Document, error: str) -> None:
         """Write the event that a volume could not be mounted."""
         text = f'MountVolume.SetUp failed for volume "{volume["name"]}" : {error}'
-        self.kubelet.events.note(worker.pod, "Warning", "FailedMount", text, worker.because)
+        self.kubelet.events.record(worker.pod, "Warning", "FailedMount", text, worker.because)
 
     def token_failed(self, worker: PodWorker, error: str) -> None:
         """Write the events of a pod whose token was refused."""

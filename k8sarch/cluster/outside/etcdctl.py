@@ -248,10 +248,10 @@ class Etcdctl(Component):
         self.wait()
         self.send(self.asked[0], Defragment(self.next_id()))
 
-    def defragmented(self, said: str) -> None:
+    def defragmented(self, template: str) -> None:
         """Note how a member's defragmentation ended, and ask the next one, or print all results."""
         took = f"{(self.world.now - self.begun) / 1000:g}ms"
-        self.lines.append(said.format(endpoint(self.asked.pop(0)), took))
+        self.lines.append(template.format(endpoint(self.asked.pop(0)), took))
         if self.asked:
             self.defragment_next()
         else:

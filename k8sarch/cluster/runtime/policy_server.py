@@ -47,10 +47,10 @@ def log_line(content: str, status: int, text: str) -> str:
         return f"error: {text}"
     request, response = request_in(content), orjson.loads(text)["response"]
     place = "/".join(filter(None, (request.get("namespace"), request.get("name"))))
-    said = "allowed" if response["allowed"] else f"denied: {response['status']['message']}"
+    verdict = "allowed" if response["allowed"] else f"denied: {response['status']['message']}"
     changed = " with a patch" if "patch" in response else ""
     kind = (request.get("kind") or {}).get("kind")
-    return f"{request.get('operation')} {kind} {place}: {said}{changed}\n"
+    return f"{request.get('operation')} {kind} {place}: {verdict}{changed}\n"
 
 
 def request_in(content: str) -> dict[str, Any]:

@@ -26,7 +26,7 @@ NO_VICTIMS = ("No preemption victims found for incoming pod",)
 NOT_HELPFUL = ("Preemption is not helpful for scheduling",)
 
 
-class Room(NamedTuple):
+class Candidate(NamedTuple):
     """A node, and the pods that must go. `violations`: how many of them a disruption budget protects."""
 
     node: str
@@ -34,31 +34,31 @@ class Room(NamedTuple):
     violations: int
 
 
-def find_room(
+def find_candidate(
     framework: Framework, pod: PodInfo, cycle: Cycle, verdicts: tuple[Verdict, ...], budgets: list[Document]
-) -> Room | str:
-    """Return the best room for a pod that every node refused, or upstream's message if there is none."""
+) -> Candidate | str:
+    """Return the best candidate for a pod that every node refused, or upstream's message if there is none."""
     if pod.document["spec"].get("preemptionPolicy") == "Never":
         return NEVER
     has_victims = any(priority < pod.priority for priority in cycle.snapshot.priorities)
-    rooms: list[Room] = []
+    candidates: list[Candidate] = []
     refused: list[Verdict] = []
     for verdict in verdicts:
-        found: Room | tuple[str, ...] = NOT_HELPFUL
+        found: Candidate | tuple[str, ...] = NOT_HELPFUL
         if verdict.is_resolvable and not has_victims:
             found = NO_VICTIMS
-        elif verdict.is_resolvable and len(rooms) < CANDIDATES_MAX:
-            found = room_on(framework, pod, cycle.snapshot.nodes[verdict.node], cycle, budgets)
-        if isinstance(found, Room):
-            rooms.append(found)
+        elif verdict.is_resolvable and len(candidates) < CANDIDATES_MAX:
+            found = select_victims(framework, pod, cycle.snapshot.nodes[verdict.node], cycle, budgets)
+        if isinstance(found, Candidate):
+            candidates.append(found)
         else:
             refused.append(Verdict(verdict.node, "DefaultPreemption", found))
-    return min(rooms, key=harm) if rooms else no_fit_message(len(cycle.nodes), refused)
+    return min(candidates, key=disruption_rank) if candidates else no_fit_message(len(cycle.nodes), refused)
 
 
-def room_on(
+def select_victims(
     framework: Framework, pod: PodInfo, node: NodeInfo, cycle: Cycle, budgets: list[Document]
-) -> Room | tuple[str, ...]:
+) -> Candidate | tuple[str, ...]:
     """Return the victims on one node, or the reasons why the pod would not fit without them."""
     snapshot, before = cycle.snapshot, dict(node.pods)
     assumed = {key: True for key in before if key in snapshot.assumed}
@@ -83,7 +83,7 @@ def room_on(
             snapshot.place(each, node.name)
     snapshot.assumed.update(assumed)
     node.pods = before
-    return reasons or Room(node.name, tuple(victims), violations)
+    return reasons or Candidate(node.name, tuple(victims), violations)
 
 
 def importance(pod: PodInfo) -> tuple[int, int, str]:
@@ -111,13 +111,13 @@ def protected(pods: list[PodInfo], budgets: list[Document]) -> dict[str, bool]:
     return found
 
 
-def harm(room: Room) -> tuple[int, int, int, int, int]:
-    """Sort key: the least harm first."""
-    highest = max((pod.priority for pod in room.victims), default=0)
+def disruption_rank(candidate: Candidate) -> tuple[int, int, int, int, int]:
+    """Sort key: the least disruption first."""
+    highest = max((pod.priority for pod in candidate.victims), default=0)
     return (
-        room.violations,
+        candidate.violations,
         highest,
-        sum(pod.priority + PRIORITY_OFFSET for pod in room.victims),
-        len(room.victims),
-        -min((started(pod) for pod in room.victims if pod.priority == highest), default=0),
+        sum(pod.priority + PRIORITY_OFFSET for pod in candidate.victims),
+        len(candidate.victims),
+        -min((started(pod) for pod in candidate.victims if pod.priority == highest), default=0),
     )

@@ -28,7 +28,7 @@ from ..kernel.machine import Machine
 from .facts import BindingFailed, PodScheduledTo, PodsPreempted, PodUnschedulable
 from .framework import Choice, Cycle, Framework, NoFit, Verdict
 from .plugins import PLUGINS
-from .preemption import WAITING, find_room
+from .preemption import WAITING, find_candidate
 from .queue import QueuedPod, SchedulingQueue
 from .snapshot import PodInfo, Snapshot
 from .volumes import CLAIMS, CLASSES, VOLUMES, Decision, Volumes, is_bound
@@ -44,7 +44,7 @@ BUDGETS = "poddisruptionbudgets"
 VOLUMES_TIMEOUT = minutes(10)  # bindTimeoutSeconds of the plugin VolumeBinding
 
 
-class Decided(NamedTuple):
+class AssumedPod(NamedTuple):
     """A pod whose node is chosen."""
 
     pod: PodInfo
@@ -67,7 +67,7 @@ class Scheduler(Component):
         self.snapshot = Snapshot()
         self.volumes = Volumes(self.informers)
         # pods whose claims must be bound before they are bound to their node
-        self.waiting: dict[str, Decided] = {}
+        self.waiting: dict[str, AssumedPod] = {}
         self.queue = SchedulingQueue()
         # pods for which others were deleted, and the nodes where this makes room
         self.nominated: dict[str, tuple[PodInfo, str]] = {}
@@ -241,7 +241,7 @@ class Scheduler(Component):
                 self.informers["replicasets"].cache,
                 self.volumes,
             )
-            held = self.hold_rooms(pod) if self.nominated else []
+            held = self.reserve_nominated(pod) if self.nominated else []
             outcome = self.framework.choose(pod, cycle)
             addition = "" if isinstance(outcome, Choice) else self.preempt(pod, queued, outcome, cycle)
             for key in held:
@@ -270,13 +270,13 @@ class Scheduler(Component):
         )
         decisions = self.volumes.decide(claims, self.snapshot.nodes[choice.node]) if claims else None
         self.snapshot.place(pod, choice.node, is_assumed=True)
-        decided = Decided(pod, queued, choice.node, (because,))
+        decided = AssumedPod(pod, queued, choice.node, (because,))
         if decisions:
             self.bind_claims(decided, decisions)
         else:
             self.bind(decided)
 
-    def bind_claims(self, decided: Decided, decisions: list[Decision]) -> None:
+    def bind_claims(self, decided: AssumedPod, decisions: list[Decision]) -> None:
         """Reserve volumes for the claims of a pod, or request their provisioning on its node."""
         self.waiting[decided.pod.key] = decided
         for decision in decisions:
@@ -299,7 +299,7 @@ class Scheduler(Component):
             f"Then it stops waiting for the volumes of {decided.pod.key}.",
         )
 
-    def claim_answered(self, reply: Reply, argument: tuple[int, Decided]) -> None:
+    def claim_answered(self, reply: Reply, argument: tuple[int, AssumedPod]) -> None:
         """Handle the reply to a decision about a claim."""
         term, decided = argument
         if term == self.term and not reply.ok and self.waiting.pop(decided.pod.key, None) is not None:
@@ -307,14 +307,14 @@ class Scheduler(Component):
             self.volumes.forget(decided.pod)
             self.binding_failed(decided, reply.message or reply.reason)
 
-    def volumes_overdue(self, argument: tuple[int, Decided]) -> None:
+    def volumes_overdue(self, argument: tuple[int, AssumedPod]) -> None:
         """Give up on a pod whose claims were not bound in time."""
         term, decided = argument
         if term == self.term and self.waiting.pop(decided.pod.key, None) is not None:
             self.volumes.forget(decided.pod)
             self.binding_failed(decided, "binding volumes: context deadline exceeded")
 
-    def bind_if_claims_are(self, decided: Decided) -> None:
+    def bind_if_claims_are(self, decided: AssumedPod) -> None:
         """Bind a pod if all its claims are bound."""
         claims = self.volumes.cached(CLAIMS)
         keys = [f"{decided.pod.namespace}/{name}" for name in claim_names(decided.pod.document)]
@@ -323,7 +323,7 @@ class Scheduler(Component):
             self.disarm(f"volumes: {decided.pod.key}")
             self.bind(decided)
 
-    def bind(self, decided: Decided) -> None:
+    def bind(self, decided: AssumedPod) -> None:
         """Send the binding of a pod to the API server."""
         pod = decided.pod
         namespace, name = split_key(pod.key)
@@ -344,14 +344,14 @@ class Scheduler(Component):
             because=decided.because,
         )
 
-    def binding_answered(self, reply: Reply, argument: tuple[int, Decided]) -> None:
+    def binding_answered(self, reply: Reply, argument: tuple[int, AssumedPod]) -> None:
         """Handle the reply to a binding."""
         term, decided = argument
         pod, _, node, because = decided
         if term != self.term or not self.election.leads:
             return
         if reply.ok:
-            self.events.note(
+            self.events.record(
                 with_kind(pod.document),
                 "Normal",
                 "Scheduled",
@@ -361,7 +361,7 @@ class Scheduler(Component):
         else:
             self.binding_failed(decided, reply.message or reply.reason)
 
-    def binding_failed(self, decided: Decided, why: str) -> None:
+    def binding_failed(self, decided: AssumedPod, why: str) -> None:
         """Remove a pod from its node, and schedule it again after a back-off."""
         pod, queued, node, because = decided
         if pod.key not in self.snapshot.assumed:
@@ -392,7 +392,7 @@ class Scheduler(Component):
         if term == self.term and self.queue.recover(key):
             self.start_cycle()
 
-    def hold_rooms(self, pod: PodInfo) -> list[str]:
+    def reserve_nominated(self, pod: PodInfo) -> list[str]:
         """Count nominated pods on their nodes, so that `pod` does not take their room, except those of lower
         priority. Returns their keys."""
         held = []
@@ -417,15 +417,15 @@ class Scheduler(Component):
                 return f" preemption: {WAITING}"
             del self.nominated[pod.key]
         budgets = list(self.informers[BUDGETS].cache.values())
-        room = find_room(self.framework, pod, cycle, outcome.verdicts, budgets)
-        if isinstance(room, str):
-            return f" preemption: {room}"
-        self.nominated[pod.key] = pod, room.node
-        victims = tuple(victim.key for victim in room.victims)
-        number = self.record(PodsPreempted(pod.key, room.node, victims), queued.because)
+        candidate = find_candidate(self.framework, pod, cycle, outcome.verdicts, budgets)
+        if isinstance(candidate, str):
+            return f" preemption: {candidate}"
+        self.nominated[pod.key] = pod, candidate.node
+        victims = tuple(victim.key for victim in candidate.victims)
+        number = self.record(PodsPreempted(pod.key, candidate.node, victims), queued.because)
         for key in victims:
             if key in pods:
-                self.evict(pods[key], f"Preempted by pod {pod.uid} on node {room.node}", number)
+                self.evict(pods[key], f"Preempted by pod {pod.uid} on node {candidate.node}", number)
         return ""
 
     def evict(self, victim: Document, why: str, number: int) -> None:
@@ -443,7 +443,7 @@ class Scheduler(Component):
         self.client.patch("pods", name, namespace, changes, "status", because=(number,))
         options = {"preconditions": {"uid": victim["metadata"]["uid"]}}
         self.client.delete("pods", name, namespace, options, because=(number,))
-        self.events.note(with_kind(victim), "Normal", "Preempted", why, (number,))
+        self.events.record(with_kind(victim), "Normal", "Preempted", why, (number,))
 
     def mark_unschedulable(self, pod: PodInfo, queued: QueuedPod, outcome: NoFit, addition: str) -> None:
         """Put an unschedulable pod back into the queue and write the reason into its status.
@@ -469,7 +469,7 @@ class Scheduler(Component):
             ),
             queued.because,
         )
-        self.events.note(with_kind(pod.document), "Warning", "FailedScheduling", message, (number,))
+        self.events.record(with_kind(pod.document), "Warning", "FailedScheduling", message, (number,))
         now = timestamp(self.now)
         condition = {
             "type": "PodScheduled",

@@ -35,7 +35,7 @@ def because(cluster: Cluster, of: str, records: Records | None = None) -> dict[s
         missing = answer.missing or not_kept(context, answer, kept_from)
     elif any(number in context.records.hidden for number in causes_of(context, links[-1]["number"])):
         missing = UNTIL
-    elif breaks_off(context, links[-1]["number"]) and kept_from is not None:
+    elif is_truncated(context, links[-1]["number"]) and kept_from is not None:
         missing = f"What is behind this is no longer kept: the record begins at {seconds_of(kept_from)}."
     last = links[-1] if links else None
     forgotten = 0
@@ -68,7 +68,7 @@ def not_kept(context: Context, answer: Answer, kept_from: int | None) -> str:
     return "Nothing is recorded about this yet."
 
 
-def breaks_off(context: Context, number: int) -> bool:
+def is_truncated(context: Context, number: int) -> bool:
     """Whether the causes of the last link are no longer kept. Otherwise it has none."""
     return any(map(context.records.is_forgotten, causes_of(context, number)))
 

@@ -142,7 +142,7 @@ def request(change: Change) -> list[Table]:
     )
     is_new = verb == "create" and not part
     stored = "removed" if fact.verb == "deleted" else "stored"
-    said = {
+    descriptions = {
         "authentication": f"{fact.by}, from {client or 'the API server itself'}"
         + (f" ({agent})" if agent else ""),
         "routing": f"{VERBS.get(verb, verb)} {resource}",
@@ -154,7 +154,7 @@ def request(change: Change) -> list[Table]:
         "etcd": f"{stored} as rev {fact.revision}: the key "
         + ("was free" if is_new else "had not changed since it was read"),
     }
-    rows = [[stage, said[stage]] for stage in STAGES]
+    rows = [[stage, descriptions[stage]] for stage in STAGES]
     notes = [
         f"Taken by {program(server)} at {seconds_of(asked)}; seen stored at {seconds_of(change.at)}, "
         f"{(change.at - asked) / 1000:.1f} ms later."

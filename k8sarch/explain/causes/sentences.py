@@ -91,9 +91,9 @@ def stored(records: Records, change: Change, plan: Change | None) -> str:
     fact: ObjectStored = change.fact
     special = OBJECTS.get(fact.resource)
     if special is not None:
-        said = special(records, change, fact, plan)
-        if said:
-            return said
+        text = special(records, change, fact, plan)
+        if text:
+            return text
     kind = fact.document["kind"]
     did = {"created": "created", "deleted": "removed"}.get(fact.verb, "changed")
     if fact.verb == "updated" and fact.what.startswith("marked for deletion"):
@@ -152,17 +152,17 @@ def node(records: Records, change: Change, fact: ObjectStored, plan: Change | No
     """Describe a write of a node: another condition, taint or use."""
     if fact.verb != "updated":
         return ""
-    said = fact.what.split(", ")
-    ready = next((each.removeprefix("Ready is ") for each in said if each.startswith("Ready is ")), None)
+    changes = fact.what.split(", ")
+    ready = next((each.removeprefix("Ready is ") for each in changes if each.startswith("Ready is ")), None)
     if ready:
         return f"Node {fact.name} became Ready={ready}"
     words = []
     for prefix, verb in (("tainted ", "was tainted"), ("no longer tainted ", "lost the taint")):
-        taints = [short(each.removeprefix(prefix)) for each in said if each.startswith(prefix)]
+        taints = [short(each.removeprefix(prefix)) for each in changes if each.startswith(prefix)]
         if taints:
             words.append(f"{verb} {listed(taints)}")
-    words += [f"was {each}" for each in said if each in ("cordoned", "uncordoned")]
-    words += [NODE_VOLUMES[each] for each in said if each in NODE_VOLUMES]
+    words += [f"was {each}" for each in changes if each in ("cordoned", "uncordoned")]
+    words += [NODE_VOLUMES[each] for each in changes if each in NODE_VOLUMES]
     return f"Node {fact.name} {' and '.join(words)}" if words else ""
 
 

@@ -44,8 +44,8 @@ def in_columns(table: dict[str, Any], margin: str) -> list[str]:
     lines = [f"{margin}{table['title']}"]
     for place, row in enumerate(cells):
         mark = ">" if table["mark"] is not None and place == table["mark"] + 1 else " "
-        said = "  ".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)).rstrip()
-        lines.append(f"{margin}{mark} {said}")
+        line = "  ".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)).rstrip()
+        lines.append(f"{margin}{mark} {line}")
     return lines + [f"{margin}  {note}" for note in table["notes"]]
 
 

@@ -89,8 +89,8 @@ def counted(count: int, noun: str) -> str:
 def program(address: str) -> str:
     """cp-3/controller-manager → the controller-manager on cp-3."""
     machine, _, process = address.partition("/")
-    said = PROGRAMS.get(process, process)
-    return said if machine in ("workstation", "load-balancer", "users") else f"{said} on {machine}"
+    name = PROGRAMS.get(process, process)
+    return name if machine in ("workstation", "load-balancer", "users") else f"{name} on {machine}"
 
 
 def author(user: str, client: str = "", agent: str = "") -> str:

@@ -170,8 +170,8 @@ def watch_events(message: api.WatchEvents) -> str:
         return f"ERROR {document.get('reason', '')}"
     metadata = document.get("metadata", {})
     name = "/".join(filter(None, (metadata.get("namespace"), metadata.get("name"))))
-    said = f"{kind} {document.get('kind', '').lower()} {name}".rstrip()
-    return said if len(message.events) == 1 else f"{len(message.events)} events, last {said}"
+    summary = f"{kind} {document.get('kind', '').lower()} {name}".rstrip()
+    return summary if len(message.events) == 1 else f"{len(message.events)} events, last {summary}"
 
 
 def etcd_events(message: etcd.WatchResponse) -> str:

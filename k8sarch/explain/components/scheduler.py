@@ -86,8 +86,12 @@ def flushed_at(scheduler: Scheduler, pod: QueuedPod) -> int:
     """Return when an unschedulable pod is tried again without an event that could help: at the first periodic
     check after it has waited for five minutes."""
     overdue = pod.tried + UNSCHEDULABLE_MAX
-    look = scheduler.due("scheduler: flush")
-    return overdue if look is None else look + max(-((look - overdue) // FLUSH_PERIOD), 0) * FLUSH_PERIOD
+    next_flush = scheduler.due("scheduler: flush")
+    return (
+        overdue
+        if next_flush is None
+        else next_flush + max(-((next_flush - overdue) // FLUSH_PERIOD), 0) * FLUSH_PERIOD
+    )
 
 
 def waits_for(scheduler: Scheduler, plugins: tuple[str, ...]) -> list[str]:
@@ -97,7 +101,7 @@ def waits_for(scheduler: Scheduler, plugins: tuple[str, ...]) -> list[str]:
 
 def nodes_of(cluster: Cluster, scheduler: Scheduler) -> list[dict[str, Any]]:
     """Return each node as the snapshot has it, and as the stored objects have it."""
-    true = true_nodes(cluster)
+    true = stored_nodes(cluster)
     rows = []
     for name in sorted({*scheduler.snapshot.nodes, *true}, key=lambda name: (len(name), name)):
         snapshot, so = scheduler.snapshot.nodes.get(name), true.get(name)
@@ -130,7 +134,7 @@ def resources(node: NodeInfo | None, assumed: Any = ()) -> dict[str, Any] | None
     }
 
 
-def true_nodes(cluster: Cluster) -> dict[str, NodeInfo]:
+def stored_nodes(cluster: Cluster) -> dict[str, NodeInfo]:
     """Return the stored nodes with their pods, counted as in a snapshot."""
     store = ClusterView(cluster).store()
     found: dict[str, NodeInfo] = {}
@@ -156,8 +160,8 @@ def resource_beliefs(nodes: list[dict[str, Any]]) -> list[dict[str, Any]]:
             rows.append(
                 {
                     "what": f"room on {row['node']}",
-                    "believed": said(row["believed"]),
-                    "so": said(row["so"]),
+                    "believed": describe_node(row["believed"]),
+                    "so": describe_node(row["so"]),
                     "differs": True,
                 }
             )
@@ -169,7 +173,7 @@ def resource_beliefs(nodes: list[dict[str, Any]]) -> list[dict[str, Any]]:
     return rows
 
 
-def said(node: dict[str, Any] | None) -> str:
+def describe_node(node: dict[str, Any] | None) -> str:
     """Format a node's resources."""
     if node is None:
         return "no such node"

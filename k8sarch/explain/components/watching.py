@@ -30,14 +30,14 @@ def events_for(server: APIServer, informer: Informer) -> list[dict[str, Any]]:
     )
     watcher = Watcher(informer.client.component.address, 0, kind, selection, 0, False, 0, {})
     found = []
-    for happening in server.cache.history.get(informer.resource, ()):
-        heard = watcher.event_for(happening)
+    for cached_event in server.cache.history.get(informer.resource, ()):
+        heard = watcher.event_for(cached_event)
         if heard is not None:
             metadata = heard[1]["metadata"]
             namespace = metadata.get("namespace")
             found.append(
                 {
-                    "revision": happening.revision,
+                    "revision": cached_event.revision,
                     "type": heard[0],
                     "key": f"{namespace}/{metadata['name']}" if namespace else metadata["name"],
                 }

@@ -117,13 +117,14 @@ def row(written: Written, earlier: Written | None, is_kept: bool) -> dict[str, A
         "kept": is_kept,
         "whole": earlier is None and written.verb != "created",
         "fields": [
-            [path, said(old_value), said(new_value)] for path, old_value, new_value in found[:FIELDS_MAX]
+            [path, format_value(old_value), format_value(new_value)]
+            for path, old_value, new_value in found[:FIELDS_MAX]
         ],
         "more": max(len(found) - FIELDS_MAX, 0),
     }
 
 
-def said(value: Any) -> str | None:
+def format_value(value: Any) -> str | None:
     """Format a value in one line; None if it does not exist."""
     if value is None:
         return None

@@ -35,13 +35,13 @@ def cause_named(evidence: Evidence, since: int, choices: Mapping[str, str]) -> P
     """The learner chose the cause of the last accident. `choices`: the sentences to choose from, with a
     pattern for the command of each."""
     right = right_cause(evidence, since, choices)
-    said = [
+    answers = [
         each for each in evidence.of("CommandGiven") if each.at >= since and each.fact.line.startswith("say ")
     ]
-    for change in said:
+    for change in answers:
         if right and change.fact.describes == f"You said: {right}":
             return done(change.at, f"{right}.")
-    return working("") if said else todo("")
+    return working("") if answers else todo("")
 
 
 def right_cause(evidence: Evidence, at: int, choices: Mapping[str, str]) -> str:

@@ -80,13 +80,6 @@ def finished_outages(evidence: Evidence, process: str) -> list[tuple[str, int, i
     ]
 
 
-def down_at(evidence: Evidence, process: str, at: int) -> bool:
-    """Whether `process` was down on some machine at that instant."""
-    return any(
-        since <= at and (until is None or at < until) for _, since, until in outages(evidence, process)
-    )
-
-
 def ready_pods(evidence: Evidence, workload: str, node: str | None = None) -> list[str]:
     """Return the keys of the workload's pods that are ready now and not being deleted."""
     namespace, _, name = workload.partition("/")
@@ -139,11 +132,6 @@ def unknowns(evidence: Evidence, machine: str) -> Iterator[Change]:
     for change in stored(evidence, "nodes"):
         if key_of(change) == machine and condition_status(change.fact.document, "Ready") == "Unknown":
             yield change
-
-
-def failed_between(evidence: Evidence, since: int, until: int) -> list[Change]:
-    """Return the shop's failed requests between two instants."""
-    return [change for change in evidence.of("RequestFailed") if since <= change.at < until]
 
 
 # The learner, and the instants at which something was so

@@ -43,11 +43,11 @@ def changes_by_learner(evidence: Evidence) -> list[Change]:
     return [
         change
         for change in learners_commands(evidence)
-        if change.at >= evidence.arrival and not is_look(change.fact.line)
+        if change.at >= evidence.arrival and not is_inspection(change.fact.line)
     ]
 
 
-def is_look(line: str) -> bool:
+def is_inspection(line: str) -> bool:
     """Whether a command only reads, or runs a program in a container."""
     return is_read_only(line) or typed_in(line).startswith("kubectl exec ")
 
@@ -160,7 +160,7 @@ def tell(incident: Incident, evidence: Evidence) -> list[dict[str, Any]]:
 
     for change in evidence.of("CommandGiven"):
         if change.at >= arrival and not change.fact.line.startswith("open "):
-            kind = "look" if is_look(change.fact.line) else "change"
+            kind = "look" if is_inspection(change.fact.line) else "change"
             add(kind, change.at, change.at, _told(change.fact.describes))
     for failed in _outages(evidence):
         add("errors", failed[0], failed[-1], f"{plural(len(failed), 'request')} failed.")

@@ -14,7 +14,7 @@ from k8sarch.cluster import Document
 from k8sarch.diagrams import Box, Drawing, Line
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.limits import GRAPH_BOXES_MAX
-from k8sarch.sandbox.projection.pod_states import WORDS, look_of, state_of
+from k8sarch.sandbox.projection.pod_states import WORDS, state_of, style_of
 
 RESOURCES = (
     "deployments",
@@ -63,7 +63,7 @@ class Graph:
             else None
         )
         if pod is not None:
-            kind, shape = look_of(pod)
+            kind, shape = style_of(pod)
             message = f"{pod['app']}: {WORDS[state_of(pod)]}"
             return Box(
                 key_of(reference), pod["nickname"], message, reference, kind, side="centre", shape=shape

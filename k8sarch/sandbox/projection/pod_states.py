@@ -19,10 +19,10 @@ SHAPES = ("ellipse", "box", "hexagon", "house", "invhouse", "octagon", "box", "t
 
 def state_of(pod: Mapping[str, Any]) -> str:
     """Return one of WORDS, from a pod's row of the projection."""
-    said = f"{pod['phase']} {pod['word']}".lower()
+    status = f"{pod['phase']} {pod['word']}".lower()
     if pod["deleting"] is not None:
         return "ending"
-    if "succeeded" in said or "completed" in said:
+    if "succeeded" in status or "completed" in status:
         return "completed"
     if pod["stopped"]:
         return "stopped"
@@ -38,7 +38,7 @@ def state_of(pod: Mapping[str, Any]) -> str:
     return "notready" if pod["phase"] == "Running" and "start" not in str(pod["word"]).lower() else "starting"
 
 
-def look_of(pod: Mapping[str, Any]) -> tuple[str, str]:
+def style_of(pod: Mapping[str, Any]) -> tuple[str, str]:
     """Return the kind of the pod's box and the outline of its app, for `diagrams`."""
     app = (int(pod["shape"] or 1) - 1) % 8
     return f"pod-{state_of(pod)}-{app + 1}", SHAPES[app]

@@ -12,7 +12,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from k8sarch.diagrams import Box, Drawing
-from k8sarch.sandbox.projection.pod_states import WORDS, look_of, state_of
+from k8sarch.sandbox.projection.pod_states import WORDS, state_of, style_of
 
 Tables = Mapping[str, Mapping[str, Any]]
 WIDTH = 1000
@@ -147,9 +147,9 @@ def pod_boxes(tables: Tables, node: str) -> list[Box]:
         return [
             Box("", pod["nickname"], WORDS[state_of(pod)], kind=kind, shape=shape)
             for pod in pods
-            for kind, shape in [look_of(pod)]
+            for kind, shape in [style_of(pod)]
         ]
-    counted = Counter((pod["app"], state_of(pod), *look_of(pod)) for pod in pods)
+    counted = Counter((pod["app"], state_of(pod), *style_of(pod)) for pod in pods)
     return [
         Box("", f"{count} {app}", WORDS[state], kind=kind, shape=shape)
         for (app, state, kind, shape), count in sorted(counted.items())

@@ -29,7 +29,7 @@ from k8sarch.sandbox.projection.rows import Tables
 
 SHOP = "shop/"
 OBJECTS = ("ObjectStored", "RoutineStored")
-NATURE = (
+STOPS = (
     "MachineWentDown",
     "MachineCameUp",
     "MachineRemoved",
@@ -44,7 +44,7 @@ class Tally:
     """Counts along with a projection: call `take` with each change after the projection has applied it."""
 
     def __init__(self) -> None:
-        self.said_ready: set[str] = set()  # pods whose own kubelets reported them ready
+        self.reported_ready: set[str] = set()  # pods whose own kubelets reported them ready
         self.stood: int | None = None
         self.below = 0
         self.below_since: int | None = None
@@ -62,8 +62,8 @@ class Tally:
                 return None
         elif name == "RequestRefused":
             self.refused += self.stood is not None
-        elif name in NATURE:
-            self.nature(fact, tables)
+        elif name in STOPS:
+            self.containers_stopped(fact, tables)
         else:
             return None
         return self.row(change.at, tables)
@@ -72,19 +72,19 @@ class Tally:
         """Count a write of a pod object."""
         key = f"{fact.namespace}/{fact.name}"
         if fact.verb == "deleted":
-            self.said_ready.discard(key)
+            self.reported_ready.discard(key)
         elif fact.verb == "created":
             self.anew += self.stood is not None
         elif fact.by.startswith("system:node:"):
             is_ready = condition_status(fact.document, "Ready") == "True"
-            (self.said_ready.add if is_ready else self.said_ready.discard)(key)
+            (self.reported_ready.add if is_ready else self.reported_ready.discard)(key)
 
-    def nature(self, fact: Fact, tables: Tables) -> None:
+    def containers_stopped(self, fact: Fact, tables: Tables) -> None:
         """Containers stopped. Those that start again have to become ready first."""
         if isinstance(fact, ContainerStopped):
-            self.said_ready.discard(fact.pod)
+            self.reported_ready.discard(fact.pod)
         elif isinstance(fact, MachineWentDown | MachineRemoved):
-            self.said_ready -= {key for key, pod in tables["pods"].items() if pod["node"] == fact.machine}
+            self.reported_ready -= {key for key, pod in tables["pods"].items() if pod["node"] == fact.machine}
 
     def row(self, at: int, tables: Tables) -> dict[str, Any]:
         up = sum(
@@ -112,7 +112,7 @@ class Tally:
         machine = tables["machines"].get(pod["node"])
         return (
             pod["owner"].startswith("ReplicaSet ")
-            and key in self.said_ready
+            and key in self.reported_ready
             and pod["deleting"] is None
             and not pod["stopped"]
             and machine is not None

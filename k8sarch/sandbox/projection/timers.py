@@ -48,12 +48,12 @@ class Timers:
 
     def __init__(self) -> None:
         self.cluster: Cluster | None = None
-        self.telling: TimerWatcher | None = None
+        self.watcher: TimerWatcher | None = None
         self.rows: dict[str, Row] = {}
         self.seen: dict[str, Timer] = {}  # timers with their own row at the last update
         self.ended: dict[str, Timer] = {}
         self.acts: dict[int, bool] = {}  # number of a change → whether a command is among its causes
-        self.looked = -TIMERS_PERIOD  # real clock
+        self.updated_at = -TIMERS_PERIOD  # real clock
         self.at = -1  # cluster clock of the last update
 
     def patch(
@@ -66,9 +66,9 @@ class Timers:
     ) -> Patch:
         """Return the changed rows, [table, key, fields or None] each, if `period` real seconds have passed
         since the last update."""
-        if cluster is self.cluster and (cluster.now == self.at or wall - self.looked < period):
+        if cluster is self.cluster and (cluster.now == self.at or wall - self.updated_at < period):
             return []
-        self.looked = wall
+        self.updated_at = wall
         return self.look(cluster, projection, hides)
 
     def look(self, cluster: Cluster, projection: Projection, hides: bool = False) -> Patch:
@@ -90,9 +90,9 @@ class Timers:
 
     def folded(self, cluster: Cluster, projection: Projection, hides: bool) -> dict[str, Row]:
         """Return the rows by key: those tied to a command first, then by time. The others are one number."""
-        if self.telling is None or self.telling.cluster is not cluster:
-            self.telling = TimerWatcher(cluster)
-        timers, count = self.telling.look()
+        if self.watcher is None or self.watcher.cluster is not cluster:
+            self.watcher = TimerWatcher(cluster)
+        timers, count = self.watcher.collect()
         if hides:
             timers = [known for timer in timers if (known := as_known(timer, projection)) is not None]
             count = len(timers)

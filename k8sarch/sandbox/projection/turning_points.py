@@ -256,12 +256,12 @@ class TurningPoints:
 
     def errors_over(self, fact: Fact) -> Found | None:
         """The rules of a node have changed, and no longer lead to pods that cannot answer."""
-        if not self.is_failing or self.leads_astray():
+        if not self.is_failing or self.has_stale_rules():
             return None
         self.is_failing = False
         return Found("errors_over", "", "Requests go only to living pods again.")
 
-    def leads_astray(self) -> bool:
+    def has_stale_rules(self) -> bool:
         """Whether the rules of a node that can be reached lead nowhere, or to a pod that cannot answer."""
         machines, pods, proxies = (self.tables[name] for name in ("machines", "pods", "proxies"))
         reached = {name for name, row in machines.items() if row["power"] and row["cable"]}

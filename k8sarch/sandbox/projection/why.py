@@ -37,12 +37,12 @@ def caused(cluster: Cluster, projection: Projection, of: str, hides: bool = Fals
     return {**named(answer, projection), "kind": "caused", "of": of}
 
 
-def named(said: Any, projection: Projection) -> Any:
+def named(content: Any, projection: Projection) -> Any:
     """Add the nickname of each pod to its name in all texts."""
-    if isinstance(said, str):
-        return projection.called(said)
-    if isinstance(said, list):
-        return [named(each, projection) for each in said]
-    if isinstance(said, dict):
-        return {key: named(value, projection) for key, value in said.items()}
-    return said
+    if isinstance(content, str):
+        return projection.called(content)
+    if isinstance(content, list):
+        return [named(each, projection) for each in content]
+    if isinstance(content, dict):
+        return {key: named(value, projection) for key, value in content.items()}
+    return content

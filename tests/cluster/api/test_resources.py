@@ -16,7 +16,7 @@ def pod(**container):
     }
 
 
-def said(view):
+def problem_messages(view):
     return [str(problem) for problem in (*field_problems(type(view), view.document), *view.problems())]
 
 
@@ -84,7 +84,7 @@ def test_quality_of_service(resources, quality):
     ],
 )
 def test_what_is_wrong_with_a_container(container, problem):
-    assert any(problem in line for line in said(Pod(pod(**container))))
+    assert any(problem in line for line in problem_messages(Pod(pod(**container))))
 
 
 def required_terms(*terms):
@@ -132,7 +132,9 @@ def spread(**parts):
 def test_what_the_scheduler_cannot_use_is_refused(spec, problem):
     document = pod()
 
-    assert any(problem in line for line in said(Pod({**document, "spec": {**document["spec"], **spec}})))
+    assert any(
+        problem in line for line in problem_messages(Pod({**document, "spec": {**document["spec"], **spec}}))
+    )
 
 
 @pytest.mark.parametrize(
@@ -155,7 +157,9 @@ def test_what_the_scheduler_cannot_use_is_refused(spec, problem):
 def test_mounts_and_init_containers_are_checked(container, spec, problem):
     document = pod(**container)
 
-    assert any(problem in line for line in said(Pod({**document, "spec": {**document["spec"], **spec}})))
+    assert any(
+        problem in line for line in problem_messages(Pod({**document, "spec": {**document["spec"], **spec}}))
+    )
 
 
 def test_a_pod_in_one_word():
@@ -231,7 +235,7 @@ def test_a_rolling_update_must_be_able_to_roll():
                 },
             },
         }
-        return said(Deployment(Deployment.defaulted(document)))
+        return problem_messages(Deployment(Deployment.defaulted(document)))
 
     assert problems() == []
     assert problems(rollingUpdate={"maxSurge": 0, "maxUnavailable": 0}) == [

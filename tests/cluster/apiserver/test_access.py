@@ -107,9 +107,9 @@ def test_a_default_role_can_be_bound_and_extended(context):
 
 def test_the_components_beside_the_server_are_asked_how_they_are(context):
     _, body = context.ask("list", "componentstatuses")
-    said = {each["metadata"]["name"]: each["conditions"][0]["status"] for each in body["items"]}
+    health = {each["metadata"]["name"]: each["conditions"][0]["status"] for each in body["items"]}
 
-    assert said == {"controller-manager": "False", "etcd-0": "True", "scheduler": "False"}
+    assert health == {"controller-manager": "False", "etcd-0": "True", "scheduler": "False"}
     assert context.ask("get", "componentstatuses", None, "etcd-0", **{"as": "Table"})[1]["rows"][0]["cells"][
         1
     ] == ("Healthy")

@@ -102,8 +102,8 @@ def test_fields_survive_their_written_form():
     fields = fields_of(Deployment, web(2, box(ports=[{"containerPort": 80}], args=["a"]), app="web"))
 
     assert sorted(decoded(encoded(fields))) == sorted(fields)
-    said = [readable(path) for path in fields]
-    assert '.spec.template.spec.containers[name="web"].ports[containerPort=80,protocol="TCP"]' in said
+    paths = [readable(path) for path in fields]
+    assert '.spec.template.spec.containers[name="web"].ports[containerPort=80,protocol="TCP"]' in paths
 
 
 def pod_spec(answer):

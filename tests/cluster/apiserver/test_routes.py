@@ -9,7 +9,7 @@ from k8sarch.cluster.apiserver.routes import parse
 
 
 @pytest.mark.parametrize(
-    "method, target, said",
+    "method, target, expected",
     [
         ("GET", "/api/v1/namespaces/shop/pods/web-1", ("get", "pods", "shop", "web-1", None)),
         ("GET", "/api/v1/pods", ("list", "pods", None, None, None)),
@@ -32,10 +32,10 @@ from k8sarch.cluster.apiserver.routes import parse
         ),
     ],
 )
-def test_paths(method, target, said):
+def test_paths(method, target, expected):
     request = parse(1, method, target)
 
-    assert (request.verb, request.resource, request.namespace, request.name, request.subresource) == said
+    assert (request.verb, request.resource, request.namespace, request.name, request.subresource) == expected
 
 
 def test_queries_and_patch_types():

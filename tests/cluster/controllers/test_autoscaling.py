@@ -5,7 +5,7 @@ import pytest
 from k8sarch.cluster.api.resources import HorizontalPodAutoscaler
 from k8sarch.cluster.api.times import timestamp
 from k8sarch.cluster.controllers.replica_calculator import Unknown, proposal_for
-from k8sarch.cluster.controllers.scaling_rules import Change, Recommendation, decided
+from k8sarch.cluster.controllers.scaling_rules import Change, Recommendation, stabilize_replicas
 from k8sarch.cluster.kernel.clock import minutes, seconds
 
 NOW = minutes(60)
@@ -56,22 +56,22 @@ def scaler(**spec) -> HorizontalPodAutoscaler:
 
 
 def test_growth_is_at_most_twofold_at_a_time():
-    decision = decided(scaler(), 5, 40, [], [], NOW)
+    decision = stabilize_replicas(scaler(), 5, 40, [], [], NOW)
     assert decision.replicas == 10 and decision.limited[0] == "ScaleUpLimit"
 
 
 def test_it_shrinks_only_after_five_minutes():
     recent, old = Recommendation(NOW - minutes(4), 8), Recommendation(NOW - minutes(6), 8)
-    held = decided(scaler(), 8, 2, [recent], [], NOW)
+    held = stabilize_replicas(scaler(), 8, 2, [recent], [], NOW)
     assert held.replicas == 8 and held.able[0] == "ScaleDownStabilized"
-    assert decided(scaler(), 8, 2, [old], [], NOW).replicas == 2
+    assert stabilize_replicas(scaler(), 8, 2, [old], [], NOW).replicas == 2
 
 
 def test_a_policy_limits_the_change_in_its_period():
     down = {"selectPolicy": "Max", "policies": [{"type": "Pods", "value": 2, "periodSeconds": 60}]}
     rules = scaler(behavior={"scaleDown": {"stabilizationWindowSeconds": 0, **down}})
-    assert decided(rules, 8, 2, [], [], NOW).replicas == 6
-    assert decided(rules, 6, 2, [], [Change(NOW - seconds(30), -2)], NOW).replicas == 6
+    assert stabilize_replicas(rules, 8, 2, [], [], NOW).replicas == 6
+    assert stabilize_replicas(rules, 6, 2, [], [Change(NOW - seconds(30), -2)], NOW).replicas == 6
 
 
 @pytest.mark.parametrize("direction, size", [("scaleUp", 2), ("scaleDown", 3)])

@@ -501,8 +501,8 @@ def test_a_planted_bug_is_found(plant, monkeypatch):
 def play(seed):
     """Power cuts, cut cables, freezes, kills, restarts and slow networks, drawn; every invariant is asked
     after every event."""
-    dice = Rng(seed, "faults")
-    members = dice.pick((3, 3, 5))
+    rng = Rng(seed, "faults")
+    members = rng.pick((3, 3, 5))
     world = cluster(members, seed)
     memory: dict = {"operations": [], "watches": []}
     clients: dict = {}
@@ -512,12 +512,12 @@ def play(seed):
                 clients[client.address] = client
                 client.operations = memory["operations"]
                 client.watch("/", "0", 0)
-            for _ in range(dice.below(6)):
-                client.put(f"/{dice.below(9)}", round_number)
-            if dice.below(2):
+            for _ in range(rng.below(6)):
+                client.put(f"/{rng.below(9)}", round_number)
+            if rng.below(2):
                 client.get("/", "0")
-        run_checked(world, world.now + ms(dice.below(1_500)), memory)
-        fault(world, dice)
+        run_checked(world, world.now + ms(rng.below(1_500)), memory)
+        fault(world, rng)
     heal(world)
     run_checked(world, world.now + seconds(9), memory)
 
@@ -529,10 +529,10 @@ def play(seed):
     return world
 
 
-def fault(world, dice):
+def fault(world, rng):
     """One of the faults, on one of the machines, or the end of one."""
-    machine = dice.pick(list(world.machines.values()))
-    match dice.below(8):
+    machine = rng.pick(list(world.machines.values()))
+    match rng.below(8):
         case 0:
             machine.power_off()
         case 1 | 2:
@@ -548,7 +548,7 @@ def fault(world, dice):
         case 6:
             machine.kill("etcd")
         case 7:
-            machine.slow_cable(ms(dice.below(300)))
+            machine.slow_cable(ms(rng.below(300)))
 
 
 def heal(world):

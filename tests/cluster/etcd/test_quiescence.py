@@ -1,4 +1,4 @@
-"""A quiescent group does without events what the long way does with them."""
+"""A quiescent group reaches the same state without events as with them."""
 
 import pickle
 
@@ -34,12 +34,12 @@ def group(members=3, seed=1, is_long=False):
 
 def work(world, seed, run=lambda world, until: world.run(until)):
     """Write and read at random members and instants. Ends between two heartbeats."""
-    dice = Rng(seed, "work")
+    rng = Rng(seed, "work")
     for _ in range(200):
-        client = dice.pick(members_of(world)).machine.components["client"]
+        client = rng.pick(members_of(world)).machine.components["client"]
         world.because = ()
-        dice.pick((client.put, client.get))("/key")
-        run(world, world.now + 1 + dice.below(dice.pick((ms(3), ms(400)))))
+        rng.pick((client.put, client.get))("/key")
+        run(world, world.now + 1 + rng.below(rng.pick((ms(3), ms(400)))))
     run(world, world.now + seconds(1))
     run(world, leader_of(world).due("heartbeat") + EXCHANGE)
     world.because = ()
@@ -92,7 +92,7 @@ def test_a_fault_has_the_consequences_of_the_long_way(fault, victims):
 
 
 def test_looking_changes_nothing():
-    def run_and_look(world, until):
+    def run_and_read(world, until):
         while world.now < until:
             world.wire = None if world.now % 3 else []
             world.run(min(until, world.now + ms(7)), events_max=2)
@@ -100,7 +100,7 @@ def test_looking_changes_nothing():
 
     left_alone, watched = group(), group()
     work(left_alone, seed=3)
-    work(watched, seed=3, run=run_and_look)
+    work(watched, seed=3, run=run_and_read)
     watched = pickle.loads(pickle.dumps(watched))
     for world in (left_alone, watched):
         for member in members_of(world):
@@ -112,7 +112,7 @@ def test_looking_changes_nothing():
     assert left_alone.event_queue.order == watched.event_queue.order
 
 
-def test_heartbeats_need_no_events_and_are_seen_by_who_looks():
+def test_heartbeats_need_no_events_and_are_recorded_for_a_viewer():
     world = group()
     world.run(leader_of(world).due("heartbeat") + seconds(2) + HEARTBEAT_PERIOD // 2)
     assert world.run(world.now + seconds(60)) == 0

@@ -1,4 +1,4 @@
-"""The laws of nature: order, chance, power, cables, disks, because."""
+"""The kernel: order of events, random numbers, power, cables, disks and causes."""
 
 import pickle
 from dataclasses import dataclass
@@ -86,7 +86,7 @@ def two_machines(zones=("a", "a")):
         ("7us", 7),
     ],
 )
-def test_a_duration_is_read_as_it_is_said(text, duration):
+def test_a_duration_is_parsed(text, duration):
     assert parse_duration(text) == duration
 
 

@@ -52,11 +52,11 @@ class Small:
         self.world.run(self.world.now + int(seconds(1) * count))
 
     def take(self) -> list[Change]:
-        """The changes since the last look."""
+        """The changes since the last call."""
         return self.world.journal.take_fresh()
 
     def facts(self, *names: str) -> list[Change]:
-        """The changes since the last look whose facts have one of these names."""
+        """The changes since the last call whose facts have one of these names."""
         return [change for change in self.take() if type(change.fact).__name__ in names]
 
     def call(self, verb: str, *arguments: Any, **settings: Any) -> Any:

@@ -31,7 +31,7 @@ from k8sarch.cluster.runtime.messages import (
 from tests.cluster.runtime.worlds import facts, workers
 
 
-def said(kubelet, kind):
+def received_by(kubelet, kind):
     """What the kubelet heard of that kind."""
     return [message for message in kubelet.heard if isinstance(message, kind)]
 
@@ -52,9 +52,9 @@ def started(image="nginx:1", pod="shop/one"):
 def test_sandbox_image_container_each_with_its_fact_and_its_cause():
     world, kubelet = started()
 
-    assert said(kubelet, SandboxRunning) == [SandboxRunning("u1", "10.244.1.2")]
-    assert said(kubelet, ImagePresent)[0].took > seconds(1)
-    assert said(kubelet, ContainerRunning)[0].container == "main"
+    assert received_by(kubelet, SandboxRunning) == [SandboxRunning("u1", "10.244.1.2")]
+    assert received_by(kubelet, ImagePresent)[0].took > seconds(1)
+    assert received_by(kubelet, ContainerRunning)[0].container == "main"
     kinds = [type(change.fact) for change in world.journal.take_fresh()]
     assert kinds == [SandboxCreated, ImagePulled, ContainerStarted]
 
@@ -66,7 +66,7 @@ def test_images_are_pulled_one_after_the_other_and_once():
         kubelet.ask(PullImage(f"u{number}", "main", image, False))
     world.run(seconds(20))
 
-    first, second, third = said(kubelet, ImagePresent)
+    first, second, third = received_by(kubelet, ImagePresent)
     assert first.took < second.took
     assert third.took == 0 and len(facts(world, ImagePulled)) == 2
 
@@ -80,7 +80,7 @@ def test_images_outlive_a_power_cut():
     kubelet.ask(PullImage("u1", "main", "nginx:1", False))
     world.run(seconds(12))
 
-    assert said(kubelet, ImagePresent)[0].took == 0
+    assert received_by(kubelet, ImagePresent)[0].took == 0
 
 
 def test_an_image_that_does_not_exist_is_refused():
@@ -89,7 +89,7 @@ def test_an_image_that_does_not_exist_is_refused():
     kubelet.ask(PullImage("u1", "main", "ngnix", False))
     world.run(seconds(5))
 
-    assert "repository does not exist" in said(kubelet, ImageRefused)[0].why
+    assert "repository does not exist" in received_by(kubelet, ImageRefused)[0].why
     assert len(facts(world, ImagePullFailed)) == 1
 
 
@@ -102,7 +102,7 @@ def test_a_silent_registry_is_a_time_out_that_names_its_cause():
     kubelet.ask(PullImage("u1", "main", "nginx", False))
     world.run(seconds(31))
 
-    assert "i/o timeout" in said(kubelet, ImageRefused)[0].why
+    assert "i/o timeout" in received_by(kubelet, ImageRefused)[0].why
     assert facts(world, ImagePullFailed)[0][1] == (cut,)
 
 
@@ -119,7 +119,7 @@ def test_an_answer_to_a_download_that_was_given_up_changes_nothing():
     world.because = ()
     world.run(seconds(120))
 
-    assert len(said(kubelet, ImagePresent)) + len(said(kubelet, ImageRefused)) == 2
+    assert len(received_by(kubelet, ImagePresent)) + len(received_by(kubelet, ImageRefused)) == 2
 
 
 def test_a_container_that_is_told_to_stop_ends_with_its_own_code():
@@ -127,7 +127,7 @@ def test_a_container_that_is_told_to_stop_ends_with_its_own_code():
     kubelet.ask(StopContainer("u1", "main", seconds(30), "its pod was deleted"))
     world.run(seconds(12))
 
-    assert said(kubelet, ContainerExited)[0].exit_code == 0
+    assert received_by(kubelet, ContainerExited)[0].exit_code == 0
     assert facts(world, ContainerStopped)[0][0].why == "its pod was deleted"
 
 
@@ -136,7 +136,7 @@ def test_one_that_needs_longer_than_its_grace_period_is_killed():
     kubelet.ask(StopContainer("u1", "main", seconds(1), "its pod was deleted"))
     world.run(world.now + ms(1100))
 
-    assert said(kubelet, ContainerExited)[0].exit_code == 137
+    assert received_by(kubelet, ContainerExited)[0].exit_code == 137
 
 
 def test_containers_run_and_answer_while_the_runtime_is_dead_and_are_found_again():
@@ -145,13 +145,13 @@ def test_containers_run_and_answer_while_the_runtime_is_dead_and_are_found_again
     machine.kill("runtime")
     kubelet.send("worker-1/containers", Probe("u1", "main", "readiness", port=80))
     world.run(world.now + seconds(1))
-    assert said(kubelet, ProbeResult)[0].is_ok
+    assert received_by(kubelet, ProbeResult)[0].is_ok
 
     machine.start("runtime")
     kubelet.ask(ListPods())
     world.run(world.now + seconds(1))
 
-    (sandbox,) = said(kubelet, PodList)[-1].sandboxes
+    (sandbox,) = received_by(kubelet, PodList)[-1].sandboxes
     assert (sandbox.pod, sandbox.containers[0].state) == ("shop/one", "running")
 
 
@@ -170,9 +170,9 @@ def test_a_removed_sandbox_takes_its_containers_along_and_frees_its_address_for_
     kubelet.ask(RunPodSandbox("u2", "shop/two"))
     world.run(seconds(12))
 
-    assert said(kubelet, SandboxGone) == [SandboxGone("u1")]
-    assert said(kubelet, ContainerExited)[0].exit_code == 137
-    assert said(kubelet, SandboxRunning)[-1].ip == "10.244.1.3"
+    assert received_by(kubelet, SandboxGone) == [SandboxGone("u1")]
+    assert received_by(kubelet, ContainerExited)[0].exit_code == 137
+    assert received_by(kubelet, SandboxRunning)[-1].ip == "10.244.1.3"
 
 
 def test_a_probed_process_says_when_it_would_answer_otherwise():
@@ -183,11 +183,11 @@ def test_a_probed_process_says_when_it_would_answer_otherwise():
     containers.run("u1", "main", "slow-start", 0)
     kubelet.send("worker-1/containers", Probe("u1", "main", "readiness"))
     world.run(seconds(39))
-    assert [result.is_ok for result in said(kubelet, ProbeResult)] == [False]
+    assert [result.is_ok for result in received_by(kubelet, ProbeResult)] == [False]
 
     world.run(seconds(41))
 
-    assert said(kubelet, ServingChanged) == [ServingChanged("u1", "main")]
+    assert received_by(kubelet, ServingChanged) == [ServingChanged("u1", "main")]
 
 
 def test_an_exec_probe_fails_after_its_timeout():
@@ -197,8 +197,8 @@ def test_an_exec_probe_fails_after_its_timeout():
         kubelet.send("worker-1/containers", probe)
     world.run(seconds(12))
 
-    assert [result.is_ok for result in said(kubelet, ProbeResult)] == [True, False]
-    assert said(kubelet, ProbeResult)[1].output.endswith("timed out after 2s")
+    assert [result.is_ok for result in received_by(kubelet, ProbeResult)] == [True, False]
+    assert received_by(kubelet, ProbeResult)[1].output.endswith("timed out after 2s")
 
 
 def test_a_command_in_a_probed_container_makes_the_kubelet_probe_again():
@@ -208,7 +208,7 @@ def test_a_command_in_a_probed_container_makes_the_kubelet_probe_again():
     world.process("worker-1/containers").exec("u1", "main", ("touch", "/tmp/ready"))
     world.run(seconds(13))
 
-    assert said(kubelet, ServingChanged) == [ServingChanged("u1", "main")]
+    assert received_by(kubelet, ServingChanged) == [ServingChanged("u1", "main")]
 
 
 def test_a_server_prints_its_first_lines_when_it_is_ready():
@@ -223,7 +223,7 @@ def test_a_crasher_ends_by_itself():
     world, kubelet = started(image="crasher")
     world.run(seconds(14))
 
-    assert said(kubelet, ContainerExited)[0].exit_code == 1
+    assert received_by(kubelet, ContainerExited)[0].exit_code == 1
 
 
 def test_a_world_of_containers_pickles_and_goes_on_alike():

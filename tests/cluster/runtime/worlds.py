@@ -66,7 +66,7 @@ def lead(world: World, service: str, *endpoints: Endpoint) -> None:
 
 
 def facts(world: World, kind: type[Fact]) -> list:
-    """The facts of that kind since the last look, with their causes."""
+    """The facts of that kind since the last call, with their causes."""
     return [
         (change.fact, change.because)
         for change in world.journal.take_fresh()

@@ -6,7 +6,7 @@ from k8sarch.cluster.kernel.rng import Rng
 from k8sarch.cluster.scheduler.framework import Choice, Cycle, Framework, NoFit, nodes_to_find
 from k8sarch.cluster.scheduler.plugins import PLUGINS
 from k8sarch.cluster.scheduler.plugins.pod_topology_spread import WEIGHTS, PodTopologySpread
-from k8sarch.cluster.scheduler.preemption import find_room
+from k8sarch.cluster.scheduler.preemption import find_candidate
 from k8sarch.cluster.scheduler.snapshot import PodInfo, Snapshot, requests_of
 from k8sarch.cluster.scheduler.volumes import Volumes
 
@@ -353,7 +353,7 @@ def room_for(wanted, nodes, placed, budgets=()):
     framework = Framework(tuple(plugin() for plugin in PLUGINS), Rng(1, "test"))
     outcome = framework.choose(wanted, cycle)
     before = {name: (list(each.pods), each.used_cpu) for name, each in snapshot.nodes.items()}
-    found = find_room(framework, wanted, cycle, outcome.verdicts, list(budgets))
+    found = find_candidate(framework, wanted, cycle, outcome.verdicts, list(budgets))
     assert {name: (list(each.pods), each.used_cpu) for name, each in snapshot.nodes.items()} == before
     return found if isinstance(found, str) else (found.node, [victim.key for victim in found.victims])
 

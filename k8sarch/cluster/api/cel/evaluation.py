@@ -127,7 +127,7 @@ class Evaluation:
         name, parts = node.value, node.parts
         match name:
             case "_&&_" | "_||_":
-                return self.decided(name == "_||_", (self.later(part, names) for part in parts))
+                return self.short_circuit(name == "_||_", (self.later(part, names) for part in parts))
             case "_?_:_":
                 return self.value(parts[1] if self.truth(parts[0], names) else parts[2], names)
         if node.kind == "method":
@@ -174,7 +174,7 @@ class Evaluation:
             raise Failure(NO_OVERLOAD)
         return found
 
-    def decided(self, decides: bool, conditions: Iterable[Any]) -> bool:
+    def short_circuit(self, decides: bool, conditions: Iterable[Any]) -> bool:
         """`decides` if any of the conditions has this value. An error counts only if none has."""
         failure = None
         for condition in conditions:
@@ -209,7 +209,9 @@ class Evaluation:
             scopes = [{**names, variables[0]: each} for each in target]
         match macro:
             case "all" | "exists":
-                return self.decided(macro == "exists", (self.later(bodies[0], scope) for scope in scopes))
+                return self.short_circuit(
+                    macro == "exists", (self.later(bodies[0], scope) for scope in scopes)
+                )
             case "exists_one" | "existsOne":
                 return sum([self.truth(bodies[0], scope) for scope in scopes]) == 1
             case "filter":

@@ -90,8 +90,8 @@ def limit_problems(limit: Document, path: str) -> Iterator[Problem]:
     for small, large, reported, message in ORDER:
         for name, quantity in (limit.get(small) or {}).items():
             if amounts.get((small, name), 0) > amounts.get((large, name), amounts.get((small, name), 0)):
-                said = message.format(canonical(quantity), canonical(limit[large][name]))
-                yield invalid(f"{path}.{reported}[{name}]", limit[reported][name], said)
+                detail = message.format(canonical(quantity), canonical(limit[large][name]))
+                yield invalid(f"{path}.{reported}[{name}]", limit[reported][name], detail)
     for name, quantity in (limit.get("maxLimitRequestRatio") or {}).items():
         if amounts.get(("maxLimitRequestRatio", name), 1000) < 1000:
             yield invalid(

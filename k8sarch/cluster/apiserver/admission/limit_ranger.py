@@ -42,8 +42,8 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
         for violation in (pod_violations if is_pod else claim_violations)(document["spec"], limit)
     ]
     if violations:
-        said = violations[0] if len(violations) == 1 else f"[{', '.join(dict.fromkeys(violations))}]"
-        raise Forbidden(attempt.kind.qualified(), attempt.name, said)
+        message = violations[0] if len(violations) == 1 else f"[{', '.join(dict.fromkeys(violations))}]"
+        raise Forbidden(attempt.kind.qualified(), attempt.name, message)
     return document
 
 

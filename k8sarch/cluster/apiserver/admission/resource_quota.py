@@ -43,8 +43,8 @@ def check(quota: Document, attempt: Attempt, objects: Objects, counted: dict[str
     if kind.plural == "pods":
         missing = missing_resources(document["spec"], hard)
         if missing:
-            said = "; ".join(f"{each} for: {','.join(sorted(missing[each]))}" for each in sorted(missing))
-            raise Forbidden(kind.qualified(), attempt.name, f"failed quota: {name}: must specify {said}")
+            details = "; ".join(f"{each} for: {','.join(sorted(missing[each]))}" for each in sorted(missing))
+            raise Forbidden(kind.qualified(), attempt.name, f"failed quota: {name}: must specify {details}")
     asked = {each: amount for each, amount in usage(kind, document).items() if each in hard and amount.size}
     if not asked:
         return

@@ -121,11 +121,11 @@ class Apply(CreatingVerb):
     def applied(self, reply: Reply, done: tuple[type[Resource], Document | None]) -> None:
         """Handle the reply for one object. `done`: its kind, and the object before if there was one."""
         kind, was = done
-        said = "created"
+        operation = "created"
         if reply.ok and was is not None:
             before, after = (without(each, ("metadata", "managedFields")) for each in (was, reply.body))
-            said = "unchanged" if before == after else "configured"
-        self.made(reply, (kind, said))
+            operation = "unchanged" if before == after else "configured"
+        self.made(reply, (kind, operation))
 
 
 def last_applied(last: str | None) -> Document:

@@ -39,7 +39,7 @@ class Debug(PodVerb):
 
     def use(self, pod: Document) -> None:
         """Add the container."""
-        self.looks = 0
+        self.polls = 0
         flags, present = self.arguments.flags, pod["spec"].get("ephemeralContainers") or []
         name = flags.get("container")
         if not name:
@@ -85,15 +85,15 @@ class Debug(PodVerb):
             if any(each["name"] == name and get(each, "state.running") for each in statuses):
                 shell = command[0] if is_shell(command) else "sh"
                 self.output(how_to_enter(pod, self.namespace, name, shell))
-            elif self.looks < COLLECTIONS_MAX:
-                self.looks += 1
+            elif self.polls < COLLECTIONS_MAX:
+                self.polls += 1
                 self.pending += 1
-                self.kubectl.after(POLL, self.look, (pod, name), self.because)
+                self.kubectl.after(POLL, self.poll, (pod, name), self.because)
             else:
                 self.print_error("error: timed out waiting for the condition")
         self.request_done()
 
-    def look(self, wanted: tuple[str, str]) -> None:
+    def poll(self, wanted: tuple[str, str]) -> None:
         """Read the pod again."""
         pod, name = wanted
         self.client.get(

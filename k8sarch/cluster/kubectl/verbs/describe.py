@@ -61,7 +61,7 @@ class Describe(Verb):
                     kind.plural,
                     name,
                     self.namespace_for(kind),
-                    then=self.got,
+                    then=self.object_read,
                     argument=(number, kind, name),
                     because=self.because,
                     timeout=REQUEST_TIMEOUT,
@@ -81,7 +81,7 @@ class Describe(Verb):
             timeout=REQUEST_TIMEOUT,
         )
 
-    def got(self, reply: Reply, asked: tuple[int, type[Resource], str]) -> None:
+    def object_read(self, reply: Reply, asked: tuple[int, type[Resource], str]) -> None:
         """Describe the object. If no object has that name, use it as a prefix."""
         number, kind, name = asked
         if reply.ok:
@@ -111,7 +111,7 @@ class Describe(Verb):
         """List the related objects of an object."""
         described = Described(document, {})
         self.found[number].append(described)
-        for resource, (namespace, options) in belongings(document).items():
+        for resource, (namespace, options) in related_lists(document).items():
             self.pending += 1
             self.client.list(
                 resource,
@@ -142,7 +142,7 @@ class Describe(Verb):
         self.request_done()
 
 
-def belongings(document: Document) -> dict[str, tuple[str | None, dict[str, str]]]:
+def related_lists(document: Document) -> dict[str, tuple[str | None, dict[str, str]]]:
     """The lists of related objects: resource → (namespace, list options)."""
     metadata, kind = document["metadata"], built_in_kind(document)
     name, namespace = metadata["name"], metadata.get("namespace")

@@ -186,10 +186,12 @@ class Drain(Verb):
             self.output(f"pod/{name} evicted")
             self.end_if_empty()
         elif not reply.ok:
-            self.give_up([f"{still_there(key)}: {reply.message}"])
+            self.give_up([f"{timeout_message(key)}: {reply.message}"])
         elif self.kubectl.world.now >= self.deadline:
             waited = self.arguments.flags.get("timeout", "10m0s")
-            self.give_up([f"{still_there(pod)}: global timeout reached: {waited}" for pod in self.remaining])
+            self.give_up(
+                [f"{timeout_message(pod)}: global timeout reached: {waited}" for pod in self.remaining]
+            )
         else:
             self.kubectl.after(POLL, self.check_pod, key, self.because)
 
@@ -200,7 +202,7 @@ class Drain(Verb):
             self.end()
 
 
-def still_there(key: str) -> str:
+def timeout_message(key: str) -> str:
     """Return the start of the error message for a pod that did not terminate."""
     namespace, _, name = key.partition("/")
     return f'error when waiting for pod "{name}" in namespace "{namespace}" to terminate'

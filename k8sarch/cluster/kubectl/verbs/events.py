@@ -53,12 +53,12 @@ class Events(Verb):
                 self.flush()
                 options = {**self.options, "resourceVersion": reply.body["metadata"]["resourceVersion"]}
                 namespace = None if self.everywhere else self.namespace
-                Stream(self, Event.plural, namespace, options, self.happened)
+                Stream(self, Event.plural, namespace, options, self.event_received)
         else:
             self.print_refusal(reply)
         self.request_done()
 
-    def happened(self, type_: str, document: Document, stream: Stream) -> None:
+    def event_received(self, type_: str, document: Document, stream: Stream) -> None:
         """Print a new event, or one that was repeated."""
         if type_ != "DELETED":
             self.show([Event(document)])

@@ -55,8 +55,10 @@ class Label(Verb):
         if all(present.get(key) == value for key, value in self.values.items()):
             self.output(f"{full_name(kind, name)} not {self.done}")
             return
-        said = self.done if any(value is not None for value in self.values.values()) else f"un{self.done}"
-        self.change(kind, name, {"metadata": {self.field: self.values}}, said, patch_type="merge")
+        operation = (
+            self.done if any(value is not None for value in self.values.values()) else f"un{self.done}"
+        )
+        self.change(kind, name, {"metadata": {self.field: self.values}}, operation, patch_type="merge")
 
     def conflict(self, key: str, value: str) -> str:
         """Return the error message for a value that would be overwritten."""

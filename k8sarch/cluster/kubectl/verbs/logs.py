@@ -8,7 +8,7 @@ from ...api.resource import Resource
 from ...api.resources import Pod
 from ...client.client import Reply
 from ..parser import UsageError
-from ..pod_verb import PodVerb, containers_of, usefulness
+from ..pod_verb import PodVerb, containers_of, pod_rank
 from ..stream import Stream
 from ..verb import REQUEST_TIMEOUT
 
@@ -101,7 +101,7 @@ class Logs(PodVerb):
                 self.use(pod)
             return
         if len(pods) > 1:
-            name = max(pods, key=usefulness)["metadata"]["name"]
+            name = max(pods, key=pod_rank)["metadata"]["name"]
             self.output(f"Found {len(pods)} pods, using pod/{name}")
         super().use_one_of(pods)
 

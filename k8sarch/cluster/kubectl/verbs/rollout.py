@@ -102,7 +102,7 @@ class Rollout(Verb):
 
     def follow(self, document: Document, kind: type[Resource]) -> None:
         """Print the status of the rollout until it is complete."""
-        if self.tells(document, kind) or self.arguments.flags.get("watch") == "false":
+        if self.print_status(document, kind) or self.arguments.flags.get("watch") == "false":
             return
         self.flush()
         name, version = document["metadata"]["name"], document["metadata"]["resourceVersion"]
@@ -117,10 +117,10 @@ class Rollout(Verb):
         if type_ == "DELETED":
             self.print_error("error: object has been deleted")
             stream.ended("")
-        elif self.tells(document, stream.argument):
+        elif self.print_status(document, stream.argument):
             stream.ended("")
 
-    def tells(self, document: Document, kind: type[Resource]) -> bool:
+    def print_status(self, document: Document, kind: type[Resource]) -> bool:
         """Print the status, and return whether nothing more will follow."""
         try:
             message, is_over = VIEWERS[kind.kind](document)
@@ -202,8 +202,8 @@ class Rollout(Verb):
         source = revisions[wanted]
         found = without(source["spec"]["template"], ("metadata", "labels", HASH))
         if found == deployment.template:
-            said = f"skipped rollback (current template already matches revision {wanted})"
-            self.output(f"deployment.apps/{deployment.name} {said}")
+            operation = f"skipped rollback (current template already matches revision {wanted})"
+            self.output(f"deployment.apps/{deployment.name} {operation}")
             return
         annotations = {key: value for key, value in deployment.annotations.items() if key in NOT_COPIED}
         earlier = source["metadata"].get("annotations") or {}

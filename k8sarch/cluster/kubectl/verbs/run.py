@@ -119,7 +119,7 @@ class Run(CreatingVerb):
             self.made(reply, asked)
             return
         self.deadline = self.kubectl.world.now + ATTACHED_MAX
-        self.look(None)
+        self.poll(None)
 
     # Attached: until the pod has finished
 
@@ -141,11 +141,11 @@ class Run(CreatingVerb):
             REQUEST_TIMEOUT,
         )
 
-    def look(self, _: object) -> None:
+    def poll(self, _: object) -> None:
         """Check whether the pod has finished."""
-        self.ask("get", None, self.looked)
+        self.ask("get", None, self.polled)
 
-    def looked(self, reply: Reply, _: object) -> None:
+    def polled(self, reply: Reply, _: object) -> None:
         """Print the log of a finished pod, or check again later."""
         if not reply.ok:
             self.print_refusal(reply)
@@ -160,7 +160,7 @@ class Run(CreatingVerb):
             self.has_failed = bool(self.exit_code)
             self.ask("get", "log", self.logged)
         elif self.kubectl.world.now < self.deadline:
-            self.kubectl.after(POLL, self.look, None, self.because)
+            self.kubectl.after(POLL, self.poll, None, self.because)
         else:
             self.print_error("error: timed out waiting for the condition")
             self.remove()

@@ -52,13 +52,13 @@ class Taint(Verb):
             )
             return
         taints = [taint for taint in taints if taint not in same] + self.added
-        said = "modified" if self.added and self.removed else "tainted" if self.added else "untainted"
+        operation = "modified" if self.added and self.removed else "tainted" if self.added else "untainted"
         version = document["metadata"]["resourceVersion"]
         self.change(
             kind,
             name,
             {"metadata": {"resourceVersion": version}, "spec": {"taints": taints or None}},
-            said,
+            operation,
             patch_type="merge",
         )
 

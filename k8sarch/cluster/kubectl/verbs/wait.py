@@ -68,10 +68,10 @@ class Wait(Verb):
             self.print_error(f"error: timed out waiting for the condition on {kind.plural}/{name}")
         else:
             self.pending += 1
-            self.kubectl.after(POLL, self.look_again, target, self.because)
+            self.kubectl.after(POLL, self.poll, target, self.because)
         self.request_done()
 
-    def look_again(self, target: tuple[type[Resource], str]) -> None:
+    def poll(self, target: tuple[type[Resource], str]) -> None:
         """Read the object once more."""
         self.visit(*target)
         self.pending -= 1

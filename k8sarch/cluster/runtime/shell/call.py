@@ -123,7 +123,7 @@ class Call:
         """Write to the standard output."""
         self.tasks.write(self.task, 1, text)
 
-    def complain(self, text: str, status: int = 1) -> int:
+    def print_error(self, text: str, status: int = 1) -> int:
         """Write an error with the name of the command, and return the exit status."""
         self.tasks.write(self.task, 2, f"{self.name}: {text}\n")
         return status
@@ -221,7 +221,7 @@ class Call:
         for name in names or ["-"]:
             letters += len(found[-1][1]) if found else 0
             if letters > INPUTS_MAX:
-                self.complain(f"{name}: Cannot allocate memory")
+                self.print_error(f"{name}: Cannot allocate memory")
                 self.task.has_failed = True
                 break
             if name == "-":
@@ -233,7 +233,7 @@ class Call:
                 found.append((name, self.files.read(self.path(name))))
             else:
                 is_folder = self.files.is_directory(self.path(name))
-                self.complain(f"{name}: {'Is a directory' if is_folder else 'No such file or directory'}")
+                self.print_error(f"{name}: {'Is a directory' if is_folder else 'No such file or directory'}")
                 self.task.has_failed = True
         return found
 

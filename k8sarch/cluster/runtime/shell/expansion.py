@@ -45,16 +45,16 @@ class Expansion:
         found: list[str] = []
         for word in words:
             for part in braces(word) if self.task.is_bash else [word]:
-                found += self.split(self.at_home(part))
+                found += self.split(self.expand_tilde(part))
             if len(found) > FIELDS_MAX:
                 raise ExpansionFault("Argument list too long")
         return found
 
     def text(self, word: Word) -> str:
         """Expand a word without field splitting."""
-        return "".join(" ".join(self.values(part)) for part in self.at_home(word))[:VALUE_MAX]
+        return "".join(" ".join(self.values(part)) for part in self.expand_tilde(word))[:VALUE_MAX]
 
-    def at_home(self, word: Word) -> Word:
+    def expand_tilde(self, word: Word) -> Word:
         """Replace `~` at the beginning of a word by the home directory."""
         first = word[0] if word else None
         if not isinstance(first, Text) or first.is_quoted or not first.text.startswith("~"):

@@ -422,7 +422,7 @@ class Tasks:
         try:
             result = find_command(call)(call)
         except FileFault as fault:
-            result = call.complain(str(fault))
+            result = call.print_error(str(fault))
         if task.command is not command:  # it was replaced by another program
             return
         if isinstance(result, list):

@@ -32,8 +32,8 @@ class VolumeBinding(Plugin):
                 return Refusal((f'persistentvolumeclaim "{name}" is being deleted',))
             if get(claim, "status.phase") == "Lost":
                 volume = get(claim, "spec.volumeName", "")
-                said = f'persistentvolumeclaim "{name}" bound to non-existent persistentvolume "{volume}"'
-                return Refusal((said,))
+                message = f'persistentvolumeclaim "{name}" bound to non-existent persistentvolume "{volume}"'
+                return Refusal((message,))
             claims.append(claim)
         if any(not is_bound(claim) and not cycle.volumes.waits(claim) for claim in claims):
             return UNBOUND

@@ -43,5 +43,5 @@ def not_found(call: Call) -> int:
     word = call.word
     call.name = call.task.name
     if call.task.is_bash:
-        return call.complain(f"line 1: {word}: command not found", 127)
-    return call.complain(f"{word}: not found", 127)
+        return call.print_error(f"line 1: {word}: command not found", 127)
+    return call.print_error(f"{word}: not found", 127)

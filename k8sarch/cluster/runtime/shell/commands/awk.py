@@ -18,11 +18,11 @@ def awk(call: Call) -> int:
     """awk: `condition { print …; }`"""
     options, words = call.options("Fv")
     if not words:
-        return call.complain("usage: awk [-F fs] 'program' [file...]", 2)
+        return call.print_error("usage: awk [-F fs] 'program' [file...]", 2)
     condition, brace, body = (part.strip() for part in words.pop(0).partition("{"))
     action = body.removesuffix("}").strip() or "print"
     if body.endswith("}") != bool(brace) or not re.fullmatch(r"print[^{}]*", action):
-        return call.complain("this program is not simulated", 2)
+        return call.print_error("this program is not simulated", 2)
     if condition == "BEGIN":
         call.print(awk_text(action, {"0": ""}) + "\n")
         return 0

@@ -112,7 +112,7 @@ def test(call: Call) -> int:
     words = list(call.arguments)
     if call.name == "[":
         if words[-1:] != ["]"]:
-            return call.complain("missing ]", 2)
+            return call.print_error("missing ]", 2)
         words.pop()
     return decide(call, Condition(call, words, False))
 
@@ -129,7 +129,7 @@ def decide(call: Call, condition: Condition) -> int:
     try:
         result = condition.either()
     except (ValueError, BadPattern) as fault:
-        return call.complain(str(fault), 2)
+        return call.print_error(str(fault), 2)
     if condition.at < len(condition.words):
-        return call.complain(f"{condition.next()}: unknown operand", 2)
+        return call.print_error(f"{condition.next()}: unknown operand", 2)
     return int(not result)

@@ -25,14 +25,14 @@ def shell(call: Call) -> Outcome:
     name = call.name
     if "c" in options:
         if not arguments:
-            return call.complain("-c requires an argument", 2)
+            return call.print_error("-c requires an argument", 2)
         script = arguments.pop(0)
         if arguments:
             name = arguments.pop(0)
     elif arguments:
         name = arguments.pop(0)
         if not call.files.is_file(call.path(name)):
-            return call.complain(f"can't open '{name}': No such file or directory", 2)
+            return call.print_error(f"can't open '{name}': No such file or directory", 2)
         script = call.files.read(call.path(name))
     else:
         replace_by(call, (ReadScript(),), call.name, [], options)
@@ -40,7 +40,7 @@ def shell(call: Call) -> Outcome:
     try:
         code = parse(script)
     except SyntaxFault as fault:
-        return call.complain(str(fault), 2)
+        return call.print_error(str(fault), 2)
     replace_by(call, code, name, arguments, options)
     return None
 
@@ -86,7 +86,7 @@ def number_in(call: Call, default: int) -> int:
     if not text:
         return default
     if not text.lstrip("-").isdecimal() or len(text) > 18:
-        raise Exit(call.complain(f"Illegal number: {text}", 2))
+        raise Exit(call.print_error(f"Illegal number: {text}", 2))
     return int(text)
 
 
@@ -125,7 +125,7 @@ def change_folder(call: Call) -> int:
     target = call.arguments[0] if call.arguments else call.task.value("HOME") or "/"
     path = call.path(call.task.value("OLDPWD") or "/" if target == "-" else target)
     if not call.files.is_directory(path):
-        return call.complain(f"can't cd to {target}: No such file or directory", 2)
+        return call.print_error(f"can't cd to {target}: No such file or directory", 2)
     call.task.variables["OLDPWD"], call.task.variables["PWD"] = call.task.folder, path
     call.task.folder = path
     return 0
@@ -142,7 +142,7 @@ def export(call: Call) -> int:
         if argument.startswith("-"):
             continue
         if not name.isidentifier():
-            return call.complain(f"{name}: bad variable name", 2)
+            return call.print_error(f"{name}: bad variable name", 2)
         if is_assigned:
             call.task.remember(name, value)
         elif call.name in ("local", "declare"):
@@ -188,7 +188,7 @@ def shift(call: Call) -> int:
     """shift"""
     count = number_in(call, 1)
     if count > len(call.task.arguments):
-        return call.complain("can't shift that many", 1)
+        return call.print_error("can't shift that many", 1)
     del call.task.arguments[:count]
     return 0
 
@@ -222,7 +222,7 @@ def run_text(call: Call) -> int:
 def run_file(call: Call) -> int:
     """source, and `.`"""
     if not call.arguments:
-        return call.complain("filename argument required", 2)
+        return call.print_error("filename argument required", 2)
     call.tasks.enter(call.task, parse(call.files.read(call.path(call.arguments[0]))))
     return 0
 
@@ -268,7 +268,7 @@ def let(call: Call) -> int:
     try:
         return int(not evaluate(",".join(call.arguments), call.task.variables))
     except ArithmeticFault as fault:
-        return call.complain(str(fault))
+        return call.print_error(str(fault))
 
 
 def locate(call: Call) -> int:
@@ -306,7 +306,7 @@ def run_limited(call: Call) -> Outcome:
         return call.tasks.statuses.pop(call.memory, 0)
     limit = duration_of(words[0]) if words else None
     if limit is None or len(words) < 2:
-        return call.complain("invalid time interval", 125)
+        return call.print_error("invalid time interval", 125)
     code = (Simple((), tuple((Text(word, True),) for word in words[1:]), ()),)
     child = call.tasks.fork(call.task, code, list(call.task.sinks))
     child.is_replaced = True
@@ -332,9 +332,9 @@ def sleep(call: Call) -> Outcome:
         return Pause(None)
     durations = [duration_of(argument) for argument in call.arguments]
     if not durations:
-        return call.complain("missing operand")
+        return call.print_error("missing operand")
     if None in durations:
-        return call.complain(f"invalid number '{call.arguments[durations.index(None)]}'")
+        return call.print_error(f"invalid number '{call.arguments[durations.index(None)]}'")
     total = sum(duration or 0 for duration in durations)
     return Pause(min(total, seconds(10**9))) if total else 0
 

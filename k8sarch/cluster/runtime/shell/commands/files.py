@@ -28,7 +28,7 @@ def list_files(call: Call) -> int:
         elif call.files.exists(path):
             call.print(row(call, path, name, "l" in options))
         else:
-            status = call.complain(f"{name}: No such file or directory", 1 if call.host.is_busybox else 2)
+            status = call.print_error(f"{name}: No such file or directory", 1 if call.host.is_busybox else 2)
     for place, name in enumerate(folders):
         path = call.path(name)
         found = call.files.names(path)
@@ -69,8 +69,8 @@ def make_folders(call: Call) -> int:
         try:
             call.files.make_directory(call.path(name), "p" in options)
         except FileFault as fault:
-            return call.complain(f"can't create directory '{name}': {fault}")
-    return 0 if names else call.complain("missing operand")
+            return call.print_error(f"can't create directory '{name}': {fault}")
+    return 0 if names else call.print_error("missing operand")
 
 
 def touch(call: Call) -> int:
@@ -81,7 +81,7 @@ def touch(call: Call) -> int:
             try:
                 call.files.write(path, "")
             except FileFault as fault:
-                return call.complain(f"{name}: {fault}")
+                return call.print_error(f"{name}: {fault}")
     return 0
 
 
@@ -93,16 +93,16 @@ def remove(call: Call) -> int:
         path = call.path(name)
         if not call.files.exists(path):
             if "f" not in options:
-                status = call.complain(f"can't remove '{name}': No such file or directory")
+                status = call.print_error(f"can't remove '{name}': No such file or directory")
         elif call.files.is_directory(path) and not {"r", "R"} & options.keys() and call.name == "rm":
-            status = call.complain(f"'{name}' is a directory")
+            status = call.print_error(f"'{name}' is a directory")
         elif call.name == "rmdir" and call.files.names(path):
-            status = call.complain(f"'{name}': Directory not empty")
+            status = call.print_error(f"'{name}': Directory not empty")
         else:
             try:
                 call.files.remove(path)
             except FileFault as fault:
-                status = call.complain(f"can't remove '{name}': {fault}")
+                status = call.print_error(f"can't remove '{name}': {fault}")
     return status
 
 
@@ -111,7 +111,7 @@ def copy(call: Call) -> int:
     are programs."""
     options, names = call.options("mogt")
     if len(names) < 2:
-        return call.complain("missing file operand")
+        return call.print_error("missing file operand")
     *sources, target = names
     for source in sources:
         path, into = call.path(source), call.path(target)
@@ -119,13 +119,13 @@ def copy(call: Call) -> int:
             into = posixpath.join(into, posixpath.basename(path))
         if not call.files.exists(path):
             if call.host.image.is_known:
-                return call.complain(f"can't stat '{source}': No such file or directory")
+                return call.print_error(f"can't stat '{source}': No such file or directory")
             call.files.write(into, BINARY if posixpath.dirname(path).endswith("bin") else "")
             continue
         if call.files.is_directory(path) and call.name == "cp" and not {"r", "R", "a"} & options.keys():
-            return call.complain(f"omitting directory '{source}'")
+            return call.print_error(f"omitting directory '{source}'")
         if into == path or into.startswith(path.rstrip("/") + "/"):
-            return call.complain(f"'{source}' and '{target}' are the same file")
+            return call.print_error(f"'{source}' and '{target}' are the same file")
         copy_tree(call, path, into)
         if call.name == "mv":
             call.files.remove(path)
@@ -156,7 +156,7 @@ def find(call: Call) -> int:
     status = 0
     for root in roots or ["."]:
         if not call.files.exists(call.path(root)):
-            status = call.complain(f"{root}: No such file or directory")
+            status = call.print_error(f"{root}: No such file or directory")
             continue
         stack = [(root, 0)]
         for _ in range(2_000):
@@ -183,7 +183,7 @@ def change_nothing(call: Call) -> int:
     """chmod, chown and others, whose effect is not simulated"""
     for name in call.options()[1][1:]:
         if not call.files.exists(call.path(name)):
-            return call.complain(f"{name}: No such file or directory")
+            return call.print_error(f"{name}: No such file or directory")
     return 0
 
 
@@ -231,7 +231,7 @@ def write_zeros(call: Call) -> Outcome:
     values = dict(argument.partition("=")[::2] for argument in call.arguments)
     size, count = bytes_of(values.get("bs", "512")), values.get("count", "1")
     if size is None or not count.isdecimal() or len(count) > 12:
-        return call.complain("invalid number")
+        return call.print_error("invalid number")
     is_endless = "count" not in values and values.get("if", "").startswith("/dev/")
     name, total = values.get("of", "/dev/null"), FULL_DISK if is_endless else size * int(count)
     path = call.path(name)
@@ -242,7 +242,7 @@ def write_zeros(call: Call) -> Outcome:
         written = call.memory or 0
         present = call.files.size(path) if call.files.is_file(path) else 0
         if written - present > call.host.free_disk():
-            return call.complain(f"error writing '{name}': No space left on device")
+            return call.print_error(f"error writing '{name}': No space left on device")
         call.files.enlarge(path, written)
         if written < total:
             step = min(total - written, DISK_SPEED)
@@ -256,9 +256,9 @@ def allocate_file(call: Call) -> int:
     options, names = call.options("lo", {"--length": "l"})
     size = bytes_of(options.get("l", ""))
     if size is None or not names:
-        return call.complain("no length argument specified" if size is None else "no filename specified")
+        return call.print_error("no length argument specified" if size is None else "no filename specified")
     if size > call.host.free_disk():
-        return call.complain("fallocate failed: No space left on device")
+        return call.print_error("fallocate failed: No space left on device")
     call.files.enlarge(call.path(names[0]), size)
     return 0
 
@@ -284,7 +284,7 @@ def used_space(call: Call) -> int:
         if call.files.exists(call.path(name)):
             blocks_of(call, name, options, True)
         else:
-            status = call.complain(f"{name}: No such file or directory")
+            status = call.print_error(f"{name}: No such file or directory")
     return status
 
 
@@ -324,24 +324,24 @@ def archive(call: Call) -> int:
     is_short, missing = call.host.is_busybox, "No such file or directory"
     if not call.files.is_directory(folder):
         if is_short:
-            return call.complain(f"can't change directory to '{options['C']}': {missing}")
-        call.complain(f"{options['C']}: Cannot open: {missing}")
-        return call.complain("Error is not recoverable: exiting now", 2)
+            return call.print_error(f"can't change directory to '{options['C']}': {missing}")
+        call.print_error(f"{options['C']}: Cannot open: {missing}")
+        return call.print_error("Error is not recoverable: exiting now", 2)
     if "c" in options:
         text = ""
         for name in names:
             path = posixpath.join(folder, name)
             if not call.files.exists(path):
-                call.complain(f"{name}: {'' if is_short else 'Cannot stat: '}{missing}")
+                call.print_error(f"{name}: {'' if is_short else 'Cannot stat: '}{missing}")
                 if is_short:
-                    return call.complain("error exit delayed from previous errors")
-                return call.complain("Exiting with failure status due to previous errors", 2)
+                    return call.print_error("error exit delayed from previous errors")
+                return call.print_error("Exiting with failure status due to previous errors", 2)
             text += packed(call.files, path, name.lstrip("/"))
             if len(text) > INPUTS_MAX:
-                return call.complain("write error: No space left on device")
+                return call.print_error("write error: No space left on device")
         if any(name.startswith("/") for name in names):
-            said = "removing leading '/'" if is_short else "Removing leading `/'"
-            call.complain(f"{said} from member names")
+            message = "removing leading '/'" if is_short else "Removing leading `/'"
+            call.print_error(f"{message} from member names")
         text += END_OF_ARCHIVE
         if file == "-":
             call.print(text)
@@ -352,7 +352,7 @@ def archive(call: Call) -> int:
     try:
         members = unpacked(text)
     except HeaderError:
-        return call.complain("invalid tar magic")
+        return call.print_error("invalid tar magic")
     for name, content in members:
         path = posixpath.normpath(posixpath.join(folder, name))
         if "t" in options or "v" in options:

@@ -100,7 +100,7 @@ def wget(call: Call) -> Outcome:
         {"--header": "header", "--timeout": "T", "--output-document": "O", "--post-data": "--post-data"},
     )
     if not urls:
-        return call.complain("missing URL")
+        return call.print_error("missing URL")
     host, port, path = parts_of(urls[0])
     reply = call.memory
     if reply is None:
@@ -110,20 +110,20 @@ def wget(call: Call) -> Outcome:
     is_quiet = "q" in options
     target = options.get("O") or path.rpartition("/")[2].partition("?")[0] or "index.html"
     if reply.error == UNKNOWN_HOST:
-        return call.complain(f"bad address '{host}'")
+        return call.print_error(f"bad address '{host}'")
     if not is_quiet:
         call.tasks.write(call.task, 2, f"Connecting to {host} ({reply.address}:{port})\n")
     if reply.error == REFUSED:
-        return call.complain(f"can't connect to remote host ({reply.address}): Connection refused")
+        return call.print_error(f"can't connect to remote host ({reply.address}): Connection refused")
     if reply.error == EMPTY:
-        return call.complain("error getting response")
+        return call.print_error("error getting response")
     if reply.error:
-        return call.complain("download timed out")
+        return call.print_error("download timed out")
     status = f"HTTP/1.1 {reply.status} {REASONS.get(reply.status, '')}".rstrip()
     if "S" in options or "--server-response" in options:
         call.tasks.write(call.task, 2, f"  {status}\n  Content-Length: {len(reply.text)}\n")
     if reply.status >= 400:
-        return call.complain(f"server returned error: {status}")
+        return call.print_error(f"server returned error: {status}")
     if "--spider" in options:
         call.tasks.write(call.task, 2, "" if is_quiet else "remote file exists\n")
     elif target == "-":
@@ -131,7 +131,7 @@ def wget(call: Call) -> Outcome:
         call.print(reply.text)
     else:
         if "O" not in options and call.files.exists(call.path(target)):
-            return call.complain(f"can't open '{target}': File exists")
+            return call.print_error(f"can't open '{target}': File exists")
         if call.path(target) != "/dev/null":
             call.files.write(call.path(target), reply.text)
         call.tasks.write(call.task, 2, "" if is_quiet else f"saving to '{target}'\n'{target}' saved\n")
@@ -142,7 +142,7 @@ def curl(call: Call) -> Outcome:
     """curl"""
     options, urls = call.options("oHXdmAuwTbecFx", CURL_OPTIONS)
     if not urls:
-        return call.complain("(2) no URL specified", 2)
+        return call.print_error("(2) no URL specified", 2)
     host, port, path = parts_of(urls[0])
     reply = call.memory
     if reply is None:
@@ -163,12 +163,12 @@ def curl(call: Call) -> Outcome:
             ),
         }.get(reply.error, (28, f"Connection timed out after {waited} milliseconds"))
         written_out(call, options, reply._replace(status=0))
-        return status if is_quiet and "S" not in options else call.complain(f"({status}) {text}", status)
+        return status if is_quiet and "S" not in options else call.print_error(f"({status}) {text}", status)
     if reply.status >= 400 and ("f" in options or "--fail" in options):
         written_out(call, options, reply)
         if is_quiet and "S" not in options:
             return 22
-        return call.complain(f"(22) The requested URL returned error: {reply.status}", 22)
+        return call.print_error(f"(22) The requested URL returned error: {reply.status}", 22)
     reason = REASONS.get(reply.status, "")
     head = f"HTTP/1.1 {reply.status} {reason}\r\nContent-Length: {len(reply.text)}\r\n\r\n"
     text = head + reply.text if "i" in options else reply.text
@@ -219,7 +219,7 @@ def look_up(call: Call) -> Outcome:
             f"Server:    {DNS_SERVER}\nAddress 1: {DNS_SERVER} kube-dns.kube-system.svc.cluster.local\n\n"
         )
         if not addresses:
-            return call.complain(f"can't resolve '{name}'")
+            return call.print_error(f"can't resolve '{name}'")
         rows = [f"Address {place}: {address} {full}\n" for place, address in enumerate(addresses, 1)]
         call.print(f"Name:      {name}\n" + "".join(rows))
         return 0
@@ -267,7 +267,7 @@ def ping(call: Call) -> Outcome:
     name = words[0] if words else ""
     _, addresses = call.container.look_up(name)
     if not addresses:
-        return call.complain(f"bad address '{name}'")
+        return call.print_error(f"bad address '{name}'")
     most = count_of(options.get("c", ""), 0)
     sent, received = call.memory or (0, 0)
     if sent == 0:
@@ -292,7 +292,7 @@ def netcat(call: Call) -> Outcome:
         port = options.get("p") or next((word for word in words if word.isdecimal()), "")
         return serve_on(call, count_of(port, 0))
     if len(words) < 2 or not words[1].isdecimal() or len(words[1]) > 5:
-        return call.complain("usage: nc [-lvz] HOST PORT")
+        return call.print_error("usage: nc [-lvz] HOST PORT")
     host, number = words[0], int(words[1])
     reply = call.memory
     if reply is None:
@@ -300,10 +300,10 @@ def netcat(call: Call) -> Outcome:
         limit = duration_of(options.get("w", "")) or seconds(130)
         return Pause(limit if reply.error == TIMED_OUT else ms(2), reply)
     if reply.error == UNKNOWN_HOST:
-        return call.complain(f"bad address '{host}'")
+        return call.print_error(f"bad address '{host}'")
     if reply.error:
         server = f"{host} ({reply.address}:{number}): " if "v" in options else ""
-        return call.complain(server + reply.error)
+        return call.print_error(server + reply.error)
     if "v" in options:
         call.tasks.write(call.task, 2, f"{host} ({reply.address}:{number}) open\n")
     call.print("" if "z" in options else reply.text)

@@ -52,7 +52,7 @@ def nginx(call: Call) -> Outcome:
 def ask_server(call: Call) -> int:
     """The client or the health check of the server that runs in the container"""
     if not call.container.is_serving:
-        return call.complain(REFUSALS.get(call.name, "connection refused"))
+        return call.print_error(REFUSALS.get(call.name, "connection refused"))
     call.print(ANSWERS.get(call.name, ""))
     return 0
 

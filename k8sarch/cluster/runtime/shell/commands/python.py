@@ -291,7 +291,7 @@ def python(call: Call) -> Outcome:
         if words[0].startswith("-"):
             return serve_on(call, 0)
         path = call.path(words[0])
-        return call.complain(f"can't open file '{path}': [Errno 2] No such file or directory", 2)
+        return call.print_error(f"can't open file '{path}': [Errno 2] No such file or directory", 2)
     else:
         text = call.files.read(call.path(words[0]))
     script = Script(call, words)

@@ -24,7 +24,7 @@ def sed(call: Call) -> int:
         for part in re.split(r"(?<!\\)[;\n](?=\s*[\d$/spdq]|\s*$)", script)
     ]
     if None in steps:
-        return call.complain(f"unsupported command: {script[:80]}")
+        return call.print_error(f"unsupported command: {script[:80]}")
     for name, text in call.inputs(words):
         lines = lines_of(text)
         output: list[str] = []

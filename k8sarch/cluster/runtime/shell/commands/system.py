@@ -21,7 +21,7 @@ def date(call: Call) -> int:
     options, words = call.options("dr")
     moment = call.host.date(call.tasks.now)
     if words and not words[0].startswith("+"):
-        return call.complain(f"invalid date '{words[0]}'")
+        return call.print_error(f"invalid date '{words[0]}'")
     if options.get("d", "").startswith("@") and options["d"][1:].isdecimal():
         moment = moment.replace(year=1970, month=1, day=1, hour=0, minute=0, second=0, microsecond=0)
         moment += timedelta(seconds=min(int(options["d"][1:12]), 10**10))
@@ -97,7 +97,7 @@ def who(call: Call) -> int:
     """whoami"""
     if user := call.host.user.id:
         text = "unknown uid" if call.host.is_busybox else "cannot find name for user ID"
-        return call.complain(f"{text} {user}")
+        return call.print_error(f"{text} {user}")
     call.print("root\n")
     return 0
 
@@ -132,10 +132,10 @@ def kill(call: Call) -> int:
         else:
             targets = [task.number for task in call.tasks.tasks.values() if word in program_names(task)]
         if not targets and call.name != "kill":
-            status = call.complain(f"{word}: no process killed")
+            status = call.print_error(f"{word}: no process killed")
         elif not targets or not send_all(call, targets, name):
-            status = call.complain(f"can't kill pid {word}: No such process")
-    return status if words else call.complain("you need to specify whom to kill")
+            status = call.print_error(f"can't kill pid {word}: No such process")
+    return status if words else call.print_error("you need to specify whom to kill")
 
 
 def send_all(call: Call, targets: list[int], name: str) -> bool:

@@ -40,7 +40,7 @@ def echo(call: Call) -> int:
 def printf(call: Call) -> int:
     """printf: the format is repeated until all arguments are used."""
     if not call.arguments:
-        return call.complain("usage: printf FORMAT [ARGUMENT...]", 2)
+        return call.print_error("usage: printf FORMAT [ARGUMENT...]", 2)
     template, values, status = unescape(call.arguments[0]), call.arguments[1:], 0
     output: list[str] = []
     letters = 0
@@ -159,7 +159,7 @@ def tail(call: Call) -> Outcome:
     if not is_following:
         return 0
     if not inputs and "F" not in options and names:
-        return call.complain("no files")
+        return call.print_error("no files")
     call.task.has_failed = False
     return Pause(seconds(1), {name: len(text) for name, text in inputs})
 
@@ -198,7 +198,7 @@ def grep(call: Call) -> Outcome:
     options, words = call.options("eABCm")
     expression = options.get("e") or (words.pop(0) if words else None)
     if expression is None:
-        return call.complain("no pattern", 2)
+        return call.print_error("no pattern", 2)
     if "F" in options or call.name == "fgrep":
         expression = re.sub(r"([][(){}.*+?^$|\\])", r"\\\1", expression)
     program = regular(expression, "E" in options or "P" in options or "F" in options or call.name != "grep")
@@ -339,7 +339,7 @@ def translate(call: Call) -> int:
     """tr"""
     options, sets = call.options()
     if not sets:
-        return call.complain("missing operand")
+        return call.print_error("missing operand")
     first, second = characters_of(sets[0]), characters_of(sets[1]) if len(sets) > 1 else ""
     text = call.read()
     if "d" in options:
@@ -368,7 +368,7 @@ def seq(call: Call) -> int:
         else ({}, call.arguments)
     )
     if not words or not all(re.fullmatch(r"-?\d{1,12}", word) for word in words[:3]):
-        return call.complain("missing operand" if not words else f"invalid number '{words[0]}'")
+        return call.print_error("missing operand" if not words else f"invalid number '{words[0]}'")
     numbers = [int(word) for word in words[:3]]
     first, step, last = [
         (1, 1, numbers[0]),
@@ -376,7 +376,7 @@ def seq(call: Call) -> int:
         (numbers[0], numbers[min(1, len(numbers) - 1)], numbers[-1]),
     ][len(numbers) - 1]
     if step == 0:
-        return call.complain("zero increment")
+        return call.print_error("zero increment")
     separator = options.get("s", "\n")
     most = min(LINES_MAX, LETTERS_MAX // max(len(separator), 1))
     values = [str(number) for number in range(first, last + (1 if step > 0 else -1), step)[:most]]
@@ -402,11 +402,11 @@ def expr(call: Call) -> int:
         is_number = all(re.fullmatch(r"-?\d{1,18}", text) for text in (value, word))
         operator = "==" if operator == "=" else operator
         if operator not in ("+", "-", "*", "/", "%", "<", ">", "<=", ">=", "==", "!="):
-            return call.complain("syntax error", 2)
+            return call.print_error("syntax error", 2)
         if not is_number and operator not in ("==", "!="):
-            return call.complain("non-integer argument", 2)
+            return call.print_error("non-integer argument", 2)
         if operator in ("/", "%") and not int(word):
-            return call.complain("division by zero", 2)
+            return call.print_error("division by zero", 2)
         value = str(
             combine(operator, int(value), int(word))
             if is_number
@@ -425,7 +425,7 @@ def base64_command(call: Call) -> int:
             try:
                 call.print(base64.b64decode(re.sub(r"\s", "", text)).decode(errors="replace"))
             except (binascii.Error, ValueError):
-                return call.complain("invalid input")
+                return call.print_error("invalid input")
             continue
         encoded = base64.b64encode(data).decode()
         width = count_of(options.get("w", ""), 76) or len(encoded) or 1
@@ -448,14 +448,14 @@ def xargs(call: Call) -> Outcome:
         lines = [line.strip() for line in lines_of(text) if line.strip()]
         marks = sum(word.count(mark) for word in command)
         if len(lines) * sum(map(len, command)) + marks * len(text) > LETTERS_MAX:
-            return call.complain("argument line too long")
+            return call.print_error("argument line too long")
         return all_of([[word.replace(mark, line) for word in command] for line in lines])
     values = text.split()
     size = count_of(options.get("n") or options.get("L") or "", 0) or len(values) or 1
     if not values:
         return 0 if "r" in options else command
     if -(-len(values) // size) * sum(map(len, command)) + len(text) > LETTERS_MAX:
-        return call.complain("argument line too long")
+        return call.print_error("argument line too long")
     return all_of([[*command, *values[at : at + size]] for at in range(0, len(values), size)])
 
 
@@ -475,7 +475,7 @@ def yes(call: Call) -> Pause:
 def path_part(call: Call) -> int:
     """basename and dirname"""
     if not call.arguments:
-        return call.complain("missing operand")
+        return call.print_error("missing operand")
     folder, _, name = call.arguments[0].rstrip("/").rpartition("/")
     if call.name == "basename":
         suffix = call.arguments[1] if len(call.arguments) > 1 else ""

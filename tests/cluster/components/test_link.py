@@ -3,7 +3,7 @@
 import pytest
 
 from k8sarch.explain import components
-from tests.cluster.inside.worlds import do, healthy, seen
+from tests.cluster.components.worlds import do, healthy, seen
 
 
 def ways(view: dict) -> dict[str, dict]:

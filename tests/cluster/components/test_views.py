@@ -1,4 +1,4 @@
-"""Inside the organs: what each holds, and what it believes beside what is so, most of all while a machine is
+"""The views of components: what each holds, and what it believes beside what is true, also while a machine is
 cut off."""
 
 import pytest
@@ -9,7 +9,7 @@ from k8sarch.explain import ClusterView, components
 
 pytestmark = pytest.mark.slow
 
-ORGANS = ("scheduler", "controller-manager", "kubelet", "runtime", "kube-proxy")
+PROGRAMS = ("scheduler", "controller-manager", "kubelet", "runtime", "kube-proxy")
 
 
 def shop(at: int = 40) -> Cluster:
@@ -48,7 +48,7 @@ def cut_off() -> tuple[Cluster, str]:
     return cluster, pod
 
 
-@pytest.mark.parametrize("program", ORGANS)
+@pytest.mark.parametrize("program", PROGRAMS)
 def test_in_a_healthy_cluster_every_organ_believes_what_is_so(program):
     cluster = shop()
     places = [
@@ -66,16 +66,16 @@ def test_in_a_healthy_cluster_every_organ_believes_what_is_so(program):
 
 
 def test_looking_inside_leaves_the_history_as_it_is():
-    looked, left = shop(36), shop(36)
+    viewed, left = shop(36), shop(36)
     for at in range(37, 45):
-        looked.run(seconds(at))
+        viewed.run(seconds(at))
         for program, machine in zip(
-            ORGANS, ("cp-1", "cp-1", "worker-1", "worker-1", "worker-1"), strict=True
+            PROGRAMS, ("cp-1", "cp-1", "worker-1", "worker-1", "worker-1"), strict=True
         ):
-            components.view(looked, f"components/{machine}/{program}")
+            components.view(viewed, f"components/{machine}/{program}")
     left.run(seconds(44))
 
-    assert looked.digest == left.digest
+    assert viewed.digest == left.digest
 
 
 def test_a_cut_off_kubelet_runs_what_the_cluster_has_marked_for_deletion(cut_off):
@@ -264,7 +264,7 @@ def test_the_runtime_shows_the_memory_of_its_containers():
     assert 50 < used < limit == 256
 
 
-@pytest.mark.parametrize("program", ORGANS)
+@pytest.mark.parametrize("program", PROGRAMS)
 def test_what_has_no_power_is_told_in_a_sentence(program):
     cluster = shop()
     machine = "cp-1" if program in ("scheduler", "controller-manager") else "worker-2"

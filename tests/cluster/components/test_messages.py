@@ -9,7 +9,7 @@ from k8sarch.cluster.kernel.component import ConnectionClosed
 from k8sarch.cluster.runtime import messages as runtime
 from k8sarch.explain import components
 from k8sarch.explain.components import message_bytes, messages, sequence
-from tests.cluster.inside.worlds import do, healthy, lone_write, seen
+from tests.cluster.components.worlds import do, healthy, lone_write, seen
 
 
 def words(view: dict) -> list[str]:
@@ -21,15 +21,15 @@ def test_the_sequence_of_a_partition_tells_the_election_and_leaves_the_rhythm_ou
 
     view = components.messages_around(cluster, "components/cp-2/etcd", seen(cluster))
 
-    said = words(view)
+    labels = words(view)
     assert [line["name"] for line in view["lifelines"]] == ["cp-2", "cp-3", "cp-1"]
     order = ["you pull its cable", "MsgPreVote, would-be term 2", "MsgPreVoteResp: yes", "MsgVoteResp: yes"]
-    places = [said.index(each) for each in order]
+    places = [labels.index(each) for each in order]
     assert places == sorted(places)
-    assert any("create fern" in each for each in said) and "leads term 2" in said
+    assert any("create fern" in each for each in labels) and "leads term 2" in labels
     lost = [row for row in view["rows"] if row.get("outcome") == "lost"]
     assert any("create fern" in row["message"] for row in lost)
-    heartbeats = [each for each in said if each.startswith("MsgHeartbeat, term 2")]
+    heartbeats = [each for each in labels if each.startswith("MsgHeartbeat, term 2")]
     assert len(heartbeats) < 8, "six seconds have sixty"
 
 

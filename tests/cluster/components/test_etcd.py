@@ -4,7 +4,7 @@ import pickle
 
 from k8sarch.cluster import Cluster
 from k8sarch.explain import components
-from tests.cluster.inside.worlds import do, healthy, lone_write
+from tests.cluster.components.worlds import do, healthy, lone_write
 
 
 def member(view: dict, name: str) -> dict:

@@ -3,7 +3,7 @@
 import pytest
 
 from k8sarch.explain import components
-from tests.cluster.inside.worlds import do, healthy
+from tests.cluster.components.worlds import do, healthy
 
 SERVERS = ("cp-1", "cp-2", "cp-3")
 

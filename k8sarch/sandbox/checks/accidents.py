@@ -11,7 +11,7 @@ from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, todo, wor
 from k8sarch.sandbox.checks.history import is_colleagues, is_own
 
 
-def accidents(evidence: Evidence) -> list[Change]:
+def _accidents(evidence: Evidence) -> list[Change]:
     """Return the commands that began an accident, oldest first."""
     return [
         each for each in evidence.of("CommandGiven") if is_colleagues(each) and each.at >= evidence.arrival
@@ -21,7 +21,7 @@ def accidents(evidence: Evidence) -> list[Change]:
 def accident_examined(evidence: Evidence, since: int, lines: Iterable[str], count: str = "1") -> PartState:
     """There was another accident, and then `count` of these commands were answered. `lines`: a pattern for
     each."""
-    begun = next((each.at for each in accidents(evidence) if each.at > since), evidence.at)
+    begun = next((each.at for each in _accidents(evidence) if each.at > since), evidence.at)
     seen: set[str] = set()
     for change in evidence.of("TerminalPrinted"):
         if change.at > begun:
@@ -46,18 +46,18 @@ def cause_named(evidence: Evidence, since: int, choices: Mapping[str, str]) -> P
 
 def right_cause(evidence: Evidence, at: int, choices: Mapping[str, str]) -> str:
     """Return the sentence among `choices` that is true of the last accident until the instant `at`, or ""."""
-    line = line_of_last(evidence, at)
+    line = _line_of_last(evidence, at)
     return next((message for message, pattern in choices.items() if fnmatchcase(line, pattern)), "")
 
 
-def line_of_last(evidence: Evidence, at: int) -> str:
+def _line_of_last(evidence: Evidence, at: int) -> str:
     """Return the command of the last accident until the instant `at`, or ""."""
-    return next((each.fact.line for each in reversed(accidents(evidence)) if each.at <= at), "")
+    return next((each.fact.line for each in reversed(_accidents(evidence)) if each.at <= at), "")
 
 
 def accident_repaired(evidence: Evidence, since: int) -> PartState:
     """The learner ended the last accident."""
-    repair = line_of_last(evidence, since).replace("fault ", "heal ", 1)
+    repair = _line_of_last(evidence, since).replace("fault ", "heal ", 1)
     tried = [
         each
         for each in evidence.of("CommandGiven")

@@ -70,20 +70,20 @@ def question(
     def moment(link: Link) -> dict[str, int]:
         return {"at": link.at, "after": link.at - max((at for at in begun if at <= link.at), default=first)}
 
-    words = words_of(chain[asked.effect].change, called)
+    words = _words_of(chain[asked.effect].change, called)
     words |= {name: moment(link) for name, link in chain.items()}
-    links = in_recorded_order(chain)
+    links = _in_recorded_order(chain)
     cards: list[dict[str, Any]] = [
         {
             "message": link.message if name == "command" else called(link.message),
             "moment": moment(link),
             "place": place,
-            "needs": needs(find, evidence, asked, links, place),
+            "needs": _needs(find, evidence, asked, links, place),
         }
         for place, (name, link) in enumerate(links)
     ]
     cards += [
-        {"message": "".join(filled(message, words)), "because": filled(because, words)}
+        {"message": "".join(_filled(message, words)), "because": _filled(because, words)}
         for message, because in asked.wrong
     ]
     order = sorted(range(len(cards)), key=lambda each: sha256(f"{seed}/{each}".encode()).digest())
@@ -99,10 +99,10 @@ def chains(
     not recorded."""
     effects = (each for each in asked.effects(evidence) if each.number > after)
     for effect in islice(effects, EFFECTS_TRIED_MAX):
-        yield chain_to(find, evidence, effect, asked)
+        yield _chain_to(find, evidence, effect, asked)
 
 
-def chain_to(find: Find, evidence: Evidence, effect: Change, asked: Explained) -> dict[str, Link] | None:
+def _chain_to(find: Find, evidence: Evidence, effect: Change, asked: Explained) -> dict[str, Link] | None:
     """Find the links by name, in the order of the lesson. Each is searched among the causes of the next link
     first, then among those of later links, because two chains may meet in one effect."""
     found: dict[str, Link] = {}
@@ -120,12 +120,12 @@ def chain_to(find: Find, evidence: Evidence, effect: Change, asked: Explained) -
 # The order of the cards
 
 
-def in_recorded_order(chain: dict[str, Link]) -> list[tuple[str, Link]]:
+def _in_recorded_order(chain: dict[str, Link]) -> list[tuple[str, Link]]:
     """Return the links by time; those of one instant in the order of the lesson."""
     return sorted(chain.items(), key=lambda entry: entry[1].at)
 
 
-def needs(
+def _needs(
     find: Find, evidence: Evidence, asked: Explained, links: list[tuple[str, Link]], place: int
 ) -> list[int]:
     """Return the places of the links that must come before the one at `place`: its causes, and all earlier
@@ -147,7 +147,7 @@ def needs(
 # Words
 
 
-def words_of(effect: Change, called: Called) -> dict[str, Any]:
+def _words_of(effect: Change, called: Called) -> dict[str, Any]:
     """Return the values of the lesson's placeholders: the pod and the node of the effect."""
     fact = effect.fact
     if type(fact).__name__ in WRITES:
@@ -160,7 +160,7 @@ def words_of(effect: Change, called: Called) -> dict[str, Any]:
     return {"pod": called(pod), "node": place.partition("/")[0]}
 
 
-def filled(text: str, words: dict[str, Any]) -> list[Any]:
+def _filled(text: str, words: dict[str, Any]) -> list[Any]:
     """Return the text in pieces, with a word or a moment for each placeholder."""
     pieces = PLACEHOLDER.split(text)
     return [words[piece] if place % 2 else piece for place, piece in enumerate(pieces) if piece]

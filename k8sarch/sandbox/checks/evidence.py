@@ -116,7 +116,7 @@ class Evidence:
         if fact.routine:
             return
         if len(self.changes) >= CHANGES_KEPT or self.size > CHANGES_SIZE_MAX:
-            self.make_room()
+            self._make_room()
         self.changes.append(change)
         self.size += change.size
         name = type(fact).__name__
@@ -124,7 +124,7 @@ class Evidence:
         if name == "ObjectStored":
             self.kinds.setdefault(f"stored {fact.resource}", []).append(change)
 
-    def make_room(self) -> None:
+    def _make_room(self) -> None:
         """Drop the older half of the kind of changes that uses most memory, or is most frequent. So hours of
         failed requests replace each other, and not the fault that caused them."""
         most = max(self.kinds.values(), key=lambda kind: (sum(each.size for each in kind), len(kind)))

@@ -38,23 +38,23 @@ class IncidentMark:
     message: str
 
 
-def changes_by_learner(evidence: Evidence) -> list[Change]:
+def _changes_by_learner(evidence: Evidence) -> list[Change]:
     """Return the commands with which the learner changed the cluster, oldest first."""
     return [
         change
         for change in learners_commands(evidence)
-        if change.at >= evidence.arrival and not is_inspection(change.fact.line)
+        if change.at >= evidence.arrival and not _is_inspection(change.fact.line)
     ]
 
 
-def is_inspection(line: str) -> bool:
+def _is_inspection(line: str) -> bool:
     """Whether a command only reads, or runs a program in a container."""
     return is_read_only(line) or typed_in(line).startswith("kubectl exec ")
 
 
-def over_at(incident: Incident, evidence: Evidence) -> int | None:
+def _over_at(incident: Incident, evidence: Evidence) -> int | None:
     """Return the first instant after the learner's first change at which the incident was over, or None."""
-    changes = changes_by_learner(evidence)
+    changes = _changes_by_learner(evidence)
     state = incident.over.state(evidence, changes[0].at if changes else evidence.arrival)
     return state.at if state.name == DONE else None
 
@@ -81,23 +81,23 @@ def judge(incident: Incident, own: Evidence, baseline: Baseline) -> list[Inciden
 
 def _evidence(incident: Incident, own: Evidence) -> IncidentMark:
     """The decisive evidence was opened before the first change."""
-    first = next((change.at for change in changes_by_learner(own)), own.at)
+    first = next((change.at for change in _changes_by_learner(own)), own.at)
     for instruction, part in incident.decisive:
         state = part.state(own, own.arrival - 1)
         if state.name != DONE or state.at is None or state.at > first:
-            when = since_message(own, first)
+            when = _since_message(own, first)
             message = f"Your first change came {when}. You had not done this yet: {instruction}"
             return IncidentMark(EVIDENCE, False, message)
-    message = f"You had seen the decisive evidence before your first change, {since_message(own, first)}."
+    message = f"You had seen the decisive evidence before your first change, {_since_message(own, first)}."
     return IncidentMark(EVIDENCE, True, message)
 
 
 def _harm(incident: Incident, own: Evidence, baseline: Baseline) -> IncidentMark:
     """Until the incident was over, no request failed and no pod was lost through the learner's changes."""
-    end = min(over_at(incident, own) or own.at, baseline.until)
+    end = min(_over_at(incident, own) or own.at, baseline.until)
     request = _failed_more(own, baseline, end)
     if request is not None:
-        when = since_message(own, request)
+        when = _since_message(own, request)
         message = f"Requests failed {when}. Without your changes, they would have been answered."
         return IncidentMark(HARM, False, message)
     for workload, ready in baseline.ready.items():
@@ -141,12 +141,12 @@ def _fewest(ready: list[tuple[int, int]], message: int, end: int) -> int:
 
 def _time(incident: Incident, own: Evidence) -> IncidentMark:
     """The incident was over in time."""
-    at = over_at(incident, own)
-    limit = f"The limit was {duration(incident.within)}."
+    at = _over_at(incident, own)
+    limit = f"The limit was {_duration(incident.within)}."
     if at is None:
         return IncidentMark(TIME, False, f"The incident is not over. {limit}")
     is_earned = at - own.arrival <= incident.within * 1_000_000
-    return IncidentMark(TIME, is_earned, f"The incident was over {since_message(own, at)}. {limit}")
+    return IncidentMark(TIME, is_earned, f"The incident was over {_since_message(own, at)}. {limit}")
 
 
 def tell(incident: Incident, evidence: Evidence) -> list[dict[str, Any]]:
@@ -160,11 +160,11 @@ def tell(incident: Incident, evidence: Evidence) -> list[dict[str, Any]]:
 
     for change in evidence.of("CommandGiven"):
         if change.at >= arrival and not change.fact.line.startswith("open "):
-            kind = "look" if is_inspection(change.fact.line) else "change"
+            kind = "look" if _is_inspection(change.fact.line) else "change"
             add(kind, change.at, change.at, _told(change.fact.describes))
     for failed in _outages(evidence):
         add("errors", failed[0], failed[-1], f"{plural(len(failed), 'request')} failed.")
-    at = over_at(incident, evidence)
+    at = _over_at(incident, evidence)
     if at is not None:
         add("over", at, at, "The incident is over.")
     return sorted(rows, key=lambda row: row["at"])[:ROWS_MAX]
@@ -192,12 +192,12 @@ def _outages(evidence: Evidence) -> list[list[int]]:
     return groups
 
 
-def since_message(own: Evidence, at: int) -> str:
+def _since_message(own: Evidence, at: int) -> str:
     """`1:07 min after the message`, for an instant in microseconds."""
-    return f"{duration((at - own.arrival) // 1_000_000)} after the message"
+    return f"{_duration((at - own.arrival) // 1_000_000)} after the message"
 
 
-def duration(seconds: int) -> str:
+def _duration(seconds: int) -> str:
     """`40 s`, `1:07 min` or `4 min`."""
     minutes, rest = divmod(seconds, 60)
     if not minutes:

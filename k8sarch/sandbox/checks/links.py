@@ -49,7 +49,9 @@ class Causes:
         self.change = change
         found = {change.number: change}
         waiting = [change]
-        given = (each.at for each in evidence.of("CommandGiven", "CertificatesExpired") if is_beginning(each))
+        given = (
+            each.at for each in evidence.of("CommandGiven", "CertificatesExpired") if _is_beginning(each)
+        )
         oldest = min(given, default=evidence.arrival)
         for here in waiting:
             for number in here.because:
@@ -58,7 +60,7 @@ class Causes:
                     if number not in found:
                         waiting.append(parent)
                     found[number] = parent
-        if not any(map(is_beginning, found.values())):
+        if not any(map(_is_beginning, found.values())):
             found = {number: each for number, each in found.items() if each.at >= evidence.arrival}
         self.found = found
         self.changes = [found[number] for number in sorted(found, reverse=True)]
@@ -88,12 +90,12 @@ class Causes:
         return next((each for each in parents if each is not None and type(each.fact).__name__ == name), None)
 
 
-def is_beginning(change: Change) -> bool:
+def _is_beginning(change: Change) -> bool:
     """Whether a chain may begin with this change although it happened before the learner's arrival."""
     return is_colleagues(change) or type(change.fact).__name__ == "CertificatesExpired"
 
 
-def link_at(change: Change, message: str) -> Link:
+def _link_at(change: Change, message: str) -> Link:
     """Return a link at the instant of its change."""
     return Link(f"{message}.", change.at, change)
 
@@ -105,51 +107,51 @@ def command(causes: Causes) -> Link | None:
     """The last command to the cluster that is not a fault."""
     commands = (each for each in causes.changes if type(each.fact).__name__ == "CommandGiven")
     asked = (each for each in commands if not each.fact.line.removeprefix("instructor ").startswith(FAULTS))
-    return next((link_at(each, each.fact.describe()) for each in asked), None)
+    return next((_link_at(each, each.fact.describe()) for each in asked), None)
 
 
 def fault(causes: Causes) -> Link | None:
     """The command that stopped a process, or cut a machine's power or cable. For a process that was
     restarted, it is the command that had stopped it."""
     ended = causes.last(*ENDED)
-    if ended is None and (over := outage(causes)):
+    if ended is None and (over := _outage(causes)):
         ended = over[0]
-    return None if ended is None else act_behind(causes, ended)
+    return None if ended is None else _act_behind(causes, ended)
 
 
 def repair(causes: Causes) -> Link | None:
     """The command that started something again."""
-    over = outage(causes)
-    return None if over is None else act_behind(causes, over[1])
+    over = _outage(causes)
+    return None if over is None else _act_behind(causes, over[1])
 
 
-def end_before(evidence: Evidence, began: Change) -> Change | None:
+def _end_before(evidence: Evidence, began: Change) -> Change | None:
     """Return the change that had stopped the process or machine that started again."""
-    place = place_of(began)
+    place = _place_of(began)
     earlier = (each for each in reversed(evidence.of(*ENDED)) if each.number < began.number)
-    return next((each for each in earlier if place_of(each) == place), None)
+    return next((each for each in earlier if _place_of(each) == place), None)
 
 
-def place_of(change: Change) -> tuple[str, str]:
+def _place_of(change: Change) -> tuple[str, str]:
     """Return the machine and the process whose state changed; no process for the machine itself."""
     fact = change.fact
     return fact.machine, getattr(fact, "process", "")
 
 
-def act_behind(causes: Causes, change: Change) -> Link | None:
+def _act_behind(causes: Causes, change: Change) -> Link | None:
     """Return the command that caused a change of state."""
     act = Causes(causes.find, causes.evidence, change).last("CommandGiven")
-    return None if act is None else link_at(change, act.fact.describe())._replace(is_fixed=True)
+    return None if act is None else _link_at(change, act.fact.describe())._replace(is_fixed=True)
 
 
-def outage(causes: Causes) -> tuple[Change, Change] | None:
+def _outage(causes: Causes) -> tuple[Change, Change] | None:
     """Return the changes that stopped a program and started it again."""
-    began = causes.last(*BEGAN) or thawed_scheduler(causes)
-    ended = None if began is None else end_before(causes.evidence, began)
+    began = causes.last(*BEGAN) or _thawed_scheduler(causes)
+    ended = None if began is None else _end_before(causes.evidence, began)
     return None if began is None or ended is None else (ended, began)
 
 
-def thawed_scheduler(causes: Causes) -> Change | None:
+def _thawed_scheduler(causes: Causes) -> Change | None:
     """Return the change that resumed the scheduler between the creation of a pod and its binding. It is not
     a recorded cause, because the scheduler then reads messages that were sent while it was frozen."""
     created, chosen = causes.write("pods", "created"), causes.last("PodScheduledTo")
@@ -159,7 +161,7 @@ def thawed_scheduler(causes: Causes) -> Change | None:
     return next((each for each in thawed if created.number < each.number < chosen.number), None)
 
 
-def not_done(message: str, until: Change, ended: Change) -> Link:
+def _not_done(message: str, until: Change, ended: Change) -> Link:
     """Return a link for what did not happen up to another change, because `ended` had stopped a program."""
     return Link(f"{message}.", until.at - 1, ended, is_fixed=True)
 
@@ -176,11 +178,11 @@ def replicaset_scaled(causes: Causes) -> Link | None:
     app = app_of(plan.fact.key)
     if written.fact.verb == "created":
         pods = plural(written.fact.document["spec"]["replicas"], "pod")
-        return link_at(
+        return _link_at(
             written, f"The Deployment controller created a ReplicaSet for {app}, which asks for {pods}"
         )
     scaled = written.fact.what.removeprefix("scaled ")
-    return link_at(written, f"The Deployment controller scaled the ReplicaSet of {app} {scaled}")
+    return _link_at(written, f"The Deployment controller scaled the ReplicaSet of {app} {scaled}")
 
 
 def pod_created(causes: Causes) -> Link | None:
@@ -191,7 +193,7 @@ def pod_created(causes: Causes) -> Link | None:
         return None
     _, wanted, counted = plan.fact.compared[0]
     message = f"The ReplicaSet controller counted {counted} of {wanted} pods and created {key_of(created)}"
-    return link_at(created, message)
+    return _link_at(created, message)
 
 
 def pod_bound(causes: Causes) -> Link | None:
@@ -199,25 +201,25 @@ def pod_bound(causes: Causes) -> Link | None:
     bound = causes.write("pods", "bound to")
     if bound is None:
         return None
-    return link_at(bound, f"The scheduler {bound.fact.what.replace('bound', f'bound {key_of(bound)}', 1)}")
+    return _link_at(bound, f"The scheduler {bound.fact.what.replace('bound', f'bound {key_of(bound)}', 1)}")
 
 
 def pod_unbound(causes: Causes) -> Link | None:
     """No scheduler ran that could have assigned a node to a pod."""
-    created, over = causes.write("pods", "created"), outage(causes)
+    created, over = causes.write("pods", "created"), _outage(causes)
     if created is None or over is None:
         return None
-    return not_done(f"No scheduler chose a node for {key_of(created)}", over[1], over[0])
+    return _not_done(f"No scheduler chose a node for {key_of(created)}", over[1], over[0])
 
 
 def container_waited(causes: Causes) -> Link | None:
     """A kubelet could not start a container, because its runtime did not answer."""
-    bound, over = causes.write("pods", "bound to"), outage(causes)
+    bound, over = causes.write("pods", "bound to"), _outage(causes)
     if bound is None or over is None:
         return None
     node = over[0].fact.machine
     message = f"The kubelet of {node} asked the runtime to start {key_of(bound)} and got no answer"
-    return not_done(message, over[1], over[0])
+    return _not_done(message, over[1], over[0])
 
 
 def sandbox_created(causes: Causes) -> Link | None:
@@ -226,7 +228,7 @@ def sandbox_created(causes: Causes) -> Link | None:
     if created is None:
         return None
     node, pod = created.fact.node, created.fact.pod
-    return link_at(created, f"The kubelet of {node} saw the name of its node in {pod} and prepared the pod")
+    return _link_at(created, f"The kubelet of {node} saw the name of its node in {pod} and prepared the pod")
 
 
 def container_started(causes: Causes) -> Link | None:
@@ -235,7 +237,7 @@ def container_started(causes: Causes) -> Link | None:
     if started is None:
         return None
     node, pod = started.fact.node, started.fact.pod
-    return link_at(started, f"The runtime of {node} started the container of {pod}")
+    return _link_at(started, f"The runtime of {node} started the container of {pod}")
 
 
 def pod_marked(causes: Causes) -> Link | None:
@@ -244,8 +246,8 @@ def pod_marked(causes: Causes) -> Link | None:
     if marked is None:
         return None
     if marked.fact.verb == "deleted":
-        return link_at(marked, f"The API server removed {key_of(marked)} at once")
-    return link_at(marked, f"The API server marked {key_of(marked)} for deletion")
+        return _link_at(marked, f"The API server removed {key_of(marked)} at once")
+    return _link_at(marked, f"The API server marked {key_of(marked)} for deletion")
 
 
 def pod_stopped(causes: Causes) -> Link | None:
@@ -254,7 +256,7 @@ def pod_stopped(causes: Causes) -> Link | None:
     if removed is None:
         return None
     message = f"The kubelet of {removed.fact.node} stopped {removed.fact.pod}, and its address was gone"
-    return link_at(removed, message)
+    return _link_at(removed, message)
 
 
 # A worker that is not heard from
@@ -266,7 +268,7 @@ def node_silent(causes: Causes) -> Link | None:
     if silent is None:
         return None
     wait = silent.fact.grace // 1_000_000
-    return link_at(silent, f"The node controller heard nothing from {silent.fact.node} for {wait} s")
+    return _link_at(silent, f"The node controller heard nothing from {silent.fact.node} for {wait} s")
 
 
 def node_unknown(causes: Causes) -> Link | None:
@@ -275,7 +277,7 @@ def node_unknown(causes: Causes) -> Link | None:
     return (
         None
         if unknown is None
-        else link_at(unknown, f"The node controller marked {unknown.fact.name} as Unknown")
+        else _link_at(unknown, f"The node controller marked {unknown.fact.name} as Unknown")
     )
 
 
@@ -285,7 +287,7 @@ def node_tainted(causes: Causes) -> Link | None:
     if tainted is None:
         return None
     message = f"The node controller gave {tainted.fact.name} a taint that asks its pods to leave"
-    return link_at(tainted, message)
+    return _link_at(tainted, message)
 
 
 def pod_evicted(causes: Causes) -> Link | None:
@@ -296,7 +298,7 @@ def pod_evicted(causes: Causes) -> Link | None:
     wait = timer.fact.wait // 1_000_000
     node = marked.fact.document["spec"]["nodeName"]
     message = f"The taint eviction controller waited {wait} s and deleted the pod on {node}"
-    return link_at(marked, message)
+    return _link_at(marked, message)
 
 
 def pod_not_ready(causes: Causes) -> Link | None:
@@ -305,7 +307,7 @@ def pod_not_ready(causes: Causes) -> Link | None:
     if marked is None or marked.fact.by.startswith("system:node:"):
         return None
     node = marked.fact.document["spec"]["nodeName"]
-    return link_at(marked, f"The node controller marked {key_of(marked)} on {node} as not ready")
+    return _link_at(marked, f"The node controller marked {key_of(marked)} on {node} as not ready")
 
 
 # The path of a request
@@ -318,7 +320,9 @@ def endpoint_not_ready(causes: Causes) -> Link | None:
     if slice_ is None or plan is None:
         return None
     ready = slice_.fact.what.removesuffix(" ready")
-    return link_at(slice_, f"The EndpointSlice controller listed {ready} of {app_of(plan.fact.key)} as ready")
+    return _link_at(
+        slice_, f"The EndpointSlice controller listed {ready} of {app_of(plan.fact.key)} as ready"
+    )
 
 
 def endpoint_removed(causes: Causes) -> Link | None:
@@ -334,7 +338,7 @@ def endpoint_removed(causes: Causes) -> Link | None:
         if marked.number < slice_.number < failed.number:
             behind = Causes(causes.find, causes.evidence, slice_)
             if marked.number in behind.found:
-                return link_at(slice_, message)
+                return _link_at(slice_, message)
     return None
 
 
@@ -344,7 +348,7 @@ def rules_renewed(causes: Causes) -> Link | None:
     if synced is None:
         return None
     pods = plural(len(synced.fact.endpoints), f"{app_of(synced.fact.service)} pod")
-    return link_at(synced, f"kube-proxy on {synced.fact.node} wrote new rules, which lead to {pods}")
+    return _link_at(synced, f"kube-proxy on {synced.fact.node} wrote new rules, which lead to {pods}")
 
 
 def endpoint_kept(causes: Causes) -> Link | None:
@@ -353,7 +357,7 @@ def endpoint_kept(causes: Causes) -> Link | None:
     if failed is None or ended is None:
         return None
     message = f"No EndpointSlice controller took {failed.fact.at_pod} out of the list of addresses"
-    return not_done(message, failed, ended)
+    return _not_done(message, failed, ended)
 
 
 def rules_unchanged(causes: Causes) -> Link | None:
@@ -364,7 +368,7 @@ def rules_unchanged(causes: Causes) -> Link | None:
     message = (
         f"kube-proxy on {failed.fact.by} saw no change in the list and kept its rule for {failed.fact.at_pod}"
     )
-    return not_done(message, failed, ended)
+    return _not_done(message, failed, ended)
 
 
 def rules_kept(causes: Causes) -> Link | None:
@@ -384,7 +388,7 @@ def request_failed(causes: Causes) -> Link | None:
     failed = causes.last("RequestFailed")
     if failed is None:
         return None
-    return link_at(
+    return _link_at(
         failed, f"A request followed the rules of {failed.fact.by} to {failed.fact.at_pod} and failed"
     )
 
@@ -395,7 +399,7 @@ def request_failed(causes: Causes) -> Link | None:
 def leader_missed(causes: Causes) -> Link | None:
     """A member of etcd missed its leader's heartbeats."""
     lost = causes.last("LeaderLost")
-    return None if lost is None else link_at(lost, lost.fact.describe())
+    return None if lost is None else _link_at(lost, lost.fact.describe())
 
 
 def votes_asked(causes: Causes) -> Link | None:
@@ -404,7 +408,7 @@ def votes_asked(causes: Causes) -> Link | None:
     if asked is None:
         return None
     member, term = machine_of(asked.fact.member), asked.fact.term
-    return link_at(asked, f"etcd on {member} asked the others whether they would vote for it in term {term}")
+    return _link_at(asked, f"etcd on {member} asked the others whether they would vote for it in term {term}")
 
 
 def election_started(causes: Causes) -> Link | None:
@@ -413,7 +417,7 @@ def election_started(causes: Causes) -> Link | None:
     if stood is None:
         return None
     member, term = machine_of(stood.fact.member), stood.fact.term
-    return link_at(stood, f"etcd on {member} stood for election in term {term} and voted for itself")
+    return _link_at(stood, f"etcd on {member} stood for election in term {term} and voted for itself")
 
 
 def votes_given(causes: Causes) -> Link | None:
@@ -423,7 +427,7 @@ def votes_given(causes: Causes) -> Link | None:
         return None
     fact = elected.fact
     others = listed(machine_of(voter) for voter in fact.voters if voter != fact.member)
-    return link_at(elected, f"etcd on {others} voted for {machine_of(fact.member)}")
+    return _link_at(elected, f"etcd on {others} voted for {machine_of(fact.member)}")
 
 
 def leader_elected(causes: Causes) -> Link | None:
@@ -435,7 +439,7 @@ def leader_elected(causes: Causes) -> Link | None:
     message = (
         f"etcd on {machine_of(fact.member)} had {fact.votes} of {fact.members} votes and became the leader"
     )
-    return link_at(elected, message)
+    return _link_at(elected, message)
 
 
 def lease_unanswered(causes: Causes) -> Link | None:
@@ -444,7 +448,7 @@ def lease_unanswered(causes: Causes) -> Link | None:
     if lost is None or ended is None:
         return None
     program = lost.fact.leader.rpartition("/")[2]
-    return not_done(f"The {program} could not renew its Lease for 10 s", lost, ended)
+    return _not_done(f"The {program} could not renew its Lease for 10 s", lost, ended)
 
 
 def lease_lost(causes: Causes) -> Link | None:
@@ -453,7 +457,7 @@ def lease_lost(causes: Causes) -> Link | None:
     if lost is None:
         return None
     program = lost.fact.leader.rpartition("/")[2]
-    return link_at(lost, f"The {program} gave up the Lease and stopped acting")
+    return _link_at(lost, f"The {program} gave up the Lease and stopped acting")
 
 
 def lease_unrenewed(causes: Causes) -> Link | None:
@@ -476,7 +480,7 @@ def lease_taken(causes: Causes) -> Link | None:
     if taken is None:
         return None
     machine, _, program = taken.fact.leader.partition("/")
-    return link_at(taken, f"The {program} on {machine} took the Lease")
+    return _link_at(taken, f"The {program} on {machine} took the Lease")
 
 
 # Links that a lesson defines
@@ -494,17 +498,17 @@ class RecordedLink:
 
     def __call__(self, causes: Causes) -> Link | None:
         found = next(matching(causes.changes_of(self.fact), self.where), None)
-        return None if found is None else link_at(found, self.sentence(found).removesuffix("."))
+        return None if found is None else _link_at(found, self._sentence(found).removesuffix("."))
 
     def effects(self, evidence: Evidence) -> Iterator[Change]:
         """The recorded changes of this kind, oldest first."""
         return matching(evidence.of(self.fact), self.where)
 
-    def sentence(self, change: Change) -> str:
-        return FIELD.sub(lambda field: in_words(change, field[1]), self.message) or change.fact.describe()
+    def _sentence(self, change: Change) -> str:
+        return FIELD.sub(lambda field: _in_words(change, field[1]), self.message) or change.fact.describe()
 
 
-def in_words(change: Change, name: str) -> str:
+def _in_words(change: Change, name: str) -> str:
     """Return the text of a fact's field for a sentence. `key` is the namespace/name of a stored object."""
     if name == "key":
         return key_of(change)

@@ -94,7 +94,7 @@ def power_cut(evidence: Evidence, since: int, machine: str) -> PartState:
             continue
         if not is_learners(evidence, cut.at):
             problem = done_for_all(cut.at)
-        elif victims(evidence, machine, cut.at):
+        elif _victims(evidence, machine, cut.at):
             return done(cut.at, f"{machine} has no power.")
         else:
             first = next(change.at for change in learners_commands(evidence) if change.at > since)
@@ -185,9 +185,9 @@ def pods_replaced_elsewhere(evidence: Evidence, since: int, machine: str) -> Par
 def replaced(evidence: Evidence, machine: str, cut: int) -> tuple[dict[str, Row], list[Change]]:
     """Return the pods that the power cut ended, and for each a write that made a replacement ready; none
     before all of them have one."""
-    pods = victims(evidence, machine, cut)
+    pods = _victims(evidence, machine, cut)
     if not pods or not all(
-        pod["deleting"] and replacement_ready(evidence, key, pod, machine) for key, pod in pods.items()
+        pod["deleting"] and _replacement_ready(evidence, key, pod, machine) for key, pod in pods.items()
     ):
         return pods, []
     owners = {pod["owner"] for pod in pods.values()}
@@ -206,7 +206,7 @@ def replaced(evidence: Evidence, machine: str, cut: int) -> tuple[dict[str, Row]
     return pods, sorted(ready.values())[: len(pods)] if len(ready) >= len(pods) else []
 
 
-def victims(evidence: Evidence, machine: str, cut: int | None) -> dict[str, Row]:
+def _victims(evidence: Evidence, machine: str, cut: int | None) -> dict[str, Row]:
     """Map the key of each pod that was on the machine when its power was cut to {owner, deleting,
     marked_at}."""
     pods: dict[str, Row] = {}
@@ -227,7 +227,7 @@ def victims(evidence: Evidence, machine: str, cut: int | None) -> dict[str, Row]
     return {key: pod for key, pod in pods.items() if pod["owner"]}
 
 
-def replacement_ready(evidence: Evidence, key: str, pod: Row, machine: str) -> bool:
+def _replacement_ready(evidence: Evidence, key: str, pod: Row, machine: str) -> bool:
     """Whether the owner has a ready pod elsewhere that was created after this one was marked for deletion."""
     return any(
         row["owner"].endswith(f" {pod['owner']}")

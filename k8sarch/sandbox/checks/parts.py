@@ -66,10 +66,10 @@ class Part:
         """Return where the part stands. `since`: when the part before it was done."""
         state = CHECKS[self.check](evidence, since, **self.arguments)
         if self.instead and state.name not in (DONE, MISSED):
-            state = self.detour(evidence, since) or state
+            state = self._detour(evidence, since) or state
         return replace(state, message=self.message[state.name]) if state.name in self.message else state
 
-    def detour(self, evidence: Evidence, since: int) -> PartState | None:
+    def _detour(self, evidence: Evidence, since: int) -> PartState | None:
         """Return the state after the first command that made the part impossible, or None."""
         for change in learners_commands(evidence):
             line = typed_in(change.fact.line) or change.fact.line

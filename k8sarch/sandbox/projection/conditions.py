@@ -10,18 +10,18 @@ INTERESTING = ("node", "pod", "leader")
 Condition = Callable[[Projection, Change], bool]
 
 
-def event(projection: Projection, change: Change) -> bool:
+def _event(projection: Projection, change: Change) -> bool:
     """A node, a pod or a leader changed."""
     row = projection.tables["events"].get(str(change.number))
     return row is not None and row["kind"] in INTERESTING
 
 
-def cause(projection: Projection, change: Change) -> bool:
+def _cause(projection: Projection, change: Change) -> bool:
     """Anything but a routine change happened."""
     return not change.fact.routine
 
 
-def leader(projection: Projection, change: Change) -> bool:
+def _leader(projection: Projection, change: Change) -> bool:
     """A member of etcd was elected."""
     return type(change.fact).__name__ == "LeaderElected"
 
@@ -32,7 +32,7 @@ def ready(projection: Projection, change: Change) -> bool:
     return bool(metrics.get("desired")) and metrics.get("ready") == metrics["desired"]
 
 
-def not_ready(projection: Projection, change: Change) -> bool:
+def _not_ready(projection: Projection, change: Change) -> bool:
     """A node is not Ready any more."""
     row = projection.tables["events"].get(str(change.number))
     if row is None or row["kind"] != "node":
@@ -43,12 +43,12 @@ def not_ready(projection: Projection, change: Change) -> bool:
     )
 
 
-def pod(projection: Projection, change: Change) -> bool:
+def _pod(projection: Projection, change: Change) -> bool:
     """A pod was created."""
     return any(row["born"] == change.number for row in projection.tables["pods"].values())
 
 
-def quiet(projection: Projection, change: Change) -> bool:
+def _quiet(projection: Projection, change: Change) -> bool:
     """Nothing more will follow from earlier commands. The shop has all its pods, the cluster knows the true
     state of each machine, and no pod waits for its eviction or is being deleted on a reachable machine."""
     tables = projection.tables
@@ -75,11 +75,11 @@ def has_printed(projection: Projection, change: Change) -> bool:
 
 
 CONDITIONS: dict[str, Condition] = {
-    "event": event,
-    "cause": cause,
-    "leader": leader,
+    "event": _event,
+    "cause": _cause,
+    "leader": _leader,
     "ready": ready,
-    "not_ready": not_ready,
-    "pod": pod,
-    "quiet": quiet,
+    "not_ready": _not_ready,
+    "pod": _pod,
+    "quiet": _quiet,
 }

@@ -18,19 +18,19 @@ class KnownProjection(Projection):
     each machine has been running since its first start."""
 
     def fold(self, change: Change) -> None:
-        if is_known(change) or self.is_first_start(change):
+        if is_known(change) or self._is_first_start(change):
             super().fold(change)
         if type(change.fact).__name__ in ("LeaderElected", "LeadershipAcquired"):
-            self.depose_others(change)
+            self._depose_others(change)
 
-    def is_first_start(self, change: Change) -> bool:
+    def _is_first_start(self, change: Change) -> bool:
         """Whether a new machine starts."""
         return (
             type(change.fact).__name__ == "MachineCameUp"
             and not self.tables["machines"][change.fact.machine]["power"]
         )
 
-    def depose_others(self, change: Change) -> None:
+    def _depose_others(self, change: Change) -> None:
         """An earlier leader may not have heard of the new one, and nobody can ask it."""
         components = self.tables["components"]
         leader = getattr(change.fact, "member", "") or change.fact.leader

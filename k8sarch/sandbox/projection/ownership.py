@@ -46,16 +46,16 @@ class Graph:
 
     def put(self, resource: str, document: Document) -> bool:
         """Add a box for an object. Returns False if there was no room for it."""
-        reference = reference_of(resource, document)
+        reference = _reference_of(resource, document)
         if reference in self.boxes:
             return True
         if len(self.boxes) >= GRAPH_BOXES_MAX:
             self.left_out += 1
             return False
-        self.boxes[reference] = self.box(resource, document, reference)
+        self.boxes[reference] = self._box(resource, document, reference)
         return True
 
-    def box(self, resource: str, document: Document, reference: str) -> Box:
+    def _box(self, resource: str, document: Document, reference: str) -> Box:
         metadata = document["metadata"]
         pod = (
             self.tables["pods"].get(f"{metadata.get('namespace')}/{metadata['name']}")
@@ -66,18 +66,18 @@ class Graph:
             kind, shape = style_of(pod)
             message = f"{pod['app']}: {WORDS[state_of(pod)]}"
             return Box(
-                key_of(reference), pod["nickname"], message, reference, kind, side="centre", shape=shape
+                _key_of(reference), pod["nickname"], message, reference, kind, side="centre", shape=shape
             )
-        fact = f"{document.get('kind') or resource[:-1].capitalize()}{figures(document)}"
-        return Box(key_of(reference), metadata["name"], fact, reference, "object", side="centre")
+        fact = f"{document.get('kind') or resource[:-1].capitalize()}{_figures(document)}"
+        return Box(_key_of(reference), metadata["name"], fact, reference, "object", side="centre")
 
     def join(self, above: str, below: str, kind: str = "asks", message: str = "") -> None:
         """Add an arrow if both boxes are drawn."""
         if above in self.boxes and below in self.boxes and above != below:
-            self.lines[above, below] = Line(key_of(above), key_of(below), message, kind)
+            self.lines[above, below] = Line(_key_of(above), _key_of(below), message, kind)
 
 
-def reference_of(resource: str, document: Document) -> str:
+def _reference_of(resource: str, document: Document) -> str:
     """Return the reference of an object on the map: "pods/shop/web-x", "nodes/worker-1",
     "object/replicasets/shop/web-5cc"."""
     metadata = document["metadata"]
@@ -87,12 +87,12 @@ def reference_of(resource: str, document: Document) -> str:
     )
 
 
-def key_of(reference: str) -> str:
+def _key_of(reference: str) -> str:
     """Return a name that is valid in DOT, where a colon would be a port."""
     return "".join(sign if sign.isalnum() else "_" for sign in reference)
 
 
-def figures(document: Document) -> str:
+def _figures(document: Document) -> str:
     """Return how many replicas are ready and desired, if the object has replicas."""
     wanted, has = document.get("spec", {}).get("replicas"), document.get("status", {}).get("readyReplicas", 0)
     return f", {has} of {wanted} ready" if wanted is not None else ""
@@ -108,16 +108,16 @@ def ownership(view: ClusterView, tables: Mapping[str, Mapping[str, Any]], refere
         for owner in each["metadata"].get("ownerReferences", ()):
             below.setdefault(owner["uid"], []).append((resource, each))
     wanted = reference.replace("machines/", "nodes/", 1) if reference.startswith("machines/") else reference
-    asked = next((pair for pair in by_uid.values() if reference_of(*pair) == wanted), None)
+    asked = next((pair for pair in by_uid.values() if _reference_of(*pair) == wanted), None)
     if asked is None:
         raise NothingToDraw(_("No object in the cluster matches {reference}.").format(reference=reference))
     graph = Graph(tables)
     graph.put(*asked)
-    for root in roots(asked, by_uid):
-        grow(graph, root, below)
-    points(graph, asked, documents)
+    for root in _roots(asked, by_uid):
+        _grow(graph, root, below)
+    _points(graph, asked, documents)
     if asked[0] == "pods":
-        contain(graph, asked[1])
+        _contain(graph, asked[1])
     name = graph.boxes[wanted].name
     message = _("{count} objects; solid arrows mean “owns”, dashed “refers to”.").format(
         count=len(graph.boxes)
@@ -134,7 +134,7 @@ def ownership(view: ClusterView, tables: Mapping[str, Mapping[str, Any]], refere
     )
 
 
-def roots(
+def _roots(
     asked: tuple[str, Document], by_uid: Mapping[str, tuple[str, Document]]
 ) -> Iterable[tuple[str, Document]]:
     """Return the topmost owners, or the object itself if it has no owner."""
@@ -145,10 +145,10 @@ def roots(
     ]
     if not owners or asked[0] == "endpointslices":
         return [asked]
-    return [root for owner in owners for root in roots(owner, by_uid)]
+    return [root for owner in owners for root in _roots(owner, by_uid)]
 
 
-def grow(graph: Graph, top: tuple[str, Document], below: Mapping[str, list[tuple[str, Document]]]) -> None:
+def _grow(graph: Graph, top: tuple[str, Document], below: Mapping[str, list[tuple[str, Document]]]) -> None:
     """Add everything that `top` owns, level by level."""
     level = [top] if graph.put(*top) else []
     while level:
@@ -158,16 +158,16 @@ def grow(graph: Graph, top: tuple[str, Document], below: Mapping[str, list[tuple
                 below.get(document["metadata"]["uid"], ()), key=lambda pair: pair[1]["metadata"]["name"]
             ):
                 if graph.put(*owned):
-                    graph.join(reference_of(resource, document), reference_of(*owned))
+                    graph.join(_reference_of(resource, document), _reference_of(*owned))
                     following.append(owned)
         level = following
 
 
-def points(graph: Graph, asked: tuple[str, Document], documents: Mapping[str, list[Document]]) -> None:
+def _points(graph: Graph, asked: tuple[str, Document], documents: Mapping[str, list[Document]]) -> None:
     """Add what the object refers to without owning it, and what refers to it."""
     resource, document = asked
     metadata = document["metadata"]
-    reference = reference_of(*asked)
+    reference = _reference_of(*asked)
     if resource == "services":
         for slice_ in documents["endpointslices"]:
             labels = slice_["metadata"].get("labels", {})
@@ -177,34 +177,34 @@ def points(graph: Graph, asked: tuple[str, Document], documents: Mapping[str, li
             ):
                 continue
             if graph.put("endpointslices", slice_):
-                graph.join(reference, reference_of("endpointslices", slice_))
-                point_to_pods(graph, slice_, documents["pods"])
+                graph.join(reference, _reference_of("endpointslices", slice_))
+                _point_to_pods(graph, slice_, documents["pods"])
     elif resource == "endpointslices":
-        point_to_pods(graph, document, documents["pods"])
+        _point_to_pods(graph, document, documents["pods"])
     for pod in documents["pods"]:
         on = pod["spec"].get("nodeName")
         if resource == "nodes" and on == metadata["name"] and graph.put("pods", pod):
-            graph.join(reference, reference_of("pods", pod), "watches")
+            graph.join(reference, _reference_of("pods", pod), "watches")
     if resource == "pods":
         for node in documents["nodes"]:
             if node["metadata"]["name"] == document["spec"].get("nodeName") and graph.put("nodes", node):
-                graph.join(reference_of("nodes", node), reference, "watches", _("runs it"))
+                graph.join(_reference_of("nodes", node), reference, "watches", _("runs it"))
 
 
-def point_to_pods(graph: Graph, slice_: Document, pods: list[Document]) -> None:
+def _point_to_pods(graph: Graph, slice_: Document, pods: list[Document]) -> None:
     """Add the pods behind the endpoints of a slice."""
     named = {each.get("targetRef", {}).get("uid") for each in slice_.get("endpoints") or ()}
     for pod in pods:
         if pod["metadata"]["uid"] in named and graph.put("pods", pod):
-            graph.join(reference_of("endpointslices", slice_), reference_of("pods", pod), "watches")
+            graph.join(_reference_of("endpointslices", slice_), _reference_of("pods", pod), "watches")
 
 
-def contain(graph: Graph, pod: Document) -> None:
+def _contain(graph: Graph, pod: Document) -> None:
     """Add the containers of a pod, each with its image."""
-    above = reference_of("pods", pod)
+    above = _reference_of("pods", pod)
     for container in pod["spec"].get("containers", ()):
         name = f"{above}/{container['name']}"
         graph.boxes[name] = Box(
-            key_of(name), container["name"], container["image"], "", "component", side="centre"
+            _key_of(name), container["name"], container["image"], "", "component", side="centre"
         )
         graph.join(above, name)

@@ -35,21 +35,21 @@ def prepared_of(projection: Projection, cluster: Cluster, lines: list[str]) -> t
     }
     if not wanted:
         return ()
-    affected = affected_workers(tables["machines"], lines)
+    affected = _affected_workers(tables["machines"], lines)
     found: list[tuple[str, Any]] = []
     if affected:
-        at_work = {app: nodes_of(tables["pods"], app) for app in wanted}
+        at_work = {app: _nodes_of(tables["pods"], app) for app in wanted}
         found.append((INSIDE, [app for app, nodes in at_work.items() if nodes and nodes <= affected]))
         if idle := [app for app, nodes in at_work.items() if not nodes]:
             found.append((IDLE, idle))
-        waits = tolerations(cluster)
+        waits = _tolerations(cluster)
         if waits:
-            found.append((TOLERATIONS, [shortest(waits), longest(waits)]))
+            found.append((TOLERATIONS, [_shortest(waits), _longest(waits)]))
     found.append((REPLICAS, [[app, count] for app, count in wanted.items()]))
     return tuple(found)
 
 
-def affected_workers(machines: dict[str, dict[str, Any]], lines: list[str]) -> set[str]:
+def _affected_workers(machines: dict[str, dict[str, Any]], lines: list[str]) -> set[str]:
     """Return the workers that the commands affect."""
     named = set()
     for line in lines:
@@ -60,7 +60,7 @@ def affected_workers(machines: dict[str, dict[str, Any]], lines: list[str]) -> s
     return {name for name in named if machines.get(name, {}).get("role") == "worker"}
 
 
-def nodes_of(pods: dict[str, dict[str, Any]], app: str) -> set[str]:
+def _nodes_of(pods: dict[str, dict[str, Any]], app: str) -> set[str]:
     """Return the nodes of the app's ready pods."""
     return {
         row["node"]
@@ -69,7 +69,7 @@ def nodes_of(pods: dict[str, dict[str, Any]], app: str) -> set[str]:
     }
 
 
-def tolerations(cluster: Cluster) -> list[int | None]:
+def _tolerations(cluster: Cluster) -> list[int | None]:
     """Return for how many seconds each remaining pod of the shop tolerates an unreachable node; None:
     unlimited."""
     found: list[int | None] = []
@@ -80,11 +80,11 @@ def tolerations(cluster: Cluster) -> list[int | None]:
     return found
 
 
-def shortest(waits: list[int | None]) -> int | None:
+def _shortest(waits: list[int | None]) -> int | None:
     """Return the minimum; None only if all are unlimited."""
     return min((wait for wait in waits if wait is not None), default=None)
 
 
-def longest(waits: list[int | None]) -> int | None:
+def _longest(waits: list[int | None]) -> int | None:
     """Return the maximum; None if one is unlimited."""
     return None if None in waits else max(wait for wait in waits if wait is not None)

@@ -33,23 +33,23 @@ HEAD, COMPONENT_HEIGHT, STRIP_HEIGHT = 30, 40, 56
 
 def moment_drawing(tables: Tables, now: int, name: str) -> Drawing:
     """Draw the cluster at `now` (microseconds)."""
-    control = [each for each, row in in_order(tables["machines"]) if row["role"] == "control-plane"]
-    workers = [each for each, row in in_order(tables["machines"]) if row["role"] == "worker"]
-    boxes = [*control_plane(tables, now, control)]
+    control = [each for each, row in _in_order(tables["machines"]) if row["role"] == "control-plane"]
+    workers = [each for each, row in _in_order(tables["machines"]) if row["role"] == "worker"]
+    boxes = [*_control_plane(tables, now, control)]
     top = CONTROL_HEIGHT + 2 * GAP
-    boxes += rectangle("bus", _("requests and watch events"), "", "span", 0, top, WIDTH, 20)
+    boxes += _rectangle("bus", _("requests and watch events"), "", "span", 0, top, WIDTH, 20)
     top += 20 + 2 * GAP
     for start in range(0, len(workers), WORKERS_A_ROW):
         row = workers[start : start + WORKERS_A_ROW]
-        height = max(worker_height(tables, each) for each in row)
+        height = max(_worker_height(tables, each) for each in row)
         width = (WIDTH - GAP * (WORKERS_A_ROW - 1)) // WORKERS_A_ROW
         for place, each in enumerate(row):
-            boxes += worker(tables, now, each, place * (width + GAP), top, width, height)
+            boxes += _worker(tables, now, each, place * (width + GAP), top, width, height)
         top += height + GAP
-    waiting = [pod for _key, pod in in_order(tables["pods"]) if not pod["node"]]
+    waiting = [pod for _key, pod in _in_order(tables["pods"]) if not pod["node"]]
     if waiting:
         message = ", ".join(pod["nickname"] for pod in waiting[:30])
-        boxes += rectangle(
+        boxes += _rectangle(
             "tray",
             _("no node yet: {count}").format(count=len(waiting)),
             message,
@@ -60,10 +60,10 @@ def moment_drawing(tables: Tables, now: int, name: str) -> Drawing:
             44,
         )
     title = _("{name} at {seconds} s").format(name=name, seconds=f"{now / 1e6:.1f}")
-    return Drawing(title, summary_of(tables), tuple(boxes), placed=True)
+    return Drawing(title, _summary_of(tables), tuple(boxes), placed=True)
 
 
-def summary_of(tables: Tables) -> str:
+def _summary_of(tables: Tables) -> str:
     """Summarize the instant: how the shop fares, and which machines have a problem."""
     metrics = next(iter(tables["metrics"].values()), None)
     sentences = []
@@ -79,8 +79,8 @@ def summary_of(tables: Tables) -> str:
             if metrics["writable"]
             else _("The control plane is not writable.")
         )
-    for name, row in in_order(tables["machines"]):
-        word = machine_word(tables, name, row)
+    for name, row in _in_order(tables["machines"]):
+        word = _machine_word(tables, name, row)
         if row["role"] != "outside" and word not in ("Ready", "runs"):
             believed = tables["nodes"].get(name, {}).get("ready")
             sentences.append(
@@ -93,38 +93,38 @@ def summary_of(tables: Tables) -> str:
     return " ".join(sentences)
 
 
-def control_plane(tables: Tables, now: int, names: list[str]) -> Iterator[Box]:
+def _control_plane(tables: Tables, now: int, names: list[str]) -> Iterator[Box]:
     """Draw the control plane machines side by side, each with its four components."""
     width = (WIDTH - GAP * (len(names) - 1)) // max(len(names), 1)
     each = (width - 3 * GAP) // 2
     for place, name in enumerate(names):
         left = place * (width + GAP)
-        yield from machine(tables, name, left, 0, width, CONTROL_HEIGHT)
+        yield from _machine(tables, name, left, 0, width, CONTROL_HEIGHT)
         for number, (program, called) in enumerate(PROGRAMS.items()):
             across, down = left + GAP + number % 2 * (each + GAP), HEAD + number // 2 * (COMPONENT_HEIGHT + 8)
-            yield from component(tables, now, f"{name}/{program}", called, across, down, each)
+            yield from _component(tables, now, f"{name}/{program}", called, across, down, each)
 
 
-def worker(
+def _worker(
     tables: Tables, now: int, name: str, left: int, top: int, width: int, height: int
 ) -> Iterator[Box]:
     """Draw a worker: its programs, what the cluster believes if that is wrong, and its pods."""
-    yield from machine(tables, name, left, top, width, height)
+    yield from _machine(tables, name, left, top, width, height)
     across = left + 5
     for program, room in NODE_PROGRAMS.items():
         wide = (width - 20) * room // sum(NODE_PROGRAMS.values())
-        yield from component(tables, now, f"{name}/{program}", program, across, top + HEAD, wide)
+        yield from _component(tables, now, f"{name}/{program}", program, across, top + HEAD, wide)
         across += wide + 5
     down = top + HEAD + COMPONENT_HEIGHT + 6
     node = tables["nodes"].get(name)
-    if node is not None and (node["ready"] != "True" or is_lost(tables["machines"][name])):
+    if node is not None and (node["ready"] != "True" or _is_lost(tables["machines"][name])):
         message = ", ".join(sorted({taint.partition(":")[2] for taint in node["taints"]}))
         believes = _("believed Ready={ready}").format(ready=node["ready"])
-        yield from rectangle(
+        yield from _rectangle(
             f"belief-{name}", believes, message, "unknown", left + 6, down, width - 12, STRIP_HEIGHT - 12
         )
     down += STRIP_HEIGHT
-    for place, box in enumerate(pod_boxes(tables, name)):
+    for place, box in enumerate(_pod_boxes(tables, name)):
         across = left + width // 2 + (place % PODS_A_ROW - 1) * (POD[0] + 2)
         middle = down + POD[1] // 2 + place // PODS_A_ROW * POD_PITCH
         yield Box(
@@ -140,9 +140,9 @@ def worker(
         )
 
 
-def pod_boxes(tables: Tables, node: str) -> list[Box]:
+def _pod_boxes(tables: Tables, node: str) -> list[Box]:
     """Return a box for each pod, or for each application and state if there are too many."""
-    pods = [pod for _key, pod in in_order(tables["pods"]) if pod["node"] == node]
+    pods = [pod for _key, pod in _in_order(tables["pods"]) if pod["node"] == node]
     if len(pods) <= PODS_A_ROW * POD_ROWS_MAX:
         return [
             Box("", pod["nickname"], WORDS[state_of(pod)], kind=kind, shape=shape)
@@ -156,20 +156,20 @@ def pod_boxes(tables: Tables, node: str) -> list[Box]:
     ]
 
 
-def worker_height(tables: Tables, name: str) -> int:
-    rows = max(-(-len(pod_boxes(tables, name)) // PODS_A_ROW), 1)
+def _worker_height(tables: Tables, name: str) -> int:
+    rows = max(-(-len(_pod_boxes(tables, name)) // PODS_A_ROW), 1)
     return HEAD + COMPONENT_HEIGHT + 6 + STRIP_HEIGHT + rows * POD_PITCH
 
 
-def machine(tables: Tables, name: str, left: int, top: int, width: int, height: int) -> Iterator[Box]:
+def _machine(tables: Tables, name: str, left: int, top: int, width: int, height: int) -> Iterator[Box]:
     """Draw the frame of a machine with its name and state."""
     row = tables["machines"][name]
-    word = machine_word(tables, name, row)
-    kind = "machine-lost" if is_lost(row) else "machine"
-    yield from rectangle(f"machine-{name}", f"{name}    {word}", "", kind, left, top, width, height)
+    word = _machine_word(tables, name, row)
+    kind = "machine-lost" if _is_lost(row) else "machine"
+    yield from _rectangle(f"machine-{name}", f"{name}    {word}", "", kind, left, top, width, height)
 
 
-def component(
+def _component(
     tables: Tables, now: int, key: str, called: str, left: int, top: int, width: int
 ) -> Iterator[Box]:
     """Draw a process: working, standing by, or stopped."""
@@ -177,12 +177,12 @@ def component(
     if row is None:
         return
     works = row["running"] and tables["machines"][row["machine"]]["power"]
-    word = ("frozen" if row["frozen"] else fact_of(tables, now, row)) if works else _("stopped")
+    word = ("frozen" if row["frozen"] else _fact_of(tables, now, row)) if works else _("stopped")
     kind = "stopped" if not works else "standby" if row["word"] == "stands by" else "component"
-    yield from rectangle(f"component-{key}", called, word, kind, left, top, width, COMPONENT_HEIGHT)
+    yield from _rectangle(f"component-{key}", called, word, kind, left, top, width, COMPONENT_HEIGHT)
 
 
-def fact_of(tables: Tables, now: int, row: Mapping[str, Any]) -> str:
+def _fact_of(tables: Tables, now: int, row: Mapping[str, Any]) -> str:
     """Return the text that the map shows below a component's name."""
     node = tables["nodes"].get(row["machine"])
     if row["program"] == "kubelet" and node is not None and node.get("renewed"):
@@ -197,7 +197,7 @@ def fact_of(tables: Tables, now: int, row: Mapping[str, Any]) -> str:
     return row["word"] or _("works")
 
 
-def rectangle(
+def _rectangle(
     key: str, name: str, fact: str, kind: str, left: int, top: int, width: int, height: int
 ) -> Iterator[Box]:
     """A box by its upper left corner."""
@@ -205,7 +205,7 @@ def rectangle(
     yield Box(safe, name, fact, "", kind, (width, height), (left + width // 2, top + height // 2))
 
 
-def machine_word(tables: Tables, name: str, row: Mapping[str, Any]) -> str:
+def _machine_word(tables: Tables, name: str, row: Mapping[str, Any]) -> str:
     """Return the true state of a machine, in the words of the map."""
     if not row["power"]:
         return "no power"
@@ -217,11 +217,11 @@ def machine_word(tables: Tables, name: str, row: Mapping[str, Any]) -> str:
     return {"True": "Ready", "False": "NotReady"}.get(node["ready"], "Unknown")
 
 
-def is_lost(row: Mapping[str, Any]) -> bool:
+def _is_lost(row: Mapping[str, Any]) -> bool:
     """Whether the machine has no power or no network."""
     return not row["power"] or not row["cable"]
 
 
-def in_order(rows: Mapping[str, Any]) -> list[tuple[str, Any]]:
+def _in_order(rows: Mapping[str, Any]) -> list[tuple[str, Any]]:
     """Sort in natural order: worker-2 before worker-10."""
     return sorted(rows.items(), key=lambda item: (len(item[0]), item[0]))

@@ -57,18 +57,18 @@ class Tally:
         name = type(fact).__name__
         if name in OBJECTS:
             if fact.resource == "pods":
-                self.pod(fact)
+                self._pod(fact)
             elif fact.resource != "deployments":
                 return None
         elif name == "RequestRefused":
             self.refused += self.stood is not None
         elif name in STOPS:
-            self.containers_stopped(fact, tables)
+            self._containers_stopped(fact, tables)
         else:
             return None
-        return self.row(change.at, tables)
+        return self._row(change.at, tables)
 
-    def pod(self, fact: ObjectStored) -> None:
+    def _pod(self, fact: ObjectStored) -> None:
         """Count a write of a pod object."""
         key = f"{fact.namespace}/{fact.name}"
         if fact.verb == "deleted":
@@ -79,16 +79,16 @@ class Tally:
             is_ready = condition_status(fact.document, "Ready") == "True"
             (self.reported_ready.add if is_ready else self.reported_ready.discard)(key)
 
-    def containers_stopped(self, fact: Fact, tables: Tables) -> None:
+    def _containers_stopped(self, fact: Fact, tables: Tables) -> None:
         """Containers stopped. Those that start again have to become ready first."""
         if isinstance(fact, ContainerStopped):
             self.reported_ready.discard(fact.pod)
         elif isinstance(fact, MachineWentDown | MachineRemoved):
             self.reported_ready -= {key for key, pod in tables["pods"].items() if pod["node"] == fact.machine}
 
-    def row(self, at: int, tables: Tables) -> dict[str, Any]:
+    def _row(self, at: int, tables: Tables) -> dict[str, Any]:
         up = sum(
-            1 for key, pod in tables["pods"].items() if key.startswith(SHOP) and self.is_up(key, pod, tables)
+            1 for key, pod in tables["pods"].items() if key.startswith(SHOP) and self._is_up(key, pod, tables)
         )
         desired = tables["metrics"].get("shop", {}).get("desired", 0)
         if self.stood is None and 0 < desired <= up:
@@ -107,7 +107,7 @@ class Tally:
             "refused": self.refused,
         }
 
-    def is_up(self, key: str, pod: dict[str, Any], tables: Tables) -> bool:
+    def _is_up(self, key: str, pod: dict[str, Any], tables: Tables) -> bool:
         """Whether the pod belongs to a Deployment and really works."""
         machine = tables["machines"].get(pod["node"])
         return (

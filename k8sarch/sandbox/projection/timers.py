@@ -37,7 +37,7 @@ class Candidate:
         self.first = min(members, key=lambda timer: (timer.due, timer.key))
 
     def row(self, projection: Projection) -> Row:
-        row = row_of(projection, self.first, self.is_tied)
+        row = _row_of(projection, self.first, self.is_tied)
         if len(self.members) > 1:
             row.update(text=f"{row['text']}, +{len(self.members) - 1}", members=len(self.members))
         return row
@@ -76,7 +76,7 @@ class Timers:
         if cluster is not self.cluster or cluster.now < self.at:
             self.cluster, self.seen, self.ended, self.acts = cluster, {}, {}, {}
         self.at = cluster.now
-        wanted = self.folded(cluster, projection, hides)
+        wanted = self._folded(cluster, projection, hides)
         patch: Patch = [["timers", key, None] for key in self.rows if key not in wanted]
         for key, row in wanted.items():
             known = self.rows.get(key)
@@ -88,13 +88,13 @@ class Timers:
         self.rows = wanted
         return patch
 
-    def folded(self, cluster: Cluster, projection: Projection, hides: bool) -> dict[str, Row]:
+    def _folded(self, cluster: Cluster, projection: Projection, hides: bool) -> dict[str, Row]:
         """Return the rows by key: those tied to a command first, then by time. The others are one number."""
         if self.watcher is None or self.watcher.cluster is not cluster:
             self.watcher = TimerWatcher(cluster)
         timers, count = self.watcher.collect()
         if hides:
-            timers = [known for timer in timers if (known := as_known(timer, projection)) is not None]
+            timers = [known for timer in timers if (known := _as_known(timer, projection)) is not None]
             count = len(timers)
         single = {}
         groups: dict[tuple[str, str], list[Timer]] = {}
@@ -103,7 +103,7 @@ class Timers:
                 single[timer.key] = timer
             else:
                 groups.setdefault((timer.what, timer.waits_on), []).append(timer)
-        self.note_ended(cluster, single)
+        self._note_ended(cluster, single)
         found = [
             Candidate(timer.key, [timer], self.is_tied(timer))
             for timer in [*self.ended.values(), *single.values()]
@@ -116,7 +116,7 @@ class Timers:
         kept["routine"] = {"count": count - sum(row.get("members", 1) for row in kept.values())}
         return kept
 
-    def note_ended(self, cluster: Cluster, single: dict[str, Timer]) -> None:
+    def _note_ended(self, cluster: Cluster, single: dict[str, Timer]) -> None:
         """Keep timers that have run out since the last update, until something follows from them."""
         now, followers = cluster.now, Followers(cluster)
         for key, timer in self.seen.items():
@@ -134,9 +134,9 @@ class Timers:
 
     def is_tied(self, timer: Timer) -> bool:
         """Whether the timer is tied to a command of the learner."""
-        return timer.is_touched or (timer.kind == "wait" and any(map(self.reaches_act, timer.because)))
+        return timer.is_touched or (timer.kind == "wait" and any(map(self._reaches_act, timer.because)))
 
-    def reaches_act(self, number: int) -> bool:
+    def _reaches_act(self, number: int) -> bool:
         """Whether a command of the learner is among the causes of the change. The result is remembered, so
         each change is checked once."""
         assert self.cluster is not None, "look() sets the cluster"
@@ -161,7 +161,7 @@ class Timers:
         return known[number]
 
 
-def as_known(timer: Timer, projection: Projection) -> Timer | None:
+def _as_known(timer: Timer, projection: Projection) -> Timer | None:
     """Return a timer as the cluster knows it, or None. It knows those of controllers about nodes and pods,
     without their causes."""
     machine = projection.tables["machines"].get(timer.owner.partition("/")[0], {"role": ""})
@@ -202,15 +202,15 @@ class Followers:
 
 def routine_rows(cluster: Cluster, projection: Projection) -> list[dict[str, Any]]:
     """Return the routine timers, soonest first."""
-    rows = [row_of(projection, timer, False) for timer in timers_of(cluster) if timer.kind == "routine"]
+    rows = [_row_of(projection, timer, False) for timer in timers_of(cluster) if timer.kind == "routine"]
     return sorted(rows, key=lambda row: (row["due"], row["owner"], row["text"]))
 
 
-def row_of(projection: Projection, timer: Timer, is_tied: bool) -> Row:
+def _row_of(projection: Projection, timer: Timer, is_tied: bool) -> Row:
     """Return a timer as the page shows it, with pods by their nicknames."""
     return {
         "owner": timer.owner,
-        "text": projection.called(text_of(timer)),
+        "text": projection.called(_text_of(timer)),
         "armed": timer.since,
         "due": timer.due,
         "then": projection.called(timer.then),
@@ -221,7 +221,7 @@ def row_of(projection: Projection, timer: Timer, is_tied: bool) -> Row:
     }
 
 
-def text_of(timer: Timer) -> str:
+def _text_of(timer: Timer) -> str:
     """Return the name of the timer and of its owner."""
     if not timer.owner or timer.about.startswith(("pods/", "nodes/")):
         return timer.what

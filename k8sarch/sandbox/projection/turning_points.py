@@ -86,13 +86,13 @@ def stop_at(point: Row, named: tuple[Named, ...]) -> Named | None:
         (
             each
             for each in named
-            if each.event == point["event"] and fnmatchcase(point["of"], each.of) and is_after(point, each)
+            if each.event == point["event"] and fnmatchcase(point["of"], each.of) and _is_after(point, each)
         ),
         None,
     )
 
 
-def is_after(point: Row, named: Named) -> bool:
+def _is_after(point: Row, named: Named) -> bool:
     """Whether the last command before a row, or the row itself, has the words that the lesson names."""
     return set(named.command.split()) <= set(point["line"].split())
 
@@ -125,7 +125,7 @@ def timed(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, Row]:
         }
         for number, row in commands.items()
         for each in named
-        if each.event == TIME and is_after(row, each)
+        if each.event == TIME and _is_after(row, each)
         for at in (row["at"] + each.seconds * 1_000_000,)
         if not any(row["at"] < repair <= at for repair in repairs)
     }
@@ -186,14 +186,14 @@ class TurningPoints:
             return
         self.now = change.at
         if self.command in change.because:
-            self.follow_command(change)
+            self._follow_command(change)
         finder = FINDERS.get(type(fact).__name__)
-        found = (finder and finder(self, fact)) or self.shop_complete()
+        found = (finder and finder(self, fact)) or self._shop_complete()
         if self.begun is not None and found is not None and (found.event, found.once) not in self.seen:
             self.seen.add((found.event, found.once))
             self.add(change, found)
 
-    def follow_command(self, change: Change) -> None:
+    def _follow_command(self, change: Change) -> None:
         """Forget the last command if it failed at once and changed nothing. A command for a container may
         have changed something there, whatever its exit code."""
         fact = change.fact
@@ -229,11 +229,11 @@ class TurningPoints:
         if len(self.rows) > KEPT:
             del self.rows[next(iter(self.rows))]
 
-    def called(self, key: str) -> str:
+    def _called(self, key: str) -> str:
         """Return the nickname of a pod, or its name."""
         return self.tables["pods"].get(key, {}).get("nickname") or key.partition("/")[2]
 
-    def leading(self, program: str) -> str:
+    def _leading(self, program: str) -> str:
         """Return a reference to the scheduler or controller-manager that leads, or ""."""
         for key, row in self.tables["components"].items():
             if row["program"] == program and row["leads"]:
@@ -242,26 +242,26 @@ class TurningPoints:
 
     # The visitors of the shop
 
-    def request_failed(self, fact: RequestFailed) -> Found:
+    def _request_failed(self, fact: RequestFailed) -> Found:
         self.is_failing = True
         of = f"pods/{fact.at_pod}" if fact.at_pod else ""
         if fact.entry and not fact.by:  # the request reached no node
             of = f"machines/{fact.entry}"
         return Found("request_failed", of, "A request gets no answer.")
 
-    def request_answered(self, fact: RequestAnswered) -> Found | None:
+    def _request_answered(self, fact: RequestAnswered) -> Found | None:
         if fact.routine:
             return None
         return Found("request_slow", "", f"A visitor waited {fact.latency // 1_000} ms for a page.")
 
-    def errors_over(self, fact: Fact) -> Found | None:
+    def _errors_over(self, fact: Fact) -> Found | None:
         """The rules of a node have changed, and no longer lead to pods that cannot answer."""
-        if not self.is_failing or self.has_stale_rules():
+        if not self.is_failing or self._has_stale_rules():
             return None
         self.is_failing = False
         return Found("errors_over", "", "Requests go only to living pods again.")
 
-    def has_stale_rules(self) -> bool:
+    def _has_stale_rules(self) -> bool:
         """Whether the rules of a node that can be reached lead nowhere, or to a pod that cannot answer."""
         machines, pods, proxies = (self.tables[name] for name in ("machines", "pods", "proxies"))
         reached = {name for name, row in machines.items() if row["power"] and row["cable"]}
@@ -275,7 +275,7 @@ class TurningPoints:
         ]
         return any(not addresses or not addresses <= answering for addresses in rules)
 
-    def shop_complete(self) -> Found | None:
+    def _shop_complete(self) -> Found | None:
         """All pods of the shop are ready, and some were not before this change."""
         was_short, run = self.is_short, self.tables["tally"].get("run")
         self.is_short = run is not None and run["below_since"] is not None
@@ -287,21 +287,21 @@ class TurningPoints:
         )
         return Found("shop_complete", newest[1], "All pods of the shop are ready.")
 
-    def entry_left(self, fact: EntryLeft) -> Found:
+    def _entry_left(self, fact: EntryLeft) -> Found:
         message = f"The load balancer sends no more visitors to {fact.machine}."
         return Found("entry_left", f"machines/{fact.machine}", message, fact.machine)
 
     # Objects in the API server
 
-    def stored(self, fact: ObjectStored) -> Found | None:
+    def _stored(self, fact: ObjectStored) -> Found | None:
         finder = STORED.get(fact.resource)
         return None if finder is None else finder(self, fact)
 
-    def node_silent(self, fact: NodeSilent) -> None:
+    def _node_silent(self, fact: NodeSilent) -> None:
         """The node controller marks the node as Unknown next."""
         self.silences[fact.node] = fact.grace
 
-    def node_stored(self, fact: ObjectStored) -> Found | None:
+    def _node_stored(self, fact: ObjectStored) -> Found | None:
         node, what = fact.name, fact.what
         if "Ready is Unknown" in what:
             message = f"Last sign of life {self.silences[node] // 1_000_000} s ago: {node} is now Unknown."
@@ -314,17 +314,17 @@ class TurningPoints:
             )
         return None
 
-    def eviction_scheduled(self, fact: EvictionScheduled) -> None:
+    def _eviction_scheduled(self, fact: EvictionScheduled) -> None:
         self.evictions[fact.pod] = fact
 
-    def eviction_cancelled(self, fact: EvictionCancelled) -> None:
+    def _eviction_cancelled(self, fact: EvictionCancelled) -> None:
         self.evictions.pop(fact.pod, None)
 
-    def pod_stored(self, fact: ObjectStored) -> Found | None:
+    def _pod_stored(self, fact: ObjectStored) -> Found | None:
         key = f"{fact.namespace}/{fact.name}"
-        node, pod = fact.document.get("spec", {}).get("nodeName", ""), self.called(key)
+        node, pod = fact.document.get("spec", {}).get("nodeName", ""), self._called(key)
         if fact.verb == "created":
-            return Found("pod_created", self.leading("controller-manager"), f"A new pod is created: {pod}.")
+            return Found("pod_created", self._leading("controller-manager"), f"A new pod is created: {pod}.")
         if fact.verb == "deleted":
             return Found("pod_removed", f"machines/{node}" if node else "", "The old pod leaves the list.")
         if "marked for deletion" in fact.what:
@@ -341,37 +341,37 @@ class TurningPoints:
             return Found("pod_bound", f"pods/{key}", f"The scheduler chooses {node} for {pod}.")
         return None
 
-    def replicaset_stored(self, fact: ObjectStored) -> Found | None:
+    def _replicaset_stored(self, fact: ObjectStored) -> Found | None:
         if fact.verb != "created" and "scaled" not in fact.what:
             return None
         message = "The ReplicaSet asks for another number of pods."
-        return Found("replicaset_scaled", self.leading("controller-manager"), message)
+        return Found("replicaset_scaled", self._leading("controller-manager"), message)
 
-    def deployment_stored(self, fact: ObjectStored) -> Found | None:
+    def _deployment_stored(self, fact: ObjectStored) -> Found | None:
         progress = find_condition(fact.document, "Progressing")
         if progress is None or progress.get("reason") != "ProgressDeadlineExceeded":
             return None
         message = f"The rollout of {fact.name} has made no progress for too long."
-        return Found("rollout_stuck", self.leading("controller-manager"), message, fact.name)
+        return Found("rollout_stuck", self._leading("controller-manager"), message, fact.name)
 
-    def job_stored(self, fact: ObjectStored) -> Found | None:
+    def _job_stored(self, fact: ObjectStored) -> Found | None:
         for condition, message in (("Complete", "has done its work"), ("Failed", "has failed for good")):
             if fact.verb != "deleted" and condition_status(fact.document, condition) == "True":
                 message = f"The Job {fact.name} {message}."
-                return Found("job_finished", self.leading("controller-manager"), message, fact.name)
+                return Found("job_finished", self._leading("controller-manager"), message, fact.name)
         return None
 
-    def namespace_stored(self, fact: ObjectStored) -> Found | None:
+    def _namespace_stored(self, fact: ObjectStored) -> Found | None:
         if fact.verb != "deleted":
             return None
         message = f"The namespace {fact.name} is empty and gone."
-        return Found("namespace_removed", self.leading("controller-manager"), message, fact.name)
+        return Found("namespace_removed", self._leading("controller-manager"), message, fact.name)
 
-    def request_refused(self, fact: RequestRefused) -> Found:
+    def _request_refused(self, fact: RequestRefused) -> Found:
         message = f"The API server refuses a request with code {fact.code}."
         return Found("request_refused", f"components/{fact.server}", message, str(fact.code))
 
-    def attachment_stored(self, fact: ObjectStored) -> Found | None:
+    def _attachment_stored(self, fact: ObjectStored) -> Found | None:
         node = fact.document["spec"]["nodeName"]
         if fact.verb == "deleted":
             return Found("disk_detached", f"machines/{node}", f"A disk is detached from {node}.", node)
@@ -381,38 +381,38 @@ class TurningPoints:
 
     # Leaders
 
-    def leader_lost(self, fact: LeaderLost) -> Found:
+    def _leader_lost(self, fact: LeaderLost) -> Found:
         message = f"etcd on {machine_of(fact.member)} hears nothing from its leader."
         return Found("leader_lost", f"components/{fact.member}", message)
 
-    def leader_elected(self, fact: LeaderElected) -> Found:
+    def _leader_elected(self, fact: LeaderElected) -> Found:
         leader = machine_of(fact.member)
         message = f"{leader} is the new leader of etcd."
         return Found("leader_elected", f"components/{fact.member}", message, leader)
 
-    def alarm_raised(self, fact: AlarmRaised) -> Found:
+    def _alarm_raised(self, fact: AlarmRaised) -> Found:
         message = "etcd's database is full: it refuses every write except deletions."
         return Found("alarm_raised", f"components/{fact.member}", message)
 
-    def alarm_disarmed(self, fact: AlarmDisarmed) -> Found:
+    def _alarm_disarmed(self, fact: AlarmDisarmed) -> Found:
         return Found("alarm_disarmed", f"components/{fact.members[0]}", "etcd accepts writes again.")
 
-    def lease_taken(self, fact: LeadershipAcquired) -> Found:
+    def _lease_taken(self, fact: LeadershipAcquired) -> Found:
         machine, _, program = fact.leader.partition("/")
         message = f"The {program} on {machine} takes over."
         return Found("lease_taken", f"components/{fact.leader}", message, program)
 
-    def lease_lost(self, fact: LeadershipLost) -> Found:
+    def _lease_lost(self, fact: LeadershipLost) -> Found:
         machine, _, program = fact.leader.partition("/")
         message = f"The {program} on {machine} cannot renew its Lease and stops acting."
         return Found("lease_lost", f"components/{fact.leader}", message, program)
 
-    def backend_down(self, fact: BackendDown) -> Found:
+    def _backend_down(self, fact: BackendDown) -> Found:
         machine = machine_of(fact.backend)
         message = f"Clients are no longer sent to the API server on {machine}."
         return Found("backend_down", f"components/{fact.backend}", message, machine)
 
-    def backend_silent(self, fact: BackendSilent) -> Found | None:
+    def _backend_silent(self, fact: BackendSilent) -> Found | None:
         if not fact.waited:
             return None
         machine = machine_of(fact.backend)
@@ -421,78 +421,78 @@ class TurningPoints:
 
     # Scheduler and nodes
 
-    def memory_short(self, fact: MemoryRanShort) -> Found:
+    def _memory_short(self, fact: MemoryRanShort) -> Found:
         message = f"{fact.node} has too little free memory: its kubelet evicts pods."
         return Found("memory_short", f"machines/{fact.node}", message, fact.node)
 
-    def disk_short(self, fact: DiskRanShort) -> Found:
+    def _disk_short(self, fact: DiskRanShort) -> Found:
         message = f"{fact.node} has too little free disk space: its kubelet makes room."
         return Found("disk_short", f"machines/{fact.node}", message, fact.node)
 
-    def pod_unschedulable(self, fact: PodUnschedulable) -> Found:
-        message = f"No node fits {self.called(fact.pod)}: it waits."
-        return Found("pod_unschedulable", self.leading("scheduler"), message)
+    def _pod_unschedulable(self, fact: PodUnschedulable) -> Found:
+        message = f"No node fits {self._called(fact.pod)}: it waits."
+        return Found("pod_unschedulable", self._leading("scheduler"), message)
 
-    def container_started(self, fact: ContainerStarted) -> Found:
+    def _container_started(self, fact: ContainerStarted) -> Found:
         return Found(
-            "container_started", f"pods/{fact.pod}", f"The container of {self.called(fact.pod)} runs."
+            "container_started", f"pods/{fact.pod}", f"The container of {self._called(fact.pod)} runs."
         )
 
-    def container_stopped(self, fact: ContainerStopped) -> Found:
-        message = f"The container of {self.called(fact.pod)} ended with code {fact.exit_code}."
+    def _container_stopped(self, fact: ContainerStopped) -> Found:
+        message = f"The container of {self._called(fact.pod)} ended with code {fact.exit_code}."
         return Found("container_stopped", f"pods/{fact.pod}", message, f"{fact.pod} {fact.exit_code}")
 
-    def container_backed_off(self, fact: ContainerBackedOff) -> Found:
+    def _container_backed_off(self, fact: ContainerBackedOff) -> Found:
         wait = fact.delay // 1_000_000
-        message = f"The container of {self.called(fact.pod)} stopped again: its kubelet waits {wait} s."
+        message = f"The container of {self._called(fact.pod)} stopped again: its kubelet waits {wait} s."
         return Found("container_backed_off", f"pods/{fact.pod}", message, str(wait))
 
-    def name_looked_up(self, fact: NameLookedUp) -> Found:
+    def _name_looked_up(self, fact: NameLookedUp) -> Found:
         message = (
             f"{fact.name} leads to {fact.address}." if fact.address else f"DNS has no answer for {fact.name}."
         )
         return Found("name_looked_up", f"pods/{fact.pod}", message, f"{fact.name} {fact.address}")
 
-    def image_pull_failed(self, fact: ImagePullFailed) -> Found:
+    def _image_pull_failed(self, fact: ImagePullFailed) -> Found:
         return Found("image_pull_failed", f"machines/{fact.node}", f"{fact.node} cannot get the image.")
 
 
 Finder = Callable[[TurningPoints, Any], Found | None]
 STORED: dict[str, Finder] = {
-    "nodes": TurningPoints.node_stored,
-    "pods": TurningPoints.pod_stored,
-    "replicasets": TurningPoints.replicaset_stored,
-    "deployments": TurningPoints.deployment_stored,
-    "jobs": TurningPoints.job_stored,
-    "namespaces": TurningPoints.namespace_stored,
-    "volumeattachments": TurningPoints.attachment_stored,
+    "nodes": TurningPoints._node_stored,
+    "pods": TurningPoints._pod_stored,
+    "replicasets": TurningPoints._replicaset_stored,
+    "deployments": TurningPoints._deployment_stored,
+    "jobs": TurningPoints._job_stored,
+    "namespaces": TurningPoints._namespace_stored,
+    "volumeattachments": TurningPoints._attachment_stored,
 }
 FINDERS: dict[str, Finder] = {
-    "RequestFailed": TurningPoints.request_failed,
-    "RequestAnswered": TurningPoints.request_answered,
-    "RulesSynced": TurningPoints.errors_over,
-    "EntryLeft": TurningPoints.entry_left,
-    "ObjectStored": TurningPoints.stored,
-    "NodeSilent": TurningPoints.node_silent,
-    "EvictionScheduled": TurningPoints.eviction_scheduled,
-    "EvictionCancelled": TurningPoints.eviction_cancelled,
-    "LeaderLost": TurningPoints.leader_lost,
-    "LeaderElected": TurningPoints.leader_elected,
-    "AlarmRaised": TurningPoints.alarm_raised,
-    "AlarmDisarmed": TurningPoints.alarm_disarmed,
-    "LeadershipAcquired": TurningPoints.lease_taken,
-    "LeadershipLost": TurningPoints.lease_lost,
-    "BackendDown": TurningPoints.backend_down,
-    "BackendSilent": TurningPoints.backend_silent,
-    "PodUnschedulable": TurningPoints.pod_unschedulable,
-    "ContainerStarted": TurningPoints.container_started,
-    "ContainerStopped": TurningPoints.container_stopped,
-    "ContainerBackedOff": TurningPoints.container_backed_off,
-    "ImagePullFailed": TurningPoints.image_pull_failed,
-    "DiskRanShort": TurningPoints.disk_short,
-    "MemoryRanShort": TurningPoints.memory_short,
-    "NameLookedUp": TurningPoints.name_looked_up,
-    "RequestRefused": TurningPoints.request_refused,
+    "RequestFailed": TurningPoints._request_failed,
+    "RequestAnswered": TurningPoints._request_answered,
+    "RulesSynced": TurningPoints._errors_over,
+    "EntryLeft": TurningPoints._entry_left,
+    "ObjectStored": TurningPoints._stored,
+    "NodeSilent": TurningPoints._node_silent,
+    "EvictionScheduled": TurningPoints._eviction_scheduled,
+    "EvictionCancelled": TurningPoints._eviction_cancelled,
+    "LeaderLost": TurningPoints._leader_lost,
+    "LeaderElected": TurningPoints._leader_elected,
+    "AlarmRaised": TurningPoints._alarm_raised,
+    "AlarmDisarmed": TurningPoints._alarm_disarmed,
+    "LeadershipAcquired": TurningPoints._lease_taken,
+    "LeadershipLost": TurningPoints._lease_lost,
+    "BackendDown": TurningPoints._backend_down,
+    "BackendSilent": TurningPoints._backend_silent,
+    "PodUnschedulable": TurningPoints._pod_unschedulable,
+    "ContainerStarted": TurningPoints._container_started,
+    "ContainerStopped": TurningPoints._container_stopped,
+    "ContainerBackedOff": TurningPoints._container_backed_off,
+    "ImagePullFailed": TurningPoints._image_pull_failed,
+    "DiskRanShort": TurningPoints._disk_short,
+    "MemoryRanShort": TurningPoints._memory_short,
+    "NameLookedUp": TurningPoints._name_looked_up,
+    "RequestRefused": TurningPoints._request_refused,
 }
 USUAL = frozenset(
     {

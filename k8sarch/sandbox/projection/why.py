@@ -28,21 +28,21 @@ def because(
         known = dict(sorted({**older, **journal.kept}.items()))
         answer = because_of(cluster, of, Recorded(known, journal.count, hides))
         del answer["forgotten"]
-    return {**named(answer, projection), "kind": "because", "of": of}
+    return {**_named(answer, projection), "kind": "because", "of": of}
 
 
 def caused(cluster: Cluster, projection: Projection, of: str, hides: bool = False) -> dict[str, Any]:
     """Return what the change `of` ("change/N") has caused so far; see explain/causes/consequences.py."""
     answer = caused_by(cluster, of, records_of(cluster.world.journal, hides))
-    return {**named(answer, projection), "kind": "caused", "of": of}
+    return {**_named(answer, projection), "kind": "caused", "of": of}
 
 
-def named(content: Any, projection: Projection) -> Any:
+def _named(content: Any, projection: Projection) -> Any:
     """Add the nickname of each pod to its name in all texts."""
     if isinstance(content, str):
         return projection.called(content)
     if isinstance(content, list):
-        return [named(each, projection) for each in content]
+        return [_named(each, projection) for each in content]
     if isinstance(content, dict):
-        return {key: named(value, projection) for key, value in content.items()}
+        return {key: _named(value, projection) for key, value in content.items()}
     return content

@@ -49,7 +49,7 @@ def cut_off() -> tuple[Cluster, str]:
 
 
 @pytest.mark.parametrize("program", PROGRAMS)
-def test_in_a_healthy_cluster_every_organ_believes_what_is_so(program):
+def test_in_a_healthy_cluster_every_component_believes_what_is_true(program):
     cluster = shop()
     places = [
         f"components/{name}/{program}"

@@ -1,0 +1,192 @@
+"""Make the images in `docs/images/` from a running site.
+
+    .venv/bin/python -m docs.make_images [recording] [class]
+
+Run `manage.py test` once before, which installs Pillow and Chromium. Look at the images before you commit.
+"""
+
+import io
+import math
+import os
+import subprocess
+import sys
+from collections.abc import Callable
+from pathlib import Path
+from tempfile import TemporaryDirectory
+
+from PIL import Image, ImageDraw
+from playwright.sync_api import Browser, Locator, Page, expect, sync_playwright
+
+from tests.browser.people import sign_in
+from tests.browser.stage import Stage
+from tests.support.browsers import start_chromium
+from tests.support.servers import ROOT, Server
+
+IMAGES = Path(__file__).parent / "images"
+RECORDING_BYTES_MAX = 2_000_000
+TIMEOUT_MS = 90_000
+POINTER = ((0, 0), (0, 26), (6, 20), (11, 31), (16, 29), (11, 18), (19, 18))
+
+
+def screenshot(page: Page) -> Image.Image:
+    return Image.open(io.BytesIO(page.screenshot())).convert("RGB")
+
+
+def save_screenshot(page: Page, name: str) -> None:
+    page.mouse.move(0, 300)  # the projector shows its header while the pointer is at the top
+    screenshot(page).save(IMAGES / f"{name}.webp", lossless=True)
+
+
+class Recording:
+    """Screenshots with a mouse pointer. Each has a set duration, so a slow machine makes the same film."""
+
+    def __init__(self, page: Page) -> None:
+        self.page = page
+        self.pointer = (620.0, 330.0)
+        self.frames: list[Image.Image] = []
+        self.durations_ms: list[int] = []
+
+    def add(self, seconds: float, image: Image.Image | None = None) -> None:
+        """Show `image`, or the page as it is now, for so many seconds."""
+        frame = (image or screenshot(self.page)).copy()
+        x, y = self.pointer
+        outline = [(x + dx, y + dy) for dx, dy in POINTER]
+        ImageDraw.Draw(frame).polygon(outline, fill="black", outline="white", width=2)
+        self.frames.append(frame)
+        self.durations_ms.append(round(1000 * seconds))
+
+    def point_at(self, target: Locator, x: float = 0.5, y: float = 0.5) -> None:
+        """Move the pointer to `target`. `x` and `y` are fractions of its size."""
+        box = target.bounding_box()
+        assert box, "the target is not visible"
+        (x0, y0), x1, y1 = self.pointer, box["x"] + x * box["width"], box["y"] + y * box["height"]
+        image = screenshot(self.page)
+        for part in (0.05, 0.15, 0.3, 0.5, 0.7, 0.85, 0.95, 1):
+            self.pointer = (x0 + part * (x1 - x0), y0 + part * (y1 - y0))
+            self.add(0.06, image)
+        self.add(0.2, image)
+
+    def add_until(self, is_over: Callable[[], bool], seconds: float) -> None:
+        """Take screenshots until `is_over`, and show up to five of them a second for so many seconds."""
+        images = [screenshot(self.page)]
+        while not is_over():
+            images.append(screenshot(self.page))
+        images = images[:: math.ceil(len(images) / (5 * seconds))]
+        for image in images:
+            self.add(seconds / len(images), image)
+
+    def save(self, path: Path) -> None:
+        # With one small palette for all frames, unchanged areas cost nothing.
+        palette = self.frames[-1].quantize(96, Image.Quantize.FASTOCTREE)
+        first, *others = (frame.quantize(palette=palette, dither=Image.Dither.NONE) for frame in self.frames)
+        first.save(
+            path, save_all=True, append_images=others, duration=self.durations_ms, lossless=True, kmax=0
+        )
+        assert path.stat().st_size < RECORDING_BYTES_MAX, "the recording is too large"
+
+
+def make_recording(browser: Browser, site: Server) -> None:
+    """Cut the power of a worker, watch the recovery, and ask why a new pod exists."""
+    page = browser.new_page(viewport={"width": 1440, "height": 900})
+    page.set_default_timeout(TIMEOUT_MS)
+    page.goto(f"{site.address}/sandboxes/")
+    page.get_by_label("Name").fill("Shop")
+    page.get_by_label("Seed").fill("7")
+    page.get_by_role("button", name="Create sandbox").click()
+    stage = Stage(page).wait_until_live()
+    stage.stand_at(60)
+    old_pods = set(stage.pods)
+    film = Recording(page)
+
+    film.add(0.8)
+    cut = stage.root.get_by_role("button", name="Cut the power").first
+    film.point_at(cut, x=0.9)
+    cut.click()
+    expect(stage.thing("machines/worker-2")).to_contain_text("no power")
+    film.add(0.8)
+
+    next_event = stage.root.locator("[data-act='next']:visible", has_text="Next event")
+    film.point_at(next_event, x=0.85)
+    callout = stage.root.locator("[data-part='turning']")
+    message = ""
+    while "All pods" not in message:
+        if (callout.get_attribute("data-point") or "") == stage.point:
+            next_event.click()
+        film.add_until(lambda: (callout.get_attribute("data-point") or stage.point) != stage.point, 0.6)
+        message = stage.arrive()
+        page.wait_for_timeout(600)  # the callout fades in
+        film.add(1.3)
+
+    page.keyboard.press("Escape")
+    new_pod = stage.thing(max(set(stage.pods) - old_pods))
+    film.point_at(new_pod, x=0.7, y=0.6)
+    new_pod.click()
+    expect(stage.because.last).to_contain_text("You cut the power of worker-2")
+    film.add(1.5)
+    for link in stage.because.all()[4:]:
+        link.evaluate("link => link.scrollIntoView({ block: 'nearest' })")
+        film.add(0.25)
+    film.point_at(stage.because.last, x=0.75, y=0.9)
+    film.add(1.8)
+    film.save(IMAGES / "power-cut.webp")
+    page.close()
+
+
+def make_class_screenshots(browser: Browser, site: Server) -> None:
+    """Let simulated learners work on lesson 6.1, and take the console, the projector and the gradebook."""
+    context = browser.new_context(viewport={"width": 1200, "height": 640}, reduced_motion="reduce")
+    context.set_default_timeout(TIMEOUT_MS)
+    console = context.new_page()
+    sign_in(console, site)
+    class_url = console.url.partition("?")[0]
+    console.locator("#class-lesson summary").click()
+    console.locator("#class-lesson").get_by_role("button", name="6.1").click()
+    expect(console.locator("#class-lesson summary")).to_contain_text("6.1")
+
+    learners = ["--careful", "6", "--hasty", "3", "--stuck", "3", "--patience", "0.3"]
+    command = [sys.executable, ROOT / "manage.py", "rehearse", site.join_code(), *learners]
+    variables = {**os.environ, "K8SARCH_DATA": str(site.data), "K8SARCH_NO_VENV": "1"}
+    rehearsal = subprocess.Popen(command, env=variables)
+    try:
+        console.locator(".tile.is-asking [data-learner]").first.click()
+        expect(console.get_by_text("Recent activity")).to_be_visible()
+        save_screenshot(console, "console")
+
+        expect(console.locator(".tile.is-done").nth(5)).to_be_attached()
+        console.get_by_role("button", name="Reveal on all screens").first.click()
+        page = context.new_page()
+        page.set_viewport_size({"width": 1600, "height": 900})
+        page.goto(f"{class_url}projector/")
+        expect(page.get_by_text("What did the clusters show?")).to_be_visible()
+        save_screenshot(page, "projector")
+
+        console.goto(f"{class_url}gradebook/")
+        console.locator("a:has(.grade-marks)").nth(1).click()
+        expect(console.get_by_text("Select a cell")).to_be_hidden()
+        save_screenshot(console, "gradebook")
+    finally:
+        rehearsal.terminate()
+        rehearsal.wait()
+        context.close()
+
+
+MAKERS: dict[str, Callable[[Browser, Server], None]] = {
+    "recording": make_recording,
+    "class": make_class_screenshots,
+}
+
+
+def main(names: list[str]) -> None:
+    expect.set_options(timeout=TIMEOUT_MS)
+    with TemporaryDirectory() as folder, sync_playwright() as playwright:
+        site = Server(Path(folder) / "data").launch()
+        try:
+            browser = start_chromium(playwright)
+            for name in names or MAKERS:
+                MAKERS[name](browser, site)
+        finally:
+            site.stop()
+
+
+if __name__ == "__main__":
+    main(sys.argv[1:])

@@ -21,7 +21,6 @@ TESTS = Path(__file__).parent
 def pytest_addoption(parser: pytest.Parser) -> None:
     group = parser.getgroup("k8sarch")
     group.addoption("--rewrite", action="store_true", help="write into stories what was seen")
-    group.addoption("--picture", action="store_true", help="write the README's picture, docs/sandbox.png")
     group.addoption(
         "--screenshots", action="store_true", help="keep pictures of pages in tests/browser/screenshots/"
     )

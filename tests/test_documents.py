@@ -1,16 +1,32 @@
-"""The files and names in our documents exist."""
+"""The files, names and commands in our documents exist. Sphinx checks the links."""
 
 import ast
 import re
 from functools import cache
 
 import pytest
+from django.core.management import get_commands
 
+from k8sarch.cli import COMMANDS
 from tests.support.servers import ROOT
 
-# where names begin
-FOLDERS = ("", "k8sarch/", "k8sarch/sandbox/", "k8sarch/cluster/", "k8sarch/sharding/", "static/js/sandbox/")
-MADE = {"var/"}  # by the first start
+DOCUMENTS = sorted(str(path.relative_to(ROOT)) for path in (*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md")))
+# A path in a document may be relative to any of these.
+FOLDERS = (
+    "",
+    "courses/content/",
+    "courses/content/kubernetes-architecture/",
+    "k8sarch/",
+    "k8sarch/cluster/",
+    "k8sarch/sandbox/",
+    "k8sarch/sharding/",
+    "static/js/sandbox/",
+)
+# Created by a command, or by the reader
+CREATED = re.compile(
+    r"(var|\.venv|node_modules|dist|docs/_build|\.\./my-lessons)/.*"
+    r"|(k8sarch|sim|cut|site|kustomization|NAME)\.yaml|.*(NN-slug\.md|cordon_keeps_pods\.story)"
+)
 PATH = re.compile(r"(?:[\w.-]+/)*(?:[\w-]+\.(?:py|js|md|toml|txt|in|story|yaml)|[\w.-]+/)")
 NAME = re.compile(r"[A-Za-z_]\w*(?:\.\w+)*")  # also of a package: k8sarch.cluster
 
@@ -47,20 +63,32 @@ def names_of(node: ast.AST) -> set[str]:
 def words_of(document: str) -> tuple[set[str], set[str]]:
     """The words in `backticks`, and the paths, which may also stand in a block of code."""
     text = (ROOT / document).read_text(encoding="utf-8")
-    blocks = re.findall(r"```\n(.*?)```", text, re.DOTALL)
+    blocks = re.findall(r"^```\w*\n(.*?)^```", text, re.DOTALL | re.MULTILINE)
     quoted = set(re.findall(r"`([^`\s]+)`", re.sub(r"```.*?```", "", text, flags=re.DOTALL)))
     words = quoted | {word.strip("(),;") for block in blocks for word in block.split()}
     return quoted, {word for word in words if PATH.fullmatch(word)}
 
 
-@pytest.mark.parametrize(
-    "document", ["ARCHITECTURE.md", "CONTRIBUTING.md", "README.md", "docs/reference/protocol.md"]
-)
+@pytest.mark.parametrize("document", DOCUMENTS)
 def test_every_file_in_a_document_exists(document):
     _, paths = words_of(document)
-    named = sorted(paths - MADE)
+    named = sorted(path for path in paths if not CREATED.fullmatch(path))
 
     assert not [path for path in named if not any((ROOT / base / path).exists() for base in FOLDERS)]
+
+
+@pytest.mark.parametrize("document", DOCUMENTS)
+def test_every_command_in_a_document_exists(document):
+    text = (ROOT / document).read_text(encoding="utf-8")
+
+    assert set(re.findall(r"manage\.py ([a-z_]+)", text)) <= {*COMMANDS, *get_commands()}
+
+
+def test_every_command_is_in_the_reference():
+    text = (ROOT / "docs/reference/commands.md").read_text(encoding="utf-8")
+    ours = {name for name, app in get_commands().items() if app.startswith(("k8sarch", "courses"))}
+
+    assert {*COMMANDS, *ours} <= set(re.findall(r"`([a-z_]+)", text))
 
 
 @pytest.mark.slow

@@ -1,4 +1,4 @@
-"""The exception with which all course actions refuse something."""
+"""The exception that actions raise when they refuse a request."""
 
 
 class Refused(ValueError):

@@ -13,7 +13,7 @@ JOIN_NETWORK_TRIES_MAX = JOIN_TRIES_MAX * LEARNERS_MAX
 browsers may use up its own tries.
 """
 
-JOIN_FAILURES_AN_HOUR = 100_000
+JOIN_FAILURES_PER_HOUR = 100_000
 """Wrong join codes from all networks together. At this rate, guessing a code of 40 bits takes years. One
 network alone stays far below, so it cannot lock out the others.
 """
@@ -21,12 +21,12 @@ network alone stays far below, so it cannot lock out the others.
 JOINING_HOURS = (2, 8, 24, 7 * 24)
 """For how many hours joining can be opened: a lesson, a day at school, a day and night, a week."""
 
-TEACHERS_MAX = 20
+INSTRUCTORS_MAX = 20
 """Instructors of one class: a course with its assistants."""
 
 PASSWORD_MAILS_MAX = 5
-"""Password links sent within `PASSWORD_MAIL_WINDOW_SECONDS` for one network, and to one address. This keeps
-others from flooding a mailbox.
+"""Password links sent within `PASSWORD_MAIL_WINDOW_SECONDS` for one network, and to one e-mail address. This
+keeps others from flooding a mailbox.
 """
 
 PASSWORD_MAIL_WINDOW_SECONDS = 3600
@@ -47,7 +47,7 @@ ATTENTION_IDLE_SECONDS = 600
 long.
 """
 
-ATTENTION_WRITTEN_SECONDS = 60
+ATTENTION_SAVE_SECONDS = 60
 """How much reading time a socket collects before it writes: one small statement per minute and page."""
 
 ASSIGNMENTS_MAX = 100
@@ -56,13 +56,13 @@ ASSIGNMENTS_MAX = 100
 DUE_DAYS_MAX = 730
 """How far ahead a due date may be. A later one is probably a typing error."""
 
-REVIEWS_A_DAY = 6
+REVIEWS_PER_DAY = 6
 """How many questions a learner reviews in one day, in about two minutes. Further questions wait."""
 
-MASTERY_BEGINNINGS_MAX = 50
+MASTERY_ATTEMPTS_MAX = 50
 """How often one learner can start a lesson's task again with another seed."""
 
-CERTIFICATES_A_LEARNER = 50
+CERTIFICATES_PER_LEARNER = 50
 """Certificates of one learner, so that they fit on one page."""
 
 CERTIFICATES_SHOWN = 240
@@ -75,12 +75,12 @@ WALLS_CORE_SHARE = 0.05
 """The share of a core that the walls of a process may use together. With more classes, updates are slower."""
 
 WALL_PERIOD_SECONDS_MAX = 3.0
-"""Longest time between two updates of a wall, if there is news."""
+"""Longest time between a change and the update of a wall."""
 
 WALL_REFRESH_SECONDS = 1.0
 """How often a wall reads the clusters when there was no notice."""
 
-WALL_UNSEEN_MAX = 4
+WALL_UNACKNOWLEDGED_MAX = 4
 """Messages that a console may leave unacknowledged. Then the server waits, and sends only the current state
 afterwards. A slow browser therefore uses no extra memory and delays nobody.
 """
@@ -88,7 +88,7 @@ afterwards. A slow browser therefore uses no extra memory and delays nobody.
 WALL_MESSAGE_CHARACTERS_MAX = 100
 """Size of a message from a console. It only acknowledges an update or selects a learner."""
 
-WALL_UNSEEN_SECONDS = 60
+WALL_ACKNOWLEDGE_SECONDS = 60
 """A console that acknowledges nothing for this long is disconnected. Its page reconnects by itself."""
 
 NOTES_MAX = 500
@@ -100,11 +100,11 @@ NOTE_CHARACTERS_MAX = 1_000
 NOTES_SHOWN = 20
 """Latest notes in the console. The class list shows all of them."""
 
-SPARK_POINTS = 120
-"""Points in a tile's line of answered requests."""
+SPARKLINE_POINTS = 120
+"""Points in a tile's sparkline of answered requests."""
 
-SPARKS_KEPT = 2_000
-"""Lines of answered requests that one process keeps: enough for all sandboxes that may run and their classes.
+SPARKLINES_KEPT = 2_000
+"""Sparklines that one process keeps: enough for all sandboxes that may run and their classes.
 """
 
 STUCK_SHARE = 0.5
@@ -131,7 +131,7 @@ ACTIONS_WAITING_MAX = 2_000
 ACTION_CHARACTERS_MAX = 160
 """Length of an action's target or kubectl line. Longer text, such as a manifest, is cut."""
 
-TRAVEL_COUNTS_SECONDS = 3
+SEEK_DEBOUNCE_SECONDS = 3
 """Seeks within this time count as one, because dragging the playhead sends many."""
 
 HINT_WAIT_SECONDS = 60
@@ -144,7 +144,8 @@ YAML_DEPTH_MAX = 16
 
 CLASS_BAR_PERIOD_SECONDS = 1.5
 """Shortest time between two updates of a learner's class bar. The first notice after a quiet time is shown
-at once. A class fault sends a dozen notices in ten seconds, and a hundred lines must not update for each.
+at once. A class fault sends a dozen notices in ten seconds, and a hundred class bars must not update for
+each.
 """
 
 CLASS_BAR_REFRESH_SECONDS = 30
@@ -153,15 +154,15 @@ CLASS_BAR_REFRESH_SECONDS = 30
 CLASS_BAR_RETRY_SECONDS = 2
 """While the database is down, a class bar tries again this often."""
 
-LINES_A_PERSON = 20
+CLASS_BARS_PER_BROWSER = 20
 """Open pages of one browser that show the class bar. Each is rendered again for every message to the class.
 """
 
-SHARED_SECONDS = 1.0
-"""How long class bars share what was read of a class. Changes by another process appear this late."""
+CLASS_CACHE_SECONDS = 1.0
+"""How long the state of a class is cached for its class bars. Changes by another process appear this late."""
 
-SHARED_CLASSES_MAX = 50
-"""Classes whose last reading is cached: more are not taught at the same time."""
+CLASS_CACHE_SIZE = 50
+"""Classes whose state is cached: more are not taught at the same time."""
 
 OFFERS_READ_MAX = 20
 """Offers that can wait for one learner."""
@@ -169,13 +170,13 @@ OFFERS_READ_MAX = 20
 CLASS_OFFERS_READ_MAX = 500
 """Latest offers of a class that are searched for open ones: a few for each learner."""
 
-OFFER_ASKS_SECONDS = 12 * 3600
+OFFER_LIFETIME_SECONDS = 12 * 3600
 """Older offers are no longer shown to learners: they belong to yesterday's class."""
 
 SESSION_REFRESH_SECONDS = 5
 """How often a recording session checks whether the wall changed."""
 
-SESSION_PLACE_SECONDS = 15
+SESSION_FRAME_SECONDS = 15
 """How often the wall is recorded while only cluster time passes: 480 frames in two hours."""
 
 SESSION_FRAMES_MAX = 1_200
@@ -186,7 +187,7 @@ frame is deleted.
 SESSION_IDLE_SECONDS = 900
 """A session ends after this long without a console and without a change. A break is shorter."""
 
-SESSION_REST_SECONDS = 900
+SESSION_COOLDOWN_SECONDS = 900
 """No session starts by itself for this long after one ended, because learners still have the page open."""
 
 ABSENCE_SECONDS = 60
@@ -203,22 +204,22 @@ SESSIONS_MAX = 60
 SESSION_EVENTS_MAX = 500
 """Events of one kind that the replay of a session lists. What 120 learners do in two hours stays readable."""
 
-SESSION_NOTED_MAX = 1_000
+SESSION_EVENTS_SAVED_MAX = 1_000
 """Events written for one session, so that a held button does not fill the disk."""
 
-SESSION_MARKS_MAX = 100
+SESSION_BOOKMARKS_MAX = 100
 """Bookmarks in one session."""
 
 BOARDS_MAX = 500
 """Boards of one class. They are kept for the replay."""
 
-OFFER_LETTERS_MAX = 500
+OFFER_CHARACTERS_MAX = 500
 """Text that goes with an offer: a few sentences."""
 
-HANDS_AN_HOUR = 60
+HANDS_PER_HOUR = 60
 """Raised hands of one member. One a minute is a held key, not a question."""
 
-OFFERS_AN_HOUR = 120
+OFFERS_PER_HOUR = 120
 """Offers of one class. Nobody reads more than two a minute."""
 
 CHOICES_MAX = 5

@@ -44,7 +44,7 @@ def member_group_of(membership_id: int) -> str:
     return f"member.{membership_id}"
 
 
-def number_now() -> int:
+def latest_number() -> int:
     """The number of the last notice about any class."""
     return latest
 
@@ -106,19 +106,19 @@ def _count(*groups: str) -> None:
             numbers[group] = latest
 
 
-def _notify(group: str, what: str) -> None:
+def _notify(group: str, message_type: str) -> None:
     if loop is not None and not loop.is_closed():
-        loop.call_soon_threadsafe(_send, group, what)
+        loop.call_soon_threadsafe(_send, group, message_type)
 
 
-def _send(group: str, what: str) -> None:
-    task = asyncio.get_running_loop().create_task(layer().group_send(group, {"type": what}))
+def _send(group: str, message_type: str) -> None:
+    task = asyncio.get_running_loop().create_task(layer().group_send(group, {"type": message_type}))
     sending.add(task)
     task.add_done_callback(sending.discard)
 
 
 def layer() -> BaseChannelLayer:
     """The channel layer. Looked up on each call because tests replace it."""
-    found = get_channel_layer()
-    assert found is not None, "settings name a channel layer"
-    return found
+    channel_layer = get_channel_layer()
+    assert channel_layer is not None, "settings name a channel layer"
+    return channel_layer

@@ -41,7 +41,7 @@ class Preview:
             return
         self.files = files
         try:
-            catalogue.read_again(self.content)
+            catalogue.reload(self.content)
         except LessonError as error:
             self.error = f"{Path(error.path).name}, line {error.line}: {error.message}."
             print(error, flush=True)
@@ -63,6 +63,6 @@ def address() -> str:
 @never_cache
 @require_safe
 def state(request: HttpRequest) -> JsonResponse:
-    """What the open page asks for."""
+    """The version and the error, which the open page polls."""
     assert preview is not None, "urls.py has this view only in a preview"
     return JsonResponse({"version": preview.version, "error": preview.error})

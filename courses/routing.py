@@ -1,4 +1,4 @@
-"""WebSocket addresses of lessons and classes."""
+"""The WebSocket URLs of lessons and classes."""
 
 from django.urls import path
 

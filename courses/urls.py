@@ -1,11 +1,11 @@
-"""URLs of lessons and classes, by who uses them."""
+"""The URLs of lessons and classes, grouped by feature."""
 
 from django.urls import path
 
 from courses import views
 from courses.accounts.views import join, members, my_data, passwords, sign_in, team
 from courses.classroom import views as classroom
-from courses.classroom.class_bar import views as line
+from courses.classroom.class_bar import views as class_bar
 from courses.classroom.console import views as console
 from courses.classroom.faults import views as faults
 from courses.classroom.help import views as help
@@ -71,11 +71,11 @@ classes = [
 ]
 
 consoles = [
-    path(CLASS, console.class_live, name="class"),
+    path(CLASS, console.console_page, name="class"),
     path(f"{CLASS}list/", console.class_list, name="class_list"),
     path(f"{CLASS}lesson/", console.class_lesson, name="class_lesson"),
-    path(f"{CLASS}notes/", console.note, name="note"),
-    path(f"{CLASS}notes/<int:note_id>/delete/", console.note_delete, name="note_delete"),
+    path(f"{CLASS}notes/", console.add_note, name="note"),
+    path(f"{CLASS}notes/<int:note_id>/delete/", console.delete_note, name="note_delete"),
 ]
 
 projectors = [
@@ -83,7 +83,7 @@ projectors = [
     path(f"{CLASS}projector/join-code/", projector.projector_join_code, name="projector_join_code"),
 ]
 
-afterwards = [
+results = [
     path(f"{LESSON}again/", learning.again, name="again"),
     path(f"{LESSON}again/strip/", learning.again_strip, name="again_strip"),
     path(f"{LESSON}again/begin/", learning.again_begin, name="again_begin"),
@@ -109,10 +109,10 @@ in_class = [
     path(f"{CLASS}offers/<slug:kind>/", help.create_offer, name="offer"),
     path(f"{CLASS}offers/<int:offer_id>/reveal/", help.reveal_offer, name="reveal_offer"),
     path(f"{CLASS}offers/<int:offer_id>/withdraw/", help.withdraw_offer, name="withdraw_offer"),
-    path("class/removal/close/", line.close_removal, name="close_removal"),
-    path("class/hand/", line.raise_hand, name="raise_hand"),
-    path("class/hand/lower/", line.lower_hand, name="lower_own_hand"),
-    path("class/offers/<int:offer_id>/", line.answer_offer, name="answer_offer"),
+    path("class/removal/close/", class_bar.close_removal, name="close_removal"),
+    path("class/hand/", class_bar.raise_hand, name="raise_hand"),
+    path("class/hand/lower/", class_bar.lower_hand, name="lower_own_hand"),
+    path("class/offers/<int:offer_id>/", class_bar.answer_offer, name="answer_offer"),
 ]
 
 helping = [
@@ -124,8 +124,8 @@ helping = [
     path(f"{CLASS}help/point/", help.help_point, name="help_point"),
     path(f"{CLASS}spotlight/", projector.spotlight_ask, name="spotlight_ask"),
     path(f"{CLASS}spotlight/<int:spotlight_id>/end/", projector.spotlight_end, name="spotlight_end"),
-    path("class/forks/<int:offer_id>/", line.answer_fork, name="answer_fork"),
-    path("class/spotlights/<int:spotlight_id>/", line.answer_spotlight, name="answer_spotlight"),
+    path("class/forks/<int:offer_id>/", class_bar.answer_fork, name="answer_fork"),
+    path("class/spotlights/<int:spotlight_id>/", class_bar.answer_spotlight, name="answer_spotlight"),
 ]
 
 sessions = [
@@ -186,7 +186,7 @@ urlpatterns = [
     *consoles,
     *projectors,
     *class_faults,
-    *afterwards,
+    *results,
     *in_class,
     *helping,
     *sessions,

@@ -23,7 +23,9 @@ def home(request: HttpRequest) -> HttpResponse:
     owner = owner_of(request.session)
     steps, skipped = reports.steps_of(owner), known.known_lessons(owner)
     on_path = course.lessons_on(request.session.get("path", ""))
-    first = reports.first_open(on_path, steps, skipped) or reports.first_open(course.lessons, steps, skipped)
+    first = reports.first_unfinished(on_path, steps, skipped) or reports.first_unfinished(
+        course.lessons, steps, skipped
+    )
     return render(
         request,
         "courses/catalogue/home.html",
@@ -89,23 +91,27 @@ def what_next(request: HttpRequest) -> HttpResponse:
 @require_safe
 def notes(request: HttpRequest, module: str, slug: str) -> HttpResponse:
     """Notes for instructors: the lesson with all its answers."""
-    _course, found = catalogue.lesson_or_404(module, slug)
-    return render(request, "courses/catalogue/notes.html", {"lesson": found, "faults": fault_buttons(found)})
+    _course, lesson = catalogue.lesson_or_404(module, slug)
+    return render(
+        request, "courses/catalogue/notes.html", {"lesson": lesson, "faults": fault_buttons(lesson)}
+    )
 
 
 @never_cache
 @require_safe
 def handout(request: HttpRequest, module: str, slug: str = "") -> HttpResponse:
     """A lesson or a module on paper. It has answers, so learners see only what they have finished."""
-    found = catalogue.module_or_404(module)
-    one = catalogue.lesson_or_404(module, slug)[1] if slug else None
+    course_module = catalogue.module_or_404(module)
+    single_lesson = catalogue.lesson_or_404(module, slug)[1] if slug else None
     steps = reports.steps_of(owner_of(request.session))
     context = {
-        "title": f"{one.number} {one.title}" if one else f"{found.number} {found.title}",
-        "one": one,
+        "title": f"{single_lesson.number} {single_lesson.title}"
+        if single_lesson
+        else f"{course_module.number} {course_module.title}",
+        "one": single_lesson,
         "lessons": [
             lesson
-            for lesson in ([one] if one else found.lessons)
+            for lesson in ([single_lesson] if single_lesson else course_module.lessons)
             if request.user.is_authenticated or steps.get(lesson.number) == Step.DONE
         ],
     }

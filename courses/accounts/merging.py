@@ -123,9 +123,9 @@ def keep_better(
 ) -> None:
     """Give `new` the rows of `old`. Where both have one, keep the better."""
     rows = model._default_manager
-    theirs = {tuple(getattr(row, key) for key in keys): row for row in rows.filter(learner=new)}
+    existing = {tuple(getattr(row, key) for key in keys): row for row in rows.filter(learner=new)}
     for row in rows.filter(learner=old):
-        other = theirs.get(tuple(getattr(row, key) for key in keys))
+        other = existing.get(tuple(getattr(row, key) for key in keys))
         if other is not None and rank(other) >= rank(row):
             continue  # deleted with `old`
         if other is not None:
@@ -145,7 +145,7 @@ def merge_progress(progress: LessonProgress, new: Learner) -> None:
     other.step = max(other.step, progress.step)
     if progress.hints > other.hints:
         other.hints, other.hint_opened = progress.hints, progress.hint_opened
-    other.looked = [*other.looked, *(look for look in progress.looked if look not in other.looked)]
+    other.looked = [*other.looked, *(target for target in progress.looked if target not in other.looked)]
     other.active_seconds += progress.active_seconds
     other.progressed = max(other.progressed, progress.progressed)
     finished = [each for each in (other.finished, progress.finished) if each is not None]
@@ -156,17 +156,17 @@ def merge_progress(progress: LessonProgress, new: Learner) -> None:
 
 def move_membership(membership: Membership, new: Learner) -> None:
     """Give the membership to `new`. If `new` is already in that class, move only what belongs to it."""
-    theirs = Membership.objects.filter(learner=new, classroom=membership.classroom_id).first()
-    if theirs is None:
+    existing = Membership.objects.filter(learner=new, classroom=membership.classroom_id).first()
+    if existing is None:
         Membership.objects.filter(pk=membership.pk).update(learner=new)
         return
-    joined = min(theirs.joined, membership.joined)
-    Membership.objects.filter(pk=theirs.pk).update(joined=joined)
+    joined = min(existing.joined, membership.joined)
+    Membership.objects.filter(pk=existing.pk).update(joined=joined)
     for model, name, rows in related_rows(membership):
         for row in rows:
             try:
                 with transaction.atomic():
-                    model._default_manager.filter(pk=row.pk).update(**{name: theirs})
+                    model._default_manager.filter(pk=row.pk).update(**{name: existing})
             except IntegrityError:  # both answered, or both raised a hand: keep the one of `new`
                 row.delete()
     membership.delete()

@@ -68,41 +68,41 @@ def membership_data(membership: Membership) -> dict[str, Any]:
 
 def wall_data(membership: Membership) -> list[dict[str, Any]]:
     """The member's tile on the wall of the class, each time it changed."""
-    found: list[dict[str, Any]] = []
+    changes: list[dict[str, Any]] = []
     last: tuple[frames.MemberState, ...] | None = None
-    kept = SessionFrame.objects.filter(session__classroom=membership.classroom_id).order_by("at")
-    for at, shown in kept.values_list("at", "shown").iterator():
-        tile = frames.find_member(bytes(shown), membership.pk)
-        if tile is not None and (without_clock := frames.without_clocks((tile,))) != last:
+    saved_frames = SessionFrame.objects.filter(session__classroom=membership.classroom_id).order_by("at")
+    for at, packed in saved_frames.values_list("at", "shown").iterator():
+        tile = frames.find_member(bytes(packed), membership.pk)
+        if tile is not None and (without_clock := frames.without_cluster_times((tile,))) != last:
             last = without_clock
-            found.append({"when": at, **asdict(tile)})
-    return found
+            changes.append({"when": at, **asdict(tile)})
+    return changes
 
 
 def related_data(
     row: Learner | Membership, without: tuple[type, ...] = ()
 ) -> dict[str, list[dict[str, Any]]]:
     """Every row that refers to `row`, by the name of its table."""
-    found: dict[str, list[dict[str, Any]]] = {}
+    data: dict[str, list[dict[str, Any]]] = {}
     for model, name, rows in related_rows(row):
         if model not in without:
-            found[str(model._meta.verbose_name_plural)] = [row_data(each, without=name) for each in rows]
-    for question in found.get("chain attempts", ()):
+            data[str(model._meta.verbose_name_plural)] = [row_data(each, without=name) for each in rows]
+    for question in data.get("chain attempts", ()):
         if not question["is_right"]:  # these would reveal the answer
             del question["cards"]
-    return found
+    return data
 
 
 def counts_of(owner: str) -> dict[str, int]:
     """How much is stored about a learner, by kind."""
-    kept = sandboxes.counts_of(owner)
+    counts = sandboxes.counts_of(owner)
     learner = Learner.objects.filter(id=owner).first()
-    kept["lessons"] = learner.progress.count() if learner else 0
-    kept["actions"] = learner.actions.count() if learner else 0
-    return kept
+    counts["lessons"] = learner.progress.count() if learner else 0
+    counts["actions"] = learner.actions.count() if learner else 0
+    return counts
 
 
-def why_not_removable(user: Person) -> str:
+def deletion_refusal(user: Person) -> str:
     """Why this account cannot be deleted now, as a sentence, or ""."""
     if not isinstance(user, User):
         return ""
@@ -119,7 +119,7 @@ def remove(*, owner: str, user: Person) -> None:
     Raises Refused while others depend on the account.
     """
     with transaction.atomic():
-        refusal = why_not_removable(user)
+        refusal = deletion_refusal(user)
         if refusal:
             raise Refused(refusal)
         classes.delete_learner(owner=owner)

@@ -106,7 +106,7 @@ class Rule:
         """0 means forever."""
         return settings.KEPT_DAYS[self.name]
 
-    def over(self) -> list[Expired]:
+    def find_expired(self) -> list[Expired]:
         """What has expired now."""
         return list(self.old(timezone.now() - timedelta(days=self.days))) if self.days else []
 
@@ -137,7 +137,7 @@ def remove_surplus_visitors() -> None:
 
     A visitor has no account and no class. The server calls this regularly.
     """
-    surplus = visitors_beyond(VISITORS_MAX, VISITORS_BYTES_MAX, VISITORS_LINKS_MAX)
+    surplus = find_surplus_visitors(VISITORS_MAX, VISITORS_BYTES_MAX, VISITORS_LINKS_MAX)
     for start in range(0, len(surplus), VISITORS_REMOVED_AT_ONCE):
         with transaction.atomic():
             batch = set(surplus[start : start + VISITORS_REMOVED_AT_ONCE]) - sandboxes.owners_in_memory()
@@ -153,7 +153,7 @@ def remove_surplus_failures() -> None:
     AccessAttempt.objects.filter(pk__lte=surplus.first() or 0).delete()
 
 
-def visitors_beyond(count_max: int, bytes_max: int, links_max: int) -> list[str]:
+def find_surplus_visitors(count_max: int, bytes_max: int, links_max: int) -> list[str]:
     """The visitors over the limits. Those who were here last stay."""
     is_member = Exists(MEMBERS.filter(pk=OuterRef("owner")))
     records = SandboxRecord.objects.exclude(is_member).exclude(kind=SandboxRecord.HELP)
@@ -193,15 +193,15 @@ def latest_activity() -> Coalesce:
 
 def inactive_learners(before: datetime) -> QuerySet[Learner]:
     """Learners who only opened lessons, the last one before that time."""
-    did = [
+    has_rows = [
         Exists(relation.related_model._default_manager.filter(**{relation.field.name: OuterRef("pk")}))
         for relation in Learner._meta.related_objects
         if relation.related_model is not LessonProgress
     ]
-    came_on = LessonProgress.objects.filter(learner=OuterRef("pk")).filter(
+    made_progress = LessonProgress.objects.filter(learner=OuterRef("pk")).filter(
         Q(acted=True) | Q(hints__gt=0) | Q(finished__isnull=False) | Q(progressed__gte=before)
     )
-    return Learner.objects.filter(~Exists(came_on), *(~each for each in did), user=None)
+    return Learner.objects.filter(~Exists(made_progress), *(~each for each in has_rows), user=None)
 
 
 def old_moments(before: datetime) -> Iterator[Expired]:
@@ -234,8 +234,8 @@ def old_class_events(before: datetime) -> Iterator[Expired]:
 
     A session without an end was running when the server stopped, so its start counts.
     """
-    gone = Q(ended__lt=before) | Q(ended=None, begun__lt=before)
-    for session in ClassSession.objects.filter(gone).select_related("classroom"):
+    is_old = Q(ended__lt=before) | Q(ended=None, begun__lt=before)
+    for session in ClassSession.objects.filter(is_old).select_related("classroom"):
         yield Expired(str(session), session.delete)
     for table in CLASS_EVENTS:
         yield from old_rows(before, *table)
@@ -245,14 +245,14 @@ def old_notes(before: datetime) -> Iterator[Expired]:
     yield from old_rows(before, Note, "classroom", "written")
 
 
-def old_rows(before: datetime, model: type[Model], room: str, instant: str) -> Iterator[Expired]:
+def old_rows(before: datetime, model: type[Model], class_path: str, time_field: str) -> Iterator[Expired]:
     """One entry for each class, because there are many such rows."""
-    found = model._default_manager.filter(**{f"{instant}__lt": before})
-    for each in Classroom.objects.filter(pk__in=found.values(room)):
-        rows = found.filter(**{room: each})
+    found = model._default_manager.filter(**{f"{time_field}__lt": before})
+    for classroom in Classroom.objects.filter(pk__in=found.values(class_path)):
+        rows = found.filter(**{class_path: classroom})
         count = rows.count()
         named = model._meta.verbose_name if count == 1 else model._meta.verbose_name_plural
-        yield Expired(f"{count} {named} of {each}", partial(remove_rows, rows))
+        yield Expired(f"{count} {named} of {classroom}", partial(remove_rows, rows))
 
 
 @transaction.atomic
@@ -282,8 +282,10 @@ def old_classes(before: datetime) -> Iterator[Expired]:
         ClassSession.objects.filter(**of_class, begun__gte=before),
     )
     found = Classroom.objects.filter(created__lt=before)
-    for each in found.filter(*(~Exists(rows) for rows in recent)):
-        yield Expired(f"class {each}, made {each.created:%Y-%m-%d}", partial(team.end, classroom=each))
+    for classroom in found.filter(*(~Exists(rows) for rows in recent)):
+        yield Expired(
+            f"class {classroom}, made {classroom.created:%Y-%m-%d}", partial(team.end, classroom=classroom)
+        )
 
 
 def old_learners(before: datetime) -> Iterator[Expired]:
@@ -333,7 +335,7 @@ def old_certificates(before: datetime) -> Iterator[Expired]:
 
 
 def old_sign_ins(before: datetime) -> Iterator[Expired]:
-    """Sign-ins with names and addresses, changes by operators, which name people too, and expired browser
+    """Sign-ins with names and IP addresses, changes by operators, which name people too, and expired browser
     sessions.
     """
     for model in (AccessAttempt, AccessLog, AccessFailureLog):

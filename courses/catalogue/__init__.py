@@ -34,7 +34,7 @@ from k8sarch.cluster import NotYaml, SpecError, documents_in_yaml, spec_from
 CONTENT = Path(__file__).parent.parent / "content"
 MODULE_KEYS = {"folder", "title"}
 PATH_KEYS = {"slug", "title", "about", "lessons"}
-kept: dict[Path, "Catalogue"] = {}  # by the folder of the content
+_catalogues: dict[Path, "Catalogue"] = {}  # by the folder of the content
 
 
 @dataclass(frozen=True, slots=True)
@@ -157,23 +157,23 @@ def module_or_404(slug: str) -> Module:
 
 def read(content: Path) -> Catalogue:
     """Return everything under `content`. Only the first call reads the files. Raises LessonError."""
-    return kept.get(content) or read_again(content)
+    return _catalogues.get(content) or reload(content)
 
 
-def read_again(content: Path) -> Catalogue:
+def reload(content: Path) -> Catalogue:
     """Read the files again. If one is invalid, this raises LessonError, and `read` still returns the last
     valid catalogue.
     """
-    kept[content] = _read(content)
-    return kept[content]
+    _catalogues[content] = _read(content)
+    return _catalogues[content]
 
 
 def _read(content: Path) -> Catalogue:
     clusters = clusters_in(content)
-    words = glossary.read(content / "glossary.yaml")
+    terms = glossary.read(content / "glossary.yaml")
     misconceptions = content / "misconceptions.yaml"
     corrections = keys.mapping_in(misconceptions) if misconceptions.exists() else Mapping()
-    courses = tuple(_course(path.parent, words) for path in sorted(content.glob("*/course.yaml")))
+    courses = tuple(_course(path.parent, terms) for path in sorted(content.glob("*/course.yaml")))
     if not courses:
         raise LessonError(content, 1, "there is no course here; a course is a folder with a course.yaml")
     for course in courses:
@@ -194,72 +194,76 @@ def clusters_in(content: Path) -> dict[str, dict[str, Any]]:
 def _cluster(path: Path) -> dict[str, Any]:
     """Read a cluster file as Kubernetes reads YAML, because it can contain objects. Raises LessonError."""
     try:
-        [given] = documents_in_yaml(path.read_text(encoding="utf-8"))
-        spec_from(given)
+        [data] = documents_in_yaml(path.read_text(encoding="utf-8"))
+        spec_from(data)
     except (NotYaml, SpecError, ValueError) as error:
         raise LessonError(path, 1, str(error)) from error
-    return given
+    return data
 
 
-def _course(folder: Path, words: Glossary) -> Course:
+def _course(folder: Path, terms: Glossary) -> Course:
     path = folder / "course.yaml"
-    given = keys.mapping_in(path)
-    modules = given.get("modules")
-    if not isinstance(given.get("title"), str) or not isinstance(modules, tuple) or not modules:
+    data = keys.mapping_in(path)
+    modules = data.get("modules")
+    if not isinstance(data.get("title"), str) or not isinstance(modules, tuple) or not modules:
         raise LessonError(path, 1, "a course must have a title and a list of modules")
-    named = {module.get("folder") for module in modules if isinstance(module, Mapping)}
-    for found in sorted(folder.glob("[0-9][0-9]-*")):
-        if found.name not in named:
+    folders = {module.get("folder") for module in modules if isinstance(module, Mapping)}
+    for child in sorted(folder.glob("[0-9][0-9]-*")):
+        if child.name not in folders:
             raise LessonError(
-                path, given.lines["modules"], f"the folder {found.name} is missing from the modules"
+                path, data.lines["modules"], f"the folder {child.name} is missing from the modules"
             )
-    built = tuple(_modules(path, modules, words, chains.read(folder / "chains.yaml")))
-    by_number = {lesson.number: lesson for module in built for lesson in module.lessons}
+    course_modules = tuple(_modules(path, modules, terms, chains.read(folder / "chains.yaml")))
+    by_number = {lesson.number: lesson for module in course_modules for lesson in module.lessons}
     return Course(
         folder.name,
-        given["title"],
-        built,
-        tuple(_paths(path, given, by_number)),
+        data["title"],
+        course_modules,
+        tuple(_paths(path, data, by_number)),
         what_next.read(folder / "what-next.yaml", by_number),
         plans.read(folder / "plans.yaml", by_number),
     )
 
 
-def _paths(path: Path, given: Mapping, by_number: dict[str, Lesson]) -> Iterator[LearningPath]:
-    for each in given.get("paths", ()):
-        if not isinstance(each, Mapping) or set(each) != PATH_KEYS or not isinstance(each["lessons"], tuple):
+def _paths(path: Path, data: Mapping, by_number: dict[str, Lesson]) -> Iterator[LearningPath]:
+    for entry in data.get("paths", ()):
+        if (
+            not isinstance(entry, Mapping)
+            or set(entry) != PATH_KEYS
+            or not isinstance(entry["lessons"], tuple)
+        ):
             raise LessonError(
-                path, given.lines["paths"], "a path must have the keys slug, title, about and lessons"
+                path, data.lines["paths"], "a path must have the keys slug, title, about and lessons"
             )
-        lessons = keys.lessons(each, "lessons", by_number, path, 0)
-        yield LearningPath(each["slug"], each["title"], each["about"], lessons)
+        lessons = keys.lessons(entry, "lessons", by_number, path, 0)
+        yield LearningPath(entry["slug"], entry["title"], entry["about"], lessons)
 
 
 def _modules(
-    path: Path, modules: tuple[object, ...], words: Glossary, recorded: dict[str, Chain]
+    path: Path, modules: tuple[object, ...], terms: Glossary, chains_by_lesson: dict[str, Chain]
 ) -> Iterator[Module]:
-    for given in modules:
-        if not isinstance(given, Mapping):
+    for data in modules:
+        if not isinstance(data, Mapping):
             raise LessonError(path, 1, "a module must have a folder and a title")
-        line = min(given.lines.values(), default=1)
-        keys.known(given, MODULE_KEYS, path, 0)
-        named = FILE_NAME.fullmatch(str(given.get("folder", "")))
-        if named is None or not given.get("title"):
+        line = min(data.lines.values(), default=1)
+        keys.known(data, MODULE_KEYS, path, 0)
+        match = FILE_NAME.fullmatch(str(data.get("folder", "")))
+        if match is None or not data.get("title"):
             raise LessonError(path, line, "a module must have a folder (NN-name) and a title")
-        lessons = tuple(_lessons(path.parent / given["folder"], words, recorded))
+        lessons = tuple(_lessons(path.parent / data["folder"], terms, chains_by_lesson))
         if not lessons:
-            raise LessonError(path, line, f"there is no lesson in {given['folder']}")
-        yield Module(number=int(named[1]), slug=named[2], title=given["title"], lessons=lessons)
+            raise LessonError(path, line, f"there is no lesson in {data['folder']}")
+        yield Module(number=int(match[1]), slug=match[2], title=data["title"], lessons=lessons)
 
 
-def _lessons(folder: Path, words: Glossary, recorded: dict[str, Chain]) -> Iterator[Lesson]:
+def _lessons(folder: Path, terms: Glossary, chains_by_lesson: dict[str, Chain]) -> Iterator[Lesson]:
     """The lessons in a module's folder, in order."""
     for path in sorted(folder.glob("*.md")):
-        lesson = _lesson(path, path.stat().st_mtime_ns, words)
-        yield replace(lesson, chain=recorded.get(lesson.number, ()))
+        lesson = _lesson(path, path.stat().st_mtime_ns, terms)
+        yield replace(lesson, chain=chains_by_lesson.get(lesson.number, ()))
 
 
 @cache
-def _lesson(path: Path, _modified: int, words: Glossary) -> Lesson:
+def _lesson(path: Path, _modified: int, terms: Glossary) -> Lesson:
     """Read a lesson, again only if its file was modified."""
-    return lesson_file.read(path, words)
+    return lesson_file.read(path, terms)

@@ -12,7 +12,7 @@ import yaml
 from courses.catalogue import keys
 
 Chain = tuple[tuple[str, str], ...]  # the time since the last command, and a sentence
-HEAD = (
+HEADER = (
     "# The causal chain of each lesson, for its handout. Written by: python3 manage.py lesson chain FILE...\n"
 )
 
@@ -21,8 +21,8 @@ def read(path: Path) -> dict[str, Chain]:
     """The chains by the number of their lesson. Raises LessonError."""
     if not path.exists():
         return {}
-    given = keys.mapping_in(path)
-    return {number: tuple(map(_step, keys.lines(given, number, path, 0))) for number in given}
+    data = keys.mapping_in(path)
+    return {number: tuple(map(_step, keys.lines(data, number, path, 0))) for number in data}
 
 
 def _step(line: str) -> tuple[str, str]:
@@ -35,5 +35,5 @@ def write(path: Path, chains: Mapping[str, Chain]) -> None:
     in_order = sorted(chains, key=lambda number: [int(part) for part in number.split(".")])
     lines = {number: [" ".join(step) for step in chains[number]] for number in in_order}
     path.write_text(
-        HEAD + yaml.safe_dump(lines, sort_keys=False, allow_unicode=True, width=200), encoding="utf-8"
+        HEADER + yaml.safe_dump(lines, sort_keys=False, allow_unicode=True, width=200), encoding="utf-8"
     )

@@ -41,18 +41,18 @@ def durations_in(text: str) -> Iterator[Duration]:
     """Yield the durations in a text. Hours, days and "two minutes ago" are left out, because they describe no
     time in a run.
     """
-    for found in DURATION.finditer(NO_DURATION.sub("", " ".join(text.split()))):
-        how, unit = (found["how"] or "").strip().lower(), found["unit"].lower()
+    for match in DURATION.finditer(NO_DURATION.sub("", " ".join(text.split()))):
+        qualifier, unit = (match["how"] or "").strip().lower(), match["unit"].lower()
         size = UNITS.get(unit) or UNITS[unit.removesuffix("s")]
-        for each in re.split(", and | and |, ", found["numbers"].lower()):
+        for each in re.split(", and | and |, ", match["numbers"].lower()):
             numbers = tuple((WORDS.get(word) or float(word)) * size for word in each.split(" to "))
-            least, most = numbers[0], numbers[-1]
-            if how in ("less than", "within"):
-                least = most / 2
-            elif least == most:
-                tolerance = TOLERANCE_OF_ABOUT if how else TOLERANCE
-                least, most = least * (1 - tolerance), most * (1 + tolerance)
-            yield Duration(found[0], numbers, least, most)
+            shortest, most = numbers[0], numbers[-1]
+            if qualifier in ("less than", "within"):
+                shortest = most / 2
+            elif shortest == most:
+                tolerance = TOLERANCE_OF_ABOUT if qualifier else TOLERANCE
+                shortest, most = shortest * (1 - tolerance), most * (1 + tolerance)
+            yield Duration(match[0], numbers, shortest, most)
 
 
 def numbers_in(texts: Iterable[str]) -> set[float]:

@@ -63,122 +63,122 @@ EXPLAIN_KEYS = {"ask", "of", "with", "facts", "links", "wrong"}
 FACT_KEYS = {"fact", "where", "message"}
 QUIZ_KEYS = {"ask", "right", "wrong", "because"}
 GIVEN = ("evidence", "since", "causes")  # arguments of checks and links that do not come from the lesson
-SAID_MAX = 12  # words of a sentence that is read on the stage
+TURNING_POINT_WORDS_MAX = 12  # words of a sentence that is read on the stage
 KINDS = ("choice", "number", "shape")
-LOOK = re.compile(r"(part:)?[a-z0-9*][a-z0-9./*-]*", re.ASCII)
+HINT_TARGET = re.compile(r"(part:)?[a-z0-9*][a-z0-9./*-]*", re.ASCII)
 ACT = re.compile(r"[a-z_]+(:[a-z0-9-]+){1,2}", re.ASCII)
 FILE_NAME = re.compile(r"[a-z0-9]+(-[a-z0-9]+)*\.yaml", re.ASCII)
 NAME = re.compile(r"[a-z0-9]+(-[a-z0-9]+)*", re.ASCII)
 
 
 def _figure(name: str, content: str, path: Path | str, line: int) -> Figure:
-    given = keys.mapping(content, None, path, line)
-    name = name or str(given.pop("name", ""))
+    data = keys.mapping(content, None, path, line)
+    name = name or str(data.pop("name", ""))
     keys.name(name, "figure", path, line)
-    caption = str(given.pop("caption", ""))
-    _known(FIGURES, name, path, line)
+    caption = str(data.pop("caption", ""))
+    _require_known(FIGURES, name, path, line)
     try:
-        FIGURES[name](given)
+        FIGURES[name](data)
     except ValueError as error:
         raise LessonError(path, line, f"this figure cannot be drawn: {error}") from error
-    return Figure(name=name, data=given, caption=caption)
+    return Figure(name=name, data=data, caption=caption)
 
 
 def _predict(name: str, content: str, path: Path | str, line: int) -> Predict:
-    given = keys.mapping(content, PREDICT_KEYS, path, line)
-    because = keys.optional_text(given, "because", path, line)
-    questions = [_question(given, name, path, line)]
-    if "also" in given:
-        also = given["also"]
+    data = keys.mapping(content, PREDICT_KEYS, path, line)
+    because = keys.optional_text(data, "because", path, line)
+    questions = [_question(data, name, path, line)]
+    if "also" in data:
+        also = data["also"]
         if not isinstance(also, Mapping):
-            raise LessonError(path, line + given.lines["also"], "'also' must be a question of another kind")
+            raise LessonError(path, line + data.lines["also"], "'also' must be a question of another kind")
         keys.known(also, PREDICT_KEYS - {"also", "because", "again"}, path, line)
         questions.append(_question(also, name, path, line))
         if questions[0].kind == questions[1].kind:
-            raise LessonError(path, line + given.lines["also"], "the two questions must differ in kind")
-    return Predict(name, tuple(questions), because, comes_back=_is_yes(given, "again", "yes", path, line))
+            raise LessonError(path, line + data.lines["also"], "the two questions must differ in kind")
+    return Predict(name, tuple(questions), because, is_reviewable=_is_yes(data, "again", "yes", path, line))
 
 
-def _is_yes(given: Mapping, key: str, default: str, path: Path | str, line: int) -> bool:
+def _is_yes(data: Mapping, key: str, default: str, path: Path | str, line: int) -> bool:
     """Read a value that is yes or no."""
-    value = given.get(key, default)
+    value = data.get(key, default)
     if value not in ("yes", "no"):
-        raise LessonError(path, line + given.lines[key], f"{key!r} is yes or no, not {value!r}")
+        raise LessonError(path, line + data.lines[key], f"{key!r} is yes or no, not {value!r}")
     return value == "yes"
 
 
-def _question(given: Mapping, name: str, path: Path | str, line: int) -> Question:
-    kind = given.get("kind", "choice")
+def _question(data: Mapping, name: str, path: Path | str, line: int) -> Question:
+    kind = data.get("kind", "choice")
     if kind not in KINDS:
         raise LessonError(
             path,
-            line + given.lines["kind"],
+            line + data.lines["kind"],
             f"a prediction is a choice, a number or a shape, not {kind!r}",
         )
-    asked: dict[str, Any] = {
+    common: dict[str, Any] = {
         "kind": kind,
-        "ask": keys.text(given, "ask", path, line),
-        "measure": keys.optional_text(given, "measure", path, line),
-        "arguments": _arguments(given, path, line),
+        "ask": keys.text(data, "ask", path, line),
+        "measure": keys.optional_text(data, "measure", path, line),
+        "arguments": _arguments(data, path, line),
     }
-    if asked["measure"]:
-        _check_measure(given, asked["measure"], asked["arguments"], path, line)
+    if common["measure"]:
+        _check_measure(data, common["measure"], common["arguments"], path, line)
     if kind == "choice":
-        return Question(**asked, choices=_choices(given, f"predict {name}", path, line))
+        return Question(**common, choices=_choices(data, f"predict {name}", path, line))
     if kind == "shape":
         return Question(
-            **asked, among=_patterns(given, path, line), wrong=_misconceptions(given, prose.SHAPE, path, line)
+            **common, among=_patterns(data, path, line), wrong=_misconceptions(data, prose.SHAPE, path, line)
         )
-    number, smallest, largest = (keys.number(given, key, path, line) for key in ("right", "from", "to"))
+    number, smallest, largest = (keys.number(data, key, path, line) for key in ("right", "from", "to"))
     if not smallest <= number <= largest or smallest == largest:
         raise LessonError(
             path, line, f"the number {number} is not between from ({smallest}) and to ({largest})"
         )
     return Question(
-        **asked,
+        **common,
         nominal=number,
         misconceptions=tuple(
-            (int(text), tag) for text, tag in _misconceptions(given, keys.NUMBER, path, line)
+            (int(text), tag) for text, tag in _misconceptions(data, keys.NUMBER, path, line)
         ),
-        less=_tag(given, "less", path, line),
-        more=_tag(given, "more", path, line),
+        less=_tag(data, "less", path, line),
+        more=_tag(data, "more", path, line),
         smallest=smallest,
         largest=largest,
-        unit=str(given.get("unit", "")),
-        yet=keys.optional_text(given, "yet", path, line),
-        within_percent=keys.number(given, "within", path, line) if "within" in given else 10,
+        unit=str(data.get("unit", "")),
+        yet=keys.optional_text(data, "yet", path, line),
+        within_percent=keys.number(data, "within", path, line) if "within" in data else 10,
     )
 
 
-def _check_measure(given: Mapping, name: str, arguments: Mapping, path: Path | str, line: int) -> None:
+def _check_measure(data: Mapping, name: str, arguments: Mapping, path: Path | str, line: int) -> None:
     """Refuse a measure that does not exist, or that does not take these arguments. `happened` passes some of
     them to a check.
     """
-    _check_call(MEASURES, name, arguments, path, line + given.lines["measure"])
+    _check_call(MEASURES, name, arguments, path, line + data.lines["measure"])
     if name == "happened":
         others = {key: value for key, value in arguments.items() if key not in ("check", "message")}
         _check_call(CHECKS, arguments["check"], others, path, line + arguments.lines["check"])
 
 
-def _patterns(given: Mapping, path: Path | str, line: int) -> tuple[str, ...]:
+def _patterns(data: Mapping, path: Path | str, line: int) -> tuple[str, ...]:
     """Patterns of the shapes that can be picked in the picture."""
-    patterns = keys.lines(given, "among", path, line)
+    patterns = keys.lines(data, "among", path, line)
     for pattern in patterns:
         if not re.fullmatch(r"(machines|components)/[a-z0-9/*-]+", pattern, re.ASCII):
             raise LessonError(
-                path, line + given.lines["among"], f"{pattern!r} does not match any machine or component"
+                path, line + data.lines["among"], f"{pattern!r} does not match any machine or component"
             )
     return patterns
 
 
 def _misconceptions(
-    given: Mapping, form: re.Pattern[str], path: Path | str, line: int
+    data: Mapping, form: re.Pattern[str], path: Path | str, line: int
 ) -> tuple[tuple[str, str], ...]:
     """The wrong answers, which must match `form`, with their misconceptions."""
-    wrong = given.get("wrong", Mapping())
+    wrong = data.get("wrong", Mapping())
     if not isinstance(wrong, Mapping):
         raise LessonError(
-            path, line + given.lines["wrong"], "'wrong' must map each wrong answer to a misconception"
+            path, line + data.lines["wrong"], "'wrong' must map each wrong answer to a misconception"
         )
     for text, tag in wrong.items():
         if not form.fullmatch(text) or not isinstance(tag, str) or not NAME.fullmatch(tag):
@@ -188,44 +188,46 @@ def _misconceptions(
     return tuple(wrong.items())
 
 
-def _tag(given: Mapping, key: str, path: Path | str, line: int) -> str:
+def _tag(data: Mapping, key: str, path: Path | str, line: int) -> str:
     """The misconception under `key`, or ""."""
-    tag = given.get(key, "")
+    tag = data.get(key, "")
     if tag and (not isinstance(tag, str) or not NAME.fullmatch(tag)):
-        raise LessonError(path, line + given.lines[key], f"{tag!r} is not a valid tag like pods-move")
+        raise LessonError(path, line + data.lines[key], f"{tag!r} is not a valid tag like pods-move")
     return str(tag)
 
 
 def _task(name: str, content: str, path: Path | str, line: int) -> Task:
-    given = keys.mapping(content, TASK_KEYS | PART_KEYS, path, line)
+    data = keys.mapping(content, TASK_KEYS | PART_KEYS, path, line)
     keys.name(name, "task", path, line)
-    parts = tuple(_task_parts(given, path, line))
+    parts = tuple(_task_parts(data, path, line))
     return Task(
         name=name,
         parts=parts,
-        watch=keys.optional_text(given, "watch", path, line),
-        hints=tuple(_hints(given, path, line)),
-        answer=keys.lines(given, "answer", path, line),
-        another=keys.lines(given, "another", path, line) if "another" in given else (),
-        wrong=keys.lines(given, "wrong", path, line) if "wrong" in given else (),
-        invitation=_invitation(given, path, line),
-        turning_points=tuple(_turning_points(given, path, line)),
-        disproofs=tuple(_disproofs(given, path, line)),
-        seeds=_seeds(given, path, line) if "seeds" in given else (),
-        incident=_incident(given.get("parts", (given,)), parts, path, line),
+        watch=keys.optional_text(data, "watch", path, line),
+        hints=tuple(_hints(data, path, line)),
+        answer=keys.lines(data, "answer", path, line),
+        another=keys.lines(data, "another", path, line) if "another" in data else (),
+        wrong=keys.lines(data, "wrong", path, line) if "wrong" in data else (),
+        invitation=_invitation(data, path, line),
+        turning_points=tuple(_turning_points(data, path, line)),
+        disproofs=tuple(_disproofs(data, path, line)),
+        seeds=_seeds(data, path, line) if "seeds" in data else (),
+        incident=_incident(data.get("parts", (data,)), parts, path, line),
     )
 
 
 def _incident(
-    given: tuple[Mapping, ...], parts: tuple[TaskPart, ...], path: Path | str, line: int
+    data: tuple[Mapping, ...], parts: tuple[TaskPart, ...], path: Path | str, line: int
 ) -> Incident | None:
     """Read which parts open `decisive` evidence, and which one ends the incident `within` some seconds.
     Other lessons have neither."""
-    both = list(zip(given, parts, strict=True))
+    pairs = list(zip(data, parts, strict=True))
     decisive = tuple(
-        (part.say, part.judged) for each, part in both if _is_yes(each, "decisive", "no", path, line)
+        (part.say, part.judged) for each, part in pairs if _is_yes(each, "decisive", "no", path, line)
     )
-    ends = [(keys.number(each, "within", path, line), part.judged) for each, part in both if "within" in each]
+    ends = [
+        (keys.number(each, "within", path, line), part.judged) for each, part in pairs if "within" in each
+    ]
     if not decisive and not ends:
         return None
     if not decisive or len(ends) != 1:
@@ -234,21 +236,21 @@ def _incident(
     return Incident(decisive, over, within)
 
 
-def _seeds(given: Mapping, path: Path | str, line: int) -> tuple[int, ...]:
+def _seeds(data: Mapping, path: Path | str, line: int) -> tuple[int, ...]:
     """Read numbers with spaces between them."""
-    words = keys.text(given, "seeds", path, line).split()
+    words = keys.text(data, "seeds", path, line).split()
     if not all(word.isdecimal() for word in words):
-        raise LessonError(path, line + given.lines["seeds"], "'seeds' are numbers like \"101 103\"")
+        raise LessonError(path, line + data.lines["seeds"], "'seeds' are numbers like \"101 103\"")
     return tuple(int(word) for word in words)
 
 
-def _task_parts(given: Mapping, path: Path | str, line: int) -> Iterable[TaskPart]:
+def _task_parts(data: Mapping, path: Path | str, line: int) -> Iterable[TaskPart]:
     """Read the `parts`. A task with only one part is written without them."""
-    parts = given.get("parts", (given,))
-    if "parts" in given:
-        keys.known(given, TASK_KEYS, path, line)
+    parts = data.get("parts", (data,))
+    if "parts" in data:
+        keys.known(data, TASK_KEYS, path, line)
         if not isinstance(parts, tuple) or not all(isinstance(part, Mapping) for part in parts) or not parts:
-            raise LessonError(path, line + given.lines["parts"], "each of the 'parts' needs say and check")
+            raise LessonError(path, line + data.lines["parts"], "each of the 'parts' needs say and check")
         for part in parts:
             keys.known(part, PART_KEYS, path, line)
     for part in parts:
@@ -276,19 +278,19 @@ def _instead(part: Mapping, path: Path | str, line: int) -> tuple[tuple[str, str
     return tuple(instead.items())
 
 
-def _turning_points(given: Mapping, path: Path | str, line: int) -> Iterable[Named]:
+def _turning_points(data: Mapping, path: Path | str, line: int) -> Iterable[Named]:
     """Read the turning points at which the clock stops: names of events, and mappings with a sentence."""
-    value = given.get("stops", ())
+    value = data.get("stops", ())
     for each in (value,) if isinstance(value, str) else value:
         if isinstance(each, Mapping):
             yield _turning_point(each, path, line)
         else:
-            yield Named(_event(each, path, line + given.lines["stops"]))
+            yield Named(_event(each, path, line + data.lines["stops"]))
 
 
-def _disproofs(given: Mapping, path: Path | str, line: int) -> Iterable[tuple[str, str]]:
+def _disproofs(data: Mapping, path: Path | str, line: int) -> Iterable[tuple[str, str]]:
     """Read which misconceptions a turning point disproves, each with the sentence of that turning point."""
-    stops = given.get("stops", ())
+    stops = data.get("stops", ())
     for stop in stops if isinstance(stops, tuple) else ():
         if isinstance(stop, Mapping) and "disproves" in stop:
             message = keys.text(stop, "say", path, line)
@@ -300,8 +302,10 @@ def _turning_point(stop: Mapping, path: Path | str, line: int) -> Named:
     """Read an event (`on`), or a time after a command (`after`, in seconds)."""
     keys.known(stop, STOP_KEYS, path, line)
     message = keys.text(stop, "say", path, line) if "say" in stop or "after" in stop else ""
-    if len(message.split()) > SAID_MAX:
-        raise LessonError(path, line + stop.lines["say"], f"a turning point has at most {SAID_MAX} words")
+    if len(message.split()) > TURNING_POINT_WORDS_MAX:
+        raise LessonError(
+            path, line + stop.lines["say"], f"a turning point has at most {TURNING_POINT_WORDS_MAX} words"
+        )
     of = keys.optional_text(stop, "of", path, line)
     if "after" in stop:
         seconds, command = keys.number(stop, "after", path, line), keys.text(stop, "command", path, line)
@@ -318,30 +322,30 @@ def _event(name: str, path: Path | str, line: int) -> str:
     return name
 
 
-def _hints(given: Mapping, path: Path | str, line: int) -> Iterable[Hint]:
+def _hints(data: Mapping, path: Path | str, line: int) -> Iterable[Hint]:
     """Read hints. Each is a text, or a mapping that also names what to look at before the next one opens."""
-    value = given.get("hint", ())
+    value = data.get("hint", ())
     for each in (value,) if isinstance(value, str) else value:
         if isinstance(each, Mapping):
             keys.known(each, HINT_KEYS, path, line)
-            look = keys.optional_text(each, "look", path, line)
-            if look and not LOOK.fullmatch(look):
-                raise LessonError(path, line + each.lines["look"], f"{look!r} cannot be looked at")
-            yield Hint(keys.text(each, "say", path, line), look)
+            target = keys.optional_text(each, "look", path, line)
+            if target and not HINT_TARGET.fullmatch(target):
+                raise LessonError(path, line + each.lines["look"], f"{target!r} cannot be looked at")
+            yield Hint(keys.text(each, "say", path, line), target)
         elif isinstance(each, str) and each:
-            prose.inline(each, path, line + given.lines["hint"] - 1)
+            prose.inline(each, path, line + data.lines["hint"] - 1)
             yield Hint(each)
         else:
-            raise LessonError(path, line + given.lines["hint"], "a hint must be text, or have say and look")
+            raise LessonError(path, line + data.lines["hint"], "a hint must be text, or have say and look")
 
 
-def _invitation(given: Mapping, path: Path | str, line: int) -> tuple[str, str]:
+def _invitation(data: Mapping, path: Path | str, line: int) -> tuple[str, str]:
     """The command and the label of a button on the machine itself, or ("", "")."""
-    invite = given.get("invite")
+    invite = data.get("invite")
     if invite is None:
         return ("", "")
     if not isinstance(invite, Mapping):
-        raise LessonError(path, line + given.lines["invite"], "'invite' needs the keys act and message")
+        raise LessonError(path, line + data.lines["invite"], "'invite' needs the keys act and message")
     keys.known(invite, INVITE_KEYS, path, line)
     act = keys.text(invite, "act", path, line)
     if not ACT.fullmatch(act):
@@ -351,48 +355,48 @@ def _invitation(given: Mapping, path: Path | str, line: int) -> tuple[str, str]:
 
 def _explain(_name: str, content: str, path: Path | str, line: int) -> Explain:
     """Read the links that the causal chain must have, and the wrong cards."""
-    given = keys.mapping(content, EXPLAIN_KEYS, path, line)
-    effect, links = keys.text(given, "of", path, line), keys.lines(given, "links", path, line)
-    own = _facts(given, path, line)
+    data = keys.mapping(content, EXPLAIN_KEYS, path, line)
+    effect, links = keys.text(data, "of", path, line), keys.lines(data, "links", path, line)
+    own = _facts(data, path, line)
     known_effects, known_links = (*EFFECTS, *own), (*LINKS, *own)
     if effect not in known_effects:
         raise LessonError(
             path,
-            line + given.lines["of"],
+            line + data.lines["of"],
             f"unknown effect {effect!r}; known effects: {', '.join(known_effects)}",
         )
     for link in links:
         if link not in known_links:
             raise LessonError(
                 path,
-                line + given.lines["links"],
+                line + data.lines["links"],
                 f"unknown link {link!r}; known links: {', '.join(known_links)}",
             )
     chain = (*links, effect)
     if len(set(chain)) != len(chain):
         raise LessonError(
-            path, line + given.lines["links"], "a chain must have each link once and end with its effect"
+            path, line + data.lines["links"], "a chain must have each link once and end with its effect"
         )
     if not LINKS_MIN <= len(chain) <= LINKS_MAX:
         raise LessonError(
             path,
-            line + given.lines["links"],
+            line + data.lines["links"],
             f"a chain has {LINKS_MIN} to {LINKS_MAX} links with its effect, not {len(chain)}",
         )
     return Explain(
-        ask=keys.text(given, "ask", path, line),
+        ask=keys.text(data, "ask", path, line),
         asked=Explained(
-            effect, dict(_arguments(given, path, line)), links, _wrong_cards(given, chain, path, line), own
+            effect, dict(_arguments(data, path, line)), links, _wrong_cards(data, chain, path, line), own
         ),
     )
 
 
-def _facts(given: Mapping, path: Path | str, line: int) -> dict[str, RecordedLink]:
+def _facts(data: Mapping, path: Path | str, line: int) -> dict[str, RecordedLink]:
     """Read the links that the lesson defines, by name."""
-    facts = given.get("facts", Mapping())
+    facts = data.get("facts", Mapping())
     if not isinstance(facts, Mapping) or not all(isinstance(fact, Mapping) for fact in facts.values()):
         raise LessonError(
-            path, line + given.lines["facts"], "'facts' must map names to fact, where and message"
+            path, line + data.lines["facts"], "'facts' must map names to fact, where and message"
         )
     found = {}
     for name, fact in facts.items():
@@ -406,15 +410,15 @@ def _facts(given: Mapping, path: Path | str, line: int) -> dict[str, RecordedLin
 
 
 def _wrong_cards(
-    given: Mapping, chain: tuple[str, ...], path: Path | str, line: int
+    data: Mapping, chain: tuple[str, ...], path: Path | str, line: int
 ) -> tuple[tuple[str, str], ...]:
     """The wrong cards, each with the reason why it is wrong. A reason may also name the links of the
     chain."""
-    wrong = given.get("wrong")
+    wrong = data.get("wrong")
     if not isinstance(wrong, Mapping) or not 1 <= len(wrong) <= WRONG_MAX:
         raise LessonError(
             path,
-            line + given.lines.get("wrong", 0),
+            line + data.lines.get("wrong", 0),
             f"'wrong' must have 1 to {WRONG_MAX} cards, each with a reason",
         )
     for message, because in wrong.items():
@@ -434,11 +438,11 @@ def _wrong_cards(
     return tuple((message, because.strip()) for message, because in wrong.items())
 
 
-def _arguments(given: Mapping, path: Path | str, line: int) -> Mapping:
+def _arguments(data: Mapping, path: Path | str, line: int) -> Mapping:
     """The arguments of the check, by name."""
-    arguments = given.get("with", Mapping())
+    arguments = data.get("with", Mapping())
     if not isinstance(arguments, Mapping):
-        raise LessonError(path, line + given.lines["with"], "'with' must map the check's arguments to values")
+        raise LessonError(path, line + data.lines["with"], "'with' must map the check's arguments to values")
     return arguments
 
 
@@ -450,7 +454,7 @@ def _check_call(
     line: int,
 ) -> None:
     """Refuse a check or a measure that does not exist, or that does not take these arguments."""
-    _known(functions, name, path, line)
+    _require_known(functions, name, path, line)
     call = signature(functions[name])
     try:
         call.bind(*(None for each in call.parameters if each in GIVEN), **arguments)
@@ -458,22 +462,26 @@ def _check_call(
         raise LessonError(path, line, f"{name!r} cannot be used like this: {error}") from error
 
 
-def _known(names: Collection[str], name: str, path: Path | str, line: int) -> None:
+def _require_known(names: Collection[str], name: str, path: Path | str, line: int) -> None:
     """Refuse a name that is not one of `names`."""
     if name not in names:
-        near = get_close_matches(name, names, 1)
-        meant = f"did you mean {near[0]!r}?" if near else f"there are: {', '.join(sorted(names))}"
-        raise LessonError(path, line, f"there is no {name!r}; {meant}")
+        close_matches = get_close_matches(name, names, 1)
+        suggestion = (
+            f"did you mean {close_matches[0]!r}?"
+            if close_matches
+            else f"there are: {', '.join(sorted(names))}"
+        )
+        raise LessonError(path, line, f"there is no {name!r}; {suggestion}")
 
 
 def _quiz(name: str, content: str, path: Path | str, line: int) -> Quiz:
-    given = keys.mapping(content, QUIZ_KEYS, path, line)
+    data = keys.mapping(content, QUIZ_KEYS, path, line)
     keys.name(name, "quiz", path, line)
     return Quiz(
         name=name,
-        ask=keys.text(given, "ask", path, line),
-        choices=_choices(given, name, path, line),
-        because=keys.text(given, "because", path, line),
+        ask=keys.text(data, "ask", path, line),
+        choices=_choices(data, name, path, line),
+        because=keys.text(data, "because", path, line),
     )
 
 
@@ -497,12 +505,12 @@ FENCES: dict[str, Callable[[str, str, Path | str, int], Part]] = {
 }
 
 
-def _choices(given: Mapping, name: str, path: Path | str, line: int) -> tuple[Choice, ...]:
+def _choices(data: Mapping, name: str, path: Path | str, line: int) -> tuple[Choice, ...]:
     """All answers in an order that depends only on their text, so that it is stable."""
-    right, wrong = keys.text(given, "right", path, line), given.get("wrong")
+    right, wrong = keys.text(data, "right", path, line), data.get("wrong")
     if not isinstance(wrong, Mapping) or not wrong:
         raise LessonError(
-            path, line + given.lines.get("wrong", 0), "'wrong' must map each wrong answer to a misconception"
+            path, line + data.lines.get("wrong", 0), "'wrong' must map each wrong answer to a misconception"
         )
     for text, tag in wrong.items():
         if not isinstance(tag, str) or not NAME.fullmatch(tag):

@@ -26,10 +26,10 @@ def read(path: Path) -> Glossary:
     """Read the glossary in `path`. A missing file gives an empty one. Raises LessonError."""
     if not path.exists():
         return Glossary()
-    given = keys.mapping_in(path)
-    if set(given) != set(SECTIONS):
+    data = keys.mapping_in(path)
+    if set(data) != set(SECTIONS):
         raise LessonError(path, 1, f"a glossary must have the keys {' and '.join(SECTIONS)}")
-    return Glossary(*(tuple(Word(*each) for each in given[section].items()) for section in SECTIONS))
+    return Glossary(*(tuple(Word(*each) for each in data[section].items()) for section in SECTIONS))
 
 
 def mark_terms(tokens: list[Token], glossary: Glossary) -> tuple[Word, ...]:
@@ -67,15 +67,15 @@ def _mark_first(token: Token, word: Word, *, bold: bool) -> bool:
         strongs += child.nesting if child.type.startswith("strong_") else 0
         if child.type != "text" or links or (bold and not strongs):
             continue
-        found = pattern.search(child.content)
-        if found is None:
+        match = pattern.search(child.content)
+        if match is None:
             continue
         assert token.children is not None, "this child is one of them"
         opening = f'<button type="button" class="gloss" popovertarget="{word.place}">'
         token.children[index : index + 1] = [
-            Token("text", "", 0, content=child.content[: found.start()]),
-            Token("html_inline", "", 0, content=f"{opening}{escape(found[0])}</button>"),
-            Token("text", "", 0, content=child.content[found.end() :]),
+            Token("text", "", 0, content=child.content[: match.start()]),
+            Token("html_inline", "", 0, content=f"{opening}{escape(match[0])}</button>"),
+            Token("text", "", 0, content=child.content[match.end() :]),
         ]
         return True
     return False

@@ -17,14 +17,14 @@ NUMBER = re.compile(r"\d{1,9}", re.ASCII)
 def mapping(content: str, keys: set[str] | None, path: Path | str, line: int) -> Mapping:
     """Parse `content` as a mapping. `keys` are the allowed keys; None allows all."""
     try:
-        given = yaml_text.read(content)
+        data = yaml_text.read(content)
     except YamlError as error:
         raise LessonError(path, line + error.line, error.message) from error
-    if not isinstance(given, Mapping):
+    if not isinstance(data, Mapping):
         raise LessonError(path, line + 1, "expected keys and values, as in  say: Pull the plug")
     if keys is not None:
-        known(given, keys, path, line)
-    return given
+        known(data, keys, path, line)
+    return data
 
 
 def mapping_in(path: Path, keys: set[str] | None = None) -> Mapping:
@@ -32,98 +32,98 @@ def mapping_in(path: Path, keys: set[str] | None = None) -> Mapping:
     return mapping(path.read_text(encoding="utf-8"), keys, path, 0)
 
 
-def known(given: Mapping, keys: set[str], path: Path | str, line: int) -> None:
-    """Refuse keys of `given` that are not in `keys`."""
-    for key in given:
+def known(data: Mapping, keys: set[str], path: Path | str, line: int) -> None:
+    """Refuse keys of `data` that are not in `keys`."""
+    for key in data:
         if key not in keys:
             raise LessonError(
-                path, line + given.lines[key], f"unknown key {key!r}; known keys: {', '.join(sorted(keys))}"
+                path, line + data.lines[key], f"unknown key {key!r}; known keys: {', '.join(sorted(keys))}"
             )
 
 
-def line_of(given: Mapping, key: str) -> int:
+def line_of(data: Mapping, key: str) -> int:
     """The line of `key`, or the first line of the mapping if the key is missing."""
-    return given.lines.get(key) or min(given.lines.values(), default=0)
+    return data.lines.get(key) or min(data.lines.values(), default=0)
 
 
-def text(given: Mapping, key: str, path: Path | str, line: int) -> str:
+def text(data: Mapping, key: str, path: Path | str, line: int) -> str:
     """A text that is not empty, stripped."""
-    value = given.get(key)
+    value = data.get(key)
     if not value:
-        raise LessonError(path, line + line_of(given, key), f"{key!r} is missing")
+        raise LessonError(path, line + line_of(data, key), f"{key!r} is missing")
     if not isinstance(value, str) or not value.strip():
-        raise LessonError(path, line + line_of(given, key), f"{key!r} must be text")
-    prose.inline(value, path, line + given.lines[key] - 1)
+        raise LessonError(path, line + line_of(data, key), f"{key!r} must be text")
+    prose.inline(value, path, line + data.lines[key] - 1)
     return value.strip()
 
 
-def optional_text(given: Mapping, key: str, path: Path | str, line: int) -> str:
-    """The same, or "" if the key is missing."""
-    return text(given, key, path, line) if key in given else ""
+def optional_text(data: Mapping, key: str, path: Path | str, line: int) -> str:
+    """Like `text`, but return "" if the key is missing."""
+    return text(data, key, path, line) if key in data else ""
 
 
-def number(given: Mapping, key: str, path: Path | str, line: int) -> int:
+def number(data: Mapping, key: str, path: Path | str, line: int) -> int:
     """A whole number that is not negative."""
-    figures = text(given, key, path, line)
-    if not NUMBER.fullmatch(figures):
-        raise LessonError(path, line + given.lines[key], f"{key!r} must be a whole number, not {figures!r}")
-    return int(figures)
+    digits = text(data, key, path, line)
+    if not NUMBER.fullmatch(digits):
+        raise LessonError(path, line + data.lines[key], f"{key!r} must be a whole number, not {digits!r}")
+    return int(digits)
 
 
-def lines(given: Mapping, key: str, path: Path | str, line: int) -> tuple[str, ...]:
+def lines(data: Mapping, key: str, path: Path | str, line: int) -> tuple[str, ...]:
     """A text or a list of texts, as a tuple."""
-    value = given.get(key)
+    value = data.get(key)
     values = (value,) if isinstance(value, str) else value
     if (
         not isinstance(values, tuple)
         or not values
         or not all(isinstance(item, str) and item for item in values)
     ):
-        raise LessonError(path, line + line_of(given, key), f"{key!r} must be one or more strings")
+        raise LessonError(path, line + line_of(data, key), f"{key!r} must be one or more strings")
     return values
 
 
-def prose_lines(given: Mapping, key: str, path: Path | str, line: int) -> tuple[str, ...]:
-    """The same for lines of Markdown, which are checked."""
-    found = lines(given, key, path, line)
-    for each in found:
-        prose.inline(each, path, line + given.lines[key] - 1)
-    return found
+def prose_lines(data: Mapping, key: str, path: Path | str, line: int) -> tuple[str, ...]:
+    """Like `lines`, but also check that each is valid Markdown."""
+    values = lines(data, key, path, line)
+    for each in values:
+        prose.inline(each, path, line + data.lines[key] - 1)
+    return values
 
 
-def mappings(given: Mapping, key: str, keys: set[str], path: Path | str, line: int) -> tuple[Mapping, ...]:
+def mappings(data: Mapping, key: str, keys: set[str], path: Path | str, line: int) -> tuple[Mapping, ...]:
     """A list of mappings that have no other keys than `keys`."""
-    values = given.get(key)
+    values = data.get(key)
     if not isinstance(values, tuple) or not all(isinstance(each, Mapping) for each in values):
-        raise LessonError(path, line + line_of(given, key), f"{key!r} must be a list of keys and values")
+        raise LessonError(path, line + line_of(data, key), f"{key!r} must be a list of keys and values")
     for each in values:
         known(each, keys, path, line)
     return values
 
 
-def links(given: Mapping, key: str, path: Path | str, line: int) -> tuple[tuple[str, str], ...]:
-    """The titles and addresses of web pages. Empty if the key is missing."""
-    pages = given.get(key, Mapping())
+def links(data: Mapping, key: str, path: Path | str, line: int) -> tuple[tuple[str, str], ...]:
+    """The titles and URLs of web pages. Empty if the key is missing."""
+    pages = data.get(key, Mapping())
     if not isinstance(pages, Mapping):
-        raise LessonError(path, line + given.lines[key], f"{key!r} must map titles to addresses")
-    for title, address in pages.items():
-        if not isinstance(address, str) or not address.startswith("https://"):
-            raise LessonError(path, line + pages.lines[title], f"{address!r} does not begin with https://")
+        raise LessonError(path, line + data.lines[key], f"{key!r} must map titles to addresses")
+    for title, url in pages.items():
+        if not isinstance(url, str) or not url.startswith("https://"):
+            raise LessonError(path, line + pages.lines[title], f"{url!r} does not begin with https://")
     return tuple(pages.items())
 
 
 def lessons(
-    given: Mapping, key: str, by_number: AnyMapping[str, Lesson], path: Path | str, line: int
+    data: Mapping, key: str, by_number: AnyMapping[str, Lesson], path: Path | str, line: int
 ) -> tuple[Lesson, ...]:
     """The lessons with these numbers."""
-    numbers = lines(given, key, path, line)
+    numbers = lines(data, key, path, line)
     for each in numbers:
         if each not in by_number:
-            raise LessonError(path, line + given.lines[key], f"there is no lesson {each}")
+            raise LessonError(path, line + data.lines[key], f"there is no lesson {each}")
     return tuple(by_number[each] for each in numbers)
 
 
-def name(given: str, kind: str, path: Path | str, line: int) -> None:
+def name(value: str, kind: str, path: Path | str, line: int) -> None:
     """Refuse an invalid name of a fence."""
-    if not re.fullmatch(r"[a-z0-9]+([-_][a-z0-9]+)*", given, re.ASCII):
+    if not re.fullmatch(r"[a-z0-9]+([-_][a-z0-9]+)*", value, re.ASCII):
         raise LessonError(path, line, f"a {kind} needs a name such as why-odd after the word {kind}")

@@ -114,14 +114,14 @@ class Question:
 @dataclass(frozen=True, slots=True)
 class Predict:
     """Questions before the experiment: one, or two of different kinds. `because` is shown with the measured
-    result. `comes_back`: whether a review can ask the question again, without the cluster.
+    result. `is_reviewable`: whether a review can ask the question again, without the cluster.
     """
 
     name: str
     questions: tuple[Question, ...]
     because: str
     kind: str = "predict"
-    comes_back: bool = True
+    is_reviewable: bool = True
 
     def question(self, kind: str) -> Question | None:
         """The question of that kind, or None."""
@@ -233,7 +233,7 @@ class Lesson:
 
     `number` is the number of the module's folder and of the file, such as "6.1". `slug` is the rest of the
     file name. `remember` sums the lesson up in one or two sentences. `reading` lists pages of the
-    official documentation: (title, address). `chain` is for the handout; see `chains.py`.
+    official documentation: (title, URL). `chain` is for the handout; see `chains.py`.
     """
 
     number: str
@@ -258,8 +258,10 @@ class Lesson:
     @property
     def opening(self) -> tuple[Part, ...]:
         """The text before the prediction. It describes the situation, and does not give the answer away."""
-        begins = next((place for place, part in enumerate(self.parts) if part.kind in ("predict", "task")), 0)
-        return self.parts[:begins]
+        first_question = next(
+            (index for index, part in enumerate(self.parts) if part.kind in ("predict", "task")), 0
+        )
+        return self.parts[:first_question]
 
     @property
     def explanation(self) -> tuple[Part, ...]:

@@ -27,8 +27,8 @@ FILE_NAME = re.compile(r"(\d\d)-([a-z0-9]+(?:-[a-z0-9]+)*)", re.ASCII)
 
 def read(path: Path, glossary: Glossary = NO_WORDS) -> Lesson:
     """Read the lesson in `path`, which has the form NN-module/NN-slug.md. Raises LessonError."""
-    named, module = FILE_NAME.fullmatch(path.stem), FILE_NAME.fullmatch(path.parent.name)
-    if named is None or module is None:
+    file_match, module = FILE_NAME.fullmatch(path.stem), FILE_NAME.fullmatch(path.parent.name)
+    if file_match is None or module is None:
         raise LessonError(path, 1, "a lesson must be a file NN-slug.md in a folder NN-module")
     text = path.read_text(encoding="utf-8")
     if len(text) > LESSON_CHARACTERS_MAX:
@@ -36,8 +36,8 @@ def read(path: Path, glossary: Glossary = NO_WORDS) -> Lesson:
     return parse(
         text,
         path=path,
-        number=f"{int(module[1])}.{int(named[1])}",
-        slug=named[2],
+        number=f"{int(module[1])}.{int(file_match[1])}",
+        slug=file_match[2],
         module_slug=module[2],
         glossary=glossary,
     )
@@ -48,22 +48,24 @@ def parse(
 ) -> Lesson:
     """Parse the lesson in `text`. `path` appears in error messages. Raises LessonError."""
     try:
-        front, body, first_line = _front_matter(text, path)
-        if front.get("number", number) != number:
-            raise LessonError(path, front.lines["number"] + 1, f"the folder and the file name say {number}")
-        tokens = _tokens(body, path, first_line, _speaks(front, path))
+        front_matter, body, first_line = _front_matter(text, path)
+        if front_matter.get("number", number) != number:
+            raise LessonError(
+                path, front_matter.lines["number"] + 1, f"the folder and the file name say {number}"
+            )
+        tokens = _tokens(body, path, first_line, _speaks(front_matter, path))
         words = mark_terms(tokens, glossary)
         return Lesson(
             number=number,
             slug=slug,
             module_slug=module_slug,
-            title=keys.text(front, "title", path, 1),
-            minutes=keys.number(front, "minutes", path, 1),
-            cluster=keys.text(front, "cluster", path, 1),
-            goal=keys.text(front, "goal", path, 1),
-            remember=keys.optional_text(front, "remember", path, 1),
-            reading=keys.links(front, "reading", path, 1),
-            sources=keys.lines(front, "sources", path, 1),
+            title=keys.text(front_matter, "title", path, 1),
+            minutes=keys.number(front_matter, "minutes", path, 1),
+            cluster=keys.text(front_matter, "cluster", path, 1),
+            goal=keys.text(front_matter, "goal", path, 1),
+            remember=keys.optional_text(front_matter, "remember", path, 1),
+            reading=keys.links(front_matter, "reading", path, 1),
+            sources=keys.lines(front_matter, "sources", path, 1),
             parts=tuple(_parts(tokens, path, first_line)),
             words=words,
         )
@@ -79,18 +81,18 @@ def _front_matter(text: str, path: Path | str) -> tuple[Mapping, str, int]:
     end = next((number for number, line in enumerate(lines[1:], 1) if line.rstrip() == "---"), None)
     if end is None:
         raise LessonError(path, 1, "the front matter does not end; write --- after it")
-    front = keys.mapping("".join(lines[1:end]), FRONT_MATTER, path, 1)
+    front_matter = keys.mapping("".join(lines[1:end]), FRONT_MATTER, path, 1)
     for key in FRONT_MATTER_NEEDED:
-        if key not in front:
+        if key not in front_matter:
             raise LessonError(path, 1, f"the front matter has no {key!r}")
-    return front, "".join(lines[end + 1 :]), end + 1
+    return front_matter, "".join(lines[end + 1 :]), end + 1
 
 
-def _speaks(front: Mapping, path: Path | str) -> Mapping:
+def _speaks(front_matter: Mapping, path: Path | str) -> Mapping:
     """Words of the text, each with the shape that it highlights at its first use."""
-    speaks = front.get("speaks", Mapping())
+    speaks = front_matter.get("speaks", Mapping())
     if not isinstance(speaks, Mapping):
-        raise LessonError(path, front.lines["speaks"] + 1, "'speaks' must map words to shapes")
+        raise LessonError(path, front_matter.lines["speaks"] + 1, "'speaks' must map words to shapes")
     for word, shape in speaks.items():
         if not isinstance(shape, str) or not prose.SHAPE.fullmatch(shape):
             raise LessonError(path, speaks.lines[word] + 1, f"{shape!r} is not the name of a shape")

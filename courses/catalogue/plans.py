@@ -53,7 +53,7 @@ def read(path: Path, by_number: Mapping[str, Lesson]) -> tuple[Plan, ...]:
     """Read the file. Returns no plans if the course has none. Raises LessonError."""
     if not path.exists():
         return ()
-    given = keys.mapping_in(path, {"plans"})
+    data = keys.mapping_in(path, {"plans"})
     return tuple(
         Plan(
             slug=keys.text(plan, "slug", path, 0),
@@ -62,7 +62,7 @@ def read(path: Path, by_number: Mapping[str, Lesson]) -> tuple[Plan, ...]:
             before=keys.prose_lines(plan, "before", path, 0),
             steps=tuple(_steps(plan, path, by_number)),
         )
-        for plan in keys.mappings(given, "plans", PLAN_KEYS, path, 0)
+        for plan in keys.mappings(data, "plans", PLAN_KEYS, path, 0)
     )
 
 

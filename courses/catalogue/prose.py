@@ -69,12 +69,12 @@ def _link_first(token: Token, word: str, shape: str) -> bool:
     depth = 0
     for index, child in enumerate(token.children or ()):
         depth += child.nesting if child.type.startswith("link_") else 0
-        found = pattern.search(child.content) if child.type == "text" and depth == 0 else None
-        if found is None:
+        match = pattern.search(child.content) if child.type == "text" and depth == 0 else None
+        if match is None:
             continue
         assert token.children is not None, "this child is one of them"
         opening = Token("link_open", "a", 1, attrs=_shape_attributes(shape))
-        texts = (child.content[: found.start()], found[0], child.content[found.end() :])
+        texts = (child.content[: match.start()], match[0], child.content[match.end() :])
         before, label, after = (Token("text", "", 0, content=text) for text in texts)
         token.children[index : index + 1] = [before, opening, label, Token("link_close", "a", -1), after]
         return True

@@ -30,10 +30,12 @@ def find(query: str) -> Found:
         return Found()
     lessons = catalogue.current().lessons
     scores = {lesson: [score_of(lesson, word) for word in words] for lesson in lessons}
-    found = sorted(
+    matches = sorted(
         (lesson for lesson in lessons if all(scores[lesson])), key=lambda lesson: -sum(scores[lesson])
     )
-    return Found(tuple(found), tuple(term for term in terms() if any(w in term.term.lower() for w in words)))
+    return Found(
+        tuple(matches), tuple(term for term in terms() if any(w in term.term.lower() for w in words))
+    )
 
 
 def score_of(lesson: Lesson, word: str) -> int:
@@ -56,5 +58,5 @@ def _texts(lesson: Lesson) -> Iterator[tuple[int, str]]:
 
 def terms() -> tuple[Word, ...]:
     """All terms that lessons explain, sorted."""
-    found = {word for lesson in catalogue.current().lessons for word in lesson.words}
-    return tuple(sorted(found, key=lambda word: word.term.lower()))
+    words = {word for lesson in catalogue.current().lessons for word in lesson.words}
+    return tuple(sorted(words, key=lambda word: word.term.lower()))

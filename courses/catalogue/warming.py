@@ -16,20 +16,20 @@ from k8sarch.sandbox import api as sandboxes
 def warming_up() -> Iterator[None]:
     """Each step takes some milliseconds. They can run at any time, or not at all.
 
-    One of several servers prepares no clusters. It needs only a few of them, and it often starts while the
-    classes of another are being opened.
+    A sharded server prepares no clusters: it needs only a few of them, and it often starts during a
+    failover.
     """
-    found = catalogue.current()
-    for lesson in found.lessons:
+    current = catalogue.current()
+    for lesson in current.lessons:
         for part in ("opening", "explanation", "lesson_end"):
             render_part(lesson, part)
             yield
-    for spec in () if settings.IS_SHARDED else found.clusters.values():
+    for spec in () if settings.IS_SHARDED else current.clusters.values():
         yield from sandboxes.warming_up(dict(spec))
 
 
 def render_part(lesson: Lesson, part: str) -> str:
     """Render a part of a lesson's text in the site's default language."""
-    shown = {"lesson": lesson, "LANGUAGE_CODE": settings.LANGUAGE_CODE}
+    context = {"lesson": lesson, "LANGUAGE_CODE": settings.LANGUAGE_CODE}
     with translation.override(settings.LANGUAGE_CODE):
-        return render_to_string(f"courses/lesson/_{part}.html", shown)
+        return render_to_string(f"courses/lesson/_{part}.html", context)

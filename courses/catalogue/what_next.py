@@ -18,7 +18,7 @@ TOPIC_KEYS = {"topic", "lessons", "left", "reading", "exercise"}
 EXERCISE_KEYS = {"name", "title", "about", "lines", "shows"}
 PROJECT_KEYS = {"title", "about", "first", "lessons", "reading"}
 
-Pages = tuple[tuple[str, str], ...]  # titles and addresses
+Pages = tuple[tuple[str, str], ...]  # titles and URLs
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,8 +106,8 @@ def read(path: Path, by_number: Mapping[str, Lesson]) -> WhatNext | None:
     """Read the file. Returns None if the course has none. Raises LessonError."""
     if not path.exists():
         return None
-    given = keys.mapping_in(path, {"exams", "besides", "sources", "exercises", "projects"})
-    exercises = {each.name: each for each in _exercises(given, path)} if "exercises" in given else {}
+    data = keys.mapping_in(path, {"exams", "besides", "sources", "exercises", "projects"})
+    exercises = {each.name: each for each in _exercises(data, path)} if "exercises" in data else {}
     return WhatNext(
         exams=tuple(
             Exam(
@@ -116,10 +116,10 @@ def read(path: Path, by_number: Mapping[str, Lesson]) -> WhatNext | None:
                 source=keys.links(exam, "source", path, 0),
                 domains=tuple(_domains(exam, path, by_number, exercises)),
             )
-            for exam in keys.mappings(given, "exams", EXAM_KEYS, path, 0)
+            for exam in keys.mappings(data, "exams", EXAM_KEYS, path, 0)
         ),
-        besides=keys.prose_lines(given, "besides", path, 0),
-        sources=keys.links(given, "sources", path, 0),
+        besides=keys.prose_lines(data, "besides", path, 0),
+        sources=keys.links(data, "sources", path, 0),
         exercises=tuple(exercises.values()),
         projects=tuple(
             Project(
@@ -129,13 +129,13 @@ def read(path: Path, by_number: Mapping[str, Lesson]) -> WhatNext | None:
                 lessons=keys.lessons(project, "lessons", by_number, path, 0),
                 reading=keys.links(project, "reading", path, 0),
             )
-            for project in keys.mappings(given, "projects", PROJECT_KEYS, path, 0)
+            for project in keys.mappings(data, "projects", PROJECT_KEYS, path, 0)
         ),
     )
 
 
-def _exercises(given: keys.Mapping, path: Path) -> Iterable[Exercise]:
-    for each in keys.mappings(given, "exercises", EXERCISE_KEYS, path, 0):
+def _exercises(data: keys.Mapping, path: Path) -> Iterable[Exercise]:
+    for each in keys.mappings(data, "exercises", EXERCISE_KEYS, path, 0):
         yield Exercise(
             name=keys.text(each, "name", path, 0),
             title=keys.text(each, "title", path, 0),

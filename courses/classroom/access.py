@@ -1,4 +1,4 @@
-"""Look up a class or its members for a view. Answers 404 or 403 to whoever may not see them."""
+"""Look up a class or its members for a view. Raises Http404 or PermissionDenied."""
 
 from django.core.exceptions import PermissionDenied
 from django.http import HttpRequest
@@ -13,12 +13,12 @@ def own_class_or_404(request: HttpRequest, class_id: int) -> Classroom:
 
 
 def led_class_or_403(request: HttpRequest, class_id: int) -> Classroom:
-    """A class that the user leads. Answers 403 to its other instructors, and 404 to everybody else."""
-    found = own_class_or_404(request, class_id)
-    if not found.is_led_by(request.user):
+    """A class that the user leads. Its other instructors get a 403, and everybody else a 404."""
+    classroom = own_class_or_404(request, class_id)
+    if not classroom.is_led_by(request.user):
         raise PermissionDenied
-    return found
+    return classroom
 
 
-def member_or_404(classroom: Classroom, number: int | None) -> Membership:
-    return get_object_or_404(classroom.memberships.select_related("learner", "classroom"), pk=number)
+def member_or_404(classroom: Classroom, membership_id: int | None) -> Membership:
+    return get_object_or_404(classroom.memberships.select_related("learner", "classroom"), pk=membership_id)

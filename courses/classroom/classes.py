@@ -23,7 +23,7 @@ from k8sarch.sandbox import api as sandboxes
 
 
 class NoSuchClass(Refused):
-    """Wrong, closed and unknown codes get the same answer, so that guessing reveals nothing."""
+    """Wrong, closed and unknown codes get the same response, so that guessing reveals nothing."""
 
     def __init__(self) -> None:
         super().__init__(

@@ -26,7 +26,7 @@ from courses.limits import (
     WALLS_CORE_SHARE,
 )
 from courses.models import Classroom
-from courses.notices import group_of, listen, number_now, stop_listening
+from courses.notices import group_of, latest_number, listen, stop_listening
 from k8sarch.sandbox.web.base_consumer import PromptConsumer
 from k8sarch.sandbox.web.consumers import GONE
 
@@ -43,8 +43,8 @@ class LiveClassConsumer(PromptConsumer):
     async def connect(self) -> None:
         await self.accept()
         self.updates: asyncio.Task[None] | None = None
-        self.announced = asyncio.Event()
-        self.since = number_now()  # updates must be as new as this notice
+        self.notified = asyncio.Event()
+        self.since = latest_number()  # updates must be as new as this notice
         self.shown: dict[str, str] = {}
         self.class_id: int = self.scope["url_route"]["kwargs"]["class_id"]
         classroom = await sync_to_async(self.classroom)()
@@ -71,7 +71,7 @@ class LiveClassConsumer(PromptConsumer):
         """Ignore messages."""
 
     async def progress_changed(self, event: dict[str, Any]) -> None:
-        self.announced.set()
+        self.notified.set()
 
     async def send_updates(self) -> None:
         """Send changed parts until the viewer leaves or no longer teaches this class."""
@@ -90,17 +90,17 @@ class LiveClassConsumer(PromptConsumer):
                 await self.send(text_data=html)
             await asyncio.sleep(seconds_until_update(time.monotonic(), wall_period()))
             with suppress(TimeoutError):
-                await asyncio.wait_for(self.announced.wait(), WALL_REFRESH_SECONDS - WALL_PERIOD_SECONDS)
-            self.announced.clear()
-            self.since = number_now()
+                await asyncio.wait_for(self.notified.wait(), WALL_REFRESH_SECONDS - WALL_PERIOD_SECONDS)
+            self.notified.clear()
+            self.since = latest_number()
 
     def update(self) -> str | None:
-        """Return `changed_html`, and note what it costs. One slow update does not count: the first one loads
-        the templates."""
-        begun = time.thread_time()
+        """Return `changed_html`, and measure its CPU time. One slow update does not count: the first one
+        loads the templates."""
+        started = time.thread_time()
         html = self.changed_html()
-        took = time.thread_time() - begun
-        self.cost, self.last_cost = min(took, self.last_cost), took
+        duration = time.thread_time() - started
+        self.cost, self.last_cost = min(duration, self.last_cost), duration
         return html
 
     async def ready(self) -> bool:

@@ -163,5 +163,5 @@ def release_free_clocks(owners: list[str]) -> None:
     by_lesson: dict[str, list[str]] = {}
     for owner, lesson in sorted(free):
         by_lesson.setdefault(lesson, []).append(owner)
-    for lesson, those in by_lesson.items():
-        sandboxes.release_clocks(those, [lesson])
+    for lesson, lesson_owners in by_lesson.items():
+        sandboxes.release_clocks(lesson_owners, [lesson])

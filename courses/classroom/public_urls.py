@@ -20,14 +20,14 @@ def reachable_url(request: HttpRequest, path: str) -> str:
     An instructor who works on the server itself may have opened the site at a loopback address, which does
     not work elsewhere. Then this uses the first other host that the site allows.
     """
-    address = urlsplit(request.build_absolute_uri(path))
-    elsewhere = [name for name in settings.CLASSROOM_HOSTS if name not in LOOPBACK_HOSTS]
-    if address.hostname in LOOPBACK_HOSTS and elsewhere:
-        port = f":{address.port}" if address.port else ""
-        address = address._replace(netloc=f"{elsewhere[0]}{port}")
-    return address.geturl()
+    url = urlsplit(request.build_absolute_uri(path))
+    public_hosts = [name for name in settings.CLASSROOM_HOSTS if name not in LOOPBACK_HOSTS]
+    if url.hostname in LOOPBACK_HOSTS and public_hosts:
+        port = f":{url.port}" if url.port else ""
+        url = url._replace(netloc=f"{public_hosts[0]}{port}")
+    return url.geturl()
 
 
-def short_url(address: str) -> str:
+def short_url(url: str) -> str:
     """The URL without its scheme, as people read and type it."""
-    return address.partition("://")[2].rstrip("/")
+    return url.partition("://")[2].rstrip("/")

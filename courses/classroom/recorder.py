@@ -17,11 +17,11 @@ from django.utils import timezone
 
 from courses.classroom import pace
 from courses.classroom.recording import sessions
-from courses.classroom.recording.frames import MemberState, current_frame, pack, without_clocks
+from courses.classroom.recording.frames import MemberState, current_frame, pack, without_cluster_times
 from courses.classroom.render_thread import in_render_thread
 from courses.limits import (
+    SESSION_FRAME_SECONDS,
     SESSION_IDLE_SECONDS,
-    SESSION_PLACE_SECONDS,
     SESSION_REFRESH_SECONDS,
     SESSION_SECONDS_MAX,
 )
@@ -35,12 +35,12 @@ class AttendedClass:
     """A class with open pages. `sockets` maps each to whether it is a console."""
 
     sockets: dict[object, bool] = field(default_factory=dict)
-    came: asyncio.Event = field(default_factory=asyncio.Event)
+    page_opened: asyncio.Event = field(default_factory=asyncio.Event)
     task: asyncio.Task[None] | None = None
-    has_news: bool = True  # a page was opened since the last look
+    has_new_page: bool = True  # a page was opened since the last check
     session_id: int = 0
-    kept: tuple[MemberState, ...] | None = None
-    kept_at: float = 0.0  # monotonic time
+    last_frame: tuple[MemberState, ...] | None = None
+    frame_saved_at: float = 0.0  # monotonic time
     changed_at: float = 0.0  # last change other than cluster time, or last time with a console
 
     @property
@@ -62,8 +62,8 @@ class Recorder:
             self.loop, self.classes = loop, {}
         attended = self.classes.setdefault(class_id, AttendedClass())
         attended.sockets[socket] = is_console
-        attended.has_news = True
-        attended.came.set()
+        attended.has_new_page = True
+        attended.page_opened.set()
         if attended.task is None or attended.task.done():  # done after an error
             attended.changed_at = time.monotonic()
             attended.task = loop.create_task(self.record(class_id, attended))
@@ -84,61 +84,63 @@ class Recorder:
 
     async def record(self, class_id: int, attended: AttendedClass) -> None:
         """Record the class until nothing has happened for a long time."""
-        while (rest := SESSION_IDLE_SECONDS - (time.monotonic() - attended.changed_at)) > 0:
-            attended.came.clear()
+        while (remaining := SESSION_IDLE_SECONDS - (time.monotonic() - attended.changed_at)) > 0:
+            attended.page_opened.clear()
             if attended.sockets:
                 await self.release_if_abandoned(class_id)
-                await in_render_thread(self.look)(class_id, attended)
+                await in_render_thread(self.record_frame)(class_id, attended)
                 await asyncio.sleep(SESSION_REFRESH_SECONDS)
             else:
                 with suppress(TimeoutError):
-                    await asyncio.wait_for(attended.came.wait(), rest)
+                    await asyncio.wait_for(attended.page_opened.wait(), remaining)
         attended.task = None  # from here on, `attend` starts a new task
         if not attended.sockets:
             self.classes.pop(class_id, None)
-        await sync_to_async(self.ended)(class_id)
+        await sync_to_async(self.end_session)(class_id)
 
     async def release_if_abandoned(self, class_id: int) -> None:
         """Return the clocks to the learners if no instructor is connected."""
         try:
             await sync_to_async(pace.release_if_abandoned)(class_id)
-        except DatabaseError:  # a busy disk; the next look tries again
+        except DatabaseError:  # a busy disk; the next check tries again
             log.warning("the clocks of class %d were not released", class_id, exc_info=True)
 
-    def look(self, class_id: int, attended: AttendedClass) -> None:
+    def record_frame(self, class_id: int, attended: AttendedClass) -> None:
         """Save the wall if it changed. Begin a session if none is running and a page was opened."""
         try:
-            self.look_at(Classroom.objects.get(pk=class_id), attended)
+            self._record_frame(Classroom.objects.get(pk=class_id), attended)
         except Classroom.DoesNotExist:
             attended.sockets.clear()
-        except DatabaseError:  # a busy disk; the next look tries again
+        except DatabaseError:  # a busy disk; the next check tries again
             log.warning("the wall of class %d was not saved", class_id, exc_info=True)
 
-    def look_at(self, classroom: Classroom, attended: AttendedClass) -> None:
+    def _record_frame(self, classroom: Classroom, attended: AttendedClass) -> None:
         now = time.monotonic()
         if attended.has_console:
             attended.changed_at = now
         session = sessions.running(classroom.pk)
-        if attended.has_news:
+        if attended.has_new_page:
             session = sessions.begin_automatically(classroom=classroom)
-            attended.has_news = False
+            attended.has_new_page = False
         if session is None:
             return
         if timezone.now() - session.begun > timedelta(seconds=SESSION_SECONDS_MAX):
             sessions.end(session=session)
             return
         if session.pk != attended.session_id:
-            attended.session_id, attended.kept = session.pk, None
+            attended.session_id, attended.last_frame = session.pk, None
         frame = current_frame(classroom)
-        is_changed = attended.kept is None or without_clocks(frame) != without_clocks(attended.kept)
-        has_moved = frame != attended.kept and now - attended.kept_at >= SESSION_PLACE_SECONDS
+        is_changed = attended.last_frame is None or without_cluster_times(frame) != without_cluster_times(
+            attended.last_frame
+        )
+        has_moved = frame != attended.last_frame and now - attended.frame_saved_at >= SESSION_FRAME_SECONDS
         if is_changed:
             attended.changed_at = now
         if frame and (is_changed or has_moved):
             sessions.save_frame(session=session, at=timezone.now(), shown=pack(frame))
-            attended.kept, attended.kept_at = frame, now
+            attended.last_frame, attended.frame_saved_at = frame, now
 
-    def ended(self, class_id: int) -> None:
+    def end_session(self, class_id: int) -> None:
         """End the session at its last activity."""
         session = sessions.running(class_id)
         if session is not None:

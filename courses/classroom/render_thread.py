@@ -17,45 +17,47 @@ from channels.generic.websocket import AsyncWebsocketConsumer
 
 from k8sarch.sandbox.meter import meter
 
-Given = ParamSpec("Given")
-Answer = TypeVar("Answer")
+P = ParamSpec("P")
+R = TypeVar("R")
 
 THREAD = ThreadPoolExecutor(1, "walls")
 SENDING: set[asyncio.Task[None]] = set()  # an event loop keeps only weak references to its tasks
 
 
-def in_render_thread(paint: Callable[Given, Answer]) -> Callable[Given, Coroutine[Any, Any, Answer]]:
-    """Make `paint` awaitable, to run in the render thread."""
-    return sync_to_async(metered(paint), thread_sensitive=False, executor=THREAD)
+def in_render_thread(render: Callable[P, R]) -> Callable[P, Coroutine[Any, Any, R]]:
+    """Make `render` awaitable, to run in the render thread."""
+    return sync_to_async(metered(render), thread_sensitive=False, executor=THREAD)
 
 
-def metered(paint: Callable[Given, Answer]) -> Callable[Given, Answer]:
-    """Add the CPU time of `paint` to the meter."""
+def metered(render: Callable[P, R]) -> Callable[P, R]:
+    """Add the CPU time of `render` to the meter."""
 
-    @wraps(paint)
-    def painting(*arguments: Given.args, **named: Given.kwargs) -> Answer:
-        begun = time.thread_time()
+    @wraps(render)
+    def wrapper(*args: P.args, **kwargs: P.kwargs) -> R:
+        started = time.thread_time()
         try:
-            return paint(*arguments, **named)
+            return render(*args, **kwargs)
         finally:
             meter.note(
-                f"look of {type(getattr(paint, '__self__', None)).__name__}", time.thread_time() - begun
+                f"look of {type(getattr(render, '__self__', None)).__name__}", time.thread_time() - started
             )
 
-    return painting
+    return wrapper
 
 
-def start_rendering(consumer: AsyncWebsocketConsumer, paint: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
+def start_rendering(
+    consumer: AsyncWebsocketConsumer, updates: Coroutine[Any, Any, None]
+) -> asyncio.Task[None]:
     """Run a view's update loop as a task. If it fails, the consumer gets the message `rendering.failed`."""
 
     def done(task: asyncio.Task[None]) -> None:
         if not task.cancelled() and task.exception() is not None:
-            broke = consumer.channel_layer.send(consumer.channel_name, {"type": "rendering.failed"})
-            telling = task.get_loop().create_task(broke)
-            SENDING.add(telling)
-            telling.add_done_callback(SENDING.discard)
+            send = consumer.channel_layer.send(consumer.channel_name, {"type": "rendering.failed"})
+            sending = task.get_loop().create_task(send)
+            SENDING.add(sending)
+            sending.add_done_callback(SENDING.discard)
 
-    task = asyncio.get_running_loop().create_task(paint)
+    task = asyncio.get_running_loop().create_task(updates)
     task.add_done_callback(done)
     return task
 

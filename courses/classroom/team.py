@@ -13,7 +13,7 @@ from courses import notices
 from courses.classroom import pace
 from courses.classroom.classes import copies_for_help
 from courses.errors import Refused
-from courses.limits import TEACHERS_MAX
+from courses.limits import INSTRUCTORS_MAX
 from courses.models import Classroom
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.web import open_sockets
@@ -25,8 +25,8 @@ def find_account(text: str) -> User | None:
     by_name = active.filter(username=text).first()
     if by_name is not None:
         return by_name
-    found = list(active.filter(Q(email__iexact=text) & ~Q(email=""))[:2])
-    return found[0] if len(found) == 1 else None
+    by_email = list(active.filter(Q(email__iexact=text) & ~Q(email=""))[:2])
+    return by_email[0] if len(by_email) == 1 else None
 
 
 def add(*, classroom: Classroom, whom: str) -> User:
@@ -37,8 +37,10 @@ def add(*, classroom: Classroom, whom: str) -> User:
             raise Refused(_("No account has exactly this name or e-mail address. Nothing was changed."))
         if classroom.instructors.filter(pk=user.pk).exists():
             raise Refused(_("%(name)s already teaches this class.") % {"name": user.get_username()})
-        if classroom.instructors.count() >= TEACHERS_MAX:
-            raise Refused(_("This class has %(count)d instructors, the maximum.") % {"count": TEACHERS_MAX})
+        if classroom.instructors.count() >= INSTRUCTORS_MAX:
+            raise Refused(
+                _("This class has %(count)d instructors, the maximum.") % {"count": INSTRUCTORS_MAX}
+            )
         classroom.instructors.add(user)
     return user
 

@@ -55,12 +55,12 @@ def class_new(request: HtmxRequest) -> HttpResponse:
 @login_required
 @require_POST
 def class_joining(request: HtmxRequest, class_id: int) -> HttpResponse:
-    found = own_class_or_404(request, class_id)
+    classroom = own_class_or_404(request, class_id)
     form = JoiningForm(request.POST)
     if form.is_valid():
-        classes.set_open(classroom=found, **form.cleaned_data)
+        classes.set_open(classroom=classroom, **form.cleaned_data)
     back = "courses:people" if request.POST.get("back") == "people" else "courses:class"
-    return redirect(back, class_id=found.pk)
+    return redirect(back, class_id=classroom.pk)
 
 
 @never_cache
@@ -71,8 +71,8 @@ def watch_learner(request: HtmxRequest, learner_id: str) -> HttpResponse:
     membership = rights.taught_membership(request.user, learner_id)
     if membership is None:
         raise Http404("None of your classes has this learner.")
-    glance = sandboxes.summaries([learner_id]).get(learner_id)
-    if glance is None:
+    summary = sandboxes.summaries([learner_id]).get(learner_id)
+    if summary is None:
         message = _("%(nickname)s has no cluster open now. Try again when the tile shows one.")
         messages.info(request, message % {"nickname": membership.nickname})
         return redirect("courses:class", class_id=membership.classroom_id)
@@ -80,7 +80,7 @@ def watch_learner(request: HtmxRequest, learner_id: str) -> HttpResponse:
     context = {
         "membership": membership,
         "row": row,
-        "socket": f"/ws/sandboxes/{glance['sandbox_id']}/",
+        "socket": f"/ws/sandboxes/{summary['sandbox_id']}/",
     }
     return render(request, "courses/classroom/watch_learner.html", context)
 

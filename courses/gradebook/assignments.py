@@ -106,12 +106,12 @@ def assigned_lessons(owner: str) -> list[AssignedLesson]:
     )
     finished = dict(LessonProgress.objects.filter(learner_id=owner).values_list("lesson", "finished"))
     now, lessons = timezone.now(), catalogue.current()
-    asked = [
+    assigned = [
         AssignedLesson(lesson, row.classroom, row.due, finished.get(row.lesson), now)
         for row in rows
         if (lesson := lessons.numbered(row.lesson)) is not None
     ]
-    return sorted(asked, key=lambda each: (each.finished is not None, each.due is None, each.due or now))
+    return sorted(assigned, key=lambda each: (each.finished is not None, each.due is None, each.due or now))
 
 
 def of_class(classroom: Classroom) -> list[tuple[Assignment, Lesson]]:

@@ -21,7 +21,7 @@ from courses import catalogue, formats
 from courses.catalogue.lesson import Lesson
 from courses.errors import Refused
 from courses.gradebook.records import Records, records_of
-from courses.limits import CERTIFICATES_A_LEARNER
+from courses.limits import CERTIFICATES_PER_LEARNER
 from courses.models import Certificate, Classroom, MarkKind, Membership
 
 
@@ -38,8 +38,8 @@ class LessonResult:
     @property
     def missing(self) -> tuple[str, ...]:
         """The marks that are still needed."""
-        stands_in = MarkKind.PREDICTED if self.is_closed and self.mastered else None
-        return tuple(kind for kind in MarkKind if kind not in self.marks and kind != stands_in)
+        replaced = MarkKind.PREDICTED if self.is_closed and self.mastered else None
+        return tuple(kind for kind in MarkKind if kind not in self.marks and kind != replaced)
 
     @property
     def message(self) -> str:
@@ -128,10 +128,10 @@ def issue(*, owner: str, classroom_id: int, holder: str) -> Certificate:
         raise Refused(_("No lesson is assigned to this class yet, so there is nothing to certify."))
     if not standing.is_earned:
         raise Refused(_("Some marks are still missing. Nothing was changed."))
-    if Certificate.objects.filter(learner_id=owner).count() >= CERTIFICATES_A_LEARNER:
+    if Certificate.objects.filter(learner_id=owner).count() >= CERTIFICATES_PER_LEARNER:
         raise Refused(
             _("You have %(count)d certificates, the maximum. Delete one first.")
-            % {"count": CERTIFICATES_A_LEARNER}
+            % {"count": CERTIFICATES_PER_LEARNER}
         )
     return Certificate.objects.create(
         learner_id=owner,

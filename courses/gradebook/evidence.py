@@ -112,8 +112,8 @@ def _predicted(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
             yield Fact(_("Submitted before the first action."))
         for question in lesson.predict.questions:
             score = reports.score_of(question, prediction)
-            asked = {"ask": question.ask, "yours": score.yours.removesuffix(".")}
-            yield Fact(_("“%(ask)s” Predicted: %(yours)s.") % asked)
+            values = {"ask": question.ask, "yours": score.yours.removesuffix(".")}
+            yield Fact(_("“%(ask)s” Predicted: %(yours)s.") % values)
             if score.later:
                 later = {"later": score.later.removesuffix(".")}
                 yield Fact(_("Changed on the way to: %(later)s. The first answer is scored.") % later)
@@ -159,20 +159,20 @@ def _instructor_commands(sandbox: str, row: TaskPass | Mastery, records: Records
     """
     for act in records.helped.get(sandbox, []):
         if row.at is not None and act.attempt == row.attempt and act.at <= row.at:
-            place = {"branch": act.branch, "at": in_seconds(act.at)}
+            values = {"branch": act.branch, "at": in_seconds(act.at)}
             message = _(
                 "An instructor had acted on this cluster: branch %(branch)s, at %(at)s of cluster time."
             )
-            yield Fact(message % place)
+            yield Fact(message % values)
 
 
 def _where_passed(sandbox: str, row: TaskPass | Mastery) -> Fact:
     """Where a task was passed."""
     if row.at is None:
         return Fact(_("Seen in sandbox %(sandbox)s.") % {"sandbox": sandbox[:8]})
-    place = {"sandbox": sandbox[:8], "branch": row.branch, "at": in_seconds(row.at)}
+    values = {"sandbox": sandbox[:8], "branch": row.branch, "at": in_seconds(row.at)}
     return Fact(
-        _("Seen in sandbox %(sandbox)s, branch %(branch)s, at %(at)s of cluster time.") % place,
+        _("Seen in sandbox %(sandbox)s, branch %(branch)s, at %(at)s of cluster time.") % values,
         sandbox,
         row.attempt,
         row.branch,
@@ -200,11 +200,11 @@ def _explained(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
         if answer is None:
             yield Fact(_("“%(ask)s” Not answered yet.") % {"ask": quiz.ask})
             continue
-        given = {"ask": quiz.ask, "choice": answer.choice.removesuffix("."), "tries": answer.tries}
+        values = {"ask": quiz.ask, "choice": answer.choice.removesuffix("."), "tries": answer.tries}
         if answer.is_right:
-            yield Fact(_("“%(ask)s” Answered correctly on try %(tries)d: %(choice)s.") % given)
+            yield Fact(_("“%(ask)s” Answered correctly on try %(tries)d: %(choice)s.") % values)
         else:
-            yield Fact(_("“%(ask)s” Answered wrongly, tries so far %(tries)d: %(choice)s.") % given)
+            yield Fact(_("“%(ask)s” Answered wrongly, tries so far %(tries)d: %(choice)s.") % values)
     if chain is None and not lesson.quizzes:
         yield Fact(_("This lesson has no questions."))
 

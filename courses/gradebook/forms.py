@@ -42,8 +42,8 @@ class AssignmentForm(forms.Form):
         return due
 
 
-class TakeBackForm(forms.Form):
-    """The number of the lesson whose assignment is removed."""
+class WithdrawAssignmentForm(forms.Form):
+    """The number of the lesson whose assignment is withdrawn."""
 
     lesson = forms.CharField(max_length=8)
 

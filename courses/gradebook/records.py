@@ -53,29 +53,29 @@ class Records:
 
 def records_of(owners: Sequence[str], lesson: str = "") -> Records:
     """The records of these learners, in one lesson or in all."""
-    where: dict[str, Any] = {"learner_id__in": list(owners)}
+    filters: dict[str, Any] = {"learner_id__in": list(owners)}
     if lesson:
-        where["lesson"] = lesson
-    found = Records()
-    for progress in LessonProgress.objects.filter(**where):
-        found.progress[progress.learner_id, progress.lesson] = progress
-    for mark in Mark.objects.filter(**where):
-        found.marks[mark.learner_id, mark.lesson][mark.kind] = mark.earned
-    for prediction in Prediction.objects.filter(**where):
-        found.predictions[prediction.learner_id, prediction.lesson] = prediction
-    for passed in TaskPass.objects.filter(**where).order_by("-passed"):
-        found.passes[passed.learner_id, passed.lesson] = passed
-    for answer in QuizAnswer.objects.filter(**where).order_by("pk"):
-        found.answers[answer.learner_id, answer.lesson].append(answer)
-    for chain in ChainAttempt.objects.filter(**where):
-        found.chains[chain.learner_id, chain.lesson] = chain
-    for mastery in Mastery.objects.filter(**where):
-        found.masteries[mastery.learner_id, mastery.lesson] = mastery
+        filters["lesson"] = lesson
+    records = Records()
+    for progress in LessonProgress.objects.filter(**filters):
+        records.progress[progress.learner_id, progress.lesson] = progress
+    for mark in Mark.objects.filter(**filters):
+        records.marks[mark.learner_id, mark.lesson][mark.kind] = mark.earned
+    for prediction in Prediction.objects.filter(**filters):
+        records.predictions[prediction.learner_id, prediction.lesson] = prediction
+    for passed in TaskPass.objects.filter(**filters).order_by("-passed"):
+        records.passes[passed.learner_id, passed.lesson] = passed
+    for answer in QuizAnswer.objects.filter(**filters).order_by("pk"):
+        records.answers[answer.learner_id, answer.lesson].append(answer)
+    for chain in ChainAttempt.objects.filter(**filters):
+        records.chains[chain.learner_id, chain.lesson] = chain
+    for mastery in Mastery.objects.filter(**filters):
+        records.masteries[mastery.learner_id, mastery.lesson] = mastery
     outcomes = FaultOutcome.objects.filter(membership__learner__in=list(owners), state=FaultOutcome.DONE)
     for owner, number, made in outcomes.order_by("-fault__made").values_list(
         "membership__learner", "fault__lesson", "fault__made"
     ):
-        found.faulted[owner, number] = made
-    found.helped = sandboxes.instructor_commands(owners)
-    found.attempts = sandboxes.attempts_in_lessons(owners)
-    return found
+        records.faulted[owner, number] = made
+    records.helped = sandboxes.instructor_commands(owners)
+    records.attempts = sandboxes.attempts_in_lessons(owners)
+    return records

@@ -40,12 +40,12 @@ def escape_cell(value: Value) -> Value:
 
 
 def _escape_text(text: str) -> str:
-    kept = text[:CELL_CHARACTERS_MAX]
-    if not kept.isprintable():  # rare, and checking each character is slow
-        kept = "".join(sign for sign in kept if sign in BREAKS or not _is_invisible(sign))
-    is_dangerous = kept.lstrip(BLANKS)[:1] in set(FORMULA)
-    kept = AFTER_SEPARATOR.sub(r"\1'", kept).translate(dict.fromkeys(map(ord, BREAKS), " "))
-    return f"'{kept}" if is_dangerous else kept
+    safe = text[:CELL_CHARACTERS_MAX]
+    if not safe.isprintable():  # rare, and checking each character is slow
+        safe = "".join(character for character in safe if character in BREAKS or not _is_invisible(character))
+    is_dangerous = safe.lstrip(BLANKS)[:1] in set(FORMULA)
+    safe = AFTER_SEPARATOR.sub(r"\1'", safe).translate(dict.fromkeys(map(ord, BREAKS), " "))
+    return f"'{safe}" if is_dangerous else safe
 
 
 def _is_invisible(symbol: str) -> bool:

@@ -20,7 +20,13 @@ from courses.classroom.access import led_class_or_403, own_class_or_404
 from courses.classroom.public_urls import reachable_url
 from courses.errors import Refused
 from courses.gradebook import assignments, certificates, evidence, export
-from courses.gradebook.forms import AssignmentForm, CertificateForm, GradebookForm, HolderForm, TakeBackForm
+from courses.gradebook.forms import (
+    AssignmentForm,
+    CertificateForm,
+    GradebookForm,
+    HolderForm,
+    WithdrawAssignmentForm,
+)
 from courses.gradebook.grades import ASSIGNED, BEGUN, REHEARSAL, Gradebook, gradebook_of
 from courses.limits import CERTIFICATES_SHOWN
 from courses.models import Classroom, MarkKind
@@ -37,9 +43,9 @@ XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 @require_safe
 def gradebook(request: HtmxRequest, class_id: int) -> HttpResponse:
     """The gradebook. For htmx, only the details of the selected cell."""
-    found = own_class_or_404(request, class_id)
-    book, chosen = _requested_gradebook(request, found)
-    context = {"classroom": found, "book": book, **chosen}
+    classroom = own_class_or_404(request, class_id)
+    book, chosen = _requested_gradebook(request, classroom)
+    context = {"classroom": classroom, "book": book, **chosen}
     if request.htmx:
         return render(request, "courses/gradebook/_grade_details.html", context)
     return render(
@@ -52,23 +58,23 @@ def gradebook(request: HtmxRequest, class_id: int) -> HttpResponse:
             + [(REHEARSAL, _("Rehearsal"))] * book.is_rehearsed,
             "certificates": [
                 (certificate, certificates.token_of(certificate))
-                for certificate in certificates.of_class(found)[:CERTIFICATES_SHOWN]
+                for certificate in certificates.of_class(classroom)[:CERTIFICATES_SHOWN]
             ],
-            "leads": found.is_led_by(request.user),
+            "leads": classroom.is_led_by(request.user),
         },
     )
 
 
-def _requested_gradebook(request: HtmxRequest, found: Classroom) -> tuple[Gradebook, dict[str, object]]:
+def _requested_gradebook(request: HtmxRequest, classroom: Classroom) -> tuple[Gradebook, dict[str, object]]:
     """The gradebook that the query string selects, and its selected cell."""
     form = GradebookForm(request.GET)
-    asked = form.cleaned_data if form.is_valid() else {}
-    book = gradebook_of(found, asked.get("which", ""))
+    query = form.cleaned_data if form.is_valid() else {}
+    book = gradebook_of(classroom, query.get("which", ""))
     for row in book.rows:
         for cell in row.cells:
             if (row.membership.learner_id, cell.column.lesson.number) == (
-                asked.get("learner"),
-                asked.get("lesson"),
+                query.get("learner"),
+                query.get("lesson"),
             ):
                 parts = evidence.parts_of(row.membership.learner_id, cell.column, book.records)
                 return book, {"row": row, "cell": cell, "parts": parts}
@@ -80,12 +86,12 @@ def _requested_gradebook(request: HtmxRequest, found: Classroom) -> tuple[Gradeb
 @require_safe
 def gradebook_file(request: HtmxRequest, class_id: int, kind: str) -> HttpResponse:
     """Download the lessons that the page shows. `kind` is csv or xlsx."""
-    found = own_class_or_404(request, class_id)
-    book, _chosen = _requested_gradebook(request, found)
-    made, content_type = (export.csv_of, CSV) if kind == "csv" else (export.xlsx_of, XLSX)
-    name = f"gradebook-{slugify(found.name) or found.pk}-{timezone.localdate().isoformat()}.{kind}"
+    classroom = own_class_or_404(request, class_id)
+    book, _chosen = _requested_gradebook(request, classroom)
+    export_as, content_type = (export.csv_of, CSV) if kind == "csv" else (export.xlsx_of, XLSX)
+    name = f"gradebook-{slugify(classroom.name) or classroom.pk}-{timezone.localdate().isoformat()}.{kind}"
     return HttpResponse(
-        made(book),
+        export_as(book),
         content_type=content_type,
         headers={"Content-Disposition": f'attachment; filename="{name}"'},
     )
@@ -96,24 +102,26 @@ def gradebook_file(request: HtmxRequest, class_id: int, kind: str) -> HttpRespon
 @require_http_methods(["GET", "HEAD", "POST"])
 def assignments_page(request: HtmxRequest, class_id: int) -> HttpResponse:
     """List the assignments of a class, and add one."""
-    found = own_class_or_404(request, class_id)
-    form = AssignmentForm(request.POST or None, initial={"lesson": found.lesson})
+    classroom = own_class_or_404(request, class_id)
+    form = AssignmentForm(request.POST or None, initial={"lesson": classroom.lesson})
     if request.method == "POST" and form.is_valid():
         assert isinstance(request.user, User), "login_required lets nobody else in"
         lesson = catalogue.current().numbered(form.cleaned_data["lesson"])
         assert lesson is not None, "the form offers written lessons only"
         try:
-            assignments.assign(classroom=found, lesson=lesson, due=form.cleaned_data["due"], by=request.user)
+            assignments.assign(
+                classroom=classroom, lesson=lesson, due=form.cleaned_data["due"], by=request.user
+            )
         except Refused as refusal:
             form.add_error(None, str(refusal))
         else:
             message = _("The class was assigned %(number)s %(title)s.")
             messages.success(request, message % {"number": lesson.number, "title": lesson.title})
-            return redirect("courses:assignments", class_id=found.pk)
+            return redirect("courses:assignments", class_id=classroom.pk)
     context = {
-        "classroom": found,
+        "classroom": classroom,
         "form": form,
-        "assigned": assignments.of_class(found),
+        "assigned": assignments.of_class(classroom),
         "zone": timezone.get_current_timezone_name(),
     }
     status = 400 if form.errors else 200
@@ -134,45 +142,45 @@ def plans(request: HtmxRequest, class_id: int) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 def plan(request: HtmxRequest, class_id: int, plan: str) -> HttpResponse:
     """One plan. A POST assigns its lessons."""
-    found = own_class_or_404(request, class_id)
+    classroom = own_class_or_404(request, class_id)
     chosen = next((each for each in catalogue.current().course.plans if each.slug == plan), None)
     if chosen is None:
         raise Http404(f"There is no plan {plan}.")
     if request.method != "POST":
-        return render(request, "courses/gradebook/plan.html", {"classroom": found, "plan": chosen})
+        return render(request, "courses/gradebook/plan.html", {"classroom": classroom, "plan": chosen})
     assert isinstance(request.user, User), "login_required lets nobody else in"
     try:
-        count = assignments.assign_missing(classroom=found, lessons=chosen.lessons, by=request.user)
+        count = assignments.assign_missing(classroom=classroom, lessons=chosen.lessons, by=request.user)
     except Refused as refusal:
         messages.error(request, str(refusal))
-        return redirect("courses:plan", class_id=found.pk, plan=plan)
+        return redirect("courses:plan", class_id=classroom.pk, plan=plan)
     message = ngettext("%(count)d lesson was assigned.", "%(count)d lessons were assigned.", count)
     messages.success(
         request, message % {"count": count} if count else _("All lessons were assigned already.")
     )
-    return redirect("courses:assignments", class_id=found.pk)
+    return redirect("courses:assignments", class_id=classroom.pk)
 
 
 @login_required
 @require_POST
 def withdraw_assignment(request: HtmxRequest, class_id: int) -> HttpResponse:
-    found = own_class_or_404(request, class_id)
-    form = TakeBackForm(request.POST)
+    classroom = own_class_or_404(request, class_id)
+    form = WithdrawAssignmentForm(request.POST)
     if form.is_valid():
-        assignments.withdraw(classroom=found, lesson=form.cleaned_data["lesson"])
-    return redirect("courses:assignments", class_id=found.pk)
+        assignments.withdraw(classroom=classroom, lesson=form.cleaned_data["lesson"])
+    return redirect("courses:assignments", class_id=classroom.pk)
 
 
 @login_required
 @require_POST
 def revoke_certificate(request: HtmxRequest, class_id: int) -> HttpResponse:
     """Only the lead of the class can revoke a certificate."""
-    found = led_class_or_403(request, class_id)
+    classroom = led_class_or_403(request, class_id)
     form = CertificateForm(request.POST)
     if form.is_valid():
-        certificates.revoke(classroom=found, certificate_id=form.cleaned_data["certificate"])
+        certificates.revoke(classroom=classroom, certificate_id=form.cleaned_data["certificate"])
         messages.success(request, _("The certificate is revoked. Its page now says so."))
-    return redirect("courses:gradebook", class_id=found.pk)
+    return redirect("courses:gradebook", class_id=classroom.pk)
 
 
 @never_cache
@@ -246,12 +254,12 @@ def certificate(request: HtmxRequest, token: str) -> HttpResponse:
     issued = certificates.find(token)
     if issued is None:
         return render(request, "courses/gradebook/certificate_unknown.html", status=404)
-    address = reachable_url(request, reverse("courses:certificate", kwargs={"token": token}))
+    url = reachable_url(request, reverse("courses:certificate", kwargs={"token": token}))
     context = {
         "certificate": issued,
         "marks": MarkKind.choices,
-        "address": address,
-        "qr": qr_svg(address),
+        "address": url,
+        "qr": qr_svg(url),
         "is_own": issued.learner_id == known_owner(request.session),
     }
     status = 410 if issued.revoked else 200

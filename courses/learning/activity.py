@@ -1,7 +1,7 @@
 """Record what learners do in lessons (LearnerAction rows) and what help they may need
 (`LessonProgress.need`), for their instructors.
 
-`QUEUE.note(...)` returns immediately. The actions of all learners are written once a second, in one
+`QUEUE.put(...)` returns immediately. The actions of all learners are written once a second, in one
 transaction. A power cut can lose the last second.
 """
 
@@ -36,26 +36,26 @@ class ActionQueue:
     """The actions of this process that are not written yet."""
 
     def __init__(self) -> None:
-        self.noted: list[PendingAction] = []
+        self.pending: list[PendingAction] = []
         self.task: asyncio.Task[None] | None = None
 
-    def note(self, *, owner: str, lesson: str, kind: str, of: str = "") -> None:
-        """Call this in the event loop. If too many wait, the oldest are dropped."""
-        self.noted.append(PendingAction(owner, lesson, kind, of[:ACTION_CHARACTERS_MAX]))
-        del self.noted[:-ACTIONS_WAITING_MAX]
+    def put(self, *, owner: str, lesson: str, kind: str, of: str = "") -> None:
+        """Queue an action; call this in the event loop. If too many wait, the oldest are dropped."""
+        self.pending.append(PendingAction(owner, lesson, kind, of[:ACTION_CHARACTERS_MAX]))
+        del self.pending[:-ACTIONS_WAITING_MAX]
         task, loop = self.task, asyncio.get_running_loop()
         if task is None or task.done() or task.get_loop() is not loop:
             self.task = asyncio.create_task(self.write_all())
 
     async def write_all(self) -> None:
-        """Write until nothing waits."""
-        while self.noted:
+        """Write batches until the queue is empty."""
+        while self.pending:
             await asyncio.sleep(ACTIONS_PERIOD_SECONDS)
-            noted, self.noted = self.noted, []
+            pending, self.pending = self.pending, []
             try:
-                await sync_to_async(write)(noted)
+                await sync_to_async(write)(pending)
             except DatabaseError as error:  # only consoles show them; the tapes have the commands
-                log.warning("%d actions of learners were not saved: %s", len(noted), error)
+                log.warning("%d actions of learners were not saved: %s", len(pending), error)
 
 
 QUEUE = ActionQueue()
@@ -66,42 +66,44 @@ def add(*, learner_id: str, lesson: str, kind: str, of: str = "") -> None:
     LearnerAction.objects.create(
         learner_id=learner_id, lesson=lesson, kind=kind, of=of[:ACTION_CHARACTERS_MAX]
     )
-    beyond = (
+    surplus = (
         LearnerAction.objects.filter(learner=learner_id)
         .order_by("-id")
         .values_list("pk", flat=True)[ACTIONS_KEPT:]
     )
-    LearnerAction.objects.filter(pk__in=list(beyond)).delete()
+    LearnerAction.objects.filter(pk__in=list(surplus)).delete()
 
 
 @transaction.atomic
-def write(noted: Iterable[PendingAction]) -> None:
+def write(pending: Iterable[PendingAction]) -> None:
     """Write these actions, update the learners' needs, and delete the oldest beyond ACTIONS_KEPT. Skips
     deleted learners.
     """
-    noted = list(noted)
-    known = set(Learner.objects.filter(id__in={each.owner for each in noted}).values_list("id", flat=True))
+    pending = list(pending)
+    existing = set(
+        Learner.objects.filter(id__in={each.owner for each in pending}).values_list("id", flat=True)
+    )
     LearnerAction.objects.bulk_create(
         LearnerAction(
             learner_id=each.owner, lesson=each.lesson, kind=each.kind, of=each.of[:ACTION_CHARACTERS_MAX]
         )
-        for each in noted
-        if each.owner in known
+        for each in pending
+        if each.owner in existing
     )
-    update_needs(known)
+    update_needs(existing)
 
 
 def update_needs(owners: Iterable[str]) -> None:
     """Update the needs of these learners, each in the lesson of the latest action."""
-    kept: dict[str, list[LearnerAction]] = defaultdict(list)
+    by_learner: dict[str, list[LearnerAction]] = defaultdict(list)
     for action in LearnerAction.objects.filter(learner_id__in=owners).order_by("learner_id", "id"):
-        kept[action.learner_id].append(action)
-    beyond = [action.pk for actions in kept.values() for action in actions[:-ACTIONS_KEPT]]
-    if beyond:
-        LearnerAction.objects.filter(pk__in=beyond).delete()
+        by_learner[action.learner_id].append(action)
+    surplus = [action.pk for actions in by_learner.values() for action in actions[:-ACTIONS_KEPT]]
+    if surplus:
+        LearnerAction.objects.filter(pk__in=surplus).delete()
     changed = []
-    for progress in LessonProgress.objects.filter(learner_id__in=kept):
-        actions = kept[progress.learner_id][-ACTIONS_KEPT:]
+    for progress in LessonProgress.objects.filter(learner_id__in=by_learner):
+        actions = by_learner[progress.learner_id][-ACTIONS_KEPT:]
         if actions[-1].lesson != progress.lesson:
             continue
         need = _need(progress, actions)

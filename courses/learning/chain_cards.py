@@ -22,7 +22,7 @@ def told(cards: Sequence[Card]) -> tuple[tuple[str, str], ...]:
 
 
 def first_mistake(cards: Sequence[Card], order: Sequence[int]) -> int | None:
-    """The index of the first card that is wrong, or that stands before one of its causes. Returns None if the
+    """The index of the first card that is wrong, or that comes before one of its causes. Returns None if the
     answer is right. `order` has the indexes of all cards, of which the first ones form the answer.
     """
     placed: set[int] = set()

@@ -17,9 +17,9 @@ from courses.catalogue.lesson import Lesson
 from courses.learning import mastery, progress
 from courses.learning.activity import QUEUE
 from courses.learning.attention import Attention
-from courses.learning.forms import LookForm, PredictionForm
+from courses.learning.forms import PredictionForm, ViewedForm
 from courses.learning.signals import lesson_cluster_opened
-from courses.limits import ATTENTION_WRITTEN_SECONDS, TRAVEL_COUNTS_SECONDS
+from courses.limits import ATTENTION_SAVE_SECONDS, SEEK_DEBOUNCE_SECONDS
 from k8sarch.cluster import SpecError, typed_in
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import Asked
@@ -52,9 +52,9 @@ class LessonConsumer(SandboxConsumer):
     more: tuple[str, ...] = ("predict", "looked")
     lesson: Lesson
     owner: str
-    travelled = 0.0  # when the learner last moved through time (monotonic clock)
+    last_seek = 0.0  # when the learner last moved through time (monotonic clock)
     # The last thing that the learner looked at, by type of request.
-    seen: Mapping[type, str] = MappingProxyType({})
+    last_viewed: Mapping[type, str] = MappingProxyType({})
     has_acted = False  # saved by this socket
     scored: Mapping[str, Any] = MappingProxyType({})  # the last measured result that was saved
     is_passed = False  # the passed task is saved
@@ -64,14 +64,14 @@ class LessonConsumer(SandboxConsumer):
     writing: asyncio.Task[None] | None = None  # saves `attention`
 
     async def sandbox_and_right(self) -> tuple[UUID, str]:
-        names = self.scope["url_route"]["kwargs"]
-        found = catalogue.current().find(names["module"], names["slug"])
+        kwargs = self.scope["url_route"]["kwargs"]
+        course_and_lesson = catalogue.current().find(kwargs["module"], kwargs["slug"])
         owner = known_owner(self.scope["session"])
-        if found is None or owner is None:
+        if course_and_lesson is None or owner is None:
             raise RequestError(
                 _("There is no such lesson, or your browser blocks cookies. Reload the lesson's page.")
             )
-        self.owner, self.lesson, self.files = owner, found[1], found[1].files
+        self.owner, self.lesson, self.files = owner, course_and_lesson[1], course_and_lesson[1].files
         return await sync_to_async(self._open)(), DRIVE
 
     def _open(self) -> UUID:
@@ -97,14 +97,14 @@ class LessonConsumer(SandboxConsumer):
             self.attention.count_until(time.monotonic())
             await self.write_attention(self.attention)
 
-    def attend_to(self, request: Request) -> None:
+    def count_attention(self, request: Request) -> None:
         """Count the time up to this message, and save it now and then in a task of its own, so that nothing
         waits for it.
         """
         if self.attention is None:
             return
         self.attention.handle(request, time.monotonic())
-        is_due = self.attention.seconds >= ATTENTION_WRITTEN_SECONDS
+        is_due = self.attention.seconds >= ATTENTION_SAVE_SECONDS
         if is_due and (self.writing is None or self.writing.done()):
             self.writing = asyncio.get_running_loop().create_task(self.write_attention(self.attention))
 
@@ -113,7 +113,7 @@ class LessonConsumer(SandboxConsumer):
         seconds = attention.take_seconds()
         if seconds:
             with suppress(DatabaseError):  # some seconds are not counted
-                await sync_to_async(progress.add_active)(
+                await sync_to_async(progress.add_active_seconds)(
                     owner=self.owner, lesson=self.lesson, seconds=seconds
                 )
 
@@ -122,7 +122,7 @@ class LessonConsumer(SandboxConsumer):
         asked = self.asked()
         if asked is None:
             return
-        assert self.sandbox_id is not None, "a sandbox greeted us"
+        assert self.sandbox_id is not None, "the socket has a sandbox"
         verdict = sandboxes.watch_task(self.sandbox_id, self.connection, asked, self.on_verdict)
         if verdict is not None:  # include what happened while this page was closed, or in the full sandbox
             self.skip_saved(verdict)
@@ -146,14 +146,18 @@ class LessonConsumer(SandboxConsumer):
         position = sandboxes.position_of(self.sandbox_id)
         is_over = verdict["passed"] and not self.is_passed  # the cause of an incident may be named until then
         if (verdict["measured"] != self.scored or is_over) and position is not None:
-            place = {"sandbox": str(self.sandbox_id), "attempt": position.attempt, "branch": position.branch}
-            measured = {kind: {**found, **place} for kind, found in verdict["measured"].items()}
+            location = {
+                "sandbox": str(self.sandbox_id),
+                "attempt": position.attempt,
+                "branch": position.branch,
+            }
+            measured = {kind: {**result, **location} for kind, result in verdict["measured"].items()}
             await sync_to_async(progress.score_prediction)(
                 owner=self.owner, lesson=self.lesson, measured=measured
             )
             self.scored = verdict["measured"]
-        is_news = not self.is_passed or (verdict["explained"] and not self.has_chain)
-        if verdict["passed"] and self.lesson.task is not None and is_news:
+        is_unsaved = not self.is_passed or (verdict["explained"] and not self.has_chain)
+        if verdict["passed"] and self.lesson.task is not None and is_unsaved:
             await sync_to_async(progress.pass_task)(
                 owner=self.owner,
                 lesson=self.lesson,
@@ -165,55 +169,55 @@ class LessonConsumer(SandboxConsumer):
             self.is_passed, self.has_chain = True, verdict["explained"]
 
     async def carry_out(self, request: Request) -> None:
-        self.attend_to(request)
+        self.count_attention(request)
         await super().carry_out(request)
-        self.note(request)
+        self.record_request(request)
         is_act = isinstance(request, Act) and not sandboxes.is_read_only(request.command.line())
         if not self.has_acted and (is_act or isinstance(request, AddWorker)):
             with suppress(DatabaseError):  # the command itself is saved, and the next one tries again
-                await sync_to_async(self.note_act)()
+                await sync_to_async(self.record_act)()
                 self.has_acted = True
 
-    def note_act(self) -> None:
+    def record_act(self) -> None:
         saved = progress.saved_results(owner=self.owner, lesson=self.lesson)
         if saved is None or not saved.has_acted:
-            progress.note_act(owner=self.owner, lesson=self.lesson)
+            progress.record_act(owner=self.owner, lesson=self.lesson)
 
-    def note(self, request: Request) -> None:
+    def record_request(self, request: Request) -> None:
         """Record the request for the learner's instructors. Dragging the playhead counts once."""
         match request:
             case Act(command):
                 typed = typed_in(command.line())
-                self.note_action("kubectl" if typed else "act", typed or command.line())
+                self.queue_action("kubectl" if typed else "act", typed or command.line())
             case AddWorker(zone):
-                self.note_action("act", f"machine add worker zone={zone}")
+                self.queue_action("act", f"machine add worker zone={zone}")
             case Why(unasked=False):
-                self.record_look("why", request)
+                self.record_view("why", request)
             case ComponentView(level) if level != "map":
-                self.record_look("look", request)
+                self.record_view("look", request)
             case Read(_what, of) if of != "all":
-                self.record_look("look", request)
+                self.record_view("look", request)
             case Go() | Undo() | Step() | RunUntil() | Approach() | Live() | ToBranch():
-                if time.monotonic() - self.travelled > TRAVEL_COUNTS_SECONDS:
-                    self.note_action("travel")
-                self.travelled = time.monotonic()
+                if time.monotonic() - self.last_seek > SEEK_DEBOUNCE_SECONDS:
+                    self.queue_action("travel")
+                self.last_seek = time.monotonic()
 
-    def record_look(self, kind: str, look: Why | ComponentView | Read) -> None:
-        """Record a look at something new. An open panel repeats its request by itself, so the same target
-        again does not count.
+    def record_view(self, kind: str, request: Why | ComponentView | Read) -> None:
+        """Record that the learner viewed something new. An open panel repeats its request by itself, so the
+        same target again does not count.
         """
-        if look.of != self.seen.get(type(look)):
-            self.seen = {**self.seen, type(look): look.of}
-            self.note_action(kind, look.of)
+        if request.of != self.last_viewed.get(type(request)):
+            self.last_viewed = {**self.last_viewed, type(request): request.of}
+            self.queue_action(kind, request.of)
 
-    def note_action(self, kind: str, of: str = "") -> None:
-        QUEUE.note(owner=self.owner, lesson=self.lesson.number, kind=kind, of=of)
+    def queue_action(self, kind: str, of: str = "") -> None:
+        QUEUE.put(owner=self.owner, lesson=self.lesson.number, kind=kind, of=of)
 
     async def act(self, do: str, content: dict[str, Any]) -> None:
         if do == "predict":
             await self.predict(content)
         else:
-            await self.looked(content)
+            await self.handle_viewed(content)
 
     async def predict(self, content: dict[str, Any]) -> None:
         """Commit a prediction. Raises RequestError."""
@@ -232,12 +236,12 @@ class LessonConsumer(SandboxConsumer):
                 _("It is too late for a prediction in this lesson. Nothing was changed.")
             ) from None
 
-    async def looked(self, content: dict[str, Any]) -> None:
+    async def handle_viewed(self, content: dict[str, Any]) -> None:
         """Record what the learner looked at, for the hints. Raises RequestError."""
-        form = LookForm(content)
+        form = ViewedForm(content)
         if not form.is_valid():
             raise RequestError(_("This is not a part of the page. Nothing was changed."))
-        await sync_to_async(progress.unlock_hint_by_look)(
+        await sync_to_async(progress.record_viewed)(
             owner=self.owner, lesson=self.lesson, of=form.cleaned_data["of"]
         )
 
@@ -263,14 +267,18 @@ class MasteryConsumer(LessonConsumer):
     more = ()
 
     async def sandbox_and_right(self) -> tuple[UUID, str]:
-        names = self.scope["url_route"]["kwargs"]
-        found = catalogue.current().find(names["module"], names["slug"])
+        kwargs = self.scope["url_route"]["kwargs"]
+        course_and_lesson = catalogue.current().find(kwargs["module"], kwargs["slug"])
         owner = known_owner(self.scope["session"])
-        begun = await sync_to_async(mastery.mastery_of)(owner, found[1]) if found and owner else None
-        if found is None or owner is None or begun is None or begun.sandbox is None:
+        attempt = (
+            await sync_to_async(mastery.mastery_of)(owner, course_and_lesson[1])
+            if course_and_lesson and owner
+            else None
+        )
+        if course_and_lesson is None or owner is None or attempt is None or attempt.sandbox is None:
             raise RequestError(_("You have not started this task in a different cluster. Reload the page."))
-        self.owner, self.lesson, self.files = owner, found[1], found[1].files
-        return begun.sandbox, DRIVE
+        self.owner, self.lesson, self.files = owner, course_and_lesson[1], course_and_lesson[1].files
+        return attempt.sandbox, DRIVE
 
     def asked(self) -> Asked | None:
         task = self.lesson.task
@@ -290,5 +298,5 @@ class MasteryConsumer(LessonConsumer):
             self.is_passed = True
 
     async def carry_out(self, request: Request) -> None:
-        self.attend_to(request)
+        self.count_attention(request)
         await SandboxConsumer.carry_out(self, request)

@@ -87,9 +87,9 @@ def report_of(row: Solved, lesson: Lesson, prediction: Prediction | None = None)
     ]
     if isinstance(row, TaskPass):
         marks.append(cause_mark(lesson, prediction.choice if prediction else ""))
-    told = (_("You"), row.judged["own"]), (_("The lesson's answer"), row.judged["answer"])
-    longest = max((each["until"] for _name, rows in told for each in rows), default=0) or 1
-    return Report(tuple(marks), tuple(Timeline(name, rows, longest) for name, rows in told))
+    histories = (_("You"), row.judged["own"]), (_("The lesson's answer"), row.judged["answer"])
+    longest = max((each["until"] for _name, rows in histories for each in rows), default=0) or 1
+    return Report(tuple(marks), tuple(Timeline(name, rows, longest) for name, rows in histories))
 
 
 def cause_mark(lesson: Lesson, first: str) -> JudgedMark:
@@ -108,13 +108,13 @@ def cause_mark(lesson: Lesson, first: str) -> JudgedMark:
 def earned_marks(owner: str) -> dict[str, frozenset[str]]:
     """The names of the marks that the learner has earned in each judged incident, by lesson number."""
     predictions = {row.lesson: row for row in Prediction.objects.filter(learner_id=owner)}
-    found = {}
+    earned = {}
     for row in TaskPass.objects.filter(learner_id=owner).exclude(judged={}):
         lesson = catalogue.current().numbered(row.lesson)
         if lesson is not None:
             report = report_of(row, lesson, predictions.get(row.lesson))
-            found[row.lesson] = frozenset(mark.name for mark in report.marks if mark.is_earned)
-    return found
+            earned[row.lesson] = frozenset(mark.name for mark in report.marks if mark.is_earned)
+    return earned
 
 
 async def judge(row: Solved, lesson: Lesson, network: str) -> Play:

@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from courses import catalogue, notices
 from courses.catalogue.lesson import Lesson
 from courses.errors import Refused
-from courses.limits import MASTERY_BEGINNINGS_MAX
+from courses.limits import MASTERY_ATTEMPTS_MAX
 from courses.models import Learner, Mastery, TaskPass
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import Position
@@ -63,10 +63,10 @@ def begin(*, owner: str, lesson: Lesson) -> Mastery:
     if mastery is not None and mastery.passed is not None:
         return mastery
     attempts = mastery.attempts + 1 if mastery else 1
-    if attempts > MASTERY_BEGINNINGS_MAX:
+    if attempts > MASTERY_ATTEMPTS_MAX:
         raise Refused(
             _("You have started this %(count)d times, the maximum. Start over in the last cluster instead.")
-            % {"count": MASTERY_BEGINNINGS_MAX}
+            % {"count": MASTERY_ATTEMPTS_MAX}
         )
     seeds = lesson.task.seeds or SEEDS
     seed = seeds[(crc32(owner.encode()) + attempts) % len(seeds)]

@@ -16,13 +16,13 @@ from django.utils.translation import gettext as _
 from courses.limits import STUCK_BEHIND, STUCK_SHARE
 
 REPEATS = 4  # of the same kubectl line, or of the same question "why?"
-ACTS_AGAIN = 3  # of the same command
-ACTS_IN_A_ROW = 5  # without looking at anything in between
-TRAVELS = 10  # moves through time, without a command or a "why?"
+COMMAND_REPEATS = 3  # of the same command
+COMMANDS_IN_A_ROW = 5  # without looking at anything in between
+SEEKS = 10  # moves through time, without a command or a "why?"
 WRONG_ANSWERS = 2  # to the same question
 
 NODES = {"no", "node", "nodes"}  # names that kubectl accepts
-WITH_A_VALUE = ("-o", "--output", "-l", "--selector", "-n", "--namespace")
+OPTIONS_WITH_VALUE = ("-o", "--output", "-l", "--selector", "-n", "--namespace")
 ALL = "*"
 
 Need = dict[str, Any]
@@ -66,13 +66,13 @@ def find_need(actions: Sequence[Action]) -> Need:
     """The result of the first rule that applies, or {}."""
     new = [action for action in actions if action.is_new]
     for rule in RULES:
-        found = rule(new)
-        if found is not None:
-            return found
+        need = rule(new)
+        if need is not None:
+            return need
     return repeats_wrong_answer(actions) or {}
 
 
-def repeats(actions: Sequence[Action]) -> Need | None:
+def repeats_kubectl_line(actions: Sequence[Action]) -> Need | None:
     """The same kubectl line again and again, and what the learner did not look at."""
     lines = Counter(action.of for action in actions if action.kind == "kubectl")
     line, times = lines.most_common(1)[0] if lines else ("", 0)
@@ -85,30 +85,30 @@ def repeats_command(actions: Sequence[Action]) -> Need | None:
     """The same command again and again."""
     acts = Counter(action.of for action in actions if action.kind == "act")
     act, times = acts.most_common(1)[0] if acts else ("", 0)
-    return {"rule": "again", "act": act, "times": times} if times >= ACTS_AGAIN else None
+    return {"rule": "again", "act": act, "times": times} if times >= COMMAND_REPEATS else None
 
 
-def hurried(actions: Sequence[Action]) -> Need | None:
+def acts_without_looking(actions: Sequence[Action]) -> Need | None:
     """Many commands in a row, without looking at their effect."""
     count = 0
     for action in reversed(actions):
         if action.kind != "act":
             break
         count += 1
-    return {"rule": "hurried", "times": count} if count >= ACTS_IN_A_ROW else None
+    return {"rule": "hurried", "times": count} if count >= COMMANDS_IN_A_ROW else None
 
 
-def repeats_question(actions: Sequence[Action]) -> Need | None:
+def repeats_why(actions: Sequence[Action]) -> Need | None:
     """The same question "why?" again and again."""
     whys = Counter(action.of for action in actions if action.kind == "why")
     of, times = whys.most_common(1)[0] if whys else ("", 0)
     return {"rule": "asks_again", "of": of, "times": times} if times >= REPEATS else None
 
 
-def wanders(actions: Sequence[Action]) -> Need | None:
+def seeks_without_asking(actions: Sequence[Action]) -> Need | None:
     """Back and forth in time, without a question or a command."""
     kinds = Counter(action.kind for action in actions)
-    if kinds["travel"] >= TRAVELS and not kinds["act"] and not kinds["why"]:
+    if kinds["travel"] >= SEEKS and not kinds["act"] and not kinds["why"]:
         return {"rule": "wanders", "times": kinds["travel"]}
     return None
 
@@ -125,11 +125,11 @@ def repeats_wrong_answer(actions: Sequence[Action]) -> Need | None:
 
 
 RULES: tuple[Callable[[Sequence[Action]], Need | None], ...] = (
-    repeats,
+    repeats_kubectl_line,
     repeats_command,
-    hurried,
-    repeats_question,
-    wanders,
+    acts_without_looking,
+    repeats_why,
+    seeks_without_asking,
 )
 
 
@@ -137,8 +137,8 @@ def unseen_machine(actions: Sequence[Action]) -> str:
     """The machine that a command changed and the learner never looked at since; "node" if the learner looked
     at no machine at all; "" otherwise.
     """
-    looks = [action.of for action in actions if action.kind in ("look", "why")]
-    asked = [name for action in actions if action.kind == "kubectl" for name in nodes_in(action.of)]
+    viewed = [action.of for action in actions if action.kind in ("look", "why")]
+    queried = [name for action in actions if action.kind == "kubectl" for name in nodes_in(action.of)]
     machines = [
         setting.removeprefix("machine=")
         for action in actions
@@ -147,9 +147,9 @@ def unseen_machine(actions: Sequence[Action]) -> str:
         if setting.startswith("machine=")
     ]
     if machines:
-        is_asked = ALL in asked or machines[-1] in asked
-        return "" if is_asked or any(machines[-1] in look for look in looks) else machines[-1]
-    return "" if asked or any("machines/" in look or "nodes/" in look for look in looks) else "node"
+        is_asked = ALL in queried or machines[-1] in queried
+        return "" if is_asked or any(machines[-1] in target for target in viewed) else machines[-1]
+    return "" if queried or any("machines/" in target or "nodes/" in target for target in viewed) else "node"
 
 
 def nodes_in(command: str) -> list[str]:
@@ -157,13 +157,13 @@ def nodes_in(command: str) -> list[str]:
     words: list[str] = []
     before = ""
     for word in command.split():
-        if not word.startswith("-") and before not in WITH_A_VALUE:
+        if not word.startswith("-") and before not in OPTIONS_WITH_VALUE:
             words.append(word)
         before = word
-    for place, word in enumerate(words):
+    for index, word in enumerate(words):
         kinds, _slash, name = word.partition("/")
         if NODES.intersection(kinds.split(",")):
-            return [name] if name else words[place + 1 :] or [ALL]
+            return [name] if name else words[index + 1 :] or [ALL]
     return []
 
 

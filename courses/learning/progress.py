@@ -65,21 +65,21 @@ class Recorded:
     is_new: bool
 
 
-OF_PROGRESS = {"learner": OuterRef("learner"), "lesson": OuterRef("lesson")}
+SAME_LESSON = {"learner": OuterRef("learner"), "lesson": OuterRef("lesson")}
 SAVED = Prepared(
     lambda owner, lesson, task: LessonProgress.objects.filter(learner=owner, lesson=lesson).values_list(
-        Exists(TaskPass.objects.filter(**OF_PROGRESS, task=task)),
-        Exists(ChainAttempt.objects.filter(**OF_PROGRESS)),
+        Exists(TaskPass.objects.filter(**SAME_LESSON, task=task)),
+        Exists(ChainAttempt.objects.filter(**SAME_LESSON)),
         "acted",
         "closed",
-        Subquery(Prediction.objects.filter(**OF_PROGRESS).values("measured")),
+        Subquery(Prediction.objects.filter(**SAME_LESSON).values("measured")),
     )
 )
 
 
 class Saved(NamedTuple):
     """Which results of a lesson's cluster are saved. `scored`: the kinds of questions that have a result.
-    `has_acted`: `note_act` would change nothing."""
+    `has_acted`: `record_act` would change nothing."""
 
     is_passed: bool
     has_chain: bool
@@ -125,10 +125,10 @@ def commit_prediction(
     predict = lesson.predict
     assert predict is not None, f"lesson {lesson.number} asks for no prediction"
     progress = open_lesson(owner=owner, lesson=lesson)
-    given = {"choice": choice, "number": number, "shape": shape}
+    answers = {"choice": choice, "number": number, "shape": shape}
     earlier = Prediction.objects.filter(learner=progress.learner, lesson=lesson.number).first()
     if earlier is not None:
-        return Recorded(earlier, _change_prediction(earlier, given))
+        return Recorded(earlier, _change_prediction(earlier, answers))
     if progress.closed or (not lesson.incident and sandboxes.has_acted_in_lesson(owner, lesson.number)):
         if not progress.closed:
             progress.closed = progress.acted = True
@@ -137,7 +137,7 @@ def commit_prediction(
     prediction, is_new = Prediction.objects.get_or_create(
         learner=progress.learner,
         lesson=lesson.number,
-        defaults={**given, "misconception": expected_misconception(predict, given)},
+        defaults={**answers, "misconception": expected_misconception(predict, answers)},
     )
     if is_new:
         activity.add(learner_id=owner, lesson=lesson.number, kind="predict")
@@ -145,10 +145,10 @@ def commit_prediction(
     return Recorded(prediction, is_new)
 
 
-def _change_prediction(prediction: Prediction, given: Mapping[str, Any]) -> bool:
+def _change_prediction(prediction: Prediction, answers: Mapping[str, Any]) -> bool:
     """Keep other answers to the questions that nothing has decided yet. Returns whether any was new."""
     changed = dict(prediction.changed)
-    for kind, answer in given.items():
+    for kind, answer in answers.items():
         if answer in ("", None) or kind in prediction.measured:
             continue
         changed.pop(kind, None)
@@ -171,12 +171,12 @@ def score_prediction(*, owner: str, lesson: Lesson, measured: Mapping[str, Mappi
     if predict is None or prediction is None:
         return False
     scored = dict(prediction.measured)
-    for kind, found in measured.items():
+    for kind, result in measured.items():
         question = predict.question(kind)
-        given = getattr(prediction, kind)
-        if question is not None and kind not in scored and given not in ("", None):
-            is_right, misconception = grade(question, given, found["value"])
-            scored[kind] = {**found, "is_right": is_right, "misconception": misconception}
+        predicted = getattr(prediction, kind)
+        if question is not None and kind not in scored and predicted not in ("", None):
+            is_right, misconception = grade(question, predicted, result["value"])
+            scored[kind] = {**result, "is_right": is_right, "misconception": misconception}
     if scored == prediction.measured:
         return False
     prediction.measured = scored
@@ -192,13 +192,13 @@ def score_prediction(*, owner: str, lesson: Lesson, measured: Mapping[str, Mappi
 
 
 @transaction.atomic
-def note_act(*, owner: str, lesson: Lesson, by_learner: bool = True) -> LessonProgress:
+def record_act(*, owner: str, lesson: Lesson, by_learner: bool = True) -> LessonProgress:
     """Record that the cluster of this lesson was changed, by the learner or by a fault for the whole class.
     Only the learner's own first change closes a prediction that was not committed, and none does in an
     incident.
     """
     progress = open_lesson(owner=owner, lesson=lesson)
-    if _note_act(progress, lesson, closes_prediction=by_learner and not lesson.incident):
+    if _record_act(progress, lesson, closes_prediction=by_learner and not lesson.incident):
         _advance(progress, lesson)
     return progress
 
@@ -215,7 +215,7 @@ def undo_class_fault(*, owner: str, lesson: Lesson) -> None:
         _advance(progress, lesson)
 
 
-def _note_act(progress: LessonProgress, lesson: Lesson, *, closes_prediction: bool) -> bool:
+def _record_act(progress: LessonProgress, lesson: Lesson, *, closes_prediction: bool) -> bool:
     """Set `acted` and `closed`. Returns whether either changed. The command and the verdict that it causes
     may arrive in either order.
     """
@@ -242,21 +242,21 @@ def pass_task(
     """
     progress = open_lesson(owner=owner, lesson=lesson)
     of_lesson = {"learner": progress.learner, "lesson": lesson.number}
-    place = {"sandbox": sandbox, **(asdict(position) if position else {})}
-    passed, is_new = TaskPass.objects.get_or_create(**of_lesson, task=task, defaults=place)
-    asked = False
+    location = {"sandbox": sandbox, **(asdict(position) if position else {})}
+    passed, is_new = TaskPass.objects.get_or_create(**of_lesson, task=task, defaults=location)
+    has_new_cards = False
     if cards is not None:
         defaults = {"cards": cards, "sandbox": sandbox}
-        _, asked = ChainAttempt.objects.get_or_create(**of_lesson, defaults=defaults)
-    if is_new or asked:
+        _, has_new_cards = ChainAttempt.objects.get_or_create(**of_lesson, defaults=defaults)
+    if is_new or has_new_cards:
         closes_prediction = bool(lesson.incident) or sandboxes.has_acted_in_lesson(owner, lesson.number)
-        _note_act(progress, lesson, closes_prediction=closes_prediction)
+        _record_act(progress, lesson, closes_prediction=closes_prediction)
         _advance(progress, lesson)
     return Recorded(passed, is_new)
 
 
-def add_active(*, owner: str, lesson: Lesson, seconds: int) -> None:
-    """Add to the learner's time on the lesson page. No wall shows it, so there is no notice."""
+def add_active_seconds(*, owner: str, lesson: Lesson, seconds: int) -> None:
+    """Add to the learner's time on the lesson page. No console shows it, so there is no notice."""
     LessonProgress.objects.filter(learner_id=owner, lesson=lesson.number).update(
         active_seconds=F("active_seconds") + seconds
     )
@@ -279,7 +279,7 @@ def check_cards(*, owner: str, lesson: Lesson, question: int, order: Sequence[in
     attempt.is_right = first_mistake(attempt.cards, order) is None
     attempt.save()
     _record_try(
-        open_lesson(owner=owner, lesson=lesson), lesson, comes_on=attempt.is_right or attempt.tries == 1
+        open_lesson(owner=owner, lesson=lesson), lesson, is_progress=attempt.is_right or attempt.tries == 1
     )
     return Recorded(attempt, is_new=True)
 
@@ -297,13 +297,15 @@ def show_solution(*, owner: str, lesson: Lesson) -> bool:
 
 
 @transaction.atomic
-def unlock_hint_by_look(*, owner: str, lesson: Lesson, of: str) -> bool:
+def record_viewed(*, owner: str, lesson: Lesson, of: str) -> bool:
     """Record that the learner looked at `of`, if an open hint asks for that. Returns whether this was new."""
     progress = LessonProgress.objects.filter(learner_id=owner, lesson=lesson.number).first()
     if progress is None or lesson.task is None:
         return False
     wanted = [hint.look for hint in lesson.task.hints[: progress.hints] if hint.look]
-    seen = next((look for look in wanted if fnmatchcase(of, look) and look not in progress.looked), None)
+    seen = next(
+        (target for target in wanted if fnmatchcase(of, target) and target not in progress.looked), None
+    )
     if seen is None:
         return False
     progress.looked = [*progress.looked, seen]
@@ -342,17 +344,17 @@ def answer_quiz(*, owner: str, lesson: Lesson, quiz: Quiz, choice: int) -> Recor
     """Grade the choice with that index. After a wrong answer, the learner can try again."""
     progress = open_lesson(owner=owner, lesson=lesson)
     chosen = quiz.choices[choice]
-    given = {
+    fields = {
         "choice": chosen.text,
         "is_right": chosen.is_right,
         "misconception": chosen.misconception,
         "answered": timezone.now(),
     }
     answer, is_new = QuizAnswer.objects.get_or_create(
-        learner=progress.learner, lesson=lesson.number, quiz=quiz.name, defaults=given
+        learner=progress.learner, lesson=lesson.number, quiz=quiz.name, defaults=fields
     )
     if not is_new and not answer.is_right:
-        for name, value in given.items():
+        for name, value in fields.items():
             setattr(answer, name, value)
         answer.tries += 1
         answer.save()
@@ -360,15 +362,15 @@ def answer_quiz(*, owner: str, lesson: Lesson, quiz: Quiz, choice: int) -> Recor
     if is_new:
         outcome = "right" if chosen.is_right else "wrong"
         activity.add(learner_id=owner, lesson=lesson.number, kind="answer", of=f"{quiz.name} {outcome}")
-        _record_try(progress, lesson, comes_on=chosen.is_right or answer.tries == 1)
+        _record_try(progress, lesson, is_progress=chosen.is_right or answer.tries == 1)
     return Recorded(answer, is_new)
 
 
-def _record_try(progress: LessonProgress, lesson: Lesson, *, comes_on: bool) -> None:
+def _record_try(progress: LessonProgress, lesson: Lesson, *, is_progress: bool) -> None:
     """Record an answer. Another wrong guess is not progress, so the console can show that the learner is
     stuck.
     """
-    if comes_on:
+    if is_progress:
         _advance(progress, lesson)
         return
     progress.need = activity.need_of(progress)
@@ -376,27 +378,27 @@ def _record_try(progress: LessonProgress, lesson: Lesson, *, comes_on: bool) -> 
     _notify_classes(progress.learner)
 
 
-def grade(question: Question, given: Any, value: Any) -> tuple[bool, str]:
+def grade(question: Question, predicted: Any, value: Any) -> tuple[bool, str]:
     """Whether a prediction matches the measured value, and the misconception behind a wrong one, or ""."""
     if question.kind == "choice":
-        chosen = next((offered for offered in question.choices if offered.text == given), None)
+        chosen = next((offered for offered in question.choices if offered.text == predicted), None)
         if chosen is None:  # the lesson's text changed since then
             return False, ""
         return bool(chosen.is_right and value), chosen.misconception
     if question.kind == "shape":
-        return given == value, "" if given == value else shapes.misconception(question, given)
-    if _is_near(given, value, question.within_percent):
+        return predicted == value, "" if predicted == value else shapes.misconception(question, predicted)
+    if _is_near(predicted, value, question.within_percent):
         return True, ""
     near = (
-        tag for believed, tag in question.misconceptions if _is_near(given, believed, question.within_percent)
+        tag for number, tag in question.misconceptions if _is_near(predicted, number, question.within_percent)
     )
-    return False, next(near, question.less if given < value else question.more)
+    return False, next(near, question.less if predicted < value else question.more)
 
 
-def expected_misconception(predict: Predict, given: Mapping[str, Any]) -> str:
+def expected_misconception(predict: Predict, answers: Mapping[str, Any]) -> str:
     """The misconception that a prediction shows before anything is measured, or ""."""
     for question in predict.questions:
-        value = given[question.kind]
+        value = answers[question.kind]
         if question.kind == "shape" or value in ("", None):
             continue
         tag = grade(question, value, question.nominal if question.kind == "number" else True)[1]

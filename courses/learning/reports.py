@@ -127,7 +127,7 @@ class ChainState:
 
 @dataclass(frozen=True, slots=True)
 class HintState:
-    """The open hints, and how the next one opens: now (`wait` is 0), after a look at `look`, or in `wait`
+    """The open hints, and how the next one opens: now (`wait` is 0), after viewing `look`, or in `wait`
     seconds.
     """
 
@@ -205,9 +205,9 @@ class StripState:
         number can be changed at more than one turning point.
         """
         is_open = not self.is_passed
-        found = [score for score in self.scores if is_open and score.true is None]
-        choices = [score for score in found if score.question.kind == "choice"]
-        return (*choices, *(score for score in found if score.question.yet))
+        undecided = [score for score in self.scores if is_open and score.true is None]
+        choices = [score for score in undecided if score.question.kind == "choice"]
+        return (*choices, *(score for score in undecided if score.question.yet))
 
     @property
     def drawn(self) -> dict[str, Any] | None:
@@ -311,7 +311,7 @@ def steps_of(owner: str) -> dict[str, Step]:
     return {lesson: Step(step) for lesson, step in rows}
 
 
-def first_open(lessons: Sequence[Lesson], steps: Mapping[str, Step], known: Set[str]) -> Lesson | None:
+def first_unfinished(lessons: Sequence[Lesson], steps: Mapping[str, Step], known: Set[str]) -> Lesson | None:
     """The first lesson that is neither finished nor in `known`, or None."""
     return next(
         (
@@ -323,21 +323,21 @@ def first_open(lessons: Sequence[Lesson], steps: Mapping[str, Step], known: Set[
     )
 
 
-def next_open(
+def next_unfinished(
     lessons: Sequence[Lesson], steps: Mapping[str, Step], known: Set[str], lesson: Lesson
 ) -> Lesson | None:
     """Return the next lesson that is neither finished nor in `known`. After the last lesson, start again with
     the first. Returns None if there is none."""
     later = lessons[lessons.index(lesson) + 1 :] if lesson in lessons else ()
-    return first_open(later, steps, known) or first_open(lessons, steps, known)
+    return first_unfinished(later, steps, known) or first_unfinished(lessons, steps, known)
 
 
 def marks_of(owner: str) -> dict[str, frozenset[str]]:
     """The learner's marks, by lesson number."""
-    found: dict[str, set[str]] = {}
+    marks: dict[str, set[str]] = {}
     for lesson, kind in Mark.objects.filter(learner_id=owner).values_list("lesson", "kind"):
-        found.setdefault(lesson, set()).add(kind)
-    return {lesson: frozenset(kinds) for lesson, kinds in found.items()}
+        marks.setdefault(lesson, set()).add(kind)
+    return {lesson: frozenset(kinds) for lesson, kinds in marks.items()}
 
 
 def strip_of(owner: str, lesson: Lesson) -> StripState:
@@ -350,11 +350,11 @@ def strip_of(owner: str, lesson: Lesson) -> StripState:
     attempt = ChainAttempt.objects.filter(**of_lesson).first() if is_begun else None
     facts = facts_of(progress, lesson)
     solved = incidents.solved(owner, lesson) if is_begun else None
-    is_whole = lesson.task is None or facts.marks[MarkKind.CHECKED]  # the experiment is finished
+    is_finished = lesson.task is None or facts.marks[MarkKind.CHECKED]  # the experiment is finished
     return StripState(
         is_new=not is_begun,
         step=facts.step,
-        done=frozenset(step for step in STRIP if facts.done[step] and (step != Step.BREAK or is_whole)),
+        done=frozenset(step for step in STRIP if facts.done[step] and (step != Step.BREAK or is_finished)),
         prediction=prediction,
         scores=tuple(score_of(question, prediction) for question in lesson.predict.questions)
         if lesson.predict and prediction
@@ -377,33 +377,33 @@ def strip_of(owner: str, lesson: Lesson) -> StripState:
 
 
 def score_of(question: Question, prediction: Prediction) -> Score:
-    found = prediction.measured.get(question.kind, {})
-    given, later = getattr(prediction, question.kind), prediction.changed.get(question.kind)
+    result = prediction.measured.get(question.kind, {})
+    answer, later = getattr(prediction, question.kind), prediction.changed.get(question.kind)
     true = None
-    if found and question.kind == "number":
-        true = f"{tenths(found['value'])} {question.unit}".strip()
-    elif found and question.kind == "shape":
-        true = shapes.name_of(found["value"])
-    elif found:
+    if result and question.kind == "number":
+        true = f"{tenths(result['value'])} {question.unit}".strip()
+    elif result and question.kind == "shape":
+        true = shapes.name_of(result["value"])
+    elif result:
         true = next((choice.text for choice in question.choices if choice.is_right), "")
     return Score(
         question=question,
-        yours=describe_prediction(question, given),
+        yours=describe_prediction(question, answer),
         later=describe_prediction(question, later) if later is not None else "",
-        last=given if later is None else later,
+        last=answer if later is None else later,
         true=true,
-        message=found.get("message", ""),
-        is_right=found.get("is_right"),
-        misconception=found.get("misconception", ""),
-        shown_at=found.get("at", 0),
+        message=result.get("message", ""),
+        is_right=result.get("is_right"),
+        misconception=result.get("misconception", ""),
+        shown_at=result.get("at", 0),
     )
 
 
-def describe_prediction(question: Question, given: Any) -> str:
+def describe_prediction(question: Question, answer: Any) -> str:
     """A prediction in words."""
     if question.kind == "number":
-        return f"{given} {question.unit}".strip()
-    return shapes.name_of(given) if question.kind == "shape" else given
+        return f"{answer} {question.unit}".strip()
+    return shapes.name_of(answer) if question.kind == "shape" else answer
 
 
 def _hint_state(progress: LessonProgress | None, lesson: Lesson) -> HintState:
@@ -437,11 +437,11 @@ def lesson_url_of(record: SandboxRecord) -> str:
 def class_rows(classroom: Classroom) -> list[LearnerRow]:
     """One row for each learner: those without progress for longest first, finished ones last."""
     latest = _latest(classroom)
-    misconceptions = _answers(classroom, latest)
+    answers = _answers(classroom, latest)
     hands = _hands(classroom)
     members = classroom.memberships.values_list("pk", "learner_id", "nickname")
     rows = [
-        _row(membership_id, owner, nickname, latest.get(owner), misconceptions, hands.get(membership_id))
+        _row(membership_id, owner, nickname, latest.get(owner), answers, hands.get(membership_id))
         for membership_id, owner, nickname in members
     ]
     return sorted(rows, key=_by_need)
@@ -451,9 +451,9 @@ def _latest(classroom: Classroom) -> dict[str, _Latest]:
     """The latest lesson of each learner."""
     own = LessonProgress.objects.filter(learner=OuterRef("learner")).order_by("-progressed", "-pk")
     last = classroom.memberships.values(last=Subquery(own.values("pk")[:1]))
-    found = LessonProgress.objects.filter(pk__in=last)
-    values = found.values_list("learner_id", "lesson", "step", "progressed", "need")
-    return {learner_id: _Latest(*those) for learner_id, *those in values}
+    rows = LessonProgress.objects.filter(pk__in=last)
+    values = rows.values_list("learner_id", "lesson", "step", "progressed", "need")
+    return {learner_id: _Latest(*fields) for learner_id, *fields in values}
 
 
 def _hands(classroom: Classroom) -> dict[int, RaisedHand]:
@@ -468,20 +468,22 @@ def _hands(classroom: Classroom) -> dict[int, RaisedHand]:
 
 
 def _answers(classroom: Classroom, latest: dict[str, _Latest]) -> _Answers:
-    found = _Answers()
+    result = _Answers()
     numbers = {each.number for each in latest.values()}
     here = {"learner__memberships__classroom": classroom, "lesson__in": numbers}
     answers = QuizAnswer.objects.filter(**here, is_right=False).order_by("answered")
     for owner, number, misconception in answers.values_list("learner_id", "lesson", "misconception"):
         if owner in latest and latest[owner].number == number:
-            found.answers[owner] = misconception
+            result.answers[owner] = misconception
     predictions = Prediction.objects.filter(**here)
     values = predictions.values_list("learner_id", "lesson", "misconception", "choice", "number", "shape")
-    for owner, number, misconception, choice, given, shape in values:
+    for owner, number, misconception, choice, predicted_number, shape in values:
         if owner in latest and latest[owner].number == number:
-            said = _describe_first_prediction(number, {"choice": choice, "number": given, "shape": shape})
-            found.predictions[owner] = (misconception, said)
-    return found
+            text = _describe_first_prediction(
+                number, {"choice": choice, "number": predicted_number, "shape": shape}
+            )
+            result.predictions[owner] = (misconception, text)
+    return result
 
 
 def _row(
@@ -489,11 +491,11 @@ def _row(
     owner: str,
     nickname: str,
     latest: _Latest | None,
-    misconceptions: _Answers,
+    answers: _Answers,
     hand: RaisedHand | None,
 ) -> LearnerRow:
-    predicted, prediction = misconceptions.predictions.get(owner, ("", ""))
-    misconception = misconceptions.answers.get(owner, "")
+    predicted, prediction = answers.predictions.get(owner, ("", ""))
+    misconception = answers.answers.get(owner, "")
     if not misconception and latest and latest.step <= Step.WATCH:
         misconception = predicted
     lesson = catalogue.current().numbered(latest.number) if latest else None
@@ -511,13 +513,13 @@ def _row(
     )
 
 
-def _describe_first_prediction(number: str, given: dict[str, Any]) -> str:
+def _describe_first_prediction(number: str, answers: dict[str, Any]) -> str:
     """The answer to the first question, in words."""
     lesson = catalogue.current().numbered(number)
     if lesson is None or lesson.predict is None:
         return ""
     question = lesson.predict.questions[0]
-    return describe_prediction(question, given[question.kind])
+    return describe_prediction(question, answers[question.kind])
 
 
 def _by_need(row: LearnerRow) -> tuple[int, float, str]:

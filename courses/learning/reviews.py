@@ -13,15 +13,15 @@ from fsrs import Card, Rating, Scheduler, State
 
 from courses import catalogue
 from courses.catalogue.lesson import Choice, Lesson, Predict, Quiz
-from courses.limits import REVIEWS_A_DAY
+from courses.limits import REVIEWS_PER_DAY
 from courses.models import LessonProgress, Prediction, QuizAnswer, Review
 
 SCHEDULER = Scheduler(learning_steps=(), relearning_steps=(), enable_fuzzing=False)
 """Schedules reviews in whole days, without random variation."""
 
 NEW_DAY = timedelta(hours=20)
-"""The period for which REVIEWS_A_DAY applies. It is shorter than a day, so that learners can review a little
-earlier than the day before.
+"""The period for which REVIEWS_PER_DAY applies. It is shorter than a day, so that learners can review a
+little earlier than the day before.
 """
 
 
@@ -35,12 +35,12 @@ class Asked:
 
 
 def due_questions(owner: str, now: datetime) -> list[Asked]:
-    """The questions to review now, the longest due first, and at most REVIEWS_A_DAY a day."""
+    """The questions to review now, the longest due first, and at most REVIEWS_PER_DAY a day."""
     due = sorted(
         (asked for asked in _questions_of(owner) if asked.card.due <= now), key=lambda asked: asked.card.due
     )
     answered = Review.objects.filter(learner_id=owner, reviewed__gt=now - NEW_DAY).count() if due else 0
-    return due[: max(0, REVIEWS_A_DAY - answered)]
+    return due[: max(0, REVIEWS_PER_DAY - answered)]
 
 
 def find_question(owner: str, lesson: str, name: str) -> Asked | None:
@@ -74,7 +74,7 @@ def record_answer(*, owner: str, asked: Asked, is_right: bool, now: datetime) ->
 
 def questions_in(lesson: Lesson) -> tuple[Quiz, ...]:
     """The prediction of a lesson, if it can be asked again, and its quizzes."""
-    predicted = _as_quiz(lesson.predict) if lesson.predict and lesson.predict.comes_back else None
+    predicted = _as_quiz(lesson.predict) if lesson.predict and lesson.predict.is_reviewable else None
     return (predicted, *lesson.quizzes) if predicted else lesson.quizzes
 
 

@@ -31,12 +31,12 @@ from k8sarch.site.htmx import HtmxRequest
 @never_cache
 @require_safe
 def lesson(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
-    course, found = catalogue.lesson_or_404(module, slug)
+    course, lesson = catalogue.lesson_or_404(module, slug)
     context = {
-        **strip_context(request, found),
+        **strip_context(request, lesson),
         "course": course,
-        "module": course.module_of(found),
-        "position": course.position_of(found),
+        "module": course.module_of(lesson),
+        "position": course.position_of(lesson),
         "socket": f"/ws/lessons/{module}/{slug}/",
         "preview": preview,
     }
@@ -47,98 +47,98 @@ def lesson(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
 @require_safe
 def strip(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
     """The current strip. The page requests it when the cluster reports progress."""
-    _course, found = catalogue.lesson_or_404(module, slug)
-    return render(request, "courses/lesson/_strip.html", {**strip_context(request, found), "oob": True})
+    _course, lesson = catalogue.lesson_or_404(module, slug)
+    return render(request, "courses/lesson/_strip.html", {**strip_context(request, lesson), "oob": True})
 
 
 @require_POST
 def predict(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
-    _course, found = catalogue.lesson_or_404(module, slug)
-    if found.predict is None:
-        return strip_response(request, found)
+    _course, lesson = catalogue.lesson_or_404(module, slug)
+    if lesson.predict is None:
+        return strip_response(request, lesson)
     form = PredictionForm(
-        request.POST, predict=found.predict, spec=catalogue.current().clusters[found.cluster]
+        request.POST, predict=lesson.predict, spec=catalogue.current().clusters[lesson.cluster]
     )
     if not form.is_valid():
-        return strip_response(request, found, predict_form=form)
+        return strip_response(request, lesson, predict_form=form)
     # If the prediction is closed, the new strip says so.
     with suppress(progress.PredictionClosed):
-        progress.commit_prediction(owner=owner_of(request.session), lesson=found, **form.cleaned_data)
-    return strip_response(request, found)
+        progress.commit_prediction(owner=owner_of(request.session), lesson=lesson, **form.cleaned_data)
+    return strip_response(request, lesson)
 
 
 @require_POST
 def explain(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
     """Check the cards of the causal chain, or show their solution."""
-    _course, found = catalogue.lesson_or_404(module, slug)
+    _course, lesson = catalogue.lesson_or_404(module, slug)
     owner = owner_of(request.session)
     if "show" in request.POST:
-        progress.show_solution(owner=owner, lesson=found)
-        return strip_response(request, found)
+        progress.show_solution(owner=owner, lesson=lesson)
+        return strip_response(request, lesson)
     form = CardsForm(request.POST)
     if not form.is_valid():
-        return strip_response(request, found, cards_form=form)
+        return strip_response(request, lesson, cards_form=form)
     checked = form.cleaned_data
-    progress.check_cards(owner=owner, lesson=found, question=checked["question"], order=checked["card"])
-    return strip_response(request, found)
+    progress.check_cards(owner=owner, lesson=lesson, question=checked["question"], order=checked["card"])
+    return strip_response(request, lesson)
 
 
 @require_POST
 def hint(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
     """Open the next hint, or say when it opens."""
-    _course, found = catalogue.lesson_or_404(module, slug)
-    opened = progress.open_hint(owner=owner_of(request.session), lesson=found)
-    return strip_response(request, found) if opened else strip_response(request, found, is_hint_early=True)
+    _course, lesson = catalogue.lesson_or_404(module, slug)
+    opened = progress.open_hint(owner=owner_of(request.session), lesson=lesson)
+    return strip_response(request, lesson) if opened else strip_response(request, lesson, is_hint_early=True)
 
 
 @require_POST
 def answer(request: HtmxRequest, module: str, slug: str, quiz: str) -> HttpResponse:
-    _course, found = catalogue.lesson_or_404(module, slug)
-    asked = found.quiz(quiz)
+    _course, lesson = catalogue.lesson_or_404(module, slug)
+    asked = lesson.quiz(quiz)
     if asked is None:
         raise Http404(f"There is no quiz {quiz} in this lesson.")
     form = AnswerForm(request.POST, quiz=asked)
     if not form.is_valid():
-        return strip_response(request, found, quiz_forms={quiz: form})
+        return strip_response(request, lesson, quiz_forms={quiz: form})
     progress.answer_quiz(
-        owner=owner_of(request.session), lesson=found, quiz=asked, choice=form.cleaned_data["choice"]
+        owner=owner_of(request.session), lesson=lesson, quiz=asked, choice=form.cleaned_data["choice"]
     )
-    return strip_response(request, found, just_answered=quiz)
+    return strip_response(request, lesson, just_answered=quiz)
 
 
-def strip_context(request: HtmxRequest, found: Lesson) -> dict[str, object]:
+def strip_context(request: HtmxRequest, lesson: Lesson) -> dict[str, object]:
     owner = owner_of(request.session)
-    strip = reports.strip_of(owner, found)
-    course = catalogue.current().course_of(found)
+    strip = reports.strip_of(owner, lesson)
+    course = catalogue.current().course_of(lesson)
     path = request.session.get("path", "")
-    before, after = course.neighbours(found, path)
+    before, after = course.neighbours(lesson, path)
     following = finished_path = None
     if strip.step == Step.DONE:
         state = reports.steps_of(owner), known.known_lessons(owner)
-        following = reports.next_open(course.lessons_on(path), *state, found)
+        following = reports.next_unfinished(course.lessons_on(path), *state, lesson)
         finished_path = None if following else course.path(path)
-        following = following or reports.first_open(course.lessons, *state)
+        following = following or reports.first_unfinished(course.lessons, *state)
     return {
-        "lesson": found,
+        "lesson": lesson,
         "strip": strip,
         "before": before,
         "after": after,
         "continue_with": following,
         "finished_path": finished_path,
-        "spec": catalogue.current().clusters[found.cluster],
+        "spec": catalogue.current().clusters[lesson.cluster],
         "mark_kinds": MarkKind.choices,
-        "step_names": [(1, _("Cause")), *Step.choices[1:-1]] if found.incident else Step.choices[:-1],
+        "step_names": [(1, _("Cause")), *Step.choices[1:-1]] if lesson.incident else Step.choices[:-1],
     }
 
 
 def strip_response(
-    request: HtmxRequest, found: Lesson, just_answered: str = "", **forms: object
+    request: HtmxRequest, lesson: Lesson, just_answered: str = "", **forms: object
 ) -> HttpResponse:
     """The new strip for htmx. Without JavaScript, redirect to the lesson's page. `forms` are those that were
     refused.
     """
     if request.htmx:
-        context = {**strip_context(request, found), **forms, "oob": True}
+        context = {**strip_context(request, lesson), **forms, "oob": True}
         return render(request, "courses/lesson/_strip.html", context)
     if "is_hint_early" in forms:
         messages.info(
@@ -147,7 +147,7 @@ def strip_response(
         )
     elif forms:
         messages.error(request, _("Choose one answer first. Nothing was lost."))
-    return redirect(f"{found.url}#answer-{just_answered}" if just_answered else f"{found.url}#strip")
+    return redirect(f"{lesson.url}#answer-{just_answered}" if just_answered else f"{lesson.url}#strip")
 
 
 @never_cache
@@ -174,34 +174,36 @@ def review(request: HtmxRequest) -> HttpResponse:
 @require_http_methods(["GET", "HEAD", "POST"])
 def skip(request: HtmxRequest, module: str) -> HttpResponse:
     """A test on a module. Learners who pass it can skip the module."""
-    found = catalogue.module_or_404(module)
+    course_module = catalogue.module_or_404(module)
     data = request.POST if request.method == "POST" else None
     asked = [
         (lesson, quiz, AnswerForm(data, quiz=quiz, prefix=f"{lesson.number}-{quiz.name}"))
-        for lesson, quiz in known.quizzes_of(found)
+        for lesson, quiz in known.quizzes_of(course_module)
     ]
     if not asked:
         raise Http404(f"The module {module} has no questions.")
-    context: dict[str, object] = {"module": found, "asked": asked}
+    context: dict[str, object] = {"module": course_module, "asked": asked}
     if data is None or not all(form.is_valid() for _lesson, _quiz, form in asked):
         return render(request, "courses/lesson/skip.html", context)
     answers = [(lesson, quiz.choices[form.cleaned_data["choice"]]) for lesson, quiz, form in asked]
-    helpful = known.grade_test(owner=owner_of(request.session), module=found, answers=answers)
-    if helpful:
+    to_repeat = known.grade_test(owner=owner_of(request.session), module=course_module, answers=answers)
+    if to_repeat:
         right = sum(chosen.is_right for _lesson, chosen in answers)
-        return render(request, "courses/lesson/skip.html", {**context, "helpful": helpful, "right": right})
-    messages.success(request, _("All answers are right. You can skip %(module)s.") % {"module": found.title})
-    return redirect(f"{reverse('courses:lessons')}#module-{found.number}")
+        return render(request, "courses/lesson/skip.html", {**context, "helpful": to_repeat, "right": right})
+    messages.success(
+        request, _("All answers are right. You can skip %(module)s.") % {"module": course_module.title}
+    )
+    return redirect(f"{reverse('courses:lessons')}#module-{course_module.number}")
 
 
 @never_cache
 @require_safe
 def again(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
-    course, found = catalogue.lesson_or_404(module, slug)
+    course, lesson = catalogue.lesson_or_404(module, slug)
     context = {
-        **_again_context(request, found),
-        "module": course.module_of(found),
-        "spec": catalogue.current().clusters[found.cluster],
+        **_again_context(request, lesson),
+        "module": course.module_of(lesson),
+        "spec": catalogue.current().clusters[lesson.cluster],
         "socket": f"/ws/lessons/{module}/{slug}/again/",
     }
     return render(request, "courses/lesson/again.html", context)
@@ -211,15 +213,15 @@ def again(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
 @require_safe
 def again_strip(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
     """The current strip. The page requests it when the task is passed."""
-    _course, found = catalogue.lesson_or_404(module, slug)
-    return render(request, "courses/lesson/_again_strip.html", _again_context(request, found))
+    _course, lesson = catalogue.lesson_or_404(module, slug)
+    return render(request, "courses/lesson/_again_strip.html", _again_context(request, lesson))
 
 
-def _again_context(request: HtmxRequest, found: Lesson) -> dict[str, object]:
+def _again_context(request: HtmxRequest, lesson: Lesson) -> dict[str, object]:
     owner = owner_of(request.session)
-    solved = incidents.solved(owner, found, is_again=True)
-    report = incidents.report_of(solved, found) if solved else None
-    return {"lesson": found, "standing": mastery.standing_of(owner, found), "report": report}
+    solved = incidents.solved(owner, lesson, is_again=True)
+    report = incidents.report_of(solved, lesson) if solved else None
+    return {"lesson": lesson, "standing": mastery.standing_of(owner, lesson), "report": report}
 
 
 @never_cache
@@ -228,15 +230,15 @@ async def incident(request: HtmxRequest, module: str, slug: str, *, is_again: bo
     """Show how the learner handled an incident. The page asks again until the server has compared the
     clusters.
     """
-    _course, found = catalogue.lesson_or_404(module, slug)
+    _course, lesson = catalogue.lesson_or_404(module, slug)
     owner = await sync_to_async(owner_of)(request.session)
-    solved = await sync_to_async(incidents.solved)(owner, found, is_again=is_again)
+    solved = await sync_to_async(incidents.solved)(owner, lesson, is_again=is_again)
     if solved is None:
         raise Http404(_("You have not solved this incident yet."))
-    context: dict[str, object] = {"lesson": found, "is_again": is_again}
+    context: dict[str, object] = {"lesson": lesson, "is_again": is_again}
     if not solved.judged:
         try:
-            play = await incidents.judge(solved, found, await network_of_visitor(request))
+            play = await incidents.judge(solved, lesson, await network_of_visitor(request))
             context["refusal"] = play.refusal
             if play.ended:
                 await solved.arefresh_from_db()
@@ -244,8 +246,8 @@ async def incident(request: HtmxRequest, module: str, slug: str, *, is_again: bo
             context["refusal"] = str(error)
         except CannotPlay:  # the server is busy
             pass
-    prediction = await Prediction.objects.filter(learner=owner, lesson=found.number).afirst()
-    context["report"] = incidents.report_of(solved, found, prediction)
+    prediction = await Prediction.objects.filter(learner=owner, lesson=lesson.number).afirst()
+    context["report"] = incidents.report_of(solved, lesson, prediction)
     return await sync_to_async(render)(request, "courses/lesson/_incident.html", context)
 
 
@@ -253,13 +255,13 @@ async def incident(request: HtmxRequest, module: str, slug: str, *, is_again: bo
 @require_safe
 def post_mortem(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
     """Sum up an incident on a page to print, for the learner who solved it."""
-    _course, found = catalogue.lesson_or_404(module, slug)
+    _course, lesson = catalogue.lesson_or_404(module, slug)
     owner = owner_of(request.session)
-    solved = incidents.solved(owner, found)
+    solved = incidents.solved(owner, lesson)
     if solved is None or not solved.judged:
         raise Http404(_("Solve the incident first. Then you find its post-mortem here."))
-    strip = reports.strip_of(owner, found)
-    context = {"lesson": found, "solved": solved, "report": strip.incident, "chain": strip.chain}
+    strip = reports.strip_of(owner, lesson)
+    context = {"lesson": lesson, "solved": solved, "report": strip.incident, "chain": strip.chain}
     return render(request, "courses/lesson/post_mortem.html", context)
 
 
@@ -274,11 +276,11 @@ async def again_begin(request: HtmxRequest, module: str, slug: str) -> HttpRespo
 
 def _begin_again(request: HtmxRequest, module: str, slug: str) -> UUID | None:
     """Start it. Returns the sandbox that was deleted, if any."""
-    _course, found = catalogue.lesson_or_404(module, slug)
+    _course, lesson = catalogue.lesson_or_404(module, slug)
     owner = owner_of(request.session)
-    earlier = mastery.mastery_of(owner, found)
+    earlier = mastery.mastery_of(owner, lesson)
     try:
-        begun = mastery.begin(owner=owner, lesson=found)
+        begun = mastery.begin(owner=owner, lesson=lesson)
     except Refused as refusal:
         messages.error(request, str(refusal))
         return None

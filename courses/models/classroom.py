@@ -14,7 +14,7 @@ from courses.models.people import Learner
 
 
 class Pace(models.TextChoices):
-    """How a class moves. FREE: everybody where they like. GATHERED: all at the class's lesson, each with
+    """How a class moves. FREE: everybody chooses a lesson. GATHERED: all at the class's lesson, each with
     their own clock. LOCKED: all at that lesson, and the instructor controls the clock.
     """
 

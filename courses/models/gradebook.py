@@ -1,4 +1,4 @@
-"""Models for what remains of a class: assignments, mastery, certificates. `courses/gradebook/` and
+"""Models for the results of a class: assignments, mastery, certificates. `courses/gradebook/` and
 `learning/mastery.py` write them.
 """
 

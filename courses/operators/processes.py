@@ -1,4 +1,4 @@
-"""Reads which processes serve the site, and what each of them serves. People are only counted."""
+"""Read which processes serve the site, and what each of them serves. People are only counted."""
 
 from dataclasses import dataclass, field
 from typing import Any
@@ -52,12 +52,12 @@ def registered() -> list[Machine]:
     people = dict(shards.filter(of_person).values_list("process").annotate(Count("key")))
     clusters = dict(SandboxLock.objects.values_list("process").annotate(Count("sandbox")))
     # A full machine shows its latest classes, so that one that has just moved there can be seen.
-    place = Window(RowNumber(), partition_by="process", order_by=("-claimed", "key"))
-    latest = shards.filter(of_class).annotate(place=place).filter(place__lte=CLASSES_DRAWN_MAX)
+    rank = Window(RowNumber(), partition_by="process", order_by=("-claimed", "key"))
+    latest = shards.filter(of_class).annotate(place=rank).filter(place__lte=CLASSES_DRAWN_MAX)
     owners: dict[int, UUID] = {
         int(shard.key.removeprefix(CLASS)): shard.process_id for shard in latest.order_by("claimed", "key")
     }
-    classes = described(list(owners))
+    classes = describe_classes(list(owners))
     machines = []
     for row in rows:
         left = max((row.until - row.now).total_seconds(), 0)
@@ -96,14 +96,14 @@ def only_process(address: str) -> Machine:
         clusters=sandboxes.count_in_memory(),
         class_count=len(class_ids),
         people=len(owners - {learner for learner, _class_id in memberships}),
-        classes=described(class_ids[-CLASSES_DRAWN_MAX:]),
+        classes=describe_classes(class_ids[-CLASSES_DRAWN_MAX:]),
     )
 
 
-def described(class_ids: list[int]) -> list[dict[str, Any]]:
+def describe_classes(class_ids: list[int]) -> list[dict[str, Any]]:
     """These classes in this order, without the deleted ones: a shard outlasts its class for a while."""
     rows = (
         Classroom.objects.filter(pk__in=class_ids).values("id", "name").annotate(members=Count("memberships"))
     )
-    found = {row["id"]: dict(row) for row in rows}
-    return [found[class_id] for class_id in class_ids if class_id in found]
+    by_id = {row["id"]: dict(row) for row in rows}
+    return [by_id[class_id] for class_id in class_ids if class_id in by_id]

@@ -31,7 +31,7 @@ def page(request: HttpRequest) -> HttpResponse:
 @require_safe
 @login_required
 def state(request: HttpRequest) -> HttpResponse:
-    """Any process answers this (courses/shards.py), so the page goes on while another one is dead."""
+    """Any process serves this (courses/shards.py), so the page keeps working when one is dead."""
     return JsonResponse(state_or_403(request))
 
 

@@ -6,7 +6,7 @@ Only wrong codes count, so a whole class behind one router can join.
 from django.http import HttpRequest
 
 from courses.limits import (
-    JOIN_FAILURES_AN_HOUR,
+    JOIN_FAILURES_PER_HOUR,
     JOIN_NETWORK_TRIES_MAX,
     JOIN_TRIES_MAX,
     JOIN_WINDOW_SECONDS,
@@ -24,7 +24,7 @@ def limits_of(request: HttpRequest) -> tuple[tuple[str, int, int], ...]:
     return (
         (f"join/{browser}", JOIN_TRIES_MAX, JOIN_WINDOW_SECONDS),
         (f"join/{rate_limits.network_of(request)}", JOIN_NETWORK_TRIES_MAX, JOIN_WINDOW_SECONDS),
-        ("join/failures", JOIN_FAILURES_AN_HOUR, 3600),
+        ("join/failures", JOIN_FAILURES_PER_HOUR, 3600),
     )
 
 
@@ -33,14 +33,14 @@ def seconds_to_wait(request: HttpRequest) -> int:
     return max(
         (
             rate_limits.seconds_left(key)
-            for key, most, _seconds in limits_of(request)
-            if rate_limits.tries_of(key) >= most
+            for key, limit, _seconds in limits_of(request)
+            if rate_limits.tries_of(key) >= limit
         ),
         default=0,
     )
 
 
-def note_failure(request: HttpRequest) -> None:
+def record_failure(request: HttpRequest) -> None:
     """Count a wrong code."""
-    for key, _most, seconds in limits_of(request):
+    for key, _limit, seconds in limits_of(request):
         rate_limits.add_try(key, seconds)

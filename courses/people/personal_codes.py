@@ -28,7 +28,7 @@ def code_of(learner_id: str, number: int = 0) -> str:
 
 def encode_base32(number: int, count: int) -> str:
     """`number` in base 32, with the alphabet of join codes."""
-    return "".join(ALPHABET[number >> 5 * place & 31] for place in reversed(range(count)))
+    return "".join(ALPHABET[number >> 5 * index & 31] for index in reversed(range(count)))
 
 
 def personal_code(owner: str) -> str:
@@ -56,12 +56,12 @@ def find_learner(code: str) -> Learner | None:
     except ValueError:
         return None
     # All ids with this prefix; "g" sorts after the hex digits.
-    among = {
+    id_range = {
         "pk__gte": start,
         "pk__lt": f"{start}g",
     }
     for model in (Learner, MergedLearner):
-        for learner_id, number in model._default_manager.filter(**among).values_list("pk", "code_number"):
+        for learner_id, number in model._default_manager.filter(**id_range).values_list("pk", "code_number"):
             if number is not None and constant_time_compare(
                 normalize_code(code_of(learner_id, number)), typed
             ):

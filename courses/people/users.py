@@ -36,8 +36,10 @@ def add_person(*, name: str, email: str = "", is_instructor: bool = False) -> tu
     A new account has no password until its owner chooses one (`password_url`). `email` and `is_instructor`
     are added to an existing account. The case of the name is ignored unless two accounts differ only in that.
     """
-    found = User.objects.filter(username=name).first() or User.objects.filter(username__iexact=name).first()
-    user, is_new = found or User(username=name), found is None
+    existing = (
+        User.objects.filter(username=name).first() or User.objects.filter(username__iexact=name).first()
+    )
+    user, is_new = existing or User(username=name), existing is None
     if is_new:
         user.set_unusable_password()
     user.email = email or user.email

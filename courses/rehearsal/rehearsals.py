@@ -37,8 +37,8 @@ NAMES = {
     "hasty": ("Max", "Nora", "Otis", "Pia", "Quin", "Rosa", "Sami", "Tess", "Udo", "Vera", "Will", "Xena"),
     "stuck": ("Yara", "Zeno", "Abel", "Bea", "Carl", "Dora", "Eske", "Finn", "Greta", "Hal", "Iris", "Jim"),
 }
-ARRIVES_AFTER = 0.7  # real seconds between two arrivals
-FAREWELL = 10.0  # real seconds for all of them to close their sockets
+ARRIVAL_INTERVAL = 0.7  # real seconds between two arrivals
+STOP_TIMEOUT = 10.0  # real seconds for all of them to close their sockets
 IDLE_CHECK_PERIOD = 3.0  # real seconds between two checks for offers, after the lesson
 
 
@@ -68,8 +68,8 @@ class Rehearsal:
         self.inside = 0
         self.refusals: list[str] = []
         self.loop: asyncio.AbstractEventLoop | None = None
-        self.over: asyncio.Event | None = None
-        self.thread = threading.Thread(target=self.live, name="rehearsal", daemon=True)
+        self.stopped: asyncio.Event | None = None
+        self.thread = threading.Thread(target=self._run_loop, name="rehearsal", daemon=True)
 
     @property
     def count(self) -> int:
@@ -85,39 +85,39 @@ class Rehearsal:
 
     def stop(self) -> None:
         """Tell the learners to leave."""
-        if self.loop is not None and self.over is not None:
+        if self.loop is not None and self.stopped is not None:
             with suppress(RuntimeError):  # it just ended by itself
-                self.loop.call_soon_threadsafe(self.over.set)
+                self.loop.call_soon_threadsafe(self.stopped.set)
 
     def end(self) -> None:
         """Stop the learners, and wait until they have left."""
         self.stop()
         if self.thread.is_alive():
-            self.thread.join(FAREWELL)
+            self.thread.join(STOP_TIMEOUT)
 
-    def live(self) -> None:
-        """The body of the thread."""
-        asyncio.run(self.attend())
+    def _run_loop(self) -> None:
+        """The target of the thread."""
+        asyncio.run(self._run_learners())
 
-    async def attend(self) -> None:
+    async def _run_learners(self) -> None:
         """Run all learners until the end."""
-        self.loop, self.over = asyncio.get_running_loop(), asyncio.Event()
+        self.loop, self.stopped = asyncio.get_running_loop(), asyncio.Event()
         people = [
-            (temperament, self.person(temperament, number))
+            (temperament, self.create_person(temperament, number))
             for temperament, count in self.counts.items()
             for number in range(count)
         ]
         tasks = [
-            asyncio.create_task(self.take_part(person, temperament, ARRIVES_AFTER * index))
+            asyncio.create_task(self.run_learner(person, temperament, ARRIVAL_INTERVAL * index))
             for index, (temperament, person) in enumerate(people)
         ]
         with suppress(TimeoutError):
-            await asyncio.wait_for(self.over.wait(), self.seconds)
+            await asyncio.wait_for(self.stopped.wait(), self.seconds)
         for task in tasks:
             task.cancel()
-        await asyncio.wait(tasks, timeout=FAREWELL)
+        await asyncio.wait(tasks, timeout=STOP_TIMEOUT)
 
-    def person(self, temperament: str, number: int) -> Person:
+    def create_person(self, temperament: str, number: int) -> Person:
         names = [nickname_of(name) for name in NAMES[temperament]]
         free = [name for name in names if name.casefold() not in self.taken] or names
         return Person(
@@ -129,12 +129,14 @@ class Rehearsal:
             tls=self.target.tls,
         )
 
-    async def take_part(self, person: Person, temperament: str, wait: float) -> None:
+    async def run_learner(self, person: Person, temperament: str, wait: float) -> None:
         """Run one learner: join, learn according to the temperament, then answer offers."""
         try:
             await asyncio.sleep(wait)
             await person.join(self.target.code)
-            await sync_to_async(mark)(classroom_id=self.target.classroom_id, nickname=person.nickname)
+            await sync_to_async(mark_simulated)(
+                classroom_id=self.target.classroom_id, nickname=person.nickname
+            )
             await person.open()
             self.inside += 1
             await TEMPERAMENTS[temperament](person)
@@ -153,7 +155,7 @@ def nickname_of(name: str) -> str:
     return _("%(name)s (rehearsal)") % {"name": name}
 
 
-def mark(*, classroom_id: int, nickname: str) -> None:
+def mark_simulated(*, classroom_id: int, nickname: str) -> None:
     """Mark the member with this nickname as simulated."""
     Membership.objects.filter(classroom_id=classroom_id, nickname=nickname).update(is_rehearsal=True)
     notices.refresh_consoles([classroom_id])

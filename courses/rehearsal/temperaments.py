@@ -11,8 +11,8 @@ from courses.catalogue.lesson import Task
 from courses.rehearsal.person import Person
 from k8sarch.cluster import parse_duration
 
-WATCHING = 60  # speed while waiting for an effect
-HURRY = 300
+WATCH_SPEED = 60  # speed while waiting for an effect
+HASTY_SPEED = 300
 FAULTS = ("power_off", "isolate")
 LISTS_MAX = 12  # identical lists before the learner raises a hand
 HAND_MESSAGE = "The pods are Running, so why do requests fail?"
@@ -26,7 +26,7 @@ async def careful(person: Person) -> None:
     await person.think(3, 8)
     task = person.lesson.task
     if task is not None:
-        await carry_out(person, task)
+        await do_task(person, task)
     await person.explain(tries=2)
     await person.copy_solution()
     for quiz in person.lesson.quizzes:
@@ -34,12 +34,12 @@ async def careful(person: Person) -> None:
         await person.answer(quiz, is_right=True)
 
 
-async def carry_out(person: Person, task: Task) -> None:
+async def do_task(person: Person, task: Task) -> None:
     """Do the task and give it the time that it needs."""
     for line in task.answer:
         await person.think(1, 4)
         if line.startswith("run "):
-            await person.pass_time(parse_duration(line.removeprefix("run ")) / 1_000_000, WATCHING)
+            await person.pass_time(parse_duration(line.removeprefix("run ")) / 1_000_000, WATCH_SPEED)
         else:
             await person.act(line)
     await person.until(lambda: person.is_passed, 30)
@@ -51,7 +51,7 @@ async def hasty(person: Person) -> None:
         machine, fault = person.dice.choice(workers), person.dice.choice(FAULTS)
         await person.act(f"fault {fault} machine={machine}")
         await person.think(1, 3)
-        await person.pass_time(person.dice.uniform(60, 240), HURRY)
+        await person.pass_time(person.dice.uniform(60, 240), HASTY_SPEED)
         await person.act(f"heal {fault} machine={machine}")
         await person.think(1, 3)
     await person.explain(tries=1)

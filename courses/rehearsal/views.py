@@ -26,7 +26,7 @@ def rehearsal_begin(request: HtmxRequest, class_id: int) -> HttpResponse:
     if not form.is_valid():
         refusal = _("Enter how many learners to simulate. Nothing was changed.")
     else:
-        target = rehearsals.target_of(classroom, own_address(request), tls=settings.SESSION_COOKIE_SECURE)
+        target = rehearsals.target_of(classroom, loopback_url(request), tls=settings.SESSION_COOKIE_SECURE)
         try:
             rehearsals.begin(classroom=classroom, target=target, counts=form.cleaned_data)
         except Refused as error:
@@ -50,7 +50,7 @@ def rehearsal_remove(request: HtmxRequest, class_id: int) -> HttpResponse:
     return part_response(request, classroom, PART)
 
 
-def own_address(request: HtmxRequest) -> str:
+def loopback_url(request: HtmxRequest) -> str:
     """Where this server listens on its own machine, regardless of the Host header."""
     server = getattr(request, "scope", {}).get("server") or ("127.0.0.1", request.get_port())
     return f"http://127.0.0.1:{server[1]}"

@@ -9,12 +9,12 @@ register = template.Library()
 
 
 @register.simple_tag
-def class_board(line: ClassBarState) -> boards.BoardView | None:
+def class_board(bar: ClassBarState) -> boards.BoardView | None:
     """The open board of the learner's class, or None."""
-    return boards.cached_board_view(line.classroom, line.board) if line.board else None
+    return boards.cached_board_view(bar.classroom, bar.board) if bar.board else None
 
 
 @register.simple_tag
-def own_answers(line: ClassBarState, board: boards.BoardView) -> list[str]:
+def own_answers(bar: ClassBarState, board: boards.BoardView) -> list[str]:
     """What this learner predicted, in the order of the questions; empty before predicting."""
-    return boards.own_answers(line.membership, board.lesson)
+    return boards.own_answers(bar.membership, board.lesson)

@@ -37,12 +37,12 @@ def empty_strip(context: template.Context) -> SafeString:
     """
 
     key = f"strip/{context['lesson'].number}/{get_language()}"
-    made = caches["template_fragments"].get(key)
-    if made is None:
-        given = {str(name): value for name, value in context.flatten().items()}
-        made = render_to_string("courses/lesson/_strip.html", {**given, "csrf_token": TOKEN})
-        caches["template_fragments"].set(key, made, timeout=None)
-    return mark_safe(made.replace(TOKEN, str(context["csrf_token"])))
+    html = caches["template_fragments"].get(key)
+    if html is None:
+        values = {str(name): value for name, value in context.flatten().items()}
+        html = render_to_string("courses/lesson/_strip.html", {**values, "csrf_token": TOKEN})
+        caches["template_fragments"].set(key, html, timeout=None)
+    return mark_safe(html.replace(TOKEN, str(context["csrf_token"])))
 
 
 @register.simple_tag
@@ -92,10 +92,10 @@ def inline_code(text: str) -> SafeString:
 @register.filter
 def in_minutes(text: str) -> str:
     """Write long times in minutes: "355.9 s" becomes "5 min 55 s". Other texts stay as they are."""
-    found = re.fullmatch(r"(\d+(?:\.\d+)?) s", text)
-    if found is None or float(found[1]) < 60:
+    match = re.fullmatch(r"(\d+(?:\.\d+)?) s", text)
+    if match is None or float(match[1]) < 60:
         return text
-    minutes, seconds = divmod(int(float(found[1])), 60)
+    minutes, seconds = divmod(int(float(match[1])), 60)
     if not seconds:
         return _("{minutes} min").format(minutes=minutes)
     return _("{minutes} min {seconds} s").format(minutes=minutes, seconds=seconds)
@@ -116,9 +116,9 @@ def solution(task: Task) -> list[tuple[str, bool]]:
     return steps
 
 
-def describe_placeholder(found: re.Match[str]) -> str:
+def describe_placeholder(match: re.Match[str]) -> str:
     """Describe a placeholder: `{pod:web}` becomes `<pod of web>`."""
-    kind, *app = found[1].split(":")
+    kind, *app = match[1].split(":")
     return f"<{' of '.join([kind.removesuffix('-of').replace('-', ' '), *app])}>"
 
 
@@ -188,7 +188,7 @@ def offered(question: Question, spec: Mapping[str, object]) -> list[tuple[str, s
 
 
 @register.filter
-def describe_look(look: str) -> str:
+def describe_look(target: str) -> str:
     """What a hint asks to look at, or a raised hand is about, in words."""
     parts = {
         "part:metrics": _("the figures above the picture"),
@@ -199,17 +199,17 @@ def describe_look(look: str) -> str:
         "part:kubectl": _("the kubectl tab"),
         "part:legend": _("the legend"),
     }
-    if look in parts:
-        return parts[look]
-    kind, _slash, rest = look.partition("/")
+    if target in parts:
+        return parts[target]
+    kind, _slash, rest = target.partition("/")
     name = rest.rpartition("/")[2].replace("-*", "").replace("*", "")
     if kind == "pods":
         return _("a pod of %(app)s") % {"app": name}
     if kind == "services":
         return _("Service %(name)s") % {"name": name}
-    if kind == "components" and "*" in look:
+    if kind == "components" and "*" in target:
         return _("a box labelled %(program)s") % {"program": shapes.PROGRAM_NAMES.get(name, name)}
-    return shapes.name_of(look) if kind in ("machines", "components") else name
+    return shapes.name_of(target) if kind in ("machines", "components") else name
 
 
 @register.filter

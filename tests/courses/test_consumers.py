@@ -65,7 +65,7 @@ async def test_only_what_changed_is_sent_again(room, signed_in, choice_lesson):
     await sync_to_async(progress.commit_prediction)(
         owner=f"{1:032x}", lesson=choice_lesson, choice="The pods move."
     )
-    await sync_to_async(progress.note_act)(owner=f"{1:032x}", lesson=choice_lesson)
+    await sync_to_async(progress.record_act)(owner=f"{1:032x}", lesson=choice_lesson)
     news = await socket.receive_from(PATIENCE)
 
     assert "Birk" in news
@@ -132,10 +132,10 @@ def test_an_act_counts_as_saved_only_when_the_prediction_is_settled(choice_lesso
     learner = {"owner": "a" * 32, "lesson": choice_lesson}
     assert progress.saved_results(**learner) is None
 
-    progress.note_act(**learner, by_learner=False)  # a fault for the class leaves the prediction open
+    progress.record_act(**learner, by_learner=False)  # a fault for the class leaves the prediction open
     assert not progress.saved_results(**learner).has_acted
 
-    progress.note_act(**learner)
+    progress.record_act(**learner)
     assert progress.saved_results(**learner).has_acted
 
 

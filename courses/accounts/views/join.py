@@ -28,9 +28,9 @@ def restore(request: HttpRequest) -> HttpResponse:
         return restore_page(request, PersonalCodeForm())
     form = PersonalCodeForm(request.POST)
     if seconds := join_limits.seconds_to_wait(request):
-        answer = restore_page(request, form, status=429, minutes_to_wait=math.ceil(seconds / 60))
-        answer.headers["Retry-After"] = str(seconds)
-        return answer
+        response = restore_page(request, form, status=429, minutes_to_wait=math.ceil(seconds / 60))
+        response.headers["Retry-After"] = str(seconds)
+        return response
     if not form.is_valid():
         return restore_page(request, form, status=400)
     before = open_sockets.session_name(request.session)
@@ -38,7 +38,7 @@ def restore(request: HttpRequest) -> HttpResponse:
         browser = known_owner(request.session) or new_owner()  # a wrong code must not create a session
         owner = merging.restore_learner(browser=browser, **form.cleaned_data)
     except merging.UnknownCode as refusal:
-        join_limits.note_failure(request)
+        join_limits.record_failure(request)
         form.add_error("code", str(refusal))
         return restore_page(request, form, status=400)
     request.session[OWNER] = owner
@@ -63,7 +63,7 @@ def replace_code(request: HttpRequest) -> HttpResponse:
 
 
 def restore_page(
-    request: HttpRequest, form: PersonalCodeForm, status: int = 200, **more: object
+    request: HttpRequest, form: PersonalCodeForm, status: int = 200, **extra: object
 ) -> HttpResponse:
     """The form. It asks whether the progress in this browser is theirs only if there is any."""
     owner = known_owner(request.session)
@@ -72,7 +72,7 @@ def restore_page(
     )
     if request.user.is_authenticated or not has_worked:
         del form.fields["is_mine"]
-    return render(request, "courses/accounts/restore.html", {"form": form, **more}, status=status)
+    return render(request, "courses/accounts/restore.html", {"form": form, **extra}, status=status)
 
 
 @never_cache
@@ -91,16 +91,16 @@ def join(request: HttpRequest) -> HttpResponse:
     owner = known_owner(request.session) or new_owner()  # a refused learner must not get a session
     if seconds := join_limits.seconds_to_wait(request):
         context = {"form": JoinForm(request.POST), "minutes_to_wait": math.ceil(seconds / 60)}
-        answer = render(request, "courses/accounts/join.html", context, status=429)
-        answer.headers["Retry-After"] = str(seconds)
-        return answer
+        response = render(request, "courses/accounts/join.html", context, status=429)
+        response.headers["Retry-After"] = str(seconds)
+        return response
     form = JoinForm(request.POST)
     status = 400
     if form.is_valid():
         try:
             membership = classes.join(owner=owner, **form.cleaned_data)
         except classes.NoSuchClass as refusal:
-            join_limits.note_failure(request)
+            join_limits.record_failure(request)
             form.add_error("code", str(refusal))
         except Refused as refusal:
             form.add_error("nickname", str(refusal))

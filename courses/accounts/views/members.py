@@ -26,38 +26,42 @@ def member(request: HttpRequest, class_id: int, member_id: int) -> HttpResponse:
     return page(request, member_or_404(own_class_or_404(request, class_id), member_id))
 
 
-def page(request: HttpRequest, found: Membership, **refused: object) -> HttpResponse:
+def page(request: HttpRequest, membership: Membership, **refused: object) -> HttpResponse:
     """The page, with a form that was refused if there is one."""
     context = {
-        "membership": found,
-        "classroom": found.classroom,
-        "rename": NicknameForm(initial={"nickname": found.nickname}),
-        "merge": MergeForm(others=merge_candidates(found), auto_id="merge_%s"),
+        "membership": membership,
+        "classroom": membership.classroom,
+        "rename": NicknameForm(initial={"nickname": membership.nickname}),
+        "merge": MergeForm(others=merge_candidates(membership), auto_id="merge_%s"),
         "remove": ConfirmForm(auto_id="remove_%s"),
-        "has_code": found.learner.user_id is None and not found.is_rehearsal,
+        "has_code": membership.learner.user_id is None and not membership.is_rehearsal,
         **refused,
     }
     return render(request, "courses/accounts/member.html", context, status=400 if refused else 200)
 
 
-def merge_candidates(found: Membership) -> QuerySet[Membership]:
+def merge_candidates(membership: Membership) -> QuerySet[Membership]:
     """Other members who may be the same person; not simulated learners."""
-    return found.classroom.memberships.exclude(pk=found.pk).filter(is_rehearsal=False).order_by("nickname")
+    return (
+        membership.classroom.memberships.exclude(pk=membership.pk)
+        .filter(is_rehearsal=False)
+        .order_by("nickname")
+    )
 
 
 @login_required
 @require_POST
 def rename(request: HttpRequest, class_id: int, member_id: int) -> HttpResponse:
-    found = member_or_404(own_class_or_404(request, class_id), member_id)
+    membership = member_or_404(own_class_or_404(request, class_id), member_id)
     form = NicknameForm(request.POST)
     if form.is_valid():
         try:
-            classes.rename(membership=found, nickname=form.cleaned_data["nickname"])
+            classes.rename(membership=membership, nickname=form.cleaned_data["nickname"])
         except Refused as refusal:
             form.add_error("nickname", str(refusal))
     if form.errors:
-        return page(request, found, rename=form)
-    names = {"old": found.nickname, "new": form.cleaned_data["nickname"]}
+        return page(request, membership, rename=form)
+    names = {"old": membership.nickname, "new": form.cleaned_data["nickname"]}
     messages.success(request, _("%(old)s is now called %(new)s.") % names)
     return redirect("courses:class_list", class_id=class_id)
 
@@ -68,20 +72,21 @@ def replace_code(request: HttpRequest, class_id: int, member_id: int) -> HttpRes
     """Replace the code. Only the learner sees the new one, because whoever knows it can act as the
     learner.
     """
-    found = member_or_404(own_class_or_404(request, class_id), member_id)
-    if found.learner.user_id is not None:
+    membership = member_or_404(own_class_or_404(request, class_id), member_id)
+    if membership.learner.user_id is not None:
         messages.error(
-            request, _("%(nickname)s has an account and no personal code.") % {"nickname": found.nickname}
+            request,
+            _("%(nickname)s has an account and no personal code.") % {"nickname": membership.nickname},
         )
     else:
-        personal_codes.replace_code(found.learner_id)
+        personal_codes.replace_code(membership.learner_id)
         messages.success(
             request,
             _(
                 "The old personal code of %(nickname)s no longer works. %(nickname)s sees the new one on "
                 "the page “Your classes”."
             )
-            % {"nickname": found.nickname},
+            % {"nickname": membership.nickname},
         )
     return redirect("courses:member", class_id=class_id, member_id=member_id)
 
@@ -89,17 +94,17 @@ def replace_code(request: HttpRequest, class_id: int, member_id: int) -> HttpRes
 @login_required
 @require_POST
 def merge(request: HttpRequest, class_id: int, member_id: int) -> HttpResponse:
-    found = member_or_404(own_class_or_404(request, class_id), member_id)
-    form = MergeForm(request.POST, others=merge_candidates(found), auto_id="merge_%s")
+    membership = member_or_404(own_class_or_404(request, class_id), member_id)
+    form = MergeForm(request.POST, others=merge_candidates(membership), auto_id="merge_%s")
     if form.is_valid():
         assert isinstance(request.user, User), "login_required lets nobody else in"
         try:
-            merging.merge_members(gone=found, kept=form.cleaned_data["into"], by=request.user)
+            merging.merge_members(gone=membership, kept=form.cleaned_data["into"], by=request.user)
         except Refused as refusal:
             form.add_error("into", str(refusal))
     if form.errors:
-        return page(request, found, merge=form)
-    names = {"old": found.nickname, "new": form.cleaned_data["into"].nickname}
+        return page(request, membership, merge=form)
+    names = {"old": membership.nickname, "new": form.cleaned_data["into"].nickname}
     messages.success(request, _("Everything that %(old)s did now belongs to %(new)s.") % names)
     return redirect("courses:class_list", class_id=class_id)
 
@@ -107,10 +112,12 @@ def merge(request: HttpRequest, class_id: int, member_id: int) -> HttpResponse:
 @login_required
 @require_POST
 def remove(request: HttpRequest, class_id: int, member_id: int) -> HttpResponse:
-    found = member_or_404(own_class_or_404(request, class_id), member_id)
+    membership = member_or_404(own_class_or_404(request, class_id), member_id)
     form = ConfirmForm(request.POST, auto_id="remove_%s")
     if not form.is_valid():
-        return page(request, found, remove=form)
-    classes.leave(owner=found.learner_id, classroom_id=class_id, is_removed=True)
-    messages.success(request, _("%(nickname)s is no longer in this class.") % {"nickname": found.nickname})
+        return page(request, membership, remove=form)
+    classes.leave(owner=membership.learner_id, classroom_id=class_id, is_removed=True)
+    messages.success(
+        request, _("%(nickname)s is no longer in this class.") % {"nickname": membership.nickname}
+    )
     return redirect("courses:class_list", class_id=class_id)

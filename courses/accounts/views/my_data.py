@@ -31,7 +31,7 @@ def page(request: HttpRequest, confirm: ConfirmForm) -> HttpResponse:
         "personal_code": personal_codes.personal_code(owner),
         "counts": own_data.counts_of(owner),
         "rules": retention.RULES,
-        "why_not": own_data.why_not_removable(request.user),
+        "why_not": own_data.deletion_refusal(request.user),
         "confirm": confirm,
     }
     return render(request, "courses/accounts/mine.html", context, status=400 if confirm.errors else 200)
@@ -42,9 +42,9 @@ def page(request: HttpRequest, confirm: ConfirmForm) -> HttpResponse:
 def export(request: HttpRequest) -> HttpResponse:
     """Download the data as one JSON file."""
     content = own_data.export_data(owner=known_owner(request.session) or "", user=request.user)
-    answer = JsonResponse(content, json_dumps_params={"indent": 2, "ensure_ascii": False})
-    answer["Content-Disposition"] = f'attachment; filename="k8sarch-{timezone.now():%Y-%m-%d}.json"'
-    return answer
+    response = JsonResponse(content, json_dumps_params={"indent": 2, "ensure_ascii": False})
+    response["Content-Disposition"] = f'attachment; filename="k8sarch-{timezone.now():%Y-%m-%d}.json"'
+    return response
 
 
 @require_POST

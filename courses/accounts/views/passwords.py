@@ -29,8 +29,8 @@ View = Callable[..., HttpResponseBase]
 @never_cache
 @require_http_methods(["GET", "HEAD", "POST"])
 def forgotten(request: HttpRequest) -> HttpResponse:
-    """Send a link to the account with that address. The answer is the same if there is none, or if too many
-    links were sent.
+    """Send a link to the account with that e-mail address. The response is the same if there is none, or if
+    too many links were sent.
     """
     form = ForgotPasswordForm(request.POST or None)
     if request.method != "POST" or not form.is_valid():
@@ -58,10 +58,10 @@ class NewPasswordView(auth.PasswordResetConfirmView):
     success_url = reverse_lazy("courses:sign_in")
 
     def form_valid(self, form: "SetPasswordForm[User]") -> HttpResponse:
-        answer = super().form_valid(form)
+        response = super().form_valid(form)
         open_sockets.end([open_sockets.account_name(form.user.pk)])
         messages.success(self.request, _("Your password is changed. Sign in with the new one."))
-        return answer
+        return response
 
 
 def limit_password_checks(view: View) -> View:
@@ -70,7 +70,7 @@ def limit_password_checks(view: View) -> View:
     @sensitive_post_parameters()
     @never_cache
     @require_http_methods(["GET", "HEAD", "POST"])
-    def waiting(request: HttpRequest, *args: object, **kwargs: object) -> HttpResponseBase:
+    def wrapper(request: HttpRequest, *args: object, **kwargs: object) -> HttpResponseBase:
         if request.method != "POST":
             return view(request, *args, **kwargs)
         if not password_slots.acquire(timeout=PASSWORD_WAIT_SECONDS):
@@ -84,7 +84,7 @@ def limit_password_checks(view: View) -> View:
         finally:
             password_slots.release()
 
-    return waiting
+    return wrapper
 
 
 class ChangePasswordView(auth.PasswordChangeView):
@@ -95,10 +95,10 @@ class ChangePasswordView(auth.PasswordChangeView):
     success_url = reverse_lazy("courses:mine")
 
     def form_valid(self, form: PasswordChangeForm) -> HttpResponse:
-        answer = super().form_valid(form)
+        response = super().form_valid(form)
         open_sockets.end([open_sockets.account_name(form.user.pk)])
         messages.success(self.request, _("Your password is changed. Other browsers were signed out."))
-        return answer
+        return response
 
 
 new = limit_password_checks(NewPasswordView.as_view())

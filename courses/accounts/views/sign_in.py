@@ -34,15 +34,15 @@ def sign_in(request: HttpRequest) -> HttpResponse:
         return render(request, "courses/accounts/sign_in.html", {"form": SignInForm(request), "next": target})
     if not password_slots.acquire(timeout=PASSWORD_WAIT_SECONDS):
         context = {"form": SignInForm(request), "next": target, "is_busy": True}
-        answer = render(request, "courses/accounts/sign_in.html", context, status=429)
-        answer.headers["Retry-After"] = str(PASSWORD_WAIT_SECONDS)
-        return answer
+        response = render(request, "courses/accounts/sign_in.html", context, status=429)
+        response.headers["Retry-After"] = str(PASSWORD_WAIT_SECONDS)
+        return response
     try:
         form = SignInForm(request, data=request.POST)
-        is_right = form.is_valid()
+        is_valid = form.is_valid()
     finally:
         password_slots.release()
-    if not is_right:
+    if not is_valid:
         return render(request, "courses/accounts/sign_in.html", {"form": form, "next": target}, status=400)
     sign_in_user(request, form.get_user())
     teaches = request.user.has_perm(users.CREATE_CLASSES) or rights.classrooms_of(request.user).exists()
@@ -74,6 +74,6 @@ def sign_out(request: HttpRequest) -> HttpResponse:
 def locked_out(request: HttpRequest, response: object = None, credentials: object = None) -> HttpResponse:
     """The response of django-axes after too many wrong passwords."""
     context = {"form": SignInForm(request), "next": "", "is_locked": True}
-    answer = render(request, "courses/accounts/sign_in.html", context, status=429)
-    answer.headers["Retry-After"] = str(int(settings.AXES_COOLOFF_TIME * 3600))
-    return answer
+    page = render(request, "courses/accounts/sign_in.html", context, status=429)
+    page.headers["Retry-After"] = str(int(settings.AXES_COOLOFF_TIME * 3600))
+    return page

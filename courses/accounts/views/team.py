@@ -26,67 +26,69 @@ def people(request: HttpRequest, class_id: int) -> HttpResponse:
     return page(request, own_class_or_404(request, class_id))
 
 
-def page(request: HttpRequest, found: Classroom, **more: object) -> HttpResponse:
+def page(request: HttpRequest, classroom: Classroom, **extra: object) -> HttpResponse:
     """The page, with a form that was refused if there is one."""
     context = {
-        "classroom": found,
-        "instructors": found.instructors.order_by("username"),
-        "leads": found.is_led_by(request.user),
+        "classroom": classroom,
+        "instructors": classroom.instructors.order_by("username"),
+        "leads": classroom.is_led_by(request.user),
         "form": AddInstructorForm(),
         "confirm": ConfirmForm(),
         "joining": JoiningForm(),
-        **more,
+        **extra,
     }
-    return render(request, "courses/classroom/team.html", context, status=400 if more else 200)
+    return render(request, "courses/classroom/team.html", context, status=400 if extra else 200)
 
 
 @login_required
 @require_POST
 def add(request: HttpRequest, class_id: int) -> HttpResponse:
-    found = led_class_or_403(request, class_id)
+    classroom = led_class_or_403(request, class_id)
     form = AddInstructorForm(request.POST)
     if form.is_valid():
         try:
-            user = team.add(classroom=found, whom=form.cleaned_data["whom"])
+            user = team.add(classroom=classroom, whom=form.cleaned_data["whom"])
         except Refused as refusal:
             form.add_error("whom", str(refusal))
         else:
             message = _("%(name)s now teaches this class too, with the same rights as you.")
             messages.success(request, message % {"name": user.get_username()})
-            return redirect("courses:people", class_id=found.pk)
-    return page(request, found, form=form)
+            return redirect("courses:people", class_id=classroom.pk)
+    return page(request, classroom, form=form)
 
 
 @login_required
 @require_POST
 def remove(request: HttpRequest, class_id: int) -> HttpResponse:
     """The lead can remove others. Every instructor can remove themselves."""
-    found = own_class_or_404(request, class_id)
+    classroom = own_class_or_404(request, class_id)
     form = InstructorForm(request.POST)
     if form.is_valid() and form.cleaned_data["user"] != request.user.pk:
-        found = led_class_or_403(request, class_id)
-    return change_team(request, form, lambda user_id: team.remove(classroom=found, user_id=user_id), class_id)
+        classroom = led_class_or_403(request, class_id)
+    return change_team(
+        request, form, lambda user_id: team.remove(classroom=classroom, user_id=user_id), class_id
+    )
 
 
 @login_required
 @require_POST
 def hand_over(request: HttpRequest, class_id: int) -> HttpResponse:
-    found = led_class_or_403(request, class_id)
+    classroom = led_class_or_403(request, class_id)
     form = InstructorForm(request.POST)
     return change_team(
-        request, form, lambda user_id: team.hand_over(classroom=found, user_id=user_id), class_id
+        request, form, lambda user_id: team.hand_over(classroom=classroom, user_id=user_id), class_id
     )
 
 
 def change_team(
-    request: HttpRequest, form: InstructorForm, verb: Callable[[int], object], class_id: int
+    request: HttpRequest, form: InstructorForm, change: Callable[[int], object], class_id: int
 ) -> HttpResponse:
     """Change the instructors, then return to the page, or to the list of classes if this user no longer
     teaches the class.
     """
     if form.is_valid():
         try:
-            verb(form.cleaned_data["user"])
+            change(form.cleaned_data["user"])
         except Refused as refusal:
             messages.error(request, str(refusal))
     if form.is_valid() and form.cleaned_data["user"] == request.user.pk:
@@ -97,11 +99,13 @@ def change_team(
 @login_required
 @require_POST
 def end(request: HttpRequest, class_id: int) -> HttpResponse:
-    found = led_class_or_403(request, class_id)
+    classroom = led_class_or_403(request, class_id)
     form = ConfirmForm(request.POST)
     if not form.is_valid():
-        return page(request, found, confirm=form)
-    rehearsals.remove(classroom=found)  # while the class exists, because only it knows its simulated learners
-    team.end(classroom=found)
-    messages.success(request, _("The class %(name)s is deleted.") % {"name": found.name})
+        return page(request, classroom, confirm=form)
+    rehearsals.remove(
+        classroom=classroom
+    )  # while the class exists, because only it knows its simulated learners
+    team.end(classroom=classroom)
+    messages.success(request, _("The class %(name)s is deleted.") % {"name": classroom.name})
     return redirect("courses:teach")

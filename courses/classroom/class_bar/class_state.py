@@ -1,5 +1,4 @@
-"""Read once what the class bars of all learners show: what concerns everybody, and by membership what
-concerns one learner.
+"""Read the state that the class bars of a class show, once for all its learners.
 
 After a change to these rows, the writer calls `notices.refresh_class` or `notices.refresh_members`. Answers
 to offers are not included; only consoles and projectors show them.
@@ -15,17 +14,17 @@ from courses.catalogue.lesson import Lesson
 from courses.classroom.class_cache import ClassCache
 from courses.classroom.help import offers
 from courses.classroom.predictions.distribution import Distribution
-from courses.limits import CLASS_OFFERS_READ_MAX, OFFER_ASKS_SECONDS, SHARED_SECONDS
+from courses.limits import CLASS_CACHE_SECONDS, CLASS_OFFERS_READ_MAX, OFFER_LIFETIME_SECONDS
 from courses.models import Board, ClassFault, Classroom, FaultOutcome, Hand, Offer, OfferKind, Spotlight
 from courses.notices import learners_group_of
 
-FIRST = (OfferKind.QUESTION, OfferKind.FORK, OfferKind.POINTER, OfferKind.SCENARIO, OfferKind.HINT)
+OFFER_ORDER = (OfferKind.QUESTION, OfferKind.FORK, OfferKind.POINTER, OfferKind.SCENARIO, OfferKind.HINT)
 """The order in which open offers are shown."""
 
 
 @dataclass(frozen=True, slots=True)
 class ClassState:
-    """A class as its lines show it.
+    """A class as its class bars show it.
 
     `board` and `class_fault` are the latest ones on the projector. `outcomes`, `hands` and `spotlights` are
     keyed by membership. `offers` are open, the newest first. `answered` has the answers to revealed
@@ -49,9 +48,11 @@ def read_class(class_id: int) -> ClassState | None:
     if classroom is None:
         return None
     class_fault = ClassFault.objects.filter(classroom=class_id, closed=None).order_by("-id").first()
-    since = timezone.now() - timedelta(seconds=OFFER_ASKS_SECONDS)
-    found = Offer.objects.filter(classroom=class_id, withdrawn=None, kind__in=FIRST, made__gte=since)
-    open_offers = tuple(found.order_by("-id")[:CLASS_OFFERS_READ_MAX])
+    since = timezone.now() - timedelta(seconds=OFFER_LIFETIME_SECONDS)
+    recent_offers = Offer.objects.filter(
+        classroom=class_id, withdrawn=None, kind__in=OFFER_ORDER, made__gte=since
+    )
+    open_offers = tuple(recent_offers.order_by("-id")[:CLASS_OFFERS_READ_MAX])
     hands = Hand.objects.filter(membership__classroom=class_id, lowered=None)
     spotlights = Spotlight.objects.filter(membership__classroom=class_id, declined=None, ended=None)
     return ClassState(
@@ -79,5 +80,5 @@ def outcomes_of(class_fault: ClassFault) -> dict[int, FaultOutcome]:
     return {row.membership_id: row for row in rows}
 
 
-STATES = ClassCache(read_class, learners_group_of, SHARED_SECONDS)
-"""Caches the states for all lines of a class."""
+STATES = ClassCache(read_class, learners_group_of, CLASS_CACHE_SECONDS)
+"""Caches the states for all class bars of a class."""

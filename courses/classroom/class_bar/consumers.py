@@ -20,10 +20,10 @@ from courses.limits import (
     CLASS_BAR_PERIOD_SECONDS,
     CLASS_BAR_REFRESH_SECONDS,
     CLASS_BAR_RETRY_SECONDS,
-    LINES_A_PERSON,
+    CLASS_BARS_PER_BROWSER,
 )
 from courses.models import Membership
-from courses.notices import learners_group_of, listen, member_group_of, number_now, stop_listening
+from courses.notices import latest_number, learners_group_of, listen, member_group_of, stop_listening
 from k8sarch.sandbox.web import open_sockets
 from k8sarch.sandbox.web.base_consumer import PromptConsumer
 from k8sarch.sandbox.web.consumers import FULL, GONE
@@ -41,17 +41,17 @@ class ClassBarConsumer(PromptConsumer):
     async def connect(self) -> None:
         await self.accept()
         self.updates: asyncio.Task[None] | None = None
-        self.announced = asyncio.Event()
+        self.notified = asyncio.Event()
         self.groups: tuple[str, ...] = ()
         self.class_id = 0
         self.shown: dict[str, str] = {}
-        asked = parse_qs(self.scope["query_string"].decode("latin1"))
-        self.page_lesson = asked.get("lesson", [""])[0][:8]
-        mine = f"lines/{known_owner(self.scope['session'])}"
-        if open_sockets.count(mine) >= LINES_A_PERSON:
+        query = parse_qs(self.scope["query_string"].decode("latin1"))
+        self.page_lesson = query.get("lesson", [""])[0][:8]
+        socket_name = f"class-bars/{known_owner(self.scope['session'])}"
+        if open_sockets.count(socket_name) >= CLASS_BARS_PER_BROWSER:
             await self.close(code=FULL)
             return
-        open_sockets.register(self.scope, mine)
+        open_sockets.register(self.scope, socket_name)
         self.updates = start_rendering(self, self.send_updates())
 
     async def disconnect(self, code: int) -> None:
@@ -68,14 +68,14 @@ class ClassBarConsumer(PromptConsumer):
         """Ignore messages."""
 
     async def class_changed(self, event: dict[str, Any]) -> None:
-        self.announced.set()
+        self.notified.set()
 
     async def send_updates(self) -> None:
         """Send changed parts until the page closes or its browser leaves the class."""
         while True:
-            self.announced.clear()  # a notice from here on needs another look
+            self.notified.clear()  # a notice from here on needs another update
             try:
-                membership, parts = await in_render_thread(self.current_parts)(number_now())
+                membership, parts = await in_render_thread(self.current_parts)(latest_number())
             except OperationalError:  # the database is down; the page keeps what it shows
                 await asyncio.sleep(CLASS_BAR_RETRY_SECONDS)
                 continue
@@ -93,22 +93,22 @@ class ClassBarConsumer(PromptConsumer):
                 await self.close(code=GONE)
                 return
             await asyncio.sleep(CLASS_BAR_PERIOD_SECONDS)
-            # All lines of a class refresh at the same time, so they can share one cached state.
+            # All class bars of a class refresh at the same time, so they can share one cached state.
             wait = CLASS_BAR_REFRESH_SECONDS - (time.monotonic() + self.class_id) % CLASS_BAR_REFRESH_SECONDS
             with suppress(TimeoutError):
-                await asyncio.wait_for(self.announced.wait(), wait)
+                await asyncio.wait_for(self.notified.wait(), wait)
 
     def owns_shard(self, membership: Membership) -> bool:
-        """Whether this socket came to the process of that class. Another process would not see its
-        instructor, and would release its clocks."""
+        """Whether this process owns the shard of that class. Another process would not see the instructor,
+        and would release the clocks."""
         shard = f"{CLASS}{membership.classroom_id}"
         return self.scope.get("shard", shard) == shard
 
     def current_parts(self, since: int) -> tuple[Membership | None, dict[str, str]]:
-        """The membership, or None, and every part of the line as of notice number `since`."""
+        """The membership, or None, and every part of the bar as of notice number `since`."""
         owner = known_owner(self.scope["session"])
-        line = class_bar_of(owner, self.page_lesson, since)
-        return (line.membership if line else None), {**parts_of(line), "removed": removal_notice(owner)}
+        bar = class_bar_of(owner, self.page_lesson, since)
+        return (bar.membership if bar else None), {**parts_of(bar), "removed": removal_notice(owner)}
 
     async def subscribe_to(self, membership: Membership | None) -> None:
         """Subscribe to the notices of that class and member only, and take part in the recorded session."""
@@ -125,5 +125,5 @@ class ClassBarConsumer(PromptConsumer):
         if groups:
             recorder.attend(class_id, self, is_console=False)
             self.class_id = class_id
-            self.announced.set()  # something may have changed before the subscription
+            self.notified.set()  # something may have changed before the subscription
         self.groups = groups

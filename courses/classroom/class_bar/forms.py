@@ -29,10 +29,10 @@ class AnswerForm(forms.Form):
     choice = forms.IntegerField(required=False, min_value=0, max_value=CHOICES_MAX - 1)
 
     def clean(self) -> dict[str, Any]:
-        given = super().clean() or {}
-        if given.get("do") == self.CHOOSE and given.get("choice") is None:
+        cleaned_data = super().clean() or {}
+        if cleaned_data.get("do") == self.CHOOSE and cleaned_data.get("choice") is None:
             self.add_error("choice", _("Choose one answer first."))
-        return given
+        return cleaned_data
 
 
 class DecisionForm(forms.Form):

@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 
 from courses import catalogue
 from courses.catalogue.lesson import Lesson
-from courses.classroom.class_bar.class_state import FIRST, STATES, ClassState
+from courses.classroom.class_bar.class_state import OFFER_ORDER, STATES, ClassState
 from courses.classroom.predictions.distribution import Distribution
 from courses.formats import SECOND, in_seconds
 from courses.limits import OFFERS_READ_MAX
@@ -37,9 +37,9 @@ from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.web.identity import known_owner
 
 SLOTS = ("spotlight", "offer", "fork", "message", "board", "fault", "pace", "hand")
-"""The parts of the line, in display order."""
+"""The parts of the bar, in display order."""
 
-STAYS = (OfferKind.FORK, OfferKind.POINTER, OfferKind.SCENARIO)
+LINKING_KINDS = (OfferKind.FORK, OfferKind.POINTER, OfferKind.SCENARIO)
 """Offers that lead to another page. Their sentence stays visible there until the learner closes it."""
 
 MEMBERSHIPS = Prepared(lambda owner: Membership.objects.filter(learner=owner).order_by("-joined")[:20])
@@ -169,7 +169,7 @@ class ClassBarState:
 
 
 def membership_of(owner: str | None) -> Membership | None:
-    """The membership that the line is about: in the class that is being taught now, or else the latest."""
+    """The membership that the class bar shows: in the class that is being taught now, or else the latest."""
     memberships = MEMBERSHIPS.objects(owner=owner) if owner else []
     if len(memberships) < 2:
         return memberships[0] if memberships else None
@@ -191,15 +191,15 @@ def class_bar_of(owner: str | None, page_lesson: str = "", since: int | None = N
     state = STATES.of(membership.classroom_id, since)
     if state is None:
         return None
-    asking, question, followed = offers_of(membership, state)
+    pending, question, followed = select_offers(membership, state)
     return ClassBarState(
         membership=membership,
         classroom=state.classroom,
         lesson=state.lesson,
         page_lesson=page_lesson,
         hand=state.hands.get(membership.pk),
-        offer=asking[0] if asking else None,
-        waiting=max(len(asking) - 1, 0),
+        offer=pending[0] if pending else None,
+        waiting=max(len(pending) - 1, 0),
         question=question,
         followed_offer=followed,
         spotlight=state.spotlights.get(membership.pk),
@@ -209,34 +209,36 @@ def class_bar_of(owner: str | None, page_lesson: str = "", since: int | None = N
     )
 
 
-def offers_of(
+def select_offers(
     membership: Membership, state: ClassState
 ) -> tuple[list[Offer], QuestionState | None, Offer | None]:
     """The open offers for this member in display order, the latest question once it is settled, and the
     latest offer whose sentence stays visible.
     """
-    found = [
+    visible = [
         offer
         for offer in state.offers
         if offer.membership_id in (None, membership.pk) and offer.made >= membership.joined
     ][:OFFERS_READ_MAX]
-    if not found:
+    if not visible:
         return [], None, None
     answers = {
         answer.offer_id: answer
-        for answer in OfferAnswer.objects.filter(membership=membership, offer__in=[each.pk for each in found])
+        for answer in OfferAnswer.objects.filter(
+            membership=membership, offer__in=[each.pk for each in visible]
+        )
     }
-    asking = [
+    pending = [
         offer
-        for offer in found
+        for offer in visible
         if offer.pk not in answers and not (offer.kind == OfferKind.QUESTION and offer.revealed)
     ]
-    question = next((offer for offer in found if offer.kind == OfferKind.QUESTION), None)
-    settled = question is not None and question not in asking
+    question = next((offer for offer in visible if offer.kind == OfferKind.QUESTION), None)
+    settled = question is not None and question not in pending
     taken = {offer_id for offer_id, answer in answers.items() if answer.answer == OfferAnswer.TAKEN}
-    followed = (offer for offer in found if offer.pk in taken and offer.kind in STAYS)
+    followed = (offer for offer in visible if offer.pk in taken and offer.kind in LINKING_KINDS)
     return (
-        sorted(asking, key=lambda offer: FIRST.index(OfferKind(offer.kind))),
+        sorted(pending, key=lambda offer: OFFER_ORDER.index(OfferKind(offer.kind))),
         question_state(question, answers.get(question.pk), state)
         if question is not None and settled
         else None,
@@ -257,18 +259,16 @@ def question_state(question: Offer, answer: OfferAnswer | None, state: ClassStat
     return QuestionState(question, chosen, state.answered.get(question.pk))
 
 
-def parts_of(line: ClassBarState | None, request: HttpRequest | None = None) -> dict[str, str]:
-    """The HTML of every slot, by name. All are empty without a line."""
-    return {name: part_of(name, line, request) for name in SLOTS}
+def parts_of(bar: ClassBarState | None, request: HttpRequest | None = None) -> dict[str, str]:
+    """The HTML of every slot, by name. All are empty if `bar` is None."""
+    return {name: part_of(name, bar, request) for name in SLOTS}
 
 
-def part_of(name: str, line: ClassBarState | None, request: HttpRequest | None = None) -> str:
-    if line is None or not line.has(name):
+def part_of(name: str, bar: ClassBarState | None, request: HttpRequest | None = None) -> str:
+    if bar is None or not bar.has(name):
         return empty_part(name)
-    inside = render_to_string(f"courses/class_bar/_{name}.html", {"bar": line}, request).strip()
-    return render_to_string(
-        "courses/class_bar/_part.html", {"name": name, "inside": inside, "asks": line.asks}
-    )
+    html = render_to_string(f"courses/class_bar/_{name}.html", {"bar": bar}, request).strip()
+    return render_to_string("courses/class_bar/_part.html", {"name": name, "inside": html, "asks": bar.asks})
 
 
 @cache
@@ -282,7 +282,7 @@ def removed_from(owner: str | None) -> str:
 
 
 def removal_notice(owner: str | None) -> str:
-    """The HTML of the notice about that."""
+    """Render the notice that an instructor removed this learner."""
     return render_to_string("courses/class_bar/_removed.html", {"removed_from": removed_from(owner)})
 
 
@@ -291,7 +291,7 @@ def class_bar(request: HttpRequest) -> dict[str, object]:
     `removed_from`.
     """
     return {
-        "class_bar": SimpleLazyObject(lambda: _request_line(request)),
+        "class_bar": SimpleLazyObject(lambda: _request_class_bar(request)),
         "removed_from": SimpleLazyObject(lambda: _request_removed_from(request)),
     }
 
@@ -300,14 +300,14 @@ def _request_removed_from(request: HttpRequest) -> str:
     return removed_from(known_owner(request.session)) if hasattr(request, "session") else ""
 
 
-def _request_line(request: HttpRequest) -> ClassBarState | None:
+def _request_class_bar(request: HttpRequest) -> ClassBarState | None:
     if request.path.startswith("/teach/") or not hasattr(request, "session"):
         return None
-    return class_bar_of(known_owner(request.session), page_lesson_of(request))
+    return class_bar_of(known_owner(request.session), lesson_number_of(request))
 
 
-def page_lesson_of(request: HttpRequest) -> str:
+def lesson_number_of(request: HttpRequest) -> str:
     """The number of the lesson to which this URL belongs, or ""."""
-    names = request.resolver_match.kwargs if request.resolver_match else {}
-    found = catalogue.current().find(str(names.get("module", "")), str(names.get("slug", "")))
+    kwargs = request.resolver_match.kwargs if request.resolver_match else {}
+    found = catalogue.current().find(str(kwargs.get("module", "")), str(kwargs.get("slug", "")))
     return found[1].number if found else ""

@@ -42,18 +42,18 @@ def raise_hand(request: HtmxRequest) -> HttpResponse:
     membership = own_membership_or_404(request)
     form = HandForm(request.POST)
     if not form.is_valid():
-        return line_response(request, _("Your question can have at most 200 printable characters."))
+        return class_bar_response(request, _("Your question can have at most 200 printable characters."))
     try:
         hands.raise_hand(membership=membership, **form.cleaned_data)
     except Refused as refusal:
-        return line_response(request, str(refusal))
-    return line_response(request)
+        return class_bar_response(request, str(refusal))
+    return class_bar_response(request)
 
 
 @require_POST
 def lower_hand(request: HtmxRequest) -> HttpResponse:
     hands.lower(membership=own_membership_or_404(request))
-    return line_response(request)
+    return class_bar_response(request)
 
 
 @require_POST
@@ -65,20 +65,20 @@ def answer_offer(request: HtmxRequest, offer_id: int) -> HttpResponse:
         raise Http404(_("This message from your instructor does not exist."))
     form = AnswerForm(request.POST)
     if not form.is_valid():
-        return line_response(request, _("Choose one answer first."))
+        return class_bar_response(request, _("Choose one answer first."))
     try:
         if form.cleaned_data["do"] == AnswerForm.CHOOSE:
             offers.choose(offer=offer, membership=membership, choice=form.cleaned_data["choice"])
         elif form.cleaned_data["do"] == AnswerForm.PUT_AWAY:
             offers.dismiss(offer=offer, membership=membership)
         else:
-            address = offer_url(offer, membership)
+            url = offer_url(offer, membership)
             offers.accept(offer=offer, membership=membership)
-            if address:
-                return redirect_to(request, address)
+            if url:
+                return redirect_to(request, url)
     except Refused as refusal:
-        return line_response(request, str(refusal))
-    return line_response(request)
+        return class_bar_response(request, str(refusal))
+    return class_bar_response(request)
 
 
 @require_POST
@@ -90,36 +90,36 @@ def close_removal(request: HtmxRequest) -> HttpResponse:
     return HttpResponse() if request.htmx else redirect_back(request)
 
 
-def line_response(request: HtmxRequest, refusal: str = "") -> HttpResponse:
+def class_bar_response(request: HtmxRequest, refusal: str = "") -> HttpResponse:
     """The new class bar, with the reason if an action was refused."""
     if not request.htmx:
         if refusal:
             messages.error(request, refusal)
         return redirect_back(request)
-    line = class_bar_of(known_owner(request.session), str(request.POST.get("page_lesson", ""))[:8])
-    context = {"parts": parts_of(line, request), "refusal": refusal, "class_bar": line}
+    bar = class_bar_of(known_owner(request.session), str(request.POST.get("page_lesson", ""))[:8])
+    context = {"parts": parts_of(bar, request), "refusal": refusal, "class_bar": bar}
     return render(request, "courses/class_bar/_answer.html", context)
 
 
-def redirect_to(request: HtmxRequest, address: str) -> HttpResponse:
+def redirect_to(request: HtmxRequest, url: str) -> HttpResponse:
     """Redirect, with or without htmx."""
-    return HttpResponseClientRedirect(address) if request.htmx else redirect(address)
+    return HttpResponseClientRedirect(url) if request.htmx else redirect(url)
 
 
 def redirect_back(request: HtmxRequest) -> HttpResponse:
     """Redirect to the page of this site that the form was on."""
-    page = request.headers.get("Referer", "")
-    is_ours = url_has_allowed_host_and_scheme(page, {request.get_host()}, request.is_secure())
-    return redirect(page if is_ours else "courses:lessons")
+    referer = request.headers.get("Referer", "")
+    is_ours = url_has_allowed_host_and_scheme(referer, {request.get_host()}, request.is_secure())
+    return redirect(referer if is_ours else "courses:lessons")
 
 
 @require_POST
 async def answer_fork(request: HtmxRequest, offer_id: int) -> HttpResponse:
     """Open a fork from an instructor, or decline it."""
-    offer, address = await sync_to_async(own_fork_or_404)(request, offer_id)
+    offer, url = await sync_to_async(own_fork_or_404)(request, offer_id)
     form = DecisionForm(request.POST)
     is_taken = form.is_valid() and form.cleaned_data["answer"] == OfferAnswer.TAKEN
-    if is_taken and not address:
+    if is_taken and not url:
         # So that it is not offered again.
         await sync_to_async(copies.record_answer)(offer=offer, is_taken=False)
         messages.error(request, _("The sandbox of this fork no longer exists."))
@@ -131,10 +131,10 @@ async def answer_fork(request: HtmxRequest, offer_id: int) -> HttpResponse:
             await sandboxes.show_branch(UUID(content["sandbox"]), content["branch"], int(content["at"]))
         except (Refused, RequestError) as error:
             messages.error(request, str(error))
-            return redirect_to(request, address)
+            return redirect_to(request, url)
     await sync_to_async(copies.record_answer)(offer=offer, is_taken=is_taken)
     if is_taken:
-        return redirect_to(request, address)
+        return redirect_to(request, url)
     return HttpResponse(status=204) if request.htmx else redirect_back(request)
 
 
@@ -157,16 +157,18 @@ def own_fork_or_404(request: HtmxRequest, offer_id: int) -> tuple[Offer, str]:
 def answer_spotlight(request: HtmxRequest, spotlight_id: int) -> HttpResponse:
     """Agree to the spotlight, decline it, or end it."""
     rows = Spotlight.objects.select_related("membership")
-    found = get_object_or_404(rows, pk=spotlight_id, membership__learner=known_owner(request.session) or "-")
+    requested = get_object_or_404(
+        rows, pk=spotlight_id, membership__learner=known_owner(request.session) or "-"
+    )
     form = DecisionForm(request.POST)
     answer = form.cleaned_data["answer"] if form.is_valid() else ""
     try:
         if answer == "agree":
-            spotlight.agree(spotlight=found)
+            spotlight.agree(spotlight=requested)
         elif answer == "decline":
-            spotlight.decline(spotlight=found)
+            spotlight.decline(spotlight=requested)
         elif answer == "end":
-            spotlight.end(spotlight=found)
+            spotlight.end(spotlight=requested)
     except Refused as refusal:
         messages.error(request, str(refusal))
     return HttpResponse(status=204) if request.htmx else redirect_back(request)

@@ -20,7 +20,7 @@ from courses.classroom.console.registry import PARTS
 from courses.classroom.consumers import LiveClassConsumer
 from courses.classroom.recorder import recorder
 from courses.classroom.wall.tiles import WALLS, Tile, Wall
-from courses.limits import WALL_MESSAGE_CHARACTERS_MAX, WALL_UNSEEN_MAX, WALL_UNSEEN_SECONDS
+from courses.limits import WALL_ACKNOWLEDGE_SECONDS, WALL_MESSAGE_CHARACTERS_MAX, WALL_UNACKNOWLEDGED_MAX
 from courses.models import Classroom
 from k8sarch.sharding.process import process
 from k8sarch.site.limits import TRY_AGAIN
@@ -28,15 +28,17 @@ from k8sarch.site.limits import TRY_AGAIN
 
 class ConsoleConsumer(LiveClassConsumer):
     async def connect(self) -> None:
-        self.drawn: dict[str, tuple[Tile, bool]] | None = None
-        self.placed: list[str] = []
-        self.side_of = ""  # the selected learner that the page shows
+        self.sent_tiles: dict[str, tuple[Tile, bool]] | None = None
+        self.sent_order: list[str] = []
+        self.shown_learner_id = ""  # the selected learner that the page shows
         self.lesson: str | None = None  # the class's lesson at the last update
-        self.unseen = 0
-        self.has_seen = asyncio.Event()
+        self.unacknowledged = 0
+        self.acknowledged = asyncio.Event()
         self.learner_id = ""
-        self.choose(parse_qs(self.scope["query_string"].decode(errors="replace")).get("learner", [""])[0])
-        self.side_of = self.learner_id
+        self.select_learner(
+            parse_qs(self.scope["query_string"].decode(errors="replace")).get("learner", [""])[0]
+        )
+        self.shown_learner_id = self.learner_id
         await super().connect()
         if self.updates is not None:
             presence.mark_present(self.class_id)
@@ -60,13 +62,13 @@ class ConsoleConsumer(LiveClassConsumer):
         if not isinstance(content, dict):
             return
         if content.get("seen") == 1:
-            self.unseen = max(0, self.unseen - 1)
-            self.has_seen.set()
+            self.unacknowledged = max(0, self.unacknowledged - 1)
+            self.acknowledged.set()
         elif "learner" in content:
-            self.choose(content["learner"])
-            self.announced.set()
+            self.select_learner(content["learner"])
+            self.notified.set()
 
-    def choose(self, learner_id: object) -> None:
+    def select_learner(self, learner_id: object) -> None:
         """Select a learner."""
         form = ConsoleForm({"learner": learner_id if isinstance(learner_id, str) else ""})
         self.learner_id = form.cleaned_data["learner"] if form.is_valid() else ""
@@ -75,10 +77,10 @@ class ConsoleConsumer(LiveClassConsumer):
         """Wait until the page has acknowledged enough messages. After too long, close the socket; the page
         reconnects.
         """
-        while self.unseen >= WALL_UNSEEN_MAX:
-            self.has_seen.clear()
+        while self.unacknowledged >= WALL_UNACKNOWLEDGED_MAX:
+            self.acknowledged.clear()
             try:
-                await asyncio.wait_for(self.has_seen.wait(), WALL_UNSEEN_SECONDS)
+                await asyncio.wait_for(self.acknowledged.wait(), WALL_ACKNOWLEDGE_SECONDS)
             except TimeoutError:
                 await self.close(code=TRY_AGAIN)
                 return False
@@ -87,7 +89,7 @@ class ConsoleConsumer(LiveClassConsumer):
     async def send(
         self, text_data: str | None = None, bytes_data: bytes | None = None, close: int | bool = False
     ) -> None:
-        self.unseen += 1
+        self.unacknowledged += 1
         await super().send(text_data=text_data, bytes_data=bytes_data, close=close)
 
     def changed_html(self) -> str | None:
@@ -121,8 +123,8 @@ class ConsoleConsumer(LiveClassConsumer):
     def take_changed_selections(self, classroom: Classroom) -> set[parts.Selection]:
         """Return the selections that changed since the last call."""
         changed = set()
-        if self.side_of != self.learner_id:
-            self.side_of = self.learner_id
+        if self.shown_learner_id != self.learner_id:
+            self.shown_learner_id = self.learner_id
             changed.add(parts.Selection.LEARNER)
         if self.lesson not in (None, classroom.lesson):
             changed.add(parts.Selection.LESSON)
@@ -133,20 +135,22 @@ class ConsoleConsumer(LiveClassConsumer):
         """First the whole wall, later the tiles that changed, appeared or disappeared, and their order if it
         changed.
         """
-        before = self.drawn
-        self.drawn = {tile.key: (tile, tile.row.learner_id == chosen_id) for tile in wall.tiles}
-        placed, self.placed = self.placed, list(self.drawn)
+        before = self.sent_tiles
+        self.sent_tiles = {tile.key: (tile, tile.row.learner_id == chosen_id) for tile in wall.tiles}
+        previous_order, self.sent_order = self.sent_order, list(self.sent_tiles)
         if before is None:
             return [render_live_part("wall", wall=wall, classroom=classroom, chosen_id=chosen_id)]
         updates = []
-        for key, state in self.drawn.items():
+        for key, state in self.sent_tiles.items():
             if before.get(key) != state:
                 context = {"tile": state[0], "classroom": classroom, "chosen_id": chosen_id}
                 html = render_live_part("tile", **context, is_new=key not in before)
                 updates.append(html if key in before else f'<div hx-swap-oob="beforeend:#wall">{html}</div>')
-        updates += [f'<div id="{key}" hx-swap-oob="delete"></div>' for key in before if key not in self.drawn]
-        if placed != self.placed:
-            updates.append(f'<p id="wall-order" hidden hx-swap-oob="true">{" ".join(self.placed)}</p>')
+        updates += [
+            f'<div id="{key}" hx-swap-oob="delete"></div>' for key in before if key not in self.sent_tiles
+        ]
+        if previous_order != self.sent_order:
+            updates.append(f'<p id="wall-order" hidden hx-swap-oob="true">{" ".join(self.sent_order)}</p>')
         return updates
 
     @property

@@ -49,22 +49,22 @@ def actions_by_learner(learner_ids: list[str]) -> dict[str, list[RecentAction]]:
     """All stored actions of these learners in words, the newest first. Consecutive equal ones are
     combined.
     """
-    found: dict[str, list[tuple[str, int, datetime]]] = defaultdict(list)
+    runs: dict[str, list[tuple[str, int, datetime]]] = defaultdict(list)
     for action in LearnerAction.objects.filter(learner_id__in=learner_ids).order_by("-id"):
-        kept, text = found[action.learner_id], describe_action(action)
-        if kept and kept[-1][0] == text:
-            kept[-1] = (text, kept[-1][1] + 1, kept[-1][2])
+        learner_runs, text = runs[action.learner_id], describe_action(action)
+        if learner_runs and learner_runs[-1][0] == text:
+            learner_runs[-1] = (text, learner_runs[-1][1] + 1, learner_runs[-1][2])
         else:
-            kept.append((text, 1, action.done))
+            learner_runs.append((text, 1, action.done))
     return {
         learner_id: [
             RecentAction(
                 text if times == 1 else _("%(action)s, %(times)d times") % {"action": text, "times": times},
                 _("%(time)s ago") % {"time": time_since(done)},
             )
-            for text, times, done in kept
+            for text, times, done in learner_runs
         ]
-        for learner_id, kept in found.items()
+        for learner_id, learner_runs in runs.items()
     }
 
 

@@ -32,20 +32,20 @@ from k8sarch.site.htmx import HtmxRequest
 @never_cache
 @login_required
 @require_safe
-def class_live(request: HtmxRequest, class_id: int) -> HttpResponse:
-    found = own_class_or_404(request, class_id)
+def console_page(request: HtmxRequest, class_id: int) -> HttpResponse:
+    classroom = own_class_or_404(request, class_id)
     form = ConsoleForm(request.GET)
     form.is_valid()
-    member = rights.member_of(found, form.cleaned_data.get("learner", ""))
-    state = parts.ConsoleState(found, request.user, member)
-    socket = f"/ws/classes/{found.pk}/"
+    member = rights.member_of(classroom, form.cleaned_data.get("learner", ""))
+    state = parts.ConsoleState(classroom, request.user, member)
+    socket = f"/ws/classes/{classroom.pk}/"
     context = {
-        "classroom": found,
+        "classroom": classroom,
         "wall": state.wall,
         "chosen": member,
         "chosen_id": member.learner_id if member else "",
         "as": form.cleaned_data.get("as") or "tiles",
-        "shapes": shapes(),
+        "shapes": layouts(),
         "join_shown": short_url(join_url(request)),
         "is_here_only": not settings.CLASSROOM_HOSTS,
         "parts": {part.name: parts.render_part(request, part, state) for part in PARTS},
@@ -54,8 +54,8 @@ def class_live(request: HtmxRequest, class_id: int) -> HttpResponse:
     return render(request, "courses/console/page.html", context)
 
 
-def shapes() -> list[tuple[str, str]]:
-    """The ways to show a class, with their labels. The number of tiles is updated live."""
+def layouts() -> list[tuple[str, str]]:
+    """The layouts of the wall, with their labels. The number of tiles is updated live."""
     return [("tiles", _("Tiles")), ("compact", _("Compact")), ("table", _("Table"))]
 
 
@@ -78,8 +78,8 @@ class ListRow:
 @login_required
 @require_safe
 def class_list(request: HtmxRequest, class_id: int) -> HttpResponse:
-    found = own_class_or_404(request, class_id)
-    members = {member.pk: member for member in found.memberships.annotate(note_count=Count("notes"))}
+    classroom = own_class_or_404(request, class_id)
+    members = {member.pk: member for member in classroom.memberships.annotate(note_count=Count("notes"))}
     actions = selected_learner.actions_by_learner([member.learner_id for member in members.values()])
     rows = [
         ListRow(
@@ -93,29 +93,29 @@ def class_list(request: HtmxRequest, class_id: int) -> HttpResponse:
             note_count=members[row.membership_id].note_count,
             actions=actions.get(row.learner_id, []),
         )
-        for row in sorted(reports.class_rows(found), key=lambda row: row.nickname.casefold())
+        for row in sorted(reports.class_rows(classroom), key=lambda row: row.nickname.casefold())
     ]
-    context = {"classroom": found, "rows": rows, "kept": ACTIONS_KEPT, "notes": notes.notes_of(found)}
+    context = {"classroom": classroom, "rows": rows, "kept": ACTIONS_KEPT, "notes": notes.notes_of(classroom)}
     return render(request, "courses/console/list.html", context)
 
 
 @login_required
 @require_POST
 def class_lesson(request: HtmxRequest, class_id: int) -> HttpResponse:
-    found = own_class_or_404(request, class_id)
+    classroom = own_class_or_404(request, class_id)
     form = ClassLessonForm(request.POST)
     if not form.is_valid():
         refusal = _("There is no such lesson. Nothing was changed.")
-        return parts.part_response(request, found, LessonPart(), refusal=refusal)
-    pace.choose_lesson(classroom=found, lesson=catalogue.current().numbered(form.cleaned_data["lesson"]))
-    return parts.part_response(request, found, LessonPart())
+        return parts.part_response(request, classroom, LessonPart(), refusal=refusal)
+    pace.choose_lesson(classroom=classroom, lesson=catalogue.current().numbered(form.cleaned_data["lesson"]))
+    return parts.part_response(request, classroom, LessonPart())
 
 
 @login_required
 @require_POST
-def note(request: HtmxRequest, class_id: int) -> HttpResponse:
-    found = own_class_or_404(request, class_id)
-    member = _selected_member(request, found)
+def add_note(request: HtmxRequest, class_id: int) -> HttpResponse:
+    classroom = own_class_or_404(request, class_id)
+    member = _selected_member(request, classroom)
     form = NoteForm(request.POST)
     refusal = ""
     if not form.is_valid():
@@ -123,22 +123,24 @@ def note(request: HtmxRequest, class_id: int) -> HttpResponse:
     else:
         assert isinstance(request.user, User), "login_required lets nobody else in"
         try:
-            notes.write(classroom=found, by=request.user, text=form.cleaned_data["text"], membership=member)
+            notes.write(
+                classroom=classroom, by=request.user, text=form.cleaned_data["text"], membership=member
+            )
         except Refused as error:
             refusal = str(error)
-    return parts.part_response(request, found, NotesPart(), refusal=refusal, chosen=member, form=form)
+    return parts.part_response(request, classroom, NotesPart(), refusal=refusal, chosen=member, form=form)
 
 
 @login_required
 @require_POST
-def note_delete(request: HtmxRequest, class_id: int, note_id: int) -> HttpResponse:
-    found = own_class_or_404(request, class_id)
-    notes.delete(classroom=found, note_id=note_id)
-    return parts.part_response(request, found, NotesPart(), chosen=_selected_member(request, found))
+def delete_note(request: HtmxRequest, class_id: int, note_id: int) -> HttpResponse:
+    classroom = own_class_or_404(request, class_id)
+    notes.delete(classroom=classroom, note_id=note_id)
+    return parts.part_response(request, classroom, NotesPart(), chosen=_selected_member(request, classroom))
 
 
 def _selected_member(request: HtmxRequest, classroom: Classroom) -> Membership | None:
-    """The member that a form in the side is about."""
+    """The member that a form in the sidebar refers to."""
     form = ConsoleForm(request.POST)
     return rights.member_of(classroom, form.cleaned_data["learner"]) if form.is_valid() else None
 

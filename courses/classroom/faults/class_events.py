@@ -32,10 +32,10 @@ def current_fault(classroom: Classroom) -> ClassFault | None:
     return None if class_fault.outcomes.filter(state=FaultOutcome.UNDONE).exists() else class_fault
 
 
-def go_on(*, classroom: Classroom) -> None:
-    """Send all clusters to the next event. If most are still on their way to the present one, they go there:
-    so a second click skips nothing. Without a fault, each cluster of a locked class goes to its own next
-    event. Raises Refused.
+def advance(*, classroom: Classroom) -> None:
+    """Send all clusters to the next event. If most have not reached the current one, they go there
+    instead, so that a second click skips nothing. Without a fault, each cluster of a locked class goes to its
+    own next event. Raises Refused.
     """
     lesson = lesson_of(classroom)
     if lesson is None:
@@ -45,7 +45,7 @@ def go_on(*, classroom: Classroom) -> None:
     class_fault = current_fault(classroom)
     if class_fault is None:
         owners = list(classroom.memberships.values_list("learner_id", flat=True))
-        send(sandboxes.clusters_in_lesson(owners, lesson.number), lesson)
+        _send_to_event(sandboxes.clusters_in_lesson(owners, lesson.number), lesson)
         return
     class_faults.update_curves(class_id=classroom.pk, is_due=True)
     affected = class_fault.outcomes.filter(state=FaultOutcome.DONE)
@@ -54,11 +54,11 @@ def go_on(*, classroom: Classroom) -> None:
         present = ClassFault.objects.filter(pk=class_fault.pk, event=class_fault.event)
         present.update(event=class_fault.event + 1)  # unless another instructor was faster
         class_fault.refresh_from_db(fields=["event"])
-    send(list(affected.values_list("sandbox", flat=True)), lesson, class_fault)
+    _send_to_event(list(affected.values_list("sandbox", flat=True)), lesson, class_fault)
     notices.refresh_class(classroom.pk)
 
 
-def send(sandbox_ids: list[UUID], lesson: Lesson, class_fault: ClassFault | None = None) -> None:
+def _send_to_event(sandbox_ids: list[UUID], lesson: Lesson, class_fault: ClassFault | None = None) -> None:
     """Let these clusters go to the present event of the class fault, or to their own next one."""
     async_to_sync(sandboxes.go_to_event)(
         sandbox_ids,
@@ -78,7 +78,7 @@ MEMBERS_WITH_FAULTS = Prepared(
 
 
 def include_latecomer(*, owner: str, lesson: Lesson) -> None:
-    """Let a learner who comes late have the fault of the class too, at the same instant, and catch up.
+    """Apply the class's current fault to a learner who comes late, at the same instant.
     Nothing happens if their cluster has passed that instant.
     """
     for member in MEMBERS_WITH_FAULTS.objects(owner=owner, lesson=lesson.number):
@@ -87,4 +87,4 @@ def include_latecomer(*, owner: str, lesson: Lesson) -> None:
         if class_fault is None or session is None or class_fault.made < session.begun:
             continue
         if not class_fault.outcomes.filter(membership=member).exists():
-            class_faults.begin_for(member, class_fault, lesson)
+            class_faults.begin_for_latecomer(member, class_fault, lesson)

@@ -19,7 +19,7 @@ from django.utils.translation import gettext as _
 from courses import catalogue, notices
 from courses.catalogue.lesson import Lesson
 from courses.classroom import pace
-from courses.classroom.faults.forms import FaultForAll
+from courses.classroom.faults.forms import FaultCommands
 from courses.classroom.predictions.boards import lesson_of
 from courses.classroom.recording import events, sessions
 from courses.errors import Refused
@@ -45,8 +45,8 @@ from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import Outcome
 from k8sarch.sandbox.checks import Named
 
-NAME = "class_fault/"
-updated: dict[int, float] = {}  # class → monotonic time of the last update of its curves
+NAME_PREFIX = "class_fault/"
+curves_updated_at: dict[int, float] = {}  # class → monotonic time of the last update of its curves
 scheduling = threading.Lock()  # held while a fault has rows but is not scheduled yet
 
 
@@ -54,7 +54,7 @@ def begin(
     *,
     classroom: Classroom,
     by: User,
-    fault: FaultForAll,
+    fault: FaultCommands,
     at: int | None = None,
     leaves_out: bool = False,
 ) -> ClassFault:
@@ -69,7 +69,7 @@ def begin(
 
 
 def _begin(
-    classroom: Classroom, by: User, fault: FaultForAll, at: int | None, *, leaves_out: bool
+    classroom: Classroom, by: User, fault: FaultCommands, at: int | None, *, leaves_out: bool
 ) -> ClassFault:
     lesson = lesson_of(classroom)
     if lesson is None:
@@ -83,8 +83,8 @@ def _begin(
             _("The last fault has not reached %(count)d clusters yet. Try again when it has.")
             % {"count": waiting}
         )
-    sandboxes_of = {member.pk: open_cluster(member, lesson) for member in members}
-    ids = list(sandboxes_of.values())
+    sandbox_by_member = {member.pk: open_cluster(member, lesson) for member in members}
+    ids = list(sandbox_by_member.values())
     try:
         instant = async_to_sync(sandboxes.reserve_instant)(ids, at, leaves_out=leaves_out)
     except sandboxes.TooLate as late:
@@ -93,7 +93,7 @@ def _begin(
             % {"seconds": late}
         ) from late
     try:
-        class_fault = create(classroom, by, lesson, fault, instant, sandboxes_of)
+        class_fault = create(classroom, by, lesson, fault, instant, sandbox_by_member)
         classroom.refresh_from_db()  # opening all clusters takes seconds
         if classroom.is_paused:
             pace.set_clock(classroom=classroom, is_paused=False)
@@ -108,7 +108,7 @@ def schedule(class_fault: ClassFault, lesson: Lesson, sandbox_ids: list[UUID]) -
     """Schedule the fault in these clusters. They then go to the event at which the class is."""
     async_to_sync(sandboxes.schedule_fault)(
         sandbox_ids,
-        name=f"{NAME}{class_fault.pk}",
+        name=f"{NAME_PREFIX}{class_fault.pk}",
         lines=class_fault.lines,
         at=class_fault.at,
         event=class_fault.event,
@@ -121,7 +121,7 @@ def turning_points_of(lesson: Lesson) -> tuple[Named, ...]:
     return lesson.task.turning_points if lesson.task else ()
 
 
-def begin_for(member: Membership, class_fault: ClassFault, lesson: Lesson) -> None:
+def begin_for_latecomer(member: Membership, class_fault: ClassFault, lesson: Lesson) -> None:
     """Schedule a fault of the class for a member who came later, unless their cluster has passed its
     instant.
     """
@@ -153,9 +153,9 @@ def create(
     classroom: Classroom,
     by: User,
     lesson: Lesson,
-    fault: FaultForAll,
+    fault: FaultCommands,
     at: int,
-    sandboxes_of: dict[int, UUID],
+    sandbox_by_member: dict[int, UUID],
 ) -> ClassFault:
     """Save the rows of a fault, without members who have left, and delete the oldest faults beyond the
     limit.
@@ -170,10 +170,10 @@ def create(
         at=at,
         by=by,
     )
-    still_there = classroom.memberships.filter(pk__in=sandboxes_of).values_list("pk", flat=True)
+    remaining = classroom.memberships.filter(pk__in=sandbox_by_member).values_list("pk", flat=True)
     FaultOutcome.objects.bulk_create(
-        FaultOutcome(fault=class_fault, membership_id=member, sandbox=sandboxes_of[member])
-        for member in still_there
+        FaultOutcome(fault=class_fault, membership_id=member, sandbox=sandbox_by_member[member])
+        for member in remaining
     )
     return class_fault
 
@@ -194,10 +194,10 @@ def save_outcomes(outcomes: list[Outcome], *, is_guess: bool) -> set[tuple[int, 
     """Save the outcomes in one transaction. Returns (class, member) pairs to notify."""
     changed = set()
     for outcome in outcomes:
-        if not outcome.name.startswith(NAME):
+        if not outcome.name.startswith(NAME_PREFIX):
             continue
         rows = FaultOutcome.objects.filter(
-            fault=int(outcome.name.removeprefix(NAME)), sandbox=outcome.sandbox_id
+            fault=int(outcome.name.removeprefix(NAME_PREFIX)), sandbox=outcome.sandbox_id
         ).select_related("fault", "membership")
         rows = (
             rows.filter(state=FaultOutcome.WAITING) if is_guess else rows.exclude(state=FaultOutcome.UNDONE)
@@ -218,7 +218,7 @@ def _write_outcome(row: FaultOutcome, outcome: Outcome) -> None:
     row.save(update_fields=["state", "message", "attempt", "branch", "prepared"])
     lesson = catalogue.current().numbered(row.fault.lesson)
     if row.state == FaultOutcome.DONE and lesson is not None:
-        progress.note_act(owner=row.membership.learner_id, lesson=lesson, by_learner=False)
+        progress.record_act(owner=row.membership.learner_id, lesson=lesson, by_learner=False)
 
 
 def _write_undone(row: FaultOutcome, outcome: Outcome) -> None:
@@ -235,12 +235,12 @@ def _write_undone(row: FaultOutcome, outcome: Outcome) -> None:
 
 def undo(*, class_fault: ClassFault) -> None:
     """Undo the fault in every cluster that it reached or will reach. Calling it again retries the others."""
-    own = class_fault.outcomes.filter(state__in=(FaultOutcome.WAITING, FaultOutcome.DONE))
-    ids = list(own.values_list("sandbox", flat=True))
+    outcomes = class_fault.outcomes.filter(state__in=(FaultOutcome.WAITING, FaultOutcome.DONE))
+    ids = list(outcomes.values_list("sandbox", flat=True))
     if not ids:
         return
     sessions.record(classroom_id=class_fault.classroom_id, kind=events.UNDONE, message=class_fault.label)
-    async_to_sync(sandboxes.undo_fault)(ids, name=f"{NAME}{class_fault.pk}", at=class_fault.at)
+    async_to_sync(sandboxes.undo_fault)(ids, name=f"{NAME_PREFIX}{class_fault.pk}", at=class_fault.at)
 
 
 def resume_after_restart(*, classroom: Classroom) -> None:
@@ -261,23 +261,23 @@ def _resume(classroom: Classroom) -> None:
     by_fault: dict[int, list[FaultOutcome]] = {}
     for row in rows:
         by_fault.setdefault(row.fault_id, []).append(row)
-    for own in by_fault.values():
-        ids, class_fault = [row.sandbox for row in own], own[0].fault
-        open_still = sandboxes.pending_faults(ids)
-        name = f"{NAME}{class_fault.pk}"
-        held = sandboxes.branches_with_command(ids, class_fault.at, class_fault.lines)
+    for outcomes in by_fault.values():
+        ids, class_fault = [row.sandbox for row in outcomes], outcomes[0].fault
+        pending = sandboxes.pending_faults(ids)
+        name = f"{NAME_PREFIX}{class_fault.pk}"
+        on_tape = sandboxes.branches_with_command(ids, class_fault.at, class_fault.lines)
         lost = _("The server stopped before the fault reached this cluster.")
         record_outcomes(
             [
-                Outcome(name, row.sandbox, sandboxes.DONE, "", *held[row.sandbox])
-                if row.sandbox in held
+                Outcome(name, row.sandbox, sandboxes.DONE, "", *on_tape[row.sandbox])
+                if row.sandbox in on_tape
                 else Outcome(name, row.sandbox, sandboxes.REFUSED, lost)
-                for row in own
-                if open_still.get(row.sandbox) != name
+                for row in outcomes
+                if pending.get(row.sandbox) != name
             ],
             is_guess=True,
         )
-        async_to_sync(sandboxes.resume_faults)([each for each in ids if open_still.get(each) == name])
+        async_to_sync(sandboxes.resume_faults)([each for each in ids if pending.get(each) == name])
 
 
 def update_curves(*, class_id: int, is_due: bool = False) -> None:
@@ -285,27 +285,27 @@ def update_curves(*, class_id: int, is_due: bool = False) -> None:
     `is_due`.
     """
     now = time.monotonic()
-    if not is_due and now - updated.get(class_id, -CURVE_REFRESH_SECONDS) < CURVE_REFRESH_SECONDS:
+    if not is_due and now - curves_updated_at.get(class_id, -CURVE_REFRESH_SECONDS) < CURVE_REFRESH_SECONDS:
         return
-    updated[class_id] = now
+    curves_updated_at[class_id] = now
     limit = CURVE_SECONDS * SECOND
     is_changing = Q(reached__lt=limit) | Q(arrived__lt=F("fault__event"))
     rows = FaultOutcome.objects.filter(is_changing, fault__classroom=class_id, state=FaultOutcome.DONE)
     changed = []
     rows = rows.select_related("fault").defer("curve", "prepared", "marks")  # large, and replaced below
     for row in rows.order_by("-pk")[:LEARNERS_MAX]:
-        found = sandboxes.recovery(
+        recovery = sandboxes.recovery(
             row.sandbox, row.attempt, row.branch, row.fault.at, CURVE_BEFORE_SECONDS * SECOND
         )
-        if found is None:
+        if recovery is None:
             continue
-        has_arrived = found.is_over or len(found.events) >= row.fault.event
+        has_arrived = recovery.is_over or len(recovery.events) >= row.fault.event
         arrived = row.fault.event if has_arrived else row.arrived
-        if found.reached <= row.reached and arrived == row.arrived:
+        if recovery.reached <= row.reached and arrived == row.arrived:
             continue
-        row.reached, row.arrived, row.events = min(found.reached, limit), arrived, found.events
-        row.curve = [point for point in found.curve if point[0] <= limit]
-        row.marks = {what: at for what, at in found.marks.items() if at <= limit}
+        row.reached, row.arrived, row.events = min(recovery.reached, limit), arrived, recovery.events
+        row.curve = [point for point in recovery.curve if point[0] <= limit]
+        row.marks = {what: at for what, at in recovery.marks.items() if at <= limit}
         changed.append(row)
     FaultOutcome.objects.bulk_update(
         changed, ["reached", "arrived", "events", "curve", "marks"], batch_size=50
@@ -332,12 +332,15 @@ def latest(classroom: Classroom) -> ClassFault | None:
     return ClassFault.objects.filter(classroom=classroom).order_by("-pk").first()
 
 
-def reach_of(classroom: Classroom, lesson: Lesson) -> dict[str, int]:
+def count_affected(classroom: Classroom, lesson: Lesson) -> dict[str, int]:
     """What a fault would affect now: the number of `clusters` and of `open_predictions`."""
-    return {"clusters": classroom.memberships.count(), "open_predictions": unpredicted(classroom, lesson)}
+    return {
+        "clusters": classroom.memberships.count(),
+        "open_predictions": count_unpredicted(classroom, lesson),
+    }
 
 
-def unpredicted(classroom: Classroom, lesson: Lesson) -> int:
+def count_unpredicted(classroom: Classroom, lesson: Lesson) -> int:
     """How many members can still make a prediction in the lesson."""
     if lesson.predict is None:
         return 0

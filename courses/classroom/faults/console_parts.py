@@ -45,4 +45,4 @@ class ClassFaultPart(ConsolePart):
         class_fault = class_faults.latest(state.classroom)
         if class_fault is None:
             return {**context, "class_fault": None}
-        return {**context, **recovery_of(class_fault).console()}
+        return {**context, **recovery_of(class_fault).console_context()}

@@ -17,8 +17,8 @@ STEP = 2  # seconds between two points of a line
 FIRST, LAST = -30, 430  # seconds that the axis shows
 WIDTH, HEIGHT = 1088, 560  # of the drawing, in pixels; projector/_chart.html reads them
 LEFT, RIGHT, TOP, BOTTOM = 64.0, 1080.0, 26.0, 488.0  # edges of the plot, in pixels
-WHOLE = 99.5  # per cent; from here on every request counts as answered
-LETTER = 7.6  # average width of a letter under the axis, in pixels
+FULL_RATE = 99.5  # per cent; from here on every request counts as answered
+LETTER_WIDTH = 7.6  # average width of a letter under the axis, in pixels
 MARK_ROWS = (531.0, 552.0)
 
 
@@ -36,14 +36,14 @@ class Curve:
     @cached_property
     def drawn(self) -> list[tuple[int, int]]:
         """The rate at every STEP, as (seconds, per cent)."""
-        found, place, held = [], 0, None
+        rates, index, rate_so_far = [], 0, None
         for at in range(FIRST, min(LAST, self.reached // SECOND) + 1, STEP):
-            while place < len(self.points) and self.points[place][0] <= at * SECOND:
-                held = self.points[place][1]
-                place += 1
-            if held is not None:
-                found.append((at, held))
-        return found
+            while index < len(self.points) and self.points[index][0] <= at * SECOND:
+                rate_so_far = self.points[index][1]
+                index += 1
+            if rate_so_far is not None:
+                rates.append((at, rate_so_far))
+        return rates
 
     @cached_property
     def low(self) -> int:
@@ -54,7 +54,7 @@ class Curve:
     @property
     def has_fallen(self) -> bool:
         """Whether requests were lost."""
-        return self.low < WHOLE
+        return self.low < FULL_RATE
 
     @property
     def back(self) -> int | None:
@@ -62,9 +62,9 @@ class Curve:
         lost. A cluster that lost requests only before the fault counts from its first value.
         """
         after = [point for point in self.points if point[0] >= 0]
-        if not self.has_fallen or not after or after[-1][1] < WHOLE:
+        if not self.has_fallen or not after or after[-1][1] < FULL_RATE:
             return None
-        lost = [place for place, (_, rate) in enumerate(after) if rate < WHOLE]
+        lost = [index for index, (_, rate) in enumerate(after) if rate < FULL_RATE]
         return after[lost[-1] + 1 if lost else 0][0]
 
 
@@ -92,8 +92,8 @@ class Band:
         """
         fallen = [curve for curve in self.curves if curve.has_fallen]
         backs = [inf if curve.back is None else curve.back / SECOND for curve in fallen]
-        found = median(backs) if backs else inf
-        return None if found == inf else found
+        middle = median(backs) if backs else inf
+        return None if middle == inf else middle
 
     @property
     def whole(self) -> int:
@@ -163,30 +163,30 @@ def path(points: Iterable[tuple[float, float]]) -> str:
         else:
             kept.append(point)
     return "".join(
-        f"{'L' if place else 'M'}{x_of(at):.1f} {y_of(rate):.1f}" for place, (at, rate) in enumerate(kept)
+        f"{'L' if index else 'M'}{x_of(at):.1f} {y_of(rate):.1f}" for index, (at, rate) in enumerate(kept)
     )
 
 
-def ticks_below() -> list[Tick]:
+def time_ticks() -> list[Tick]:
     """A tick for every minute."""
     return [Tick(x_of(at), f"{at} s") for at in range(0, LAST, 60)]
 
 
-def ticks_beside() -> list[Tick]:
+def rate_ticks() -> list[Tick]:
     """A tick for every 25 %."""
     return [Tick(y_of(rate), f"{rate} %") for rate in (100, 75, 50, 25, 0)]
 
 
-def marks(found: Iterable[tuple[float, str]]) -> list[Mark]:
+def marks(events: Iterable[tuple[float, str]]) -> list[Mark]:
     """Place marks at times in seconds. A label is on the side of its triangle with more space, and one row
     lower if it would overlap another.
     """
     placed: list[Mark] = []
     ends = dict.fromkeys(MARK_ROWS, 0.0)
-    for at, text in sorted(found):
+    for at, text in sorted(events):
         if not 0 <= at <= LAST:
             continue
-        x, width = x_of(at), LETTER * len(text) + 12
+        x, width = x_of(at), LETTER_WIDTH * len(text) + 12
         to_left = x + width > RIGHT
         first = x - width if to_left else x - 6
         y = next((row for row in MARK_ROWS if ends[row] + 12 <= first), MARK_ROWS[-1])

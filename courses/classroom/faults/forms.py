@@ -49,7 +49,7 @@ LEADERS: Mapping[str, str | Promise] = {
 
 
 @dataclass(frozen=True, slots=True)
-class FaultForAll:
+class FaultCommands:
     """The commands of a fault with two descriptions without a full stop: `message` as on a button ("Cut the
     power of …"), and `label` for afterwards ("… lost its power").
     """
@@ -72,44 +72,44 @@ def fault_buttons(lesson: Lesson) -> list[FaultButton]:
     """The faults of the lesson's experiment, in order. A lesson may have none. A fault on the node of a pod
     has no button, because the pod can run on a different machine in each cluster.
     """
-    found: list[FaultButton] = []
+    buttons: list[FaultButton] = []
     for line in lesson.task.answer if lesson.task else ():
         verb, *words = line.split()
         if verb != "fault":
             continue
         fault = words[0]
-        given = dict(word.split("=", 1) for word in words[1:])
-        where = given.pop("machine", "").strip("{}")
+        values = dict(word.split("=", 1) for word in words[1:])
+        where = values.pop("machine", "").strip("{}")
         if where.startswith("node-of:"):
             continue
-        message = str(IMPERATIVE[fault]) % {**given, "where": LEADERS.get(where, where)}
-        found.append(
-            FaultButton(f"fault-{len(found) + 1}", message, {"fault": fault, "where": where, **given})
+        message = str(IMPERATIVE[fault]) % {**values, "where": LEADERS.get(where, where)}
+        buttons.append(
+            FaultButton(f"fault-{len(buttons) + 1}", message, {"fault": fault, "where": where, **values})
         )
-    return found
+    return buttons
 
 
-def fault_for_all(settings: Mapping[str, Any]) -> FaultForAll:
+def build_fault(settings: Mapping[str, Any]) -> FaultCommands:
     """Build a fault from its settings: `fault`, and `where` ("zone:b" or a machine), `process` and
     `controller` if it needs them.
     """
     fault, where = settings["fault"], settings.get("where", "")
     zone = where.removeprefix("zone:") if where.startswith("zone:") else ""
-    given = {
+    values = {
         "machine": where,
         "process": settings.get("process", ""),
         "controller": settings.get("controller", ""),
     }
-    needs = [name for name in given if name in fault_fields(fault)]
+    needs = [name for name in values if name in fault_fields(fault)]
     if where in LEADERS:
-        given["machine"] = f"{{{where}}}"
-    words = [f"{name}={given[name]}" for name in needs]
+        values["machine"] = f"{{{where}}}"
+    words = [f"{name}={values[name]}" for name in needs]
     if zone and "machine" in needs:
         words[needs.index("machine")] = f"zone={zone}"
-    named = _("zone %(zone)s") % {"zone": zone.upper()} if zone else LEADERS.get(where, where)
-    names = {**given, "where": named}
+    target = _("zone %(zone)s") % {"zone": zone.upper()} if zone else LEADERS.get(where, where)
+    names = {**values, "where": target}
     line = " ".join(["fault", fault, *words])
-    return FaultForAll([line], str(IMPERATIVE[fault]) % names, str(PAST_TENSE[fault]) % names)
+    return FaultCommands([line], str(IMPERATIVE[fault]) % names, str(PAST_TENSE[fault]) % names)
 
 
 def fault_fields(name: str) -> list[str]:
@@ -139,20 +139,20 @@ class ClassFaultForm(forms.Form):
         super().__init__(*args, **kwargs)
         zones = [(f"zone:{zone}", _("all of zone %(zone)s") % {"zone": zone.upper()}) for zone in "abc"]
         machines = [*spec.worker_names(), *spec.control_plane_names()]
-        chooses = [("", "–"), *zones[: spec.zones], *((name, name) for name in machines), *LEADERS.items()]
+        targets = [("", "–"), *zones[: spec.zones], *((name, name) for name in machines), *LEADERS.items()]
         processes = [*PROGRAMS["cp"], *PROGRAMS["worker"]]
-        self.fields["where"] = forms.ChoiceField(choices=chooses, required=False)
+        self.fields["where"] = forms.ChoiceField(choices=targets, required=False)
         self.fields["process"] = forms.ChoiceField(
             choices=[("", "–"), *((name, name) for name in processes)], required=False
         )
 
     def clean(self) -> dict[str, Any]:
-        given = super().clean() or {}
-        if "fault" in given:
+        cleaned_data = super().clean() or {}
+        if "fault" in cleaned_data:
             for need, field in (("machine", "where"), ("process", "process"), ("controller", "controller")):
-                if need in fault_fields(given["fault"]) and not given.get(field):
+                if need in fault_fields(cleaned_data["fault"]) and not cleaned_data.get(field):
                     self.add_error(field, _("This fault needs a value here."))
-        return given
+        return cleaned_data
 
     @property
     def at_microseconds(self) -> int | None:

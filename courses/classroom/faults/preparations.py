@@ -35,33 +35,35 @@ def group_by_preparation(all_prepared: Sequence[Iterable[Sequence[Any]]], where:
     """The groups, the largest first. `where` names what the fault hit."""
     facts = [facts_of(prepared) for prepared in all_prepared]
     known = [each for each in facts if each]
-    telling = [key for key in keys_of(known) if len({as_text(each.get(key)) for each in known}) > 1]
-    while len(telling) > 1 and len({signature(each, telling) for each in facts}) > GROUPS_MAX:
-        telling.pop()
-    counted = Counter(signature(each, telling) for each in facts)
-    found = []
-    kinds = [one for one, _count in sorted(counted.items(), key=lambda pair: (-pair[1], pair[0]))]
-    own = kinds if len(kinds) <= GROUPS_MAX else kinds[: GROUPS_MAX - 1]
-    for one in own:
-        members = tuple(place for place, each in enumerate(facts) if signature(each, telling) == one)
+    differing = [key for key in keys_of(known) if len({as_text(each.get(key)) for each in known}) > 1]
+    while len(differing) > 1 and len({signature(each, differing) for each in facts}) > GROUPS_MAX:
+        differing.pop()
+    counts = Counter(signature(each, differing) for each in facts)
+    groups = []
+    signatures = [
+        group_key for group_key, _count in sorted(counts.items(), key=lambda pair: (-pair[1], pair[0]))
+    ]
+    shown = signatures if len(signatures) <= GROUPS_MAX else signatures[: GROUPS_MAX - 1]
+    for group_key in shown:
+        members = tuple(index for index, each in enumerate(facts) if signature(each, differing) == group_key)
         first = facts[members[0]]
-        words = tuple(describe(key, first[key], where, first) for key in telling if key in first)
-        if telling and not first:
+        words = tuple(describe(key, first[key], where, first) for key in differing if key in first)
+        if differing and not first:
             words = (_("unknown preparation"),)
-        found.append(Group(members, words))
-    others = tuple(place for place, each in enumerate(facts) if signature(each, telling) not in own)
-    return [*found, Group(others, (_("other preparations"),))] if others else found
+        groups.append(Group(members, words))
+    others = tuple(index for index, each in enumerate(facts) if signature(each, differing) not in shown)
+    return [*groups, Group(others, (_("other preparations"),))] if others else groups
 
 
 def facts_of(prepared: Iterable[Sequence[Any]]) -> Prepared:
     """The preparation as a dict. Each app's replicas have a key of their own."""
-    found: Prepared = {}
+    facts: Prepared = {}
     for what, value in prepared:
         if what == "replicas":
-            found |= {f"replicas {app}": count for app, count in value}
+            facts |= {f"replicas {app}": count for app, count in value}
         else:
-            found[what] = value
-    return found
+            facts[what] = value
+    return facts
 
 
 def keys_of(facts: Iterable[Prepared]) -> list[str]:

@@ -1,7 +1,8 @@
 """How a class recovers from a class fault: groups, curves, figures and texts for the projector and the
 console.
 
-`room()` contains no names, no ids and no order that would reveal a learner; `console()` does.
+`projector_context()` contains no names, no ids and no order that would reveal a learner; `console_context()`
+does.
 """
 
 from collections import Counter
@@ -18,7 +19,7 @@ from courses.classroom.faults.curves import Band, Curve
 from courses.formats import SECOND, in_clock, in_seconds
 from courses.models import ClassFault, FaultOutcome
 
-KNOWN_MAX = 32
+CACHE_SIZE = 32
 """Recoveries that are cached."""
 
 OUTLIERS_MAX = 6
@@ -89,15 +90,15 @@ class Recovery:
         no further one.
         """
         number = self.class_fault.event if self.arrived else self.class_fault.event - 1
-        there = [(row, *row.events[number - 1]) for row in self.affected if 0 < number <= len(row.events)]
-        if len(there) * 2 <= len(self.arrived):
+        reached = [(row, *row.events[number - 1]) for row in self.affected if 0 < number <= len(row.events)]
+        if len(reached) * 2 <= len(self.arrived):
             return None
-        message = Counter(text for _row, _after, text in there).most_common(1)[0][0]
+        message = Counter(text for _row, _after, text in reached).most_common(1)[0][0]
         others: dict[str, list[str]] = {}
-        for row, after, text in there:
+        for row, after, text in reached:
             if text != message:
                 others.setdefault(f"{in_clock(after)} {text}", []).append(row.membership.nickname)
-        after = [after for _row, after, text in there if text == message]
+        after = [after for _row, after, text in reached if text == message]
         named = [(", ".join(names), text) for text, names in others.items()]
         return ClassEvent(in_clock(int(median(after))), message, named)
 
@@ -122,17 +123,17 @@ class Recovery:
     @cached_property
     def groups(self) -> list[GroupView]:
         """Clusters with the same preparation, the largest group first."""
-        whole = len(self.affected)
-        found = []
+        total = len(self.affected)
+        views = []
         groups = preparations.group_by_preparation([row.prepared for row in self.affected], self.where)
         for number, group in enumerate(groups, start=1):
-            band = Band(number, tuple(self.affected_curves[place] for place in group.members))
+            band = Band(number, tuple(self.affected_curves[index] for index in group.members))
             # Sorted, so that the order reveals nobody.
             lines = sorted(curves.line_path(curve) for curve in band.curves)
             words = group.words or (_("All clusters were prepared the same way."),)
             bold = curves.path(band.middle())
-            found.append(GroupView(number, group_heading(band, whole), words, tuple(lines), bold, band))
-        return found
+            views.append(GroupView(number, group_heading(band, total), words, tuple(lines), bold, band))
+        return views
 
     @property
     def where(self) -> str:
@@ -141,7 +142,7 @@ class Recovery:
         for key in ("zone=", "machine="):
             named = [word.removeprefix(key) for word in words if word.startswith(key)]
             if named and key == "zone=":
-                return unbroken(_("zone %(zone)s") % {"zone": named[0].upper()})
+                return non_breaking(_("zone %(zone)s") % {"zone": named[0].upper()})
             if named:
                 return preparations.join_names(named)
         return ""
@@ -150,7 +151,7 @@ class Recovery:
     def marks(self) -> list[curves.Mark]:
         """Events that the recoveries waited for, at their median times."""
         silent = [row.marks["silent"] / SECOND for row in self.affected if "silent" in row.marks]
-        found = [(median(silent), _("grace period ends"))] if silent else []
+        events = [(median(silent), _("grace period ends"))] if silent else []
         by_wait: dict[str, list[float]] = {}
         for row in self.affected:
             if "evicted" in row.marks:
@@ -161,7 +162,7 @@ class Recovery:
                     else _("tolerations start to expire")
                 )
                 by_wait.setdefault(text, []).append(row.marks["evicted"] / SECOND)
-        return curves.marks([*found, *((median(came), text) for text, came in by_wait.items())])
+        return curves.marks([*events, *((median(times), text) for text, times in by_wait.items())])
 
     @cached_property
     def figures(self) -> list[tuple[str, str]]:
@@ -172,8 +173,8 @@ class Recovery:
         backs = [band.back for band in bands if band.back is not None]
         between = f"{max(backs) - min(backs):.0f} s" if len(backs) > 1 else "–"
         is_so_far = any(band.has_fallen and band.back is None for band in bands)
-        whole = sum(curve.back is not None or not curve.has_fallen for curve in self.affected_curves)
-        everybody = _("%(some)d of %(all)d") % {"some": whole, "all": count} if count else "–"
+        healthy = sum(curve.back is not None or not curve.has_fallen for curve in self.affected_curves)
+        everybody = _("%(some)d of %(all)d") % {"some": healthy, "all": count} if count else "–"
         apart = (
             between,
             _("between the first and the last group so far")
@@ -195,18 +196,18 @@ class Recovery:
     @property
     def notes(self) -> list[str]:
         """Other remarks about the clusters, without names."""
-        found = []
+        notes = []
         if count := len(self.waiting):
-            found.append(
+            notes.append(
                 ngettext(
                     "%(count)d cluster is not at %(at)s yet.",
                     "%(count)d clusters are not at %(at)s yet.",
                     count,
                 )
-                % {"count": count, "at": unbroken(self.at)}
+                % {"count": count, "at": non_breaking(self.at)}
             )
         if count := len(self.refused):
-            found.append(
+            notes.append(
                 ngettext(
                     "The fault did not reach %(count)d cluster.",
                     "The fault did not reach %(count)d clusters.",
@@ -214,35 +215,35 @@ class Recovery:
                 )
                 % {"count": count}
             )
-        return found
+        return notes
 
     @property
     def remarks(self) -> list[tuple[str, str]]:
         """(nicknames, text) pairs: remarks about clusters that the fault reached."""
-        found: dict[str, list[str]] = {}
+        nicknames: dict[str, list[str]] = {}
         for row in self.affected:
             if row.message:
-                found.setdefault(row.message, []).append(row.membership.nickname)
-        return [(", ".join(names), message) for message, names in found.items()]
+                nicknames.setdefault(row.message, []).append(row.membership.nickname)
+        return [(", ".join(names), message) for message, names in nicknames.items()]
 
     @property
     def at(self) -> str:
         """The cluster time of the fault."""
         return in_seconds(self.class_fault.at)
 
-    def room(self) -> dict[str, Any]:
+    def projector_context(self) -> dict[str, Any]:
         """The context for the projector."""
         count = len(self.rows)
         if self.event is not None:
             title = self.event.message
-            asked = _("%(after)s after %(label)s") % {
+            subtitle = _("%(after)s after %(label)s") % {
                 "after": self.event.after,
                 "label": self.class_fault.label,
             }
         else:
             title = ngettext("One fault, one cluster", "Same fault, same instant, %(count)d clusters", count)
             title %= {"count": count}
-            asked = (
+            subtitle = (
                 _("How had the clusters that recovered first been prepared?")
                 if len(self.groups) > 1
                 else _("How do the clusters recover?")
@@ -250,23 +251,23 @@ class Recovery:
         return {
             "class_fault": self.class_fault,
             "title": title,
-            "asked": asked,
+            "asked": subtitle,
             "figures": self.figures,
-            **self.drawing(),
+            **self.chart_context(),
         }
 
-    def console(self) -> dict[str, Any]:
+    def console_context(self) -> dict[str, Any]:
         """The context for the console, with names."""
-        return {"recovery": self, "class_fault": self.class_fault, **self.drawing()}
+        return {"recovery": self, "class_fault": self.class_fault, **self.chart_context()}
 
-    def drawing(self) -> dict[str, Any]:
+    def chart_context(self) -> dict[str, Any]:
         """The context for the chart's template."""
         return {
             "groups": self.groups,
             "marks": self.marks,
             "notes": self.notes,
-            "below": curves.ticks_below(),
-            "beside": curves.ticks_beside(),
+            "below": curves.time_ticks(),
+            "beside": curves.rate_ticks(),
             "zero": curves.x_of(0),
             "chart": curves,
         }
@@ -274,26 +275,26 @@ class Recovery:
     @cached_property
     def of_each(self) -> list["ClusterView"]:
         """Every cluster by name, those furthest from the median of their group first."""
-        found = []
+        views = []
         for group in self.groups:
             middle = dict(group.band.middle())
             for curve in group.band.curves:
                 away = sum(abs(rate - middle.get(at, rate)) for at, rate in curve.drawn)
-                x, y = furthest(curve, middle)
-                found.append(
+                x, y = label_position(curve, middle)
+                views.append(
                     ClusterView(curve.name, curve.key, group, curves.line_path(curve), curve.low, away, x, y)
                 )
-        found.sort(key=lambda each: (-each.away, each.name.casefold()))
+        views.sort(key=lambda each: (-each.away, each.name.casefold()))
         return [
-            replace(each, outcome=describe_outcome(curve), is_outlier=each.away > 0 and place < OUTLIERS_MAX)
-            for place, (each, curve) in enumerate((each, self.curve_of(each.key)) for each in found)
+            replace(each, outcome=describe_outcome(curve), is_outlier=each.away > 0 and index < OUTLIERS_MAX)
+            for index, (each, curve) in enumerate((each, self.curve_of(each.key)) for each in views)
         ]
 
     def curve_of(self, key: str) -> Curve:
         return next(curve for curve in self.affected_curves if curve.key == key)
 
 
-def furthest(curve: Curve, middle: dict[float, float]) -> tuple[float, float]:
+def label_position(curve: Curve, middle: dict[float, float]) -> tuple[float, float]:
     """Where a curve is furthest from the median of its group. Its name is placed there."""
     at, rate = max(
         curve.drawn, key=lambda point: abs(point[1] - middle.get(point[0], point[1])), default=(0, 100)
@@ -301,24 +302,24 @@ def furthest(curve: Curve, middle: dict[float, float]) -> tuple[float, float]:
     return curves.x_of(at) + 8, curves.y_of(rate) - 6
 
 
-def group_heading(band: Band, whole: int) -> str:
+def group_heading(band: Band, total: int) -> str:
     """The first line of a group's legend."""
-    given = {"some": len(band.curves), "all": whole}
+    values = {"some": len(band.curves), "all": total}
     if not band.has_fallen and band.whole < len(band.curves):
-        given["whole"] = band.whole
-        return _("%(some)d of %(all)d, %(whole)d of these lost no request") % given
+        values["whole"] = band.whole
+        return _("%(some)d of %(all)d, %(whole)d of these lost no request") % values
     if not band.has_fallen and band.reached < curves.LAST:
-        return _("%(some)d of %(all)d, no request lost so far") % given
+        return _("%(some)d of %(all)d, no request lost so far") % values
     if not band.has_fallen:
-        return _("%(some)d of %(all)d, no request lost") % given
+        return _("%(some)d of %(all)d, no request lost") % values
     if band.back is None:
-        after = unbroken(_("%(at).0f s") % {"at": max(band.reached, 0)})
-        return _("%(some)d of %(all)d, not recovered after %(after)s") % {**given, "after": after}
-    back = unbroken(_("%(at).0f s") % {"at": band.back})
-    return _("%(some)d of %(all)d, recovered after %(back)s") % {**given, "back": back}
+        after = non_breaking(_("%(at).0f s") % {"at": max(band.reached, 0)})
+        return _("%(some)d of %(all)d, not recovered after %(after)s") % {**values, "after": after}
+    back = non_breaking(_("%(at).0f s") % {"at": band.back})
+    return _("%(some)d of %(all)d, recovered after %(back)s") % {**values, "back": back}
 
 
-def unbroken(text: str) -> str:
+def non_breaking(text: str) -> str:
     """Keep a figure and its unit on one line."""
     return text.replace(" ", "\u00a0")
 
@@ -340,15 +341,15 @@ def recovery_of(class_fault: ClassFault) -> Recovery:
         "pk", "state", "reached", "arrived", "message", "membership__nickname"
     )
     key = (get_language(), class_fault.event, *states)
-    known = cache.get(class_fault.pk)
-    if known is None or known[0] != key:
+    cached = cache.get(class_fault.pk)
+    if cached is None or cached[0] != key:
         rows = list(class_fault.outcomes.select_related("membership").order_by("pk"))
-        cache[class_fault.pk] = known = (key, Recovery(class_fault, rows))
-        if len(cache) > KNOWN_MAX:
+        cache[class_fault.pk] = cached = (key, Recovery(class_fault, rows))
+        if len(cache) > CACHE_SIZE:
             cache.pop(next(iter(cache)), None)  # another thread may have removed it
-    return known[1]
+    return cached[1]
 
 
-def with_names(class_fault: ClassFault) -> dict[str, Any]:
+def named_context(class_fault: ClassFault) -> dict[str, Any]:
     """The context for the page with names, which link to the clusters."""
-    return {**recovery_of(class_fault).console(), "is_named": True}
+    return {**recovery_of(class_fault).console_context(), "is_named": True}

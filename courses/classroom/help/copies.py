@@ -64,13 +64,13 @@ def moment_of(membership: Membership, hand: Hand | None = None) -> tuple[UUID, P
     """
     if hand is not None:
         return hand.sandbox, Position(hand.attempt, hand.branch, hand.at)
-    found = sandboxes.locate_lesson_sandbox(membership.learner_id, membership.classroom.lesson)
-    if found is None:
+    position = sandboxes.locate_lesson_sandbox(membership.learner_id, membership.classroom.lesson)
+    if position is None:
         raise Refused(
             _("%(nickname)s has not opened a cluster yet. Nothing was changed.")
             % {"nickname": membership.nickname}
         )
-    return found.sandbox_id, Position(found.attempt, found.branch, found.at)
+    return position.sandbox_id, Position(position.attempt, position.branch, position.at)
 
 
 def check_sandbox(membership: Membership, sandbox_id: UUID) -> None:
@@ -91,7 +91,7 @@ def check_attempt(content: dict[str, Any]) -> None:
 
 def find_copy(*, by: User, membership: Membership, sandbox: UUID, position: Position) -> Help | None:
     """This account's copy of exactly that moment, if it still exists and is not a fork yet."""
-    found = (
+    copy = (
         Help.objects.select_related("membership")
         .filter(
             by=by,
@@ -104,9 +104,9 @@ def find_copy(*, by: User, membership: Membership, sandbox: UUID, position: Posi
         )
         .last()
     )
-    if found is None or found.sandbox is None or sandboxes.record_of(found.sandbox) is None:
+    if copy is None or copy.sandbox is None or sandboxes.record_of(copy.sandbox) is None:
         return None
-    return found
+    return copy
 
 
 # Changes

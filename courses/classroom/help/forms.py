@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as _
 
 from courses import catalogue
 from courses.form_fields import REFERENCE, optional_printable_text, printable_text
-from courses.limits import CHOICES_MAX, OFFER_LETTERS_MAX
+from courses.limits import CHOICES_MAX, OFFER_CHARACTERS_MAX
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import Position
 
@@ -26,22 +26,26 @@ class MomentForm(forms.Form):
     at = forms.IntegerField(min_value=0, max_value=INSTANT_MAX, required=False)
 
     def clean(self) -> dict[str, Any]:
-        given = super().clean() or {}
-        is_named = given.get("sandbox") is not None
-        if is_named and (given.get("attempt") is None or not given.get("branch") or given.get("at") is None):
+        cleaned_data = super().clean() or {}
+        is_named = cleaned_data.get("sandbox") is not None
+        if is_named and (
+            cleaned_data.get("attempt") is None
+            or not cleaned_data.get("branch")
+            or cleaned_data.get("at") is None
+        ):
             raise ValidationError("A moment needs an attempt, a branch and an instant.")
-        return given
+        return cleaned_data
 
     def position(self) -> Position:
         """The position, if one is given."""
-        given = self.cleaned_data
-        return Position(given["attempt"], given["branch"], given["at"])
+        cleaned_data = self.cleaned_data
+        return Position(cleaned_data["attempt"], cleaned_data["branch"], cleaned_data["at"])
 
 
 class NoteForm(forms.Form):
     """A note that goes with a fork."""
 
-    message = forms.CharField(max_length=OFFER_LETTERS_MAX, required=False)
+    message = forms.CharField(max_length=OFFER_CHARACTERS_MAX, required=False)
 
 
 class PointerForm(NoteForm):
@@ -87,7 +91,7 @@ class QuestionOfferForm(OfferForm):
     def clean_choices(self) -> tuple[list[str], int | None]:
         """The choices, and the index of the right one."""
         lines = [line.strip() for line in self.cleaned_data["choices"].splitlines() if line.strip()]
-        stars = [place for place, line in enumerate(lines) if line.startswith("*")]
+        stars = [index for index, line in enumerate(lines) if line.startswith("*")]
         choices = [printable_text(line.lstrip("* ")) for line in lines]
         if not 2 <= len(choices) <= CHOICES_MAX or len(set(choices)) < len(choices):
             raise forms.ValidationError(
@@ -146,10 +150,10 @@ class ScenarioOfferForm(OfferForm):
         return token
 
     def clean(self) -> dict[str, Any]:
-        given = super().clean() or {}
-        if not self.errors and bool(given.get("lesson")) == bool(given.get("link")):
+        cleaned_data = super().clean() or {}
+        if not self.errors and bool(cleaned_data.get("lesson")) == bool(cleaned_data.get("link")):
             self.add_error("lesson", _("Choose a lesson, or enter the link to a moment."))
-        return given
+        return cleaned_data
 
 
 OFFER_FORMS: dict[str, type[OfferForm]] = {

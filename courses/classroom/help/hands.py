@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 
 from courses import notices
 from courses.errors import Refused
-from courses.limits import HANDS_AN_HOUR
+from courses.limits import HANDS_PER_HOUR
 from courses.models import Hand, Membership
 from k8sarch.sandbox import api as sandboxes
 
@@ -25,23 +25,23 @@ def raise_hand(
     `sandbox` is the one on the page. It is used only if it is the member's own; otherwise the hand refers to
     the cluster of the class's lesson, or the last one used. Raises Refused.
     """
-    place = locate_cluster(membership, sandbox)
-    hour = timezone.now() - timedelta(hours=1)
-    if Hand.objects.filter(membership=membership, raised__gte=hour).count() >= HANDS_AN_HOUR:
+    position = locate_cluster(membership, sandbox)
+    hour_ago = timezone.now() - timedelta(hours=1)
+    if Hand.objects.filter(membership=membership, raised__gte=hour_ago).count() >= HANDS_PER_HOUR:
         raise Refused(
             _("You raised your hand %(count)d times within an hour. Call your instructor.")
-            % {"count": HANDS_AN_HOUR}
+            % {"count": HANDS_PER_HOUR}
         )
     try:
         with transaction.atomic():
             Hand.objects.filter(membership=membership, lowered=None).update(lowered=timezone.now())
             hand = Hand.objects.create(
                 membership=membership,
-                lesson=place.lesson,
-                sandbox=place.sandbox_id,
-                attempt=place.attempt,
-                branch=place.branch,
-                at=place.at,
+                lesson=position.lesson,
+                sandbox=position.sandbox_id,
+                attempt=position.attempt,
+                branch=position.branch,
+                at=position.at,
                 of=of,
                 message=message,
             )
@@ -54,11 +54,11 @@ def raise_hand(
 def locate_cluster(membership: Membership, sandbox: UUID | None) -> sandboxes.SandboxPosition:
     """Return the position to store with a raised hand. Raises Refused if the member has no cluster."""
     owner = membership.learner_id
-    place = sandboxes.locate_sandbox(owner, sandbox) if sandbox else None
-    place = place or sandboxes.locate_lesson_sandbox(owner, membership.classroom.lesson)
-    if place is None:
+    position = sandboxes.locate_sandbox(owner, sandbox) if sandbox else None
+    position = position or sandboxes.locate_lesson_sandbox(owner, membership.classroom.lesson)
+    if position is None:
         raise Refused(_("A raised hand refers to your cluster, and you have none yet. Open a lesson first."))
-    return place
+    return position
 
 
 def lower(*, membership: Membership) -> None:

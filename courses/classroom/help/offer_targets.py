@@ -25,24 +25,24 @@ def offer_url(offer: Offer, membership: Membership) -> str:
             return reverse("sandbox:moment", args=[content["moment"]])
         return lesson_url(content["lesson"])
     if offer.kind == OfferKind.POINTER:
-        place = {"at": content["at"], "of": content.get("of", ""), "branch": content.get("branch", "")}
+        query = {"at": content["at"], "of": content.get("of", ""), "branch": content.get("branch", "")}
         page = sandbox_url(content, membership) if content.get("sandbox") else lesson_url(offer.lesson)
-        return f"{page}?{urlencode({key: value for key, value in place.items() if value != ''})}"
+        return f"{page}?{urlencode({key: value for key, value in query.items() if value != ''})}"
     return ""
 
 
 def sandbox_url(content: dict[str, Any], membership: Membership) -> str:
     """The page of the member's own sandbox that a pointer refers to. Raises Refused."""
-    standing = sandboxes.locate_sandbox(membership.learner_id, UUID(content["sandbox"]))
-    if standing is None:
+    position = sandboxes.locate_sandbox(membership.learner_id, UUID(content["sandbox"]))
+    if position is None:
         raise Refused(_("The cluster that this refers to no longer exists."))
-    if standing.attempt != content.get("attempt", standing.attempt):
+    if position.attempt != content.get("attempt", position.attempt):
         raise Refused(
             _("You started over since then, so this moment no longer exists. Your instructor can help.")
         )
-    if standing.is_of_lesson:
-        return lesson_url(standing.lesson)
-    return reverse("sandbox:show", args=[standing.sandbox_id])
+    if position.is_of_lesson:
+        return lesson_url(position.lesson)
+    return reverse("sandbox:show", args=[position.sandbox_id])
 
 
 def lesson_url(number: str) -> str:

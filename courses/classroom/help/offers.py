@@ -19,9 +19,9 @@ from django.utils.translation import gettext as _
 
 from courses import notices
 from courses.classroom.help.forms import OFFER_FORMS, OfferForm
-from courses.classroom.predictions.distribution import Distribution, of_counts
+from courses.classroom.predictions.distribution import Distribution, choice_chart
 from courses.errors import Refused
-from courses.limits import OFFER_ASKS_SECONDS, OFFERS_AN_HOUR, OFFERS_SHOWN
+from courses.limits import OFFER_LIFETIME_SECONDS, OFFERS_PER_HOUR, OFFERS_SHOWN
 from courses.models import Classroom, Membership, Offer, OfferAnswer, OfferKind
 
 KINDS = (OfferKind.HINT, OfferKind.QUESTION, OfferKind.POINTER, OfferKind.SCENARIO)
@@ -80,12 +80,12 @@ def distribution(offer: Offer, answers: Iterable[int] | None = None) -> Distribu
         chosen = offer.answers.exclude(choice=None).values_list("choice", flat=True)
         answers = [choice for choice in chosen if choice is not None]
     right = offer.content.get("right") if offer.revealed else None
-    return of_counts(offer.content["choices"], answers, right)
+    return choice_chart(offer.content["choices"], answers, right)
 
 
 def question_to_all(classroom: Classroom) -> Offer | None:
     """The open question to the whole class. Old ones expire."""
-    since = timezone.now() - timedelta(seconds=OFFER_ASKS_SECONDS)
+    since = timezone.now() - timedelta(seconds=OFFER_LIFETIME_SECONDS)
     return (
         Offer.objects.filter(classroom=classroom, kind=OfferKind.QUESTION, membership=None)
         .filter(withdrawn=None, made__gte=since)
@@ -96,19 +96,19 @@ def question_to_all(classroom: Classroom) -> Offer | None:
 
 def projector_context(classroom: Classroom, question: Offer) -> dict[str, Any]:
     """The context for `projector/_question.html`. It contains no names."""
-    drawn = distribution(question)
+    chart = distribution(question)
     figures = [
         (
-            _("%(some)d of %(all)d") % {"some": drawn.whole, "all": classroom.memberships.count()},
+            _("%(some)d of %(all)d") % {"some": chart.whole, "all": classroom.memberships.count()},
             _("have answered"),
         )
     ]
-    right = next((bar for bar in drawn.bars if bar.is_true), None)
+    right = next((bar for bar in chart.bars if bar.is_true), None)
     if right is not None:
-        of_all = {"some": right.count, "all": drawn.whole}
+        of_all = {"some": right.count, "all": chart.whole}
         figures.append((_("%(some)d of %(all)d") % of_all, _("chose the right one")))
     is_revealed = question.revealed is not None
-    return {"offer": question, "distribution": drawn, "figures": figures, "is_revealed": is_revealed}
+    return {"offer": question, "distribution": chart, "figures": figures, "is_revealed": is_revealed}
 
 
 # For instructors
@@ -179,11 +179,11 @@ def _create_offer(
     content: dict[str, Any],
     to: Membership | None,
 ) -> Offer:
-    hour = timezone.now() - timedelta(hours=1)
-    if Offer.objects.filter(classroom=classroom, made__gte=hour).count() >= OFFERS_AN_HOUR:
+    hour_ago = timezone.now() - timedelta(hours=1)
+    if Offer.objects.filter(classroom=classroom, made__gte=hour_ago).count() >= OFFERS_PER_HOUR:
         raise Refused(
             _("You sent this class %(count)d messages within an hour, the maximum. Try later.")
-            % {"count": OFFERS_AN_HOUR}
+            % {"count": OFFERS_PER_HOUR}
         )
     offer = Offer.objects.create(
         classroom=classroom,

@@ -33,10 +33,10 @@ from k8sarch.site.htmx import HtmxRequest
 
 
 def own_help_or_404(request: HtmxRequest, class_id: int, help_id: int) -> Help:
-    found = copies.helps_of(request.user).filter(membership__classroom=class_id, pk=help_id).first()
-    if found is None:
+    copy = copies.helps_of(request.user).filter(membership__classroom=class_id, pk=help_id).first()
+    if copy is None:
         raise Http404(_("There is no such moment of this class, or another instructor opened it."))
-    return found
+    return copy
 
 
 @login_required
@@ -50,17 +50,17 @@ async def help_open(request: HtmxRequest, class_id: int) -> HttpResponse:
     if source is None or position is None:
         messages.error(request, refusal)
         return redirect(console_url(membership.classroom, membership))
-    known = await sync_to_async(copies.find_copy)(
+    existing = await sync_to_async(copies.find_copy)(
         by=user, membership=membership, sandbox=source, position=position
     )
-    if known is not None:
-        return redirect(copy_url(known, of))
+    if existing is not None:
+        return redirect(copy_url(existing, of))
 
     def opened(sandbox_id: UUID) -> str:
-        made = copies.open_copy(
+        created = copies.open_copy(
             by=user, membership=membership, source=source, position=position, sandbox=sandbox_id
         )
-        return copy_url(made, of)
+        return copy_url(created, of)
 
     record = await sync_to_async(sandboxes.record_of)(source)
     try:
@@ -93,14 +93,14 @@ def hand_reference(request: HtmxRequest, membership: Membership) -> str:
 
 
 async def help_playing(request: HtmxRequest, class_id: int, play_id: UUID) -> HttpResponse:
-    """Show how far a copy is. The address names the class, because the process of the class makes it."""
+    """Show the progress of a copy. The URL names the class, so that it reaches the process that copies."""
     return await playing(request, play_id)
 
 
-def copy_url(found: Help, of: str = "") -> str:
+def copy_url(copy: Help, of: str = "") -> str:
     """The page of a copy, with `of` selected."""
-    names = {"class_id": found.membership.classroom_id, "help_id": found.pk}
-    return reverse("courses:help", kwargs=names) + (f"#see={quote(of)}" if of else "")
+    kwargs = {"class_id": copy.membership.classroom_id, "help_id": copy.pk}
+    return reverse("courses:help", kwargs=kwargs) + (f"#see={quote(of)}" if of else "")
 
 
 def requested_moment(
@@ -111,13 +111,13 @@ def requested_moment(
     form = MomentForm(request.POST)
     if not form.is_valid():
         raise Http404(_("There is no such moment in this class."))
-    asked = form.cleaned_data
-    membership = member_or_404(classroom, asked["membership"])
+    data = form.cleaned_data
+    membership = member_or_404(classroom, data["membership"])
     try:
-        if asked["sandbox"] is not None:
-            copies.check_sandbox(membership, asked["sandbox"])
-            return membership, asked["sandbox"], form.position(), ""
-        hand = Hand.objects.filter(membership=membership, pk=asked["hand"]).first()
+        if data["sandbox"] is not None:
+            copies.check_sandbox(membership, data["sandbox"])
+            return membership, data["sandbox"], form.position(), ""
+        hand = Hand.objects.filter(membership=membership, pk=data["hand"]).first()
         source, position = copies.moment_of(membership, hand)
         copies.check_sandbox(membership, source)
         return membership, source, position, ""
@@ -130,23 +130,23 @@ def requested_moment(
 @require_safe
 def help_page(request: HtmxRequest, class_id: int, help_id: int) -> HttpResponse:
     """The copy: read-only, or writable once it is a fork."""
-    found = own_help_or_404(request, class_id, help_id)
-    record = sandboxes.record_of(found.sandbox) if found.sandbox else None
+    copy = own_help_or_404(request, class_id, help_id)
+    record = sandboxes.record_of(copy.sandbox) if copy.sandbox else None
     context = {
-        "help": found,
-        "membership": found.membership,
-        "classroom": found.membership.classroom,
-        "lesson": catalogue.current().numbered(lesson_of(found)),
+        "help": copy,
+        "membership": copy.membership,
+        "classroom": copy.membership.classroom,
+        "lesson": catalogue.current().numbered(lesson_of(copy)),
         "sandbox": record,
-        "socket": f"/ws/sandboxes/{found.sandbox}/",
-        "hand": Hand.objects.filter(membership=found.membership, lowered=None).first(),
+        "socket": f"/ws/sandboxes/{copy.sandbox}/",
+        "hand": Hand.objects.filter(membership=copy.membership, lowered=None).first(),
     }
     return render(request, "courses/help/page.html", context)
 
 
-def lesson_of(found: Help) -> str:
+def lesson_of(copy: Help) -> str:
     """The number of the lesson whose cluster was copied, or ""."""
-    source = sandboxes.record_of(found.source)
+    source = sandboxes.record_of(copy.source)
     return source.lesson if source is not None else ""
 
 
@@ -154,8 +154,8 @@ def lesson_of(found: Help) -> str:
 @require_POST
 def help_fork(request: HtmxRequest, class_id: int, help_id: int) -> HttpResponse:
     """Make the copy writable."""
-    found = own_help_or_404(request, class_id, help_id)
-    copies.make_fork(help=found)
+    copy = own_help_or_404(request, class_id, help_id)
+    copies.make_fork(help=copy)
     return redirect("courses:help", class_id=class_id, help_id=help_id)
 
 
@@ -165,42 +165,42 @@ async def help_send(request: HtmxRequest, class_id: int, help_id: int) -> HttpRe
     """Send the fork back as a branch of the learner's own cluster, with a note. If that fails, the note stays
     in the form.
     """
-    found = await sync_to_async(own_help_or_404)(request, class_id, help_id)
+    copy = await sync_to_async(own_help_or_404)(request, class_id, help_id)
     form = NoteForm(request.POST)
     if not form.is_valid():
         messages.error(request, _("A message can have at most 500 characters. Nothing was sent."))
-    elif not found.is_fork or found.sandbox is None:
+    elif not copy.is_fork or copy.sandbox is None:
         messages.error(request, _("This copy is not a fork yet. Nothing was sent."))
-    elif await send_fork(request, found, form.cleaned_data["message"]):
+    elif await send_fork(request, copy, form.cleaned_data["message"]):
         return redirect("courses:help", class_id=class_id, help_id=help_id)
-    address = reverse("courses:help", kwargs={"class_id": class_id, "help_id": help_id})
-    return redirect(f"{address}?{urlencode({'message': request.POST.get('message', '')})}")
+    url = reverse("courses:help", kwargs={"class_id": class_id, "help_id": help_id})
+    return redirect(f"{url}?{urlencode({'message': request.POST.get('message', '')})}")
 
 
-async def send_fork(request: HtmxRequest, found: Help, message: str) -> bool:
+async def send_fork(request: HtmxRequest, copy: Help, message: str) -> bool:
     """Send the fork and show a message about the result. Returns whether it was sent."""
-    assert found.sandbox is not None, "a copy that is gone cannot be sent"
-    at = in_seconds(found.at)
+    assert copy.sandbox is not None, "a copy that is gone cannot be sent"
+    at = in_seconds(copy.at)
     try:
         sent = await sandboxes.send_branch(
-            copy=found.sandbox,
-            source=found.source,
-            position=copies.position_of(found),
+            copy=copy.sandbox,
+            source=copy.source,
+            position=copies.position_of(copy),
             name=_("From your instructor, at %(at)s") % {"at": at},
         )
     except (CannotSend, RequestError) as error:
         messages.error(request, str(error))
         return False
-    await sync_to_async(copies.offer_fork)(help=found, sent=sent, message=message)
-    given = {"nickname": found.membership.nickname, "branch": sent.branch, "at": in_seconds(sent.at)}
-    if sent.sandbox == found.source:
+    await sync_to_async(copies.offer_fork)(help=copy, sent=sent, message=message)
+    values = {"nickname": copy.membership.nickname, "branch": sent.branch, "at": in_seconds(sent.at)}
+    if sent.sandbox == copy.source:
         result = _(
             "Sent: %(nickname)s has it as branch %(branch)s, which begins at %(at)s. Their own "
             "branch does not change."
         )
     else:
         result = _("Sent: %(nickname)s has it as a sandbox of their own, which begins at %(at)s.")
-    messages.success(request, result % given)
+    messages.success(request, result % values)
     return True
 
 
@@ -269,19 +269,19 @@ def create_offer(request: HtmxRequest, class_id: int, kind: str) -> HttpResponse
 
 
 def _send_offer(kind: str, form: OfferForm, classroom: Classroom, by: User) -> None:
-    given = {**form.cleaned_data}
-    member_id = given.pop("to")
+    values = {**form.cleaned_data}
+    member_id = values.pop("to")
     to = get_object_or_404(Membership, pk=member_id, classroom=classroom) if member_id else None
     common: dict[str, Any] = {"classroom": classroom, "by": by, "to": to}
     if kind == "hint":
-        offers.hint(**common, **given)
+        offers.hint(**common, **values)
     elif kind == "question":
-        choices, right = given.pop("choices")
-        offers.ask(**common, **given, choices=choices, right=right)
+        choices, right = values.pop("choices")
+        offers.ask(**common, **values, choices=choices, right=right)
     elif kind == "pointer":
-        offers.point(**common, **given)
+        offers.point(**common, **values)
     else:
-        offers.share(**common, lesson=given["lesson"], moment=given["link"], message=given["message"])
+        offers.share(**common, lesson=values["lesson"], moment=values["link"], message=values["message"])
 
 
 @login_required

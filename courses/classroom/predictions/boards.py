@@ -20,7 +20,7 @@ from django.utils.translation import gettext as _
 from courses import catalogue, notices
 from courses.catalogue import shapes
 from courses.catalogue.lesson import Lesson, Question
-from courses.classroom.predictions.distribution import Bar, Distribution, of_choices, of_numbers
+from courses.classroom.predictions.distribution import Bar, Distribution, bar_chart, histogram
 from courses.classroom.recording import sessions
 from courses.classroom.recording.events import BOARD
 from courses.errors import Refused
@@ -63,7 +63,7 @@ class BoardView:
     @property
     def is_answered(self) -> bool:
         """Whether any cluster of the class has a result."""
-        return any(asked.measured for asked in self.asked)
+        return any(result.measured for result in self.asked)
 
     @property
     def is_revealed(self) -> bool:
@@ -157,72 +157,80 @@ def board_view(classroom: Classroom, lesson: Lesson, row: Board | None) -> Board
     if lesson.predict is None:
         return None
     own = Prediction.objects.filter(learner__memberships__classroom=classroom, lesson=lesson.number)
-    given = list(own.only("choice", "number", "shape", "measured", "misconception"))
+    predictions = list(own.only("choice", "number", "shape", "measured", "misconception"))
     is_revealed = row is not None and row.revealed is not None
-    asked = tuple(
-        _question_result(question, given, is_revealed=is_revealed) for question in lesson.predict.questions
+    result = tuple(
+        _question_result(question, predictions, is_revealed=is_revealed)
+        for question in lesson.predict.questions
     )
-    misconceptions = Counter(each.misconception for each in given if each.misconception and is_revealed)
+    misconceptions = Counter(each.misconception for each in predictions if each.misconception and is_revealed)
     return BoardView(
         lesson=lesson,
         row=row,
-        asked=asked,
-        committed=len(given),
+        asked=result,
+        committed=len(predictions),
         members=classroom.memberships.count(),
         misconceptions=tuple(sorted(misconceptions.items(), key=lambda pair: (-pair[1], pair[0]))),
     )
 
 
-def _question_result(question: Question, given: Iterable[Prediction], *, is_revealed: bool) -> QuestionResult:
+def _question_result(
+    question: Question, predictions: Iterable[Prediction], *, is_revealed: bool
+) -> QuestionResult:
     """The answers of the class to one question. The result is left out before the reveal."""
-    answers = [getattr(each, question.kind) for each in given]
+    answers = [getattr(each, question.kind) for each in predictions]
     answers = [answer for answer in answers if answer not in ("", None)]
-    found = [each.measured[question.kind] for each in given if question.kind in each.measured]
-    values = [each["value"] for each in found] if is_revealed else []
-    near = sum(bool(each["is_right"]) for each in found) if is_revealed else 0
-    draws: dict[str, Callable[[Question, Any, Any], tuple[Distribution, str]]] = {
+    results = [each.measured[question.kind] for each in predictions if question.kind in each.measured]
+    values = [each["value"] for each in results] if is_revealed else []
+    near = sum(bool(each["is_right"]) for each in results) if is_revealed else 0
+    builders: dict[str, Callable[[Question, Any, Any], tuple[Distribution, str]]] = {
         "number": _numbers,
         "shape": _shapes,
         "choice": _choices,
     }
-    draw = draws[question.kind]
-    distribution, truth = draw(question, answers, values)
+    build = builders[question.kind]
+    distribution, truth = build(question, answers, values)
     return QuestionResult(question, distribution, len(values), near, truth)
 
 
 def _numbers(question: Question, answers: list[int], values: list[float]) -> tuple[Distribution, str]:
     middle = median(values) if values else None
-    drawn = of_numbers(
+    chart = histogram(
         answers,
         smallest=question.smallest,
         largest=question.largest,
         true=middle,
         within_percent=question.within_percent,
     )
-    return drawn, "" if middle is None else f"{tenths(middle)} {question.unit}".strip()
+    return chart, "" if middle is None else f"{tenths(middle)} {question.unit}".strip()
 
 
 def _choices(question: Question, answers: list[str], values: list[bool]) -> tuple[Distribution, str]:
     """Bars in the lesson's order. The right answer is marked if most clusters confirm it."""
-    holds = bool(values) and sum(values) * 2 > len(values)
+    is_confirmed = bool(values) and sum(values) * 2 > len(values)
     counts = Counter(answers)
     bars = [
-        Bar(choice.text, counts[choice.text], is_true=choice.is_right and holds)
+        Bar(choice.text, counts[choice.text], is_true=choice.is_right and is_confirmed)
         for choice in question.choices
     ]
-    truth = next((choice.text for choice in question.choices if choice.is_right), "") if holds else ""
-    return of_choices(bars), truth
+    truth = next((choice.text for choice in question.choices if choice.is_right), "") if is_confirmed else ""
+    return bar_chart(bars), truth
 
 
 def _shapes(question: Question, answers: list[str], values: list[str]) -> tuple[Distribution, str]:
     """Bars of the predicted and the measured shapes. Clusters of a class may differ."""
-    picked, so = Counter(answers), Counter(values)
+    picked, measured = Counter(answers), Counter(values)
     bars = [
-        Bar(shapes.name_of(shape), picked[shape], is_true=bool(so[shape]), was=so[shape] if values else None)
-        for shape in sorted({*picked, *so}, key=lambda shape: (-picked[shape], -so[shape], shape))
+        Bar(
+            shapes.name_of(shape),
+            picked[shape],
+            is_true=bool(measured[shape]),
+            was=measured[shape] if values else None,
+        )
+        for shape in sorted({*picked, *measured}, key=lambda shape: (-picked[shape], -measured[shape], shape))
     ]
-    truth = ", ".join(shapes.name_of(shape) for shape, _count in so.most_common(2))
-    return of_choices(bars), truth
+    truth = ", ".join(shapes.name_of(shape) for shape, _count in measured.most_common(2))
+    return bar_chart(bars), truth
 
 
 def cached_board_view(classroom: Classroom, row: Board) -> BoardView | None:
@@ -247,13 +255,13 @@ def own_answers(membership: Membership, lesson: Lesson) -> list[str]:
     if own is None or lesson.predict is None:
         return []
     return [
-        said for said in (_describe_answer(question, own) for question in lesson.predict.questions) if said
+        text for text in (_describe_answer(question, own) for question in lesson.predict.questions) if text
     ]
 
 
 def _describe_answer(question: Question, own: Prediction) -> str:
-    given = getattr(own, question.kind)
-    return "" if given in ("", None) else reports.describe_prediction(question, given).removesuffix(".")
+    answer = getattr(own, question.kind)
+    return "" if answer in ("", None) else reports.describe_prediction(question, answer).removesuffix(".")
 
 
 # Template contexts
@@ -274,32 +282,32 @@ def figures(board: BoardView) -> list[tuple[str, str]]:
         _("%(count)d of %(all)d") % {"count": board.committed, "all": board.members},
         _("have submitted a prediction"),
     )
-    asked = board.asked[0]
+    result = board.asked[0]
     if not board.shows_votes:
         return [committed]
     if not board.is_revealed:
-        return [committed, *spread(asked)]
-    near = _("%(count)d of %(all)d") % {"count": asked.near, "all": asked.measured}
-    found = [committed, (str(asked.measured), _("clusters have a result"))]
-    if asked.measured:
+        return [committed, *describe_spread(result)]
+    near = _("%(count)d of %(all)d") % {"count": result.near, "all": result.measured}
+    pairs = [committed, (str(result.measured), _("clusters have a result"))]
+    if result.measured:
         within = _("within %(per_cent)d %% of their own cluster") % {
-            "per_cent": asked.question.within_percent
+            "per_cent": result.question.within_percent
         }
-        is_number = asked.question.kind == "number"
-        found.append((near, within if is_number else _("match their own cluster")))
+        is_number = result.question.kind == "number"
+        pairs.append((near, within if is_number else _("match their own cluster")))
         if is_number:
-            found.append((asked.truth, _("measured, median of the clusters")))
-    return found
+            pairs.append((result.truth, _("measured, median of the clusters")))
+    return pairs
 
 
-def spread(asked: QuestionResult) -> list[tuple[str, str]]:
+def describe_spread(result: QuestionResult) -> list[tuple[str, str]]:
     """How far apart the answers are. This can be shown before the result."""
-    drawn, unit = asked.distribution, asked.question.unit
-    if not drawn.whole:
+    chart, unit = result.distribution, result.question.unit
+    if not chart.whole:
         return []
-    if asked.question.kind != "number":
-        return [(str(sum(bar.count > 0 for bar in drawn.bars)), _("different answers"))]
+    if result.question.kind != "number":
+        return [(str(sum(bar.count > 0 for bar in chart.bars)), _("different answers"))]
     return [
-        (f"{drawn.middle:g} {unit}".strip(), _("the median of the predictions")),
-        (f"{drawn.least} – {drawn.largest} {unit}".strip(), _("from the smallest to the largest")),
+        (f"{chart.middle:g} {unit}".strip(), _("the median of the predictions")),
+        (f"{chart.least} – {chart.largest} {unit}".strip(), _("from the smallest to the largest")),
     ]

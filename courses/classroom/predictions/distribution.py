@@ -96,9 +96,9 @@ class Distribution:
     @property
     def tall(self) -> "Distribution":
         """The same distribution for a slide: higher, with the same width."""
-        more = (TALL - FOOT - TOP) / (HEIGHT - FOOT - TOP)
+        scale = (TALL - FOOT - TOP) / (HEIGHT - FOOT - TOP)
         columns = tuple(
-            replace(column, height=round(column.height * more, 1), ground=TALL - FOOT)
+            replace(column, height=round(column.height * scale, 1), ground=TALL - FOOT)
             for column in self.columns
         )
         return replace(self, height=TALL, columns=columns)
@@ -114,18 +114,18 @@ class Distribution:
         return max((bar.count for bar in self.bars), default=0)
 
 
-def of_choices(bars: Iterable[Bar]) -> Distribution:
+def bar_chart(bars: Iterable[Bar]) -> Distribution:
     bars = tuple(bars)
     return Distribution(whole=sum(bar.count for bar in bars), bars=bars)
 
 
-def of_counts(choices: Sequence[str], answers: Iterable[int], right: int | None = None) -> Distribution:
+def choice_chart(choices: Sequence[str], answers: Iterable[int], right: int | None = None) -> Distribution:
     """Answers to a question with choices, by index. `right` is None before the reveal."""
     counts = Counter(answers)
-    return of_choices(Bar(message, counts[place], place == right) for place, message in enumerate(choices))
+    return bar_chart(Bar(message, counts[index], index == right) for index, message in enumerate(choices))
 
 
-def of_numbers(
+def histogram(
     answers: Sequence[int],
     *,
     smallest: int,
@@ -136,27 +136,27 @@ def of_numbers(
     """A histogram over the question's scale, with columns of 1, 2, 5, 10, … units."""
     size = column_size(largest - smallest)
     start = floor(smallest / size) * size
-    many = max(1, ceil((largest + 1 - start) / size))
-    counts = Counter(min((answer - start) // size, many - 1) for answer in answers)
+    column_count = max(1, ceil((largest + 1 - start) / size))
+    counts = Counter(min((answer - start) // size, column_count - 1) for answer in answers)
     most = max(counts.values(), default=0)
-    pitch = (WIDTH - 2 * SIDE) / many
-    room = HEIGHT - FOOT - TOP
+    pitch = (WIDTH - 2 * SIDE) / column_count
+    plot_height = HEIGHT - FOOT - TOP
 
     def x_of(number: float) -> float:
-        return round(SIDE + max(0.0, min((number - start) / size, many)) * pitch, 1)
+        return round(SIDE + max(0.0, min((number - start) / size, column_count)) * pitch, 1)
 
-    at = None if true is None else min(int((true - start) // size), many - 1)
+    true_column = None if true is None else min(int((true - start) // size), column_count - 1)
     columns = tuple(
         Column(
-            first=start + place * size,
-            count=counts[place],
-            x=round(SIDE + place * pitch + pitch * 0.08, 1),
+            first=start + index * size,
+            count=counts[index],
+            x=round(SIDE + index * pitch + pitch * 0.08, 1),
             width=round(pitch * 0.84, 1),
-            height=round(room * counts[place] / most, 1) if most else 0.0,
+            height=round(plot_height * counts[index] / most, 1) if most else 0.0,
             ground=HEIGHT - FOOT,
-            is_true=place == at,
+            is_true=index == true_column,
         )
-        for place in range(many)
+        for index in range(column_count)
     )
     near = None
     if true is not None and within_percent:
@@ -165,7 +165,7 @@ def of_numbers(
     return Distribution(
         whole=len(answers),
         columns=columns,
-        ticks=tuple((x_of(start + place * size), start + place * size) for place in range(many + 1)),
+        ticks=tuple((x_of(start + index * size), start + index * size) for index in range(column_count + 1)),
         least=min(answers, default=0),
         middle=median(answers) if answers else 0.0,
         largest=max(answers, default=0),

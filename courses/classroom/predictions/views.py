@@ -41,7 +41,7 @@ def board_reveal(request: HtmxRequest, class_id: int) -> HttpResponse:
     return _change_board(request, class_id, boards.reveal)
 
 
-def _change_board(request: HtmxRequest, class_id: int, verb: Callable[..., object]) -> HttpResponse:
+def _change_board(request: HtmxRequest, class_id: int, change: Callable[..., object]) -> HttpResponse:
     classroom = own_class_or_404(request, class_id)
     lesson = _chosen_lesson(request)
     refusal = ""
@@ -49,7 +49,7 @@ def _change_board(request: HtmxRequest, class_id: int, verb: Callable[..., objec
         refusal = _("There is no such lesson. Nothing was changed.")
     else:
         try:
-            verb(classroom=classroom, lesson=lesson)
+            change(classroom=classroom, lesson=lesson)
         except Refused as error:
             refusal = str(error)
     return part_response(request, classroom, PART, refusal=refusal)

@@ -32,18 +32,18 @@ class ProjectorConsumer(LiveClassConsumer):
     """
 
     async def connect(self) -> None:
-        asked = parse_qs(self.scope["query_string"].decode(errors="replace"))
-        self.join_address = unsign_url(asked.get("join", [""])[0])
+        query = parse_qs(self.scope["query_string"].decode(errors="replace"))
+        self.join_url = unsign_url(query.get("join", [""])[0])
         await super().connect()
 
     def parts(self, classroom: Classroom) -> dict[str, str]:
         shown = content.current_content(classroom)
-        return {"shown": render_content(classroom, shown, self.join_address, self.since, oob=True)}
+        return {"shown": render_content(classroom, shown, self.join_url, self.since, oob=True)}
 
 
-def sign_url(address: str) -> str:
+def sign_url(url: str) -> str:
     """Sign the URL of the join page for the socket's query string."""
-    return signing.dumps(address, salt=JOIN_SALT, compress=True)
+    return signing.dumps(url, salt=JOIN_SALT, compress=True)
 
 
 def unsign_url(text: str) -> str:
@@ -57,7 +57,7 @@ def unsign_url(text: str) -> str:
 def render_content(
     classroom: Classroom,
     shown: content.Content,
-    join_address: str,
+    join_url: str,
     since: int | None = None,
     *,
     oob: bool = False,
@@ -65,8 +65,8 @@ def render_content(
     """The HTML of the projector's content. `since` is explained in `content.context_of`."""
     context = {
         **content.context_of(classroom, shown, since),
-        "join_shown": short_url(join_address),
-        "qr": qr_svg(f"{join_address}?code={classroom.join_code_shown}") if classroom.takes_in else "",
+        "join_shown": short_url(join_url),
+        "qr": qr_svg(f"{join_url}?code={classroom.join_code_shown}") if classroom.takes_in else "",
         "is_here_only": not settings.CLASSROOM_HOSTS,
         "oob": oob,
     }
@@ -82,10 +82,10 @@ class SpotlightConsumer(SandboxConsumer):
     async def sandbox_and_right(self) -> tuple[UUID, str]:
         class_id = self.scope["url_route"]["kwargs"]["class_id"]
         await listen(group_of(class_id), self.channel_name)
-        found = await sync_to_async(self.running)()
-        if found is None:
+        running = await sync_to_async(self.running)()
+        if running is None:
             raise RequestError(_("No cluster of this class is in the spotlight."))
-        self.shown, sandbox_id = found
+        self.shown, sandbox_id = running
         return sandbox_id, WATCH
 
     def running(self) -> tuple[int, UUID] | None:
@@ -94,15 +94,15 @@ class SpotlightConsumer(SandboxConsumer):
         """
         class_id = self.scope["url_route"]["kwargs"]["class_id"]
         classroom = rights.taught_by(self.scope["user"]).filter(pk=class_id).first()
-        found = spotlight.running(classroom) if classroom is not None else None
-        return (found.pk, found.sandbox) if found is not None else None
+        current = spotlight.running(classroom) if classroom is not None else None
+        return (current.pk, current.sandbox) if current is not None else None
 
     async def progress_changed(self, event: dict[str, Any]) -> None:
         """Close the socket when its spotlight has ended."""
         if self.shown is None:
             return
-        found = await sync_to_async(self.running)()
-        if found is None or found[0] != self.shown:
+        running = await sync_to_async(self.running)()
+        if running is None or running[0] != self.shown:
             self.shown = None
             await self.close(code=GONE)
 

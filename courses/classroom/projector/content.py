@@ -43,19 +43,19 @@ def current_content(classroom: Classroom) -> Content:
         .order_by("agreed")
         .last()
     )
-    found: list[tuple[datetime, Content]] = []
+    candidates: list[tuple[datetime, Content]] = []
     if board is not None:
-        found.append((board.shown, Content(BOARD, board)))
+        candidates.append((board.shown, Content(BOARD, board)))
     if class_fault is not None:
-        found.append((class_fault.shown, Content(CURVES, class_fault)))
+        candidates.append((class_fault.shown, Content(CURVES, class_fault)))
     if spotlight is not None and spotlight.agreed is not None:
-        found.append((spotlight.agreed, Content(SPOTLIGHT, spotlight)))
+        candidates.append((spotlight.agreed, Content(SPOTLIGHT, spotlight)))
     question = offers.question_to_all(classroom)
     if question is not None:
-        found.append((question.revealed or question.made, Content(QUESTION, question)))
+        candidates.append((question.revealed or question.made, Content(QUESTION, question)))
     if classroom.joining_shown is not None:
-        found.append((classroom.joining_shown, Content(JOIN)))
-    return max(found, key=lambda each: each[0])[1] if found else Content(JOIN)
+        candidates.append((classroom.joining_shown, Content(JOIN)))
+    return max(candidates, key=lambda each: each[0])[1] if candidates else Content(JOIN)
 
 
 def context_of(classroom: Classroom, shown: Content, since: int | None = None) -> dict[str, Any]:
@@ -89,7 +89,7 @@ def board_context(classroom: Classroom, row: Row) -> dict[str, Any]:
 def curves_context(classroom: Classroom, row: Row) -> dict[str, Any]:
     """How each cluster recovers after a class fault."""
     assert isinstance(row, ClassFault), "the mode is about a class fault"
-    return recovery_of(row).room()
+    return recovery_of(row).projector_context()
 
 
 def spotlight_context(classroom: Classroom, row: Row) -> dict[str, Any]:

@@ -33,16 +33,16 @@ def ask(*, membership: Membership, is_named: bool = False) -> Spotlight:
     """Ask a learner to show their cluster. Asking again changes nothing, but asking for the name too is a new
     request, so that an answer to the old one does not show it. Raises Refused if there is no cluster.
     """
-    sandbox, _stand = moment_of(membership)
+    sandbox, _position = moment_of(membership)
     with transaction.atomic():
-        found = open_requests(membership.classroom_id).filter(membership=membership).last()
-        if found is not None and found.agreed is None and found.is_named != is_named:
-            Spotlight.objects.filter(pk=found.pk).update(ended=timezone.now())
-            found = None
-        if found is None:
-            found = Spotlight.objects.create(membership=membership, sandbox=sandbox, is_named=is_named)
+        request = open_requests(membership.classroom_id).filter(membership=membership).last()
+        if request is not None and request.agreed is None and request.is_named != is_named:
+            Spotlight.objects.filter(pk=request.pk).update(ended=timezone.now())
+            request = None
+        if request is None:
+            request = Spotlight.objects.create(membership=membership, sandbox=sandbox, is_named=is_named)
     notices.refresh_members(membership.classroom_id, membership.pk)
-    return found
+    return request
 
 
 def agree(*, spotlight: Spotlight) -> None:

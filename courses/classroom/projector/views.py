@@ -29,14 +29,14 @@ from k8sarch.site.htmx import HtmxRequest
 @require_safe
 def projector(request: HtmxRequest, class_id: int) -> HttpResponse:
     """The projector's page. It shows no names and nothing about a single learner."""
-    found = own_class_or_404(request, class_id)
-    address, shown = join_url(request), current_content(found)
-    query = urlencode({"join": sign_url(address)})
+    classroom = own_class_or_404(request, class_id)
+    url, shown = join_url(request), current_content(classroom)
+    query = urlencode({"join": sign_url(url)})
     context = {
-        "classroom": found,
+        "classroom": classroom,
         "mode": shown.mode,
-        "shown": mark_safe(render_content(found, shown, address)),
-        "socket": f"/ws/classes/{found.pk}/projector/?{query}",
+        "shown": mark_safe(render_content(classroom, shown, url)),
+        "socket": f"/ws/classes/{classroom.pk}/projector/?{query}",
     }
     return render(request, "courses/projector/page.html", context)
 
@@ -45,9 +45,9 @@ def projector(request: HtmxRequest, class_id: int) -> HttpResponse:
 @require_POST
 def projector_join_code(request: HtmxRequest, class_id: int) -> HttpResponse:
     """Show how to join."""
-    found = own_class_or_404(request, class_id)
-    classes.show_join_code(classroom=found)
-    return part_response(request, found, ClassFaultPart())
+    classroom = own_class_or_404(request, class_id)
+    classes.show_join_code(classroom=classroom)
+    return part_response(request, classroom, ClassFaultPart())
 
 
 @login_required
@@ -73,6 +73,6 @@ def spotlight_end(request: HtmxRequest, class_id: int, spotlight_id: int) -> Htt
     """End the spotlight or withdraw the request."""
     classroom = own_class_or_404(request, class_id)
     rows = Spotlight.objects.filter(membership__classroom=classroom).select_related("membership__learner")
-    found = get_object_or_404(rows, pk=spotlight_id)
-    spotlight.end(spotlight=found)
-    return part_response(request, classroom, HelpPart(), chosen=found.membership)
+    row = get_object_or_404(rows, pk=spotlight_id)
+    spotlight.end(spotlight=row)
+    return part_response(request, classroom, HelpPart(), chosen=row.membership)

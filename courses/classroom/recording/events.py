@@ -32,8 +32,8 @@ from courses.models import (
 )
 
 MARK, LESSON, PACE, CLOCK, BOARD, UNDONE = "mark", "lesson", "pace", "clock", "board", "undone"
-TOGETHER_SECONDS, NAMED = 60, 4
-"""Learners who join within this many seconds are listed in one sentence, which names up to NAMED of them."""
+JOIN_GROUP_SECONDS, NAMES_MAX = 60, 4
+"""Learners who join within this many seconds share one sentence, which names up to NAMES_MAX of them."""
 
 HELD, GOES = "held", "goes"
 """Values of a CLOCK event: paused for all, or running again."""
@@ -51,40 +51,38 @@ class Event:
 
 def events_of(session: ClassSession) -> list[Event]:
     """All events in order. The number of each kind is limited."""
-    found = [*_noted_events(session)]
+    events = [*_saved_events(session)]
     for read in (_joins, _hands, _offers, _boards, _class_faults, _helps, _spotlights, _progress):
-        found += read(session)
-    return sorted(found, key=lambda event: event.at)
+        events += read(session)
+    return sorted(events, key=lambda event: event.at)
 
 
-def _noted_events(session: ClassSession) -> Iterable[Event]:
-    for noted in session.events.order_by("at")[:SESSION_EVENTS_MAX]:
-        if noted.is_mark:
-            yield Event(noted.at, MARK, noted.message, noted.pk)
+def _saved_events(session: ClassSession) -> Iterable[Event]:
+    for row in session.events.order_by("at")[:SESSION_EVENTS_MAX]:
+        if row.is_mark:
+            yield Event(row.at, MARK, row.message, row.pk)
         else:
-            yield Event(noted.at, noted.kind, _describe(noted))
+            yield Event(row.at, row.kind, _describe(row))
 
 
-def _describe(noted: SessionEvent) -> str:
-    if noted.kind == LESSON:
-        return _("The class goes to %(lesson)s.") % {"lesson": lesson_title(noted.message)}
-    if noted.kind == PACE:
+def _describe(row: SessionEvent) -> str:
+    if row.kind == LESSON:
+        return _("The class goes to %(lesson)s.") % {"lesson": lesson_title(row.message)}
+    if row.kind == PACE:
         return {
             Pace.FREE: _("Everybody works at their own pace."),
             Pace.GATHERED: _("Everybody is gathered at the class's lesson."),
             Pace.LOCKED: _("The instructor controls all clocks."),
-        }.get(Pace(noted.message), noted.message)
-    if noted.kind == CLOCK:
-        return (
-            _("All clusters are paused.") if noted.message == HELD else _("All clusters are running again.")
-        )
-    if noted.kind == BOARD:
+        }.get(Pace(row.message), row.message)
+    if row.kind == CLOCK:
+        return _("All clusters are paused.") if row.message == HELD else _("All clusters are running again.")
+    if row.kind == BOARD:
         return _("The predictions of %(lesson)s are on the projector.") % {
-            "lesson": lesson_title(noted.message)
+            "lesson": lesson_title(row.message)
         }
-    if noted.kind == UNDONE:
-        return _("The fault for the whole class is undone: %(label)s.") % {"label": noted.message}
-    return noted.message
+    if row.kind == UNDONE:
+        return _("The fault for the whole class is undone: %(label)s.") % {"label": row.message}
+    return row.message
 
 
 def lesson_title(number: str) -> str:
@@ -101,37 +99,37 @@ def _within(rows: QuerySet[Any], session: ClassSession, field: str) -> QuerySet[
 
 def _joins(session: ClassSession) -> Iterable[Event]:
     """Learners who joined, combined if they came within a minute."""
-    came: list[Membership] = []
+    members: list[Membership] = []
     for member in _within(Membership.objects.filter(classroom=session.classroom_id), session, "joined"):
-        if came and (member.joined - came[0].joined).total_seconds() > TOGETHER_SECONDS:
-            yield _join_event(came)
-            came = []
-        came.append(member)
-    if came:
-        yield _join_event(came)
+        if members and (member.joined - members[0].joined).total_seconds() > JOIN_GROUP_SECONDS:
+            yield _join_event(members)
+            members = []
+        members.append(member)
+    if members:
+        yield _join_event(members)
 
 
-def _join_event(came: list[Membership]) -> Event:
-    names = ", ".join(member.nickname for member in came[:NAMED])
-    if len(came) == 1:
+def _join_event(members: list[Membership]) -> Event:
+    names = ", ".join(member.nickname for member in members[:NAMES_MAX])
+    if len(members) == 1:
         message = _("%(who)s joined.")
-    elif len(came) <= NAMED:
+    elif len(members) <= NAMES_MAX:
         message = _("%(who)s joined within a minute.")
     else:
         message = _("%(who)s and %(more)d more joined within a minute.")
-    return Event(came[0].joined, "joined", message % {"who": names, "more": len(came) - NAMED})
+    return Event(members[0].joined, "joined", message % {"who": names, "more": len(members) - NAMES_MAX})
 
 
 def _hands(session: ClassSession) -> Iterable[Event]:
     hands = Hand.objects.filter(membership__classroom=session.classroom_id).select_related("membership")
     for hand in _within(hands, session, "raised"):
-        given = {"who": hand.membership.nickname, "at": in_seconds(hand.at), "message": hand.message}
+        values = {"who": hand.membership.nickname, "at": in_seconds(hand.at), "message": hand.message}
         message = (
             _("%(who)s raised a hand at %(at)s: %(message)s")
             if hand.message
             else _("%(who)s raised a hand at %(at)s.")
         )
-        yield Event(hand.raised, "hand", message % given)
+        yield Event(hand.raised, "hand", message % values)
     for hand in _within(hands, session, "lowered"):
         yield Event(
             hand.lowered, "lowered", _("The hand of %(who)s was lowered.") % {"who": hand.membership.nickname}
@@ -175,20 +173,24 @@ def _boards(session: ClassSession) -> Iterable[Event]:
 
 def _class_faults(session: ClassSession) -> Iterable[Event]:
     for class_fault in _within(ClassFault.objects.filter(classroom=session.classroom_id), session, "made"):
-        given = {"label": class_fault.label, "at": in_seconds(class_fault.at)}
-        yield Event(class_fault.made, "fault", _("A fault for the whole class at %(at)s: %(label)s.") % given)
+        values = {"label": class_fault.label, "at": in_seconds(class_fault.at)}
+        yield Event(
+            class_fault.made, "fault", _("A fault for the whole class at %(at)s: %(label)s.") % values
+        )
 
 
 def _helps(session: ClassSession) -> Iterable[Event]:
     helps = Help.objects.filter(membership__classroom=session.classroom_id).select_related("membership")
     for each in _within(helps, session, "made"):
-        given = {"who": each.membership.nickname, "at": in_seconds(each.at)}
-        yield Event(each.made, "help", _("The cluster of %(who)s was opened to help, at %(at)s.") % given)
+        values = {"who": each.membership.nickname, "at": in_seconds(each.at)}
+        yield Event(each.made, "help", _("The cluster of %(who)s was opened to help, at %(at)s.") % values)
 
 
 def _spotlights(session: ClassSession) -> Iterable[Event]:
-    asked = Spotlight.objects.filter(membership__classroom=session.classroom_id).select_related("membership")
-    for each in _within(asked, session, "agreed"):
+    spotlights = Spotlight.objects.filter(membership__classroom=session.classroom_id).select_related(
+        "membership"
+    )
+    for each in _within(spotlights, session, "agreed"):
         yield Event(
             each.agreed,
             "spotlight",
@@ -201,8 +203,8 @@ def _progress(session: ClassSession) -> Iterable[Event]:
         Membership.objects.filter(classroom=session.classroom_id).values_list("learner_id", "nickname")
     )
     for passed in _within(TaskPass.objects.filter(learner_id__in=names), session, "passed"):
-        given = {"who": names[passed.learner_id], "lesson": passed.lesson}
-        yield Event(passed.passed, "passed", _("%(who)s passed the experiment in %(lesson)s.") % given)
+        values = {"who": names[passed.learner_id], "lesson": passed.lesson}
+        yield Event(passed.passed, "passed", _("%(who)s passed the experiment in %(lesson)s.") % values)
     for row in _within(LessonProgress.objects.filter(learner_id__in=names), session, "finished"):
-        given = {"who": names[row.learner_id], "lesson": lesson_title(row.lesson)}
-        yield Event(row.finished, "done", _("%(who)s is done with %(lesson)s.") % given)
+        values = {"who": names[row.learner_id], "lesson": lesson_title(row.lesson)}
+        yield Event(row.finished, "done", _("%(who)s is done with %(lesson)s.") % values)

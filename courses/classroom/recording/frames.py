@@ -40,30 +40,30 @@ class MemberState:
 
     @property
     def control_planes(self) -> list[bool]:
-        return [letter == "1" for letter in self.machines.partition("|")[0]]
+        return [digit == "1" for digit in self.machines.partition("|")[0]]
 
     @property
     def workers(self) -> list[bool]:
-        return [letter == "1" for letter in self.machines.partition("|")[2]]
+        return [digit == "1" for digit in self.machines.partition("|")[2]]
 
 
 def current_frame(classroom: Classroom) -> tuple[MemberState, ...]:
     """The class now: raised hands first, in order, then the others by urgency."""
     rows = reports.class_rows(classroom)
-    glances = sandboxes.summaries([row.learner_id for row in rows])
-    asking = sorted((row for row in rows if row.hand), key=_raised)
+    summaries = sandboxes.summaries([row.learner_id for row in rows])
+    with_hand = sorted((row for row in rows if row.hand), key=_raised)
     others = [row for row in rows if not row.hand]
-    return tuple(_member_state(row, glances.get(row.learner_id)) for row in (*asking, *others))
+    return tuple(_member_state(row, summaries.get(row.learner_id)) for row in (*with_hand, *others))
 
 
 def _raised(row: reports.LearnerRow) -> float:
     return row.hand.raised.timestamp() if row.hand else 0.0
 
 
-def _member_state(row: reports.LearnerRow, glance: dict[str, Any] | None) -> MemberState:
-    glance = glance or {"alive": False, "sandbox_id": "", "attempt": 0, "branch": "", "at": 0}
-    is_alive = glance["alive"]
-    success = glance.get("success")
+def _member_state(row: reports.LearnerRow, summary: dict[str, Any] | None) -> MemberState:
+    summary = summary or {"alive": False, "sandbox_id": "", "attempt": 0, "branch": "", "at": 0}
+    is_alive = summary["alive"]
+    success = summary.get("success")
     return MemberState(
         member=row.membership_id,
         lesson=row.lesson.number if row.lesson else "",
@@ -71,21 +71,21 @@ def _member_state(row: reports.LearnerRow, glance: dict[str, Any] | None) -> Mem
         progressed=int(row.progressed.timestamp()) if row.progressed else 0,
         misconception=row.misconception,
         prediction=row.prediction,
-        sandbox=str(glance["sandbox_id"]),
-        attempt=glance["attempt"],
-        branch=glance["branch"],
-        at=glance["at"],
-        machines=f"{_letters(glance['control_planes'])}|{_letters(glance['workers'])}" if is_alive else "",
+        sandbox=str(summary["sandbox_id"]),
+        attempt=summary["attempt"],
+        branch=summary["branch"],
+        at=summary["at"],
+        machines=f"{_digits(summary['control_planes'])}|{_digits(summary['workers'])}" if is_alive else "",
         success=round(success) if is_alive and success is not None else None,
         hand=row.hand.at if row.hand else None,
     )
 
 
-def _letters(machines: list[bool]) -> str:
+def _digits(machines: list[bool]) -> str:
     return "".join("1" if is_up else "0" for is_up in machines)
 
 
-def without_clocks(frame: tuple[MemberState, ...]) -> tuple[MemberState, ...]:
+def without_cluster_times(frame: tuple[MemberState, ...]) -> tuple[MemberState, ...]:
     """The frame without cluster times. If two of these differ, the wall changed."""
     return tuple(replace(each, at=0) for each in frame)
 
@@ -94,13 +94,13 @@ def pack(frame: tuple[MemberState, ...]) -> bytes:
     return zlib.compress(json.dumps([astuple(each) for each in frame], separators=(",", ":")).encode(), 6)
 
 
-def unpack(shown: bytes) -> tuple[MemberState, ...]:
-    return tuple(MemberState(*fields) for fields in json.loads(zlib.decompress(shown)))
+def unpack(packed: bytes) -> tuple[MemberState, ...]:
+    return tuple(MemberState(*fields) for fields in json.loads(zlib.decompress(packed)))
 
 
-def find_member(shown: bytes, member: int) -> MemberState | None:
+def find_member(packed: bytes, member: int) -> MemberState | None:
     """One member in a packed frame, or None. Fast enough to search the frames of a year."""
-    raw = zlib.decompress(shown)
+    raw = zlib.decompress(packed)
     if f"[{member}," not in raw.decode():
         return None
     return next((MemberState(*fields) for fields in json.loads(raw) if fields[0] == member), None)

@@ -111,60 +111,60 @@ def wall_at(session: ClassSession, second: int) -> WallState:
     if frame is None:
         return WallState(second, instant, None, (), 0)
     members = {member.pk: member for member in Membership.objects.filter(classroom_id=session.classroom_id)}
-    kept = unpack(bytes(frame.shown))
-    stuck = needs.stuck(dict(_waiting(kept, frame.at)))
+    states = unpack(bytes(frame.shown))
+    stuck = needs.stuck(dict(_waiting(states, frame.at)))
     tiles = tuple(
         _tile(each, members[each.member], frame, is_stuck=each.member in stuck)
-        for each in kept
+        for each in states
         if each.member in members
     )
-    return WallState(second, instant, frame.at, tiles, len(kept) - len(tiles))
+    return WallState(second, instant, frame.at, tiles, len(states) - len(tiles))
 
 
 def _waiting(frame: tuple[MemberState, ...], at: datetime) -> Iterator[tuple[int, needs.Waiting]]:
-    """Members who were at work in a lesson, with the time since their last progress."""
-    for kept in frame:
-        lesson = catalogue.current().numbered(kept.lesson) if kept.lesson else None
-        if lesson and kept.progressed and kept.step != Step.DONE and kept.machines:
-            yield kept.member, needs.Waiting(at.timestamp() - kept.progressed, lesson.minutes)
+    """Members who were working on a lesson, with the time since their last progress."""
+    for state in frame:
+        lesson = catalogue.current().numbered(state.lesson) if state.lesson else None
+        if lesson and state.progressed and state.step != Step.DONE and state.machines:
+            yield state.member, needs.Waiting(at.timestamp() - state.progressed, lesson.minutes)
 
 
-def _tile(kept: MemberState, member: Membership, frame: SessionFrame, *, is_stuck: bool) -> Tile:
-    lesson = catalogue.current().numbered(kept.lesson) if kept.lesson else None
-    seconds = frame.at.timestamp() - kept.progressed if kept.progressed else None
-    machines = [*kept.control_planes, *kept.workers]
+def _tile(state: MemberState, member: Membership, frame: SessionFrame, *, is_stuck: bool) -> Tile:
+    lesson = catalogue.current().numbered(state.lesson) if state.lesson else None
+    seconds = frame.at.timestamp() - state.progressed if state.progressed else None
+    machines = [*state.control_planes, *state.workers]
     return Tile(
-        kept=kept,
+        kept=state,
         nickname=member.nickname,
         learner_id=member.learner_id,
         lesson=lesson.number if lesson else "",
-        step=str(Step(kept.step).label) if kept.step else "",
-        progress_age=describe_progress_age(seconds, is_done=kept.step == Step.DONE, is_stuck=is_stuck),
+        step=str(Step(state.step).label) if state.step else "",
+        progress_age=describe_progress_age(seconds, is_done=state.step == Step.DONE, is_stuck=is_stuck),
         is_stuck=is_stuck,
-        boxes=tuple(boxes(kept.control_planes, kept.workers)) if machines else (),
-        cluster_summary=describe_cluster(machines, exists=bool(kept.sandbox)),
+        boxes=tuple(boxes(state.control_planes, state.workers)) if machines else (),
+        cluster_summary=describe_cluster(machines, exists=bool(state.sandbox)),
     )
 
 
 def track_events(session: ClassSession) -> list[TrackEvent]:
     """Every event of the session on its track, in order."""
-    whole = seconds_of(session)
-    found = []
+    duration = seconds_of(session)
+    events = []
     for event in events_of(session):
-        second = min(max(int((event.at - session.begun).total_seconds()), 0), whole)
+        second = min(max(int((event.at - session.begun).total_seconds()), 0), duration)
         row = ROWS.get(event.kind, LEARNERS_ROW)
-        found.append(TrackEvent(event, second, round(100 * second / whole, 2), row))
-    return found
+        events.append(TrackEvent(event, second, round(100 * second / duration, 2), row))
+    return events
 
 
 def ruler(session: ClassSession) -> list[tuple[float, datetime]]:
     """The time scale under the track: position in per cent, and time of day."""
-    whole = seconds_of(session)
-    step = next((each for each in RULER_STEPS if whole / each <= RULER_MARKS), RULER_STEPS[-1])
+    duration = seconds_of(session)
+    step = next((each for each in RULER_STEPS if duration / each <= RULER_MARKS), RULER_STEPS[-1])
     begun = session.begun.timestamp()
     first = (int(begun) // step + 1) * step
-    marks = range(first, int(begun + whole) + 1, step)
+    marks = range(first, int(begun + duration) + 1, step)
     return [
-        (round(100 * (mark - begun) / whole, 2), session.begun + timedelta(seconds=mark - begun))
+        (round(100 * (mark - begun) / duration, 2), session.begun + timedelta(seconds=mark - begun))
         for mark in marks
     ]

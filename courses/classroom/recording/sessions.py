@@ -15,11 +15,11 @@ from courses import notices
 from courses.classroom.recording.events import MARK
 from courses.errors import Refused
 from courses.limits import (
+    SESSION_BOOKMARKS_MAX,
+    SESSION_COOLDOWN_SECONDS,
+    SESSION_EVENTS_SAVED_MAX,
     SESSION_FRAMES_MAX,
     SESSION_IDLE_SECONDS,
-    SESSION_MARKS_MAX,
-    SESSION_NOTED_MAX,
-    SESSION_REST_SECONDS,
     SESSIONS_MAX,
 )
 from courses.models import Classroom, ClassSession, SessionEvent, SessionFrame
@@ -64,7 +64,11 @@ def begin_automatically(*, classroom: Classroom) -> ClassSession | None:
             return session
         end(session=session, at=last)
     latest = ClassSession.objects.filter(classroom=classroom).order_by("-ended").first()
-    if latest is not None and latest.ended and now - latest.ended < timedelta(seconds=SESSION_REST_SECONDS):
+    if (
+        latest is not None
+        and latest.ended
+        and now - latest.ended < timedelta(seconds=SESSION_COOLDOWN_SECONDS)
+    ):
         return None
     return begin(classroom=classroom)
 
@@ -110,9 +114,9 @@ def save_frame(*, session: ClassSession, at: datetime, shown: bytes) -> None:
     if not ClassSession.objects.filter(pk=session.pk).exists():
         return
     SessionFrame.objects.create(session=session, at=at, shown=shown)
-    kept = list(session.frames.order_by("at", "id").values_list("id", flat=True))
-    if len(kept) > SESSION_FRAMES_MAX:
-        SessionFrame.objects.filter(pk__in=kept[1:-1:2]).delete()
+    frame_ids = list(session.frames.order_by("at", "id").values_list("id", flat=True))
+    if len(frame_ids) > SESSION_FRAMES_MAX:
+        SessionFrame.objects.filter(pk__in=frame_ids[1:-1:2]).delete()
 
 
 @transaction.atomic
@@ -121,17 +125,17 @@ def record(*, classroom_id: int, kind: str, message: str = "") -> None:
     running session.
     """
     session = running(classroom_id)
-    if session is not None and session.events.count() < SESSION_NOTED_MAX:
+    if session is not None and session.events.count() < SESSION_EVENTS_SAVED_MAX:
         SessionEvent.objects.create(session=session, kind=kind, message=message[:200])
 
 
 @transaction.atomic
 def add_bookmark(*, session: ClassSession, message: str, at: datetime | None = None) -> SessionEvent:
     """Set a bookmark at `at`, or now. Raises Refused if there are too many."""
-    if session.events.filter(is_mark=True).count() >= SESSION_MARKS_MAX:
+    if session.events.filter(is_mark=True).count() >= SESSION_BOOKMARKS_MAX:
         raise Refused(
             _("This session has %(count)d bookmarks, the maximum. Remove one first.")
-            % {"count": SESSION_MARKS_MAX}
+            % {"count": SESSION_BOOKMARKS_MAX}
         )
     instant = min(max(at or timezone.now(), session.begun), session.ended or timezone.now())
     return SessionEvent.objects.create(session=session, kind=MARK, message=message, at=instant, is_mark=True)

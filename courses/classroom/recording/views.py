@@ -49,15 +49,15 @@ def replay_page(request: HtmxRequest, class_id: int, session_id: int) -> HttpRes
     form = ReplayForm(request.GET)
     if not form.is_valid():
         raise Http404("The session is not that long.")
-    whole = replay.seconds_of(session)
-    snapshot = replay.wall_at(session, min(form.cleaned_data["at"] or 0, whole))
-    context = {"classroom": session.classroom, "session": session, "snapshot": snapshot, "whole": whole}
+    duration = replay.seconds_of(session)
+    snapshot = replay.wall_at(session, min(form.cleaned_data["at"] or 0, duration))
+    context = {"classroom": session.classroom, "session": session, "snapshot": snapshot, "whole": duration}
     if request.htmx:
         return render(request, "courses/recording/_snapshot.html", context)
     placed = replay.track_events(session)
     context |= {
         "placed": placed,
-        "along": round(100 * snapshot.second / whole, 2),
+        "along": round(100 * snapshot.second / duration, 2),
         "ruler": replay.ruler(session),
         "lasted": formats.format_duration(replay.seconds_of(session)),
     }
@@ -149,5 +149,5 @@ def remove(request: HtmxRequest, class_id: int, session_id: int) -> HttpResponse
 
 
 def redirect_to_replay(session: ClassSession, second: int) -> HttpResponse:
-    names = {"class_id": session.classroom_id, "session_id": session.pk}
-    return redirect(f"{reverse('courses:replay', kwargs=names)}?at={second}")
+    kwargs = {"class_id": session.classroom_id, "session_id": session.pk}
+    return redirect(f"{reverse('courses:replay', kwargs=kwargs)}?at={second}")

@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 from courses import formats
 from courses.classroom.class_cache import ClassCache
 from courses.classroom.wall.glyph import Box, cluster_boxes
-from courses.classroom.wall.sparklines import Sparks
+from courses.classroom.wall.sparklines import Sparklines
 from courses.learning import needs, reports
 from courses.learning.reports import Aggregates, LearnerRow
 from courses.limits import WALL_PERIOD_SECONDS
@@ -22,16 +22,16 @@ from courses.models import Classroom
 from courses.notices import group_of
 from k8sarch.sandbox import api as sandboxes
 
-SPARKS = Sparks()
-"""The lines of answered requests, for all walls of this process."""
+SPARKLINES = Sparklines()
+"""The sparklines of answered requests, for all walls of this process."""
 
 
 @dataclass(frozen=True, slots=True)
 class Tile:
     """One learner on the wall.
 
-    `spark` has the points of a line. `success` is per cent, None without a cluster. `elsewhere` is the number
-    of the learner's lesson if it is not the class's. `hand_up` says how long a hand has been up.
+    `spark` has the points of the sparkline. `success` is per cent, None without a cluster. `elsewhere` is the
+    number of the learner's lesson if it is not the class's. `hand_up` says how long a hand has been up.
     """
 
     row: LearnerRow
@@ -86,24 +86,31 @@ class Wall:
         return next((tile for tile in self.tiles if tile.row.learner_id == learner_id), None)
 
 
-def wall_of(classroom: Classroom, sparks: Sparks = SPARKS) -> Wall:
+def wall_of(classroom: Classroom, sparklines: Sparklines = SPARKLINES) -> Wall:
     rows = reports.class_rows(classroom)
-    glances = sandboxes.summaries([row.learner_id for row in rows])
+    summaries = sandboxes.summaries([row.learner_id for row in rows])
     now = timezone.now()
     stuck = needs.stuck(
         {
             row.membership_id: needs.Waiting((now - row.progressed).total_seconds(), row.lesson.minutes)
             for row in rows
             if row.lesson and row.progressed and not row.is_done
-            if row.learner_id in glances
-            and glances[row.learner_id]["is_open"]  # a learner who left is not stuck
+            if row.learner_id in summaries
+            and summaries[row.learner_id]["is_open"]  # a learner who left is not stuck
         }
     )
-    drawn = [
-        _tile(classroom, row, glances.get(row.learner_id), sparks, now, is_stuck=row.membership_id in stuck)
+    unsorted = [
+        _tile(
+            classroom,
+            row,
+            summaries.get(row.learner_id),
+            sparklines,
+            now,
+            is_stuck=row.membership_id in stuck,
+        )
         for row in rows
     ]
-    tiles = tuple(sorted(drawn, key=urgency))
+    tiles = tuple(sorted(unsorted, key=urgency))
     return Wall(
         tiles=tiles,
         numbers=reports.aggregates(rows),
@@ -140,14 +147,14 @@ def urgency(tile: Tile) -> tuple[int, float, str]:
 def _tile(
     classroom: Classroom,
     row: LearnerRow,
-    glance: dict[str, Any] | None,
-    sparks: Sparks,
+    summary: dict[str, Any] | None,
+    sparklines: Sparklines,
     now: datetime,
     *,
     is_stuck: bool,
 ) -> Tile:
     seconds = (now - row.progressed).total_seconds() if row.progressed else None
-    alive = glance if glance is not None and glance["alive"] else None
+    alive = summary if summary is not None and summary["alive"] else None
     machines = [*alive["control_planes"], *alive["workers"]] if alive else []
     success = None if alive is None or alive["success"] is None else round(alive["success"])
     elsewhere = row.lesson is not None and classroom.lesson not in ("", row.lesson.number)
@@ -156,12 +163,12 @@ def _tile(
         progress_age=describe_progress_age(seconds, is_done=row.is_done, is_stuck=is_stuck),
         is_stuck=is_stuck,
         boxes=cluster_boxes(tuple(alive["control_planes"]), tuple(alive["workers"])) if alive else (),
-        cluster_summary=describe_cluster(machines, exists=glance is not None),
+        cluster_summary=describe_cluster(machines, exists=summary is not None),
         spark=""
         if alive is None or success is None
-        else sparks.record(str(alive["sandbox_id"]), alive["at"], success),
+        else sparklines.record(str(alive["sandbox_id"]), alive["at"], success),
         success=success,
-        sandbox_id=str(glance["sandbox_id"]) if glance else "",
+        sandbox_id=str(summary["sandbox_id"]) if summary else "",
         elsewhere=row.lesson.number if elsewhere and row.lesson else "",
         hand_up=describe_hand_age((now - row.hand.raised).total_seconds()) if row.hand else "",
     )

@@ -1,4 +1,4 @@
-"""Helps authors of lessons: checks a lesson file, and lists the names that lessons can use."""
+"""`manage.py lesson`: check or preview a lesson file, and list the names that lessons can use."""
 
 import os
 import subprocess
@@ -113,8 +113,8 @@ class Command(BaseCommand):
         if lesson.task is None:
             return 0
         asked, spec = questions_of(lesson), clusters[lesson.cluster]
-        nothing = Trial(spec, asked, ["run 120s"], lesson.files).verdict
-        self.stdout.write(f"After 120 s without a command: {said(nothing['parts'][0])}")
+        idle_verdict = Trial(spec, asked, ["run 120s"], lesson.files).verdict
+        self.stdout.write(f"After 120 s without a command: {format_part_state(idle_verdict['parts'][0])}")
 
         trial = Trial(spec, asked, lesson.task.answer, lesson.files)
         verdict = trial.verdict
@@ -123,25 +123,25 @@ class Command(BaseCommand):
             self.stdout.write(f"{point['at'] / 1e6:9.3f} {point['after'] / 1e6:+9.3f}  {point['message']}")
         self.stdout.write("\nThe answer:")
         for part, state in zip(lesson.task.parts, verdict["parts"], strict=False):
-            self.stdout.write(f"  {part.say}  {said(state)}")
+            self.stdout.write(f"  {part.say}  {format_part_state(state)}")
         marks = trial.marks(lesson.task.incident) if lesson.task.incident else []
         for mark in marks:
             self.stdout.write(f"Mark for {mark.kind}: {'yes' if mark.is_earned else 'no'}. {mark.message}")
-        for kind, found in verdict["measured"].items():
-            self.stdout.write(f"Measured {kind}: {found['value']}: {found['message']}")
+        for kind, result in verdict["measured"].items():
+            self.stdout.write(f"Measured {kind}: {result['value']}: {result['message']}")
         cards = trial.cards("seed")
         self.stdout.write("\nThe cards, in order:")
         for card in solution(cards or ()):
             self.stdout.write(f"{card['moment']['at'] / 1e6:9.3f}  {card['message']}")
         wrong = Trial(spec, asked, lesson.task.wrong, lesson.files).verdict if lesson.task.wrong else None
         if wrong:
-            self.stdout.write(f"\nThe wrong way: {said(wrong['parts'][-1])}")
+            self.stdout.write(f"\nThe wrong way: {format_part_state(wrong['parts'][-1])}")
 
-        asks = {question.kind for question in lesson.predict.questions} if lesson.predict else set()
+        question_kinds = {question.kind for question in lesson.predict.questions} if lesson.predict else set()
         failures = {
-            "The first part is done without a command.": nothing["parts"][0]["state"] == "done",
+            "The first part is done without a command.": idle_verdict["parts"][0]["state"] == "done",
             "The answer does not complete the task.": not verdict["passed"],
-            "The answer decides no prediction.": set(verdict["measured"]) != asks,
+            "The answer decides no prediction.": set(verdict["measured"]) != question_kinds,
             "The chain lacks a link.": lesson.explain is not None and cards is None,
             "The wrong way completes the task.": wrong is not None and wrong["passed"],
             "The answer does not earn every mark.": not all(mark.is_earned for mark in marks),
@@ -152,7 +152,7 @@ class Command(BaseCommand):
         return len(problems)
 
 
-def said(state: dict[str, Any]) -> str:
+def format_part_state(state: dict[str, Any]) -> str:
     """A part's state as one line."""
     at = "" if state["at"] is None else f" at {state['at'] / 1e6:.3f} s"
     return f"[{state['state']}{at}] {state['message']}"

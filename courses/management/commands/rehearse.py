@@ -35,43 +35,43 @@ class Command(BaseCommand):
         parser.add_argument("--patience", type=float, default=1.0, help="multiplies their thinking time")
 
     def handle(self, *args: Any, **options: Any) -> None:
-        address = asyncio.run(running_site(options["address"]))
-        found = Classroom.objects.filter(join_code=normalize_code(options["code"])).first()
-        if found is None:
+        url = asyncio.run(find_running_site(options["address"]))
+        classroom = Classroom.objects.filter(join_code=normalize_code(options["code"])).first()
+        if classroom is None:
             raise CommandError("No class has this code.")
         counts = {name: max(0, options[name]) for name in TEMPERAMENTS}
         if not any(counts.values()):
             counts = dict.fromkeys(TEMPERAMENTS, 2)
         if sum(counts.values()) > REHEARSAL_LEARNERS_MAX:
             raise CommandError(f"A rehearsal can have at most {REHEARSAL_LEARNERS_MAX} learners.")
-        target = rehearsals.target_of(found, address, tls=settings.IS_TLS, patience=options["patience"])
+        target = rehearsals.target_of(classroom, url, tls=settings.IS_TLS, patience=options["patience"])
         try:
-            rehearsal = rehearsals.begin(classroom=found, target=target, counts=counts)
+            rehearsal = rehearsals.begin(classroom=classroom, target=target, counts=counts)
         except Refused as error:
             raise CommandError(str(error)) from error
-        self.stdout.write(f"{rehearsal.count} simulated learners are joining {found}. Ctrl-C stops them.")
+        self.stdout.write(f"{rehearsal.count} simulated learners are joining {classroom}. Ctrl-C stops them.")
         try:
             rehearsal.thread.join(options["minutes"] * 60)
         except KeyboardInterrupt:
             self.stdout.write("The rehearsal was stopped.")
-        rehearsals.end(classroom=found)
+        rehearsals.end(classroom=classroom)
         for refusal in rehearsal.refusals:
             self.stderr.write(refusal)
 
 
-async def running_site(address: str | None) -> str:
-    """The address where the site answers. Raises CommandError if it does not."""
-    if address is None and settings.ADDRESS_FILE.exists():
-        address = settings.ADDRESS_FILE.read_text()
-    if address is None:
+async def find_running_site(url: str | None) -> str:
+    """The URL of the running site. Raises CommandError if it does not respond."""
+    if url is None and settings.ADDRESS_FILE.exists():
+        url = settings.ADDRESS_FILE.read_text()
+    if url is None:
         raise CommandError(f"No server uses {settings.DATA_DIR}. Start it first: {PROGRAM} up")
-    if not urlsplit(address).hostname:
-        raise CommandError(f"{address} is not an address such as http://127.0.0.1:8000")
-    browser = Browser(address)
+    if not urlsplit(url).hostname:
+        raise CommandError(f"{url} is not an address such as http://127.0.0.1:8000")
+    browser = Browser(url)
     try:
         await browser.get("/healthz")
     except (*Failures, ValueError) as error:
-        raise CommandError(f"No site answers at {address}. Start it first: {PROGRAM} up") from error
+        raise CommandError(f"No site answers at {url}. Start it first: {PROGRAM} up") from error
     finally:
         await browser.close()
-    return address
+    return url

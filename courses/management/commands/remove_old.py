@@ -19,16 +19,16 @@ class Command(BaseCommand):
 
     def handle(self, *args: object, dry_run: bool, only: list[str] | None, **options: Any) -> None:
         # Find everything before removing anything, so that a dry run lists exactly what a real one removes.
-        found = [(rule, rule.over()) for rule in RULES if not only or rule.name in only]
-        for rule, old in found:
-            for each in old:
+        expired_by_rule = [(rule, rule.find_expired()) for rule in RULES if not only or rule.name in only]
+        for rule, expired in expired_by_rule:
+            for each in expired:
                 if not dry_run:
                     each.remove()
                 self.stdout.write(f"{rule.name}: {'would remove' if dry_run else 'removed'} {each.message}")
             if not rule.days:
                 self.stdout.write(f"{rule.name}: kept for ever")
-            elif not old:
+            elif not expired:
                 self.stdout.write(f"{rule.name}: nothing is older than {rule.days} days")
             else:
                 ends = "nothing was removed" if dry_run else "gone"
-                self.stdout.write(f"{rule.name}: {len(old)} older than {rule.days} days, {ends}")
+                self.stdout.write(f"{rule.name}: {len(expired)} older than {rule.days} days, {ends}")

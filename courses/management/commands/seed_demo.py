@@ -35,15 +35,15 @@ class Command(BaseCommand):
                 instructor.save()
                 save_password(path, password)
                 users.allow_creating_classes(instructor)
-            taught = Classroom.objects.filter(instructors=instructor).order_by("pk").first()
-            taught = taught or classes.create(instructor=instructor, name=CLASS_NAME)
-        answer = {
+            classroom = Classroom.objects.filter(instructors=instructor).order_by("pk").first()
+            classroom = classroom or classes.create(instructor=instructor, name=CLASS_NAME)
+        result = {
             "instructor": users.DEMO_INSTRUCTOR if instructor.is_active else None,
             "password": path.read_text().strip() if path.exists() else None,
-            "class": taught.name,
-            "join_code": taught.join_code_shown,
+            "class": classroom.name,
+            "join_code": classroom.join_code_shown,
         }
-        self.stdout.write(json.dumps(answer))
+        self.stdout.write(json.dumps(result))
 
 
 def save_password(path: Path, password: str) -> None:

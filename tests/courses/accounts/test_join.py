@@ -126,7 +126,7 @@ def test_wrong_codes_are_limited_per_network(room, neighbours, stranger, monkeyp
 
 
 def test_wrong_codes_are_limited_across_networks(room, monkeypatch):
-    monkeypatch.setattr("courses.people.join_limits.JOIN_FAILURES_AN_HOUR", 20)
+    monkeypatch.setattr("courses.people.join_limits.JOIN_FAILURES_PER_HOUR", 20)
     answers = [
         tries(Client(), f"ABCD-EF{number:02d}", REMOTE_ADDR=f"10.0.{number}.1").status_code
         for number in range(21)

@@ -18,7 +18,7 @@ from courses.classroom.help import copies
 from courses.classroom.recording import frames
 from courses.errors import Refused
 from courses.learning import progress
-from courses.limits import PASSWORD_MAILS_MAX, TEACHERS_MAX
+from courses.limits import INSTRUCTORS_MAX, PASSWORD_MAILS_MAX
 from courses.models import (
     Certificate,
     ChainAttempt,
@@ -183,7 +183,7 @@ def test_adding_unknown_instructor_changes_nothing(room, signed_in, kim, whom):
 
 
 def test_instructors_per_class_are_limited(room):
-    for number in range(TEACHERS_MAX - 1):
+    for number in range(INSTRUCTORS_MAX - 1):
         User.objects.create_user(f"t{number}")
         team.add(classroom=room, whom=f"t{number}")
     User.objects.create_user("late")
@@ -449,16 +449,16 @@ def test_lead_must_hand_over_before_deleting_account(room, signed_in, instructor
     signed_in.post("/me/remove/", {"is_sure": "on"})
 
     assert User.objects.filter(pk=instructor.pk).exists()
-    assert "Hand it over or delete it first" in own_data.why_not_removable(instructor)
+    assert "Hand it over or delete it first" in own_data.deletion_refusal(instructor)
 
 
 def test_other_instructor_can_delete_account_while_lead_exists(room, instructor, kim):
     team.add(classroom=room, whom="kim")
-    assert own_data.why_not_removable(kim) == ""
+    assert own_data.deletion_refusal(kim) == ""
 
     instructor.delete()
 
-    assert "You lead a class" in own_data.why_not_removable(kim)
+    assert "You lead a class" in own_data.deletion_refusal(kim)
 
 
 def test_deleting_instructor_deletes_their_copies(room, kim, join):

@@ -11,7 +11,7 @@ from courses.classroom.class_bar.state import class_bar_of
 from courses.classroom.class_cache import ClassCache
 from courses.classroom.help import offers
 from courses.models import Membership
-from courses.notices import learners_group_of, number_now
+from courses.notices import latest_number, learners_group_of
 
 pytestmark = pytest.mark.django_db(transaction=True)
 
@@ -34,7 +34,7 @@ def shared(readings):
 def test_pages_woken_by_one_notice_share_one_read(shared):
     notices.refresh_class(1)
 
-    assert [shared.of(1), shared.of(1, number_now()), shared.of(1)] == [1, 1, 1]
+    assert [shared.of(1), shared.of(1, latest_number()), shared.of(1)] == [1, 1, 1]
 
 
 def test_notice_invalidates_earlier_read(shared):
@@ -42,14 +42,14 @@ def test_notice_invalidates_earlier_read(shared):
     for told in (lambda: notices.refresh_class(1), lambda: notices.refresh_members(1, 5)):
         told()
 
-        assert shared.of(1, number_now()) == shared.of(1)
+        assert shared.of(1, latest_number()) == shared.of(1)
 
     assert shared.of(1) == 3
 
 
 def test_read_is_shared_with_pages_woken_before_it(shared):
     notices.refresh_class(1)
-    woken = number_now()
+    woken = latest_number()
     shared.of(1, woken)
     notices.refresh_class(1)
 
@@ -61,7 +61,7 @@ def test_unrelated_notices_keep_entry(shared):
     notices.refresh_class(2)
     notices.refresh_consoles([1])
 
-    assert shared.of(1, number_now()) == 1
+    assert shared.of(1, latest_number()) == 1
 
 
 def test_entry_expires_without_notice(readings):
@@ -95,7 +95,7 @@ def test_class_bars_of_one_class_share_one_read(room, join, choice_lesson, instr
     offers.hint(classroom=room, by=instructor, message="Look at the leader.")
 
     with CaptureQueriesContext(connection) as asked:
-        lines = [class_bar_of(owner, since=number_now()) for owner in owners]
+        lines = [class_bar_of(owner, since=latest_number()) for owner in owners]
 
     assert {line.offer.message for line in lines} == {"Look at the leader."}
     assert len(asked) <= 6 + 2 * len(owners), "six of the class; of each its membership and its answers"

@@ -72,7 +72,7 @@ def test_missing_marks_are_listed(room, amara, choice_lesson):
 
 def test_mastery_replaces_only_closed_prediction(room, amara, choice_lesson):
     owner = owner_of(amara)
-    progress.note_act(owner=owner, lesson=choice_lesson)
+    progress.record_act(owner=owner, lesson=choice_lesson)
     Mastery.objects.create(
         learner=Learner.objects.get(pk=owner), lesson=choice_lesson.number, seed=101, passed=timezone.now()
     )
@@ -88,7 +88,7 @@ def test_mastery_replaces_only_closed_prediction(room, amara, choice_lesson):
 
 def test_a_closed_prediction_alone_is_not_enough(room, amara, choice_lesson):
     owner = owner_of(amara)
-    progress.note_act(owner=owner, lesson=choice_lesson)
+    progress.record_act(owner=owner, lesson=choice_lesson)
     does_all(owner, choice_lesson, predicts=False)
 
     with pytest.raises(Refused):

@@ -60,7 +60,7 @@ def does_all(lesson) -> None:
 
 def test_a_cell_has_marks_time_and_attempts(room, amara, choice_lesson):
     does_all(choice_lesson)
-    progress.add_active(owner=AMARA, lesson=choice_lesson, seconds=1_440)
+    progress.add_active_seconds(owner=AMARA, lesson=choice_lesson, seconds=1_440)
 
     book = gradebook_of(room)
 
@@ -124,7 +124,7 @@ def test_evidence_mentions_class_fault_before_prediction(room, amara, choice_les
 
 
 def test_evidence_mentions_missing_work(room, amara, choice_lesson):
-    progress.note_act(owner=AMARA, lesson=choice_lesson)
+    progress.record_act(owner=AMARA, lesson=choice_lesson)
     book = gradebook_of(room)
 
     said = {part.kind: part.message for part in parts_of(AMARA, book.columns[0], book.records)}

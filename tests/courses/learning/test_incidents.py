@@ -77,7 +77,7 @@ async def test_the_page_shows_marks_and_both_timelines_once_the_clusters_are_com
 def test_the_cause_can_be_named_until_the_incident_is_over(names_are_gone):
     right = next(choice.text for choice in names_are_gone.predict.questions[0].choices if choice.is_right)
     for owner in ("b" * 32, "c" * 32):
-        progress.note_act(owner=owner, lesson=names_are_gone)
+        progress.record_act(owner=owner, lesson=names_are_gone)
     progress.commit_prediction(owner="b" * 32, lesson=names_are_gone, choice=right)
     progress.pass_task(owner="c" * 32, lesson=names_are_gone, task=names_are_gone.task.name)
 

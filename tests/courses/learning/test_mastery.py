@@ -10,7 +10,7 @@ from django.test import Client
 from courses import catalogue
 from courses.errors import Refused
 from courses.learning import mastery, progress
-from courses.limits import MASTERY_BEGINNINGS_MAX
+from courses.limits import MASTERY_ATTEMPTS_MAX
 from courses.models import LessonProgress, Mark, Mastery, TaskPass
 from k8sarch.sandbox.api import Position
 from k8sarch.sandbox.models import SandboxRecord
@@ -56,7 +56,7 @@ def test_each_beginning_has_another_seed_and_a_cluster_of_its_own(passed_once):
 
 def test_mastery_attempts_are_limited(passed_once):
     mastery.begin(owner=OWNER, lesson=passed_once)
-    Mastery.objects.update(attempts=MASTERY_BEGINNINGS_MAX - 1)
+    Mastery.objects.update(attempts=MASTERY_ATTEMPTS_MAX - 1)
     mastery.begin(owner=OWNER, lesson=passed_once)
 
     with pytest.raises(Refused):

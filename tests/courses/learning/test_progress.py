@@ -36,7 +36,7 @@ def test_the_five_steps_follow_what_was_done(choice_lesson):
     steps.append(step_of(choice_lesson))
     progress.commit_prediction(owner=OWNER, lesson=choice_lesson, choice="The pods move.")
     steps.append(step_of(choice_lesson))
-    progress.note_act(owner=OWNER, lesson=choice_lesson)
+    progress.record_act(owner=OWNER, lesson=choice_lesson)
     steps.append(step_of(choice_lesson))
     progress.pass_task(owner=OWNER, lesson=choice_lesson, task="cut-it")
     steps.append(step_of(choice_lesson))
@@ -48,7 +48,7 @@ def test_the_five_steps_follow_what_was_done(choice_lesson):
 
 
 def test_the_experiment_is_open_until_every_part_of_it_is_done(choice_lesson):
-    progress.note_act(owner=OWNER, lesson=choice_lesson)
+    progress.record_act(owner=OWNER, lesson=choice_lesson)
     half = reports.strip_of(OWNER, choice_lesson)
     progress.pass_task(owner=OWNER, lesson=choice_lesson, task="cut-it")
     whole = reports.strip_of(OWNER, choice_lesson)
@@ -126,7 +126,7 @@ def test_prediction_is_scored_once_from_history(number_lesson):
 
 
 def test_acting_first_closes_prediction(choice_lesson):
-    progress.note_act(owner=OWNER, lesson=choice_lesson)
+    progress.record_act(owner=OWNER, lesson=choice_lesson)
 
     with pytest.raises(progress.PredictionClosed):
         progress.commit_prediction(owner=OWNER, lesson=choice_lesson, choice="The pods move.")
@@ -201,7 +201,7 @@ def check(lesson, *order: int) -> progress.Recorded | None:
 def with_cards(choice_lesson):
     """The lesson, after the learner passed its task and answered its questions."""
     quiz = choice_lesson.quizzes[0]
-    progress.note_act(owner=OWNER, lesson=choice_lesson)
+    progress.record_act(owner=OWNER, lesson=choice_lesson)
     progress.pass_task(owner=OWNER, lesson=choice_lesson, task="cut-it", cards=CARDS)
     progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=place(quiz, True))
     return choice_lesson
@@ -286,11 +286,10 @@ def test_hints_open_in_order_after_viewing_their_target(choice_lesson):
     opened = [progress.open_hint(owner=OWNER, lesson=lesson) for _ in range(2)]
     early = reports.strip_of(OWNER, lesson).hints
     looks = [
-        progress.unlock_hint_by_look(owner=OWNER, lesson=lesson, of=of)
-        for of in ("part:metrics", "part:timers")
+        progress.record_viewed(owner=OWNER, lesson=lesson, of=of) for of in ("part:metrics", "part:timers")
     ]
     opened.append(progress.open_hint(owner=OWNER, lesson=lesson))
-    looks.append(progress.unlock_hint_by_look(owner=OWNER, lesson=lesson, of="machines/worker-2"))
+    looks.append(progress.record_viewed(owner=OWNER, lesson=lesson, of="machines/worker-2"))
     opened += [progress.open_hint(owner=OWNER, lesson=lesson) for _ in range(2)]
 
     assert opened == [True, False, True, True, False]

@@ -9,7 +9,7 @@ from django.utils import timezone
 
 from courses.accounts import merging, retention
 from courses.learning import progress, reviews
-from courses.limits import REVIEWS_A_DAY
+from courses.limits import REVIEWS_PER_DAY
 from courses.models import Learner, LessonProgress, QuizAnswer, Review
 
 OWNER = "a" * 32
@@ -72,7 +72,7 @@ def test_number_question_offers_true_value_and_misconceptions(number_lesson):
 
 
 def test_a_prediction_that_needs_the_cluster_does_not_come_back(choice_lesson):
-    needs_it = replace(choice_lesson.predict, comes_back=False)
+    needs_it = replace(choice_lesson.predict, is_reviewable=False)
     parts = (needs_it if part is choice_lesson.predict else part for part in choice_lesson.parts)
 
     questions = reviews.questions_in(replace(choice_lesson, parts=tuple(parts)))
@@ -104,7 +104,7 @@ def test_an_answer_counts_once(number_lesson):
 def test_a_day_has_only_a_few_questions(choice_lesson):
     now = finish(choice_lesson) + 9 * DAY
     today = {"stability": 9, "difficulty": 5, "reviewed": now, "due": now + 9 * DAY}
-    for number in range(REVIEWS_A_DAY - 1):
+    for number in range(REVIEWS_PER_DAY - 1):
         Review.objects.create(learner_id=OWNER, lesson="9.9", question=f"q{number}", **today)
 
     assert len(names(OWNER, now)) == 1

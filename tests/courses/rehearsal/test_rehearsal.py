@@ -148,7 +148,7 @@ def test_second_rehearsal_uses_other_nicknames():
     place = Target(1, "", "http://127.0.0.1", None)
     taken = frozenset({"ada (rehearsal)", "ben (rehearsal)"})
     again = Rehearsal(place, {"careful": 2}, taken=taken)
-    found = [again.person("careful", number).nickname for number in range(2)]
+    found = [again.create_person("careful", number).nickname for number in range(2)]
     assert found == ["Cleo (rehearsal)", "Dana (rehearsal)"]
 
 

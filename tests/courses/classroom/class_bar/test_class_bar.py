@@ -14,7 +14,7 @@ from courses.classroom.faults import class_faults
 from courses.classroom.help import copies, offers
 from courses.classroom.projector import spotlight
 from courses.classroom.recorder import recorder
-from courses.limits import LINES_A_PERSON
+from courses.limits import CLASS_BARS_PER_BROWSER
 from courses.models import Help, Membership, Offer, OfferKind, Spotlight
 from courses.notices import refresh_class
 from k8sarch.sandbox.api import Sent
@@ -44,7 +44,7 @@ async def test_socket_is_for_members_only(room, signed_in):
 
 async def test_sockets_per_browser_are_limited(room, join):
     amara = await sync_to_async(join)(room, "Amara")
-    sockets = [await open_socket("/ws/class/", amara) for _number in range(LINES_A_PERSON)]
+    sockets = [await open_socket("/ws/class/", amara) for _number in range(CLASS_BARS_PER_BROWSER)]
 
     assert await close_code(await open_socket("/ws/class/", amara)) == FULL
     await sockets.pop().disconnect()

@@ -13,7 +13,7 @@ from courses.classroom.console import notes
 from courses.classroom.wall.tiles import wall_of
 from courses.errors import Refused
 from courses.learning import progress
-from courses.limits import NOTES_MAX, WALL_UNSEEN_MAX
+from courses.limits import NOTES_MAX, WALL_UNACKNOWLEDGED_MAX
 from courses.models import Hand, Note
 from tests.courses.sockets import open_socket
 from tests.support.patience import PATIENCE
@@ -157,8 +157,8 @@ async def test_invalid_console_messages_are_ignored(room, two, signed_in, messag
 @pytest.mark.slow
 async def test_slow_console_gets_only_current_state(room, two, signed_in):
     socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
-    for number in range(WALL_UNSEEN_MAX + 3):
-        if number < WALL_UNSEEN_MAX:
+    for number in range(WALL_UNACKNOWLEDGED_MAX + 3):
+        if number < WALL_UNACKNOWLEDGED_MAX:
             await socket.receive_from(PATIENCE)
         await sync_to_async(classes.join)(
             owner=f"{number:031x}c", code=room.join_code, nickname=f"Guest {number}"
@@ -167,7 +167,7 @@ async def test_slow_console_gets_only_current_state(room, two, signed_in):
 
     await socket.send_json_to({"seen": 1})
     caught_up = await socket.receive_from(PATIENCE)
-    assert f"Guest {WALL_UNSEEN_MAX + 2}" in caught_up
+    assert f"Guest {WALL_UNACKNOWLEDGED_MAX + 2}" in caught_up
     await socket.disconnect()
 
 

@@ -13,7 +13,7 @@ from courses.classroom import pace, parts
 from courses.classroom.class_bar.state import class_bar_of
 from courses.classroom.faults import class_faults
 from courses.classroom.faults.console_parts import ClassFaultPart
-from courses.classroom.faults.forms import ClassFaultForm, fault_buttons, fault_for_all
+from courses.classroom.faults.forms import ClassFaultForm, build_fault, fault_buttons
 from courses.classroom.faults.recoveries import recovery_of
 from courses.classroom.predictions import boards
 from courses.classroom.recording import sessions
@@ -86,7 +86,7 @@ async def next_event(client: Client, room) -> ClassFault:
 def as_a_dead_server_left_it(room, at: int) -> ClassFault:
     """What `begin` leaves when the process ends after saving the scheduled faults."""
     lesson = class_faults.lesson_of(room)
-    fault = fault_for_all({"fault": "power_off", "where": "worker-1"})
+    fault = build_fault({"fault": "power_off", "where": "worker-1"})
     ids = {member.pk: class_faults.open_cluster(member, lesson) for member in room.memberships.all()}
     class_fault = class_faults.create(room, room.instructors.get(), lesson, fault, at, ids)
     fault_rows.schedule(
@@ -364,7 +364,7 @@ async def test_learner_who_leaves_during_scheduling_is_skipped(class_of_three):
         room,
         await room.instructors.aget(),
         class_faults.lesson_of(room),
-        fault_for_all({"fault": "power_off", "where": "worker-1"}),
+        build_fault({"fault": "power_off", "where": "worker-1"}),
         40 * SECOND,
         ids,
     )
@@ -538,7 +538,7 @@ async def test_zone_is_resolved_in_each_cluster(room, join, number_lesson, signe
         owner, number_lesson.number, "x", spec.plain()
     )
     await host.act(record.id, command_from("machine add worker-3 zone=b"))
-    fault = fault_for_all({"fault": "power_off", "where": "zone:b"})
+    fault = build_fault({"fault": "power_off", "where": "zone:b"})
     at = await sandboxes.reserve_instant([record.id])
     await sandboxes.schedule_fault([record.id], name="other/1", lines=fault.lines, at=at)
     await until(lambda: not ScheduledFaultRecord.objects.exists())
@@ -578,7 +578,7 @@ async def test_leader_is_resolved_in_each_cluster(room, join, number_lesson):
         owner, number_lesson.number, "x", spec.plain()
     )
     leader = ClusterView((await host.open(record.id)).cluster).word("etcd-leader")
-    fault = fault_for_all({"fault": "power_off", "where": "etcd-leader"})
+    fault = build_fault({"fault": "power_off", "where": "etcd-leader"})
     at = await sandboxes.reserve_instant([record.id])
     await sandboxes.schedule_fault([record.id], name="other/1", lines=fault.lines, at=at)
     await until(lambda: not ScheduledFaultRecord.objects.exists())

@@ -6,7 +6,7 @@ from django.test import Client
 
 from courses.classroom.help import hands
 from courses.errors import Refused
-from courses.limits import HANDS_AN_HOUR
+from courses.limits import HANDS_PER_HOUR
 from courses.models import Hand, Membership
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import SandboxRecord
@@ -94,7 +94,7 @@ def test_a_second_hand_replaces_the_first(room, join, choice_lesson):
 def test_raised_hands_are_rate_limited(room, join, choice_lesson):
     join(room, "Amara")
     membership = with_cluster("Amara", choice_lesson)
-    for _time in range(HANDS_AN_HOUR):
+    for _time in range(HANDS_PER_HOUR):
         hands.raise_hand(membership=membership)
 
     with pytest.raises(Refused):

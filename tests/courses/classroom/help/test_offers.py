@@ -10,7 +10,7 @@ from courses.classroom import pace
 from courses.classroom.class_bar.state import class_bar_of, part_of
 from courses.classroom.help import offers
 from courses.errors import Refused
-from courses.limits import OFFER_ASKS_SECONDS, OFFERS_AN_HOUR
+from courses.limits import OFFER_LIFETIME_SECONDS, OFFERS_PER_HOUR
 from courses.models import Membership, Offer, OfferAnswer
 from k8sarch.sandbox.models import SandboxRecord
 
@@ -179,7 +179,9 @@ def test_withdrawn_expired_and_earlier_offers_are_hidden(room, amara, join, inst
     first = offers.hint(classroom=room, by=instructor, message="Taken back.")
     offers.withdraw(offer=first)
     old = offers.hint(classroom=room, by=instructor, message="Old.")
-    Offer.objects.filter(pk=old.pk).update(made=timezone.now() - timedelta(seconds=OFFER_ASKS_SECONDS + 1))
+    Offer.objects.filter(pk=old.pk).update(
+        made=timezone.now() - timedelta(seconds=OFFER_LIFETIME_SECONDS + 1)
+    )
     offers.hint(classroom=room, by=instructor, message="Earlier.")
     join(room, "Birk")
 
@@ -191,7 +193,7 @@ def test_withdrawn_expired_and_earlier_offers_are_hidden(room, amara, join, inst
 
 def test_offers_are_rate_limited(room, instructor):
     Offer.objects.bulk_create(
-        Offer(classroom=room, by=instructor, kind="hint", message="x") for _number in range(OFFERS_AN_HOUR)
+        Offer(classroom=room, by=instructor, kind="hint", message="x") for _number in range(OFFERS_PER_HOUR)
     )
 
     with pytest.raises(Refused):

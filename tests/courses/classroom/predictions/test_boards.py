@@ -8,7 +8,7 @@ from django.utils import translation
 
 from courses.classroom import classes
 from courses.classroom.predictions import boards
-from courses.classroom.predictions.distribution import COLUMNS, WIDTH, column_size, of_counts, of_numbers
+from courses.classroom.predictions.distribution import COLUMNS, WIDTH, choice_chart, column_size, histogram
 from courses.classroom.projector import content
 from courses.errors import Refused
 from courses.learning import progress
@@ -50,7 +50,7 @@ def test_histogram_has_few_columns_of_round_size(span, size):
 
 
 def test_every_answer_is_counted_in_its_column():
-    drawn = of_numbers([0, 30, 50, 99, 100, 400], smallest=0, largest=400)
+    drawn = histogram([0, 30, 50, 99, 100, 400], smallest=0, largest=400)
 
     counts = {column.first: column.count for column in drawn.columns}
     assert {first: count for first, count in counts.items() if count} == {0: 2, 50: 2, 100: 1, 400: 1}
@@ -60,7 +60,7 @@ def test_every_answer_is_counted_in_its_column():
 
 
 def test_tall_histogram_has_same_counts():
-    drawn = of_numbers([0, 30, 50], smallest=0, largest=400, true=353.4, within_percent=10)
+    drawn = histogram([0, 30, 50], smallest=0, largest=400, true=353.4, within_percent=10)
 
     assert [column.count for column in drawn.tall.columns] == [column.count for column in drawn.columns]
     assert drawn.tall.columns[0].height > drawn.columns[0].height
@@ -69,7 +69,7 @@ def test_tall_histogram_has_same_counts():
 
 
 def test_measured_value_is_placed_on_scale():
-    drawn = of_numbers([300, 350], smallest=0, largest=400, true=353.4, within_percent=10)
+    drawn = histogram([300, 350], smallest=0, largest=400, true=353.4, within_percent=10)
 
     ticks = {message: x for x, message in drawn.ticks}
     assert ticks[350] < drawn.true_x < ticks[400]
@@ -101,13 +101,13 @@ def test_the_projector_shows_no_votes_before_the_instructor_does(room, signed_in
 
 
 def test_no_answer_draws_no_column():
-    drawn = of_numbers([], smallest=0, largest=400)
+    drawn = histogram([], smallest=0, largest=400)
 
     assert all(column.height == 0 for column in drawn.columns)
 
 
 def test_choices_of_a_question_keep_their_order():
-    drawn = of_counts(["red", "green"], [1, 1, 0], right=1)
+    drawn = choice_chart(["red", "green"], [1, 1, 0], right=1)
 
     assert [(bar.message, bar.count, bar.is_true) for bar in drawn.bars] == [
         ("red", 1, False),

@@ -10,7 +10,7 @@ from courses import limits
 from courses.classroom import classes, pace
 from courses.classroom.recorder import AttendedClass, Recorder
 from courses.classroom.recording import events, replay, sessions
-from courses.classroom.recording.frames import MemberState, current_frame, pack, unpack, without_clocks
+from courses.classroom.recording.frames import MemberState, current_frame, pack, unpack, without_cluster_times
 from courses.errors import Refused
 from courses.learning import progress
 from courses.models import ClassSession, Hand, LessonProgress, Membership, SessionEvent, SessionFrame
@@ -75,7 +75,7 @@ def test_no_session_begins_automatically_right_after_end(room, seconds, begins):
     session = sessions.begin(classroom=room)
     sessions.add_bookmark(session=session, message="the end")
     sessions.end(session=session)
-    ended_ago(session, limits.SESSION_REST_SECONDS + seconds)
+    ended_ago(session, limits.SESSION_COOLDOWN_SECONDS + seconds)
 
     assert (sessions.begin_automatically(classroom=room) is not None) is begins
     assert sessions.begin(classroom=room).ended is None
@@ -145,8 +145,8 @@ def test_raised_hands_come_first_in_frame(room):
 
 
 def test_cluster_time_alone_is_no_change():
-    assert without_clocks((kept(at=1),)) == without_clocks((kept(at=2),))
-    assert without_clocks((kept(success=99),)) != without_clocks((kept(success=100),))
+    assert without_cluster_times((kept(at=1),)) == without_cluster_times((kept(at=2),))
+    assert without_cluster_times((kept(success=99),)) != without_cluster_times((kept(success=100),))
 
 
 def test_surplus_frames_are_thinned_evenly(room, monkeypatch):
@@ -160,7 +160,7 @@ def test_surplus_frames_are_thinned_evenly(room, monkeypatch):
 
 
 def looked(room, attended: AttendedClass) -> int:
-    Recorder().look(room.pk, attended)
+    Recorder().record_frame(room.pk, attended)
     return SessionFrame.objects.count()
 
 
@@ -185,7 +185,7 @@ def test_ended_session_records_nothing_until_page_opens(room, choice_lesson):
     looked(room, attended)
     session = sessions.running(room.pk)
     sessions.end(session=session)
-    ended_ago(session, limits.SESSION_REST_SECONDS + 5)
+    ended_ago(session, limits.SESSION_COOLDOWN_SECONDS + 5)
 
     progress.open_lesson(owner=owner, lesson=choice_lesson)
 
@@ -198,7 +198,7 @@ def test_a_session_ends_when_it_is_too_long(room):
     attended = AttendedClass()
     looked(room, attended)
     session = begun_ago(sessions.running(room.pk), seconds=limits.SESSION_SECONDS_MAX + 1)
-    attended.has_news = False
+    attended.has_new_page = False
 
     looked(room, attended)
 
@@ -301,7 +301,7 @@ def test_the_ruler_names_whole_minutes(room):
 
 
 def test_bookmarks_are_limited_and_removable(room, monkeypatch):
-    monkeypatch.setattr("courses.classroom.recording.sessions.SESSION_MARKS_MAX", 2)
+    monkeypatch.setattr("courses.classroom.recording.sessions.SESSION_BOOKMARKS_MAX", 2)
     session = sessions.begin(classroom=room)
     marks = [
         sessions.add_bookmark(session=session, message="one"),
@@ -332,7 +332,7 @@ def test_no_event_is_recorded_without_session(room, choice_lesson):
 
 
 def test_recorded_events_are_limited(room, monkeypatch):
-    monkeypatch.setattr("courses.classroom.recording.sessions.SESSION_NOTED_MAX", 3)
+    monkeypatch.setattr("courses.classroom.recording.sessions.SESSION_EVENTS_SAVED_MAX", 3)
     sessions.begin(classroom=room)
     for _number in range(5):
         sessions.record(classroom_id=room.pk, kind=events.CLOCK, message=events.HELD)
@@ -426,7 +426,7 @@ def test_a_session_of_another_class_is_not_found(room, other_room, signed_in):
 
 
 def test_summary_has_all_fields_that_frames_need(room, choice_lesson):
-    """A frame takes these from a glance; a tile opens the moment that they name."""
+    """A frame takes these from a summary of a sandbox; a tile opens the moment that they name."""
     owner = learner(room, 1, "Amara")
     record = sandboxes.get_or_create_for_lesson(owner, "0.1", "One choice", {})
 

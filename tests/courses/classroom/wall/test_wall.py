@@ -11,12 +11,12 @@ from django.utils import timezone
 from courses.classroom import classes
 from courses.classroom.consumers import LiveClassConsumer, seconds_until_update, updating, wall_period
 from courses.classroom.wall.glyph import GLYPH_WIDTH, boxes
-from courses.classroom.wall.sparklines import SPARK_WIDTH, STEP, WINDOW, Sparks
+from courses.classroom.wall.sparklines import SPARK_WIDTH, STEP, WINDOW, Sparklines
 from courses.classroom.wall.tiles import WALLS, wall_of
 from courses.learning import progress, reports
-from courses.limits import SPARK_POINTS
+from courses.limits import SPARKLINE_POINTS
 from courses.models import Hand, LessonProgress, Step
-from courses.notices import number_now
+from courses.notices import latest_number
 from courses.templatetags.walls import steps_bar
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import SandboxRecord
@@ -51,7 +51,7 @@ def test_tiles_are_ordered_by_last_progress_with_finished_last(room, choice_less
     since(slow, minutes=9)
     since(done, minutes=20)
 
-    wall = wall_of(room, Sparks())
+    wall = wall_of(room, Sparklines())
 
     assert [tile.row.nickname for tile in wall.tiles] == ["Slow", "Quick", "New", "Done"]
     assert [tile.progress_age for tile in wall.tiles] == ["9 min ago", "30 s ago", "not started", ""]
@@ -72,7 +72,7 @@ async def test_slow_learner_is_stuck_only_while_present(room, join, choice_lesso
         await sync_to_async(lambda ago=minutes, who=client: since(who.session["owner"], minutes=ago))()
     await sockets.pop().disconnect()
 
-    wall = await sync_to_async(wall_of)(room, Sparks())
+    wall = await sync_to_async(wall_of)(room, Sparklines())
 
     assert [tile.row.nickname for tile in wall.tiles] == ["Slow", "Gone", "Quick"]
     assert [tile.is_stuck for tile in wall.tiles] == [True, False, False]
@@ -92,7 +92,7 @@ def test_tile_shows_age_and_message_of_hand(room, signed_in, join):
         at=31_200_000,
         message=question,
     )
-    at_first = wall_of(room, Sparks()).tiles[0].hand_up
+    at_first = wall_of(room, Sparklines()).tiles[0].hand_up
     Hand.objects.filter(pk=hand.pk).update(raised=timezone.now() - timedelta(minutes=4, seconds=30))
 
     page = signed_in.get(f"/teach/classes/{room.pk}/").content.decode()
@@ -119,16 +119,16 @@ def test_a_misconception_shows_until_it_is_corrected(room, choice_lesson):
 
 
 def test_sparkline_ends_at_right_edge():
-    sparks = Sparks()
-    for number in range(SPARK_POINTS + 20):
+    sparks = Sparklines()
+    for number in range(SPARKLINE_POINTS + 20):
         points = sparks.record("a", number * 1_000_000, 100.0 if number % 2 else 0.0).split()
 
-    assert len(points) <= SPARK_POINTS + 2
+    assert len(points) <= SPARKLINE_POINTS + 2
     assert points[-1] == f"{SPARK_WIDTH:.1f},2.0"
 
 
 def test_sparkline_uses_cluster_time():
-    sparks = Sparks()
+    sparks = Sparklines()
     for at, success in ((0, 100), (WINDOW // 2, 100), (WINDOW // 2 + 1, 50), (WINDOW, 50)):
         points = sparks.record("a", at, success)
 
@@ -136,7 +136,7 @@ def test_sparkline_uses_cluster_time():
 
 
 def test_rewinding_drops_later_points_of_sparkline():
-    sparks = Sparks()
+    sparks = Sparklines()
     for at, success in ((0, 100), (60_000_000, 40), (70_000_000, 40)):
         sparks.record("a", at, success)
 
@@ -152,9 +152,9 @@ def test_every_machine_has_its_box_within_the_glyph(control_planes, workers):
 
 
 def test_sparkline_of_steady_cluster_does_not_change():
-    sparks = Sparks()
+    sparks = Sparklines()
 
-    assert {sparks.record("a", look * STEP, 100.0) for look in range(SPARK_POINTS * 2)} == {
+    assert {sparks.record("a", look * STEP, 100.0) for look in range(SPARKLINE_POINTS * 2)} == {
         f"0.0,2.0 {SPARK_WIDTH:.1f},2.0"
     }
 
@@ -162,12 +162,12 @@ def test_sparkline_of_steady_cluster_does_not_change():
 @pytest.mark.django_db(transaction=True)
 def test_console_and_projector_share_wall_until_progress(room, choice_lesson):
     owner = learner(room, 1, "Amara")
-    for_console, for_projector = WALLS.of(room.pk, number_now()), WALLS.of(room.pk, number_now())
+    for_console, for_projector = WALLS.of(room.pk, latest_number()), WALLS.of(room.pk, latest_number())
     progress.open_lesson(owner=owner, lesson=choice_lesson)
 
     assert for_projector is for_console
     assert for_console.tiles[0].row.lesson is None
-    assert WALLS.of(room.pk, number_now()).tiles[0].row.lesson == choice_lesson
+    assert WALLS.of(room.pk, latest_number()).tiles[0].row.lesson == choice_lesson
 
 
 def test_the_wall_shows_the_lesson_worked_on_last_and_what_was_predicted_there(room, short_course):

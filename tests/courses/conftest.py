@@ -33,7 +33,7 @@ def machine_down(evidence: Evidence) -> Iterator[Change]:
     return iter(evidence.of("MachineWentDown"))
 
 
-def told_down(message: str) -> Callable[[Causes], Link | None]:
+def link_with_message(message: str) -> Callable[[Causes], Link | None]:
     """The same effect, with a sentence about it."""
 
     def link(causes: Causes) -> Link | None:
@@ -67,7 +67,7 @@ def short_course(settings, monkeypatch):
         monkeypatch.setitem(MEASURES, name, lambda evidence: None)
     monkeypatch.setitem(EFFECTS, "machine_down", machine_down)
     for name, message in STEPS.items():
-        monkeypatch.setitem(LINKS, name, told_down(message))
+        monkeypatch.setitem(LINKS, name, link_with_message(message))
     settings.LESSON_CONTENT = CONTENT
     for each in caches.all(initialized_only=True):
         each.clear()
@@ -124,8 +124,8 @@ def join(db):
 
     def joined(room, nickname: str) -> Client:
         client = Client()
-        answer = client.post("/join/", {"code": room.join_code_shown, "nickname": nickname})
-        assert answer.status_code == 302, answer.content
+        response = client.post("/join/", {"code": room.join_code_shown, "nickname": nickname})
+        assert response.status_code == 302, response.content
         return client
 
     return joined

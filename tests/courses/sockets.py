@@ -28,7 +28,7 @@ async def open_socket(path: str, client: Client) -> WebsocketCommunicator:
 
 
 async def close_code(socket: WebsocketCommunicator) -> int:
-    """The close code, after whatever was said before."""
+    """The close code, after any earlier messages."""
     while True:
         message = await socket.receive_output(PATIENCE)
         if message["type"] == "websocket.close":
@@ -54,7 +54,7 @@ async def open_lesson(client, lesson):
 
 
 async def count_notices(act) -> dict[str, int]:
-    """How often the line of each member is told to look again by `act`, by nickname."""
+    """How many notices `act` sends to each member's class bar, by nickname."""
     layer, told = get_channel_layer(), {}
     members = [member async for member in Membership.objects.all()]
     for member in members:

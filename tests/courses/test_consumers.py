@@ -23,7 +23,7 @@ from tests.support.refusals import allow_rows, refuse_rows
 pytestmark = pytest.mark.django_db(transaction=True)
 
 
-async def lesson_looked_at() -> tuple[Client, WebsocketCommunicator, dict]:
+async def open_lesson_page() -> tuple[Client, WebsocketCommunicator, dict]:
     """A browser with the page of a lesson, its socket, and the projection that it was shown."""
     client = Client()
     await sync_to_async(client.get)("/lessons/first/one-choice/")
@@ -92,7 +92,7 @@ async def test_wall_closes_when_instructor_is_removed(room, instructor, signed_i
 
 
 async def test_requests_do_not_wait_for_database_writes(choice_lesson):
-    _client, socket, _projection = await lesson_looked_at()
+    _client, socket, _projection = await open_lesson_page()
     written = threading.Event()
     writing = asyncio.create_task(sync_to_async(written.wait)())  # in the thread of all rows
 
@@ -109,7 +109,7 @@ async def test_requests_do_not_wait_for_database_writes(choice_lesson):
 
 async def test_reconnect_does_not_rewrite_saved_results(choice_lesson):
     """After a failover, a whole class connects at once."""
-    client, socket, _projection = await lesson_looked_at()
+    client, socket, _projection = await open_lesson_page()
     await socket.send_json_to({"do": "predict", "choice": "The pods move."})
     await socket.send_json_to({"do": "inject", "fault": "power_off", "machine": "worker-1"})
     while not (await receive_kind(socket, "frame")).get("verdict", {}).get("passed"):
@@ -140,7 +140,7 @@ def test_an_act_counts_as_saved_only_when_the_prediction_is_settled(choice_lesso
 
 
 async def test_verdict_is_sent_once_saved_and_blocks_nothing_else(choice_lesson):
-    _client, socket, projection = await lesson_looked_at()
+    _client, socket, projection = await open_lesson_page()
     begun, written = asyncio.Event(), asyncio.Event()
 
     async def slow_disk(verdict):
@@ -165,7 +165,7 @@ async def test_verdict_is_sent_once_saved_and_blocks_nothing_else(choice_lesson)
 
 
 async def test_pass_is_saved_again_after_database_error(choice_lesson):
-    _client, socket, projection = await lesson_looked_at()
+    _client, socket, projection = await open_lesson_page()
     sandbox = host.worker.sandboxes[UUID(projection["sandbox"])]
     await sync_to_async(refuse_rows)("courses_taskpass")
     try:
@@ -186,7 +186,7 @@ async def test_pass_is_saved_again_after_database_error(choice_lesson):
 
 
 async def test_lesson_socket_opens_own_sandbox_and_records_actions(choice_lesson):
-    _client, socket, projection = await lesson_looked_at()
+    _client, socket, projection = await open_lesson_page()
 
     await socket.send_json_to({"do": "predict", "choice": "The pods move."})
     await socket.send_json_to({"do": "inject", "fault": "power_off", "machine": "worker-1"})
@@ -214,7 +214,7 @@ async def test_lesson_socket_opens_own_sandbox_and_records_actions(choice_lesson
 
 
 async def test_a_prediction_after_the_act_is_refused_on_the_socket_and_by_the_form(choice_lesson):
-    client, socket, _projection = await lesson_looked_at()
+    client, socket, _projection = await open_lesson_page()
 
     await socket.send_json_to({"do": "inject", "fault": "power_off", "machine": "worker-1"})
     await receive_kind(socket, "frame")
@@ -232,7 +232,7 @@ async def test_a_prediction_after_the_act_is_refused_on_the_socket_and_by_the_fo
 
 @pytest.mark.parametrize("of", [None, "", "x" * 500, "part: metrics", "<b>", ["part:metrics"], {"a": 1}])
 async def test_invalid_viewed_target_is_refused(choice_lesson, of):
-    _client, socket, _projection = await lesson_looked_at()
+    _client, socket, _projection = await open_lesson_page()
 
     await socket.send_json_to({"do": "looked", "of": of})
 

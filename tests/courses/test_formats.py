@@ -21,10 +21,10 @@ def test_cluster_time_is_rounded_and_localised(language, sign):
 
 
 @pytest.mark.parametrize(
-    ("language", "said", "others"), [("en", "40.8 s", r"\d,\d s"), ("de", "40,8 s", r"\d\.\d s")]
+    ("language", "expected", "others"), [("en", "40.8 s", r"\d,\d s"), ("de", "40,8 s", r"\d\.\d s")]
 )
 def test_class_pages_localise_cluster_times(
-    room, join, signed_in, choice_lesson, language, said, others, german
+    room, join, signed_in, choice_lesson, language, expected, others, german
 ):
     amara = join(room, "Amara")
     session = ClassSession.objects.create(classroom=room)
@@ -39,8 +39,8 @@ def test_class_pages_localise_cluster_times(
 
     with translation.override(language):  # what a request speaks does not stay for the tests after it
         pages = {
-            address: client.get(address, headers={"accept-language": language}).content.decode()
-            for client, address in [
+            url: client.get(url, headers={"accept-language": language}).content.decode()
+            for client, url in [
                 (amara, "/join/"),
                 (signed_in, console),
                 (signed_in, f"{console}?learner={member.learner_id}"),
@@ -48,6 +48,6 @@ def test_class_pages_localise_cluster_times(
             ]
         }
 
-    for address, page in pages.items():
-        assert said in page, address
-        assert not re.search(others, page), address
+    for url, page in pages.items():
+        assert expected in page, url
+        assert not re.search(others, page), url

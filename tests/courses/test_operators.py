@@ -50,8 +50,8 @@ def test_a_process_shows_its_figures_and_classes_and_only_counts_people(operator
     assert {name: shown["one"][name] for name in figures} == figures
     assert shown["one"]["classes"] == [{"id": room.pk, "name": "Monday course", "members": 2}]
     assert shown["two"]["classes"] == [{"id": other_room.pk, "name": "Tuesday course", "members": 0}]
-    for address in ("/operators/", STATE):
-        assert not [word for word in ("secret", "Amara") if word in operator.get(address).text]
+    for url in ("/operators/", STATE):
+        assert not [word for word in ("secret", "Amara") if word in operator.get(url).text]
 
 
 def test_the_lease_decides_the_state(operator):

@@ -32,10 +32,10 @@ OTHERS = {"int": 1, "uuid": uuid4(), "slug": "a", "str": "a"}  # by how a gap is
 
 @pytest.mark.parametrize("page", PAGES)
 def test_page_responds_without_inline_script_or_style(page):
-    answer = Client().get(page)
-    text = answer.content.decode()
+    response = Client().get(page)
+    text = response.content.decode()
 
-    assert answer.status_code == 200
+    assert response.status_code == 200
     assert not re.search(r"<script(?![^>]*\ssrc=)", text)
     assert not re.search(r"<style|\sstyle=|\son[a-z]+=", text)
     assert not re.search(r"(src|href)=[\"']?(https?:)?//", text)
@@ -45,10 +45,10 @@ def test_page_responds_without_inline_script_or_style(page):
 def test_every_url_refuses_other_methods(pattern: URLPattern, signed_in):
     kinds = {name: kind or "str" for kind, name in re.findall(r"<(?:(\w+):)?(\w+)>", str(pattern.pattern))}
     gaps = {name: ARGUMENTS.get(name, OTHERS[kind]) for name, kind in kinds.items()}
-    address = reverse(f"courses:{pattern.name}", kwargs=gaps)
+    url = reverse(f"courses:{pattern.name}", kwargs=gaps)
 
-    assert signed_in.generic("TRACE", address).status_code == 405
-    assert signed_in.delete(address).status_code == 405
+    assert signed_in.generic("TRACE", url).status_code == 405
+    assert signed_in.delete(url).status_code == 405
 
 
 def finish(owner: str, lesson) -> None:
@@ -152,10 +152,10 @@ def test_an_answer_is_graded_by_the_server(choice_lesson):
         index for index, choice in enumerate(quiz.choices) if choice.misconception == "more-is-safer"
     )
 
-    answer = Client().post(
+    response = Client().post(
         "/lessons/first/one-choice/answer/why-odd/", {"choice": wrong}, headers={"HX-Request": "true"}
     )
-    text = answer.content.decode()
+    text = response.content.decode()
 
     assert text.lstrip().startswith("<section")
     assert "Not quite." in text
@@ -165,10 +165,10 @@ def test_an_answer_is_graded_by_the_server(choice_lesson):
 @pytest.mark.parametrize("choice", ["", "9", "-1", "x", "1e3"])
 def test_a_choice_that_is_not_offered_is_refused(choice):
     client = Client()
-    answer = client.post("/lessons/first/one-choice/answer/why-odd/", {"choice": choice}, follow=True)
+    response = client.post("/lessons/first/one-choice/answer/why-odd/", {"choice": choice}, follow=True)
 
-    assert answer.status_code == 200
-    assert "Choose one answer first." in answer.content.decode()
+    assert response.status_code == 200
+    assert "Choose one answer first." in response.content.decode()
 
 
 @pytest.mark.parametrize("number", ["", "-1", "481", "x"])
@@ -184,18 +184,18 @@ def test_reading_writes_no_progress():
 
 
 def test_an_unknown_lesson_says_what_to_do_next():
-    answer = Client().get("/lessons/first/nothing/")
+    response = Client().get("/lessons/first/nothing/")
 
-    assert answer.status_code == 404
-    assert "are kept" in answer.content.decode()
+    assert response.status_code == 404
+    assert "are kept" in response.content.decode()
 
 
 @pytest.mark.parametrize("card", ["", "-1", "10", "x", "1e3"])
 def test_invalid_card_is_refused(card):
     fields = {"question": "1", "card": card}
-    answer = Client().post("/lessons/first/one-choice/explain/", fields, follow=True)
+    response = Client().post("/lessons/first/one-choice/explain/", fields, follow=True)
 
-    assert answer.status_code == 200
+    assert response.status_code == 200
     assert not ChainAttempt.objects.exists()
 
 
@@ -244,9 +244,9 @@ def test_lesson_text_is_cached_per_language_and_warmed_up(part, number_lesson):
         pass
     made = fragments.get(of_english)
     fragments.set(of_english, "<p>What was kept.</p>")
-    address = f"/lessons/{number_lesson.module_slug}/{number_lesson.slug}/"
-    english = Client().get(address).content.decode()
-    german = Client(headers={"accept-language": "de"}).get(address).content.decode()
+    url = f"/lessons/{number_lesson.module_slug}/{number_lesson.slug}/"
+    english = Client().get(url).content.decode()
+    german = Client(headers={"accept-language": "de"}).get(url).content.decode()
 
     assert made.strip()
     assert "<p>What was kept.</p>" in english
@@ -256,13 +256,13 @@ def test_lesson_text_is_cached_per_language_and_warmed_up(part, number_lesson):
 @pytest.mark.usefixtures("german")
 @pytest.mark.parametrize("language", ["en", "de"])
 def test_empty_strip_is_cached_with_csrf_token_of_each_page(language):
-    address, tokens = "/lessons/first/one-choice/", set()
+    url, tokens = "/lessons/first/one-choice/", set()
     for _ in range(2):
         client = Client(headers={"accept-language": language})
-        page = client.get(address).content.decode()
+        page = client.get(url).content.decode()
         strip = page[page.index('<section class="strip"') : page.index('<footer class="lesson-end"')]
         sent = set(re.findall(r'name="csrfmiddlewaretoken" value="([^"]+)"', strip))
-        fresh = client.get(f"{address}strip/").content.decode()
+        fresh = client.get(f"{url}strip/").content.decode()
         its_own = re.findall(r'name="csrfmiddlewaretoken" value="([^"]+)"', fresh)
 
         assert len(sent) == 1 and len(its_own) == strip.count("csrfmiddlewaretoken") > 1
@@ -272,10 +272,10 @@ def test_empty_strip_is_cached_with_csrf_token_of_each_page(language):
 
 
 def test_strip_with_progress_is_not_cached():
-    address, client = "/lessons/first/one-choice/", Client()
-    before = client.get(address).content.decode()
+    url, client = "/lessons/first/one-choice/", Client()
+    before = client.get(url).content.decode()
 
-    client.post(f"{address}hint/")
+    client.post(f"{url}hint/")
 
     assert "Look at the timers." not in before
-    assert "Look at the timers." in client.get(address).content.decode()
+    assert "Look at the timers." in client.get(url).content.decode()

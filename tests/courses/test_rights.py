@@ -25,9 +25,9 @@ def test_a_learner_is_sent_to_sign_in_from_every_page_of_a_class(room, join):
     client = join(room, "Amara")
 
     for page in ["/teach/", "/teach/classes/new/", *pages_of(room, Learner.objects.get().pk)]:
-        answer = client.get(page)
-        assert answer.status_code == 302
-        assert answer["Location"].startswith("/sign-in/")
+        response = client.get(page)
+        assert response.status_code == 302
+        assert response["Location"].startswith("/sign-in/")
 
 
 def test_another_instructors_class_is_not_found(other_room, signed_in, join):
@@ -95,9 +95,9 @@ def test_signing_in_gives_a_new_session_key_and_keeps_the_browsers_owner(instruc
     client.get("/lessons/")
     key, owner = client.session.session_key, client.session["owner"]
 
-    answer = client.post("/sign-in/", {"username": "ines", "password": PASSWORD, "next": "//evil.example/"})
+    response = client.post("/sign-in/", {"username": "ines", "password": PASSWORD, "next": "//evil.example/"})
 
-    assert (answer.status_code, answer["Location"]) == (302, "/teach/")
+    assert (response.status_code, response["Location"]) == (302, "/teach/")
     assert client.session.session_key != key
     assert client.session["owner"] == owner
 
@@ -119,12 +119,12 @@ def test_when_all_password_slots_are_taken_the_next_is_asked_to_wait(instructor,
     while password_slots.acquire(blocking=False):
         pass
     try:
-        answer = Client().post("/sign-in/", {"username": "ines", "password": PASSWORD})
+        response = Client().post("/sign-in/", {"username": "ines", "password": PASSWORD})
     finally:
         for _slot in range(2):
             password_slots.release()
 
-    assert answer.status_code == 429
+    assert response.status_code == 429
 
 
 def test_signing_out_forgets_the_browser(signed_in):
@@ -134,9 +134,9 @@ def test_signing_out_forgets_the_browser(signed_in):
 
 
 def test_creator_teaches_new_class(signed_in, instructor):
-    answer = signed_in.post("/teach/classes/new/", {"name": "Wednesday  course"})
+    response = signed_in.post("/teach/classes/new/", {"name": "Wednesday  course"})
 
     created = Classroom.objects.get()
-    assert answer["Location"] == f"/teach/classes/{created.pk}/"
+    assert response["Location"] == f"/teach/classes/{created.pk}/"
     assert (created.name, list(created.instructors.all())) == ("Wednesday course", [instructor])
     assert set(created.join_code) <= set(ALPHABET)

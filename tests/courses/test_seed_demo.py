@@ -14,7 +14,7 @@ from courses.models import Classroom
 pytestmark = pytest.mark.django_db
 
 
-def seeded() -> dict[str, str]:
+def seed_demo() -> dict[str, str]:
     out = StringIO()
     call_command("seed_demo", stdout=out)
     return json.loads(out.getvalue())
@@ -23,7 +23,7 @@ def seeded() -> dict[str, str]:
 def test_the_same_class_and_password_are_printed_again(settings, tmp_path):
     settings.DATA_DIR = tmp_path
 
-    first, second = seeded(), seeded()
+    first, second = seed_demo(), seed_demo()
 
     assert first == second
     assert Classroom.objects.get().join_code_shown == first["join_code"]
@@ -33,16 +33,16 @@ def test_the_same_class_and_password_are_printed_again(settings, tmp_path):
 
 def test_deleted_password_file_is_not_recreated(settings, tmp_path):
     settings.DATA_DIR = tmp_path
-    seeded()
+    seed_demo()
     Path(tmp_path, "demo-instructor.txt").unlink()
 
-    assert seeded()["password"] is None
+    assert seed_demo()["password"] is None
 
 
 def test_an_instructor_that_was_switched_off_is_not_announced(settings, tmp_path):
     settings.DATA_DIR = tmp_path
-    seeded()
+    seed_demo()
     get_user_model().objects.update(is_active=False)
 
-    assert seeded()["instructor"] is None
+    assert seed_demo()["instructor"] is None
     assert not get_user_model().objects.get().is_active

@@ -18,7 +18,7 @@ pytestmark = pytest.mark.django_db
 BACKEND = "django.contrib.auth.backends.ModelBackend"
 
 
-def asks(client: Client, path: str, kind: str = "http"):
+def route_of(client: Client, path: str, kind: str = "http"):
     cookie = client.cookies.get(settings.SESSION_COOKIE_NAME)
     headers = [(b"cookie", f"{cookie.key}={cookie.coded_value}".encode())] if cookie else []
     return resolve_shard({"type": kind, "path": path, "headers": headers})
@@ -38,25 +38,25 @@ def joined(client: Client, instructor: User):
 def test_a_request_without_a_person_or_a_class_is_served_anywhere(client):
     nowhere = ("/", "/teach/classes/999/", "/ws/sandboxes/00000000-0000-0000-0000-000000000000/")
 
-    assert [asks(client, path).shard for path in nowhere] == [""] * 3
+    assert [route_of(client, path).shard for path in nowhere] == [""] * 3
 
 
 def test_learner_has_own_shard_until_joining_class(client, ines):
     client.get("/")
-    alone = asks(client, "/lessons/").shard
+    alone = route_of(client, "/lessons/").shard
 
     room, member = joined(client, ines)
 
-    assert (alone, asks(client, "/lessons/").shard) == (f"person/{member.learner_id}", f"class/{room.pk}")
+    assert (alone, route_of(client, "/lessons/").shard) == (f"person/{member.learner_id}", f"class/{room.pk}")
 
 
 def test_learner_of_two_classes_uses_shard_of_running_session(client, ines):
     (first, _), (second, _) = joined(client, ines), joined(client, ines)
-    before = asks(client, "/").shard
+    before = route_of(client, "/").shard
 
     sessions.begin(classroom=first)
 
-    assert (before, asks(client, "/").shard) == (f"class/{second.pk}", f"class/{first.pk}")
+    assert (before, route_of(client, "/").shard) == (f"class/{second.pk}", f"class/{first.pk}")
 
 
 def test_a_class_its_sandboxes_and_their_copies_have_one_shard(client, ines):
@@ -69,8 +69,8 @@ def test_a_class_its_sandboxes_and_their_copies_have_one_shard(client, ines):
     instructor = Client()
     instructor.force_login(ines, BACKEND)
 
-    assert {asks(instructor, path).shard for path in paths} == {f"class/{room.pk}"}
-    assert [asks(Client(), path).shard for path in paths[:2]] == ["", f"class/{room.pk}"]
+    assert {route_of(instructor, path).shard for path in paths} == {f"class/{room.pk}"}
+    assert [route_of(Client(), path).shard for path in paths[:2]] == ["", f"class/{room.pk}"]
 
 
 def test_a_session_ends_before_its_idle_class_is_released():
@@ -83,8 +83,8 @@ def test_route_changes_when_socket_loses_its_right(client, ines, change):
     watched = store.create(owner=member.learner_id, kind="own", name="Own", spec=ClusterSpec())
     client.force_login(ines, BACKEND)
     path = f"/ws/sandboxes/{watched.id}/"
-    before = asks(client, path, "websocket")
-    assert asks(client, path, "websocket") == before
+    before = route_of(client, path, "websocket")
+    assert route_of(client, path, "websocket") == before
 
     if change == "sign out":
         client.session.delete()
@@ -94,4 +94,4 @@ def test_route_changes_when_socket_loses_its_right(client, ines, change):
     else:
         room.instructors.clear()
 
-    assert asks(client, path, "websocket") != before
+    assert route_of(client, path, "websocket") != before

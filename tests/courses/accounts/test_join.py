@@ -16,28 +16,28 @@ from courses.models import Learner, Membership
 pytestmark = pytest.mark.django_db
 
 
-def tries(client: Client, code: str, **more) -> object:
+def try_code(client: Client, code: str, **more) -> object:
     if not client.cookies:
         client.get("/join/", **more)
     return client.post("/join/", {"code": code, "nickname": "Amara"}, **more)
 
 
-def words(answer) -> list[str]:
-    return [error for errors in answer.context["form"].errors.values() for error in errors]
+def visible_text(response) -> list[str]:
+    return [error for errors in response.context["form"].errors.values() for error in errors]
 
 
 @pytest.mark.parametrize("written", ["{0}-{1}", "{0}{1}", " {0} {1} "])
 def test_join_code_ignores_case_and_separators(room, written):
     code = written.format(room.join_code[:4], room.join_code[4:]).lower()
 
-    answer = tries(Client(), code)
+    response = try_code(Client(), code)
 
-    assert (answer.status_code, Membership.objects.get().nickname) == (302, "Amara")
+    assert (response.status_code, Membership.objects.get().nickname) == (302, "Amara")
 
 
 def test_join_page_shows_form_first_to_newcomers_and_class_to_members(room, other_room, join):
-    def order(client: Client, address: str = "/join/", **posted: str) -> list[str]:
-        page = (client.post(address, posted) if posted else client.get(address)).content.decode()
+    def order(client: Client, url: str = "/join/", **posted: str) -> list[str]:
+        page = (client.post(url, posted) if posted else client.get(url)).content.decode()
         marks = {"<h1>Join a class<": "join", ">Leave<": "class"}
         marks |= {'name="code"': "code", 'name="nickname"': "nickname"}
         return [marks[found] for found in re.findall("|".join(marks), page)]
@@ -58,7 +58,7 @@ def test_visiting_join_page_stores_nothing(room):
 
 
 def test_joining_redirects_to_class_lesson_or_lesson_list(room, choice_lesson):
-    to_all = tries(Client(), room.join_code).headers["location"]
+    to_all = try_code(Client(), room.join_code).headers["location"]
     pace.choose_lesson(classroom=room, lesson=choice_lesson)
     to_one = Client().post("/join/", {"code": room.join_code, "nickname": "Yaw"}).headers["location"]
 
@@ -70,7 +70,7 @@ def test_joining_keeps_earlier_progress(room, choice_lesson):
     client.get("/lessons/first/one-choice/")
     client.post("/lessons/first/one-choice/predict/", {"choice": "The pods move."})
 
-    tries(client, room.join_code)
+    try_code(client, room.join_code)
 
     assert Learner.objects.get().predictions.count() == 1
 
@@ -78,16 +78,16 @@ def test_joining_keeps_earlier_progress(room, choice_lesson):
 def test_wrong_closed_and_unknown_codes_get_same_response(room):
     classes.set_open(classroom=room, is_open=False)
 
-    answers = [tries(Client(), code) for code in (room.join_code, "ABCD-EFGH", "x")]
+    answers = [try_code(Client(), code) for code in (room.join_code, "ABCD-EFGH", "x")]
 
-    assert {answer.status_code for answer in answers} == {400}
-    assert len({tuple(words(answer)) for answer in answers}) == 1
+    assert {response.status_code for response in answers} == {400}
+    assert len({tuple(visible_text(response)) for response in answers}) == 1
 
 
 def test_ten_wrong_codes_get_retry_after(room):
     client = Client()
-    answers = [tries(client, "ABCD-EFGH").status_code for _number in range(JOIN_TRIES_MAX)]
-    refused = tries(client, room.join_code)
+    answers = [try_code(client, "ABCD-EFGH").status_code for _number in range(JOIN_TRIES_MAX)]
+    refused = try_code(client, room.join_code)
 
     assert answers == [400] * JOIN_TRIES_MAX
     assert refused.status_code == 429 and "try again in 10 minutes" in refused.content.decode()
@@ -96,16 +96,16 @@ def test_ten_wrong_codes_get_retry_after(room):
 
 
 def test_wrong_codes_leave_nothing_in_the_database(room):
-    assert tries(Client(), "ABCD-EFGH").status_code == 400
+    assert try_code(Client(), "ABCD-EFGH").status_code == 400
     assert not Session.objects.exists()
 
 
 def test_wrong_codes_of_one_browser_do_not_lock_out_its_class(room):
     guesser = Client()
     for _number in range(JOIN_TRIES_MAX + 1):
-        tries(guesser, "ABCD-EFGH")
+        try_code(guesser, "ABCD-EFGH")
 
-    assert tries(Client(), room.join_code).status_code == 302
+    assert try_code(Client(), room.join_code).status_code == 302
 
 
 @pytest.mark.parametrize(
@@ -119,21 +119,21 @@ def test_wrong_codes_of_one_browser_do_not_lock_out_its_class(room):
 def test_wrong_codes_are_limited_per_network(room, neighbours, stranger, monkeypatch):
     monkeypatch.setattr("courses.people.join_limits.JOIN_NETWORK_TRIES_MAX", 12)
     for number in range(12):
-        tries(Client(), "ABCD-EFGH", REMOTE_ADDR=neighbours[number % 2])
+        try_code(Client(), "ABCD-EFGH", REMOTE_ADDR=neighbours[number % 2])
 
-    assert tries(Client(), room.join_code, REMOTE_ADDR=neighbours[1]).status_code == 429
-    assert tries(Client(), room.join_code, REMOTE_ADDR=stranger).status_code == 302
+    assert try_code(Client(), room.join_code, REMOTE_ADDR=neighbours[1]).status_code == 429
+    assert try_code(Client(), room.join_code, REMOTE_ADDR=stranger).status_code == 302
 
 
 def test_wrong_codes_are_limited_across_networks(room, monkeypatch):
     monkeypatch.setattr("courses.people.join_limits.JOIN_FAILURES_PER_HOUR", 20)
     answers = [
-        tries(Client(), f"ABCD-EF{number:02d}", REMOTE_ADDR=f"10.0.{number}.1").status_code
+        try_code(Client(), f"ABCD-EF{number:02d}", REMOTE_ADDR=f"10.0.{number}.1").status_code
         for number in range(21)
     ]
 
     assert answers == [400] * 20 + [429]
-    assert tries(Client(), room.join_code, REMOTE_ADDR="10.1.1.1").status_code == 429
+    assert try_code(Client(), room.join_code, REMOTE_ADDR="10.1.1.1").status_code == 429
 
 
 def test_wrong_closed_and_unknown_codes_cost_the_same(room):
@@ -143,7 +143,7 @@ def test_wrong_closed_and_unknown_codes_cost_the_same(room):
         client = Client()
         client.get("/join/")
         with CaptureQueriesContext(connection) as asked:
-            tries(client, code)
+            try_code(client, code)
         costs.append([query["sql"].split()[0] for query in asked])
 
     assert costs[0] == costs[1] == costs[2]
@@ -161,7 +161,7 @@ def test_the_session_gets_a_new_key(room):
     client.get("/join/")
     before = client.session.session_key
 
-    tries(client, room.join_code)
+    try_code(client, room.join_code)
 
     assert client.session.session_key != before
 
@@ -170,17 +170,17 @@ def test_nickname_is_unique_in_class(room, other_room, join):
     join(room, "Amara")
     join(other_room, "amara")
 
-    answer = Client().post("/join/", {"code": room.join_code, "nickname": "AMARA"})
+    response = Client().post("/join/", {"code": room.join_code, "nickname": "AMARA"})
 
-    assert answer.status_code == 409
-    assert "choose another nickname" in words(answer)[0]
+    assert response.status_code == 409
+    assert "choose another nickname" in visible_text(response)[0]
 
 
 @pytest.mark.parametrize("nickname", ["", " ", "...", "a" * 25, "a\u202eb", "a\x00b", "\u200b"])
 def test_nicknames_that_cannot_be_read_are_refused(room, nickname):
-    answer = Client().post("/join/", {"code": room.join_code, "nickname": nickname})
+    response = Client().post("/join/", {"code": room.join_code, "nickname": nickname})
 
-    assert answer.status_code == 400
+    assert response.status_code == 400
     assert not Membership.objects.exists()
 
 
@@ -203,7 +203,7 @@ def test_leaving_keeps_the_progress(room, join):
 
 
 def test_a_long_form_is_refused_before_its_fields_are_read():
-    answer = Client().post("/join/", {"code": "x" * 64 * 1024, "nickname": "Amara"})
+    response = Client().post("/join/", {"code": "x" * 64 * 1024, "nickname": "Amara"})
 
-    assert answer.status_code == 400
-    assert b"xxx" not in answer.content
+    assert response.status_code == 400
+    assert b"xxx" not in response.content

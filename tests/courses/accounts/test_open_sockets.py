@@ -116,7 +116,7 @@ async def test_watching_ends_when_learner_leaves(room, signed_in, join, choice_l
 
 
 def asked_while_the_learner_leaves(*, user: User, owner: str) -> bool:
-    """Who may watch is answered just before the learner leaves the class."""
+    """Check the right to watch, and let the learner leave the class right afterwards."""
     may = rights.may_watch(user=user, owner=owner)
     for membership in Membership.objects.filter(learner=owner):
         classes.leave(owner=owner, classroom_id=membership.classroom_id)

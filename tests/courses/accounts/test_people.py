@@ -47,7 +47,7 @@ pytestmark = pytest.mark.django_db
 SPEC = {"control_planes": 1, "workers": 2}
 
 
-def told(*arguments: str) -> str:
+def run_command(*arguments: str) -> str:
     out = StringIO()
     call_command(*arguments, stdout=out)
     return out.getvalue()
@@ -66,7 +66,7 @@ def kim(db) -> User:
 
 
 def test_add_person_creates_account_and_password_link():
-    said = told(
+    output = run_command(
         "add_person",
         "nora",
         "--email",
@@ -75,7 +75,7 @@ def test_add_person_creates_account_and_password_link():
         "--address",
         "https://k.example/",
     )
-    link = re.search(r"https://k\.example(/password/new/\S+)", said)[1]
+    link = re.search(r"https://k\.example(/password/new/\S+)", output)[1]
     client = Client()
     page = client.get(link, follow=True)
 
@@ -92,29 +92,29 @@ def test_add_person_creates_account_and_password_link():
 
 
 def test_add_person_reuses_existing_account(kim):
-    said = told("add_person", "kim", "--instructor")
+    output = run_command("add_person", "kim", "--instructor")
 
-    assert "Account kim: can create classes." in said
+    assert "Account kim: can create classes." in output
     assert User.objects.get().email == "kim@school.example" and User.objects.get().check_password(PASSWORD)
 
 
 def test_add_person_ignores_case_of_name(kim):
-    assert "Account kim:" in told("add_person", "KIM")
+    assert "Account kim:" in run_command("add_person", "KIM")
     assert User.objects.count() == 1
 
 
 def test_password_link_uses_public_url(settings):
     settings.PUBLIC_ADDRESS = "https://school.example"
 
-    assert "at https://school.example/password/new/" in told("add_person", "nora")
+    assert "at https://school.example/password/new/" in run_command("add_person", "nora")
     with pytest.raises(CommandError, match="not a full address"):
-        told("add_person", "otto", "--address", "school.example")
+        run_command("add_person", "otto", "--address", "school.example")
     assert not User.objects.filter(username="otto").exists()
 
 
 def test_invalid_user_name_is_refused():
     with pytest.raises(CommandError):
-        told("add_person", "two words")
+        run_command("add_person", "two words")
 
 
 def test_learner_account_cannot_create_class(kim):
@@ -239,7 +239,7 @@ def test_deleting_class_deletes_simulated_learners(room, signed_in, join):
     assert [learner.nickname for learner in Learner.objects.all()] == ["Amara"]
 
 
-# The door
+# Joining
 
 
 def test_joining_closes_after_its_period(room, signed_in, join):
@@ -366,7 +366,7 @@ def test_browser_is_anonymous_after_sign_out(kim):
 
 
 def everything(room, join, choice_lesson) -> tuple[Client, Membership]:
-    """A learner of whom there is something of many kinds."""
+    """A learner with rows in many tables."""
     client = join(room, "Amara")
     owner = client.session["owner"]
     client.post("/lessons/first/one-choice/predict/", {"choice": "The pods move."})
@@ -391,21 +391,21 @@ def test_export_contains_all_related_rows(room, join, choice_lesson):
     SessionFrame.objects.create(session=session, at=timezone.now(), shown=wall)
     SessionFrame.objects.create(session=session, at=timezone.now(), shown=wall)
 
-    answer = client.get("/me/export/")
-    told = answer.json()
+    response = client.get("/me/export/")
+    run_command = response.json()
 
-    assert "attachment" in answer["Content-Disposition"]
-    assert told["lessons"]["predictions"][0]["choice"] == "The pods move."
-    assert told["classes"][0]["notes"][0]["text"] == "asks about leases"
-    assert "fault power_off machine=worker-1" in told["sandboxes"][0]["branches"][0]["tape"]
-    assert [each["name"] for each in told["moments"]] == ["A moment"]
-    assert [each["lesson"] for each in told["classes"][0]["on the wall"]] == ["0.1"], (
+    assert "attachment" in response["Content-Disposition"]
+    assert run_command["lessons"]["predictions"][0]["choice"] == "The pods move."
+    assert run_command["classes"][0]["notes"][0]["text"] == "asks about leases"
+    assert "fault power_off machine=worker-1" in run_command["sandboxes"][0]["branches"][0]["tape"]
+    assert [each["name"] for each in run_command["moments"]] == ["A moment"]
+    assert [each["lesson"] for each in run_command["classes"][0]["on the wall"]] == ["0.1"], (
         "once, for it did not change"
     )
     learner_tables = {
         str(model._meta.verbose_name_plural) for model, _name, _rows in related_rows(membership.learner)
     }
-    assert learner_tables - {"memberships"} == told["lessons"].keys()
+    assert learner_tables - {"memberships"} == run_command["lessons"].keys()
     assert len(list(related_rows(membership))) >= 8, (
         "hands, offers, answers, class_faults, helps, spotlights, notes, events"
     )

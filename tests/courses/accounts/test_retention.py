@@ -60,14 +60,14 @@ VALUES = {
 }
 
 
-def told(*options: str) -> str:
+def remove_old(*options: str) -> str:
     out = StringIO()
     call_command("remove_old", *options, stdout=out)
     return out.getvalue()
 
 
 def before(rule: str, minutes: int):
-    """An instant so many minutes before the one from which on that rule keeps things."""
+    """The time that lies `minutes` before the cut-off of that rule."""
     return timezone.now() - timedelta(days=site.KEPT_DAYS[rule], minutes=minutes)
 
 
@@ -76,7 +76,7 @@ def test_rules_and_retention_settings_match():
 
 
 def test_every_table_has_one_rule():
-    """Whoever adds one says in retention.py how long it is kept, or here that it holds nothing of anybody."""
+    """A new table needs a rule in retention.py, or an entry here if it holds no personal data."""
     ruled = [model for rule in RULES for model in rule.tables]
 
     assert len(ruled) == len(set(ruled))
@@ -84,7 +84,7 @@ def test_every_table_has_one_rule():
 
 
 def old_row(model: type[models.Model], made: dict[type[models.Model], models.Model]) -> models.Model:
-    """A row of long ago, made with all that it hangs on; no learner has an account."""
+    """Create an old row with all rows that it refers to. No learner has an account."""
     if model not in made:
         instants, values = {}, {}
         for field in model._meta.concrete_fields:
@@ -109,7 +109,7 @@ def test_each_rule_deletes_only_its_own_tables(settings):
             old_row(model, made)
 
     for place, rule in enumerate(RULES):
-        told("--only", rule.name)
+        remove_old("--only", rule.name)
 
         assert [model for model in rule.tables if model._default_manager.exists()] == [], rule.name
         others = [model for later in RULES[place + 1 :] for model in later.tables]
@@ -125,9 +125,9 @@ def test_unused_data_is_listed_and_deleted(settings, tmp_path):
     SandboxRecord.objects.filter(id=old.id).update(used=before("sandboxes", 1))
     SandboxRecord.objects.filter(id=new.id).update(used=before("sandboxes", -1))
 
-    tried = told("--dry-run")
+    tried = remove_old("--dry-run")
     assert SandboxRecord.objects.count() == 2
-    done = told()
+    done = remove_old()
 
     assert "would remove Old one" in tried and "removed Old one" in done
     assert "New one" not in done
@@ -143,7 +143,7 @@ def test_old_moments_are_deleted():
         )  # fmt: skip
         Moment.objects.filter(id=moment.id).update(created=before("moments", minutes))
 
-    assert "removed Mine at 0.0 s of a" in told("--only", "moments")
+    assert "removed Mine at 0.0 s of a" in remove_old("--only", "moments")
     assert [each.owner for each in Moment.objects.all()] == ["b"]
 
 
@@ -159,14 +159,14 @@ def test_old_class_data_is_deleted(room, choice_lesson):
         Membership.objects.filter(learner=owner).update(joined=before("memberships", 2))
         LessonProgress.objects.filter(learner=owner).update(progressed=before("memberships", minutes))
 
-    tried, done = told("--dry-run"), told()
+    tried, done = remove_old("--dry-run"), remove_old()
 
     assert tried.replace("would remove", "removed").replace("nothing was removed", "gone") == done
     assert LearnerAction.objects.get().learner_id == f"{1:032x}"
     assert ClassSession.objects.count() == 1
     assert Membership.objects.get().nickname == "L1"
     assert Learner.objects.count() == 2, "the dry run did not name who was in the class then"
-    told()
+    remove_old()
     assert Learner.objects.get().pk == f"{1:032x}", "who is in no class any more goes with the next run"
 
 
@@ -188,10 +188,10 @@ def test_old_events_of_active_class_are_listed_by_class(room, instructor):
     Hand.objects.update(raised=before("sessions", 1))
     Help.objects.update(made=before("sessions", 1))
 
-    said = told()
+    output = remove_old()
 
-    assert f"sessions: removed 2 hands of {room}" in said and f"removed 1 offer of {room}" in said
-    assert f"notes: removed 1 note of {room}" in said
+    assert f"sessions: removed 2 hands of {room}" in output and f"removed 1 offer of {room}" in output
+    assert f"notes: removed 1 note of {room}" in output
     assert not Hand.objects.exists() and Offer.objects.count() == Note.objects.count() == 1
     assert not SandboxRecord.objects.exists(), "nobody may open the copy any more"
 
@@ -204,7 +204,7 @@ def test_active_and_new_classes_are_kept(room, other_room, choice_lesson):
     Classroom.objects.update(created=before("classes", 1))
     Classroom.objects.create(name="New", join_code="NEW")
 
-    told("--only", "classes")
+    remove_old("--only", "classes")
 
     assert {each.name for each in Classroom.objects.all()} == {room.name, "New"}
 
@@ -221,7 +221,7 @@ def test_unused_accounts_are_deleted_unless_needed(settings, room, instructor):
     User.objects.update(date_joined=before("accounts", 1))
     User.objects.filter(username="signed_in").update(last_login=timezone.now())
 
-    told("--only", "accounts")
+    remove_old("--only", "accounts")
 
     assert {user.username for user in User.objects.all()} == {
         *("learns", "signed_in", "operator"),
@@ -236,7 +236,7 @@ def test_session_without_end_is_deleted(room, other_room):
         session = ClassSession.objects.create(classroom=where)
         ClassSession.objects.filter(pk=session.pk).update(begun=before("sessions", minutes))
 
-    told("--only", "sessions")
+    remove_old("--only", "sessions")
 
     assert ClassSession.objects.get().classroom == other_room
 
@@ -249,9 +249,9 @@ def test_old_sign_ins_and_expired_sessions_are_deleted():
             type(row).objects.filter(pk=row.pk).update(attempt_time=before("sign_ins", minutes))
         Session.objects.create(session_key=name, expire_date=timezone.now() - timedelta(minutes=minutes))
 
-    said = told("--only", "sign_ins")
+    output = remove_old("--only", "sign_ins")
 
-    assert "removed old from 203.0.113.9" in said and "1 sessions of browsers" in said
+    assert "removed old from 203.0.113.9" in output and "1 sessions of browsers" in output
     for model in (AccessAttempt, AccessLog):
         assert [row.username for row in model.objects.all()] == ["new"], model
     assert [row.session_key for row in Session.objects.all()] == ["new"]
@@ -262,7 +262,7 @@ def test_accounts_and_what_they_learned_stay(choice_lesson):
     Learner.objects.create(id="a" * 32, user=user)
     Learner.objects.update(created=before("learners", 10))
 
-    told()
+    remove_old()
 
     assert Learner.objects.count() == 1
 
@@ -274,7 +274,7 @@ def test_learner_with_recent_sandbox_is_kept():
         SandboxRecord.objects.filter(id=record.id).update(used=before(rule, 1))
     Learner.objects.update(created=before("learners", 1))
 
-    told("--only", "learners")
+    remove_old("--only", "learners")
 
     assert [learner.pk for learner in Learner.objects.all()] == ["b" * 32]
 
@@ -284,12 +284,12 @@ def test_zero_days_keeps_forever(settings):
     Learner.objects.create(id="a" * 32)
     Learner.objects.update(created=timezone.now() - timedelta(days=5000))
 
-    assert "learners: kept for ever" in told("--only", "learners")
+    assert "learners: kept for ever" in remove_old("--only", "learners")
     assert Learner.objects.exists()
 
 
 def test_idle_visitors_are_deleted(choice_lesson):
-    """Each of five looked at the lesson's cluster; all but the first did, or are, something that counts."""
+    """Five visitors opened the lesson's cluster. All but the first have a reason to be kept."""
     owners = ["looked", "acted", "member", "answered", "just now"]
     records = {
         owner: sandboxes.get_or_create_for_lesson(owner, choice_lesson.number, "x", {}) for owner in owners

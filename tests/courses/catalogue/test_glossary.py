@@ -14,7 +14,7 @@ LOG = Word("log", "A list.")
 FRONT = "---\ntitle: T\nminutes: 5\ncluster: small\ngoal: G\nsources: S\n---\n"
 
 
-def parsed(body: str, *terms: Word, everyday: tuple[Word, ...] = ()):
+def parse_lesson(body: str, *terms: Word, everyday: tuple[Word, ...] = ()):
     words = Glossary(terms, everyday)
     return lesson_file.parse(
         FRONT + body, path="lesson.md", number="0.1", slug="a", module_slug="m", glossary=words
@@ -22,7 +22,7 @@ def parsed(body: str, *terms: Word, everyday: tuple[Word, ...] = ()):
 
 
 def test_the_first_use_of_a_term_is_a_button_and_later_ones_are_not():
-    lesson = parsed("Two Pods and a pod.", POD)
+    lesson = parse_lesson("Two Pods and a pod.", POD)
 
     button = '<button type="button" class="gloss" popovertarget="word-pod">Pods</button>'
     assert f"Two {button} and a pod." in lesson.parts[0].html
@@ -30,7 +30,7 @@ def test_the_first_use_of_a_term_is_a_button_and_later_ones_are_not():
 
 
 def test_longest_term_is_marked_whole():
-    lesson = parsed("The node controller sees a node.", NODE, NODE_CONTROLLER)
+    lesson = parse_lesson("The node controller sees a node.", NODE, NODE_CONTROLLER)
 
     assert ">node controller</button> sees a <button" in lesson.parts[0].html
     assert lesson.words == (NODE, NODE_CONTROLLER)
@@ -38,12 +38,12 @@ def test_longest_term_is_marked_whole():
 
 @pytest.mark.parametrize("body", ["## A pod", "`pod`", "[pod](shape:pods/shop/web)", "a pod-like thing"])
 def test_headings_code_links_and_other_words_are_left_alone(body):
-    assert parsed(body, POD).words == ()
+    assert parse_lesson(body, POD).words == ()
 
 
 def test_an_everyday_word_is_a_term_only_in_bold():
-    assert parsed("Keep a log.", everyday=(LOG,)).words == ()
-    assert parsed("It is a **log**.", everyday=(LOG,)).words == (LOG,)
+    assert parse_lesson("Keep a log.", everyday=(LOG,)).words == ()
+    assert parse_lesson("It is a **log**.", everyday=(LOG,)).words == (LOG,)
 
 
 def test_a_glossary_without_its_sections_is_refused(tmp_path):

@@ -14,17 +14,17 @@ pytestmark = pytest.mark.django_db
 LESSON, MODULE = "/lessons/first/one-choice/handout/", "/handouts/first/"
 
 
-@pytest.mark.parametrize("address", [LESSON, MODULE])
-def test_a_learner_gets_the_handout_after_the_lesson(address, room, join, choice_lesson):
+@pytest.mark.parametrize("url", [LESSON, MODULE])
+def test_a_learner_gets_the_handout_after_the_lesson(url, room, join, choice_lesson):
     learner = join(room, "Amara")
-    before = learner.get(address).content.decode()
+    before = learner.get(url).content.decode()
     LessonProgress.objects.create(
         learner_id=learner.session["owner"],
         lesson=choice_lesson.number,
         step=Step.DONE,
         progressed=timezone.now(),
     )
-    after = learner.get(address).content.decode()
+    after = learner.get(url).content.decode()
 
     assert "when you have finished the lesson" in before and choice_lesson.task.parts[0].say not in before
     assert choice_lesson.task.parts[0].say in after

@@ -11,14 +11,14 @@ from courses.catalogue import CONTENT
 FILE = CONTENT / "kubernetes-architecture/00-the-loop/05-the-container-that-keeps-stopping.md"
 
 
-def said(*arguments: str) -> str:
+def run_lesson_command(*arguments: str) -> str:
     out = StringIO()
     call_command("lesson", *arguments, stdout=out, no_color=True)
     return out.getvalue()
 
 
 def test_check_plays_the_lesson():
-    text = said("check", str(FILE))
+    text = run_lesson_command("check", str(FILE))
 
     assert "Five starts, four stops" in text
     assert "The cards, in order:\n   30.000  You typed: kubectl create deployment greeter" in text
@@ -33,7 +33,7 @@ def test_check_reports_unsolvable_task(tmp_path):
     path.write_text(text, encoding="utf-8")
 
     with pytest.raises(CommandError, match="5 problems found"):
-        said("check", str(path))
+        run_lesson_command("check", str(path))
 
 
 def test_check_names_the_line_of_a_mistake(tmp_path):
@@ -42,17 +42,17 @@ def test_check_names_the_line_of_a_mistake(tmp_path):
     path.write_text("no front matter", encoding="utf-8")
 
     with pytest.raises(CommandError, match=r"01-lesson\.md:1: a lesson must begin with front matter"):
-        said("check", str(path))
+        run_lesson_command("check", str(path))
 
 
 @pytest.mark.parametrize("action", ["check", "preview"])
 def test_a_file_that_is_no_lesson_is_refused(action, tmp_path):
     with pytest.raises(CommandError, match=r"a lesson must be a file NN-slug\.md in a folder NN-module"):
-        said(action, str(tmp_path / "notes.md"))
+        run_lesson_command(action, str(tmp_path / "notes.md"))
 
 
 def test_names_lists_what_a_lesson_can_use():
-    assert "pods_ready(workload, count): The Deployment asks for" in said("names")
+    assert "pods_ready(workload, count): The Deployment asks for" in run_lesson_command("names")
 
 
 def test_chain_saves_the_causes_for_the_handout(tmp_path):
@@ -61,5 +61,5 @@ def test_chain_saves_the_causes_for_the_handout(tmp_path):
     copytree(CONTENT / "clusters", tmp_path / "clusters")
     path.write_text(FILE.read_text(encoding="utf-8"), encoding="utf-8")
 
-    assert "0.5: 5 steps" in said("chain", str(path))
+    assert "0.5: 5 steps" in run_lesson_command("chain", str(path))
     assert "0:39 The kubelet doubled the pause to 40 s" in (tmp_path / "course/chains.yaml").read_text()

@@ -31,7 +31,7 @@ def explain(links: str = "[fault, repair, pod_created, pod_bound]", wrong: str =
     return f"```explain\n{keys}\n```"
 
 
-def parsed(body: str, front: str = FRONT):
+def parse_lesson(body: str, front: str = FRONT):
     return lesson_file.parse(front + body, path="lesson.md", number="0.1", slug="a", module_slug="m")
 
 
@@ -61,20 +61,20 @@ def test_one_choice_is_right_and_wrong_ones_name_misconceptions():
 
 
 def test_shape_link_highlights_shape():
-    html = parsed("See the [kubelet](shape:components/worker-2/kubelet).").parts[0].html
+    html = parse_lesson("See the [kubelet](shape:components/worker-2/kubelet).").parts[0].html
 
     assert '<a class="shape" href="#stage" data-shape="components/worker-2/kubelet">kubelet</a>' in html
 
 
 def test_html_in_prose_is_escaped():
-    html = parsed("<script>alert(1)</script>").parts[0].html
+    html = parse_lesson("<script>alert(1)</script>").parts[0].html
 
     assert "<script>" not in html
     assert "&lt;script&gt;" in html
 
 
 def test_code_is_coloured_by_classes_and_scrolled_with_the_keyboard():
-    html = parsed("```python\ndef f(): pass\n```").parts[0].html
+    html = parse_lesson("```python\ndef f(): pass\n```").parts[0].html
 
     assert html.startswith('<pre tabindex="0"><code>')
     assert 'class="k"' in html
@@ -82,7 +82,7 @@ def test_code_is_coloured_by_classes_and_scrolled_with_the_keyboard():
 
 
 @pytest.mark.parametrize(
-    "address",
+    "url",
     [
         "javascript:alert(1)",
         "http://a.example",
@@ -92,15 +92,17 @@ def test_code_is_coloured_by_classes_and_scrolled_with_the_keyboard():
         "JaVaScRiPt:1",
     ],
 )
-def test_other_links_are_refused_with_their_line(address):
+def test_other_links_are_refused_with_their_line(url):
     with pytest.raises(LessonError) as caught:
-        parsed(f"First.\n\nThe [word](<{address}>) here.")
+        parse_lesson(f"First.\n\nThe [word](<{url}>) here.")
 
     assert caught.value.line == 10
 
 
 def test_a_safe_link_stays():
-    assert 'href="https://kubernetes.io/docs/"' in parsed("[k](https://kubernetes.io/docs/)").parts[0].html
+    assert (
+        'href="https://kubernetes.io/docs/"' in parse_lesson("[k](https://kubernetes.io/docs/)").parts[0].html
+    )
 
 
 @pytest.mark.parametrize(
@@ -157,7 +159,7 @@ def test_a_safe_link_stays():
 )
 def test_invalid_fence_is_reported_with_its_line(body, line, message):
     with pytest.raises(LessonError, match=message) as caught:
-        parsed(body)
+        parse_lesson(body)
 
     assert caught.value.line == line
 
@@ -175,7 +177,7 @@ def test_invalid_fence_is_reported_with_its_line(body, line, message):
 )
 def test_front_matter_is_checked(front, message):
     with pytest.raises(LessonError, match=message):
-        parsed("", front)
+        parse_lesson("", front)
 
 
 def test_number_scale_does_not_reveal_answer():
@@ -189,7 +191,9 @@ def test_speaks_links_first_use_of_word():
     front = FRONT.replace("sources: S", "sources: S\nspeaks: {kubelet: components/worker-1/kubelet}")
 
     html = (
-        parsed("## A kubelet\n\nThe **old** kubelet and `kubelet` and another kubelet.", front).parts[0].html
+        parse_lesson("## A kubelet\n\nThe **old** kubelet and `kubelet` and another kubelet.", front)
+        .parts[0]
+        .html
     )
 
     assert html.count("data-shape") == 1
@@ -202,7 +206,7 @@ def test_speaks_links_first_use_of_word():
 def test_a_shape_that_the_prose_links_itself_is_not_linked_twice():
     front = FRONT.replace("sources: S", "sources: S\nspeaks: {agent: components/worker-1/kubelet}")
 
-    html = parsed("The agent. The [kubelet](shape:components/worker-1/kubelet).", front).parts[0].html
+    html = parse_lesson("The agent. The [kubelet](shape:components/worker-1/kubelet).", front).parts[0].html
 
     assert html.count("data-shape") == 1
     assert ">kubelet</a>" in html

@@ -17,16 +17,16 @@ pytestmark = pytest.mark.django_db(transaction=True)
 
 
 @pytest.fixture
-def readings():
+def reads():
     """The classes that were read, in order."""
     return []
 
 
 @pytest.fixture
-def shared(readings):
+def shared(reads):
     def read(class_id: int) -> int:
-        readings.append(class_id)
-        return len(readings)
+        reads.append(class_id)
+        return len(reads)
 
     return ClassCache(read, learners_group_of, seconds=60)
 
@@ -64,12 +64,12 @@ def test_unrelated_notices_keep_entry(shared):
     assert shared.of(1, latest_number()) == 1
 
 
-def test_entry_expires_without_notice(readings):
-    shared = ClassCache(readings.append, learners_group_of, seconds=0)
+def test_entry_expires_without_notice(reads):
+    shared = ClassCache(reads.append, learners_group_of, seconds=0)
     shared.of(1)
     shared.of(1)
 
-    assert readings == [1, 1]
+    assert reads == [1, 1]
 
 
 def test_each_language_has_own_entry(shared):

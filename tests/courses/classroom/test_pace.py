@@ -160,34 +160,34 @@ def record_of_owner(owner: str) -> SandboxRecord:
 
 
 def test_gathering_needs_lesson(room, signed_in):
-    answer = signed_in.post(f"/teach/classes/{room.pk}/pace/", {"pace": "gathered"}, follow=True)
+    response = signed_in.post(f"/teach/classes/{room.pk}/pace/", {"pace": "gathered"}, follow=True)
 
     room.refresh_from_db()
     assert room.pace == Pace.FREE
-    assert "Choose the lesson of the class first" in answer.content.decode()
+    assert "Choose the lesson of the class first" in response.content.decode()
 
 
 def test_console_sets_pace_and_clock(room, signed_in, choice_lesson):
     pace.choose_lesson(classroom=room, lesson=choice_lesson)
-    address = f"/teach/classes/{room.pk}"
+    url = f"/teach/classes/{room.pk}"
 
-    signed_in.post(f"{address}/pace/", {"pace": "locked"})
-    signed_in.post(f"{address}/clock/", {"is_paused": "on"})
+    signed_in.post(f"{url}/pace/", {"pace": "locked"})
+    signed_in.post(f"{url}/clock/", {"is_paused": "on"})
 
     room.refresh_from_db()
     assert (room.pace, room.is_paused) == (Pace.LOCKED, True)
-    assert "Resume" in signed_in.get(f"{address}/").content.decode()
-    signed_in.post(f"{address}/clock/")
+    assert "Resume" in signed_in.get(f"{url}/").content.decode()
+    signed_in.post(f"{url}/clock/")
     room.refresh_from_db()
     assert not room.is_paused
 
 
-@pytest.mark.parametrize("door", ["pace", "clock"])
-def test_only_instructors_set_pace_and_clock(door, room, join, other_instructor, client):
+@pytest.mark.parametrize("control", ["pace", "clock"])
+def test_only_instructors_set_pace_and_clock(control, room, join, other_instructor, client):
     client.force_login(other_instructor, backend="django.contrib.auth.backends.ModelBackend")
 
-    assert client.post(f"/teach/classes/{room.pk}/{door}/", {"pace": "free"}).status_code == 404
-    assert join(room, "Amara").post(f"/teach/classes/{room.pk}/{door}/").status_code == 302
+    assert client.post(f"/teach/classes/{room.pk}/{control}/", {"pace": "free"}).status_code == 404
+    assert join(room, "Amara").post(f"/teach/classes/{room.pk}/{control}/").status_code == 302
 
 
 def test_deleting_class_releases_clocks(room, join, choice_lesson):
@@ -277,8 +277,8 @@ def test_merged_cluster_is_released_on_sign_in(room, instructor, choice_lesson):
 
 
 async def held_in_lesson(room, join, lesson):
-    """Amara in the class's lesson, whose clock the instructor has stopped: her page's clock, and its line
-    to the class."""
+    """Amara in the class's lesson, whose clock the instructor has stopped: her page's clock, and its class
+    bar."""
     await sync_to_async(at)(room, lesson)
     await sync_to_async(pace.set_clock)(classroom=room, is_paused=True)
     await sync_to_async(pace.set_pace)(classroom=room, pace=Pace.LOCKED)
@@ -305,10 +305,10 @@ async def test_learners_get_their_clocks_back_when_their_instructor_is_gone(room
     amara, clock = await held_in_lesson(room, join, choice_lesson)
     presence.last_seen[room.pk] = float("-inf")
 
-    line = await open_socket("/ws/class/", amara)
+    class_bar = await open_socket("/ws/class/", amara)
 
     await clock.comes_to(held=False, paused=False)
-    await line.disconnect()
+    await class_bar.disconnect()
     await clock.socket.disconnect()
 
 
@@ -334,11 +334,11 @@ async def test_a_lock_from_before_a_restart_ends_unless_an_instructor_returns(
     soon = room.is_paused
 
     monkeypatch.setattr(presence, "started", float("-inf"))
-    line = await open_socket("/ws/class/", amara)
+    class_bar = await open_socket("/ws/class/", amara)
 
     assert soon
     await clock.comes_to(held=False, paused=False)
-    await line.disconnect()
+    await class_bar.disconnect()
     await clock.socket.disconnect()
 
 

@@ -53,10 +53,10 @@ def test_assigning_again_changes_due_date(room, signed_in):
     ids=["past", "far away", "no date", "no month"],  # all processes must name the tests alike
 )
 def test_invalid_due_date_is_refused(room, signed_in, due):
-    answer = assign(signed_in, room, "0.1", due)
+    response = assign(signed_in, room, "0.1", due)
 
-    assert answer.status_code == 400
-    assert 'class="error"' in answer.content.decode()
+    assert response.status_code == 400
+    assert 'class="error"' in response.content.decode()
     assert not Assignment.objects.exists()
 
 
@@ -88,19 +88,19 @@ def test_assignment_state_is_described(room, choice_lesson):
     classes.join(owner=owner, code=room.join_code, nickname="Amara")
     row = Assignment.objects.create(classroom=room, lesson=choice_lesson.number)
 
-    def said() -> str:
+    def message() -> str:
         [asked] = assignments.assigned_lessons(owner)
         return asked.message
 
-    assert said() == "no due date"
+    assert message() == "no due date"
     row.due = timezone.now() - timedelta(hours=3, minutes=1)
     row.save()
-    assert said() == "was due 3 h 1 min ago; it still counts in full"
+    assert message() == "was due 3 h 1 min ago; it still counts in full"
     progress.open_lesson(owner=owner, lesson=choice_lesson)
     LessonProgress.objects.update(finished=row.due + timedelta(minutes=7))
-    assert said() == "done 7 min after it was due; it counts in full"
+    assert message() == "done 7 min after it was due; it counts in full"
     LessonProgress.objects.update(finished=row.due - timedelta(minutes=7))
-    assert said() == "done"
+    assert message() == "done"
 
 
 @pytest.mark.parametrize(("month", "zone"), [(1, "CET"), (7, "CEST")])

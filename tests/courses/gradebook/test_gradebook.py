@@ -29,7 +29,7 @@ def amara(room):
     return classes.join(owner=AMARA, code=room.join_code, nickname="=Amara()")
 
 
-def does_all(lesson) -> None:
+def complete_lesson(lesson) -> None:
     """Amara predicts, passes at 42.5 s, and answers wrongly once before rightly."""
     progress.commit_prediction(owner=AMARA, lesson=lesson, choice="The pods move.")
     Prediction.objects.update(
@@ -59,7 +59,7 @@ def does_all(lesson) -> None:
 
 
 def test_a_cell_has_marks_time_and_attempts(room, amara, choice_lesson):
-    does_all(choice_lesson)
+    complete_lesson(choice_lesson)
     progress.add_active_seconds(owner=AMARA, lesson=choice_lesson, seconds=1_440)
 
     book = gradebook_of(room)
@@ -73,23 +73,26 @@ def test_a_cell_has_marks_time_and_attempts(room, amara, choice_lesson):
 
 
 def test_every_cell_has_evidence(room, amara, choice_lesson):
-    does_all(choice_lesson)
+    complete_lesson(choice_lesson)
     book = gradebook_of(room)
 
-    said = {part.kind: part for part in parts_of(AMARA, book.columns[0], book.records)}
+    evidence = {part.kind: part for part in parts_of(AMARA, book.columns[0], book.records)}
 
-    assert "“What happens to the pods?” Predicted: The pods move." in said["predicted"].message
-    assert "History: worker-1 lost its power. It was: New pods replace them." in said["predicted"].message
-    assert "The task “cut-it” was completed, according to the history" in said["checked"].message
-    assert "Seen in sandbox 12345678, branch B, at 42.5 s of cluster time." in said["checked"].message
-    assert "Answered correctly on try 2: Four survive no more losses than three." in said["explained"].message
-    assert [fact.at for fact in said["checked"].facts] == [None, 42_500_000]
-    assert said["mastered"].is_earned is False and said["mastered"].message == "Not started."
+    assert "“What happens to the pods?” Predicted: The pods move." in evidence["predicted"].message
+    assert "History: worker-1 lost its power. It was: New pods replace them." in evidence["predicted"].message
+    assert "The task “cut-it” was completed, according to the history" in evidence["checked"].message
+    assert "Seen in sandbox 12345678, branch B, at 42.5 s of cluster time." in evidence["checked"].message
+    assert (
+        "Answered correctly on try 2: Four survive no more losses than three."
+        in evidence["explained"].message
+    )
+    assert [fact.at for fact in evidence["checked"].facts] == [None, 42_500_000]
+    assert evidence["mastered"].is_earned is False and evidence["mastered"].message == "Not started."
 
 
 def test_evidence_mentions_instructor_commands(room, amara, choice_lesson):
     record = get_or_create_for_lesson(AMARA, choice_lesson.number, "x", ClusterSpec().plain())
-    does_all(choice_lesson)
+    complete_lesson(choice_lesson)
     TaskPass.objects.update(sandbox=str(record.id))
     branch = BranchRecord.objects.create(sandbox=record, attempt=2, letter="B")
     lines = ("instructor kubectl get pods", "instructor fault power_off machine=worker-1")
@@ -115,27 +118,27 @@ def test_evidence_mentions_class_fault_before_prediction(room, amara, choice_les
     FaultOutcome.objects.create(
         fault=class_fault, membership=member, sandbox=SANDBOX, state=FaultOutcome.DONE
     )
-    does_all(choice_lesson)
+    complete_lesson(choice_lesson)
     book = gradebook_of(room)
 
-    said = {part.kind: part for part in parts_of(AMARA, book.columns[0], book.records)}
+    evidence = {part.kind: part for part in parts_of(AMARA, book.columns[0], book.records)}
 
-    assert "Submitted after a fault for the whole class" in said["predicted"].message
+    assert "Submitted after a fault for the whole class" in evidence["predicted"].message
 
 
 def test_evidence_mentions_missing_work(room, amara, choice_lesson):
     progress.record_act(owner=AMARA, lesson=choice_lesson)
     book = gradebook_of(room)
 
-    said = {part.kind: part.message for part in parts_of(AMARA, book.columns[0], book.records)}
+    evidence = {part.kind: part.message for part in parts_of(AMARA, book.columns[0], book.records)}
 
-    assert said["predicted"] == "Closed: the cluster was changed before a prediction was submitted."
-    assert said["checked"].startswith("The task “cut-it” has not been completed")
-    assert said["explained"] == "“Why three members and not four?” Not answered yet."
+    assert evidence["predicted"] == "Closed: the cluster was changed before a prediction was submitted."
+    assert evidence["checked"].startswith("The task “cut-it” has not been completed")
+    assert evidence["explained"] == "“Why three members and not four?” Not answered yet."
 
 
 def test_late_work_is_flagged_and_earns_same_marks(room, amara, instructor, choice_lesson):
-    does_all(choice_lesson)
+    complete_lesson(choice_lesson)
     Assignment.objects.create(
         classroom=room,
         lesson=choice_lesson.number,
@@ -183,11 +186,11 @@ def test_the_learners_of_a_rehearsal_have_a_gradebook_of_their_own(room, amara, 
 
 
 def test_the_page_shows_the_chosen_cell(room, amara, signed_in, choice_lesson):
-    does_all(choice_lesson)
-    address = f"/teach/classes/{room.pk}/gradebook/?learner={AMARA}&lesson={choice_lesson.number}"
+    complete_lesson(choice_lesson)
+    url = f"/teach/classes/{room.pk}/gradebook/?learner={AMARA}&lesson={choice_lesson.number}"
 
-    page = signed_in.get(address).content.decode()
-    part = signed_in.get(address, headers={"HX-Request": "true"}).content.decode()
+    page = signed_in.get(url).content.decode()
+    part = signed_in.get(url, headers={"HX-Request": "true"}).content.decode()
 
     assert "at 42.5 s of cluster time" in page and "<html" in page
     assert "at 42.5 s of cluster time" in part and "<html" not in part
@@ -195,13 +198,13 @@ def test_the_page_shows_the_chosen_cell(room, amara, signed_in, choice_lesson):
 
 
 def test_csv_has_a_row_a_learner_and_lesson_and_no_formula(room, amara, signed_in, choice_lesson):
-    does_all(choice_lesson)
+    complete_lesson(choice_lesson)
 
-    answer = signed_in.get(f"/teach/classes/{room.pk}/gradebook.csv")
+    response = signed_in.get(f"/teach/classes/{room.pk}/gradebook.csv")
 
-    assert answer["Content-Type"] == "text/csv; charset=utf-8"
-    assert answer["Content-Disposition"].startswith('attachment; filename="gradebook-monday-course-')
-    headings, row = list(csv.reader(StringIO(answer.content.decode("utf-8-sig"), newline="")))
+    assert response["Content-Type"] == "text/csv; charset=utf-8"
+    assert response["Content-Disposition"].startswith('attachment; filename="gradebook-monday-course-')
+    headings, row = list(csv.reader(StringIO(response.content.decode("utf-8-sig"), newline="")))
     found = dict(zip(headings, row, strict=True))
     assert found["Learner"] == "'=Amara()"
     assert found["Lesson"] == "0.1 One choice"
@@ -210,11 +213,11 @@ def test_csv_has_a_row_a_learner_and_lesson_and_no_formula(room, amara, signed_i
 
 
 def test_xlsx_has_same_rows_with_text_cells(room, amara, signed_in, choice_lesson):
-    does_all(choice_lesson)
+    complete_lesson(choice_lesson)
 
-    answer = signed_in.get(f"/teach/classes/{room.pk}/gradebook.xlsx")
+    response = signed_in.get(f"/teach/classes/{room.pk}/gradebook.xlsx")
 
-    summary, details = load_workbook(BytesIO(answer.content)).worksheets
+    summary, details = load_workbook(BytesIO(response.content)).worksheets
     assert [cell.value for cell in summary[2]] == ["'=Amara()", 3, False, 3, 3, 0]
     assert details["A2"].data_type == "s"
     assert "at 42.5 s of cluster time" in details["O2"].value

@@ -10,15 +10,15 @@ from courses.gradebook import assignments
 pytestmark = pytest.mark.django_db
 
 
-def address(room, plan: str = "an-hour/") -> str:
+def plan_url(room, plan: str = "an-hour/") -> str:
     return f"/teach/classes/{room.pk}/plans/{plan}"
 
 
 def test_the_class_page_leads_to_a_plan_with_its_times(room, signed_in):
-    text = signed_in.get(address(room)).content.decode()
+    text = signed_in.get(plan_url(room)).content.decode()
 
-    assert f'href="{address(room, "")}"' in signed_in.get(f"/teach/classes/{room.pk}/").content.decode()
-    assert f'href="{address(room)}"' in signed_in.get(address(room, "")).content.decode()
+    assert f'href="{plan_url(room, "")}"' in signed_in.get(f"/teach/classes/{room.pk}/").content.decode()
+    assert f'href="{plan_url(room)}"' in signed_in.get(plan_url(room, "")).content.decode()
     assert all(f"<b>{clock}</b>" in text for clock in ("0:00", "0:05", "0:35"))
     assert "Why is it dark?" in text and "Leave it dark." in text
 
@@ -27,13 +27,13 @@ def test_a_plan_assigns_its_lessons_and_keeps_the_dates_of_others(room, signed_i
     due = timezone.now() + timedelta(days=2)
     assignments.assign(classroom=room, lesson=choice_lesson, due=due, by=instructor)
 
-    text = signed_in.post(address(room), follow=True).content.decode()
+    text = signed_in.post(plan_url(room), follow=True).content.decode()
 
     assert "1 lesson was assigned." in text
     assert dict(room.assignments.values_list("lesson", "due")) == {"0.1": due, "1.1": None}
-    assert "already" in signed_in.post(address(room), follow=True).content.decode()
+    assert "already" in signed_in.post(plan_url(room), follow=True).content.decode()
 
 
 def test_an_unknown_plan_is_not_found(room, signed_in):
-    assert signed_in.get(address(room, "a-year/")).status_code == 404
-    assert signed_in.post(address(room, "a-year/")).status_code == 404
+    assert signed_in.get(plan_url(room, "a-year/")).status_code == 404
+    assert signed_in.post(plan_url(room, "a-year/")).status_code == 404

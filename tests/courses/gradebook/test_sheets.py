@@ -72,9 +72,9 @@ def test_a_nickname_that_looks_like_a_number_stays_a_text(nickname):
 
 
 def test_harmless_text_is_unchanged():
-    said = "He said “a, b”; 5 - 3 is 2.\nÄrger & <b>"
+    text = "He said “a, b”; 5 - 3 is 2.\nÄrger & <b>"
 
-    assert read_back([[said, 2.5], ["Zoë", True], ["", None]]) == [
+    assert read_back([[text, 2.5], ["Zoë", True], ["", None]]) == [
         ["He said “a, b”; 5 - 3 is 2. Ärger & <b>", "2.5"],
         ["Zoë", "yes"],
         ["", ""],

@@ -78,17 +78,17 @@ def test_consecutive_equal_actions_are_combined(amara):
     ]
 
 
-async def noted() -> list[tuple[str, str]]:
-    """The actions that are kept, once those that wait are written."""
+async def saved_actions() -> list[tuple[str, str]]:
+    """The saved actions, after the queue has been written."""
     assert activity.QUEUE.task is not None
     await activity.QUEUE.task
     return [(action.kind, action.of) async for action in LearnerAction.objects.order_by("id")]
 
 
-async def looked_at(address: str, client: Client) -> tuple[WebsocketCommunicator, str]:
-    """The socket that the page at `address` names, with its projection shown, and the address of the full
+async def open_page(url: str, client: Client) -> tuple[WebsocketCommunicator, str]:
+    """The socket that the page at `url` names, with its projection shown, and the URL of the full
     sandbox."""
-    page = await sync_to_async(client.get)(address, follow=True)
+    page = await sync_to_async(client.get)(url, follow=True)
     socket = await open_socket(re.search(r'data-socket="([^"]+)"', page.content.decode())[1], client)
     await socket.send_json_to({"do": "hello", "since": None})
     return socket, f"/sandboxes/{(await receive_kind(socket, 'projection'))['sandbox']}/"
@@ -96,20 +96,23 @@ async def looked_at(address: str, client: Client) -> tuple[WebsocketCommunicator
 
 @pytest.mark.django_db(transaction=True)
 async def test_lesson_socket_records_each_action_once(choice_lesson):
-    socket, _full = await looked_at("/lessons/first/one-choice/", Client())
+    socket, _full = await open_page("/lessons/first/one-choice/", Client())
     await socket.send_json_to({"do": "inject", "fault": "power_off", "machine": "worker-1"})
     for _again in range(2):  # a page asks again by itself
         await socket.send_json_to({"do": "why", "of": "machines/worker-1"})
         await receive_kind(socket, "because")
 
-    assert await noted() == [("act", "fault power_off machine=worker-1"), ("why", "machines/worker-1")]
+    assert await saved_actions() == [
+        ("act", "fault power_off machine=worker-1"),
+        ("why", "machines/worker-1"),
+    ]
     assert (await LessonProgress.objects.aget()).need == {}
     await socket.disconnect()
 
 
 @pytest.mark.django_db(transaction=True)
 async def test_automatic_requests_are_not_recorded(choice_lesson):
-    socket, _full = await looked_at("/lessons/first/one-choice/", Client())
+    socket, _full = await open_page("/lessons/first/one-choice/", Client())
     await socket.send_json_to({"do": "why", "of": "machines/cp-1", "unasked": True})
     await receive_kind(socket, "because")
     for of in ("machines/worker-1", "machines/worker-2"):  # beside a drawer that keeps itself up
@@ -118,7 +121,7 @@ async def test_automatic_requests_are_not_recorded(choice_lesson):
         await socket.send_json_to({"do": "read", "what": "raft", "of": "components/cp-1/etcd"})
         await receive_kind(socket, "read")
 
-    assert await noted() == [
+    assert await saved_actions() == [
         ("why", "machines/worker-1"),
         ("look", "components/cp-1/etcd"),
         ("why", "machines/worker-2"),
@@ -129,14 +132,14 @@ async def test_automatic_requests_are_not_recorded(choice_lesson):
 @pytest.mark.django_db(transaction=True)
 async def test_actions_on_full_sandbox_page_count_for_lesson(choice_lesson):
     client = Client()
-    lesson, full = await looked_at("/lessons/first/one-choice/", client)
+    lesson, full = await open_page("/lessons/first/one-choice/", client)
     await lesson.disconnect()
-    socket, _full = await looked_at(full, client)
+    socket, _full = await open_page(full, client)
     await socket.send_json_to({"do": "inject", "fault": "power_off", "machine": "worker-1"})
     while "verdict" not in await receive_kind(socket, "frame"):
         pass
 
-    assert await noted() == [("act", "fault power_off machine=worker-1")]
+    assert await saved_actions() == [("act", "fault power_off machine=worker-1")]
     assert (await LessonProgress.objects.aget()).step == Step.EXPLAIN
     assert (await TaskPass.objects.aget()).task == "cut-it"
     await socket.disconnect()
@@ -145,14 +148,14 @@ async def test_actions_on_full_sandbox_page_count_for_lesson(choice_lesson):
 @pytest.mark.django_db(transaction=True)
 async def test_mastery_can_be_passed_on_full_sandbox_page(choice_lesson):
     client = Client()
-    lesson, _full = await looked_at("/lessons/first/one-choice/", client)
+    lesson, _full = await open_page("/lessons/first/one-choice/", client)
     await lesson.disconnect()
     owner = (await LessonProgress.objects.aget()).learner_id
     await sync_to_async(progress.pass_task)(owner=owner, lesson=choice_lesson, task="cut-it")
     await sync_to_async(client.post)("/lessons/first/one-choice/again/begin/")
-    again, full = await looked_at("/lessons/first/one-choice/again/", client)
+    again, full = await open_page("/lessons/first/one-choice/again/", client)
     await again.disconnect()
-    socket, _full = await looked_at(full, client)
+    socket, _full = await open_page(full, client)
     await socket.send_json_to({"do": "inject", "fault": "power_off", "machine": "worker-1"})
     while "verdict" not in await receive_kind(socket, "frame"):
         pass

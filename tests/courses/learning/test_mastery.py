@@ -144,7 +144,7 @@ async def test_mastery_socket_is_refused_before_beginning(choice_lesson):
 
 
 async def test_pass_records_cluster_and_active_time(choice_lesson, monkeypatch):
-    clock = iter(range(1_000, 2_000_000, 7))  # each look at it is seven seconds later
+    clock = iter(range(1_000, 2_000_000, 7))  # each reading is seven seconds later
     monkeypatch.setattr("courses.learning.consumers.time", SimpleNamespace(monotonic=lambda: next(clock)))
     client = Client()
     await sync_to_async(client.get)("/lessons/first/one-choice/")

@@ -10,12 +10,12 @@ REPEATED = "repeated `kubectl get pods -n shop` 4 times"
 CUT = Action("act", "fault power_off machine=worker-2")
 
 
-def words(*actions: Action) -> str:
+def describe(*actions: Action) -> str:
     return needs.describe_need(needs.find_need(actions), lambda line: f"did {line}")
 
 
 @pytest.mark.parametrize(
-    ("actions", "said"),
+    ("actions", "description"),
     [
         ([PODS] * 9, "repeated `kubectl get pods -n shop` 9 times, never looked at a node"),
         ([CUT, *[PODS] * 4], f"{REPEATED}, never looked at worker-2"),
@@ -54,15 +54,15 @@ def words(*actions: Action) -> str:
         ([], ""),
     ],
 )
-def test_rules_describe_actions(actions, said):
-    assert words(*actions) == said
+def test_rules_describe_actions(actions, description):
+    assert describe(*actions) == description
 
 
 def test_progress_resets_all_rules_except_wrong_answers():
     old = [Action("kubectl", PODS.of, is_new=False)] * 9
 
-    assert words(*old, PODS) == ""
-    assert words(*[Action("answer", "why-wait wrong", is_new=False)] * 2).startswith("answered the same")
+    assert describe(*old, PODS) == ""
+    assert describe(*[Action("answer", "why-wait wrong", is_new=False)] * 2).startswith("answered the same")
 
 
 MINUTE = 60

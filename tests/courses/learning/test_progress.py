@@ -20,7 +20,7 @@ OWNER = "a" * 32
 pytestmark = pytest.mark.django_db
 
 
-def place(quiz, is_right: bool) -> int:
+def choice_index(quiz, is_right: bool) -> int:
     return next(index for index, choice in enumerate(quiz.choices) if choice.is_right == is_right)
 
 
@@ -40,7 +40,7 @@ def test_the_five_steps_follow_what_was_done(choice_lesson):
     steps.append(step_of(choice_lesson))
     progress.pass_task(owner=OWNER, lesson=choice_lesson, task="cut-it")
     steps.append(step_of(choice_lesson))
-    progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=place(quiz, True))
+    progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=choice_index(quiz, True))
     steps.append(step_of(choice_lesson))
 
     assert steps == [Step.PREDICT, Step.BREAK, Step.WATCH, Step.EXPLAIN, Step.DONE]
@@ -203,7 +203,7 @@ def with_cards(choice_lesson):
     quiz = choice_lesson.quizzes[0]
     progress.record_act(owner=OWNER, lesson=choice_lesson)
     progress.pass_task(owner=OWNER, lesson=choice_lesson, task="cut-it", cards=CARDS)
-    progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=place(quiz, True))
+    progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=choice_index(quiz, True))
     return choice_lesson
 
 
@@ -237,7 +237,7 @@ def test_the_solution_is_shown_after_two_tries_and_completes_the_step_but_not_th
 def test_quizzes_earn_explained_mark_without_cluster(choice_lesson):
     quiz = choice_lesson.quizzes[0]
 
-    progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=place(quiz, True))
+    progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=choice_index(quiz, True))
 
     assert reports.strip_of(OWNER, choice_lesson).marks == {"explained"}
 
@@ -312,10 +312,16 @@ def test_hint_opens_after_a_minute_without_viewing_target(choice_lesson):
 def test_wrong_answer_names_misconception_until_corrected(choice_lesson):
     quiz = choice_lesson.quizzes[0]
 
-    wrong = progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=place(quiz, False))
+    wrong = progress.answer_quiz(
+        owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=choice_index(quiz, False)
+    )
     misconception = wrong.row.misconception
-    right = progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=place(quiz, True))
-    late = progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=place(quiz, False))
+    right = progress.answer_quiz(
+        owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=choice_index(quiz, True)
+    )
+    late = progress.answer_quiz(
+        owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=choice_index(quiz, False)
+    )
 
     assert misconception in {"more-is-safer", "even-is-illegal"}
     assert (right.row.is_right, right.row.misconception, right.row.tries) == (True, "", 2)
@@ -328,7 +334,9 @@ def test_concurrent_answers_earn_each_mark_once(choice_lesson):
     verbs = [
         lambda: progress.commit_prediction(owner=OWNER, lesson=choice_lesson, choice="The pods move."),
         lambda: progress.pass_task(owner=OWNER, lesson=choice_lesson, task="cut-it"),
-        lambda: progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=place(quiz, True)),
+        lambda: progress.answer_quiz(
+            owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=choice_index(quiz, True)
+        ),
     ]
     verbs[0]()
 
@@ -365,7 +373,7 @@ def test_repeated_wrong_guess_is_no_progress(choice_lesson):
     quiz = choice_lesson.quizzes[0]
 
     def answered(is_right: bool) -> datetime:
-        choice = place(quiz, is_right)
+        choice = choice_index(quiz, is_right)
         progress.answer_quiz(owner=OWNER, lesson=choice_lesson, quiz=quiz, choice=choice)
         return LessonProgress.objects.get().progressed
 

@@ -35,10 +35,10 @@ def test_requests_without_a_cookie_store_no_sessions(choice_lesson):
 
 def test_messages_that_fit_no_cookie_store_no_session(classroom):
     request = RequestFactory().get("/")
-    answer = Client().get("/")
-    CookieStorage(request)._store([Message(constants.INFO, get_random_string(1900))], answer)
+    response = Client().get("/")
+    CookieStorage(request)._store([Message(constants.INFO, get_random_string(1900))], response)
     client = Client()
-    client.cookies["messages"] = answer.cookies["messages"].value
+    client.cookies["messages"] = response.cookies["messages"].value
 
     for _ in range(3):
         client.post("/join/leave/", {"classroom": classroom.pk})

@@ -24,9 +24,9 @@ def restore(client: Client, code: str, **more: str):
     return client.post("/join/personal-code/", {"code": code, **more})
 
 
-def code_on(client: Client, address: str) -> str:
-    found = CODE.search(client.get(address).content.decode())
-    assert found, f"no personal code on {address}"
+def code_on(client: Client, url: str) -> str:
+    found = CODE.search(client.get(url).content.decode())
+    assert found, f"no personal code on {url}"
     return found[0]
 
 
@@ -34,7 +34,7 @@ def owner(client: Client) -> str:
     return client.session["owner"]
 
 
-def places(client: Client) -> list[str]:
+def nicknames(client: Client) -> list[str]:
     """The nicknames under which this browser is in classes."""
     return [member.nickname for member in client.get("/join/").context.get("memberships", ())]
 
@@ -59,7 +59,7 @@ def test_code_restores_learner_after_lost_cookie(room, join, choice_lesson):
     after = Client()
     assert restore(after, code.lower().replace("-", " ")).status_code == 302
 
-    assert places(after) == ["Amara"]
+    assert nicknames(after) == ["Amara"]
     assert owner(after) == owner(before), "both browsers are Amara now"
     assert Learner.objects.count() == Membership.objects.count() == 1
 
@@ -82,14 +82,14 @@ def test_a_learner_replaces_a_code_that_leaked(room, join):
     client = join(room, "Amara")
     old = code_on(client, "/join/")
 
-    answer = client.post("/join/personal-code/new/", follow=True)
+    response = client.post("/join/personal-code/new/", follow=True)
 
     new = code_on(client, "/join/")
-    assert new != old and f"Your new personal code is {new}" in answer.content.decode()
+    assert new != old and f"Your new personal code is {new}" in response.content.decode()
     assert restore(Client(), old).status_code == 400
     phone = Client()
     restore(phone, new)
-    assert places(phone) == places(client) == ["Amara"]
+    assert nicknames(phone) == nicknames(client) == ["Amara"]
 
 
 def test_browser_without_learner_has_no_code(client):
@@ -150,10 +150,10 @@ def test_learner_can_leave_shared_browser_and_return(room, join):
     code = code_on(client, "/join/")
 
     client.post("/sign-out/")
-    assert places(client) == []
+    assert nicknames(client) == []
     restore(client, code)
 
-    assert places(client) == ["Amara"]
+    assert nicknames(client) == ["Amara"]
 
 
 # The instructor
@@ -163,7 +163,7 @@ def member(room, nickname: str) -> Membership:
     return room.memberships.get(nickname=nickname)
 
 
-def address(room, nickname: str, verb: str = "") -> str:
+def url(room, nickname: str, verb: str = "") -> str:
     return f"/teach/classes/{room.pk}/members/{member(room, nickname).pk}/{verb}"
 
 
@@ -171,8 +171,8 @@ def test_instructor_renames_learner_unless_nickname_is_taken(room, signed_in, jo
     join(room, "Amara")
     join(room, "Birk")
 
-    taken = signed_in.post(address(room, "Birk", "rename/"), {"nickname": "AMARA"})
-    signed_in.post(address(room, "Birk", "rename/"), {"nickname": "Birgit"})
+    taken = signed_in.post(url(room, "Birk", "rename/"), {"nickname": "AMARA"})
+    signed_in.post(url(room, "Birk", "rename/"), {"nickname": "Birgit"})
 
     assert taken.status_code == 400 and "already called AMARA" in taken.content.decode()
     assert {each.nickname for each in room.memberships.all()} == {"Amara", "Birgit"}
@@ -182,8 +182,8 @@ def test_a_removed_learner_keeps_marks_and_may_come_in_again(room, signed_in, jo
     client = join(room, "Amara")
     client.post(PREDICT, {"choice": "The pods move."})
 
-    assert signed_in.post(address(room, "Amara", "remove/")).status_code == 400, "it was not confirmed"
-    signed_in.post(address(room, "Amara", "remove/"), {"is_sure": "on"})
+    assert signed_in.post(url(room, "Amara", "remove/")).status_code == 400, "it was not confirmed"
+    signed_in.post(url(room, "Amara", "remove/"), {"is_sure": "on"})
 
     assert not room.memberships.exists() and Mark.objects.exists()
     again = client.post("/join/", {"code": room.join_code, "nickname": "Amara"})
@@ -194,12 +194,12 @@ def test_an_instructor_replaces_a_code_without_seeing_the_new_one(room, other_ro
     client, stranger = join(room, "Amara"), join(other_room, "Birk")
     old, other = code_on(client, "/join/"), code_on(stranger, "/join/")
 
-    answer = signed_in.post(address(room, "Amara", "code/"), follow=True)
+    response = signed_in.post(url(room, "Amara", "code/"), follow=True)
 
-    assert "no longer works" in answer.content.decode() and not CODE.search(answer.content.decode())
+    assert "no longer works" in response.content.decode() and not CODE.search(response.content.decode())
     assert restore(Client(), old).status_code == 400
     assert restore(Client(), code_on(client, "/join/")).status_code == 302
-    assert signed_in.post(address(other_room, "Birk", "code/")).status_code == 404
+    assert signed_in.post(url(other_room, "Birk", "code/")).status_code == 404
     assert code_on(stranger, "/join/") == other
 
 
@@ -216,11 +216,11 @@ def test_replaced_codes_stay_invalid_after_merge(room, signed_in, join):
     second.post("/join/personal-code/new/")
 
     assert [restore(Client(), code).status_code for code in (leaked, of_first, of_second)] == [400] * 3
-    assert places(first) == ["Two"]
+    assert nicknames(first) == ["Two"]
 
 
 def merge(signed_in, room, gone: str, kept: str):
-    return signed_in.post(address(room, gone, "merge/"), {"into": member(room, kept).pk, "is_sure": "on"})
+    return signed_in.post(url(room, gone, "merge/"), {"into": member(room, kept).pk, "is_sure": "on"})
 
 
 def test_merging_keeps_every_mark_answer_and_prediction_and_both_browsers(
@@ -247,7 +247,7 @@ def test_merging_keeps_every_mark_answer_and_prediction_and_both_browsers(
     }  # fmt: skip
     assert Prediction.objects.get().learner == QuizAnswer.objects.get().learner == amara.learner
     assert SandboxRecord.objects.get(id=sandbox.id).owner == amara.learner_id
-    assert places(before) == places(after) == ["Amara"]
+    assert nicknames(before) == nicknames(after) == ["Amara"]
     for code in (old_code, new_code):
         client = Client()
         restore(client, code)
@@ -260,7 +260,7 @@ def test_code_works_after_two_merges(room, signed_in, join):
     merge(signed_in, room, "One", "Two")
     merge(signed_in, room, "Two", "Three")
 
-    assert places(first) == ["Three"]
+    assert nicknames(first) == ["Three"]
 
 
 def test_merge_is_refused_for_member_of_foreign_class(room, other_room, signed_in, join):
@@ -270,8 +270,8 @@ def test_merge_is_refused_for_member_of_foreign_class(room, other_room, signed_i
     amara.post("/join/", {"code": other_room.join_code, "nickname": "Amara"})
 
     for gone, kept in (("Amara", "Mine"), ("Mine", "Amara")):
-        answer = merge(signed_in, room, gone, kept)
-        assert answer.status_code == 400 and "a class that you do not teach" in answer.content.decode()
+        response = merge(signed_in, room, gone, kept)
+        assert response.status_code == 400 and "a class that you do not teach" in response.content.decode()
 
     assert Learner.objects.count() == 2
 
@@ -285,7 +285,7 @@ def test_a_merge_with_an_account_opens_the_account_to_no_other_browser(room, sig
 
     kept = room.memberships.get()
     assert (kept.nickname, kept.learner.user) == ("Kim on the phone", user)
-    assert places(phone) == []
+    assert nicknames(phone) == []
     assert not MergedLearner.objects.exists()
 
 

@@ -73,14 +73,14 @@ async def test_removal_notice_appears_on_open_and_later_pages(room, join, signed
     member = await Membership.objects.aget(nickname="Amara")
     told = f"removed you from the class <b>{room.name}</b>"
 
-    address = f"/teach/classes/{room.pk}/members/{member.pk}/remove/"
-    await sync_to_async(signed_in.post)(address, {"is_sure": "on"})
+    url = f"/teach/classes/{room.pk}/members/{member.pk}/remove/"
+    await sync_to_async(signed_in.post)(url, {"is_sure": "on"})
 
     said = await socket.receive_from(PATIENCE)
     assert told in said and 'href="/join/"' in said
     assert await close_code(socket) == 4404
-    for address in ("/lessons/", "/lessons/first/one-choice/"):
-        assert told in (await sync_to_async(amara.get)(address)).content.decode()
+    for url in ("/lessons/", "/lessons/first/one-choice/"):
+        assert told in (await sync_to_async(amara.get)(url)).content.decode()
 
 
 @pytest.mark.parametrize("end", ["close", "join again", "leave by oneself"])
@@ -152,14 +152,14 @@ def test_class_bar_is_only_on_learner_pages_of_members(room, join, signed_in):
     assert 'ws-connect="/ws/class/' not in signed_in.get("/teach/").content.decode()
 
 
-@pytest.mark.parametrize("address", ["/lessons/", "/lessons/first/one-choice/"])
-def test_header_shows_class_instead_of_join_link(room, join, address):
+@pytest.mark.parametrize("url", ["/lessons/", "/lessons/first/one-choice/"])
+def test_header_shows_class_instead_of_join_link(room, join, url):
     amara = join(room, "Amara")
 
-    page = amara.get(address).content.decode()
+    page = amara.get(url).content.decode()
     assert page.count(f'title="Your class">{room.name}</a>') == 2  # in the bar, and in the menu of a phone
     assert "Join a class" not in page
-    assert 'title="Your class"' not in Client().get(address).content.decode()
+    assert 'title="Your class"' not in Client().get(url).content.decode()
 
 
 def test_joining_without_progress_does_not_mention_progress(room):
@@ -176,6 +176,6 @@ def test_joining_without_progress_does_not_mention_progress(room):
 
 def test_htmx_is_loaded_in_its_own_block_so_that_no_page_loads_it_twice():
     for path in TEMPLATES.rglob("*.html"):
-        for line in path.read_text().splitlines():
-            if "htmx_script" in line:
-                assert "{% block htmx %}" in line, path
+        for bar in path.read_text().splitlines():
+            if "htmx_script" in bar:
+                assert "{% block htmx %}" in bar, path

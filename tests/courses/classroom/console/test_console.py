@@ -42,8 +42,8 @@ def raise_hand(member, at: int) -> Hand:
     )
 
 
-async def until(socket, words: str) -> str:
-    """The first message with these words in it; each message before it is said to be seen."""
+async def receive_containing(socket, words: str) -> str:
+    """Return the first message that contains `words`, and acknowledge each one before it."""
     async with asyncio.timeout(PATIENCE):
         while True:
             text = await socket.receive_from(PATIENCE)
@@ -78,7 +78,7 @@ def test_query_string_selects_learner_and_layout(room, two, signed_in):
 
 
 def test_console_field_ids_are_unique(room, two, signed_in):
-    """Else the label of one leads into the other."""
+    """Otherwise the label of one field would focus another."""
     names = re.findall(
         r'\sid="([^"]+)"', signed_in.get(f"/teach/classes/{room.pk}/?learner={1:032x}").content.decode()
     )
@@ -88,11 +88,11 @@ def test_console_field_ids_are_unique(room, two, signed_in):
 
 @pytest.mark.parametrize("asked", ["learner=%3Cb%3E", "learner=" + "f" * 400, "as=circles", "learner=nobody"])
 def test_unknown_learner_in_url_shows_class(room, two, signed_in, asked):
-    answer = signed_in.get(f"/teach/classes/{room.pk}/?{asked}")
+    response = signed_in.get(f"/teach/classes/{room.pk}/?{asked}")
 
-    assert answer.status_code == 200
-    assert "Choose a tile" in answer.content.decode()
-    assert "<b>" + "f" * 400 not in answer.content.decode()
+    assert response.status_code == 200
+    assert "Choose a tile" in response.content.decode()
+    assert "<b>" + "f" * 400 not in response.content.decode()
 
 
 def test_learner_of_other_class_cannot_be_selected(room, other_room, two, signed_in):
@@ -103,12 +103,12 @@ def test_learner_of_other_class_cannot_be_selected(room, other_room, two, signed
 
 async def test_only_changed_tile_and_new_order_are_sent(room, two, signed_in, choice_lesson):
     socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
-    first = await until(socket, 'id="wall"')
+    first = await receive_containing(socket, 'id="wall"')
     await sync_to_async(progress.commit_prediction)(
         owner=f"{0:032x}", lesson=choice_lesson, choice="The pods move."
     )
-    second = await until(socket, f'id="tile-{0:032x}"')
-    order = second if 'id="wall-order"' in second else await until(socket, 'id="wall-order"')
+    second = await receive_containing(socket, f'id="tile-{0:032x}"')
+    order = second if 'id="wall-order"' in second else await receive_containing(socket, 'id="wall-order"')
 
     assert "Amara" in first and "Birk" in first
     assert 'id="wall"' not in second and f'id="tile-{1:032x}"' not in second
@@ -118,11 +118,11 @@ async def test_only_changed_tile_and_new_order_are_sent(room, two, signed_in, ch
 
 async def test_tiles_are_added_and_removed_with_members(room, two, signed_in):
     socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
-    await until(socket, 'id="wall"')
+    await receive_containing(socket, 'id="wall"')
     await sync_to_async(classes.join)(owner="c" * 32, code=room.join_code, nickname="Carla")
-    came = await until(socket, "Carla")
+    came = await receive_containing(socket, "Carla")
     await sync_to_async(classes.leave)(owner="c" * 32, classroom_id=room.pk)
-    left = await until(socket, 'hx-swap-oob="delete"')
+    left = await receive_containing(socket, 'hx-swap-oob="delete"')
 
     assert 'hx-swap-oob="beforeend:#wall"' in came
     assert f'id="tile-{"c" * 32}" hx-swap-oob="delete"' in left
@@ -131,9 +131,9 @@ async def test_tiles_are_added_and_removed_with_members(room, two, signed_in):
 
 async def test_selecting_another_learner_resets_fields(room, two, signed_in):
     socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
-    await until(socket, 'id="wall"')
+    await receive_containing(socket, 'id="wall"')
     await socket.send_json_to({"learner": f"{1:032x}"})
-    side = await until(socket, 'id="part-side_notes"')
+    side = await receive_containing(socket, 'id="part-side_notes"')
 
     assert "Notes about Birk" in side
     assert f'name="learner" value="{1:032x}"' in side
@@ -146,11 +146,11 @@ async def test_selecting_another_learner_resets_fields(room, two, signed_in):
 )
 async def test_invalid_console_messages_are_ignored(room, two, signed_in, message):
     socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
-    await until(socket, 'id="wall"')
+    await receive_containing(socket, 'id="wall"')
     await socket.send_to(text_data=message)
     await sync_to_async(classes.join)(owner="c" * 32, code=room.join_code, nickname="Carla")
 
-    assert "part-side_notes" not in await until(socket, "Carla")
+    assert "part-side_notes" not in await receive_containing(socket, "Carla")
     await socket.disconnect()
 
 
@@ -173,12 +173,12 @@ async def test_slow_console_gets_only_current_state(room, two, signed_in):
 
 def test_a_note_is_written_about_a_member_and_deleted(room, two, signed_in):
     told = {"text": "asks good\nquestions", "learner": f"{1:032x}"}
-    answer = signed_in.post(f"/teach/classes/{room.pk}/notes/", told, headers={"hx-request": "true"})
+    response = signed_in.post(f"/teach/classes/{room.pk}/notes/", told, headers={"hx-request": "true"})
     note = Note.objects.get()
 
     assert (note.membership, note.text, note.by.username) == (two[1], "asks good questions", "ines")
-    assert 'id="part-side_notes"' in answer.content.decode()
-    assert "asks good questions" in answer.content.decode()
+    assert 'id="part-side_notes"' in response.content.decode()
+    assert "asks good questions" in response.content.decode()
 
     gone = signed_in.post(f"/teach/classes/{room.pk}/notes/{note.pk}/delete/")
     assert (gone.status_code, Note.objects.count()) == (302, 0)
@@ -186,11 +186,11 @@ def test_a_note_is_written_about_a_member_and_deleted(room, two, signed_in):
 
 @pytest.mark.parametrize("text", ["", " \n ", "x" * 1001, "\u202eturned"])
 def test_invalid_note_is_refused(room, signed_in, text):
-    answer = signed_in.post(
+    response = signed_in.post(
         f"/teach/classes/{room.pk}/notes/", {"text": text}, headers={"hx-request": "true"}
     )
 
-    assert "The note was not saved" in answer.content.decode()
+    assert "The note was not saved" in response.content.decode()
     assert not Note.objects.exists()
 
 

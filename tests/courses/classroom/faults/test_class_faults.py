@@ -45,11 +45,11 @@ def class_of_three(room, join, number_lesson):
     return room, clients
 
 
-async def posted(client: Client, room, *, to: str = "faults/", **sends) -> str:
-    answer = await sync_to_async(client.post)(
+async def post_to_class(client: Client, room, *, to: str = "faults/", **sends) -> str:
+    response = await sync_to_async(client.post)(
         f"/teach/classes/{room.pk}/{to}", {"is_confirmed": "on", **sends}, headers={"hx-request": "true"}
     )
-    return answer.content.decode()
+    return response.content.decode()
 
 
 async def until(holds) -> None:
@@ -77,13 +77,13 @@ def has_arrived(room, event: int) -> bool:
 
 async def next_event(client: Client, room) -> ClassFault:
     """Press "Next event", and wait until all clusters are there."""
-    await posted(client, room, to="next/")
+    await post_to_class(client, room, to="next/")
     class_fault = await ClassFault.objects.alatest("pk")
     await until(lambda: has_arrived(room, class_fault.event))
     return class_fault
 
 
-def as_a_dead_server_left_it(room, at: int) -> ClassFault:
+def create_interrupted_fault(room, at: int) -> ClassFault:
     """What `begin` leaves when the process ends after saving the scheduled faults."""
     lesson = class_faults.lesson_of(room)
     fault = build_fault({"fault": "power_off", "where": "worker-1"})
@@ -97,7 +97,7 @@ def as_a_dead_server_left_it(room, at: int) -> ClassFault:
 
 async def test_a_fault_reaches_every_cluster_of_the_class_at_one_instant(class_of_three, signed_in):
     room, _clients = class_of_three
-    html = await posted(signed_in, room, **POWER_CUT)
+    html = await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     lines = await sync_to_async(list)(TapeLine.objects.values_list("at", "line"))
     rows = await sync_to_async(list)(FaultOutcome.objects.values_list("state", "branch"))
@@ -116,7 +116,7 @@ async def test_class_fault_hides_board_from_class_bar(class_of_three, signed_in,
     await sync_to_async(boards.show)(classroom=room, lesson=number_lesson)
     owner = (await room.memberships.afirst()).learner_id
     before = (await sync_to_async(class_bar_of)(owner)).has("board")
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
 
     line = await sync_to_async(class_bar_of)(owner)
@@ -133,10 +133,10 @@ async def test_class_fault_asks_for_confirmation(class_of_three, signed_in, numb
     ahead = await room.memberships.select_related("learner").afirst()
     await Prediction.objects.acreate(learner=ahead.learner, lesson=number_lesson.number, number=300)
 
-    asked = await posted(signed_in, room, **POWER_CUT, is_confirmed="")
+    asked = await post_to_class(signed_in, room, **POWER_CUT, is_confirmed="")
     before = await ClassFault.objects.acount()
     hidden = dict(re.findall('<input type="hidden" name="([a-z_]+)" value="([^"]*)">', asked))
-    await posted(signed_in, room, **hidden)
+    await post_to_class(signed_in, room, **hidden)
     await until(is_over)
 
     assert "Apply the fault to 3 clusters?" in asked
@@ -148,22 +148,22 @@ async def test_class_fault_asks_for_confirmation(class_of_three, signed_in, numb
 
 async def test_confirmation_is_a_page_without_javascript(class_of_three, signed_in):
     room, _clients = class_of_three
-    answer = await sync_to_async(signed_in.post)(f"/teach/classes/{room.pk}/faults/", POWER_CUT)
+    response = await sync_to_async(signed_in.post)(f"/teach/classes/{room.pk}/faults/", POWER_CUT)
 
-    assert "Apply the fault to 3 clusters?" in answer.content.decode()
+    assert "Apply the fault to 3 clusters?" in response.content.decode()
     assert not await ClassFault.objects.aexists()
 
 
 async def test_one_button_undoes_a_fault_for_everybody(class_of_three, signed_in, number_lesson):
     room, _clients = class_of_three
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     class_fault = await ClassFault.objects.aget()
     records = [record async for record in SandboxRecord.objects.all()]
     acts_on = records[0]
     await host.act(acts_on.id, command_from("fault power_off machine=cp-1"))
 
-    await posted(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
+    await post_to_class(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
     await until(lambda: not FaultOutcome.objects.exclude(state=FaultOutcome.UNDONE).exists())
 
     for record in records:
@@ -180,13 +180,13 @@ async def test_one_button_undoes_a_fault_for_everybody(class_of_three, signed_in
 
 async def test_fault_after_undo_marks_no_branch_as_instructors(class_of_three, signed_in):
     room, _clients = class_of_three
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     class_fault = await ClassFault.objects.aget()
-    await posted(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
+    await post_to_class(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
     await until(lambda: not FaultOutcome.objects.exclude(state=FaultOutcome.UNDONE).exists())
 
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
 
     async for record in SandboxRecord.objects.all():
@@ -198,11 +198,11 @@ async def test_fault_after_undo_marks_no_branch_as_instructors(class_of_three, s
 async def test_undo_on_busy_server_leaves_no_cluster_in_past(class_of_three, signed_in, monkeypatch):
     monkeypatch.setattr("k8sarch.sandbox.engine.sandbox.ARRIVAL_MAX", -1)  # every seek outlasts it
     room, _clients = class_of_three
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     class_fault = await ClassFault.objects.aget()
 
-    await posted(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
+    await post_to_class(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
     await until(lambda: not FaultOutcome.objects.filter(state=FaultOutcome.DONE, message="").exists())
 
     assert [state async for state in FaultOutcome.objects.values_list("state", flat=True)] == [
@@ -212,10 +212,10 @@ async def test_undo_on_busy_server_leaves_no_cluster_in_past(class_of_three, sig
 
 async def test_pending_fault_can_be_undone(class_of_three, signed_in):
     room, _clients = class_of_three
-    class_fault = await sync_to_async(as_a_dead_server_left_it)(room, 20_000 * SECOND)
+    class_fault = await sync_to_async(create_interrupted_fault)(room, 20_000 * SECOND)
     await sync_to_async(class_faults.resume_after_restart)(classroom=room)
 
-    await posted(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
+    await post_to_class(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
     await until(lambda: not FaultOutcome.objects.exclude(state=FaultOutcome.UNDONE).exists())
 
     assert not await ScheduledFaultRecord.objects.aexists()
@@ -234,13 +234,13 @@ async def open_every_branch(record, at: int) -> None:
 
 async def test_undo_reports_cluster_without_free_branch(class_of_three, signed_in):
     room, _clients = class_of_three
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     class_fault = await ClassFault.objects.aget()
     record = (await SandboxRecord.objects.afirst()).id
     await open_every_branch(record, class_fault.at)
 
-    await posted(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
+    await post_to_class(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
     await until(lambda: FaultOutcome.objects.filter(state=FaultOutcome.UNDONE).count() == 2)
     await until(lambda: FaultOutcome.objects.exclude(message="").exists())
 
@@ -254,19 +254,19 @@ async def test_undo_reports_cluster_without_free_branch(class_of_three, signed_i
 
 async def test_undo_works_when_all_branches_predate_fault(class_of_three, signed_in):
     room, _clients = class_of_three
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     first = await ClassFault.objects.aget()
     record = (await SandboxRecord.objects.afirst()).id
     sandbox = await host.open(record)
     await open_every_branch(record, first.at)
     shown, lines = sandbox.branch.letter, sandbox.branch.tape.lines
-    await posted(signed_in, room, fault="power_off", where="worker-1")
+    await post_to_class(signed_in, room, fault="power_off", where="worker-1")
     await until(is_over)
     second = await ClassFault.objects.exclude(pk=first.pk).aget()
     assert len(sandbox.timeline.branches) == 4 and len(sandbox.branch.tape.lines) == len(lines) + 1
 
-    await posted(signed_in, room, to=f"faults/{second.pk}/undo/")
+    await post_to_class(signed_in, room, to=f"faults/{second.pk}/undo/")
     await until(lambda: second.outcomes.filter(state=FaultOutcome.UNDONE).count() == 3)
 
     assert (sandbox.branch.letter, sandbox.branch.tape.lines, len(sandbox.timeline.branches)) == (
@@ -281,14 +281,14 @@ async def test_undo_works_when_all_branches_predate_fault(class_of_three, signed
 
 async def test_undo_does_not_move_learner_on_other_branch(class_of_three, signed_in):
     room, _clients = class_of_three
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     class_fault = await ClassFault.objects.aget()
     record = await SandboxRecord.objects.afirst()
     await host.travel(record.id, Go(class_fault.at - SECOND))
     await host.act(record.id, command_from("fault power_off machine=cp-1"))
 
-    await posted(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
+    await post_to_class(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
     await until(lambda: not FaultOutcome.objects.exclude(state=FaultOutcome.UNDONE).exists())
 
     sandbox = await host.open(record.id)
@@ -299,7 +299,7 @@ async def test_class_fault_keeps_prediction_open(class_of_three, signed_in, numb
     room, _clients = class_of_three
     owner = (await room.memberships.afirst()).learner_id
     of_lesson = {"owner": owner, "lesson": number_lesson}
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     await sync_to_async(progress.pass_task)(**of_lesson, task="cut-it")  # by what the fault did
 
@@ -311,7 +311,7 @@ async def test_class_fault_keeps_prediction_open(class_of_three, signed_in, numb
 async def test_only_own_action_closes_prediction(class_of_three, signed_in, number_lesson):
     room, _clients = class_of_three
     owner = (await room.memberships.afirst()).learner_id
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     record = await SandboxRecord.objects.aget(owner=owner)
 
@@ -323,8 +323,8 @@ async def test_only_own_action_closes_prediction(class_of_three, signed_in, numb
 
 async def test_a_second_fault_waits_for_the_first(class_of_three, signed_in):
     room, _clients = class_of_three
-    await sync_to_async(as_a_dead_server_left_it)(room, 200 * SECOND)
-    html = await posted(signed_in, room, **POWER_CUT)
+    await sync_to_async(create_interrupted_fault)(room, 200 * SECOND)
+    html = await post_to_class(signed_in, room, **POWER_CUT)
 
     assert "has not reached" in html
     assert await ClassFault.objects.acount() == 1
@@ -333,10 +333,10 @@ async def test_a_second_fault_waits_for_the_first(class_of_three, signed_in):
 
 async def test_deleted_cluster_is_not_waited_for(class_of_three, signed_in):
     room, _clients = class_of_three
-    class_fault = await sync_to_async(as_a_dead_server_left_it)(room, 40 * SECOND)
+    class_fault = await sync_to_async(create_interrupted_fault)(room, 40 * SECOND)
     await SandboxRecord.objects.all().adelete()
 
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
 
     rows = FaultOutcome.objects.filter(fault=class_fault).values_list("state", flat=True)
     assert await sync_to_async(list)(rows) == ["refused"] * 3
@@ -346,7 +346,7 @@ async def test_deleted_cluster_is_not_waited_for(class_of_three, signed_in):
 
 async def test_resume_ignores_fault_that_is_being_scheduled(class_of_three):
     room, _clients = class_of_three
-    class_fault = await sync_to_async(as_a_dead_server_left_it)(room, 40 * SECOND)
+    class_fault = await sync_to_async(create_interrupted_fault)(room, 40 * SECOND)
     await ScheduledFaultRecord.objects.all().adelete()
 
     with class_faults.scheduling:
@@ -374,7 +374,7 @@ async def test_learner_who_leaves_during_scheduling_is_skipped(class_of_three):
 
 async def test_an_instant_that_a_cluster_has_passed_is_refused(class_of_three, signed_in):
     room, _clients = class_of_three
-    html = await posted(signed_in, room, fault="power_off", where="worker-1", at="12")
+    html = await post_to_class(signed_in, room, fault="power_off", where="worker-1", at="12")
 
     assert "already past 30.0 s" in html
     assert not await ClassFault.objects.aexists()
@@ -395,17 +395,17 @@ async def test_an_instant_that_a_cluster_has_passed_is_refused(class_of_three, s
 )
 async def test_invalid_fault_is_refused(class_of_three, signed_in, sends):
     room, _clients = class_of_three
-    html = await posted(signed_in, room, **sends)
+    html = await post_to_class(signed_in, room, **sends)
 
     assert 'role="alert"' in html
     assert not await ClassFault.objects.aexists()
 
 
 async def test_fault_needs_lesson_and_learners(room, signed_in, number_lesson):
-    without_lesson = await posted(signed_in, room, **POWER_CUT)
+    without_lesson = await post_to_class(signed_in, room, **POWER_CUT)
     room.lesson = number_lesson.number
     await sync_to_async(room.save)()
-    without_learners = await posted(signed_in, room, **POWER_CUT)
+    without_learners = await post_to_class(signed_in, room, **POWER_CUT)
 
     assert "Choose the lesson" in without_lesson
     assert "Nobody is in the class" in without_learners
@@ -413,7 +413,7 @@ async def test_fault_needs_lesson_and_learners(room, signed_in, number_lesson):
 
 async def test_scheduled_fault_resumes_after_restart(class_of_three):
     room, _clients = class_of_three
-    await sync_to_async(as_a_dead_server_left_it)(room, 40 * SECOND)
+    await sync_to_async(create_interrupted_fault)(room, 40 * SECOND)
     await sync_to_async(class_faults.resume_after_restart)(classroom=room)
     await until(is_over)
 
@@ -423,7 +423,7 @@ async def test_scheduled_fault_resumes_after_restart(class_of_three):
 
 async def test_restart_reads_outcome_from_tape(class_of_three, signed_in):
     room, _clients = class_of_three
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     await FaultOutcome.objects.aupdate(state=FaultOutcome.WAITING, attempt=0, branch="")
 
@@ -435,7 +435,7 @@ async def test_restart_reads_outcome_from_tape(class_of_three, signed_in):
 
 async def test_reported_outcome_replaces_guess_from_tape(class_of_three, signed_in):
     room, _clients = class_of_three
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     row = await FaultOutcome.objects.select_related("fault").afirst()
     outcome = sandboxes.Outcome(
@@ -452,7 +452,7 @@ async def test_reported_outcome_replaces_guess_from_tape(class_of_three, signed_
 
 async def test_outcome_notifies_only_its_learner(class_of_three):
     room, _clients = class_of_three
-    class_fault = await sync_to_async(as_a_dead_server_left_it)(room, 40 * SECOND)
+    class_fault = await sync_to_async(create_interrupted_fault)(room, 40 * SECOND)
     own, *others = await sync_to_async(list)(class_fault.outcomes.select_related("membership"))
     outcome = sandboxes.Outcome(f"class_fault/{class_fault.pk}", own.sandbox, "done", "")
 
@@ -463,7 +463,7 @@ async def test_outcome_notifies_only_its_learner(class_of_three):
 
 def test_controls_do_not_change_while_curves_grow(class_of_three, instructor):
     room, _clients = class_of_three
-    class_fault = as_a_dead_server_left_it(room, 40 * SECOND)
+    class_fault = create_interrupted_fault(room, 40 * SECOND)
 
     def sent(reached: int) -> dict[str, str]:
         curve = [[at * SECOND, 100 - at] for at in range(0, reached, 5)]
@@ -484,7 +484,7 @@ async def test_curves_grow_and_the_projector_names_nobody(class_of_three, signed
     shop = ClusterSpec(control_planes=1, workers=2, zones=1, seed=3).plain()
     for member in await sync_to_async(list)(room.memberships.all()):
         await sync_to_async(sandboxes.get_or_create_for_lesson)(member.learner_id, room.lesson, "x", shop)
-    await posted(signed_in, room, fault="power_off", where="worker-1")
+    await post_to_class(signed_in, room, fault="power_off", where="worker-1")
     await until(is_over)
     await until(lambda: has_arrived(room, 1))
     while min([row.reached async for row in FaultOutcome.objects.all()]) < 90 * SECOND:
@@ -509,7 +509,7 @@ async def test_curves_grow_and_the_projector_names_nobody(class_of_three, signed
 
 async def test_projector_switches_between_join_code_and_curves(class_of_three, signed_in):
     room, _clients = class_of_three
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
     class_fault = await ClassFault.objects.aget()
 
@@ -591,18 +591,18 @@ async def test_leader_is_resolved_in_each_cluster(room, join, number_lesson):
 
 
 async def test_other_instructors_class_is_not_found(other_room, signed_in):
-    answer = await sync_to_async(signed_in.post)(
+    response = await sync_to_async(signed_in.post)(
         f"/teach/classes/{other_room.pk}/faults/", {"ready": "worker"}
     )
 
-    assert answer.status_code == 404
+    assert response.status_code == 404
     assert not await SandboxRecord.objects.aexists()
 
 
 async def test_clusters_far_ahead_are_reported_and_can_be_skipped(class_of_three, signed_in):
     room, _clients = class_of_three
     member = await room.memberships.order_by("pk").afirst()
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(lambda: is_over() and not ScheduledFaultRecord.objects.exists())
     near = await sync_to_async(signed_in.get)(f"/teach/classes/{room.pk}/")
     record = await SandboxRecord.objects.aget(owner=member.learner_id)
@@ -610,8 +610,8 @@ async def test_clusters_far_ahead_are_reported_and_can_be_skipped(class_of_three
     host.worker.run_folding(sandbox, 700 * SECOND)
     far = await sync_to_async(signed_in.get)(f"/teach/classes/{room.pk}/")
     sends = {"fault": "power_off", "where": "worker-1", "at": "500"}
-    refused = await posted(signed_in, room, **sends)
-    await posted(signed_in, room, **sends, leaves_out="on")
+    refused = await post_to_class(signed_in, room, **sends)
+    await post_to_class(signed_in, room, **sends, leaves_out="on")
     await until(is_over)
     states = await sync_to_async(list)(
         FaultOutcome.objects.filter(fault__at=500 * SECOND)
@@ -626,14 +626,14 @@ async def test_clusters_far_ahead_are_reported_and_can_be_skipped(class_of_three
 
 
 async def page_of(client: Client, room, name: str = "") -> str:
-    answer = await sync_to_async(client.get)(f"/teach/classes/{room.pk}/{name}")
-    return answer.content.decode()
+    response = await sync_to_async(client.get)(f"/teach/classes/{room.pk}/{name}")
+    return response.content.decode()
 
 
 async def test_next_event_advances_class_and_projector(class_of_three, signed_in):
     room, _clients = class_of_three
     assert "Next event" not in await page_of(signed_in, room)
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(lambda: is_over() and has_arrived(room, 1))
 
     class_fault = await next_event(signed_in, room)
@@ -647,15 +647,15 @@ async def test_next_event_advances_class_and_projector(class_of_three, signed_in
 
 async def test_a_second_click_on_next_event_skips_nothing(class_of_three, signed_in):
     room, _clients = class_of_three
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(lambda: is_over() and has_arrived(room, 1))
 
-    await posted(signed_in, room, to="next/")
+    await post_to_class(signed_in, room, to="next/")
     await FaultOutcome.objects.aupdate(arrived=1)
     class_fault = await ClassFault.objects.aget()
     for sandbox in host.worker.sandboxes.values():
         sandbox.playback.hold(sandbox.cluster.now, is_halted=True, speed=None)  # they are still on their way
-    await posted(signed_in, room, to="next/")
+    await post_to_class(signed_in, room, to="next/")
 
     await class_fault.arefresh_from_db()
     assert class_fault.event == 2
@@ -664,7 +664,7 @@ async def test_a_second_click_on_next_event_skips_nothing(class_of_three, signed
 async def test_latecomer_gets_fault_and_catches_up(class_of_three, signed_in, join, number_lesson):
     room, _clients = class_of_three
     await sync_to_async(sessions.begin)(classroom=room)
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(lambda: is_over() and has_arrived(room, 1))
     class_fault = await next_event(signed_in, room)
 
@@ -680,12 +680,12 @@ async def test_latecomer_gets_fault_and_catches_up(class_of_three, signed_in, jo
 async def test_undo_at_event_releases_clocks(class_of_three, signed_in):
     room, _clients = class_of_three
     await sync_to_async(pace.set_pace)(classroom=room, pace=Pace.LOCKED)
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(lambda: is_over() and has_arrived(room, 1))
     class_fault = await ClassFault.objects.aget()
     stood = {sandbox.playback.stands for sandbox in host.worker.sandboxes.values()}
 
-    await posted(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
+    await post_to_class(signed_in, room, to=f"faults/{class_fault.pk}/undo/")
     await until(lambda: not FaultOutcome.objects.exclude(state=FaultOutcome.UNDONE).exists())
 
     assert stood == {True}
@@ -694,7 +694,7 @@ async def test_undo_at_event_releases_clocks(class_of_three, signed_in):
 
 async def test_pause_keeps_class_at_event(class_of_three, signed_in):
     room, _clients = class_of_three
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(lambda: is_over() and has_arrived(room, 1))
     were = {sandbox.id: sandbox.cluster.now for sandbox in host.worker.sandboxes.values()}
 
@@ -717,7 +717,7 @@ async def test_next_event_of_a_locked_class_needs_no_fault(class_of_three, signe
     sandbox = await host.open(record)
 
     assert "Next event" in await page_of(signed_in, room)
-    await posted(signed_in, room, to="next/")
+    await post_to_class(signed_in, room, to="next/")
     await until(lambda: sandbox.playback.is_paused)
     assert sandbox.projection.turning_points.rows
 
@@ -726,7 +726,7 @@ async def test_session_end_at_event_releases_clocks(class_of_three, signed_in, n
     room, clients = class_of_three
     session = await sync_to_async(sessions.begin)(classroom=room)
     await sync_to_async(pace.set_pace)(classroom=room, pace=Pace.LOCKED)
-    await posted(signed_in, room, **POWER_CUT)
+    await post_to_class(signed_in, room, **POWER_CUT)
     await until(lambda: is_over() and has_arrived(room, 1))
 
     await sync_to_async(sessions.end)(session=session)

@@ -32,13 +32,13 @@ async def test_hand_refers_to_current_cluster_time(room, join, choice_lesson):
     amara = await sync_to_async(join)(room, "Amara")
     socket, projection = await open_lesson(amara, choice_lesson)
 
-    answer = await sync_to_async(amara.post)(
+    response = await sync_to_async(amara.post)(
         "/class/hand/",
         {"message": "Why does it wait?", "of": "nodes/worker-1", "sandbox": projection["sandbox"]},
     )
 
     hand = await Hand.objects.aget()
-    assert answer.status_code == 302
+    assert response.status_code == 302
     assert (str(hand.sandbox), hand.attempt, hand.branch) == (projection["sandbox"], 1, "A")
     assert (hand.lesson, hand.of, hand.message) == (
         choice_lesson.number,
@@ -107,13 +107,13 @@ def test_an_instructor_lowers_a_hand_of_the_own_class_only(
     join(room, "Amara").post("/class/hand/", {})
     membership = with_cluster("Amara", choice_lesson)
     hands.raise_hand(membership=membership)
-    address = f"/teach/classes/{room.pk}/members/{membership.pk}/lower/"
+    url = f"/teach/classes/{room.pk}/members/{membership.pk}/lower/"
     otto = Client()
     otto.force_login(other_instructor, backend="django.contrib.auth.backends.ModelBackend")
 
-    assert otto.post(address).status_code == 404
+    assert otto.post(url).status_code == 404
     assert Hand.objects.get().lowered is None
-    signed_in.post(address)
+    signed_in.post(url)
     assert Hand.objects.get().lowered is not None
 
 
@@ -143,6 +143,6 @@ def test_unprintable_message_is_refused(room, join, choice_lesson):
 def test_form_without_javascript_redirects_within_site(room, join, sent_from, led_to):
     amara = join(room, "Amara")
 
-    answer = amara.post("/class/hand/", {"message": "Why?"}, headers={"Referer": sent_from})
+    response = amara.post("/class/hand/", {"message": "Why?"}, headers={"Referer": sent_from})
 
-    assert answer.headers["Location"] == led_to
+    assert response.headers["Location"] == led_to

@@ -54,25 +54,25 @@ class Learned:
     def __init__(self, client: Client, membership: Membership, record: SandboxRecord) -> None:
         self.client, self.membership, self.record = client, membership, record
 
-    def post(self, address: str, **content):
-        return self.client.post(address, content)
+    def post(self, url: str, **content):
+        return self.client.post(url, content)
 
 
 def post(client: Client, room, rest: str, **content):
     return client.post(f"/teach/classes/{room.pk}/{rest}", content)
 
 
-def opened(client: Client, room, amara, **content) -> Help:
+def open_copy(client: Client, room, amara, **content) -> Help:
     """The copy that a form opens."""
-    answer = post(client, room, "help/", membership=amara.membership.pk, **content)
-    assert answer.status_code == 302, answer.content
+    response = post(client, room, "help/", membership=amara.membership.pk, **content)
+    assert response.status_code == 302, response.content
     made = Help.objects.latest("id")
-    assert answer["Location"] == f"/teach/classes/{room.pk}/help/{made.pk}/"
+    assert response["Location"] == f"/teach/classes/{room.pk}/help/{made.pk}/"
     return made
 
 
 def digest_of(sandbox_id) -> str:
-    """What history the sandbox has, played to where it stands."""
+    """The digest of the sandbox's history, replayed up to its current time."""
 
     async def played():
         return (await host.open(sandbox_id)).cluster.digest
@@ -81,7 +81,7 @@ def digest_of(sandbox_id) -> str:
 
 
 def test_copy_is_read_only_and_identical_to_learners_cluster(room, signed_in, amara):
-    made = opened(signed_in, room, amara)
+    made = open_copy(signed_in, room, amara)
 
     page = signed_in.get(f"/teach/classes/{room.pk}/help/{made.pk}/").content.decode()
     assert (made.source, made.attempt, made.branch, made.at) == (amara.record.id, 1, "A", 60 * SECOND)
@@ -100,33 +100,35 @@ def test_a_raised_hand_opens_its_own_moment(room, signed_in, amara):
         of="machines/worker-2",
     )
 
-    answer = post(signed_in, room, "help/", membership=amara.membership.pk, hand=hand.pk)
+    response = post(signed_in, room, "help/", membership=amara.membership.pk, hand=hand.pk)
 
     assert Help.objects.get().at == 45 * SECOND
-    assert answer["Location"].endswith("/#see=machines/worker-2")
+    assert response["Location"].endswith("/#see=machines/worker-2")
 
 
 def test_same_moment_reuses_copy_until_it_is_forked(room, signed_in, amara):
-    first = opened(signed_in, room, amara)
-    assert opened(signed_in, room, amara).pk == first.pk
+    first = open_copy(signed_in, room, amara)
+    assert open_copy(signed_in, room, amara).pk == first.pk
 
     post(signed_in, room, f"help/{first.pk}/fork/")
 
-    assert opened(signed_in, room, amara).pk != first.pk
+    assert open_copy(signed_in, room, amara).pk != first.pk
 
 
 def test_moment_from_replay_opens_only_members_sandbox(room, signed_in, amara, other_room, join):
     named = {"sandbox": amara.record.id, "attempt": 1, "branch": "A", "at": 42 * SECOND}
-    assert opened(signed_in, room, amara, **named).at == 42 * SECOND
+    assert open_copy(signed_in, room, amara, **named).at == 42 * SECOND
     foreign = SandboxRecord.objects.create(
         owner="somebody else", kind=SandboxRecord.OWN, name="x", spec=ClusterSpec().plain(), release=""
     )
 
-    answer = post(
+    response = post(
         signed_in, room, "help/", membership=amara.membership.pk, **{**named, "sandbox": foreign.id}
     )
 
-    assert answer.status_code == 302 and answer["Location"].startswith(f"/teach/classes/{room.pk}/?learner=")
+    assert response.status_code == 302 and response["Location"].startswith(
+        f"/teach/classes/{room.pk}/?learner="
+    )
     assert Help.objects.count() == 1
 
 
@@ -156,7 +158,7 @@ def test_foreign_or_invalid_member_is_not_found(room, signed_in, other_room, joi
 
 
 def test_only_its_instructor_can_open_copy(room, signed_in, amara, instructor, other_instructor):
-    made = opened(signed_in, room, amara)
+    made = open_copy(signed_in, room, amara)
     room.instructors.add(other_instructor)
 
     assert copies.right_in_copy(user=instructor, sandbox_id=made.sandbox) == "travel"
@@ -168,11 +170,11 @@ def test_only_its_instructor_can_open_copy(room, signed_in, amara, instructor, o
 
 
 def test_deleted_copy_is_reported_and_can_be_reopened(room, signed_in, amara):
-    made = opened(signed_in, room, amara)
+    made = open_copy(signed_in, room, amara)
     SandboxRecord.objects.filter(id=made.sandbox).delete()
 
     page = signed_in.get(f"/teach/classes/{room.pk}/help/{made.pk}/").content.decode()
-    again = opened(
+    again = open_copy(
         signed_in, room, amara, sandbox=made.source, attempt=made.attempt, branch=made.branch, at=made.at
     )
 
@@ -182,19 +184,19 @@ def test_deleted_copy_is_reported_and_can_be_reopened(room, signed_in, amara):
 def test_failure_to_save_copy_is_reported(room, signed_in, amara):
     refuse_rows("courses_help")
     try:
-        answer = signed_in.post(
+        response = signed_in.post(
             f"/teach/classes/{room.pk}/help/", {"membership": amara.membership.pk}, follow=True
         )
     finally:
         allow_rows("courses_help")
 
-    assert "so nothing was changed. Try again." in answer.content.decode()
+    assert "so nothing was changed. Try again." in response.content.decode()
     assert not SandboxRecord.objects.filter(kind=SandboxRecord.HELP).exists()
 
 
-def forked(room, signed_in, amara, *, acts=(HEAL,)) -> Help:
+def make_fork(room, signed_in, amara, *, acts=(HEAL,)) -> Help:
     """A fork of Amara's moment in which something was done."""
-    made = opened(signed_in, room, amara)
+    made = open_copy(signed_in, room, amara)
     post(signed_in, room, f"help/{made.pk}/fork/")
 
     async def act():
@@ -206,7 +208,7 @@ def forked(room, signed_in, amara, *, acts=(HEAL,)) -> Help:
 
 
 def test_a_link_that_is_made_in_a_fork_names_no_learner(room, signed_in, amara):
-    made = forked(room, signed_in, amara)
+    made = make_fork(room, signed_in, amara)
 
     moment = asyncio.run(engine_moments.keep(host, made.sandbox, "i" * 32, None))
 
@@ -214,25 +216,25 @@ def test_a_link_that_is_made_in_a_fork_names_no_learner(room, signed_in, amara):
 
 
 def test_a_fork_goes_back_as_a_branch_with_a_note_and_the_learner_opens_it(room, signed_in, amara):
-    made = forked(room, signed_in, amara)
+    made = make_fork(room, signed_in, amara)
     before = [(line.at, line.line) for line in TapeLine.objects.filter(branch__sandbox=amara.record.id)]
 
-    answer = signed_in.post(
+    response = signed_in.post(
         f"/teach/classes/{room.pk}/help/{made.pk}/send/", {"message": "Look at the taint"}, follow=True
     ).content.decode()
 
     offer = Offer.objects.get(kind=OfferKind.FORK)
     line = class_bar_of(amara.membership.learner_id)
-    assert "Amara has it as branch B, which begins at 60.0 s" in answer
+    assert "Amara has it as branch B, which begins at 60.0 s" in response
     assert (offer.membership, offer.message) == (amara.membership, "Look at the taint")
     assert line.asks == "fork" and line.offer == offer
     own = TapeLine.objects.filter(branch__sandbox=amara.record.id, branch__letter="A")
     assert [(each.at, each.line) for each in own] == before
     assert "branch B, which forks from yours at 60.0 s" in amara.client.get("/lessons/").content.decode()
 
-    answer = amara.post(f"/class/forks/{offer.pk}/", answer="taken")
+    response = amara.post(f"/class/forks/{offer.pk}/", answer="taken")
 
-    assert answer.status_code == 302 and answer["Location"].startswith(("/lessons/", "/sandboxes/"))
+    assert response.status_code == 302 and response["Location"].startswith(("/lessons/", "/sandboxes/"))
     record = SandboxRecord.objects.get(id=amara.record.id)
     shown = host.worker.sandboxes.get(record.id)
     assert OfferAnswer.objects.get().answer == OfferAnswer.TAKEN
@@ -241,7 +243,7 @@ def test_a_fork_goes_back_as_a_branch_with_a_note_and_the_learner_opens_it(room,
 
 
 def test_fork_message_stays_until_closed(room, signed_in, amara):
-    made = forked(room, signed_in, amara)
+    made = make_fork(room, signed_in, amara)
     post(signed_in, room, f"help/{made.pk}/send/", message="Look at the taint")
     post(signed_in, room, "help/point/", membership=amara.membership.pk, message="And at the lease")
     fork, pointer = Offer.objects.order_by("id")
@@ -261,7 +263,7 @@ def test_fork_message_stays_until_closed(room, signed_in, amara):
 
 
 def test_declining_fork_changes_no_cluster(room, signed_in, amara):
-    made = forked(room, signed_in, amara)
+    made = make_fork(room, signed_in, amara)
     post(signed_in, room, f"help/{made.pk}/send/", message="")
     offer = Offer.objects.get(kind=OfferKind.FORK)
 
@@ -273,7 +275,7 @@ def test_declining_fork_changes_no_cluster(room, signed_in, amara):
 
 @pytest.mark.parametrize("answer", ["declined", "taken"])
 def test_fork_of_deleted_sandbox_is_not_offered_again(room, signed_in, amara, answer):
-    made = forked(room, signed_in, amara)
+    made = make_fork(room, signed_in, amara)
     asyncio.run(host.start_over(amara.record.id))
     post(signed_in, room, f"help/{made.pk}/send/", message="")
     offer = Offer.objects.get(kind=OfferKind.FORK)
@@ -286,7 +288,7 @@ def test_fork_of_deleted_sandbox_is_not_offered_again(room, signed_in, amara, an
 
 
 def test_fork_of_earlier_attempt_is_refused(room, signed_in, amara):
-    made = forked(room, signed_in, amara)
+    made = make_fork(room, signed_in, amara)
     post(signed_in, room, f"help/{made.pk}/send/", message="")
     offer = Offer.objects.get(kind=OfferKind.FORK)
     asyncio.run(host.start_over(amara.record.id))
@@ -299,7 +301,7 @@ def test_fork_of_earlier_attempt_is_refused(room, signed_in, amara):
 
 @pytest.mark.parametrize("how", ["leaves", "ends"])
 def test_copies_are_deleted_when_learner_leaves(room, signed_in, amara, how):
-    made = forked(room, signed_in, amara)
+    made = make_fork(room, signed_in, amara)
     if how == "leaves":
         classes.leave(owner=amara.membership.learner_id, classroom_id=room.pk)
     else:
@@ -311,7 +313,7 @@ def test_copies_are_deleted_when_learner_leaves(room, signed_in, amara, how):
 
 
 def test_somebody_elses_fork_cannot_be_opened(room, signed_in, amara, join):
-    made = forked(room, signed_in, amara)
+    made = make_fork(room, signed_in, amara)
     post(signed_in, room, f"help/{made.pk}/send/", message="")
     birk = join(room, "Birk")
 
@@ -320,13 +322,13 @@ def test_somebody_elses_fork_cannot_be_opened(room, signed_in, amara, join):
 
 
 def test_unforked_or_unchanged_copy_is_not_sent(room, signed_in, amara):
-    made = opened(signed_in, room, amara)
-    address = f"/teach/classes/{room.pk}/help/{made.pk}/"
-    assert "is not a fork yet" in signed_in.post(f"{address}send/", follow=True).content.decode()
+    made = open_copy(signed_in, room, amara)
+    url = f"/teach/classes/{room.pk}/help/{made.pk}/"
+    assert "is not a fork yet" in signed_in.post(f"{url}send/", follow=True).content.decode()
 
     post(signed_in, room, f"help/{made.pk}/fork/")
 
-    page = signed_in.post(f"{address}send/", {"message": "Look at worker-2"}, follow=True).content.decode()
+    page = signed_in.post(f"{url}send/", {"message": "Look at worker-2"}, follow=True).content.decode()
     assert "Do something in it first" in page and 'value="Look at worker-2"' in page
     assert not Offer.objects.exists()
 
@@ -340,7 +342,7 @@ def test_pointer_opens_learners_own_branch(room, signed_in, amara):
         message="The taint",
         of="nodes/worker-2",
     )
-    made = opened(signed_in, room, amara)
+    made = open_copy(signed_in, room, amara)
     position = {"sandbox": made.source, "attempt": 1, "branch": "A"}
     late = {**position, "at": 99 * SECOND}  # of the copy's own future, which the learner does not have
     post(signed_in, room, "help/point/", membership=amara.membership.pk, help=made.pk, **late)
@@ -488,8 +490,8 @@ async def test_spotlight_socket_is_for_instructors_only(room, amara, other_instr
 
 
 def test_help_part_shows_selected_learner(room, signed_in, amara):
-    address = f"/teach/classes/{room.pk}/?learner={amara.membership.learner_id}"
-    assert "Open the moment" in signed_in.get(address).content.decode()
+    url = f"/teach/classes/{room.pk}/?learner={amara.membership.learner_id}"
+    assert "Open the moment" in signed_in.get(url).content.decode()
     Hand.objects.create(
         membership=amara.membership,
         sandbox=amara.record.id,
@@ -499,7 +501,7 @@ def test_help_part_shows_selected_learner(room, signed_in, amara):
         message="Why?",
     )
 
-    page = signed_in.get(address).content.decode()
+    page = signed_in.get(url).content.decode()
 
     assert "Open this moment" in page and "Lower the hand" in page
     assert "Open this moment" not in signed_in.get(f"/teach/classes/{room.pk}/").content.decode()

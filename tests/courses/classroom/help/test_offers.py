@@ -26,36 +26,36 @@ def member(nickname: str = "Amara") -> Membership:
     return Membership.objects.select_related("classroom").get(nickname=nickname)
 
 
-def line(nickname: str = "Amara"):
+def class_bar_state(nickname: str = "Amara"):
     found = class_bar_of(member(nickname).learner_id)
     assert found is not None
     return found
 
 
-def said(nickname: str = "Amara") -> str:
-    return part_of("offer", line(nickname))
+def class_bar_html(nickname: str = "Amara") -> str:
+    return part_of("offer", class_bar_state(nickname))
 
 
-def hand_out(signed_in, room, kind: str, **form):
+def send_offer(signed_in, room, kind: str, **form):
     return signed_in.post(f"/teach/classes/{room.pk}/offers/{kind}/", form, headers={"HX-Request": "true"})
 
 
 def test_a_hint_is_shown_until_it_was_read(room, amara, signed_in):
-    hand_out(signed_in, room, "hint", message="Look at <the> lease.")
-    assert "Look at &lt;the&gt; lease." in said()
+    send_offer(signed_in, room, "hint", message="Look at <the> lease.")
+    assert "Look at &lt;the&gt; lease." in class_bar_html()
 
     amara.post(f"/class/offers/{Offer.objects.get().pk}/", {"do": "take"})
 
-    assert "lease" not in said()
+    assert "lease" not in class_bar_html()
     assert "1 of 1 accepted" in signed_in.get(f"/teach/classes/{room.pk}/").content.decode()
 
 
 def test_offer_to_one_member_is_hidden_from_others(room, amara, join, signed_in):
     birk = join(room, "Birk")
-    hand_out(signed_in, room, "hint", message="For Amara.", to=member().pk)
+    send_offer(signed_in, room, "hint", message="For Amara.", to=member().pk)
 
-    assert "For Amara." in said()
-    assert "For Amara." not in said("Birk")
+    assert "For Amara." in class_bar_html()
+    assert "For Amara." not in class_bar_html("Birk")
     assert birk.post(f"/class/offers/{Offer.objects.get().pk}/", {"do": "take"}).status_code == 404
 
 
@@ -67,38 +67,38 @@ def test_an_offer_of_another_class_cannot_be_answered(room, other_room, amara, o
 
 
 def test_one_offer_is_shown_at_a_time_and_questions_first(room, amara, signed_in):
-    hand_out(signed_in, room, "question", message="Who leads?", choices="cp-1\ncp-2")
-    hand_out(signed_in, room, "hint", message="A crown marks it.")
+    send_offer(signed_in, room, "question", message="Who leads?", choices="cp-1\ncp-2")
+    send_offer(signed_in, room, "hint", message="A crown marks it.")
 
-    assert "Who leads?" in said()
-    assert "crown" not in said()
-    assert "1 more after this" in said()
+    assert "Who leads?" in class_bar_html()
+    assert "crown" not in class_bar_html()
+    assert "1 more after this" in class_bar_html()
 
 
 def test_learners_see_no_distribution_before_reveal(room, amara, join, signed_in):
     birk = join(room, "Birk")
     join(room, "Chidi")
-    hand_out(signed_in, room, "question", message="Who leads?", choices="cp-1\n* cp-2\ncp-3")
+    send_offer(signed_in, room, "question", message="Who leads?", choices="cp-1\n* cp-2\ncp-3")
     question = Offer.objects.get()
     assert question.content == {"choices": ["cp-1", "cp-2", "cp-3"], "right": 1}
     amara.post(f"/class/offers/{question.pk}/", {"do": "choose", "choice": 0})
     birk.post(f"/class/offers/{question.pk}/", {"do": "choose", "choice": 1})
 
-    assert "You answered: <b>cp-1</b>" in said()
-    assert "answer-bars" not in said()
+    assert "You answered: <b>cp-1</b>" in class_bar_html()
+    assert "answer-bars" not in class_bar_html()
     offers.reveal(offer=question)
 
-    assert "answer-bars" in said()
-    assert "right" in said()
-    assert "You did not answer." in said("Chidi")
+    assert "answer-bars" in class_bar_html()
+    assert "right" in class_bar_html()
+    assert "You did not answer." in class_bar_html("Chidi")
     birk.post(f"/class/offers/{question.pk}/", {"do": "put_away"})
-    assert "Who leads?" not in said("Birk")
+    assert "Who leads?" not in class_bar_html("Birk")
     assert [bar.count for bar in offers.distribution(question).bars] == [1, 1, 0]
 
 
 def test_a_question_is_answered_once_and_not_after_the_reveal(room, amara, join, signed_in):
     birk = join(room, "Birk")
-    hand_out(signed_in, room, "question", message="Who leads?", choices="cp-1\ncp-2")
+    send_offer(signed_in, room, "question", message="Who leads?", choices="cp-1\ncp-2")
     question = Offer.objects.get()
     amara.post(f"/class/offers/{question.pk}/", {"do": "choose", "choice": 0})
     amara.post(f"/class/offers/{question.pk}/", {"do": "choose", "choice": 1})
@@ -111,29 +111,29 @@ def test_a_question_is_answered_once_and_not_after_the_reveal(room, amara, join,
 
 
 def test_a_new_question_closes_the_one_before(room, amara, signed_in):
-    hand_out(signed_in, room, "question", message="First?", choices="a\nb")
-    hand_out(signed_in, room, "question", message="Second?", choices="a\nb")
+    send_offer(signed_in, room, "question", message="First?", choices="a\nb")
+    send_offer(signed_in, room, "question", message="Second?", choices="a\nb")
 
-    assert "Second?" in said()
-    assert "First?" not in said()
+    assert "Second?" in class_bar_html()
+    assert "First?" not in class_bar_html()
 
 
 @pytest.mark.parametrize(
     "choices", ["one", "", "same\nsame", "a\nb\nc\nd\ne\nf", "*a\n*b", "a\n" + "x" * 121]
 )
 def test_a_question_has_two_to_five_different_choices_and_one_right(choices, room, signed_in):
-    answer = hand_out(signed_in, room, "question", message="Who?", choices=choices)
+    response = send_offer(signed_in, room, "question", message="Who?", choices=choices)
 
     assert not Offer.objects.exists()
-    assert 'class="error"' in answer.content.decode()
-    assert "Who?" in answer.content.decode()
+    assert 'class="error"' in response.content.decode()
+    assert "Who?" in response.content.decode()
 
 
 def test_a_pointer_leads_into_everybodys_own_cluster(room, amara, signed_in, choice_lesson):
-    refused = hand_out(signed_in, room, "pointer", at="110.4", of="nodes/worker-2")
+    refused = send_offer(signed_in, room, "pointer", at="110.4", of="nodes/worker-2")
     assert "Choose the lesson of the class first" in refused.content.decode()
     pace.choose_lesson(classroom=room, lesson=choice_lesson)
-    hand_out(signed_in, room, "pointer", at="110.4", of="nodes/worker-2")
+    send_offer(signed_in, room, "pointer", at="110.4", of="nodes/worker-2")
 
     led = amara.post(f"/class/offers/{Offer.objects.get().pk}/", {"do": "take"})
 
@@ -166,10 +166,10 @@ def test_pointer_into_earlier_attempt_is_refused(room, amara, instructor, choice
 
 def test_scenario_needs_existing_lesson_or_moment(room, amara, signed_in, number_lesson):
     for wrong in ({}, {"lesson": "99.9"}, {"link": "/moments/nothing/"}):
-        hand_out(signed_in, room, "scenario", **wrong)
+        send_offer(signed_in, room, "scenario", **wrong)
     assert not Offer.objects.exists()
 
-    hand_out(signed_in, room, "scenario", lesson=number_lesson.number)
+    send_offer(signed_in, room, "scenario", lesson=number_lesson.number)
     led = amara.post(f"/class/offers/{Offer.objects.get().pk}/", {"do": "take"})
 
     assert led.headers["Location"] == f"/lessons/{number_lesson.module_slug}/{number_lesson.slug}/"
@@ -185,10 +185,10 @@ def test_withdrawn_expired_and_earlier_offers_are_hidden(room, amara, join, inst
     offers.hint(classroom=room, by=instructor, message="Earlier.")
     join(room, "Birk")
 
-    assert "Taken back." not in said()
-    assert "Old." not in said()
-    assert "Earlier." in said()
-    assert "Earlier." not in said("Birk")
+    assert "Taken back." not in class_bar_html()
+    assert "Old." not in class_bar_html()
+    assert "Earlier." in class_bar_html()
+    assert "Earlier." not in class_bar_html("Birk")
 
 
 def test_offers_are_rate_limited(room, instructor):
@@ -207,11 +207,11 @@ def test_the_projector_shows_votes_and_what_is_right_only_after_the_reveal(
         classroom=room, by=instructor, message="Who leads?", choices=["cp-1", "cp-2"], right=1
     )
     amara.post(f"/class/offers/{question.pk}/", {"do": "choose", "choice": 1})
-    address = f"/teach/classes/{room.pk}/projector/"
+    url = f"/teach/classes/{room.pk}/projector/"
 
-    before = signed_in.get(address).content.decode()
+    before = signed_in.get(url).content.decode()
     offers.reveal(offer=question)
-    after = signed_in.get(address).content.decode()
+    after = signed_in.get(url).content.decode()
     offers.withdraw(offer=question)
 
     assert "Who leads?" in before
@@ -220,4 +220,4 @@ def test_the_projector_shows_votes_and_what_is_right_only_after_the_reveal(
     assert "bar-drawn" not in before and "is-right" not in before
     assert "bar-drawn" in after and "is-right" in after
     assert "Amara" not in before + after
-    assert "Who leads?" not in signed_in.get(address).content.decode()
+    assert "Who leads?" not in signed_in.get(url).content.decode()

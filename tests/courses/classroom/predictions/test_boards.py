@@ -17,7 +17,7 @@ from courses.models import Board, Classroom, Membership
 pytestmark = pytest.mark.django_db
 
 
-def predicted(room, lesson, answers: list[dict]) -> list[str]:
+def add_predictions(room, lesson, answers: list[dict]) -> list[str]:
     """A learner for each answer, who committed it."""
     owners = [f"{number:032x}" for number in range(len(answers))]
     for owner, answer in zip(owners, answers, strict=True):
@@ -27,7 +27,7 @@ def predicted(room, lesson, answers: list[dict]) -> list[str]:
 
 
 def measured(owner: str, lesson, **values: object) -> None:
-    """History answered in this learner's cluster."""
+    """Save a measured result for this learner's prediction."""
     said = {"begun": 0, "at": 1, "message": "so it was"}
     progress.score_prediction(
         owner=owner,
@@ -79,21 +79,21 @@ def test_measured_value_is_placed_on_scale():
 
 def test_distribution_has_statistics_before_reveal(room, number_lesson):
     answers = [{"number": number, "shape": "machines/cp-1"} for number in (0, 50, 350)]
-    predicted(room, number_lesson, answers)
+    add_predictions(room, number_lesson, answers)
     row = boards.show_votes(classroom=room, lesson=number_lesson)
 
-    figures = [figure for figure, _says in boards.projector_context(room, row)["figures"]]
+    figures = [figure for figure, _label in boards.projector_context(room, row)["figures"]]
 
     assert figures == ["3 of 3", "50 s", "0 – 350 s"]
 
 
 def test_the_projector_shows_no_votes_before_the_instructor_does(room, signed_in, choice_lesson):
-    predicted(room, choice_lesson, [{"choice": "The pods move."}] * 2)
-    address = f"/teach/classes/{room.pk}/projector/"
+    add_predictions(room, choice_lesson, [{"choice": "The pods move."}] * 2)
+    url = f"/teach/classes/{room.pk}/projector/"
     pages = []
     for verb in ("show", "votes", "reveal"):
-        posted(signed_in, room, verb, choice_lesson)
-        pages.append(signed_in.get(address).content.decode())
+        post_to_board(signed_in, room, verb, choice_lesson)
+        pages.append(signed_in.get(url).content.decode())
 
     assert all("The pods move" in page and "2 of 2" in page for page in pages)
     assert ['class="bar-drawn' in page for page in pages] == [False, True, True]
@@ -119,7 +119,7 @@ def test_choices_of_a_question_keep_their_order():
 
 
 def test_result_is_hidden_before_reveal(room, number_lesson):
-    owners = predicted(
+    owners = add_predictions(
         room,
         number_lesson,
         [{"number": 350, "shape": "machines/cp-1"}, {"number": 50, "shape": "machines/cp-1"}],
@@ -135,7 +135,7 @@ def test_result_is_hidden_before_reveal(room, number_lesson):
 
 
 def test_the_reveal_is_the_median_of_what_the_clusters_measured(room, number_lesson):
-    owners = predicted(
+    owners = add_predictions(
         room,
         number_lesson,
         [{"number": number, "shape": "machines/cp-1"} for number in (350, 340, 50, 0)],
@@ -159,7 +159,7 @@ def test_the_reveal_is_the_median_of_what_the_clusters_measured(room, number_les
 
 def test_cached_board_uses_readers_decimal_separator(room, number_lesson, monkeypatch):
     monkeypatch.setattr(boards, "monotonic", lambda: 1.0)
-    (owner,) = predicted(room, number_lesson, [{"number": 350, "shape": "machines/cp-1"}])
+    (owner,) = add_predictions(room, number_lesson, [{"number": 350, "shape": "machines/cp-1"}])
     measured(owner, number_lesson, number=353.46)
     boards.reveal(classroom=room, lesson=number_lesson)
     row = boards.open_board(room.pk)
@@ -172,7 +172,7 @@ def test_cached_board_uses_readers_decimal_separator(room, number_lesson, monkey
 
 
 def test_choice_is_marked_true_if_clusters_confirm_it(room, choice_lesson):
-    owners = predicted(
+    owners = add_predictions(
         room, choice_lesson, [{"choice": "New pods replace them."}, {"choice": "The pods move."}]
     )
     boards.reveal(classroom=room, lesson=choice_lesson)
@@ -189,7 +189,7 @@ def test_choice_is_marked_true_if_clusters_confirm_it(room, choice_lesson):
 
 
 def test_other_classes_are_not_counted(room, other_room, choice_lesson):
-    predicted(other_room, choice_lesson, [{"choice": "The pods move."}])
+    add_predictions(other_room, choice_lesson, [{"choice": "The pods move."}])
     boards.show(classroom=room, lesson=choice_lesson)
 
     assert (shown(room, choice_lesson).committed, shown(room, choice_lesson).members) == (0, 0)
@@ -230,23 +230,23 @@ def test_boards_per_class_are_limited(room, choice_lesson, monkeypatch):
 # Pages
 
 
-def posted(client: Client, room, verb: str, lesson=None) -> None:
+def post_to_board(client: Client, room, verb: str, lesson=None) -> None:
     data = {"lesson": lesson.number} if lesson else {}
     assert client.post(f"/teach/classes/{room.pk}/board/{verb}/", data).status_code == 302
 
 
-def projected(client: Client, room) -> str:
+def projector_html(client: Client, room) -> str:
     return client.get(f"/teach/classes/{room.pk}/projector/").content.decode()
 
 
 def test_projector_shows_no_names_and_no_result_before_reveal(room, signed_in, number_lesson):
-    owners = predicted(room, number_lesson, [{"number": 50, "shape": "machines/cp-1"}])
+    owners = add_predictions(room, number_lesson, [{"number": 50, "shape": "machines/cp-1"}])
     measured(owners[0], number_lesson, number=353.4, shape="machines/cp-1")
-    posted(signed_in, room, "show", number_lesson)
-    before = projected(signed_in, room)
-    posted(signed_in, room, "reveal", number_lesson)
-    after = projected(signed_in, room)
-    posted(signed_in, room, "close")
+    post_to_board(signed_in, room, "show", number_lesson)
+    before = projector_html(signed_in, room)
+    post_to_board(signed_in, room, "reveal", number_lesson)
+    after = projector_html(signed_in, room)
+    post_to_board(signed_in, room, "close")
 
     assert "How many seconds?" in before
     assert "353.4" not in before
@@ -255,7 +255,7 @@ def test_projector_shows_no_names_and_no_result_before_reveal(room, signed_in, n
     assert "353.4" in after
     assert "Only the grace" in after
     assert "learner " not in before.replace("learners", "") + after.replace("learners", "")
-    assert "How many seconds?" not in projected(signed_in, room)
+    assert "How many seconds?" not in projector_html(signed_in, room)
 
 
 def test_class_bar_shows_result_after_reveal(room, signed_in, join, choice_lesson):
@@ -264,9 +264,9 @@ def test_class_bar_shows_result_after_reveal(room, signed_in, join, choice_lesso
     progress.commit_prediction(owner=owner, lesson=choice_lesson, choice="The pods move.")
     measured(owner, choice_lesson, choice=True)
 
-    posted(signed_in, room, "show", choice_lesson)
+    post_to_board(signed_in, room, "show", choice_lesson)
     before = client.get("/lessons/").content.decode()
-    posted(signed_in, room, "reveal", choice_lesson)
+    post_to_board(signed_in, room, "reveal", choice_lesson)
     after = client.get("/lessons/").content.decode()
 
     assert "1 of 1 submitted" in before
@@ -281,7 +281,7 @@ def test_console_offers_next_step_of_board(room, signed_in, choice_lesson):
     room.save()
     pages = [signed_in.get(f"/teach/classes/{room.pk}/").content.decode()]
     for verb in ("show", "votes", "reveal"):
-        posted(signed_in, room, verb, choice_lesson)
+        post_to_board(signed_in, room, verb, choice_lesson)
         pages.append(signed_in.get(f"/teach/classes/{room.pk}/").content.decode())
 
     assert ["Show the question" in page for page in pages] == [True, False, False, False]
@@ -315,11 +315,11 @@ def test_a_lesson_without_a_question_is_refused(room, choice_lesson, monkeypatch
 
 
 def test_join_screen_without_lesson_only_counts_learners(room, signed_in):
-    address = f"/teach/classes/{room.pk}/projector/"
-    without = signed_in.get(address).content.decode()
+    url = f"/teach/classes/{room.pk}/projector/"
+    without = signed_in.get(url).content.decode()
     room.lesson = "0.1"
     room.save()
-    chosen = signed_in.get(address).content.decode()
+    chosen = signed_in.get(url).content.decode()
 
     assert "The lesson has not started" in without
     assert "in the class" in without and "clusters open now" in without

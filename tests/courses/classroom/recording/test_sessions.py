@@ -25,7 +25,7 @@ def learner(room, number: int, nickname: str) -> str:
     return owner
 
 
-def kept(member: int = 1, **fields: object) -> MemberState:
+def member_state(member: int = 1, **fields: object) -> MemberState:
     """One member who has just begun, with a healthy cluster."""
     plain = {
         "member": member,
@@ -45,7 +45,7 @@ def kept(member: int = 1, **fields: object) -> MemberState:
     return MemberState(**{**plain, **fields})
 
 
-def keep(session: ClassSession, second: int, frame: tuple[MemberState, ...]) -> None:
+def save_frame(session: ClassSession, second: int, frame: tuple[MemberState, ...]) -> None:
     sessions.save_frame(session=session, at=session.begun + timedelta(seconds=second), shown=pack(frame))
 
 
@@ -84,7 +84,7 @@ def test_no_session_begins_automatically_right_after_end(room, seconds, begins):
 def test_stale_session_ends_at_its_last_activity(room):
     old = sessions.begin(classroom=room)
     old = begun_ago(old, hours=5)
-    keep(old, 600, (kept(),))
+    save_frame(old, 600, (member_state(),))
 
     new = sessions.begin_automatically(classroom=room)
 
@@ -115,7 +115,7 @@ def test_the_oldest_session_goes_when_there_are_too_many(room, monkeypatch):
 
 
 def test_frame_survives_packing():
-    frame = (kept(1, hand=110_400_000), kept(2, success=None, machines=""))
+    frame = (member_state(1, hand=110_400_000), member_state(2, success=None, machines=""))
 
     assert unpack(pack(frame)) == frame
     assert frame[0].control_planes == [True]
@@ -145,21 +145,23 @@ def test_raised_hands_come_first_in_frame(room):
 
 
 def test_cluster_time_alone_is_no_change():
-    assert without_cluster_times((kept(at=1),)) == without_cluster_times((kept(at=2),))
-    assert without_cluster_times((kept(success=99),)) != without_cluster_times((kept(success=100),))
+    assert without_cluster_times((member_state(at=1),)) == without_cluster_times((member_state(at=2),))
+    assert without_cluster_times((member_state(success=99),)) != without_cluster_times(
+        (member_state(success=100),)
+    )
 
 
 def test_surplus_frames_are_thinned_evenly(room, monkeypatch):
     monkeypatch.setattr("courses.classroom.recording.sessions.SESSION_FRAMES_MAX", 6)
     session = sessions.begin(classroom=room)
     for second in range(7):
-        keep(session, second, (kept(),))
+        save_frame(session, second, (member_state(),))
 
     at = [round((frame.at - session.begun).total_seconds()) for frame in session.frames.order_by("at")]
     assert at == [0, 2, 4, 6]
 
 
-def looked(room, attended: AttendedClass) -> int:
+def record_frame(room, attended: AttendedClass) -> int:
     Recorder().record_frame(room.pk, attended)
     return SessionFrame.objects.count()
 
@@ -168,39 +170,39 @@ def test_frame_is_saved_only_on_change(room, choice_lesson):
     owner = learner(room, 1, "Amara")
     attended = AttendedClass()
 
-    counts = [looked(room, attended), looked(room, attended)]
+    counts = [record_frame(room, attended), record_frame(room, attended)]
     progress.open_lesson(owner=owner, lesson=choice_lesson)
-    counts.append(looked(room, attended))
+    counts.append(record_frame(room, attended))
 
     assert counts == [1, 1, 2]
 
 
 def test_an_empty_class_keeps_no_frame(room):
-    assert looked(room, AttendedClass()) == 0
+    assert record_frame(room, AttendedClass()) == 0
 
 
 def test_ended_session_records_nothing_until_page_opens(room, choice_lesson):
     owner = learner(room, 1, "Amara")
     attended = AttendedClass()
-    looked(room, attended)
+    record_frame(room, attended)
     session = sessions.running(room.pk)
     sessions.end(session=session)
     ended_ago(session, limits.SESSION_COOLDOWN_SECONDS + 5)
 
     progress.open_lesson(owner=owner, lesson=choice_lesson)
 
-    assert looked(room, attended) == 1
+    assert record_frame(room, attended) == 1
     assert sessions.running(room.pk) is None
 
 
 def test_a_session_ends_when_it_is_too_long(room):
     learner(room, 1, "Amara")
     attended = AttendedClass()
-    looked(room, attended)
+    record_frame(room, attended)
     session = begun_ago(sessions.running(room.pk), seconds=limits.SESSION_SECONDS_MAX + 1)
     attended.has_new_page = False
 
-    looked(room, attended)
+    record_frame(room, attended)
 
     session.refresh_from_db()
     assert session.ended is not None
@@ -213,8 +215,10 @@ def test_replay_shows_wall_at_given_second(room, choice_lesson):
     member = Membership.objects.get(learner_id=learner(room, 1, "Amara"))
     session = begun_ago(sessions.begin(classroom=room), seconds=60)
     begun = int(session.begun.timestamp())
-    keep(session, 10, (kept(member.pk, progressed=begun - 400, machines="1|11"),))
-    keep(session, 30, (kept(member.pk, progressed=begun + 20, step=2, machines="1|01", success=44),))
+    save_frame(session, 10, (member_state(member.pk, progressed=begun - 400, machines="1|11"),))
+    save_frame(
+        session, 30, (member_state(member.pk, progressed=begun + 20, step=2, machines="1|01", success=44),)
+    )
 
     before, first, then = (replay.wall_at(session, second) for second in (5, 29, 30))
 
@@ -232,7 +236,7 @@ def test_former_member_disappears_from_frames(room):
     owner = learner(room, 1, "Amara")
     member = Membership.objects.get()
     session = begun_ago(sessions.begin(classroom=room), seconds=60)
-    keep(session, 0, (kept(member.pk),))
+    save_frame(session, 0, (member_state(member.pk),))
 
     classes.leave(owner=owner, classroom_id=room.pk)
 
@@ -343,7 +347,7 @@ def test_recorded_events_are_limited(room, monkeypatch):
 # Pages
 
 
-def address(room, session: ClassSession, rest: str = "") -> str:
+def session_url(room, session: ClassSession, rest: str = "") -> str:
     return f"/teach/classes/{room.pk}/sessions/{session.pk}/{rest}"
 
 
@@ -351,10 +355,10 @@ def test_history_and_replay_pages_show_session(room, signed_in):
     member = Membership.objects.get(learner_id=learner(room, 1, "Amara"))
     session = begun_ago(sessions.begin(classroom=room), minutes=90)
     sessions.rename(session=session, name="Zone B")
-    keep(session, 60, (kept(member.pk, misconception="pods-move"),))
+    save_frame(session, 60, (member_state(member.pk, misconception="pods-move"),))
 
     assert "Zone B" in signed_in.get(f"/teach/classes/{room.pk}/sessions/").content.decode()
-    page = signed_in.get(address(room, session), {"at": 60}).content.decode()
+    page = signed_in.get(session_url(room, session), {"at": 60}).content.decode()
 
     assert "Pods move" in page
     assert "Amara" in page
@@ -364,7 +368,9 @@ def test_history_and_replay_pages_show_session(room, signed_in):
 def test_htmx_gets_only_wall_of_replay(room, signed_in):
     session = begun_ago(sessions.begin(classroom=room), minutes=90)
 
-    part = signed_in.get(address(room, session), {"at": 60}, headers={"HX-Request": "true"}).content.decode()
+    part = signed_in.get(
+        session_url(room, session), {"at": 60}, headers={"HX-Request": "true"}
+    ).content.decode()
 
     assert "<html" not in part
     assert 'data-second="60"' in part
@@ -374,18 +380,20 @@ def test_htmx_gets_only_wall_of_replay(room, signed_in):
 def test_invalid_second_is_not_found(room, signed_in, at):
     session = sessions.begin(classroom=room)
 
-    assert signed_in.get(address(room, session), {"at": at}).status_code == 404
+    assert signed_in.get(session_url(room, session), {"at": at}).status_code == 404
 
 
 def test_bookmarks_are_set_and_removed_from_the_replay(room, signed_in):
     session = begun_ago(sessions.begin(classroom=room), minutes=2)
 
-    answer = signed_in.post(address(room, session, "bookmark/"), {"message": "the <b>cut</b>", "at": 60})
+    response = signed_in.post(
+        session_url(room, session, "bookmark/"), {"message": "the <b>cut</b>", "at": 60}
+    )
     mark = session.events.get()
-    page = signed_in.get(answer["Location"]).content.decode()
-    signed_in.post(address(room, session, f"bookmark/{mark.pk}/remove/"), {"at": 60})
+    page = signed_in.get(response["Location"]).content.decode()
+    signed_in.post(session_url(room, session, f"bookmark/{mark.pk}/remove/"), {"at": 60})
 
-    assert answer["Location"].endswith("?at=60")
+    assert response["Location"].endswith("?at=60")
     assert mark.at == session.begun + timedelta(seconds=60)
     assert "the &lt;b&gt;cut&lt;/b&gt;" in page
     assert not session.events.exists()
@@ -395,7 +403,7 @@ def test_the_console_bookmarks_this_moment_and_ends_the_session(room, signed_in)
     signed_in.post(f"/teach/classes/{room.pk}/bookmark/", {"message": "now"})
     session = ClassSession.objects.get()
 
-    signed_in.post(address(room, session, "end/"))
+    signed_in.post(session_url(room, session, "end/"))
 
     session.refresh_from_db()
     assert session.ended is not None
@@ -406,10 +414,10 @@ def test_only_ended_session_can_be_deleted(room, signed_in):
     session = sessions.begin(classroom=room)
     sessions.add_bookmark(session=session, message="here")
 
-    signed_in.post(address(room, session, "remove/"))
+    signed_in.post(session_url(room, session, "remove/"))
     assert ClassSession.objects.exists()
     sessions.end(session=session)
-    signed_in.post(address(room, session, "remove/"))
+    signed_in.post(session_url(room, session, "remove/"))
 
     assert not ClassSession.objects.exists()
 
@@ -417,12 +425,12 @@ def test_only_ended_session_can_be_deleted(room, signed_in):
 def test_a_session_of_another_class_is_not_found(room, other_room, signed_in):
     session = sessions.begin(classroom=other_room)
 
-    for page in (address(other_room, session), address(room, session)):
+    for page in (session_url(other_room, session), session_url(room, session)):
         assert signed_in.get(page).status_code == 404
     for rest in ("end/", "name/", "remove/", "bookmark/", "bookmark/1/remove/"):
-        assert signed_in.post(address(room, session, rest), {"message": "x"}).status_code == 404
-        assert signed_in.get(address(room, session, rest)).status_code == 405
-    assert Client().get(address(other_room, session)).status_code == 302
+        assert signed_in.post(session_url(room, session, rest), {"message": "x"}).status_code == 404
+        assert signed_in.get(session_url(room, session, rest)).status_code == 405
+    assert Client().get(session_url(other_room, session)).status_code == 302
 
 
 def test_summary_has_all_fields_that_frames_need(room, choice_lesson):

@@ -63,10 +63,10 @@ def test_tiles_are_ordered_by_last_progress_with_finished_last(room, choice_less
 @pytest.mark.django_db(transaction=True)
 async def test_slow_learner_is_stuck_only_while_present(room, join, choice_lesson):
     quick, slow, gone = [await sync_to_async(join)(room, name) for name in ("Quick", "Slow", "Gone")]
-    address = f"/ws/lessons/{choice_lesson.module_slug}/{choice_lesson.slug}/"
+    url = f"/ws/lessons/{choice_lesson.module_slug}/{choice_lesson.slug}/"
     sockets = []
     for client, minutes in ((quick, 0), (slow, choice_lesson.minutes / 2), (gone, 60)):
-        sockets.append(await open_socket(address, client))
+        sockets.append(await open_socket(url, client))
         await sockets[-1].send_json_to({"do": "hello", "since": None})
         await receive_kind(sockets[-1], "projection")
         await sync_to_async(lambda ago=minutes, who=client: since(who.session["owner"], minutes=ago))()

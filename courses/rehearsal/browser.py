@@ -1,7 +1,7 @@
 """A headless browser: cookies, pages, forms and WebSockets of this site, over plain HTTP/1.1.
 
 It knows the site only by its URLs, forms and sockets, and uses no database and no module of the server.
-Requests share one connection and run one after the other. Raises OSError when the server does not answer or
+Requests share one connection and run one after the other. Raises OSError when the server does not respond or
 hangs up, and Refused for an error status.
 """
 
@@ -19,14 +19,14 @@ ASSET = re.compile(
     rb'<(?:link rel="(?:stylesheet|icon|modulepreload)" href|script[^>]* src)="(/static/[^"]+)"'
 )
 IMPORTED = re.compile(rb"""\b(?:from|import) ?["'](\.[^"']+\.js)["']""")
-HEAD_BYTES_MAX = 64 * 1024
+HEADER_BYTES_MAX = 64 * 1024
 MESSAGE_BYTES_MAX = 8 * 1024 * 1024
-PATIENCE = 60.0  # real seconds for one answer
+TIMEOUT = 60.0  # real seconds for one response
 REDIRECTS_MAX = 5
 
 
 class Refused(Exception):
-    """The site answered with an error status. The message names it and the path."""
+    """The site responded with an error status. The message names it and the path."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -43,17 +43,17 @@ class Page:
 
 
 class Browser:
-    """One person's browser on the site at `address` (http://HOST:PORT). `tls` pretends that a proxy in front
+    """One person's browser on the site at `base_url` (http://HOST:PORT). `tls` pretends that a proxy in front
     of the site speaks TLS.
     """
 
-    def __init__(self, address: str, *, tls: bool = False) -> None:
-        split = urlsplit(address)
-        assert split.hostname is not None, "an address names its host"
+    def __init__(self, base_url: str, *, tls: bool = False) -> None:
+        split = urlsplit(base_url)
+        assert split.hostname is not None, "a URL names its host"
         self.host, self.port, self.tls = split.hostname, split.port or 80, tls
         self.cookies: dict[str, str] = {}
         self.token = ""
-        self.have: set[str] = set()
+        self.fetched: set[str] = set()
         self.reader: asyncio.StreamReader | None = None
         self.writer: asyncio.StreamWriter | None = None
 
@@ -65,44 +65,46 @@ class Browser:
 
     async def get(self, path: str) -> Page:
         """Get a page and follow redirects. Raises Refused."""
-        return await self.followed(await self.asked("GET", path))
+        return await self.follow_redirects(await self.request("GET", path))
 
     async def post(self, path: str, fields: Mapping[str, str | list[str]]) -> Page:
         """Send a form with the CSRF token of the last page, and follow redirects. Raises Refused."""
         body = urlencode({"csrfmiddlewaretoken": self.token, **fields}, doseq=True).encode()
-        return await self.followed(await self.asked("POST", path, body))
+        return await self.follow_redirects(await self.request("POST", path, body))
 
     async def assets(self, page: Page) -> int:
         """Fetch the page's styles and scripts that are not cached yet, with the modules that they import.
         Returns how many.
         """
-        before, wanted = len(self.have), [path.decode() for path in ASSET.findall(page.body)]
+        before, wanted = len(self.fetched), [path.decode() for path in ASSET.findall(page.body)]
         while wanted:
             path = wanted.pop(0)
-            if path not in self.have:
-                self.have.add(path)
-                _status, _head, body, _path = await self.asked("GET", path)
+            if path not in self.fetched:
+                self.fetched.add(path)
+                _status, _head, body, _path = await self.request("GET", path)
                 if path.endswith(".js"):
-                    wanted += [urljoin(path, found.decode()) for found in IMPORTED.findall(body)]
-        return len(self.have) - before
+                    wanted += [urljoin(path, match.decode()) for match in IMPORTED.findall(body)]
+        return len(self.fetched) - before
 
-    async def followed(self, answer: tuple[int, dict[str, str], bytes, str]) -> Page:
+    async def follow_redirects(self, response: tuple[int, dict[str, str], bytes, str]) -> Page:
         """Follow the redirects of a response."""
         for _ in range(REDIRECTS_MAX):
-            status, head, body, path = answer
+            status, headers, body, path = response
             if status not in (301, 302, 303, 307, 308):
                 break
-            there = urlsplit(head["location"])
-            answer = await self.asked("GET", there.path + (f"?{there.query}" if there.query else ""))
-        status, _, body, path = answer
+            location = urlsplit(headers["location"])
+            response = await self.request(
+                "GET", location.path + (f"?{location.query}" if location.query else "")
+            )
+        status, _, body, path = response
         if status >= 400:
             raise Refused(f"{status} at {path}")
-        found = TOKEN.search(body)
-        if found:
-            self.token = found[1].decode()
+        match = TOKEN.search(body)
+        if match:
+            self.token = match[1].decode()
         return Page(path, status, body)
 
-    async def asked(
+    async def request(
         self, method: str, path: str, body: bytes = b""
     ) -> tuple[int, dict[str, str], bytes, str]:
         """Send one request. Returns status, headers, body and path."""
@@ -120,30 +122,30 @@ class Browser:
         if method == "POST":
             lines += [f"Content-Length: {len(body)}", "Content-Type: application/x-www-form-urlencoded"]
         request = "\r\n".join([*lines, "", ""]).encode() + body
-        async with asyncio.timeout(PATIENCE):
+        async with asyncio.timeout(TIMEOUT):
             for is_last_try in (False, True):
                 is_fresh = self.writer is None or self.writer.is_closing()
                 if is_fresh:
                     self.reader, self.writer = await asyncio.open_connection(
-                        self.host, self.port, limit=HEAD_BYTES_MAX
+                        self.host, self.port, limit=HEADER_BYTES_MAX
                     )
                 assert self.reader is not None and self.writer is not None, "it was just opened"
                 try:
                     self.writer.write(request)
-                    head = await self.reader.readuntil(b"\r\n\r\n")
+                    raw_headers = await self.reader.readuntil(b"\r\n\r\n")
                 except (asyncio.IncompleteReadError, ConnectionError):
                     self.writer.close()
                     self.writer = None
                     if is_fresh or is_last_try:  # the server may have closed the idle connection
                         raise
                     continue
-                return await self.read(head, path)
+                return await self.read_response(raw_headers, path)
         raise ConnectionError(f"{self.host}:{self.port} hangs up")
 
-    async def read(self, head: bytes, path: str) -> tuple[int, dict[str, str], bytes, str]:
+    async def read_response(self, raw_headers: bytes, path: str) -> tuple[int, dict[str, str], bytes, str]:
         """Read the rest of a response after its headers, and store its cookies."""
         assert self.reader is not None, "something was read from it"
-        first, *rest = head.decode("latin1").split("\r\n")
+        first, *rest = raw_headers.decode("latin1").split("\r\n")
         status, headers = int(first.split()[1]), {}
         for line in rest:
             name, _, value = line.partition(":")
@@ -177,7 +179,7 @@ class Browser:
             },
             compression=None,
             max_size=MESSAGE_BYTES_MAX,
-            open_timeout=PATIENCE,
+            open_timeout=TIMEOUT,
             ping_interval=None,
             proxy=None,
         )

@@ -19,43 +19,43 @@ CONNECTS = re.compile(r'ws-connect="(/ws/[^"]+)"')
 
 
 class HtmxSocket:
-    """One socket. `heard` has the real time (monotonic) and size in bytes of each message, `last` the latest
-    text. `heard_at` is the time of the last message or heartbeat.
+    """One socket. `received` has the real time (monotonic) and size in bytes of each message, `last` the
+    latest text. `received_at` is the time of the last message or heartbeat.
     """
 
     def __init__(self) -> None:
-        self.heard: list[tuple[float, int]] = []
-        self.heard_at = time.monotonic()
+        self.received: list[tuple[float, int]] = []
+        self.received_at = time.monotonic()
         self.last = ""
         self.closed = ""
         self.acknowledges = False
-        self.wire: ClientConnection | None = None
+        self.websocket: ClientConnection | None = None
         self.reading: asyncio.Task[None] | None = None
 
     async def open(self, browser: Browser, path: str) -> None:
         """Connect and start to read."""
-        self.wire = await browser.socket(path)
+        self.websocket = await browser.socket(path)
         self.acknowledges = path.startswith(ACKNOWLEDGED)
         self.reading = asyncio.create_task(self.read())
 
     async def read(self) -> None:
         """Read messages until the socket closes."""
-        assert self.wire is not None, "open() has connected"
+        assert self.websocket is not None, "open() has connected"
         try:
-            async for text in self.wire:
-                self.heard_at = time.monotonic()
+            async for text in self.websocket:
+                self.received_at = time.monotonic()
                 if text == BEAT:
                     continue
-                self.heard.append((time.monotonic(), len(text)))
+                self.received.append((time.monotonic(), len(text)))
                 self.last = text if isinstance(text, str) else ""
                 if self.acknowledges:
-                    await self.wire.send('{"seen":1}')
+                    await self.websocket.send('{"seen":1}')
         except ConnectionClosed as error:
             self.closed = str(error)
 
     async def close(self) -> None:
-        if self.wire is not None:
-            await self.wire.close()
+        if self.websocket is not None:
+            await self.websocket.close()
         if self.reading is not None:
             with suppress(asyncio.CancelledError):
                 await self.reading
@@ -63,9 +63,9 @@ class HtmxSocket:
 
 async def open_htmx_sockets(browser: Browser, page: Page) -> list[HtmxSocket]:
     """Open the sockets that htmx opens on this page."""
-    lines = []
+    sockets = []
     for path in dict.fromkeys(CONNECTS.findall(page.text)):
-        line = HtmxSocket()
-        await line.open(browser, unescape(path))
-        lines.append(line)
-    return lines
+        socket = HtmxSocket()
+        await socket.open(browser, unescape(path))
+        sockets.append(socket)
+    return sockets

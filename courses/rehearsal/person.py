@@ -16,7 +16,7 @@ from websockets.exceptions import WebSocketException
 from courses.catalogue.lesson import Lesson, Quiz
 from courses.rehearsal.browser import Browser, Refused
 from courses.rehearsal.htmx_sockets import HtmxSocket, open_htmx_sockets
-from courses.rehearsal.stage import Ended, Stage
+from courses.rehearsal.stage import SocketClosed, Stage
 
 OFFER = re.compile(r'class="class-bar-offer is-(\w+)" action="(/class/offers/\d+/)"')
 PLACEHOLDER = re.compile(r"\{([^}]+)\}")
@@ -25,15 +25,15 @@ CARD = re.compile(r'name="card" value="(\d+)">.*?<span>(.*?)</span>', re.DOTALL)
 STEP = re.compile(r"<li><span>(.*?)</span>")
 OPENING_MAX = 60.0  # real seconds
 
-Failures = (OSError, EOFError, TimeoutError, Refused, Ended, WebSocketException)
+Failures = (OSError, EOFError, TimeoutError, Refused, SocketClosed, WebSocketException)
 
 
 class Person:
-    """One simulated learner. `dice` makes the random choices."""
+    """One simulated learner. `rng` makes the random choices."""
 
     def __init__(
         self,
-        address: str,
+        base_url: str,
         nickname: str,
         lesson: Lesson,
         *,
@@ -41,12 +41,12 @@ class Person:
         patience: float = 1.0,
         tls: bool = False,
     ) -> None:
-        self.browser = Browser(address, tls=tls)
+        self.browser = Browser(base_url, tls=tls)
         self.nickname, self.lesson = nickname, lesson
-        self.dice = random.Random(seed)
+        self.rng = random.Random(seed)
         self.patience = patience
         self.stage = Stage()
-        self.line: HtmxSocket | None = None
+        self.class_bar: HtmxSocket | None = None
         self.answered: set[str] = set()
 
     @property
@@ -65,30 +65,30 @@ class Person:
         async with asyncio.timeout(OPENING_MAX):
             page = await self.browser.get(self.path)
             await self.stage.open(self.browser, f"/ws{self.path}")
-            for line in await open_htmx_sockets(self.browser, page):
-                self.line = line
+            for socket in await open_htmx_sockets(self.browser, page):
+                self.class_bar = socket
 
     async def close(self) -> None:
         """Close all connections."""
         with suppress(*Failures):
             await self.stage.close()
         with suppress(*Failures):
-            if self.line is not None:
-                await self.line.close()
+            if self.class_bar is not None:
+                await self.class_bar.close()
         await self.browser.close()
 
     async def think(self, least: float, most: float) -> None:
         """Wait a while, then answer offers."""
-        await asyncio.sleep(self.patience * self.dice.uniform(least, most))
+        await asyncio.sleep(self.patience * self.rng.uniform(least, most))
         await self.answer_offers()
 
     # In a lesson
 
     async def look(self, of: str) -> None:
         """Select a thing or a part of the page, and ask for its causes."""
-        await self.stage.say({"do": "looked", "of": of})
+        await self.stage.send({"do": "looked", "of": of})
         if not of.startswith("part:"):
-            await self.stage.say({"do": "why", "of": of})
+            await self.stage.send({"do": "why", "of": of})
 
     async def predict(self, *, is_right: bool) -> None:
         """Send a prediction. A wrong one is a misconception that the lesson knows."""
@@ -98,25 +98,25 @@ class Person:
         for question in self.lesson.predict.questions:
             if question.kind == "choice":
                 fitting = [choice.text for choice in question.choices if choice.is_right == is_right]
-                request["choice"] = self.dice.choice(fitting)
+                request["choice"] = self.rng.choice(fitting)
             elif question.kind == "number":
                 wrong = [number for number, _ in question.misconceptions] or [
                     question.smallest,
                     question.largest,
                 ]
-                near = round(question.nominal * self.dice.uniform(0.95, 1.05))
-                number = near if is_right else self.dice.choice(wrong)
+                near = round(question.nominal * self.rng.uniform(0.95, 1.05))
+                number = near if is_right else self.rng.choice(wrong)
                 request["number"] = max(question.smallest, min(number, question.largest))
             else:
                 request["shape"] = self.shape(question.among[0])
-        await self.stage.say(request)
+        await self.stage.send(request)
 
     def shape(self, pattern: str) -> str:
         """A random shape in the picture that matches the pattern."""
         table = pattern.partition("/")[0]
         names = sorted(self.stage.tables.get(table, {})) or ["cp-1"]
         fitting = [name for name in names if re.match(pattern.replace("*", ".*"), f"{table}/{name}")] or names
-        return f"{table}/{self.dice.choice(fitting)}"
+        return f"{table}/{self.rng.choice(fitting)}"
 
     async def act(self, line: str) -> None:
         """Send a command of a tape in the way the page's controls do."""
@@ -124,15 +124,15 @@ class Person:
         if words[0] in ("fault", "heal"):
             settings = dict(word.split("=", 1) for word in words[2:])
             verb = "inject" if words[0] == "fault" else "heal"
-            await self.stage.say({"do": verb, "fault": words[1], **settings})
+            await self.stage.send({"do": verb, "fault": words[1], **settings})
         elif words[0] in ("kubectl", "etcdctl", "etcdutl"):
-            await self.stage.say({"do": "kubectl", "line": " ".join(words)})
+            await self.stage.send({"do": "kubectl", "line": " ".join(words)})
         elif words[:2] == ["machine", "remove"]:
-            await self.stage.say({"do": "remove_worker", "machine": words[2]})
+            await self.stage.send({"do": "remove_worker", "machine": words[2]})
 
     def fill_placeholders(self, line: str) -> str:
         """The line with its placeholders replaced, as far as the projection tells."""
-        return PLACEHOLDER.sub(lambda found: self.resolve_placeholder(found[1]), line)
+        return PLACEHOLDER.sub(lambda match: self.resolve_placeholder(match[1]), line)
 
     def resolve_placeholder(self, name: str) -> str:
         """The value of a placeholder such as `etcd-leader` or `pod:web`."""
@@ -151,16 +151,16 @@ class Person:
     async def pass_time(self, seconds: float, speed: float) -> None:
         """Run the cluster at `speed` for `seconds` of cluster time, or until the task is passed."""
         until = self.stage.at + int(seconds * 1_000_000)
-        await self.stage.say({"do": "pace", "speed": speed, "paused": False})
+        await self.stage.send({"do": "pace", "speed": speed, "paused": False})
         await self.until(lambda: self.stage.at >= until or self.is_passed, 20 + 2 * seconds / speed)
-        await self.stage.say({"do": "pace", "speed": 1})
+        await self.stage.send({"do": "pace", "speed": 1})
 
-    async def until(self, is_so: Callable[[], bool], most: float) -> bool:
-        """Wait until `is_so()` is true, for `most` real seconds. Returns whether it is."""
+    async def until(self, condition: Callable[[], bool], timeout: float) -> bool:
+        """Wait until `condition()` is true, for `timeout` real seconds. Returns whether it is."""
         with suppress(TimeoutError):
-            async with asyncio.timeout(most):
-                await self.stage.until(is_so)
-        return is_so()
+            async with asyncio.timeout(timeout):
+                await self.stage.until(condition)
+        return condition()
 
     @property
     def is_passed(self) -> bool:
@@ -171,15 +171,15 @@ class Person:
         for _ in range(tries):
             page = (await self.browser.get(f"{self.path}strip/")).text
             cards = CARD.findall(page)
-            await self.check_cards(page, self.dice.sample(cards, len(cards)))
+            await self.check_cards(page, self.rng.sample(cards, len(cards)))
 
     async def copy_solution(self) -> None:
         """Read the solution of the cards, and put them in that order."""
         with suppress(Refused):
             await self.browser.post(f"{self.path}explain/", {"show": "1"})
         page = (await self.browser.get(f"{self.path}strip/")).text
-        places = {step: place for place, step in enumerate(STEP.findall(page))}
-        cards = sorted(CARD.findall(page), key=lambda card: places.get(card[1], len(places)))
+        positions = {step: index for index, step in enumerate(STEP.findall(page))}
+        cards = sorted(CARD.findall(page), key=lambda card: positions.get(card[1], len(positions)))
         await self.check_cards(page, cards)
 
     async def check_cards(self, page: str, cards: list[tuple[str, str]]) -> None:
@@ -194,8 +194,8 @@ class Person:
 
     async def answer(self, quiz: Quiz, *, is_right: bool) -> None:
         """Answer a quiz."""
-        fitting = [place for place, choice in enumerate(quiz.choices) if choice.is_right == is_right]
-        choice = str(self.dice.choice(fitting))
+        fitting = [index for index, choice in enumerate(quiz.choices) if choice.is_right == is_right]
+        choice = str(self.rng.choice(fitting))
         await self.browser.post(f"{self.path}answer/{quiz.name}/", {"choice": choice})
 
     # In the class
@@ -206,14 +206,14 @@ class Person:
 
     async def answer_offers(self) -> None:
         """Answer a new offer from the instructor, once."""
-        found = OFFER.search(self.line.last) if self.line is not None else None
-        if found is None or found[2] in self.answered:
+        match = OFFER.search(self.class_bar.last) if self.class_bar is not None else None
+        if match is None or match[2] in self.answered:
             return
-        self.answered.add(found[2])
+        self.answered.add(match[2])
         request = (
-            {"do": "choose", "choice": str(self.dice.randrange(2))}
-            if found[1] == "question"
+            {"do": "choose", "choice": str(self.rng.randrange(2))}
+            if match[1] == "question"
             else {"do": "take"}
         )
         with suppress(Refused):
-            await self.browser.post(found[2], request)
+            await self.browser.post(match[2], request)

@@ -48,16 +48,16 @@ async def do_task(person: Person, task: Task) -> None:
 async def hasty(person: Person) -> None:
     workers = sorted(name for name in person.stage.tables["machines"] if name.startswith("worker-"))
     for _ in range(3):
-        machine, fault = person.dice.choice(workers), person.dice.choice(FAULTS)
+        machine, fault = person.rng.choice(workers), person.rng.choice(FAULTS)
         await person.act(f"fault {fault} machine={machine}")
         await person.think(1, 3)
-        await person.pass_time(person.dice.uniform(60, 240), HASTY_SPEED)
+        await person.pass_time(person.rng.uniform(60, 240), HASTY_SPEED)
         await person.act(f"heal {fault} machine={machine}")
         await person.think(1, 3)
     await person.explain(tries=1)
     for quiz in person.lesson.quizzes:
         await person.think(1, 2)
-        await person.answer(quiz, is_right=person.dice.random() < 0.4)
+        await person.answer(quiz, is_right=person.rng.random() < 0.4)
 
 
 async def stuck(person: Person) -> None:

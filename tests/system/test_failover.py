@@ -27,7 +27,7 @@ from courses.limits import JOIN_NETWORK_TRIES_MAX, JOIN_TRIES_MAX
 from courses.notices import learners_group_of
 from courses.rehearsal.browser import Browser, Refused
 from courses.rehearsal.htmx_sockets import HtmxSocket
-from courses.rehearsal.stage import Ended, Stage
+from courses.rehearsal.stage import SocketClosed, Stage
 from k8sarch.sharding.limits import LEASE
 from tests.bench.classroom.learners import LESSON, LESSON_NUMBER, Instructor
 from tests.bench.classroom.witness import Witness
@@ -106,7 +106,7 @@ class Class:
         socket = HtmxSocket()
         self.instructor.consoles.append(socket)
         await socket.open(self.instructor.browser, f"/ws/classes/{self.id}/")
-        await until(lambda: socket.heard)
+        await until(lambda: socket.received)
         return socket
 
 
@@ -184,7 +184,7 @@ async def test_killing_the_owner_loses_no_acknowledged_command(site, request):
         learner = await room.join()
         await learner.act("fault power_off machine=worker-2")
         for _kill in range(request.config.getoption("--kills") or KILLS):
-            await learner.stage.say({"do": "pace", "speed": 10, "paused": False})
+            await learner.stage.send({"do": "pace", "speed": 10, "paused": False})
             assert await learner.click()
             await learner.send_click()  # this one may or may not arrive
             owner.stop()
@@ -203,7 +203,7 @@ async def test_next_owner_starts_from_a_checkpoint(site):
     async with taught(site, owner=owner, router=router) as room:
         learner = await room.join()
         assert await learner.click()
-        await learner.stage.say({"do": "pace", "speed": 60})
+        await learner.stage.send({"do": "pace", "speed": 60})
         await learner.stage.until(lambda: learner.stage.at > 180_000_000)  # less would be replayed
         owner.process.send_signal(signal.SIGINT)
         assert await ended(owner) == 0
@@ -322,7 +322,7 @@ async def test_no_shard_moves_while_the_database_is_down(site):
         learner, line = await room.join(), HtmxSocket()
         room.instructor.consoles.append(line)  # to be closed at the end
         await line.open(learner.browser, "/ws/class/")
-        await until(lambda: line.heard)
+        await until(lambda: line.received)
         assert await learner.click()
         living, before = (
             site.postgresql.rows("select id from homes_process order by id"),
@@ -522,7 +522,7 @@ async def test_class_bar_socket_closes_when_its_learner_changes_shard(site):
     async with taught(site, owner=one, router=one) as first, taught(site, owner=other, router=one) as second:
         learner, line = await first.join(), HtmxSocket()
         await line.open(learner.browser, "/ws/class/")
-        await until(lambda: line.heard)
+        await until(lambda: line.received)
 
         await learner.join(second.code)
         await learner.browser.post("/join/leave/", {"classroom": str(first.id)})
@@ -539,7 +539,7 @@ async def test_locked_speed_applies_to_a_sandbox_on_another_process(site):
     async with taught(site, owner=one, router=one) as first, taught(site, owner=other, router=one) as second:
         learner = await first.join()
         clock = f"select speed, held from sandbox_sandboxrecord where id = '{learner.sandbox}'"
-        await learner.stage.say({"do": "pace", "speed": 10})
+        await learner.stage.send({"do": "pace", "speed": 10})
         await until(lambda: site.postgresql.rows(clock) == [(10, False)])
         await learner.join(second.code)
 
@@ -667,7 +667,7 @@ async def test_routing_grants_no_rights(site):
         learner, stranger = await room.join(), Browser(router.address)
         await stranger.get(LESSON)
 
-        with pytest.raises(Ended, match=GONE):
+        with pytest.raises(SocketClosed, match=GONE):
             await Stage().open(stranger, f"/ws/sandboxes/{learner.sandbox}/")
         with pytest.raises(Refused, match="404"):
             await stranger.get(f"/sandboxes/{learner.sandbox}/tape/")

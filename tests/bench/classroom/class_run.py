@@ -313,7 +313,7 @@ class ClassRun:
     def walls(self, since: float) -> Iterator[Row]:
         """Updates of the console."""
         took = time.monotonic() - since
-        sizes = [size for line in self.instructor.consoles[:1] for at, size in line.heard if at >= since]
+        sizes = [size for line in self.instructor.consoles[:1] for at, size in line.received if at >= since]
         yield Row(
             "updates of the console",
             len(sizes) / took,

@@ -45,7 +45,7 @@ FAILURES = {**SERVER_FAILURES, "restart PostgreSQL": 1, "restart Valkey": 1}
 
 async def until_silent(socket: Stage | HtmxSocket, task: asyncio.Task | None) -> None:
     """Wait until the task is done, or the socket has been silent for SILENCE_MAX seconds."""
-    while task and not task.done() and (left := socket.heard_at + SILENCE_MAX - time.monotonic()) > 0:
+    while task and not task.done() and (left := socket.received_at + SILENCE_MAX - time.monotonic()) > 0:
         await asyncio.wait([task], timeout=left)
 
 
@@ -139,7 +139,7 @@ class FailoverRun:
             await learner.join(code)
             await learner.browser.get(LESSON)
             await learner.connect()
-            await learner.predict(is_right=learner.dice.random() < 0.5)
+            await learner.predict(is_right=learner.rng.random() < 0.5)
             await learner.act("fault power_off machine=worker-2")
             self.learners.append(learner)
             self.begin(self.stay_connected(learner))
@@ -154,18 +154,18 @@ class FailoverRun:
             with suppress(*Failures):
                 await asyncio.wait_for(socket.open(browser, f"{path}?beat=1"), SILENCE_MAX)
                 await until_silent(socket, socket.reading)
-                assert socket.wire is not None, "it is open"
-                socket.wire.transport.abort()
-            updates = socket.heard if path == LINE else socket.heard[1:]  # a console first gets a name
+                assert socket.websocket is not None, "it is open"
+                socket.websocket.transport.abort()
+            updates = socket.received if path == LINE else socket.received[1:]  # a console first gets a name
             if updates:
                 if lost_at is not None:
                     self.side_gaps.append(updates[0][0] - lost_at)
-                lost_at = max(socket.heard_at, self.latest[1])
+                lost_at = max(socket.received_at, self.latest[1])
             await asyncio.sleep(self.rng.uniform(1, 2))
 
     async def act(self, learner: Witness) -> None:
         while True:
-            await asyncio.sleep(CLICK_EACH * learner.dice.uniform(0.1, 1.9))
+            await asyncio.sleep(CLICK_EACH * learner.rng.uniform(0.1, 1.9))
             if learner not in self.away:
                 with suppress(*Failures):
                     await learner.send_click()
@@ -178,11 +178,11 @@ class FailoverRun:
             (kind, failed_at), wait = self.latest, FIRST_WAIT
             while True:
                 await learner.disconnect()
-                await asyncio.sleep(wait * learner.dice.uniform(0.8, 1.2))
+                await asyncio.sleep(wait * learner.rng.uniform(0.8, 1.2))
                 if await self.connects(learner):
                     break
                 wait = min(2 * wait, LONGEST_WAIT)
-            self.gaps[kind].append(time.monotonic() - max(stage.heard_at, failed_at))
+            self.gaps[kind].append(time.monotonic() - max(stage.received_at, failed_at))
             self.away.discard(learner)
 
     @staticmethod

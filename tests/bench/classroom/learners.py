@@ -13,7 +13,7 @@ from websockets.exceptions import WebSocketException
 
 from courses.rehearsal.browser import Browser, Page, Refused
 from courses.rehearsal.htmx_sockets import HtmxSocket, open_htmx_sockets
-from courses.rehearsal.stage import Ended, Stage
+from courses.rehearsal.stage import SocketClosed, Stage
 
 LESSON_NUMBER = "6.1"
 LESSON = "/lessons/a-worker-dies/the-long-wait/"
@@ -23,7 +23,7 @@ CLICK_EACH = 5.0  # real seconds between two clicks of one learner
 CLICK_PATIENCE = 10.0  # a click that shows nothing for so long counts as that long
 
 REFUSAL = re.compile(r'class="notice error">([^<]+)<')
-Failures = (OSError, EOFError, TimeoutError, Refused, Ended, WebSocketException)
+Failures = (OSError, EOFError, TimeoutError, Refused, SocketClosed, WebSocketException)
 
 
 @dataclass(slots=True)
@@ -101,7 +101,7 @@ class Learner:
                     await self.click()
             except TimeoutError:
                 pass
-            except Ended as error:
+            except SocketClosed as error:
                 self.seen.failures.append(f"socket: {error}")
                 self.is_in = False
             self.seen.clicks.append((begun, time.monotonic() - begun))
@@ -109,7 +109,7 @@ class Learner:
     async def click(self) -> None:
         """One click, up to the frame that shows what it changed."""
         was = self.stage.tables["machines"][CLICKED]["cable"]
-        await self.stage.say({"do": "inject" if was else "heal", "fault": "isolate", "machine": CLICKED})
+        await self.stage.send({"do": "inject" if was else "heal", "fault": "isolate", "machine": CLICKED})
         await self.stage.until(lambda: self.stage.tables["machines"][CLICKED]["cable"] != was)
 
     async def close(self) -> None:

@@ -47,8 +47,8 @@ class Witness(Person):
 
     async def disconnect(self) -> None:
         """Drop the socket without waiting for a server that may hang."""
-        if self.stage.wire is not None:
-            self.stage.wire.transport.abort()
+        if self.stage.websocket is not None:
+            self.stage.websocket.transport.abort()
         with suppress(*Failures):
             await self.stage.close()
 
@@ -71,14 +71,15 @@ class Witness(Person):
                     self.waits.append(time.monotonic() - sent_at)
 
     async def send_click(self) -> int:
-        """Send a command that no other equals, and return its number. Raises Ended."""
+        """Send a command that no other equals, and return its number. Raises SocketClosed."""
         self.clicks += 1
         self.sent_at[self.clicks] = time.monotonic()
         await self.act(f"kubectl annotate namespace shop click={self.clicks} --overwrite")
         return self.clicks
 
     async def click(self) -> bool:
-        """Send a command, and wait for the answer. Returns whether it was carried out. Raises Ended."""
+        """Send a command, and wait for the answer. Returns whether it was carried out. Raises
+        SocketClosed."""
         stage, stage.error = self.stage, ""
         number = await self.send_click()
         await stage.until(lambda: number in self.acknowledged or bool(stage.error))

@@ -61,7 +61,8 @@ async def count_notices(act) -> dict[str, int]:
         await notices.listen(member_group_of(member.pk), member.nickname)
         await notices.listen(learners_group_of(member.classroom_id), member.nickname)
     await sync_to_async(act)()
-    await asyncio.gather(*notices.sending)
+    loop = asyncio.get_running_loop()  # an earlier test may have left a task of its own loop
+    await asyncio.gather(*(task for task in notices.sending if task.get_loop() is loop))
     for member in members:
         await layer.send(member.nickname, {"type": "nothing.more"})
         told[member.nickname] = 0

@@ -117,5 +117,5 @@ def test_any_process_serves_state(room, join, settings):
     session = join(room, "Amara").cookies[settings.SESSION_COOKIE_NAME]
     scope = {"type": "http", "headers": [(b"cookie", f"{session.key}={session.value}".encode())]}
 
-    assert shards.identify({**scope, "path": "/lessons/"}).shard == f"class/{room.pk}"
-    assert shards.identify({**scope, "path": STATE}).shard == ""
+    assert shards.resolve_shard({**scope, "path": "/lessons/"}).shard == f"class/{room.pk}"
+    assert shards.resolve_shard({**scope, "path": STATE}).shard == ""

@@ -17,6 +17,7 @@ from k8sarch.sandbox.web.consumers import MAY
 from k8sarch.sandbox.web.messages import ANSWERS, LESSON_REQUESTS, REQUESTS
 from k8sarch.sandbox.web.protocol import encoded, request_from
 from k8sarch.sandbox.web.rights import DRIVE, TRAVEL, WATCH
+from tests.sandbox.protocol_types import SERVER_MESSAGES, mismatches
 from tests.sandbox.test_host import Viewer, cookie_of
 from tests.support.access import MESSAGES
 from tests.support.servers import ROOT
@@ -108,8 +109,8 @@ def test_every_response_is_documented():
 
 @pytest.mark.asyncio
 @pytest.mark.django_db(transaction=True)
-async def test_responses_have_only_documented_keys():
-    received: dict[str, set[str]] = {}
+async def test_responses_match_their_types():
+    received: dict[str, set[str]] = {}  # the mismatches, by kind
     # without these, starting over would drop an answer that is on its way
     awaited = {"hello": "branches", "kubectl": "printed"}
     async with Viewer("/ws/home/", await cookie_of("someone")) as viewer:
@@ -117,7 +118,8 @@ async def test_responses_have_only_documented_keys():
         async def receive_until(*kinds: str) -> None:
             while not received.keys() >= set(kinds):
                 answer = await viewer.receive(*ANSWERS)
-                received.setdefault(answer["kind"], set()).update(answer)
+                found = mismatches(answer, SERVER_MESSAGES[answer["kind"]])
+                received.setdefault(answer["kind"], set()).update(found)
 
         for requests in REQUESTS.values():
             for example, _ in requests:
@@ -127,6 +129,4 @@ async def test_responses_have_only_documented_keys():
         await viewer.send({"do": "fly"})
         await receive_until(*(ANSWERS.keys() - WITHOUT_CAUSE))
 
-    assert not {
-        kind: unknown for kind, keys in received.items() if (unknown := keys - {"kind", *ANSWERS[kind].keys})
-    }
+    assert {kind: found for kind, found in received.items() if found} == {}

@@ -23,7 +23,7 @@ document.body.addEventListener('htmx:wsOpen', (event) => {
   const { detail } = /** @type {CustomEvent} */ (event);
   socket = detail.socketWrapper;
   late = { line: detail.event.target, messages: [] };
-  tellLearner(); // the socket's address names the learner selected when the page was rendered
+  sendSelectedLearner(); // the socket's address names the learner selected when the page was rendered
 });
 document.body.addEventListener('htmx:wsClose', () => (socket = null));
 document.body.addEventListener('htmx:wsBeforeMessage', (event) => {
@@ -96,7 +96,7 @@ function unlessGone(event) {
 
 /* The selected learner. */
 
-function tellLearner() {
+function sendSelectedLearner() {
   socket?.send(JSON.stringify({ learner: address().searchParams.get('learner') ?? '' }));
 }
 
@@ -109,7 +109,7 @@ function selectLearner(learner, again = false) {
   for (const tile of document.querySelectorAll('#wall [aria-current]')) tile.removeAttribute('aria-current');
   document.getElementById(`tile-${learner}`)?.setAttribute('aria-current', 'true');
   if (learner) showSide();
-  tellLearner();
+  sendSelectedLearner();
 }
 
 /** Scroll to the selected learner: the side panel has its own scrollbar, and on a phone it is below the tiles. */

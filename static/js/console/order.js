@@ -3,17 +3,17 @@
 /** The keys that must move to turn `now` into `wanted`. A longest increasing subsequence stays in place.
  * @param {string[]} now @param {string[]} wanted @returns {Set<string>} */
 export function keysToMove(now, wanted) {
-  const place = new Map(wanted.map((key, index) => [key, index]));
-  const kept = now.filter((key) => place.has(key));
-  /** @type {number[]} the place in `kept` at which the best run of each length ends */
+  const indexOf = new Map(wanted.map((key, index) => [key, index]));
+  const remaining = now.filter((key) => indexOf.has(key));
+  /** @type {number[]} the place in `remaining` at which the best run of each length ends */
   const ends = [];
-  const before = kept.map((key, index) => {
-    const at = /** @type {number} */ (place.get(key));
+  const before = remaining.map((key, index) => {
+    const at = /** @type {number} */ (indexOf.get(key));
     let low = 0,
       high = ends.length;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (/** @type {number} */ (place.get(kept[ends[middle]])) < at) low = middle + 1;
+      if (/** @type {number} */ (indexOf.get(remaining[ends[middle]])) < at) low = middle + 1;
       else high = middle;
     }
     ends[low] = index;
@@ -21,7 +21,7 @@ export function keysToMove(now, wanted) {
   });
   const stays = new Set();
   for (let index = ends.length ? ends[ends.length - 1] : -1; index >= 0; index = before[index])
-    stays.add(kept[index]);
+    stays.add(remaining[index]);
   return new Set(wanted.filter((key) => !stays.has(key)));
 }
 

@@ -1,6 +1,6 @@
 /** The cards of the step "Explain". The learner drags one, moves it by the arrow keys or the buttons, or chooses two to exchange them. The
  * form sends the cards in the order of the page; the first places form the answer. */
-import { keep, kept } from '../sandbox/state/storage.js';
+import { readStored, store } from '../sandbox/state/storage.js';
 import { t } from '../sandbox/i18n.js';
 
 const DRAG_FROM = 5; // px that the pointer moves before a click becomes a drag
@@ -30,13 +30,13 @@ function lay(order) {
   rest.replaceChildren(...order.slice(needed));
   focused?.focus({ preventScroll: true });
   const { cards: question, tries } = /** @type {HTMLElement} */ (root()).dataset;
-  keep(`k8sarch-cards-${question}`, `${tries}:${order.map(indexOf)}`);
+  store(`k8sarch-cards-${question}`, `${tries}:${order.map(indexOf)}`);
 }
 
 /** Show the order that the learner had not checked yet, and the card that was chosen. */
 export function restoreCards() {
   const { cards: question, tries } = root()?.dataset ?? {},
-    [of, order = ''] = kept(`k8sarch-cards-${question}`)?.split(':') ?? [],
+    [of, order = ''] = readStored(`k8sarch-cards-${question}`)?.split(':') ?? [],
     places = order.split(',');
   if (question && of === tries && places.length === cards().length)
     lay(cards().sort((one, other) => places.indexOf(indexOf(one)) - places.indexOf(indexOf(other))));
@@ -52,7 +52,7 @@ function move(card, place) {
   lay([...others.slice(0, place), card, ...others.slice(place)]);
   card.scrollIntoView({ block: 'nearest' });
   const needed = lists()[0].children.length;
-  say(place < needed ? t('Place {place} of {needed}.', { place: place + 1, needed }) : t('Not used.'));
+  announce(place < needed ? t('Place {place} of {needed}.', { place: place + 1, needed }) : t('Not used.'));
 }
 
 /** Choose a card, or exchange it with the one that was chosen before. @param {Element} card */
@@ -63,8 +63,8 @@ function choose(card) {
       [one, other] = [order.indexOf(first), order.indexOf(card)];
     [order[one], order[other]] = [card, first];
     lay(order);
-    say(t('The two cards are exchanged.'));
-  } else if (!first) say(t('Choose a second card to exchange the two, or move this one up or down.'));
+    announce(t('The two cards are exchanged.'));
+  } else if (!first) announce(t('Choose a second card to exchange the two, or move this one up or down.'));
   press(first ? null : card);
 }
 
@@ -78,7 +78,7 @@ function press(chosen) {
 }
 
 /** For screen readers. @param {string} text */
-function say(text) {
+function announce(text) {
   const status = root()?.querySelector('[data-cards-say]');
   if (status) status.textContent = text;
 }

@@ -1,10 +1,10 @@
 /** Offers to change a prediction at a turning point that speaks against it, once at each. Nobody has to answer. */
-import { isAt } from '../sandbox/stage/turning_point.js';
+import { isAt } from '../sandbox/state/turning_points.js';
 import { inMinutes } from '../sandbox/stage/tag.js';
 import { t } from '../sandbox/i18n.js';
 
-/** @typedef {import('./parts.js').Verdict} Verdict
- * @typedef {import('../sandbox/stage/turning_point.js').TurningPoint} TurningPoint */
+/** @typedef {import('../sandbox/connection/protocol.js').Verdict} Verdict
+ * @typedef {import('../sandbox/state/turning_points.js').TurningPoint} TurningPoint */
 
 const answered = /** @type {Set<string>} */ (new Set()); // turning points at which the learner has answered
 

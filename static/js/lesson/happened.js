@@ -1,8 +1,8 @@
 /** The list "What has happened": the learner's commands and the turning points after them. A click goes to that moment. */
 import { clock } from '../sandbox/stage/tag.js';
-import { isAt } from '../sandbox/stage/turning_point.js';
+import { isAt } from '../sandbox/state/turning_points.js';
 
-/** @typedef {import('../sandbox/stage/turning_point.js').TurningPoint} TurningPoint */
+/** @typedef {import('../sandbox/state/turning_points.js').TurningPoint} TurningPoint */
 
 /** Update the list. Returns whether it has an entry.
  * @param {Element} list @param {TurningPoint[]} points @param {number} now */

@@ -1,7 +1,7 @@
 /** The steps of a lesson: prediction, parts of the task, what has happened, hints, and refreshing after each step. The server renders the
  * steps; their forms also work without this file. Nothing scrolls or folds unless the learner asks for it. */
 import { timelinePrediction, paintScale, pick, picksOf } from './prediction.js';
-import { watchLooks } from './hint_looks.js';
+import { watchHintTarget } from './hint_target.js';
 import { isHolding, restoreCards } from './cards.js';
 import { setUpPhoneView } from './phone_view.js';
 import { restoreAnswers, unsentAnswers } from './unsent_answers.js';
@@ -18,22 +18,22 @@ const RETRY_AFTER = 3000; // milliseconds until the next attempt when the server
 const LATE_MAX = 10; // refreshes while a busy server has not saved yet that the task is done
 
 /** How far the task is. It is painted again after each refresh of the strip. */
-let verdict = /** @type {import('./parts.js').Verdict | null} */ (null);
-let isAsking = false;
+let verdict = /** @type {import('../sandbox/connection/protocol.js').Verdict | null} */ (null);
+let isRefreshScheduled = false;
 let late = 0; // such refreshes since the last report
 /** State of the steps before they were replaced: the first visible one, what was open, the focus, and the form that was sent. */
 let before = { visible: { id: '', from: 0 }, open: /** @type {string[]} */ ([]), held: false, sent: '' };
 let now = 0; // cluster time in microseconds
 let isHeld = false; // an instructor controls the clock
 let drawn = '';
-let points = /** @type {import('../sandbox/stage/turning_point.js').TurningPoint[]} */ ([]);
+let points = /** @type {import('../sandbox/state/turning_points.js').TurningPoint[]} */ ([]);
 /** Answers that were selected but not sent when the strip was refreshed. */
 let chosen = /** @type {[string, string][]} */ ([]);
 let isTerminalOpened = false;
 let hintTimer = 0;
 let shown = ''; // instant of the entry that was scrolled to last
 /** Read aloud by screen readers. It is not in the strip, which may be replaced at any time. */
-const spoken = document.createElement('p');
+const liveRegion = document.createElement('p');
 const isSmall = matchMedia('(max-width: 1023px)');
 let followTask = /** @type {(() => void) | undefined} */ (undefined);
 
@@ -46,8 +46,10 @@ const dispatch = (name, detail) => root?.dispatchEvent(new CustomEvent(name, { d
 document.addEventListener('sandbox:verdict', (event) => {
   const earlier = verdict;
   late = 0;
-  verdict = /** @type {import('./parts.js').Verdict} */ (/** @type {CustomEvent} */ (event).detail);
-  tellNews(earlier, verdict);
+  verdict = /** @type {import('../sandbox/connection/protocol.js').Verdict} */ (
+    /** @type {CustomEvent} */ (event).detail
+  );
+  announceProgress(earlier, verdict);
   paintTask();
   paintChange();
   paintPrediction();
@@ -65,13 +67,13 @@ document.addEventListener('sandbox:turning-points', (event) => {
   paintRun();
 });
 document.addEventListener('sandbox:frame', (event) => {
+  /** @type {import('../sandbox/connection/protocol.js').FrameMessage} */
   const frame = /** @type {CustomEvent} */ (event).detail;
-  const rows = /** @type {[string, string, any][]} */ (frame.rows);
   now = frame.at;
   isHeld = frame.held;
   paintHappened();
   paintChange();
-  const act = rows.find(([table, , fields]) => table === 'events' && fields?.kind === 'act');
+  const act = frame.rows.find(([table, , fields]) => table === 'events' && fields?.kind === 'act');
   if (act && step() <= 2) refresh();
 });
 document.addEventListener('input', (event) => {
@@ -162,7 +164,7 @@ document.body.addEventListener('htmx:sendError', (event) => {
 });
 addEventListener('resize', paintRun);
 if (root) {
-  watchLooks(
+  watchHintTarget(
     root,
     () => strip()?.dataset.look ?? '',
     (of) => {
@@ -176,17 +178,17 @@ if (root) {
   root.dataset.invitationMessage = main?.dataset.invitationMessage ?? '';
   followTask = setUpPhoneView(root, goToTask, goToResult);
 }
-spoken.className = 'visually-hidden';
-spoken.setAttribute('role', 'status');
-story()?.append(spoken);
+liveRegion.className = 'visually-hidden';
+liveRegion.setAttribute('role', 'status');
+story()?.append(liveRegion);
 
 /** Fetch the strip from the server after a short delay, once no other request for it is pending. */
 function refresh() {
   const address = strip()?.dataset.refresh;
-  if (!address || isAsking) return;
-  isAsking = true;
+  if (!address || isRefreshScheduled) return;
+  isRefreshScheduled = true;
   setTimeout(() => {
-    isAsking = false;
+    isRefreshScheduled = false;
     if (pendingRequests().length) return refresh();
     // @ts-ignore htmx is a classic script
     window.htmx
@@ -287,19 +289,21 @@ function paint() {
   openTerminal();
   drawn = '';
   paintPrediction();
-  const kept = keptPrediction();
-  dispatch('sandbox:picks', kept?.shape ? { among: [], picked: kept.shape } : picksOf(strip()));
+  const saved = savedPrediction();
+  dispatch('sandbox:picks', saved?.shape ? { among: [], picked: saved.shape } : picksOf(strip()));
   clearTimeout(hintTimer);
   const wait = Number(strip()?.dataset.hintWait ?? 0);
   if (wait) hintTimer = window.setTimeout(refresh, wait * 1000);
 }
 
-const keptPrediction = () =>
-  /** @type {import('./prediction.js').Kept | null} */ (JSON.parse(strip()?.dataset.prediction ?? 'null'));
+const savedPrediction = () =>
+  /** @type {import('./prediction.js').SavedPrediction | null} */ (
+    JSON.parse(strip()?.dataset.prediction ?? 'null')
+  );
 
 /** The dashed line on the timeline. */
 function paintPrediction() {
-  const prediction = timelinePrediction(keptPrediction(), verdict?.begun ?? null);
+  const prediction = timelinePrediction(savedPrediction(), verdict?.begun ?? null);
   const fresh = JSON.stringify(prediction);
   if (fresh === drawn) return;
   drawn = fresh;
@@ -338,11 +342,11 @@ function paintTask() {
 }
 
 /** Announce a part that is done. If one has become impossible, the clock stops too, because what follows does not help.
- * @param {import('./parts.js').Verdict | null} earlier @param {import('./parts.js').Verdict} verdict */
-function tellNews(earlier, verdict) {
+ * @param {import('../sandbox/connection/protocol.js').Verdict | null} earlier @param {import('../sandbox/connection/protocol.js').Verdict} verdict */
+function announceProgress(earlier, verdict) {
   const list = /** @type {HTMLElement | null} */ (strip()?.querySelector('[data-parts]') ?? null),
     news = list ? newsOf(list, earlier, verdict) : '';
-  if (news) spoken.textContent = news;
+  if (news) liveRegion.textContent = news;
   if (news && !isHeld && verdict.parts.at(-1)?.state === 'missed') dispatch('sandbox:send', { do: 'pause' });
 }
 

@@ -1,9 +1,8 @@
 /** The parts of a task: which are done, where the next one stands, and the way back if it has become impossible. */
 import { decimal, t } from '../sandbox/i18n.js';
 
-/** @typedef {{state: 'todo' | 'working' | 'done' | 'missed', message: string, at: number | null}} PartState
- * @typedef {{passed: boolean, parts: PartState[], measured: Record<string, any>, begun: number | null, undecided: number, explained: boolean}} Verdict
- * @typedef {import('../sandbox/stage/turning_point.js').TurningPoint} TurningPoint */
+/** @typedef {import('../sandbox/connection/protocol.js').Verdict} Verdict
+ * @typedef {import('../sandbox/state/turning_points.js').TurningPoint} TurningPoint */
 
 const AT_ONCE = 0.05; // seconds
 
@@ -34,11 +33,11 @@ export function paintParts(list, verdict, points, { isPassed, hasActed }) {
 export function newsOf(list, before, verdict) {
   const count = (each) => each?.parts.filter(({ state }) => state === 'done').length ?? 0,
     next = verdict.parts.at(-1),
-    say = (index) => list.children[index]?.querySelector('[data-say]')?.textContent ?? '';
+    instructionOf = (index) => list.children[index]?.querySelector('[data-say]')?.textContent ?? '';
   if (before && next?.state === 'missed' && before.parts.at(-1)?.at !== next.at) return plain(next.message);
   if (!before || count(verdict) <= count(before)) return '';
   const done = verdict.parts[count(verdict) - 1];
-  return [t('Done.'), plain(done.message), say(count(verdict))].filter(Boolean).join(' ');
+  return [t('Done.'), plain(done.message), instructionOf(count(verdict))].filter(Boolean).join(' ');
 }
 
 /** "done after 12.4 s", counted from the last command. A fault works at once. @param {number | null} at @param {TurningPoint[]} points */

@@ -1,17 +1,16 @@
 /** The prediction: the number on its scale, the pick on the stage, and its mark on the timeline. */
 import { predictionMarks } from '../sandbox/panels/labels.js';
-import { t } from '../sandbox/i18n.js';
 
 /** A prediction, as the server sends it: seconds after the event, the number to which it was changed, when the event happened, and a shape.
- * @typedef {{after: number | null, later: number | null, unit: string, begun: number | null, shape: string}} Kept */
+ * @typedef {{after: number | null, later: number | null, unit: string, begun: number | null, shape: string}} SavedPrediction */
 
 /** The marks of the prediction on the timeline, once the event has happened from which the question counts: the first number, and the one to
  * which it was changed.
- * @param {Kept | null} kept @param {number | null} begun when that event happened, in microseconds
+ * @param {SavedPrediction | null} saved @param {number | null} begun when that event happened, in microseconds
  * @returns {{at: number, message: string}[]} */
-export function timelinePrediction(kept, begun) {
-  const from = kept?.begun ?? begun;
-  return !kept || kept.unit !== 's' || from === null ? [] : predictionMarks(from, kept.after, kept.later);
+export function timelinePrediction(saved, begun) {
+  const from = saved?.begun ?? begun;
+  return !saved || saved.unit !== 's' || from === null ? [] : predictionMarks(from, saved.after, saved.later);
 }
 
 /** @param {string} number @param {string} unit */

@@ -23,8 +23,8 @@ export function paintResult(root, place, isInStory) {
   const isOnStage = !isInStory && drawn !== null;
   root.classList.toggle('has-result', isOnStage);
   headline.hidden = line.hidden = !isOnStage;
-  const said = place?.closest('.score')?.querySelector('.headline');
-  if (!isOnStage || !said) return;
-  headline.replaceChildren(said.cloneNode(true));
-  headline.classList.toggle('is-long', (said.textContent ?? '').length > LONG);
+  const source = place?.closest('.score')?.querySelector('.headline');
+  if (!isOnStage || !source) return;
+  headline.replaceChildren(source.cloneNode(true));
+  headline.classList.toggle('is-long', (source.textContent ?? '').length > LONG);
 }

@@ -1,25 +1,25 @@
 /** Keeps answers that were selected but not sent while the strip is refreshed. */
 
-/** @param {HTMLElement | null} strip @returns {[string, string][]} the place of each field and what it says */
+/** @param {HTMLElement | null} strip @returns {[string, string][]} The key and the value of each field. */
 export const unsentAnswers = (strip) =>
   fieldsOf(strip).flatMap((field) =>
     field.type === 'radio'
       ? field instanceof HTMLInputElement && field.checked && !field.defaultChecked
-        ? [pair(`${placeOf(field)}=${field.value}`, 'checked')]
+        ? [pair(`${keyOf(field)}=${field.value}`, 'checked')]
         : []
       : field.type === 'range' || field instanceof HTMLSelectElement
-        ? [pair(placeOf(field), field.value)]
+        ? [pair(keyOf(field), field.value)]
         : [],
   );
 
 /** @param {HTMLElement | null} strip @param {[string, string][]} chosen */
 export function restoreAnswers(strip, chosen) {
-  const said = new Map(chosen);
+  const values = new Map(chosen);
   for (const field of fieldsOf(strip)) {
     if (field instanceof HTMLInputElement && field.type === 'radio')
-      field.checked ||= said.has(`${placeOf(field)}=${field.value}`);
+      field.checked ||= values.has(`${keyOf(field)}=${field.value}`);
     else if (field.type === 'range' || field instanceof HTMLSelectElement)
-      field.value = said.get(placeOf(field)) ?? field.value;
+      field.value = values.get(keyOf(field)) ?? field.value;
   }
 }
 
@@ -30,7 +30,7 @@ const fieldsOf = (strip) =>
   ]);
 
 /** @param {HTMLInputElement | HTMLSelectElement} field */
-const placeOf = (field) => `${field.form?.getAttribute('action')} ${field.name}`;
+const keyOf = (field) => `${field.form?.getAttribute('action')} ${field.name}`;
 
-/** @param {string} place @param {string} message @returns {[string, string]} */
-const pair = (place, message) => [place, message];
+/** @param {string} key @param {string} value @returns {[string, string]} */
+const pair = (key, value) => [key, value];

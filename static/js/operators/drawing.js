@@ -45,11 +45,11 @@ export function pictures(machines, lease, servedBy) {
   const rows = Math.max(ROWS_MIN, Math.ceil(slots / COLUMNS));
   return [
     tag('svg', { key: 'patterns', class: 'patterns' }, patterns()),
-    ...machines.map((machine) => picture(machine, rows, lease, machine.id === servedBy)),
+    ...machines.map((machine) => drawProcess(machine, rows, lease, machine.id === servedBy)),
   ];
 }
 
-function picture(machine, rows, lease, isYours) {
+function drawProcess(machine, rows, lease, isYours) {
   const { address, state, ended } = machine;
   const height = HEAD + rows * ROW + 28;
   const slots = Array.from({ length: rows * COLUMNS }, (_, slot) => ({

@@ -1,14 +1,15 @@
 /** Translations, and numbers in the format of the page's language. Pages in other languages load Django's JavaScriptCatalog. */
 
-const gettext = globalThis.django?.gettext ?? ((sentence) => sentence);
+/** @type {(sentence: string) => string} */
+const gettext = /** @type {any} */ (globalThis).django?.gettext ?? ((sentence) => sentence);
 
 /** Translate a sentence and replace {name} by its value. Pass a literal, because `makemessages` finds no others.
  * @param {string} sentence @param {Record<string, any>} [values] @returns {string} */
 export const t = (sentence, values) => {
-  const said = gettext(sentence);
+  const translated = gettext(sentence);
   return values
-    ? said.replace(/\{(\w+)\}/g, (whole, name) => (name in values ? String(values[name]) : whole))
-    : said;
+    ? translated.replace(/\{(\w+)\}/g, (whole, name) => (name in values ? String(values[name]) : whole))
+    : translated;
 };
 
 const language = globalThis.document?.documentElement.lang || 'en';
@@ -26,6 +27,7 @@ export const whole = new Intl.NumberFormat(language).format;
 
 /** @type {Record<number, (value: number) => string>} */
 const decimals = {};
+/** @param {number} digits */
 const formatWith = (digits) =>
   new Intl.NumberFormat(language, {
     minimumFractionDigits: digits,

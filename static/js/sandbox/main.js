@@ -7,47 +7,51 @@
  * Events that the root element accepts: "sandbox:send" sends its detail to the server. "sandbox:act" does what a button with that data-act
  * does. "sandbox:edit" opens its detail, a manifest, in the editor. "sandbox:where" gets its detail filled with {sandbox, of, projection, past}: the sandbox's id, the selection and what is shown. "sandbox:prediction" and
  * "sandbox:picks" ({among: references, picked}) are drawn; prediction.js describes the first. */
-import { rowOf } from './state/projection.js';
-import { instantAt } from './state/playhead.js';
-import { computeLayout } from './stage/layout.js';
-import { podsOrTiles, SINGLE_MAX } from './stage/pod_tiles.js';
-import { assignSlots } from './stage/slots.js';
-import { route, trafficRoute } from './stage/routes.js';
-import * as turningPoint from './stage/turning_point.js';
-import { scene } from './stage/scene.js';
-import { render } from './stage/svg.js';
-import * as motion from './stage/motion.js';
-import { t } from './i18n.js';
-import { parseDeepLink, followDeepLink } from './actions/deep_link.js';
-import { sendDetailLevel } from './connection/detail_level.js';
-import { connect } from './connection/socket.js';
-import { restoreFocus, listen, ensureTabStop } from './actions/gestures.js';
+import { requestCauses, toggleConsequences } from './actions/causes.js';
+import { followDeepLink, parseDeepLink } from './actions/deep_link.js';
+import { ensureTabStop, listen, restoreFocus } from './actions/gestures.js';
+import { act } from './actions/index.js';
 import { listenForScrubbing } from './actions/scrub.js';
-import { mayTravel, pageOf } from './state/page.js';
-import { receive } from './connection/receive.js';
-import { createActions } from './actions/index.js';
-import { drawPanels } from './panels/index.js';
+import { select } from './actions/selection.js';
+import { openEditor } from './actions/terminal.js';
 import { drawComparison } from './compare/comparison.js';
-import { drawDepth, followHistory } from './components/depth.js';
-import { measureLetters } from './stage/letter_widths.js';
-import { setLetterWidths, tag } from './stage/tag.js';
+import { drawDepth, followHistory, receiveView } from './components/depth.js';
+import { sendDetailLevel } from './connection/detail_level.js';
+import { receive } from './connection/receive.js';
+import { connect as connectSocket } from './connection/socket.js';
+import { t } from './i18n.js';
+import { drawPanels } from './panels/index.js';
 import * as legend from './panels/legend.js';
+import { showToast } from './panels/notices.js';
+import { computeLayout } from './stage/layout.js';
+import { measureLetters } from './stage/letter_widths.js';
+import * as motion from './stage/motion.js';
+import { podsOrTiles, SINGLE_MAX } from './stage/pod_tiles.js';
+import { route, trafficRoute } from './stage/routes.js';
+import { scene } from './stage/scene.js';
+import { assignSlots } from './stage/slots.js';
+import { render } from './stage/svg.js';
+import { setLetterWidths } from './stage/tag.js';
+import * as turningPoint from './stage/turning_point.js';
+import { Page } from './state/page.js';
+import { instantAt } from './state/playhead.js';
+import { rowOf } from './state/projection.js';
+import { endNow, pointNow } from './state/turning_points.js';
 
+// Milliseconds between two drawings.
 const REDRAW_LEAST = 40,
   REDRAW = 100,
   REDRAW_REAL_TIME = 200,
   REDRAW_QUIET = 1000,
-  REDRAW_LOST = 250; // milliseconds between two drawings
+  REDRAW_LOST = 250;
 const SIZED = ['scroller', 'timers', 'timeline', 'legend']; // parts whose size decides what is drawn
-const TOAST_SHOWN = 9000,
-  STEPS_SHOWN = 2000;
+const STEPS_SHOWN = 2000; // milliseconds
 
-/** @param {HTMLElement} root @param {typeof connect} linked  how the stage hears of its cluster: a socket, or what the page brings */
-function startStage(root, linked) {
-  const page = pageOf(root),
-    { part } = page;
-  let seats = {},
-    geometry = /** @type {any} */ (null),
+/** @param {HTMLElement} root @param {import('./connection/socket.js').Connect} connect Connects to a socket, or to a saved moment. */
+function startStage(root, connect) {
+  const page = new Page(root);
+  const { part, connection, playback, selection } = page;
+  let slots = {},
     drawn = /** @type {any} */ (null),
     laidOut = '',
     drawnAt = 0,
@@ -55,21 +59,8 @@ function startStage(root, linked) {
     timer = 0,
     steppedAt = -Infinity;
 
-  const say = (words) => {
-    part('narration').textContent = words;
-  };
-
-  function toast(message) {
-    page.toastUntil = performance.now() + TOAST_SHOWN;
-    page.redraw();
-    render(part('toast'), [
-      tag('span', null, message),
-      tag('button', { type: 'button', class: 'link-button', 'data-act': 'close-toast' }, t('Close')),
-    ]);
-  }
-
   /** Animate messages. They are not part of the projection. */
-  function fly(messages) {
+  function animateMessages(messages) {
     if (!drawn || document.hidden) return;
     const flights = messages
       .slice(-motion.AT_ONCE_MAX)
@@ -77,13 +68,13 @@ function startStage(root, linked) {
         const way =
           kind === 'traffic'
             ? trafficRoute(drawn, from, to)
-            : { hue: 0, points: route(geometry, kind, from, to) };
+            : { hue: 0, points: route(page.geometry, kind, from, to) };
         return way?.points
           ? [
               {
                 kind,
                 outcome,
-                said: `${t('{from} to {to}', { from: addressText(from), to: addressText(to) })}${label ? `: ${label}` : ''}`,
+                description: `${t('{from} to {to}', { from: addressText(from), to: addressText(to) })}${label ? `: ${label}` : ''}`,
                 points: way.points,
                 hue: way.hue,
                 lasts: Math.max(arrives - sent, 0),
@@ -91,68 +82,75 @@ function startStage(root, linked) {
             ]
           : [];
       });
-    if (!motion.isQuiet()) motion.fly(part('messages'), flights, page.head.speed);
+    if (!motion.isQuiet()) motion.fly(part('messages'), flights, playback.playhead.speed);
     else if (flights.length && performance.now() - steppedAt > STEPS_SHOWN) {
       // the list stays as long as the numbers on the stage
       steppedAt = performance.now();
-      motion.fly(part('messages'), flights, page.head.speed);
-      part('steps').textContent = flights.map(({ said }, index) => `${index + 1} ${said}.`).join(' ');
+      motion.fly(part('messages'), flights, playback.playhead.speed);
+      part('steps').textContent = flights
+        .map(({ description }, index) => `${index + 1} ${description}.`)
+        .join(' ');
     }
   }
 
-  const doing = createActions(page, { toast, say, geometry: () => geometry });
-  const socket = linked(
-    root.dataset.still ?? root.dataset.socket ?? '',
-    () => ({
+  /** @type {import('./connection/receive.js').Effects} */
+  const effects = {
+    animateMessages,
+    showToast: (text) => showToast(page, text),
+    toggleConsequences: () => toggleConsequences(page),
+    showComponentView: (message) => receiveView(page, message),
+    showMoment: (message) => import('./panels/moment.js').then((moment) => moment.open(message)),
+  };
+  page.send = connect(root.dataset.still ?? root.dataset.socket ?? '', {
+    hello: () => ({
+      do: 'hello',
       since: page.hasProjection ? page.projection.number : null,
-      stream: page.stream,
-      printed: page.printedLast,
+      stream: connection.stream,
+      printed: page.terminal.lastPrint,
     }),
-    {
-      message: (message) => receive(page, message, { fly, toast }),
-      state: (state) => {
-        Object.assign(page.link, state);
-        page.redraw();
-      },
+    onMessage: (message) => receive(page, message, effects),
+    onStatus(status) {
+      Object.assign(connection, status);
+      page.redraw();
     },
-  );
-  page.send = socket.send;
+  });
   document.addEventListener('visibilitychange', () => sendDetailLevel(page));
   if (!page.isStill) followHistory(page);
-  listen(root, doing);
-  listenForScrubbing(root, page, (at) => doing.act(`go:${at}`, root));
+  listen(page);
+  listenForScrubbing(page);
   const wanted = decodeURIComponent(location.hash).split('#see=')[1]; // a link in a drawing leads here
-  if (wanted) root.addEventListener('sandbox:projection', () => doing.see(wanted), { once: true });
-  const arrival = page.isStill ? null : parseDeepLink(location.search);
-  if (arrival) followDeepLink(page, arrival, (reference) => doing.see(reference));
-  if (!wanted && !arrival && page.variant === 'full')
+  if (wanted) root.addEventListener('sandbox:projection', () => select(page, wanted), { once: true });
+  const deepLink = page.isStill ? null : parseDeepLink(location.search);
+  if (deepLink) followDeepLink(page, deepLink, (reference) => select(page, reference));
+  if (!wanted && !deepLink && page.variant === 'full')
     root.addEventListener(
       'sandbox:projection',
       () => {
-        const first = page.mayAct && !page.selected && firstQuestion(page.projection);
+        const first = page.mayAct && !selection.reference && firstQuestion(page.projection);
         if (!first) return;
-        page.selected = first;
-        doing.ask(first, true);
+        selection.reference = first;
+        requestCauses(page, first, { unasked: true });
       },
       { once: true },
     );
-  root.addEventListener('sandbox:where', (event) =>
-    Object.assign(/** @type {CustomEvent} */ (event).detail, {
-      sandbox: page.full.split('/')[2] ?? '',
-      of: page.selected ?? '',
+  const on = (name, handle) => root.addEventListener(name, (event) => handle(event.detail));
+  on('sandbox:where', (detail) =>
+    Object.assign(detail, {
+      sandbox: page.sandboxUrl.split('/')[2] ?? '',
+      of: selection.reference ?? '',
       projection: page.projection,
-      past: page.past,
+      past: playback.isPast,
     }),
   );
-  root.addEventListener('sandbox:act', (event) => doing.act(/** @type {CustomEvent} */ (event).detail, root));
-  root.addEventListener('sandbox:edit', (event) => doing.edit(/** @type {CustomEvent} */ (event).detail));
-  root.addEventListener('sandbox:send', (event) => socket.send(/** @type {CustomEvent} */ (event).detail));
-  root.addEventListener('sandbox:prediction', (event) => {
-    page.prediction = /** @type {CustomEvent} */ (event).detail;
+  on('sandbox:act', (action) => act(page, action));
+  on('sandbox:edit', (text) => openEditor(page, text));
+  on('sandbox:send', (request) => page.send(request));
+  on('sandbox:prediction', (prediction) => {
+    page.timeline.prediction = prediction;
     page.redraw();
   });
-  root.addEventListener('sandbox:picks', (event) => {
-    page.picks = /** @type {CustomEvent} */ (event).detail;
+  on('sandbox:picks', (picks) => {
+    selection.picks = picks;
     page.redraw();
   });
   root.addEventListener('toggle', () => page.redraw(), true);
@@ -181,29 +179,32 @@ function startStage(root, linked) {
     const wanted = `${width}x${height}:${machines.map(({ name, zone }) => name + zone)}`;
     if (wanted !== laidOut) {
       laidOut = wanted;
-      geometry = computeLayout(machines, width, height);
+      page.geometry = computeLayout(machines, width, height);
       part('messages').replaceChildren(); // their routes no longer match the layout
       part('picture').setAttribute('width', String(width));
-      part('picture').setAttribute('height', String(Math.max(geometry.height, height)));
+      part('picture').setAttribute('height', String(Math.max(page.geometry.height, height)));
     }
+    const { geometry } = page;
     const mayAct = page.mayAct && page.hasProjection;
-    seats = assignSlots(podsOrTiles(page.projection, now), seats);
-    drawn = scene(page.projection, now, geometry, seats, {
-      selected: page.selected,
-      lit: page.lit,
-      open: page.openTile,
-      pace: page.head.speed <= 1 && !page.head.paused && !motion.isQuiet() ? page.head.speed : 0, // at higher speeds, only rates
-      picks: page.picks,
+    slots = assignSlots(podsOrTiles(page.projection, now), slots);
+    drawn = scene(page.projection, now, geometry, slots, {
+      selected: selection.reference,
+      lit: selection.highlighted,
+      open: selection.openTile,
+      pace:
+        playback.playhead.speed <= 1 && !playback.playhead.paused && !motion.isQuiet()
+          ? playback.playhead.speed
+          : 0, // at higher speeds, only rates
+      picks: selection.picks,
       invitation: invitationOf(page),
       mayAct,
       mayBuild: mayAct && page.variant === 'full',
     });
-    page.isEndSeen &&= page.over;
-    const point =
-      page.hasProjection && !page.menu ? (turningPoint.pointNow(page) ?? turningPoint.endNow(page)) : null;
-    page.standsAt = point?.number ?? '';
-    if (!point) page.hiddenPoint = '';
-    const isHidden = point?.number === page.hiddenPoint;
+    playback.isEndSeen &&= playback.isOver;
+    const point = page.hasProjection && !selection.menu ? (pointNow(page) ?? endNow(page)) : null;
+    playback.currentPoint = point?.number ?? '';
+    if (!point) playback.hiddenPoint = '';
+    const isHidden = point?.number === playback.hiddenPoint;
     const place =
       point && !isHidden && point.event !== 'end' && turningPoint.placeOf(point, geometry, page.projection);
     render(part('things'), [
@@ -211,8 +212,8 @@ function startStage(root, linked) {
       place && turningPoint.veil(place, width, Math.max(geometry.height, height)),
     ]);
     turningPoint.show(part('turning'), isHidden ? null : point, place, {
-      mayMove: mayTravel(page),
-      isHeld: page.isHeld,
+      mayMove: page.mayTravel,
+      isHeld: playback.isHeld,
       scroller: part('scroller'),
     });
     if (page.hasProjection) ensureTabStop(root);
@@ -232,8 +233,8 @@ function startStage(root, linked) {
   function draw(wall) {
     dueAt = Infinity;
     drawnAt = wall;
-    if (wall > page.sureUntil) page.sureUntil = 0;
-    const now = instantAt(page.head, wall);
+    if (wall > playback.confirmUntil) playback.confirmUntil = 0;
+    const now = instantAt(playback.playhead, wall);
     if (drawComparison(page, now)) {
       render(part('things'), []);
       part('turning').hidden = true;
@@ -241,12 +242,15 @@ function startStage(root, linked) {
     } else drawStage(now);
     drawDepth(page, now);
     sendDetailLevel(page);
-    drawPanels(page, wall, now, sizes, { ask: doing.ask, say });
+    drawPanels(page, wall, now, sizes);
     restoreFocus(root);
-    if (!page.head.paused)
-      drawAt(wall + (motion.isQuiet() ? REDRAW_QUIET : page.head.speed > 1 ? REDRAW : REDRAW_REAL_TIME));
-    if (!page.link.open) drawAt(wall + REDRAW_LOST);
-    for (const until of [page.link.until, page.toastUntil, page.sureUntil]) if (until) drawAt(until + 1);
+    if (!playback.playhead.paused)
+      drawAt(
+        wall + (motion.isQuiet() ? REDRAW_QUIET : playback.playhead.speed > 1 ? REDRAW : REDRAW_REAL_TIME),
+      );
+    if (!connection.isOpen) drawAt(wall + REDRAW_LOST);
+    for (const until of [connection.caughtUp.until, page.toastUntil, playback.confirmUntil])
+      if (until) drawAt(until + 1);
   }
 
   page.redraw = () => {
@@ -261,7 +265,7 @@ function invitationOf(page) {
   const { projection, root, variant } = page;
   const isDown = (row) => !row.power && row.role !== 'outside' && row.since > 0;
   const acted =
-    page.acted ||
+    page.hasActed ||
     rowOf(projection, 'metrics', 'shop')?.act !== undefined ||
     Object.values(projection.tables.machines ?? {}).some(isDown);
   root.classList.toggle('acted', acted);
@@ -284,7 +288,7 @@ function invitationOf(page) {
   };
 }
 
-/** What the Because panel of a new sandbox shows first: a ready pod. Empty if something was already done. @param {any} projection */
+/** What the Because panel of a new sandbox shows first: a ready pod. Empty if something was already done. @param {import('./state/projection.js').Projection} projection */
 function firstQuestion(projection) {
   const { machines = {}, pods = {} } = projection.tables;
   const acted =
@@ -316,5 +320,5 @@ for (const root of /** @type {NodeListOf<HTMLElement>} */ (document.querySelecto
   setLetterWidths(measureLetters(root));
   if (root.dataset.still)
     import('./connection/moment_source.js').then((still) => startStage(root, still.connect));
-  else startStage(root, connect);
+  else startStage(root, connectSocket);
 }

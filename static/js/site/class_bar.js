@@ -2,7 +2,7 @@
  * parts. The bar can be read and answered without this file. */
 import { areLettersOn } from '../sandbox/actions/keymap.js';
 import { openSocket } from '../sandbox/connection/heartbeat.js';
-import { keep, kept } from '../sandbox/state/storage.js';
+import { readStored, store } from '../sandbox/state/storage.js';
 import { t } from '../sandbox/i18n.js';
 
 /** @type {any} */ (window).htmx.createWebSocket = openSocket;
@@ -22,8 +22,8 @@ let known = callShown()?.name ?? '';
  * @param {boolean} isNew */
 function followCall(isNew) {
   const call = callShown();
-  if (!call || (!isNew && call.name === kept(FOLLOWED))) return;
-  keep(FOLLOWED, call.name);
+  if (!call || (!isNew && call.name === readStored(FOLLOWED))) return;
+  store(FOLLOWED, call.name);
   if (location.pathname === call.to) return;
   document.getElementById('class-bar')?.classList.add('is-going');
   setTimeout(() => location.assign(call.to), READ_FIRST);
@@ -35,17 +35,17 @@ const TRY_AGAIN = 4013;
 const REFUSED_FROM = 4400; // this browser left the class or has too many open pages
 const QUIET = 2000; // milliseconds without a connection before a message appears
 const lost = document.getElementById('class-bar-lost');
-let saying = 0; // id of the timeout that shows the message
+let lostTimer = 0; // id of the timeout that shows the message
 
 document.body.addEventListener('htmx:wsClose', (event) => {
   const { event: closed, socketWrapper } = /** @type {CustomEvent} */ (event).detail;
   if (closed.code >= REFUSED_FROM) return;
   if (closed.code === TRY_AGAIN) setTimeout(socketWrapper.reconnect, QUIET * Math.random());
-  saying ||= setTimeout(() => showLost(true), QUIET);
+  lostTimer ||= setTimeout(() => showLost(true), QUIET);
 });
 document.body.addEventListener('htmx:wsOpen', () => {
-  clearTimeout(saying);
-  saying = 0;
+  clearTimeout(lostTimer);
+  lostTimer = 0;
   showLost(false);
 });
 
@@ -57,16 +57,16 @@ function showLost(isLost) {
 
 // A phone shows one row: the part that needs an answer, or else the first, and the number of the others.
 
-const line = document.getElementById('class-bar');
+const bar = document.getElementById('class-bar');
 const opener = document.getElementById('class-bar-opener');
 
 function fold() {
-  if (!line || !opener) return;
+  if (!bar || !opener) return;
   const isOpen = opener.getAttribute('aria-expanded') === 'true';
-  const more = line.querySelectorAll('.class-bar-part:not([hidden])').length - 1;
+  const more = bar.querySelectorAll('.class-bar-part:not([hidden])').length - 1;
   opener.hidden = more < 1;
   opener.textContent = isOpen ? t('Show fewer') : t('{rest} more', { rest: more });
-  line.classList.toggle('is-folded', more > 0 && !isOpen);
+  bar.classList.toggle('is-folded', more > 0 && !isOpen);
 }
 
 opener?.addEventListener('click', () => {
@@ -86,7 +86,7 @@ document.body.addEventListener('htmx:oobAfterSwap', () => {
 
 // The socket may replace a part while a response to its form is pending. The socket's version wins: it gets every answer, and htmx
 // would look for the target starting from a form that no longer exists.
-line?.addEventListener('htmx:beforeRequest', ({ target }) =>
+bar?.addEventListener('htmx:beforeRequest', ({ target }) =>
   target?.addEventListener('htmx:beforeSwap', unlessGone),
 );
 

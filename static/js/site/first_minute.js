@@ -1,11 +1,11 @@
 /** The first minute of the home page: guess, cut the power, and see how long the shop takes to heal. */
-import { keep, kept } from '../sandbox/state/storage.js';
+import { readStored, store } from '../sandbox/state/storage.js';
 import { resultLine } from '../sandbox/panels/result.js';
 import { render } from '../sandbox/stage/svg.js';
 import { clock, inMinutes } from '../sandbox/stage/tag.js';
 import { t } from '../sandbox/i18n.js';
 
-/** @typedef {import('../sandbox/stage/turning_point.js').TurningPoint} TurningPoint */
+/** @typedef {import('../sandbox/state/turning_points.js').TurningPoint} TurningPoint */
 
 const GUESS = 'k8sarch-first-guess';
 const CUT = 'inject:power_off:worker-2';
@@ -20,7 +20,7 @@ document.addEventListener('sandbox:turning-points', (event) =>
 );
 place?.querySelector('[data-guess]')?.addEventListener('submit', (event) => {
   event.preventDefault();
-  keep(GUESS, String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('guess') ?? ''));
+  store(GUESS, String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('guess') ?? ''));
   act(CUT);
   root?.scrollIntoView({ block: 'nearest' }); // on a phone it is below the question
 });
@@ -45,7 +45,7 @@ function paint(points) {
 function runLine({ at, after }, width) {
   const shown = { projection: null };
   root?.dispatchEvent(new CustomEvent('sandbox:where', { detail: shown }));
-  const guess = kept(GUESS); // empty if the visitor made none
+  const guess = readStored(GUESS); // empty if the visitor made none
   return resultLine(
     shown.projection,
     { begun: at - after, at, until: at, after: guess ? Number(guess) : null, later: null },
@@ -65,7 +65,7 @@ function entry({ after, message }) {
 /** "5 min 56 s. You said 30 s." @param {number} seconds */
 function answerText(seconds) {
   const guess = /** @type {HTMLInputElement | null} */ (
-    place?.querySelector(`[name="guess"][value="${kept(GUESS)}"]`)
+    place?.querySelector(`[name="guess"][value="${readStored(GUESS)}"]`)
   );
   const truth = `${inMinutes(seconds)}.`;
   return guess

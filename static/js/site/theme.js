@@ -7,8 +7,8 @@
   /** @returns {string | null} "light", "dark", or null when nothing is pinned or storage is closed to us */
   const pinned = () => {
     try {
-      const kept = localStorage.getItem(NAME);
-      return kept === 'light' || kept === 'dark' ? kept : null;
+      const stored = localStorage.getItem(NAME);
+      return stored === 'light' || stored === 'dark' ? stored : null;
     } catch {
       return null;
     }

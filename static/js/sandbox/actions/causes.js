@@ -1,49 +1,53 @@
-/** State of the Because panel. Loads the code that draws evidence when it is first needed. */
+/** Actions of the Because panel. */
+import { rowByReference } from '../state/projection.js';
 
-let drawing = /** @type {typeof import('../panels/evidence.js') | null} */ (null);
-let isLoading = false;
+/** @import { Page } from '../state/page.js' */
+/** @import { Actions } from './index.js' */
 
-/** The module that draws evidence and consequences, or null while it loads. @param {import('../state/page.js').Page} page */
-export function evidenceModule(page) {
-  if (page.asked.answer && !isLoading) load(page);
-  return drawing;
-}
+/** @type {Actions} */
+export const causeActions = {
+  back(page) {
+    const reference = page.causes.trail.pop();
+    if (reference) requestCauses(page, reference);
+  },
+  evidence({ causes, root }, number) {
+    causes.openEvidence = causes.openEvidence === Number(number) ? 0 : Number(number);
+    requestAnimationFrame(() =>
+      requestAnimationFrame(() =>
+        root.querySelector('[data-behind]')?.closest('li')?.scrollIntoView({ block: 'start' }),
+      ),
+    );
+  },
+  caused: (page, number) => showConsequences(page, Number(number)),
+  chain: toggleConsequences,
+};
 
-async function load(page) {
-  isLoading = true;
-  const sheet = document.createElement('link');
-  sheet.rel = 'stylesheet';
-  sheet.href = page.root.dataset.reasonsSheet ?? '';
-  const styled = new Promise((done) => {
-    sheet.onload = sheet.onerror = done;
-  });
-  document.head.append(sheet);
-  [drawing] = await Promise.all([import('../panels/evidence.js'), styled]);
+/** Request the causes of a thing. `unasked` is true when the page refreshes the panel by itself. @param {Page} page @param {string} reference */
+export function requestCauses(page, reference, { unasked = false } = {}) {
+  const { causes } = page;
+  if (reference !== causes.of) {
+    causes.answer = null;
+    causes.openEvidence = 0;
+  }
+  causes.consequences = null;
+  causes.of = reference;
+  causes.requestedAt = performance.now();
+  causes.change = rowByReference(page.projection, reference)?.change ?? 0;
+  page.send({ do: 'why', of: reference, unasked });
   page.redraw();
 }
 
-/** Show or hide the evidence of a link. @param {import('../state/page.js').Page} page @param {number} number */
-export function toggleEvidence({ asked }, number) {
-  asked.opened = asked.opened === number ? 0 : number;
-}
-
-/** Show what a change caused instead of why it happened. @param {import('../state/page.js').Page} page @param {number} number */
-export function showCaused(page, number) {
+/** Show what a change caused instead of why it happened. @param {Page} page @param {number} number */
+function showConsequences(page, number) {
   const of = `change/${number}`;
-  page.asked.tree = { of, answer: page.asked.tree?.of === of ? page.asked.tree.answer : null };
+  const shown = page.causes.consequences;
+  page.causes.consequences = { of, answer: shown?.of === of ? shown.answer : null };
   page.send({ do: 'caused', of });
 }
 
-/** Switch between the causes of a thing and its consequences. @param {import('../state/page.js').Page} page */
+/** Switch between the causes of a thing and its consequences. @param {Page} page */
 export function toggleConsequences(page) {
-  const { asked } = page,
-    first = asked.answer?.links[0];
-  if (asked.tree) asked.tree = null;
-  else if (first && !page.isStill) showCaused(page, first.number);
-}
-
-/** Store the consequences from the server, unless another change was selected meanwhile.
- * @param {import('../state/page.js').Page} page @param {any} message */
-export function receiveConsequences({ asked }, message) {
-  if (asked.tree?.of === message.of) asked.tree.answer = message;
+  const first = page.causes.answer?.links[0];
+  if (page.causes.consequences) page.causes.consequences = null;
+  else if (first && !page.isStill) showConsequences(page, first.number);
 }

@@ -1,46 +1,56 @@
-/** Turns clicks, pointer movements and keys into actions. It never changes the projection; it calls functions that main.js passes in.
+/** Turns clicks, pointer movements and keys into actions.
  *
  * Elements that do something have data-act ("inject:power_off:worker-2"). Things that can be selected have data-see ("pods/shop/web-x"). */
 
+import { hasView } from '../state/depths.js';
+import { chooseInTab } from './drawer.js';
+import { closeMenu } from './fault_menu.js';
+import { act } from './index.js';
 import { ACTS, areLettersOn, LETTERS } from './keymap.js';
-import { isPlace } from '../components/depth.js';
+import { scrubWithKey } from './scrub.js';
+import { highlight, select } from './selection.js';
+import { runShortcut } from './shortcuts.js';
+import {
+  applyManifest,
+  loadCommandLine,
+  onCommandLineKey,
+  saveManifest,
+  submitCommandLine,
+} from './terminal.js';
 
-/** @typedef {{act: (words: string, origin: Element) => void, edit: (text: string) => void, write: (text: string) => void, apply: () => void, see: (reference: string, origin?: Element) => void, light: (reference: string | null) => void,
- *   menu: (machine: string | null) => void, key: (name: string) => void, scrub: (event: KeyboardEvent) => boolean, kubectl: (line: string) => void, type: (event: KeyboardEvent | null) => boolean | undefined,
- *   choose: (what: string, value: string) => void}} Doing */
-
-/** @param {HTMLElement} root @param {Doing} doing */
-export function listen(root, doing) {
+/** @param {import('../state/page.js').Page} page */
+export function listen(page) {
+  const { root } = page;
   root.addEventListener('click', (event) => {
     const origin = /** @type {Element} */ (event.target);
     const actor = origin.closest('[data-act]'),
       thing = origin.closest('[data-see]');
     if (!origin.closest('[data-more]')) closeMore(root);
     if (actor && root.contains(actor)) {
-      if (!(/** @type {any} */ (actor).disabled)) doing.act(actor.getAttribute('data-act') ?? '', actor);
+      if (!(/** @type {any} */ (actor).disabled)) act(page, actor.getAttribute('data-act') ?? '', actor);
     } else if (thing) {
       moveTabStop(root, thing);
-      doing.see(thing.getAttribute('data-see') ?? '', thing);
-    } else if (!origin.closest('.faultmenu')) doing.menu(null);
+      select(page, thing.getAttribute('data-see') ?? '', { origin: thing });
+    } else if (!origin.closest('.faultmenu')) closeMenu(page);
   });
   for (const head of document.querySelectorAll('[data-stage-head]'))
     head.addEventListener('click', (event) => {
       const actor = /** @type {Element} */ (event.target).closest('[data-act]');
       if (!actor) return;
       actor.closest('details')?.removeAttribute('open');
-      doing.act(actor.getAttribute('data-act') ?? '', actor);
+      act(page, actor.getAttribute('data-act') ?? '', actor);
     });
   root.addEventListener('dblclick', (event) => {
     const thing = /** @type {Element} */ (event.target).closest('[data-see]')?.getAttribute('data-see') ?? '';
-    if (isPlace(thing)) doing.act(`depth:inside:${thing}`, /** @type {Element} */ (event.target));
+    if (hasView(thing)) act(page, `depth:inside:${thing}`, /** @type {Element} */ (event.target));
   });
   root.addEventListener('submit', (event) => {
     const form = /** @type {HTMLFormElement} */ (event.target);
     if (!form.matches('[data-kubectl], [data-manifest]')) return;
     event.preventDefault();
-    if (form.matches('[data-manifest]')) return doing.apply();
+    if (form.matches('[data-manifest]')) return applyManifest(page);
     const field = /** @type {HTMLTextAreaElement} */ (form.elements.namedItem('line'));
-    if (field.value.trim()) doing.kubectl(field.value.trim());
+    if (field.value.trim()) submitCommandLine(page, field.value.trim());
     else
       /** @type {HTMLElement | null} */ (
         root.querySelector('[data-part=turning]:not([hidden]) [data-continue]')
@@ -50,24 +60,24 @@ export function listen(root, doing) {
   root.addEventListener('change', (event) => {
     const field = /** @type {Element} */ (event.target);
     if (field instanceof HTMLSelectElement && field.dataset.choose)
-      doing.choose(field.dataset.choose, field.value);
+      chooseInTab(page, field.dataset.choose, field.value);
   });
   root.addEventListener('input', (event) => {
     const field = /** @type {Element} */ (event.target);
     if (field instanceof HTMLInputElement && field.matches('[data-filter]'))
-      doing.choose('events', field.value);
+      chooseInTab(page, 'events', field.value);
     if (field.matches('[data-manifest] textarea'))
-      doing.write(/** @type {HTMLTextAreaElement} */ (field).value);
+      saveManifest(page, /** @type {HTMLTextAreaElement} */ (field).value);
   });
-  root.addEventListener('keydown', (event) => onKey(root, event, doing));
+  root.addEventListener('keydown', (event) => onKey(page, event));
   root.addEventListener('focusin', (event) => {
     const element = /** @type {Element} */ (event.target);
     last = { element, part: element.closest('[data-part]') };
     const thing = /** @type {Element} */ (event.target).closest?.('[data-see]');
     if (thing) moveTabStop(root, thing);
-    if (element.matches('[data-kubectl] textarea')) doing.type(null);
+    if (element.matches('[data-kubectl] textarea')) loadCommandLine(page);
   });
-  linkWordsToShapes(root, doing);
+  linkWordsToShapes(page);
 }
 
 /** In the editor, a new line begins as far in as the one above it, and Ctrl+Enter applies the manifest. On the command line, Enter runs it.
@@ -111,63 +121,66 @@ export function restoreFocus(root) {
   if (!last || last.element.isConnected || document.activeElement !== document.body) return;
   const { part } = last;
   last = null;
-  const home = part?.closest('.stage') ? root.querySelector('.stage [data-see][tabindex="0"]') : part;
-  if (home && !home.hasAttribute('tabindex')) home.setAttribute('tabindex', '-1');
-  focusOn(home);
+  const target = part?.closest('.stage') ? root.querySelector('.stage [data-see][tabindex="0"]') : part;
+  if (target && !target.hasAttribute('tabindex')) target.setAttribute('tabindex', '-1');
+  focusOn(target);
 }
 
 const ARROWS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
 
-function onKey(root, event, doing) {
+/** @param {import('../state/page.js').Page} page @param {KeyboardEvent} event */
+function onKey(page, event) {
+  const { root } = page;
   const target = /** @type {Element} */ (event.target);
   if (target instanceof HTMLTextAreaElement && event.key === 'Enter') return writeLine(event, target);
-  if (target.matches('[data-kubectl] textarea') && doing.type(event)) return;
+  if (target.matches('[data-kubectl] textarea') && onCommandLineKey(page, event)) return;
   if (event.ctrlKey || event.metaKey) return;
-  if (target.closest('.faultmenu')) return inMenu(event, doing);
-  if (event.key === 'Escape') return closeMore(root) || doing.key('escape');
+  if (target.closest('.faultmenu')) return onMenuKey(page, event);
+  if (event.key === 'Escape') return closeMore(root) || runShortcut(page, 'escape');
   if (target.matches('input, textarea, select')) return;
   const thing = target.closest('[data-see]'),
     onStage = target.closest('.stage, .depth, .dock');
   if (event.altKey) {
     if (event.key === 'ArrowRight' || event.key === 'ArrowLeft') {
       event.preventDefault(); // also keeps the browser from leaving the page
-      doing.key(event.key === 'ArrowRight' ? 'next' : 'event-back');
+      runShortcut(page, event.key === 'ArrowRight' ? 'next' : 'event-back');
     }
     return;
   }
   if (!onStage) return;
-  if (target.closest('.dock') && doing.scrub(event)) return event.preventDefault();
-  const walker = target.closest('[data-walk]') ?? thing;
-  if (event.key in ARROWS && (walker || target.matches('.depth'))) {
+  if (target.closest('.dock') && scrubWithKey(page, event)) return event.preventDefault();
+  const start = target.closest('[data-walk]') ?? thing;
+  if (event.key in ARROWS && (start || target.matches('.depth'))) {
     event.preventDefault();
-    focusOn(walker ? nearestThing(root, walker, ARROWS[event.key]) : target.querySelector('[data-walk]'));
+    focusOn(start ? nearestThing(root, start, ARROWS[event.key]) : target.querySelector('[data-walk]'));
   } else if (event.key === 'Enter' && (thing || target.matches('[role="button"][data-act]'))) {
     event.preventDefault();
     const reference = thing?.getAttribute('data-see') ?? '';
-    if (target.matches('[data-act]')) doing.act(target.getAttribute('data-act') ?? '', target);
-    else if (isPlace(reference)) doing.act(`depth:inside:${reference}`, target);
-    else if (thing) doing.see(reference, thing);
-    else doing.act(target.getAttribute('data-act') ?? '', target);
+    if (target.matches('[data-act]')) act(page, target.getAttribute('data-act') ?? '', target);
+    else if (hasView(reference)) act(page, `depth:inside:${reference}`, target);
+    else if (thing) select(page, reference, { origin: thing });
+    else act(page, target.getAttribute('data-act') ?? '', target);
   } else if (event.key === ' ' && !target.matches('button')) {
     event.preventDefault();
-    doing.key('space');
+    runShortcut(page, 'space');
   } else if (areLettersOn() && ACTS[event.key]) {
     event.preventDefault();
-    doing.act(ACTS[event.key], target);
+    act(page, ACTS[event.key], target);
   } else if (areLettersOn() && LETTERS[event.key.toLowerCase()]) {
     event.preventDefault();
-    doing.key(LETTERS[event.key.toLowerCase()]);
+    runShortcut(page, LETTERS[event.key.toLowerCase()]);
   }
 }
 
-function inMenu(event, doing) {
+/** @param {import('../state/page.js').Page} page */
+function onMenuKey(page, event) {
   const items = [...event.currentTarget.querySelectorAll('.faultmenu [role="menuitem"]')];
   const step = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }[event.key];
   if (event.key === 'Escape') {
     event.preventDefault();
     event.stopPropagation();
-    doing.menu(null);
-  } else if (event.key === 'Tab') doing.menu(null);
+    closeMenu(page);
+  } else if (event.key === 'Tab') closeMenu(page);
   else if (step || event.key === 'Home' || event.key === 'End') {
     event.preventDefault();
     const at = items.indexOf(/** @type {any} */ (document.activeElement));
@@ -191,8 +204,8 @@ function nearestThing(root, from, [dx, dy]) {
   let best = null,
     least = Infinity;
   const within = from.closest('.depth');
-  const ground = within ?? from.closest('.halves') ?? root.querySelector('.stage') ?? root;
-  for (const other of ground.querySelectorAll(within ? '[data-walk]' : '[data-see], [data-walk]')) {
+  const container = within ?? from.closest('.halves') ?? root.querySelector('.stage') ?? root;
+  for (const other of container.querySelectorAll(within ? '[data-walk]' : '[data-see], [data-walk]')) {
     if (other === from) continue;
     const [ox, oy] = centre(other),
       ahead = (ox - x) * dx + (oy - y) * dy,
@@ -205,15 +218,16 @@ function nearestThing(root, from, [dx, dy]) {
 
 const focusOn = (element) => element?.focus();
 
-/** Link words and shapes: pointing at one highlights the other. Words have [data-shape="components/worker-2/kubelet"]; * matches anything. */
-function linkWordsToShapes(root, doing) {
+/** Link words and shapes: pointing at one highlights the other. Words have [data-shape="components/worker-2/kubelet"]; * matches anything. @param {import('../state/page.js').Page} page */
+function linkWordsToShapes(page) {
+  const { root } = page;
   const reference = (event) => /** @type {Element} */ (event.target).closest?.('[data-shape], [data-see]');
   const on = (event) => {
     const element = reference(event);
-    if (element) doing.light(element.getAttribute('data-shape') ?? element.getAttribute('data-see'));
+    if (element) highlight(page, element.getAttribute('data-shape') ?? element.getAttribute('data-see'));
   };
   const off = (event) => {
-    if (reference(event)) doing.light(null);
+    if (reference(event)) highlight(page, null);
   };
   for (const [begins, ends] of [
     ['pointerover', 'pointerout'],
@@ -230,6 +244,6 @@ function linkWordsToShapes(root, doing) {
     const thing = [...root.querySelectorAll('[data-see]')].find(
       (each) => each.getAttribute('data-see') === pattern,
     );
-    if (thing) doing.see(pattern, thing);
+    if (thing) select(page, pattern, { origin: thing });
   });
 }

@@ -1,9 +1,9 @@
 /** Keyboard shortcuts, and the setting that switches single-character shortcuts off. */
-import { keep, kept } from '../state/storage.js';
+import { readStored, store } from '../state/storage.js';
 
 const SETTING = 'k8sarch-letters';
 
-/** Single characters, active on the stage and the dock, and their names in `key` in index.js. */
+/** Single characters, active on the stage and the dock, and their names in shortcuts.js. */
 export const LETTERS = {
   l: 'live',
   b: 'because',
@@ -30,7 +30,7 @@ export const ACTS = {
 };
 
 /** Whether single-character shortcuts are active. They are by default. */
-export const areLettersOn = () => kept(SETTING) !== 'off';
+export const areLettersOn = () => readStored(SETTING) !== 'off';
 
 /** @param {boolean} on */
-export const setLetters = (on) => keep(SETTING, on ? 'on' : 'off');
+export const setLetters = (on) => store(SETTING, on ? 'on' : 'off');

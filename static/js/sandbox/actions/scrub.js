@@ -1,32 +1,34 @@
 /** Moves in time when the user drags on the timeline or presses keys. The timeline follows the pointer at once; the server is asked at most
  * ten times per second, always for the newest position. */
-import { mayTravel } from '../state/page.js';
-import { instantAt, placeOf } from '../panels/axis.js';
+import { instantAt, instantForKey, placeOf } from '../panels/axis.js';
+import * as playhead from '../state/playhead.js';
+import { goTo } from './playback.js';
 
-const ASK_PERIOD = 100; // milliseconds
+const REQUEST_PERIOD = 100; // milliseconds
 const NEAR = 12; // px; a click so near a turning point goes to it
 
-/** @param {HTMLElement} root @param {import('../state/page.js').Page} page @param {(at: number) => void} go */
-export function listenForScrubbing(root, page, go) {
-  let asked = 0,
-    waiting = 0;
+/** @param {import('../state/page.js').Page} page */
+export function listenForScrubbing(page) {
+  let requestedAt = 0,
+    timer = 0;
 
-  const ask = (isLast) => {
-    clearTimeout(waiting);
-    waiting = 0;
-    if (page.scrub === null) return;
-    const wait = asked + ASK_PERIOD - performance.now();
+  const request = (isLast) => {
+    clearTimeout(timer);
+    timer = 0;
+    if (page.timeline.dragAt === null) return;
+    const wait = requestedAt + REQUEST_PERIOD - performance.now();
     if (!isLast && wait > 0) {
-      waiting = window.setTimeout(() => ask(false), wait);
+      timer = window.setTimeout(() => request(false), wait);
       return;
     }
-    asked = performance.now();
-    go(page.scrub);
+    requestedAt = performance.now();
+    goTo(page, page.timeline.dragAt);
+    page.redraw();
   };
 
-  root.addEventListener('pointerdown', (event) => {
+  page.root.addEventListener('pointerdown', (event) => {
     const timeline = /** @type {Element} */ (event.target).closest?.('[data-scrub]');
-    if (!timeline || event.button !== 0 || !mayTravel(page) || !page.hasProjection) return;
+    if (!timeline || event.button !== 0 || !page.mayTravel || !page.hasProjection) return;
     if (/** @type {Element} */ (event.target).closest('[data-future]')) return;
     const axis = axisOf(timeline);
     let isDragged = false;
@@ -39,21 +41,21 @@ export function listenForScrubbing(root, page, go) {
       );
     };
     const move = (moved) => {
-      page.scrub = at(moved);
+      page.timeline.dragAt = at(moved);
       page.redraw();
-      ask(false);
+      request(false);
     };
     const stop = (ended) => {
       timeline.removeEventListener('pointermove', move);
       timeline.removeEventListener('pointerup', stop);
       timeline.removeEventListener('pointercancel', stop);
-      page.scrub = ended.type === 'pointerup' ? at(ended) : page.scrub;
-      ask(true);
-      page.seek = page.scrub;
-      page.scrub = page.held = null;
+      page.timeline.dragAt = ended.type === 'pointerup' ? at(ended) : page.timeline.dragAt;
+      request(true);
+      page.playback.seekTarget = page.timeline.dragAt;
+      page.timeline.dragAt = page.timeline.dragSpan = null;
       page.redraw();
     };
-    page.held = [axis.from, axis.to];
+    page.timeline.dragSpan = [axis.from, axis.to];
     timeline.setPointerCapture(event.pointerId);
     timeline.addEventListener('pointermove', move);
     timeline.addEventListener('pointerup', stop);
@@ -64,8 +66,23 @@ export function listenForScrubbing(root, page, go) {
   });
 }
 
+/** Handle a key on the dock that moves in time. @param {import('../state/page.js').Page} page @param {KeyboardEvent} event @returns {boolean} Whether it was handled. */
+export function scrubWithKey(page, event) {
+  if (!page.mayTravel || !page.hasProjection) return false;
+  const { playback } = page;
+  const end = endOf(page);
+  const now = playback.seekTarget ?? Math.min(playhead.instantAt(playback.playhead, performance.now()), end);
+  const at = instantForKey(event, now, end);
+  if (at === null) return false;
+  playback.seekTarget = at;
+  page.redraw();
+  goTo(page, at);
+  return true;
+}
+
 /** The latest instant that can be reached. @param {import('../state/page.js').Page} page */
-export const endOf = (page) => (page.past ? page.end : Math.max(page.projection.at, page.head.at));
+const endOf = (page) =>
+  page.playback.isPast ? page.playback.end : Math.max(page.projection.at, page.playback.playhead.at);
 
 /** The instant of the command or turning point that is drawn near `x`, or null. @param {Element} timeline @param {import('../panels/axis.js').Axis} axis @param {number} x */
 function markedNear(timeline, axis, x) {
@@ -80,12 +97,4 @@ function markedNear(timeline, axis, x) {
 function axisOf(timeline) {
   const [from, to, left, right] = (timeline.getAttribute('data-axis') ?? '0 1 0 1').split(' ').map(Number);
   return { from, to, left, right };
-}
-
-/** The instant that a key leads to, or null for other keys.
- * @param {{key: string, shiftKey: boolean}} event @param {number} now @param {number} end */
-export function instantForKey({ key, shiftKey }, now, end) {
-  const far = shiftKey ? 10e6 : 1e6;
-  const at = { ArrowLeft: now - far, ArrowRight: now + far, Home: 0, End: end }[key];
-  return at === undefined ? null : Math.round(Math.min(Math.max(at, 0), end));
 }

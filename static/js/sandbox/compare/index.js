@@ -15,16 +15,17 @@ import { forkOf, sentences } from './sentences.js';
 const order = new Intl.Collator('en', { numeric: true });
 const STAGE_LEAST = 300; // px
 /** Slots of the pods, by branch. @type {Record<string, any>} */
-const seats = {};
+const slots = {};
 
 /** Both branches, in alphabetical order. @param {import('../state/page.js').Page} page @returns {[Half, Half]} */
-function halvesOf({ branch: current, branches, projection, beside }) {
+function halvesOf({ branches, projection }) {
+  const { current, compared } = branches;
   const half = (letter, shown) => ({
     letter,
-    branch: branches.find((branch) => branch.letter === letter),
+    branch: branches.find(letter),
     projection: shown,
   });
-  const both = [half(current, projection), half(beside?.letter ?? '', beside?.projection)];
+  const both = [half(current, projection), half(compared?.letter ?? '', compared?.projection)];
   return /** @type {[Half, Half]} */ (both.sort((one, other) => order.compare(one.letter, other.letter)));
 }
 
@@ -33,7 +34,7 @@ export function drawHead(page) {
   for (const box of /** @type {NodeListOf<HTMLElement>} */ (
     document.querySelectorAll('[data-compare-head]')
   )) {
-    box.hidden = page.beside === null;
+    box.hidden = page.branches.compared === null;
     if (box.hidden) continue;
     const [left, right] = halvesOf(page);
     const choice = (act, words, isOn) =>
@@ -42,13 +43,13 @@ export function drawHead(page) {
       choice(
         `only:${left.letter}`,
         t('Only {branch}', { branch: left.letter }),
-        !page.isSideBySide && page.branch === left.letter,
+        !page.branches.isSideBySide && page.branches.current === left.letter,
       ),
-      choice('side-by-side', t('Side by side'), page.isSideBySide),
+      choice('side-by-side', t('Side by side'), page.branches.isSideBySide),
       choice(
         `only:${right.letter}`,
         t('Only {branch}', { branch: right.letter }),
-        !page.isSideBySide && page.branch === right.letter,
+        !page.branches.isSideBySide && page.branches.current === right.letter,
       ),
     ]);
   }
@@ -70,7 +71,7 @@ export function draw(page, now) {
   ]);
   const bar = page.part('axis');
   if (bar.clientWidth > 0) render(bar, axis.trees(halves, now, bar.clientWidth, bar.clientHeight, isPhone));
-  if (!bar.dataset.hears) listenToAxis(page, bar);
+  if (!bar.dataset.listening) listenToAxis(page, bar);
   if (halves.some(({ letter }) => !box.querySelector(`[data-branch="${letter}"] svg`))) page.redraw(); // the elements now have a size
 }
 
@@ -79,6 +80,7 @@ export function clear(page) {
   for (const part of [page.part('compare'), page.part('axis')]) if (part.firstChild) render(part, []);
 }
 
+/** @param {import('../state/page.js').Page} page */
 function stage(page, half, now, width, height, index, fork) {
   const metrics = rowOf(half.projection, 'metrics', 'shop');
   const isWhole = (metrics?.ready ?? 0) >= (metrics?.desired ?? 0);
@@ -106,7 +108,7 @@ function stage(page, half, now, width, height, index, fork) {
     tag(
       'div',
       { key: 'scroller', class: 'half-scroller' },
-      width > 0 ? [picture(page, half, now, width, Math.max(height, STAGE_LEAST), index)] : [],
+      width > 0 ? [drawScene(page, half, now, width, Math.max(height, STAGE_LEAST), index)] : [],
     ),
   );
 }
@@ -118,24 +120,25 @@ function whichOf({ letter, branch }, fork) {
   return t('your first branch');
 }
 
-function picture(page, half, now, width, height, index) {
+/** @param {import('../state/page.js').Page} page */
+function drawScene(page, half, now, width, height, index) {
   const machines = Object.entries(half.projection.tables.machines ?? {})
     .map(([name, row]) => ({ name, role: row.role, zone: row.zone }))
     .sort((one, other) => order.compare(one.name, other.name));
   const geometry = computeLayout(machines, width, height);
-  seats[half.letter] = assignSlots(
+  slots[half.letter] = assignSlots(
     Object.entries(half.projection.tables.pods ?? {}),
-    seats[half.letter] ?? {},
+    slots[half.letter] ?? {},
   );
-  const eye = {
+  const options = {
     selected: null,
-    lit: page.lit,
+    lit: page.selection.highlighted,
     picks: null,
     invitation: null,
     mayAct: false,
     mayBuild: false,
   };
-  const drawn = scene(half.projection, now, geometry, seats[half.letter], eye);
+  const drawn = scene(half.projection, now, geometry, slots[half.letter], options);
   const trees = index === 0 ? drawn.trees : drawn.trees.filter((tree) => tree && tree.tag !== 'defs'); // pattern ids must be unique on a page
   return tag(
     'svg',
@@ -204,17 +207,22 @@ const findings = ([left, right], now) =>
     ),
   );
 
-/** Clicking or dragging on the axis moves in time. */
+/** Clicking or dragging on the axis moves in time. @param {import('../state/page.js').Page} page */
 function listenToAxis(page, bar) {
-  bar.dataset.hears = '';
+  bar.dataset.listening = '';
   let isDragging = false;
   const go = (event) => {
-    const { left, at } = axis.scaleOf(halvesOf(page), page.head.at, bar.clientWidth, page.isPhone());
+    const { left, at } = axis.scaleOf(
+      halvesOf(page),
+      page.playback.playhead.at,
+      bar.clientWidth,
+      page.isPhone(),
+    );
     const place = event.clientX - bar.getBoundingClientRect().left;
-    if (place >= left - 8 && page.mayMove && !page.isHeld) page.send({ do: 'go', at: at(place) });
+    if (place >= left - 8 && page.mayTravel) page.send({ do: 'go', at: at(place) });
   };
   bar.addEventListener('pointerdown', (event) => {
-    if (!page.beside) return;
+    if (!page.branches.compared) return;
     isDragging = true;
     bar.setPointerCapture(event.pointerId);
     go(event);

@@ -116,9 +116,9 @@ function moreOrFewer([one, other], [, name]) {
     : t('{much} fewer in {branch}', { much, branch: name });
 }
 
-function moreOrLess([one, other], [, name], said) {
+function moreOrLess([one, other], [, name], format) {
   if (one === other) return t('none');
   return other > one
-    ? t('{much} more in {branch}', { much: said(other - one), branch: name })
-    : t('{much} less in {branch}', { much: said(one - other), branch: name });
+    ? t('{much} more in {branch}', { much: format(other - one), branch: name })
+    : t('{much} less in {branch}', { much: format(one - other), branch: name });
 }

@@ -65,13 +65,13 @@ function capacity(left, right, now) {
   const [one, other] = ends;
   if (!one.lasts && !other.lasts)
     return t('In both branches, all desired pods have been running the whole time.');
-  const told = ({ letter, isOver, up }) =>
+  const describe = ({ letter, isOver, up }) =>
     isOver && up !== null
       ? t('in {branch} all pods are running again at {at}', { branch: letter, at: inSeconds(up) })
       : isOver
         ? t('in {branch} all pods were running the whole time', { branch: letter })
         : t('in {branch} some are still missing', { branch: letter });
-  const message = `${told(one)}; ${told(other)}`;
+  const message = `${describe(one)}; ${describe(other)}`;
   const much = Math.abs(Math.round(one.lasts / SAME) - Math.round(other.lasts / SAME)) * SAME; // compare the rounded values, as in the table
   const difference =
     one.isOver && other.isOver && much >= SAME

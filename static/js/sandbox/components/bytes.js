@@ -7,7 +7,7 @@ const COLUMNS = 16;
 /** @param {any} view @param {{page: import('../state/page.js').Page}} eye */
 export const draw = (view, { page }) => {
   const bytes = new TextEncoder().encode(view.text),
-    lit = page.litBytes;
+    lit = page.depths.highlightedBytes;
   return [
     tag(
       'div',

@@ -1,5 +1,5 @@
-/** The levels below the map: inside a component, messages between components, and the bytes of a message. page.depth holds the current
- * level. The server sends its content as "component_view" messages. The drawing code (components/) is loaded when first needed.
+/** The levels below the map: inside a component, messages between components, and the bytes of a message. page.depths.current holds the current
+ * level. The server sends its content as "component_view" messages. The drawing code (index.js) is loaded when first needed.
  *
  * Each opened depth is an entry in the browser's history, so Back returns to the previous depth.
  *
@@ -7,37 +7,24 @@
 import { render } from '../stage/svg.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
-
-/** @typedef {{level: 'map' | 'inside' | 'messages' | 'bytes', of: string, last?: number, between?: string[], kinds?: string[]}} Depth  `of`: a reference; empty on the map;
- *  last, between and kinds: what of it is shown, see docs/reference/protocol.md */
+import { hasView, MAP } from '../state/depths.js';
+import { loadStylesheet } from '../stylesheets.js';
+import { crumbsOf } from './crumbs.js';
 
 const SCROLLBAR = 16; // px left free, so that one scrollbar does not cause a second one
 const TRAIL_MOST = 20,
   AT_END = 30; // px from the end within which the view keeps scrolling with new content
-/** @type {Depth} */
-export const MAP = { level: 'map', of: '' };
 
 let drawing = /** @type {typeof import('./index.js') | null} */ (null);
 
 /** Load the drawing code and its stylesheets, once. @param {import('../state/page.js').Page} page */
 async function load(page) {
-  const styled = [page.root.dataset.depthsSheet, page.root.dataset.componentsSheet].map((href) => {
-    const sheet = document.createElement('link');
-    sheet.rel = 'stylesheet';
-    sheet.href = href ?? '';
-    document.head.append(sheet);
-    return new Promise((done) => {
-      sheet.onload = sheet.onerror = done;
-    });
-  });
+  const styled = [page.root.dataset.depthsSheet, page.root.dataset.componentsSheet].map(loadStylesheet);
   const [module] = await Promise.all([import('./index.js'), ...styled]);
   drawing = module;
   page.redraw();
   module.listen(page);
 }
-
-/** Whether a reference can be opened: "components/cp-2/etcd" or "links/cp-1|cp-2". @param {string} reference */
-export const isPlace = (reference) => /^(components|links)\//.test(reference);
 
 /** @param {import('../state/page.js').Page} page @param {string} level @param {string} of */
 export function openDepth(page, level, of) {
@@ -45,13 +32,16 @@ export function openDepth(page, level, of) {
   const wanted =
     level === 'map'
       ? MAP
-      : /** @type {Depth} */ ({ level, of: of || (level === 'bytes' && focusedMessage()) || placeOf(page) });
-  if (wanted.level === page.depth.level && wanted.of === page.depth.of) return;
+      : /** @type {import('../state/depths.js').Depth} */ ({
+          level,
+          of: of || (level === 'bytes' && focusedMessage()) || placeOf(page),
+        });
+  if (wanted.level === page.depths.current.level && wanted.of === page.depths.current.of) return;
   if (level === 'map') return goBack(page, stepsDown());
-  if (page.depth.level === 'map')
-    page.openedFrom = document.activeElement?.closest('[data-see]')?.getAttribute('data-see') ?? '';
-  page.trail = [...page.trail, page.depth].slice(-TRAIL_MOST);
-  history.pushState({ depth: wanted, trail: page.trail, steps: stepsDown() + 1 }, '');
+  if (!page.depths.isOpen)
+    page.depths.openedFrom = document.activeElement?.closest('[data-see]')?.getAttribute('data-see') ?? '';
+  page.depths.trail = [...page.depths.trail, page.depths.current].slice(-TRAIL_MOST);
+  history.pushState({ depth: wanted, trail: page.depths.trail, steps: stepsDown() + 1 }, '');
   showDepth(page, wanted);
 }
 
@@ -61,12 +51,12 @@ export const leaveDepth = (page) => goBack(page, 1);
 /** Number of history entries between the map and this depth. */
 const stepsDown = () => history.state?.steps ?? 0;
 
-/** Go back in the browser's history. `followHistory` updates the page; page.returning is a promise until then.
+/** Go back in the browser's history. `followHistory` updates the page; page.depths.returning is a promise until then.
  * @param {import('../state/page.js').Page} page @param {number} steps */
 function goBack(page, steps) {
-  page.returning = new Promise((resolve) => addEventListener('popstate', resolve, { once: true }));
-  page.returning.then(() => {
-    page.returning = null;
+  page.depths.returning = new Promise((resolve) => addEventListener('popstate', resolve, { once: true }));
+  page.depths.returning.then(() => {
+    page.depths.returning = null;
   });
   history.go(-steps);
 }
@@ -75,20 +65,24 @@ function goBack(page, steps) {
 export function followHistory(page) {
   const follow = () => {
     const { depth, trail } = history.state?.depth ? history.state : { depth: MAP, trail: [] };
-    if (depth.level !== page.depth.level || depth.of !== page.depth.of) showDepth(page, depth, trail);
+    if (depth.level !== page.depths.current.level || depth.of !== page.depths.current.of)
+      showDepth(page, depth, trail);
   };
   addEventListener('popstate', follow);
   page.root.addEventListener('sandbox:projection', follow, { once: true });
 }
 
-/** Store the current depth in the history entry. */
-const remember = ({ depth }) => history.replaceState({ ...history.state, depth }, '');
+/** Store the current depth in the history entry. @param {import('../state/page.js').Page} page */
+const remember = (page) => history.replaceState({ ...history.state, depth: page.depths.current }, '');
 
-function showDepth(page, wanted, trail = page.trail) {
-  const wasOpen = page.depth.level !== 'map';
-  Object.assign(page, { depth: wanted, trail, componentView: null, litBytes: null });
+/** @param {import('../state/page.js').Page} page */
+function showDepth(page, wanted, trail = page.depths.trail) {
+  const wasOpen = page.depths.isOpen;
+  page.depths.current = wanted;
+  page.depths.trail = trail;
+  page.depths.componentView = page.depths.highlightedBytes = null;
   page.redraw();
-  page.send(componentViewRequest(page));
+  page.send(page.depths.request);
   if (wanted.level !== 'map' && !drawing && !page.root.dataset.loadingDepths) {
     page.root.dataset.loadingDepths = '';
     load(page);
@@ -98,7 +92,7 @@ function showDepth(page, wanted, trail = page.trail) {
   else if (wasOpen) focusOpener(page);
   showCrumbs(page, crumbsOf(wanted));
   const detail = { ...wanted, crumbs: crumbsOf(wanted) };
-  page.root.dispatchEvent(new CustomEvent('sandbox:depth', { detail, bubbles: true }));
+  page.emit('sandbox:depth', detail);
 }
 
 /** Show the component or message after the sandbox's name in the header. */
@@ -114,15 +108,15 @@ function showCrumbs({ variant }, crumbs) {
   }
 }
 
-/** Focus the thing from which the depth was opened. */
+/** Focus the thing from which the depth was opened. @param {import('../state/page.js').Page} page */
 function focusOpener(page) {
   const thing =
-    page.openedFrom && page.root.querySelector(`.stage [data-see="${CSS.escape(page.openedFrom)}"]`);
-  (thing || page.root.querySelector('.stage [data-see][tabindex="0"]'))?.focus({ preventScroll: true });
+    page.depths.openedFrom &&
+    page.root.querySelector(`.stage [data-see="${CSS.escape(page.depths.openedFrom)}"]`);
+  /** @type {HTMLElement | null} */ (
+    thing || page.root.querySelector('.stage [data-see][tabindex="0"]')
+  )?.focus({ preventScroll: true });
 }
-
-/** The command that tells the server what to send. @param {import('../state/page.js').Page} page */
-export const componentViewRequest = ({ depth }) => ({ do: 'component_view', ...depth });
 
 /** Show other entries of the log. 0 follows the newest ones. @param {import('../state/page.js').Page} page @param {number} last */
 export function moveWindow(page, last) {
@@ -138,35 +132,36 @@ const focusedMessage = () =>
 
 /** Add or remove a lifeline. @param {import('../state/page.js').Page} page @param {string} address */
 export function toggleLine(page, address) {
-  const shown = (page.componentView?.view.lifelines ?? []).map((line) => line.address);
+  const shown = (page.depths.componentView?.view.lifelines ?? []).map((line) => line.address);
   const between = shown.includes(address) ? shown.filter((other) => other !== address) : [...shown, address];
   if (between.length) updateDepth(page, { between });
 }
 
 /** Show or hide one kind of message. If all are hidden, all are shown. @param {import('../state/page.js').Page} page @param {string} kind */
 export function toggleKind(page, kind) {
-  const all = Object.keys(page.componentView?.view.kinds ?? {}),
-    shown = page.depth.kinds?.length ? page.depth.kinds : all;
+  const all = Object.keys(page.depths.componentView?.view.kinds ?? {}),
+    shown = page.depths.current.kinds?.length ? page.depths.current.kinds : all;
   const kinds = shown.includes(kind) ? shown.filter((other) => other !== kind) : [...shown, kind];
   updateDepth(page, { kinds: kinds.length === all.length ? [] : kinds });
 }
 
+/** @param {import('../state/page.js').Page} page */
 function updateDepth(page, what) {
-  page.depth = { ...page.depth, ...what };
+  page.depths.current = { ...page.depths.current, ...what };
   remember(page);
-  page.send(componentViewRequest(page));
+  page.send(page.depths.request);
   page.redraw();
 }
 
-/** What a shortcut opens: the focused, open or selected thing, or else the leader of etcd. */
+/** What a shortcut opens: the focused, open or selected thing, or else the leader of etcd. @param {import('../state/page.js').Page} page */
 function placeOf(page) {
   const focused = document.activeElement?.closest('[data-see]')?.getAttribute('data-see') ?? '';
   const known = [
     focused,
-    page.depth.of,
-    page.trail.findLast(({ of }) => isPlace(of))?.of ?? '',
-    page.selected ?? '',
-  ].find(isPlace);
+    page.depths.current.of,
+    page.depths.trail.findLast(({ of }) => hasView(of))?.of ?? '',
+    page.selection.reference ?? '',
+  ].find(hasView);
   if (known) return known;
   const components = Object.entries(page.projection.tables.components ?? {});
   const [key] = components.find(([, row]) => row.program === 'etcd' && row.leads) ??
@@ -174,31 +169,23 @@ function placeOf(page) {
   return `components/${key}`;
 }
 
-/** The text after the sandbox's name in the header, such as "cp-2", "etcd". @param {Depth} depth @returns {string[]} */
-export function crumbsOf({ of }) {
-  const [kind, ...rest] = of.split('/');
-  if (kind === 'components') return rest;
-  if (kind === 'message') return [rest.join('/').split(':').slice(1, 3).join(' → ')];
-  return kind === 'links' ? [rest.join('/').replace('|', t(' and '))] : [];
-}
-
 /** Store a view from the server, unless another depth was opened meanwhile. @param {import('../state/page.js').Page} page @param {any} message */
 export function receiveView(page, message) {
-  const { depth } = page;
+  const depth = page.depths.current;
   if (message.level !== depth.level || message.of !== depth.of) return;
-  page.componentView = message;
+  page.depths.componentView = message;
   if (depth.level !== 'bytes' || depth.of.startsWith('message/') || !message.view.row) return;
-  page.depth = { level: 'bytes', of: `message/${message.view.row.id}` }; // keep the newest message, otherwise it would change before anyone could read it
-  page.componentView = { ...message, of: page.depth.of };
+  page.depths.current = { level: 'bytes', of: `message/${message.view.row.id}` }; // keep the newest message, otherwise it would change before anyone could read it
+  page.depths.componentView = { ...message, of: page.depths.current.of };
   remember(page);
-  page.send(componentViewRequest(page));
-  showCrumbs(page, crumbsOf(page.depth));
+  page.send(page.depths.request);
+  showCrumbs(page, crumbsOf(page.depths.current));
 }
 
 /** @param {import('../state/page.js').Page} page @param {number} now */
 export function drawDepth(page, now) {
   const box = page.part('depth'),
-    isOpen = page.depth.level !== 'map';
+    isOpen = page.depths.isOpen;
   page.root.classList.toggle('deep', isOpen);
   box.hidden = !isOpen;
   if (!isOpen) return render(box, []);
@@ -212,7 +199,7 @@ export function drawDepth(page, now) {
   const keepFocus = drawing?.focusKeeper(box);
   render(
     box,
-    drawing && page.componentView
+    drawing && page.depths.componentView
       ? drawing.trees(page, now, box.clientWidth - SCROLLBAR, box.clientHeight)
       : [tag('p', { key: 'waiting', class: 'waiting' }, words)],
   );

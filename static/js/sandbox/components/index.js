@@ -1,7 +1,7 @@
 /** Draws the current depth. Each component has a file that exports `draw(view, {now, width, height, page}) → trees` and optionally
  * `aside(view)`, shown to the right of the facts. */
 import { tag } from '../stage/tag.js';
-import { crumbsOf } from './depth.js';
+import { crumbsOf } from './crumbs.js';
 import * as apiServer from './api_server.js';
 import * as bytes from './bytes.js';
 import * as controllerManager from './controller_manager.js';
@@ -32,16 +32,16 @@ const LEVELS = { messages, bytes };
 /** Highlight the bytes of the field under the pointer, and the field of the byte under it. @param {import('../state/page.js').Page} page */
 export function listen(page) {
   const light = (/** @type {any} */ event) => {
-    if (page.depth.level !== 'bytes' || !page.componentView?.view.fields) return;
+    if (page.depths.current.level !== 'bytes' || !page.depths.componentView?.view.fields) return;
     const field = event.target.closest?.('[data-bytes]')?.getAttribute('data-bytes');
     const offset = field || event.type === 'focusin' ? -1 : bytes.byteAt(event.target, event.clientX);
     const lit = field
       ? field.split('-').map(Number)
       : offset >= 0
-        ? bytes.fieldAt(page.componentView.view.fields, offset)
+        ? bytes.fieldAt(page.depths.componentView.view.fields, offset)
         : null;
-    if (String(lit) === String(page.litBytes) || (!lit && event.type === 'focusin')) return;
-    page.litBytes = lit;
+    if (String(lit) === String(page.depths.highlightedBytes) || (!lit && event.type === 'focusin')) return;
+    page.depths.highlightedBytes = lit;
     page.redraw();
   };
   for (const kind of ['pointermove', 'focusin']) page.part('depth').addEventListener(kind, light);
@@ -59,7 +59,7 @@ export function focusKeeper(box) {
 
 /** @param {import('../state/page.js').Page} page @param {number} now @param {number} width @param {number} height */
 export function trees(page, now, width, height) {
-  const { view, of, level, at } = page.componentView;
+  const { view, of, level, at } = page.depths.componentView;
   const drawing =
     level !== 'inside' ? LEVELS[level] : of.startsWith('links/') ? link : INSIDE[of.split('/')[2]];
   const isThere = drawing && !view.absent;

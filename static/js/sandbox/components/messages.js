@@ -10,7 +10,12 @@ const LINES_MOST = 8;
 
 /** @param {any} view @param {{now: number, width: number, page: import('../state/page.js').Page}} eye */
 export const draw = (view, eye) => [
-  tag('div', { key: 'choice', class: 'choice' }, kinds(view, eye.page.depth.kinds ?? []), lines(view)),
+  tag(
+    'div',
+    { key: 'choice', class: 'choice' },
+    kinds(view, eye.page.depths.current.kinds ?? []),
+    lines(view),
+  ),
   tag(
     'section',
     { key: 'sequence-pane', class: 'sequence-pane', 'data-stick': '', 'aria-label': t('Messages') },

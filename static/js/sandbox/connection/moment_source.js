@@ -1,31 +1,30 @@
-/** Replaces socket.js on the page of a moment, which has no running cluster. It answers from JSON in the page.
- *
- * `data-still` is the id of the <script type="application/json"> with {projection, of, because: {links, answers}}. Many chains share links,
- * so an answer holds indexes into the list of links. */
+/** Replaces socket.js on the page of a moment, which has no running cluster. It answers from JSON in the page. */
 import { t } from '../i18n.js';
+import { CONNECTED } from './socket.js';
 
-/** @typedef {{projection: any, of: string | null, because: {links: any[], answers: Record<string, any>}, caused?: Record<string, any>}} Still */
+/** @import { BecauseMessage, CausedMessage, ChainLink, ProjectionMessage, ServerMessage } from './protocol.js' */
+/** @import { Connect } from './socket.js' */
 
-/** @param {string} name @returns {Still} */
-const readMoment = (name) => JSON.parse(document.getElementById(name)?.textContent ?? 'null');
+/** @typedef {object} SavedMoment
+ * @property {ProjectionMessage} projection
+ * @property {string | null} of The selected thing.
+ * @property {{links: ChainLink[], answers: Record<string, Omit<BecauseMessage, 'links'> & {links: number[]}>}} because Many chains share links, so an answer holds indexes into `links`.
+ * @property {Record<string, CausedMessage>} [caused] */
 
-/** The saved causes of `of`, in the format of the server. @param {Still} still @param {string} of */
-function savedCauses(still, of) {
-  const kept = still.because.answers[of];
-  return kept
-    ? { ...kept, links: kept.links.map((place) => still.because.links[place]) }
-    : {
-        kind: 'because',
-        of,
-        title: '',
-        links: [],
-        missing: t('This was not saved with the moment. Choose “Continue from here” to ask the cluster.'),
-      };
+const notSaved = () =>
+  t('This was not saved with the moment. Choose “Continue from here” to ask the cluster.');
+
+/** @param {SavedMoment} moment @param {string} of @returns {BecauseMessage} */
+function savedCauses({ because }, of) {
+  const saved = because.answers[of];
+  if (saved) return { ...saved, links: saved.links.map((index) => because.links[index]) };
+  const empty = { title: '', message: '', tables: [], waits: [], absent: [], links: [], command: 0 };
+  return { kind: 'because', of, ...empty, kept_from: null, missing: notSaved() };
 }
 
-/** The saved consequences of a change. @param {Still} still @param {string} of */
-const savedConsequences = (still, of) =>
-  still.caused?.[of] ?? {
+/** @param {SavedMoment} moment @param {string} of @returns {CausedMessage} */
+const savedConsequences = (moment, of) =>
+  moment.caused?.[of] ?? {
     kind: 'caused',
     of,
     title: t('What did this cause?'),
@@ -33,26 +32,23 @@ const savedConsequences = (still, of) =>
     total: 0,
     counts: [],
     tree: null,
-    missing: t('This was not saved with the moment. Choose “Continue from here” to ask the cluster.'),
+    missing: notSaved(),
   };
 
-/** Has the interface of connect() in socket.js.
- * @param {string} name @param {unknown} _since
- *  @param {{message: (content: any) => void, state: (state: {open: boolean, lostAt: number, nextAt: number, final: string, refusal: string}) => void}} tell */
-export function connect(name, _since, tell) {
-  const still = readMoment(name);
-  queueMicrotask(() => {
-    tell.state({ open: true, lostAt: 0, nextAt: 0, final: '', refusal: '' });
-    tell.message({ ...still.projection, selected: still.of });
-  });
-  return {
-    /** @param {any} action @returns {boolean} whether it was heard */
-    send(action) {
-      if (action.do === 'read' && action.what === 'timers')
-        queueMicrotask(() => tell.message({ kind: 'read', what: 'timers', view: { timers: [] } })); // routine timers are not saved
-      if (action.do === 'caused') queueMicrotask(() => tell.message(savedConsequences(still, action.of)));
-      if (action.do === 'why') queueMicrotask(() => tell.message(savedCauses(still, action.of)));
-      return true;
-    },
+/** Its first argument is the ID of the <script type="application/json"> that holds the moment. @type {Connect} */
+export const connect = (id, { onMessage, onStatus }) => {
+  /** @type {SavedMoment} */
+  const moment = JSON.parse(document.getElementById(id)?.textContent ?? 'null');
+  /** @param {ServerMessage & {selected?: string | null}} message */
+  const respond = (message) => queueMicrotask(() => onMessage(message));
+  queueMicrotask(() => onStatus(CONNECTED));
+  respond({ ...moment.projection, selected: moment.of });
+  return (request) => {
+    if (request.do === 'why') respond(savedCauses(moment, request.of));
+    if (request.do === 'caused') respond(savedConsequences(moment, request.of));
+    // Routine timers are not saved.
+    if (request.do === 'read' && request.what === 'timers')
+      respond({ kind: 'read', what: 'timers', of: request.of, before: 0, at: 0, view: { timers: [] } });
+    return true;
   };
-}
+};

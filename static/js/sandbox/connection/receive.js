@@ -1,201 +1,184 @@
 /** Applies messages from the server to the state of the page. Nothing is drawn here. */
-import { readProjection, applyFrame } from '../state/projection.js';
-import * as playhead from '../state/playhead.js';
-import { componentViewRequest, receiveView } from '../components/depth.js';
-import { addSample } from '../panels/metrics.js';
-import { latest } from '../panels/events.js';
-import { updateCompared, receiveCompared } from '../compare/comparison.js';
-import { receiveConsequences, toggleConsequences } from '../actions/causes.js';
-import { pointsOf } from '../stage/turning_point.js';
 import { t } from '../i18n.js';
+import { applyFrame, latestEvents, readProjection } from '../state/projection.js';
+import { addSample } from '../state/samples.js';
+import { turningPointsOf } from '../state/turning_points.js';
 
-const CAUGHT_UP_SHOWN = 4000;
-export const PRINTED_MAX = 40;
+/** @import { Page } from '../state/page.js' */
+/** @import * as protocol from './protocol.js' */
 
-/** @param {import('../state/page.js').Page} page @param {any} message
- *  @param {{fly: (messages: any[]) => void, toast: (message: string) => void}} show for output that is not stored in the page's state */
-export function receive(page, message, show) {
+/** What a message causes besides a change of state.
+ * @typedef {object} Effects
+ * @property {(messages: NonNullable<protocol.FrameMessage['messages']>) => void} animateMessages
+ * @property {(text: string) => void} showToast
+ * @property {() => void} toggleConsequences
+ * @property {(message: protocol.ComponentViewMessage) => void} showComponentView
+ * @property {(message: protocol.MomentMessage) => void} showMoment */
+
+/** A saved moment adds the selected thing to its projection.
+ * @typedef {protocol.ProjectionMessage & {selected?: string | null}} ProjectionMessage */
+
+const CAUGHT_UP_SHOWN = 4000; // milliseconds
+
+/** @param {Page} page @param {protocol.ServerMessage} message @param {Effects} effects */
+export function receive(page, message, effects) {
+  const { causes } = page;
   page.redraw();
-  if (message.kind === 'projection') receiveProjection(page, message);
-  else if (message.kind === 'frame') receiveFrame(page, message, show.fly);
-  else if (message.kind === 'because') receiveCauses(page, message);
-  else if (message.kind === 'caused') receiveConsequences(page, message);
-  else if (message.kind === 'component_view') receiveView(page, message);
-  else if (message.kind === 'read') receiveRecord(page, message);
-  else if (message.kind === 'printed') receiveOutput(page, message);
-  else if (message.kind === 'completions' || message.kind === 'fields')
-    emit(page, `sandbox:${message.kind}`, message);
-  else if (message.kind === 'branches') receiveBranches(page, message);
-  else if (message.kind === 'beside') receiveCompared(page, message);
-  else if (message.kind === 'seek') page.seek = message.at;
-  else if (message.kind === 'queue') receiveQueuePlace(page, message.place);
-  else if (message.kind === 'moment') import('../panels/moment.js').then((moment) => moment.open(message));
-  else if (message.kind === 'stopped') {
-    page.stopped = message.message;
-    page.mayAct = page.mayMove = false;
-  } else if (message.kind === 'error' && message.id)
-    receiveOutput(page, { id: message.id, line: '', text: message.message, print: undefined });
-  else if (message.kind === 'error' && page.hasProjection) {
-    page.acted = false;
-    page.seek = null;
-    show.toast(message.message);
+  switch (message.kind) {
+    case 'projection':
+      return receiveProjection(page, message);
+    case 'frame':
+      return receiveFrame(page, message, effects);
+    case 'branches':
+      return receiveBranches(page, message);
+    case 'beside':
+      return page.branches.readCompared(message);
+    case 'seek':
+      page.playback.seekTarget = message.at;
+      return;
+    case 'because':
+      if (message.of !== causes.of) return;
+      causes.answer = message;
+      if (causes.wantsConsequences) effects.toggleConsequences();
+      causes.wantsConsequences = false;
+      return;
+    case 'caused':
+      if (causes.consequences?.of === message.of) causes.consequences.answer = message;
+      return;
+    case 'component_view':
+      return effects.showComponentView(message);
+    case 'read':
+      if (message.what === 'timers') page.timers.routine = message.view.timers;
+      else page.drawer.receiveRecord(message);
+      return;
+    case 'printed':
+      return receiveOutput(page, message, message.failed);
+    case 'completions':
+    case 'fields':
+      return page.emit(`sandbox:${message.kind}`, message);
+    case 'moment':
+      return effects.showMoment(message);
+    case 'queue':
+      page.connection.queuePosition = message.place;
+      if (!message.place)
+        page.send({ do: 'hello', since: page.hasProjection ? page.projection.number : null });
+      return;
+    case 'stopped':
+      page.playback.stopped = message.message;
+      page.mayAct = page.mayMove = false;
+      return;
+    case 'error':
+      if (message.id) return receiveOutput(page, { id: message.id, line: '', text: message.message });
+      if (!page.hasProjection) return;
+      page.hasActed = false;
+      page.playback.seekTarget = null;
+      return effects.showToast(message.message);
   }
 }
 
-/** The server is full and this page waits in a queue. Place 0 means that it may connect. */
-function receiveQueuePlace(page, place) {
-  page.place = place;
-  if (!place) page.send({ do: 'hello', since: page.hasProjection ? page.projection.number : null });
-}
-
+/** @param {Page} page @param {ProjectionMessage} message */
 function receiveProjection(page, message) {
-  const wall = performance.now(),
-    shownAt = page.projection.at;
-  const isAnew = page.hasProjection && !message.jumped && message.number < page.projection.number; // the cluster was started over, so the selection no longer exists
+  const { connection, playback, selection, terminal } = page;
+  const wall = performance.now();
+  const previousAt = page.projection.at;
+  const isStartedOver = page.hasProjection && !message.jumped && message.number < page.projection.number;
   page.projection = readProjection(message);
-  page.head = playhead.startPlayhead(message.at, wall, message.speed ?? 1, message.paused ?? false);
-  if (isAnew) {
-    Object.assign(page.asked, { of: null, answer: null, trail: [], opened: 0, tree: null });
-    Object.assign(page, { selected: null, acted: false, samples: [] });
-    fillMissingAnswers(page, t('The cluster was started over before the answer arrived.'));
+  playback.readProjection(message, wall);
+  if (isStartedOver) {
+    page.causes.clear();
+    selection.reference = null;
+    page.hasActed = false;
+    page.samples = [];
+    terminal.abandonRunning(t('The cluster was started over before the answer arrived.'));
   }
-  if (!page.hasProjection || isAnew)
-    page.announced = { number: Math.max(0, ...latest(page.projection).map((event) => event.number)), wall };
+  if (!page.hasProjection || isStartedOver || message.jumped)
+    page.announced = { number: latestEvents(page.projection)[0]?.number ?? 0, wall };
+  if (message.jumped) page.samples = page.samples.filter((sample) => sample.at <= message.at);
   if (message.selected) {
-    page.selected = page.asked.of = message.selected;
+    selection.reference = page.causes.of = message.selected;
     page.send({ do: 'why', of: message.selected });
   }
   if (message.rights) {
     page.mayAct = !page.isWatching && message.rights === 'drive';
     page.mayMove = !page.isWatching && message.rights !== 'watch';
   }
-  if (message.sandbox) page.full = `/sandboxes/${message.sandbox}/`;
-  Object.assign(page, {
-    hasProjection: true,
-    place: 0,
-    acted: page.acted && page.variant !== 'lesson', // who went back before the first act is invited again
-    faults: message.faults ?? page.faults,
-    readingVerbs: message.reading ?? page.readingVerbs,
-    stopped: message.stopped ?? '',
-    undone: message.undone ?? '',
-    searching: message.searching ?? false,
-    approaching: message.approaching ?? false,
-    over: message.over ?? false,
-    past: message.past ?? false,
-    isHeld: message.held ?? false,
-    end: message.end ?? message.at,
-    seek: null,
-    branch: message.branch ?? page.branch,
-  });
-  if (message.jumped) {
-    page.samples = page.samples.filter((sample) => sample.at <= message.at);
-    page.announced = { number: Math.max(0, ...latest(page.projection).map((event) => event.number)), wall };
-  }
-  page.stream = message.stream ?? null;
-  page.printedLast = message.print ?? page.printedLast;
-  page.link.least = Infinity;
-  page.link.lag = 0;
+  if (message.sandbox) page.sandboxUrl = `/sandboxes/${message.sandbox}/`;
+  page.hasProjection = true;
+  // A learner who went back to before their first action is invited again.
+  if (page.variant === 'lesson') page.hasActed = false;
+  page.faults = message.faults ?? page.faults;
+  page.branches.current = message.branch ?? page.branches.current;
+  terminal.readOnlyVerbs = message.reading ?? terminal.readOnlyVerbs;
+  terminal.lastPrint = message.print ?? terminal.lastPrint;
+  connection.queuePosition = 0;
+  connection.stream = message.stream ?? null;
+  connection.minDelay = Infinity;
+  connection.lag = 0;
   if (message.rights) onNewSocket(page);
-  if (message.resumed) showCaughtUp(page, message, shownAt);
+  if (message.resumed) showCaughtUp(page, message.at - previousAt, message.resumed);
   page.root.classList.remove('loading');
-  if (!page.past) emit(page, 'sandbox:turning-points', pointsOf(page.projection)); // in the past the branches follow, with the later ones
-  emit(page, 'sandbox:projection', message);
-  if (message.verdict) emit(page, 'sandbox:verdict', message.verdict);
+  // In the past, a `branches` message follows, which also has the later turning points.
+  if (!playback.isPast) page.emit('sandbox:turning-points', turningPointsOf(page.projection));
+  page.emit('sandbox:projection', message);
+  if (message.verdict) page.emit('sandbox:verdict', message.verdict);
 }
 
-function receiveBranches(page, { current, branches }) {
-  Object.assign(page, { branch: current, branches });
-  const recorded = branches.find(({ letter }) => letter === current)?.turning_points;
-  if (page.past) emit(page, 'sandbox:turning-points', pointsOf(page.projection, recorded));
-}
-
-/** Reset what belongs to the old connection. */
-function onNewSocket(page) {
-  fillMissingAnswers(
-    page,
-    t('The connection was lost before the answer arrived. If it does not appear, enter the command again.'),
-  );
-  page.detailLevel = 'map';
-  page.link.least = Infinity;
-  if (page.depth.level !== 'map') page.send(componentViewRequest(page));
-}
-
-function showCaughtUp(page, message, shownAt) {
-  page.link.caughtUp = t('Caught up: {seconds} s, {changes} changes.', {
-    seconds: Math.round(Math.max(message.at - shownAt, 0) / 1e6),
-    changes: message.resumed.changes,
-  });
-  page.link.until = performance.now() + CAUGHT_UP_SHOWN;
-}
-
-function receiveFrame(page, message, fly) {
-  if (!page.hasProjection) return;
-  if (message.number < page.projection.number) return; // older than the current projection
-  if (message.after > page.projection.number) {
-    page.send({ do: 'hello', since: null }); // frames are missing, so request a complete projection
+/** @param {Page} page @param {protocol.FrameMessage} frame @param {Effects} effects */
+function receiveFrame(page, frame, effects) {
+  if (!page.hasProjection || frame.number < page.projection.number) return;
+  if (frame.after > page.projection.number) {
+    // Frames are missing, so request a complete projection.
+    page.send({ do: 'hello', since: null });
     return;
   }
   const wall = performance.now();
-  if (message.resumed) {
+  if (frame.resumed) {
     onNewSocket(page);
-    showCaughtUp(page, message, page.projection.at);
+    showCaughtUp(page, frame.at - page.projection.at, frame.resumed);
   }
-  page.projection = applyFrame(page.projection, message);
-  updateCompared(page, message.beside);
-  page.head = playhead.updatePlayhead(page.head, message, wall);
-  page.link.least = Math.min(page.link.least, wall - message.sent);
-  page.link.lag = Math.max(page.link.lag, wall - message.sent - page.link.least); // the largest lag since the last display
-  page.searching = message.searching ?? page.searching; // a frame contains its state only when it changed
-  page.approaching = message.approaching ?? page.approaching;
-  page.over = message.over ?? page.over;
-  page.past = message.past ?? page.past;
-  page.isHeld = message.held ?? page.isHeld;
-  page.seek = null;
-  page.stopped = message.stopped ?? page.stopped;
-  page.undone = message.undone ?? page.undone;
+  page.projection = applyFrame(page.projection, frame);
+  if (frame.beside) page.branches.patchCompared(frame.beside);
+  page.playback.applyFrame(frame, wall);
+  page.connection.recordDelay(wall - frame.sent);
   page.samples = addSample(page.samples, page.projection);
-  fly(message.messages ?? []);
-  if (message.verdict) emit(page, 'sandbox:verdict', message.verdict);
-  if (message.rows.some(([table]) => table === 'turning_points'))
-    emit(page, 'sandbox:turning-points', pointsOf(page.projection));
-  emit(page, 'sandbox:frame', message);
+  effects.animateMessages(frame.messages ?? []);
+  if (frame.verdict) page.emit('sandbox:verdict', frame.verdict);
+  if (frame.rows.some(([table]) => table === 'turning_points'))
+    page.emit('sandbox:turning-points', turningPointsOf(page.projection));
+  page.emit('sandbox:frame', frame);
 }
 
-function receiveCauses(page, message) {
-  const { asked } = page;
-  if (message.of !== asked.of) return;
-  asked.answer = message;
-  if (asked.turns) toggleConsequences(page);
-  asked.turns = false;
+/** @param {Page} page @param {protocol.BranchesMessage} message */
+function receiveBranches(page, { current, branches }) {
+  page.branches.current = current;
+  page.branches.all = branches;
+  const recorded = page.branches.find(current)?.turning_points;
+  if (page.playback.isPast) page.emit('sandbox:turning-points', turningPointsOf(page.projection, recorded));
 }
 
-/** Store a record for the drawer, unless another one was opened meanwhile. */
-function receiveRecord(page, message) {
-  const { reading } = page;
-  if (message.what === 'timers') page.routineTimers.rows = message.view.timers;
-  else if (message.what === reading.what && message.of === reading.of && message.before === reading.before)
-    reading.answer = message;
+/** @param {Page} page @param {Parameters<Page['terminal']['receive']>[0]} output */
+function receiveOutput(page, output, hasFailed = false) {
+  const entry = page.terminal.receive(output);
+  if (!entry) return;
+  if (hasFailed && entry.onFailure) page.send({ do: entry.onFailure });
+  page.emit('sandbox:printed', entry);
 }
 
-/** Fill in `message` for commands whose answer was lost. If an answer does arrive, it replaces the text. */
-function fillMissingAnswers(page, message) {
-  for (const each of page.printed)
-    if (!each.isDone) Object.assign(each, { text: each.text ?? message, isDone: true });
+/** Reset what belongs to the old connection. @param {Page} page */
+function onNewSocket(page) {
+  page.terminal.abandonRunning(
+    t('The connection was lost before the answer arrived. If it does not appear, enter the command again.'),
+  );
+  page.connection.detailLevel = 'map';
+  page.connection.minDelay = Infinity;
+  if (page.depths.isOpen) page.send(page.depths.request);
 }
 
-function receiveOutput(page, { id, line, text, more = false, failed = false, print }) {
-  if (print <= (page.printedLast ?? -1)) return; // already received before the connection was lost
-  page.printedLast = print ?? page.printedLast;
-  let asked = page.printed.find((each) => (id ? each.id === id : !each.isDone && each.line === line));
-  if (!asked) {
-    asked = { id, line, text: null, isDone: false, since: performance.now() }; // typed on another page
-    page.printed.push(asked);
-    page.printed.splice(0, page.printed.length - PRINTED_MAX);
-  }
-  Object.assign(asked, { text: more ? (asked.text ?? '') + text : text, isDone: !more });
-  if (failed && asked.before) page.send({ do: asked.before });
-  emit(page, 'sandbox:printed', asked);
+/** @param {Page} page @param {number} missed Cluster time, in microseconds. @param {protocol.Resumed} resumed */
+function showCaughtUp(page, missed, { changes }) {
+  const seconds = Math.round(Math.max(missed, 0) / 1e6);
+  page.connection.caughtUp = {
+    text: t('Caught up: {seconds} s, {changes} changes.', { seconds, changes }),
+    until: performance.now() + CAUGHT_UP_SHOWN,
+  };
 }
-
-const emit = (page, name, detail) =>
-  page.root.dispatchEvent(new CustomEvent(name, { detail, bubbles: true }));

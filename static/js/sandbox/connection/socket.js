@@ -2,89 +2,107 @@
  *
  * Close codes from 4400 are refusals by the server (4404 not found or no access, 4429 too many viewers). They are shown, and the page does
  * not reconnect. */
-import { openSocket } from './heartbeat.js';
 import { t } from '../i18n.js';
+import { openSocket } from './heartbeat.js';
 
-const FIRST_WAIT = 500,
-  LONGEST_WAIT = 10_000; // milliseconds; the wait doubles after each attempt
-const SEEN_EACH = 16, // messages between two acknowledgements, or
-  SEEN_BYTES = 128 * 1024,
-  SEEN_AFTER = 5000; // milliseconds after the first unacknowledged message
+/** @import { Connection } from '../state/connection.js' */
+/** @import { Request, ServerMessage } from './protocol.js' */
+
+/** @typedef {Pick<Connection, 'isOpen' | 'lostAt' | 'retryAt' | 'finalError' | 'lastError'>} Status */
+
+/** @typedef {object} Client
+ * @property {() => Request} hello Returns the first request on a new socket.
+ * @property {(message: ServerMessage) => void} onMessage
+ * @property {(status: Status) => void} onStatus */
+
+/** Connect, and return the function that sends a request. That returns false if there is no connection.
+ * @typedef {(url: string, client: Client) => (request: Request) => boolean} Connect */
+
+// Milliseconds between two attempts to connect. The wait doubles after each.
+const FIRST_WAIT = 500;
+const LONGEST_WAIT = 10_000;
+// Messages are acknowledged after so many messages, bytes or milliseconds.
+const ACK_MESSAGES = 16;
+const ACK_BYTES = 128 * 1024;
+const ACK_DELAY = 5000;
 const REFUSED_FROM = 4400;
 const GONE = t('This sandbox was deleted, or you do not have access to it. Open one from My sandboxes.');
 
-/** @param {string} url @param {() => {since: number | null, stream: string | null, printed: number | null}} shown what was shown last
- *  @param {{message: (content: any) => void, state: (state: {open: boolean, lostAt: number, nextAt: number, final: string, refusal: string}) => void}} tell */
-export function connect(url, shown, tell) {
-  let socket = /** @type {WebSocket | null} */ (null);
-  let wait = FIRST_WAIT,
-    lostAt = performance.now(),
-    refusal = '',
-    isUp = false;
+/** @type {Status} */
+export const CONNECTED = { isOpen: true, lostAt: 0, retryAt: 0, finalError: '', lastError: '' };
 
-  const open = () => {
-    const address = new URL(url, location.href);
-    address.protocol = location.protocol === 'https:' ? 'wss:' : 'ws:';
-    const fresh = openSocket(address);
-    socket = fresh;
-    const seen = createAcknowledger(fresh);
-    fresh.onopen = () => fresh.send(JSON.stringify({ do: 'hello', ...shown() }));
-    fresh.onmessage = ({ data }) => {
-      if (fresh !== socket) return;
-      seen(data.length);
+/** @type {Connect} */
+export const connect = (url, { hello, onMessage, onStatus }) => {
+  let current = /** @type {WebSocket | null} */ (null);
+  let wait = FIRST_WAIT;
+  let lostAt = performance.now();
+  let lastError = ''; // the last error before a refusal is its reason
+  let isOpen = false;
+
+  function open() {
+    const socketUrl = new URL(url, location.href);
+    socketUrl.protocol = location.protocol === 'https:' ? 'wss:' : 'ws:';
+    const socket = openSocket(socketUrl);
+    const acknowledge = createAcknowledger(socket);
+    current = socket;
+    socket.onopen = () => send(socket, hello());
+    socket.onmessage = ({ data }) => {
+      if (socket !== current) return;
+      acknowledge(data.length);
       wait = FIRST_WAIT;
-      isUp = true;
-      tell.state({ open: true, lostAt: 0, nextAt: 0, final: '', refusal: '' });
-      const content = JSON.parse(data);
-      refusal = content.kind === 'error' ? content.message : ''; // the last error before a refusal is its reason
-      tell.message(content);
+      isOpen = true;
+      onStatus(CONNECTED);
+      /** @type {ServerMessage} */
+      const message = JSON.parse(data);
+      lastError = message.kind === 'error' ? message.message : '';
+      onMessage(message);
     };
-    fresh.onclose = ({ code }) => {
-      if (fresh === socket) onLost(code, fresh.heardAt);
+    socket.onclose = ({ code }) => {
+      if (socket === current) onLost(code, socket.heardAt);
     };
-  };
+  }
 
-  const onLost = (code, heardAt) => {
-    if (isUp) lostAt = heardAt;
-    socket = null;
-    isUp = false;
-    const final = code >= REFUSED_FROM && code < 5000 ? refusal || GONE : '';
-    const nextAt = performance.now() + wait * (0.8 + 0.4 * Math.random()); // random, so that a class does not reconnect all at once
-    tell.state({ open: false, lostAt, nextAt, final, refusal });
+  /** @param {number} code @param {number} heardAt */
+  function onLost(code, heardAt) {
+    if (isOpen) lostAt = heardAt;
+    current = null;
+    isOpen = false;
+    const finalError = code >= REFUSED_FROM && code < 5000 ? lastError || GONE : '';
+    // The jitter keeps a class from reconnecting all at once.
+    const retryAt = performance.now() + wait * (0.8 + 0.4 * Math.random());
+    onStatus({ isOpen, lostAt, retryAt, finalError, lastError });
     wait = Math.min(wait * 2, LONGEST_WAIT);
-    if (!final) setTimeout(open, nextAt - performance.now());
-  };
+    if (!finalError) setTimeout(open, retryAt - performance.now());
+  }
 
   open();
-  return {
-    /** @param {any} action @returns {boolean} whether it was sent */
-    send(action) {
-      if (socket?.readyState !== WebSocket.OPEN) return false;
-      socket.send(JSON.stringify(action));
-      return true;
-    },
-  };
+  return (request) => send(current, request);
+};
+
+/** @param {WebSocket | null} socket @param {Request} request @returns {boolean} Whether it was sent. */
+function send(socket, request) {
+  if (socket?.readyState !== WebSocket.OPEN) return false;
+  socket.send(JSON.stringify(request));
+  return true;
 }
 
 /** Tells the server how many messages have arrived, so that it knows whether this page keeps up. Timers are slow in hidden tabs, so these
  * acknowledge each message.
  * @param {WebSocket} socket @returns {(bytes: number) => void} */
 function createAcknowledger(socket) {
-  let number = 0,
-    told = 0,
-    bytes = 0,
-    timer = 0;
-  const tell = () => {
+  let received = 0;
+  let acknowledged = 0;
+  let bytes = 0;
+  let timer = 0;
+  const flush = () => {
     clearTimeout(timer);
     timer = bytes = 0;
-    if (told === number || socket.readyState !== WebSocket.OPEN) return;
-    told = number;
-    socket.send(JSON.stringify({ do: 'seen', number }));
+    if (acknowledged < received && send(socket, { do: 'seen', number: received })) acknowledged = received;
   };
   return (size) => {
-    number += 1;
+    received += 1;
     bytes += size;
-    if (document.hidden || number - told >= SEEN_EACH || bytes >= SEEN_BYTES) tell();
-    else timer ||= setTimeout(tell, SEEN_AFTER);
+    if (document.hidden || received - acknowledged >= ACK_MESSAGES || bytes >= ACK_BYTES) flush();
+    else timer ||= setTimeout(flush, ACK_DELAY);
   };
 }

@@ -10,8 +10,8 @@ const DRAWN = { yaml, revisions, watch, raft };
 
 /** @param {import('../state/page.js').Page} page @param {string} tab @returns {any[]} */
 export function trees(page, tab) {
-  const { reading } = page;
-  if (!reading.of)
+  const { record } = page.drawer;
+  if (!record.of)
     return [
       tag(
         'p',
@@ -19,7 +19,7 @@ export function trees(page, tab) {
         t('Select a pod, a node or a component to see its stored record.'),
       ),
     ];
-  const view = reading.answer?.view;
+  const view = record.answer?.view;
   if (!view) return [tag('p', { key: 'empty', class: 'empty' }, t('Loading.'))];
   const { head = [], body = [] } = view.absent ? {} : DRAWN[tab].draw(view, page);
   return [
@@ -27,16 +27,16 @@ export function trees(page, tab) {
       'header',
       { key: 'head', class: 'record-head' },
       tag('b', null, view.title),
-      tag('span', { class: 'instant' }, t('as of {time}', { time: inSeconds(reading.answer.at) })),
+      tag('span', { class: 'instant' }, t('as of {time}', { time: inSeconds(record.answer.at) })),
       view.choices && chooser(tab, view),
       head,
-      reading.before > 0 &&
+      record.before > 0 &&
         tag('button', { type: 'button', class: 'link-button', 'data-act': 'read-before:0' }, t('Newest')),
     ),
     view.note && tag('p', { key: 'note', class: 'record-note' }, view.note),
     tag(
       'div',
-      { key: `${reading.what} ${reading.of} ${reading.before}`, class: 'record' },
+      { key: `${record.what} ${record.of} ${record.before}`, class: 'record' },
       view.absent ? tag('p', { class: 'empty' }, view.absent) : body,
     ),
   ];

@@ -1,7 +1,6 @@
 /** The stage as tables, for screen readers and for people who prefer text. Pure. */
-import { latest } from '../panels/events.js';
 import { fullName } from '../stage/pod_names.js';
-import { rowsOf } from '../state/projection.js';
+import { latestEvents, rowsOf } from '../state/projection.js';
 import { componentState, podState, machineState } from '../stage/states.js';
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
@@ -45,7 +44,7 @@ const why = (reference, words) =>
   tag('button', { type: 'button', class: 'link-button', 'data-act': `why:${reference}` }, words);
 const english = (words) => tag('span', { lang: 'en' }, words);
 
-/** @param {any} projection @param {number} now @returns {any[]} */
+/** @param {import('../state/projection.js').Projection} projection @param {number} now @returns {any[]} */
 export function trees(projection, now) {
   const machines = rowsOf(projection, 'machines').filter(([, row]) => row.role !== 'outside');
   return [
@@ -117,7 +116,7 @@ export function trees(projection, now) {
         'events',
         t('The latest events'),
         [t('Time'), t('What happened')],
-        latest(projection)
+        latestEvents(projection)
           .slice(0, EVENTS_SHOWN)
           .map((event) => [
             String(event.number),

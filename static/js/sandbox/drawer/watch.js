@@ -43,6 +43,7 @@ export function draw(view, page) {
   };
 }
 
+/** @param {import('../state/page.js').Page} page */
 function row(event, page) {
   const pod = page.projection.tables.pods?.[event.key];
   return tag(

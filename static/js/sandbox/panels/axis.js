@@ -32,3 +32,11 @@ export function ticksOf({ from, to, left, right }, room) {
     STEPS.find((each) => (to - from) / each <= most) ?? Math.ceil((to - from) / most / STEPS[11]) * STEPS[11];
   return Array.from({ length: Math.floor((to - from) / step) }, (_, index) => from + (index + 1) * step);
 }
+
+/** The instant that a key leads to, or null for other keys.
+ * @param {{key: string, shiftKey: boolean}} event @param {number} now @param {number} end */
+export function instantForKey({ key, shiftKey }, now, end) {
+  const far = shiftKey ? 10e6 : 1e6;
+  const at = { ArrowLeft: now - far, ArrowRight: now + far, Home: 0, End: end }[key];
+  return at === undefined ? null : Math.round(Math.min(Math.max(at, 0), end));
+}

@@ -2,10 +2,11 @@
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
-/** @param {{branch: string, branches: {letter: string, parent: string | null, instructors?: boolean}[]}} page @param {boolean} mayTravel */
-export function trees({ branch: current, branches }, mayTravel) {
-  if (!branches.find((branch) => branch.letter === current)?.instructors) return [];
-  const own = branches.filter((branch) => !branch.instructors).at(-1); // the latest one: an undone fault is still in force in older branches
+/** @param {import('../state/branches.js').Branches} branches @param {boolean} mayTravel */
+export function trees(branches, mayTravel) {
+  const { current } = branches;
+  if (!branches.find(current)?.instructors) return [];
+  const own = branches.all.filter((branch) => !branch.instructors).at(-1); // the latest one: an undone fault is still in force in older branches
   if (!own)
     return [
       tag(

@@ -7,8 +7,6 @@ import { nick, outline } from '../stage/shapes/pod.js';
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
-/** @typedef {{of: string | null, answer: any, trail: string[], opened: number, tree: {of: string, answer: any} | null}} Asked  `opened`: the link whose evidence is
- *  shown, 0 for none; `tree`: what a change caused, while that is shown instead of the chain */
 /** @typedef {typeof import('./evidence.js')} Drawing */
 
 /** Things that may be waiting for something. */
@@ -16,17 +14,17 @@ const MAY_WAIT = /^(pods|nodes|machines|components)\//;
 /** References that belong to an API object. */
 const HAS_OWNERS = /^(pods|nodes|services|object|machines\/worker-)/;
 
-/** @param {Asked} asked @param {any} projection @param {boolean} mayGo whether the timeline may be moved @param {boolean} isStill a kept moment
+/** @param {import('../state/causes.js').Causes} causes @param {import('../state/projection.js').Projection} projection @param {boolean} mayGo whether the timeline may be moved @param {boolean} isStill a kept moment
  *  @param {Drawing | null} drawing */
-export function trees(asked, projection, mayGo, isStill, drawing) {
-  const { answer: because, tree } = asked;
+export function trees(causes, projection, mayGo, isStill, drawing) {
+  const { answer: because, consequences: tree } = causes;
   if (!because) {
     return [
       heading(0),
       tag(
         'p',
         { class: 'empty', 'data-because': '' },
-        asked.of
+        causes.of
           ? t('Searching the record.')
           : t(
               'Select a machine, a component or a pod to see the causes of its state, step by step back to what you did.',
@@ -36,23 +34,23 @@ export function trees(asked, projection, mayGo, isStill, drawing) {
   }
   const first = because.links[0];
   return [
-    heading(asked.trail.length, first && !isStill ? first.number : 0, tree !== null),
+    heading(causes.trail.length, first && !isStill ? first.number : 0, tree !== null),
     tag(
       'p',
-      { key: 'said', class: 'visually-hidden', role: 'status', lang: 'en' },
+      { key: 'announcement', class: 'visually-hidden', role: 'status', lang: 'en' },
       tree ? (tree.answer?.title ?? '') : announcement(because),
     ),
     ...(tree
       ? (drawing?.caused(tree.answer, mayGo) ?? [
           tag('p', { key: 'wait', class: 'empty' }, t('Searching the record.')),
         ])
-      : explanation(asked, projection, mayGo, isStill, drawing)),
+      : explanation(causes, projection, mayGo, isStill, drawing)),
   ];
 }
 
 /** The question, the summary and the chain. */
-function explanation(asked, projection, mayGo, isStill, drawing) {
-  const { answer: because, opened } = asked;
+function explanation(causes, projection, mayGo, isStill, drawing) {
+  const { answer: because, openEvidence: opened } = causes;
   return [
     question(because, projection),
     ...(drawing?.before(because, mayGo) ?? []),

@@ -1,5 +1,5 @@
 /** What the keys of the terminal's command line do: earlier lines, completion, and several commands at once. Loaded when it is first used. */
-import { keep, kept } from '../state/storage.js';
+import { readStored, store } from '../state/storage.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
@@ -20,7 +20,7 @@ const BLOCK_END = /(?:^|[;\s])(?:done|fi|esac)(?=\s*(?:$|[;&|)\n]))/g;
 /** @param {import('../state/page.js').Page} page @param {(line: string, shown?: string) => string} run runs a command, and returns its id.
  *  The text `shown` stands in the terminal in place of it */
 export function createCommandLine(page, run) {
-  const history = /** @type {string[]} */ (JSON.parse(kept(HISTORY) ?? '[]'));
+  const history = /** @type {string[]} */ (JSON.parse(readStored(HISTORY) ?? '[]'));
   let step = history.length, // in the history
     draft = '', // what was typed before moving in the history
     asked = '', // the text that was completed last
@@ -37,7 +37,7 @@ export function createCommandLine(page, run) {
     const commands = commandsIn(text);
     for (const each of commands) if (history.at(-1) !== each) history.push(each);
     history.splice(0, history.length - HISTORY_MAX);
-    keep(HISTORY, JSON.stringify(history));
+    store(HISTORY, JSON.stringify(history));
     [step, draft, asked] = [history.length, '', ''];
     choose([]);
     if (commands.length === 1) return void begin(commands[0]);
@@ -49,7 +49,9 @@ export function createCommandLine(page, run) {
   function goOn() {
     while (
       queue.length &&
-      !page.printed.some(({ id, line, isDone }) => id === awaited && !isDone && !IN_BACKGROUND.test(line))
+      !page.terminal.entries.some(
+        ({ id, line, isDone }) => id === awaited && !isDone && !IN_BACKGROUND.test(line),
+      )
     )
       awaited = begin(/** @type {string} */ (queue.shift()));
   }
@@ -59,7 +61,7 @@ export function createCommandLine(page, run) {
     const shell = line.match(ENTER);
     if (line === 'clear') clear();
     else if (place?.folder && /^exit\b/.test(line)) leave();
-    else if (place?.folder) return runInside(place, line, `${page.sign} ${line}`);
+    else if (place?.folder) return runInside(place, line, `${page.terminal.prompt} ${line}`);
     else if (shell && line.match(INTERACTIVE)) {
       place = {
         exec: shell[1].replace(INTERACTIVE, ''),
@@ -94,10 +96,10 @@ export function createCommandLine(page, run) {
     if (place?.isRemoved)
       run(
         place.exec.replace('kubectl exec', 'kubectl delete pod').replace(/ -c \S+/, ''),
-        `${page.sign} exit`,
+        `${page.terminal.prompt} exit`,
       );
     place = null;
-    page.sign = '$';
+    page.terminal.prompt = '$';
     page.redraw();
   }
 
@@ -107,7 +109,7 @@ export function createCommandLine(page, run) {
       text = answer.text ?? '';
     if (answer.id === place?.moved && text.startsWith('/')) {
       place.folder = text.trim();
-      page.sign = `${place.folder} #`;
+      page.terminal.prompt = `${place.folder} #`;
       answer.text = '';
     } else if (answer.id === opened.id && ENTERS.test(text)) {
       begin(text.match(ENTERS)?.[1] ?? '');
@@ -124,7 +126,7 @@ export function createCommandLine(page, run) {
 
   /** Remove the output of all commands that have ended. */
   function clear() {
-    page.printed = page.printed.filter(({ isDone }) => !isDone);
+    page.terminal.entries = page.terminal.entries.filter(({ isDone }) => !isDone);
     page.redraw();
   }
 
@@ -153,7 +155,7 @@ export function createCommandLine(page, run) {
 
   /** Show what the last word can become, and on a phone the keys that it does not have. @param {string[]} words */
   function choose(words) {
-    page.lineHelp = tag(
+    page.terminal.help = tag(
       'div',
       { key: 'help', class: 'line-help' },
       tag(
@@ -242,7 +244,7 @@ export function createCommandLine(page, run) {
   function interrupt() {
     queue = [];
     if (!field().value)
-      for (const { line, isDone } of page.printed)
+      for (const { line, isDone } of page.terminal.entries)
         if (!isDone && !IN_BACKGROUND.test(line)) page.send({ do: 'interrupt', line });
     write('');
     choose([]);

@@ -3,7 +3,7 @@ import { rowOf } from '../state/projection.js';
 import { clock, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
-/** @param {any} projection @param {number} now */
+/** @param {import('../state/projection.js').Projection} projection @param {number} now */
 export function trees(projection, now) {
   const row = rowOf(projection, 'metrics', 'shop');
   if (!row || row.answered === undefined) return [];

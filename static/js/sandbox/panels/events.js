@@ -1,17 +1,14 @@
 /** The list of events in the drawer: cluster time, number, sentence. Pure. */
+import { latestEvents } from '../state/projection.js';
 import { tag } from '../stage/tag.js';
 import { decimal, t } from '../i18n.js';
 
 const SHOWN_MAX = 60;
 
-/** Newest first. @param {any} projection @returns {any[]} */
-export const latest = (projection) =>
-  Object.values(projection.tables.events ?? {}).sort((one, other) => other.number - one.number);
-
-/** @param {any} projection @param {string} sought words of which each must stand in the line */
-export function trees(projection, sought = '') {
-  const words = sought.toLowerCase().split(/\s+/).filter(Boolean);
-  const all = latest(projection),
+/** @param {import('../state/projection.js').Projection} projection @param {string} filter words of which each must stand in the line */
+export function trees(projection, filter = '') {
+  const words = filter.toLowerCase().split(/\s+/).filter(Boolean);
+  const all = latestEvents(projection),
     found = all.filter((event) => words.every((word) => lineOf(event).includes(word))),
     events = found.slice(0, SHOWN_MAX);
   if (!all.length) return [tag('p', { class: 'empty' }, t('Nothing has happened yet.'))];
@@ -25,7 +22,7 @@ export function trees(projection, sought = '') {
         tag('span', null, t('Filter')),
         tag('input', {
           'data-filter': '',
-          value: sought,
+          value: filter,
           placeholder: t('node, warning, you, #418'),
           spellcheck: 'false',
           autocomplete: 'off',

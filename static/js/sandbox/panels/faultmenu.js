@@ -16,7 +16,7 @@ const PROCESS_SIGNS = [
   [/kill|crash/, (process) => !process.running],
 ];
 
-/** The faults that apply to a machine, as {label, preview, act, heals}. @param {any} projection @param {any[]} faults @param {string} name */
+/** The faults that apply to a machine, as {label, preview, act, heals}. @param {import('../state/projection.js').Projection} projection @param {any[]} faults @param {string} name */
 function linesFor(projection, faults, name) {
   const machine = projection.tables.machines?.[name];
   if (!machine) return [];
@@ -101,7 +101,7 @@ function healLabel(fault, program) {
   return t('End: {fault}', { fault: fault.label.charAt(0).toLowerCase() + fault.label.slice(1) });
 }
 
-/** @param {any} projection @param {any[]} faults @param {string} name */
+/** @param {import('../state/projection.js').Projection} projection @param {any[]} faults @param {string} name */
 export function trees(projection, faults, name, mayBuild = false) {
   const lines = [...linesFor(projection, faults, name), ...switches(projection, faults, name)];
   const whole = lines.filter((line) => !line.program),

@@ -9,29 +9,29 @@ sheet.rel = 'stylesheet';
 sheet.href = document.querySelector('[data-stage]')?.getAttribute('data-graph-sheet') ?? '';
 document.head.append(sheet);
 
-/** @param {string} page the address of the sandbox's page @param {string} reference @param {(reference: string) => void} see what a box does */
-export async function open(page, reference, see) {
-  const dialogue = box(see);
-  const address = `${page}graph/?of=${encodeURIComponent(reference)}`;
-  draw(dialogue, t('Owners'), t('Loading the drawing.'), '');
-  if (!dialogue.open) dialogue.showModal();
+/** @param {string} url The URL of the sandbox's page @param {string} reference @param {(reference: string) => void} select what a box does */
+export async function open(url, reference, select) {
+  const dialog = box(select);
+  const address = `${url}graph/?of=${encodeURIComponent(reference)}`;
+  draw(dialog, t('Owners'), t('Loading the drawing.'), '');
+  if (!dialog.open) dialog.showModal();
   try {
     const answer = await fetch(address),
       text = await answer.text();
-    if (!answer.ok) return draw(dialogue, t('Owners'), text, '');
+    if (!answer.ok) return draw(dialog, t('Owners'), text, '');
     const drawing = new DOMParser().parseFromString(text, 'image/svg+xml').documentElement;
     const [, , width] = (drawing.getAttribute('viewBox') ?? '').split(' ');
     drawing.setAttribute('width', width);
     draw(
-      dialogue,
-      said(drawing, 'title'),
-      said(drawing, 'desc'),
+      dialog,
+      textOf(drawing, 'title'),
+      textOf(drawing, 'desc'),
       `${address}&file=svg`,
       document.importNode(drawing, true),
     );
   } catch {
     draw(
-      dialogue,
+      dialog,
       t('Owners'),
       t('There is no connection, so nothing was drawn. Try again when it is back.'),
       '',
@@ -40,10 +40,10 @@ export async function open(page, reference, see) {
   return undefined;
 }
 
-const said = (drawing, name) => drawing.querySelector(name)?.textContent ?? '';
+const textOf = (drawing, name) => drawing.querySelector(name)?.textContent ?? '';
 
-/** @param {(reference: string) => void} see */
-const box = (see) =>
+/** @param {(reference: string) => void} select */
+const box = (select) =>
   dialogNamed('graph', (made) =>
     made.addEventListener('click', (event) => {
       const reference = /** @type {Element} */ (event.target)
@@ -53,17 +53,17 @@ const box = (see) =>
       if (!reference) return;
       event.preventDefault();
       made.close();
-      see(reference);
+      select(reference);
     }),
   );
 
-/** @param {HTMLDialogElement} dialogue @param {string} title @param {string} message @param {string} file @param {Element[]} drawing */
-function draw(dialogue, title, message, file, ...drawing) {
-  render(dialogue, [
+/** @param {HTMLDialogElement} dialog @param {string} title @param {string} message @param {string} file @param {Element[]} drawing */
+function draw(dialog, title, message, file, ...drawing) {
+  render(dialog, [
     dialogHeader('graph', title),
     tag('p', { key: 'message', role: 'status' }, message),
     tag('div', { key: 'owners', class: 'owners' }),
     file !== '' && tag('p', { key: 'file' }, tag('a', { href: file, download: '' }, t('Download as SVG'))),
   ]);
-  dialogue.querySelector('.owners')?.replaceChildren(...drawing);
+  dialog.querySelector('.owners')?.replaceChildren(...drawing);
 }

@@ -1,17 +1,16 @@
 /** Draws everything around the stage: metrics, causes, timers, drawer, dock and connection status. */
 import { hasShop, rowByReference } from '../state/projection.js';
 import { isQuiet } from '../stage/motion.js';
-import { mayTravel } from '../state/page.js';
-import { instantAt, startPlayhead } from '../state/playhead.js';
 import { render } from '../stage/svg.js';
-import { inSeconds, tag } from '../stage/tag.js';
-import { decimal, t } from '../i18n.js';
+import { tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 import * as ideas from './ideas.js';
 import * as metrics from './metrics.js';
 import * as branch from './branch.js';
 import * as counter from './counter.js';
 import * as because from './causes.js';
-import { evidenceModule } from '../actions/causes.js';
+import { requestCauses } from '../actions/causes.js';
+import { loadStylesheet } from '../stylesheets.js';
 import * as timers from './timers.js';
 import * as events from './events.js';
 import * as terminal from './terminal.js';
@@ -21,111 +20,139 @@ import * as timeline from './timeline.js';
 import * as transport from './transport.js';
 import * as faultmenu from './faultmenu.js';
 import * as narration from './narration.js';
+import { announce } from './notices.js';
+import { drawConnection, statusLine } from './status.js';
 
 const WHY_AGAIN = 1000,
-  ROUTINE_AGAIN = 1000,
-  LAG_LEAST = 1500,
-  LAG_EACH = 2000,
-  QUIET_LINK = 1000,
-  QUIET_START = 1000; // milliseconds
-const UNDONE_SHOWN = 80; // characters shown of an undone command
+  ROUTINE_AGAIN = 1000; // milliseconds
 const TIMER_HEIGHT = 47,
   TIMERS_MARGIN = 70,
   LINE_HEIGHT = 40; // px
 
-/** @param {import('../state/page.js').Page} page @param {number} wall @param {number} now @param {Record<string, {width: number, height: number}>} sizes
- *  of the parts @param {{ask: (reference: string, unasked: boolean) => void, say: (words: string) => void}} doing */
-export function drawPanels(page, wall, now, sizes, doing) {
-  const { part, projection, asked, variant } = page,
+/** @param {import('../state/page.js').Page} page @param {number} wall @param {number} now @param {Record<string, {width: number, height: number}>} sizes Of the parts. */
+export function drawPanels(page, wall, now, sizes) {
+  const { part, projection, causes, variant } = page,
     isPhone = page.isPhone();
-  const change = asked.of && rowByReference(projection, asked.of)?.change;
-  if (asked.of && change && change !== asked.change && wall - asked.at > WHY_AGAIN) doing.ask(asked.of, true); // the thing has changed since the answer
+  const change = causes.of && rowByReference(projection, causes.of)?.change;
+  // Request the causes again if the thing has changed since the answer.
+  if (change && change !== causes.change && wall - causes.requestedAt > WHY_AGAIN)
+    requestCauses(page, causes.of, { unasked: true });
   render(part('counter'), counter.trees(projection, now));
-  page.root.classList.toggle('detailed', page.detailed);
+  page.root.classList.toggle('detailed', page.drawer.showsDetails);
   const isNew =
     variant === 'full' && page.mayAct && page.hasProjection && !page.root.classList.contains('acted');
   part('ideas').hidden = !isNew;
   if (isNew) render(part('ideas'), ideas.trees(hasShop(projection)));
   render(part('metrics'), metrics.trees(projection, page.samples, isPhone ? 'phone' : variant));
   const room = Math.max(Math.floor((sizes.timers.height - TIMERS_MARGIN) / TIMER_HEIGHT), 2);
-  if (page.unfolded && page.hasProjection && wall - page.routineTimers.asked > ROUTINE_AGAIN) {
-    page.routineTimers.asked = wall;
+  if (page.timers.isExpanded && page.hasProjection && wall - page.timers.requestedAt > ROUTINE_AGAIN) {
+    page.timers.requestedAt = wall;
     page.send({ do: 'read', what: 'timers', of: 'all' });
   }
   render(
     part('timers'),
-    timers.trees(projection, now, room, page.unfolded || isPhone, page.routineTimers.rows, mayTravel(page)),
+    timers.trees(
+      projection,
+      now,
+      room,
+      page.timers.isExpanded || isPhone,
+      page.timers.routine,
+      page.mayTravel,
+    ),
   );
   render(
     part('because'),
-    because.trees(asked, projection, mayTravel(page) && !page.isStill, page.isStill, evidenceModule(page)),
+    because.trees(causes, projection, page.mayTravel && !page.isStill, page.isStill, evidenceModule(page)),
   );
   drawTabs(page, now, isPhone, sizes.legend.width > 0);
   drawDrawer(page, isPhone, wall, now);
   drawDock(page, wall, now, isPhone, sizes.timeline);
-  if (page.menu)
-    render(part('menu'), faultmenu.trees(projection, page.faults, page.menu, variant === 'full'));
+  if (page.selection.menu)
+    render(part('menu'), faultmenu.trees(projection, page.faults, page.selection.menu, variant === 'full'));
   drawConnection(page, wall);
   drawBranch(page);
   for (const button of document.querySelectorAll('[data-stage-head] [data-depth]'))
-    button.setAttribute('aria-pressed', String(button.getAttribute('data-depth') === page.depth.level));
-  narrate(page, wall, doing.say);
+    button.setAttribute(
+      'aria-pressed',
+      String(button.getAttribute('data-depth') === page.depths.current.level),
+    );
+  narrate(page, wall);
 }
 
-/** Draw the dock. While dragging or jumping, it already shows the target; the stage follows when the server answers. */
+let evidence = /** @type {typeof import('./evidence.js') | null} */ (null);
+let isLoadingEvidence = false;
+
+/** The module that draws evidence and consequences, or null until it is loaded. The first answer loads it. @param {import('../state/page.js').Page} page */
+function evidenceModule(page) {
+  if (page.causes.answer && !isLoadingEvidence) {
+    isLoadingEvidence = true;
+    Promise.all([import('./evidence.js'), loadStylesheet(page.root.dataset.reasonsSheet)]).then(
+      ([module]) => {
+        evidence = module;
+        page.redraw();
+      },
+    );
+  }
+  return evidence;
+}
+
+/** Draw the dock. While dragging or jumping, it already shows the target; the stage follows when the server answers. @param {import('../state/page.js').Page} page */
 function drawDock(page, wall, now, isPhone, { width, height }) {
   const { part, projection, variant } = page,
-    stands = page.scrub ?? page.seek ?? now;
-  page.root.classList.toggle('past', page.past);
+    target = page.timeline.dragAt ?? page.playback.seekTarget ?? now;
+  page.root.classList.toggle('past', page.playback.isPast);
   if (width > 0) {
-    const past = page.past || stands < now;
-    const about = {
-      branch: page.branch,
-      branches: page.branches,
+    const past = page.playback.isPast || target < now;
+    const options = {
+      branch: page.branches.current,
+      branches: page.branches.all,
       past,
-      end: page.past ? page.end : now,
-      prediction: page.prediction,
-      whole: page.whole,
+      end: page.playback.isPast ? page.playback.end : now,
+      prediction: page.timeline.prediction,
+      whole: page.timeline.showsAll,
       held:
-        page.held ??
-        (past && page.span && page.span[0] <= stands && stands <= page.span[1] ? page.span : null), // keep the span while dragging, so that the axis does not move
-      mayAct: mayTravel(page),
-      beside: page.beside?.letter ?? null,
+        page.timeline.dragSpan ??
+        (past && page.timeline.span && page.timeline.span[0] <= target && target <= page.timeline.span[1]
+          ? page.timeline.span
+          : null), // keep the span while dragging, so that the axis does not move
+      mayAct: page.mayTravel,
+      beside: page.branches.compared?.letter ?? null,
     };
-    const { from, to } = timeline.axisOf(projection, stands, width, isPhone, about);
-    page.span = [from, to];
+    const { from, to } = timeline.axisOf(projection, target, width, isPhone, options);
+    page.timeline.span = [from, to];
     render(
       part('timeline'),
-      timeline.trees(projection, stands, width, height, isPhone, { ...about, held: page.span }),
+      timeline.trees(projection, target, width, height, isPhone, { ...options, held: page.timeline.span }),
     );
   }
   render(
     part('transport'),
     transport.trees({
-      now: stands,
-      speed: page.head.speed,
-      paused: page.head.paused,
+      now: target,
+      speed: page.playback.playhead.speed,
+      paused: page.playback.playhead.paused,
       line: statusLine(page, wall, isPhone),
       mayAct: page.mayMove,
       keeps: page.mayMove && !page.mayAct,
-      held: page.isHeld,
+      held: page.playback.isHeld,
       phone: isPhone,
-      asking: wall < page.sureUntil,
-      running: page.searching || page.approaching,
-      seconds: isQuiet() ? 0 : page.approachSeconds,
-      detailed: variant === 'lesson' ? page.detailed : null,
-      full: variant === 'home' ? page.full : '',
-      branches: page.branches,
-      current: page.branch,
-      beside: page.beside?.letter ?? null,
-      whole: page.whole,
+      asking: wall < page.playback.confirmUntil,
+      running: page.playback.isSearching || page.playback.isApproaching,
+      seconds: isQuiet() ? 0 : page.playback.approachSeconds,
+      detailed: variant === 'lesson' ? page.drawer.showsDetails : null,
+      full: variant === 'home' ? page.sandboxUrl : '',
+      branches: page.branches.all,
+      current: page.branches.current,
+      beside: page.branches.compared?.letter ?? null,
+      whole: page.timeline.showsAll,
     }),
   );
 }
 
+/** @param {import('../state/page.js').Page} page */
 function drawTabs(page, now, isPhone, hasLegend) {
   const { part, projection, variant } = page,
-    open = isPhone ? page.root.dataset.sheet : page.tab;
+    open = isPhone ? page.root.dataset.sheet : page.drawer.tab;
   const records =
     variant === 'full' && !page.isStill
       ? [
@@ -155,7 +182,7 @@ function drawTabs(page, now, isPhone, hasLegend) {
       ];
   render(part('tabs'), [
     !isPhone && tag('b', { key: 'title' }, t('Open below')),
-    ...names.map(([name, words]) =>
+    ...names.map(([name, label]) =>
       tag(
         'button',
         {
@@ -165,14 +192,14 @@ function drawTabs(page, now, isPhone, hasLegend) {
           'data-tab': name,
           [isPhone ? 'aria-pressed' : 'aria-expanded']: String(open === name),
         },
-        words,
+        label,
       ),
     ),
     variant === 'lesson' &&
-      page.full !== '' &&
+      page.sandboxUrl !== '' &&
       tag(
         'a',
-        { key: 'full', class: 'full-link', href: page.full, 'data-full': '' },
+        { key: 'full', class: 'full-link', href: page.sandboxUrl, 'data-full': '' },
         isPhone ? t('Full view') : t('Full sandbox'),
       ),
     variant === 'full' &&
@@ -182,16 +209,17 @@ function drawTabs(page, now, isPhone, hasLegend) {
 }
 
 const RECORDS = new Set(['table', 'yaml', 'revisions', 'watch', 'raft']); // tabs whose code is loaded when first needed
-let records = /** @type {typeof import('../drawer/records.js') | 'coming' | null} */ (null);
+let records = /** @type {typeof import('../drawer/records.js') | 'loading' | null} */ (null);
 let recordDrawn = /** @type {any} */ (null); // the record that is drawn
 
+/** @param {import('../state/page.js').Page} page */
 function recordTrees(page, tab, wall, now) {
-  if (records && records !== 'coming')
+  if (records && records !== 'loading')
     return tab === 'table' ? records.twinTrees(page.projection, now) : records.recordTrees(page, tab, wall);
   if (!records) {
-    records = 'coming';
+    records = 'loading';
     import('../drawer/records.js').then(async (module) => {
-      await module.loadStyles(page);
+      await loadStylesheet(page.root.dataset.drawerSheet);
       records = module;
       page.redraw();
     });
@@ -199,8 +227,9 @@ function recordTrees(page, tab, wall, now) {
   return [t('Loading.')];
 }
 
+/** @param {import('../state/page.js').Page} page */
 function drawDrawer(page, isPhone, wall, now) {
-  const open = (isPhone ? page.root.dataset.sheet : page.tab) ?? '',
+  const open = (isPhone ? page.root.dataset.sheet : page.drawer.tab) ?? '',
     body = page.part('drawer');
   body.hidden = isPhone ? open !== 'events' && open !== 'kubectl' && !RECORDS.has(open) : !open;
   body.dataset.open = open;
@@ -210,135 +239,42 @@ function drawDrawer(page, isPhone, wall, now) {
   if (trees) return render(body, trees);
   if (open === 'kubectl') {
     const before = body.textContent,
-      grows = page.printed.some(({ text, isDone }) => text !== null && !isDone), // then nobody who reads above is disturbed
+      grows = page.terminal.entries.some(({ text, isDone }) => text !== null && !isDone), // then nobody who reads above is disturbed
       isAtEnd = !grows || body.scrollHeight - body.scrollTop - body.clientHeight < LINE_HEIGHT;
-    const answer = page.printed.find(({ id }) => id === page.manifest?.id)?.text;
+    const answer = page.terminal.entries.find(({ id }) => id === page.terminal.editor?.id)?.text;
     render(body, [
-      page.mayAct && page.manifest && manifest.trees(page.manifest, answer),
+      page.mayAct && page.terminal.editor && manifest.trees(page.terminal.editor, answer),
       ...terminal.trees(
-        page.printed,
+        page.terminal.entries,
         page.mayAct
           ? ''
           : page.mayMove
             ? t('This copy is read-only. Work in a fork to type commands.')
             : t('Watching. Only the owner can type here.'),
-        page.head.paused,
-        page,
+        page.playback.playhead.paused,
+        page.terminal,
         wall,
       ),
     ]);
     if (isAtEnd && body.textContent !== before) body.scrollTop = body.scrollHeight; // the newest output and the prompt
   } else if (open === 'legend')
     render(body, [tag('div', { key: 'legend', class: 'legend folded' }, legend.trees())]);
-  else render(body, events.trees(page.projection, page.sought));
+  else render(body, events.trees(page.projection, page.drawer.eventFilter));
 }
 
-function statusLine(
-  { stopped, hasProjection, place, link, searching, approaching, over, isStill, past, seek },
-  wall,
-  isPhone,
-) {
-  if (isStill) return { kind: 'still', message: t('This is a saved moment.') };
-  if (stopped) return { kind: 'away', message: t('Stopped.') };
-  if (!hasProjection || (link.open && place)) return { kind: 'away', message: t('Waiting for the cluster.') };
-  if (!link.open)
-    return {
-      kind: 'away',
-      message: t('Not connected for {seconds} s.', { seconds: Math.round((wall - link.lostAt) / 1000) }),
-    };
-  if (seek !== null)
-    return { kind: 'seek', message: t('Going to the cluster at {instant}.', { instant: inSeconds(seek) }) };
-  if (over) return { kind: 'over', message: t('Nothing more will happen by itself.') };
-  if (past && !searching && !approaching) return { kind: 'past', message: t('Past. Press L to go live.') };
-  const lag = lagText(link, wall, isPhone);
-  if (lag) return { kind: 'away', message: lag };
-  return {
-    kind: 'live',
-    message: searching || approaching ? t('Running to the next event.') : t('Live'),
-  };
-}
-
-/** Show the note about an instructor's branch in the header. */
+/** Show the note about an instructor's branch in the header. @param {import('../state/page.js').Page} page */
 function drawBranch(page) {
   const place = /** @type {HTMLElement | null} */ (document.querySelector('[data-branch-note]'));
   if (!place) return;
-  const note = branch.trees(page, mayTravel(page));
+  const note = branch.trees(page.branches, page.mayTravel);
   place.hidden = !note.length;
   render(place, note);
 }
 
-function drawConnection(page, wall) {
-  const { link, hasProjection } = page,
-    banner = page.part('connection'),
-    waiting = page.part('waiting');
-  const isLost = !link.open && hasProjection && wall - link.lostAt > QUIET_LINK,
-    isBack = link.open && wall < link.until;
-  const trying =
-    link.nextAt > wall
-      ? t('Trying again in {seconds} s.', { seconds: Math.ceil((link.nextAt - wall) / 1000) })
-      : t('Trying again.');
-  const words =
-    page.stopped ||
-    link.final ||
-    (link.open && page.place && waitingText(page)) ||
-    (isBack
-      ? link.caughtUp
-      : isLost &&
-        t('Connection lost. The picture shows {instant} and is {seconds} s old. {trying}', {
-          seconds: Math.round((wall - link.lostAt) / 1000),
-          instant: inSeconds(page.projection.at),
-          trying,
-        })) ||
-    (page.undone &&
-      t(
-        'The server could not finish this command, so it was undone: {line}. The cluster is paused at the moment before it.',
-        {
-          line: page.undone.length > UNDONE_SHOWN ? `${page.undone.slice(0, UNDONE_SHOWN)}…` : page.undone,
-        },
-      ));
-  if (!link.open && !page.head.paused && hasProjection)
-    page.head = startPlayhead(instantAt(page.head, wall), wall, page.head.speed, true); // stop the clock at the last known instant
-  if (wall > link.until) link.until = 0;
-  banner.hidden = !words;
-  banner.classList.toggle('good', isBack && !page.stopped);
-  if (banner.textContent !== words) banner.textContent = words;
-  waiting.hidden = hasProjection || (link.open && page.place > 0) || wall < QUIET_START;
-  const reason = waitingText(page);
-  if (waiting.textContent !== reason) waiting.textContent = reason;
-  if (wall > page.toastUntil) page.toastUntil = 0;
-  page.part('toast').hidden = !page.toastUntil;
-}
-
-/** Why there is no projection yet. @param {{place: number, link: {final: string, refusal: string}}} page */
-function waitingText({ place, link }) {
-  if (link.final || link.refusal) return link.final || link.refusal;
-  if (place)
-    return t(
-      'This server is full. You are number {place} in the queue. Keep this page open: your cluster starts by itself when a place is free.',
-      { place },
-    );
-  return t('The cluster is starting. It appears as soon as it is running.');
-}
-
-/** How far this page is behind the server. Updated only every two seconds, so that it can be read. */
-function lagText(link, wall, isPhone) {
-  if (wall - link.lagSaidAt > LAG_EACH) {
-    const isBehind = link.lag >= LAG_LEAST,
-      seconds = decimal(link.lag / 1000, 1);
-    link.lag = 0;
-    if (isBehind) link.lagSaidAt = wall;
-    link.lagWords = !isBehind
-      ? ''
-      : isPhone
-        ? t('{seconds} s behind', { seconds })
-        : t('{seconds} s behind; nothing is lost.', { seconds });
-  }
-  return link.lagWords;
-}
-
-function narrate(page, wall, say) {
+/** @param {import('../state/page.js').Page} page */
+function narrate(page, wall) {
   const news = narration.nextAnnouncement(page.projection, page.announced, wall);
   if (!news) return;
   page.announced = news.last;
-  say(news.message);
+  announce(page, news.message);
 }

@@ -37,10 +37,10 @@ const rows = () => [
 
 /** Open or close the dialog. */
 export function toggle() {
-  const dialogue = box();
-  if (dialogue.open) return dialogue.close();
-  draw(dialogue);
-  return dialogue.showModal();
+  const dialog = box();
+  if (dialog.open) return dialog.close();
+  draw(dialog);
+  return dialog.showModal();
 }
 
 const box = () =>
@@ -51,9 +51,9 @@ const box = () =>
     }),
   );
 
-function draw(dialogue) {
+function draw(dialog) {
   const isOn = areLettersOn();
-  render(dialogue, [
+  render(dialog, [
     tag(
       'div',
       null,

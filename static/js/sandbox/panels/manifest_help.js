@@ -69,7 +69,7 @@ export function createManifestHelp(page) {
         before()
           .split(/^---.*$/m)
           .at(-1) ?? '';
-      if (!page.manifest || text === asked || document.activeElement !== editor()) return;
+      if (!page.terminal.editor || text === asked || document.activeElement !== editor()) return;
       asked = text;
       page.send({ do: 'fields', text });
     }, PAUSE);
@@ -78,7 +78,8 @@ export function createManifestHelp(page) {
   document.addEventListener('selectionchange', ask);
   page.root.addEventListener('sandbox:fields', (event) => {
     help = /** @type {CustomEvent} */ (event).detail;
-    if (page.manifest) page.manifest.help = (help.fields.length > 0 || help.about) && helpTrees(help);
+    if (page.terminal.editor)
+      page.terminal.editor.help = (help.fields.length > 0 || help.about) && helpTrees(help);
   });
 
   /** Write one of the fields or values, in place of its beginning. @param {string} name */

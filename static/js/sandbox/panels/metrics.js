@@ -1,28 +1,13 @@
 /** The four figures above the stage and their small charts. Pure. */
 import { rowsOf } from '../state/projection.js';
+import { SAMPLED_SPAN } from '../state/samples.js';
 import { inSeconds, formatRate, tag } from '../stage/tag.js';
 import { t, whole } from '../i18n.js';
 
-const SHOWN = 60e6; // cluster time that a chart covers
 const CURVE_LEAST = 6e6; // shorter charts are not drawn
 const SLOW = 100e3; // the usual latency is 12 ms
 
-/** @typedef {{at: number, success: number | null, latency: number}[]} Samples */
-
-/** Add a sample once per second of cluster time. @param {Samples} samples @param {any} projection @returns {Samples} */
-export function addSample(samples, projection) {
-  const [, row] = rowsOf(projection, 'metrics')[0] ?? [];
-  if (!row) return samples;
-  const last = samples[samples.length - 1];
-  if (last && projection.at < last.at) return [];
-  if (last && projection.at - last.at < 1e6) return samples;
-  return [
-    ...samples.filter((sample) => sample.at > projection.at - SHOWN),
-    { at: projection.at, success: row.success, latency: row.latency },
-  ];
-}
-
-/** @param {any} projection @param {Samples} samples @param {string} variant */
+/** @param {import('../state/projection.js').Projection} projection @param {import('../state/samples.js').Sample[]} samples @param {string} variant */
 export function trees(projection, samples, variant) {
   const [, row] = rowsOf(projection, 'metrics')[0] ?? [];
   if (!row || (row.answered === undefined && !row.desired))
@@ -114,7 +99,7 @@ function curve(samples, value, low, high, kind = '') {
   if (samples.length < 2 || samples[samples.length - 1].at - samples[0].at < CURVE_LEAST) return null;
   const end = samples[samples.length - 1].at;
   const points = samples.map((sample) => [
-    96 - ((end - sample.at) / SHOWN) * 92,
+    96 - ((end - sample.at) / SAMPLED_SPAN) * 92,
     3 + (1 - (value(sample) - low) / (high - low)) * 20,
   ]);
   const [x, y] = points[points.length - 1];

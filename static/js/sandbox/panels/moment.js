@@ -9,12 +9,12 @@ const FRAME = { width: 960, height: 760 }; // initial size of an embedded frame,
 /** @param {{url: string, embed: string, tape: string, at: number}} message  paths on this site */
 export async function open(message) {
   const link = new URL(message.url, location.href).href;
-  const dialogue = box();
+  const dialog = box();
   const at = inSeconds(message.at);
   const title = t('A Kubernetes cluster at {at}', { at });
   const frame = `<iframe src="${new URL(message.embed, location.href).href}" title="${title}" width="${FRAME.width}" height="${FRAME.height}" loading="lazy"></iframe>`;
   const draw = (copied) =>
-    render(dialogue, [
+    render(dialog, [
       tag(
         'div',
         null,
@@ -29,21 +29,21 @@ export async function open(message) {
         ),
         field('link', t('Link'), link, copied),
         field('frame', t('Code to embed it in a page'), frame, copied),
-        tag('p', { class: 'copied', role: 'status' }, said(copied)),
+        tag('p', { class: 'copied', role: 'status' }, copyStatus(copied)),
         tag('p', null, tag('a', { href: message.tape, download: '' }, t('Download the tape as a text file'))),
       ),
     ]);
-  dialogue.onclick = async (event) => {
+  dialog.onclick = async (event) => {
     const on = /** @type {Element} */ (event.target);
     const name = on.closest('[data-copy]')?.getAttribute('data-copy');
-    if (name) draw(await copied(dialogue, name));
+    if (name) draw(await copied(dialog, name));
   };
   draw(null);
-  if (!dialogue.open) dialogue.showModal();
-  draw(await copied(dialogue, 'link'));
+  if (!dialog.open) dialog.showModal();
+  draw(await copied(dialog, 'link'));
 }
 
-const said = (copied) =>
+const copyStatus = (copied) =>
   copied === null
     ? ''
     : !copied.done
@@ -67,8 +67,8 @@ const field = (name, words, value, copied) =>
 
 /** Copy a field: with the clipboard API on secure connections, or else with execCommand. If both fail, the text stays selected.
  * @returns {Promise<{name: string, done: boolean}>} */
-async function copied(dialogue, name) {
-  const input = /** @type {HTMLInputElement} */ (dialogue.querySelector(`[data-field="${name}"]`));
+async function copied(dialog, name) {
+  const input = /** @type {HTMLInputElement} */ (dialog.querySelector(`[data-field="${name}"]`));
   try {
     await navigator.clipboard.writeText(input.value); // not available on plain HTTP
     return { name, done: true };

@@ -1,6 +1,6 @@
 /** Announces events to screen readers: at most one sentence every few seconds, the most important first, with the number of the others.
  * Pure. */
-import { latest } from './events.js';
+import { latestEvents } from '../state/projection.js';
 import { inSeconds } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
@@ -11,11 +11,11 @@ const WEIGHT = { leader: 4, node: 4, pod: 2, act: 1 };
 const weight = (event) => (WEIGHT[event.kind] ?? 2) + (event.type === 'Warning' ? 3 : 0);
 
 /** The next announcement, or null.
- * @param {any} projection @param {{number: number, wall: number}} last @param {number} wall
+ * @param {import('../state/projection.js').Projection} projection @param {{number: number, wall: number}} last @param {number} wall
  *  @returns {{message: string, last: {number: number, wall: number}} | null} */
 export function nextAnnouncement(projection, last, wall) {
   if (wall - last.wall < EACH) return null;
-  const fresh = latest(projection).filter((event) => event.number > last.number);
+  const fresh = latestEvents(projection).filter((event) => event.number > last.number);
   if (!fresh.length) return null;
   const { text } = fresh.reduce((best, event) => (weight(event) >= weight(best) ? event : best)); // the earliest of equally important events
   const more = fresh.length - 1;
@@ -30,9 +30,9 @@ export function nextAnnouncement(projection, last, wall) {
   };
 }
 
-/** The events of the last ten seconds as text. @param {any} projection @param {number} now */
+/** The events of the last ten seconds as text. @param {import('../state/projection.js').Projection} projection @param {number} now */
 export function recentEvents(projection, now) {
-  const events = latest(projection)
+  const events = latestEvents(projection)
     .filter((event) => event.at > now - 10e6)
     .slice(0, 8)
     .reverse();

@@ -10,7 +10,7 @@ const NARROW = 560, // px; below, the names of the waits need several lines
 
 /** @typedef {{begun: number, at: number, until: number, after: number | null, later: number | null}} Result  see StripState.result in courses/learning/reports.py */
 
-/** @param {any} projection @param {Result} result @param {number} width
+/** @param {import('../state/projection.js').Projection} projection @param {Result} result @param {number} width
  * @returns {import('../stage/tag.js').Tree | null} null if a later command has made the result out of date */
 export function resultLine(projection, { begun, at, until, after, later }, width) {
   const { acts, points, visitors } = knownOf(projection, null, false);
@@ -43,7 +43,7 @@ export function resultLine(projection, { begun, at, until, after, later }, width
       .filter(([first, final]) => final >= start && first <= end)
       .map((run) => partOf(run, start, end)),
     errors = errorWords(runs, start, end);
-  const said = yours.map((mark) => ({ words: mark.message, x: x(mark.at), kind: 'yours' }));
+  const predicted = yours.map((mark) => ({ words: mark.message, x: x(mark.at), kind: 'yours' }));
   const reached = last && {
     words: last.message.replace(/\.$/, ''),
     x: x(end),
@@ -59,7 +59,7 @@ export function resultLine(projection, { begun, at, until, after, later }, width
       role: 'img',
       'aria-label': [...named.map(({ words }) => words), errors].join('. '),
     },
-    tag('g', { class: 'labels' }, placeLabels([...said, reached], [12], 0, width)),
+    tag('g', { class: 'labels' }, placeLabels([...predicted, reached], [12], 0, width)),
     [start, ...waits.map((point) => point.at), end].map(
       (from, index, all) =>
         all[index + 1] > from &&

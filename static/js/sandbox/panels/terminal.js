@@ -6,10 +6,10 @@ const COLUMNS = /^.*\S {3,}\S/; // in the first line: its columns must stay belo
 
 const LONG = 1000; // milliseconds until a command can be stopped
 
-/** @param {import('../state/page.js').Page['printed']} lines @param {string} refusal why commands are not allowed, or an empty string
+/** @param {import('../state/terminal.js').Entry[]} lines @param {string} refusal why commands are not allowed, or an empty string
  *  @param {boolean} isPaused whether the clock is paused, which delays answers
- *  @param {{sign: string, lineHelp: any}} prompt what stands before the line and below it @param {number} now real milliseconds */
-export const trees = (lines, refusal, isPaused, { sign, lineHelp: help }, now) => [
+ *  @param {import('../state/terminal.js').Terminal} terminal @param {number} now real milliseconds */
+export const trees = (lines, refusal, isPaused, { prompt, help }, now) => [
   tag(
     'div',
     { key: 'printed', class: 'printed', role: 'log', 'aria-label': t('kubectl output') },
@@ -45,7 +45,7 @@ export const trees = (lines, refusal, isPaused, { sign, lineHelp: help }, now) =
         tag(
           'div',
           { class: 'line' },
-          tag('span', null, sign),
+          tag('span', null, prompt),
           tag('textarea', {
             name: 'line',
             rows: 1,

@@ -3,7 +3,7 @@
  * What was recorded after the shown instant remains visible, but dimmed. scrub.js handles dragging and keys. */
 import { clock, inSeconds, tag, truncate } from '../stage/tag.js';
 import { t } from '../i18n.js';
-import { isAt } from '../stage/turning_point.js';
+import { isAt } from '../state/turning_points.js';
 import { placeOf, span, ticksOf } from './axis.js';
 import { SIZE, placeLabels } from './labels.js';
 import { knownOf, visitorMarks } from './tracks.js';
@@ -13,7 +13,7 @@ const BRANCH_PITCH = 13; // px
 /** @typedef {{branch?: string, branches?: any[], past?: boolean, end?: number, prediction?: {at: number, message: string}[], whole?: boolean,
  *   held?: [number, number] | null, mayAct?: boolean, beside?: string | null}} Branches  held: the span that stands while a finger drags */
 
-/** @param {any} projection @param {number} now @param {number} width @param {number} height @param {boolean} phone @param {Branches} [about] */
+/** @param {import('../state/projection.js').Projection} projection @param {number} now @param {number} width @param {number} height @param {boolean} phone @param {Branches} [about] */
 export function trees(projection, now, width, height, phone, about = {}) {
   const { branch = 'A', branches = [], past = false, prediction = [] } = about;
   const known = knownOf(projection, ownBranch(about), past),
@@ -30,13 +30,13 @@ export function trees(projection, now, width, height, phone, about = {}) {
     begun = acts[0]?.at === from ? acts[0] : null; // the command that the timeline begins with
   const since = (at) => clock(at - from);
   const isRecent = !begun && !about.whole && !past; // no command was given yet
-  const said = prediction
+  const predicted = prediction
     .filter(({ at }) => at >= from)
     .map(({ at, message }) => ({ words: at > to ? `${message} →` : message, x: x(at), kind: 'yours' }));
   const above = isRecent
     ? [{ words: steadyLabel(known.visitors, from), x: left, side: -1 }]
     : [
-        ...said,
+        ...predicted,
         ...acts
           .filter((act) => act !== begun)
           .reverse()
@@ -134,7 +134,7 @@ export function trees(projection, now, width, height, phone, about = {}) {
 const ownBranch = ({ branch = 'A', branches = [] }) => branches.find(({ letter }) => letter === branch);
 
 /** The current axis.
- * @param {any} projection @param {number} now @param {number} width @param {boolean} phone @param {Branches} about @returns {import('./axis.js').Axis} */
+ * @param {import('../state/projection.js').Projection} projection @param {number} now @param {number} width @param {boolean} phone @param {Branches} about @returns {import('./axis.js').Axis} */
 export function axisOf(projection, now, width, phone, about) {
   const { past = false, branches = [], whole = false, end = now } = about;
   const last = whole ? Math.max(now, ...branches.map((each) => each.end)) : past ? end : now;

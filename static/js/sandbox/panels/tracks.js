@@ -1,14 +1,14 @@
 /** What the timeline knows of the past, and of the recorded future: commands, turning points and visitors. Pure. */
-import { pointsOf } from '../stage/turning_point.js';
+import { turningPointsOf } from '../state/turning_points.js';
 import { tag } from '../stage/tag.js';
 import { placeOf } from './axis.js';
 
 const SINGLE_MAX = 120e6; // microseconds; on a longer axis, served visitors are a band
 
 /** @typedef {[number, number, number, number]} Run  visitors in a row: instants of the first and the last, how many were served, how many got an error
- *  @typedef {{acts: {at: number, message: string}[], points: import('../stage/turning_point.js').TurningPoint[], visitors: Run[]}} Known */
+ *  @typedef {{acts: {at: number, message: string}[], points: import('../state/turning_points.js').TurningPoint[], visitors: Run[]}} Known */
 
-/** @param {any} projection @param {any} branch the shown branch, as the server describes it @param {boolean} past @returns {Known} */
+/** @param {import('../state/projection.js').Projection} projection @param {any} branch the shown branch, as the server describes it @param {boolean} past @returns {Known} */
 export function knownOf(projection, branch, past) {
   const { bands = {}, visitors = {} } = projection.tables;
   const acts = new Map();
@@ -19,7 +19,7 @@ export function knownOf(projection, branch, past) {
     if (state === 'act') acts.set(`${at} ${message}`, { at, message });
   return {
     acts: [...acts.values()].sort((one, other) => one.at - other.at),
-    points: pointsOf(projection, past ? branch?.turning_points : {}).filter(
+    points: turningPointsOf(projection, past ? branch?.turning_points : {}).filter(
       ({ event }) => event !== 'command',
     ),
     visitors:

@@ -7,7 +7,7 @@ const OPEN_POD_PITCH = 19; // px between two pods of an expanded tile
 
 /** @typedef {{key: string, node: string, app: string, shape: number, state: string, word: string, count: number, pods: [string, any][], bound: number}} Tile */
 
-/** The pods, or tiles if there are too many pods. @param {any} projection @param {number} now @returns {[string, any][]} */
+/** The pods, or tiles if there are too many pods. @param {import('../state/projection.js').Projection} projection @param {number} now @returns {[string, any][]} */
 export function podsOrTiles(projection, now) {
   const pods = Object.entries(projection.tables.pods ?? {});
   return pods.length > SINGLE_MAX ? tilesOf(projection, now, pods).map((tile) => [tile.key, tile]) : pods;
@@ -16,7 +16,7 @@ export function podsOrTiles(projection, now) {
 /** Whether a row from `podsOrTiles` is a tile. */
 export const isTile = (row) => 'pods' in row;
 
-/** @param {any} projection @param {number} now @param {[string, any][]} pods @returns {Tile[]} */
+/** @param {import('../state/projection.js').Projection} projection @param {number} now @param {[string, any][]} pods @returns {Tile[]} */
 function tilesOf(projection, now, pods) {
   /** @type {Record<string, Tile>} */
   const tiles = {};

@@ -13,7 +13,7 @@ import * as shapes from './shapes/index.js';
 const PASSING_MAX = 24;
 const LINEAGE_SHOWN = 60e6; // how long the arc from a replaced pod stays visible, unless one of the two is selected
 
-/** @param {any} projection @param {number} now @param {any} geometry @param {Record<string, {node: string, slot: number}>} seats @param {Eye} eye
+/** @param {import('../state/projection.js').Projection} projection @param {number} now @param {any} geometry @param {Record<string, {node: string, slot: number}>} seats @param {Eye} eye
  *  @returns {Scene} */
 export function scene(projection, now, geometry, seats, eye) {
   const pods = placePods(podsOrTiles(projection, now), geometry, seats);

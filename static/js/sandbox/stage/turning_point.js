@@ -6,55 +6,11 @@ import { t } from '../i18n.js';
 
 const GAP = 14, // px between the place and the box with the sentence
   MARGIN = 12,
-  BESIDE_LEAST = 260, // px of width for a box beside its place
-  READ_WITHIN = 1e6; // microseconds
-
-/** @typedef {{number: string, at: number, after: number, event: string, of: string, message: string, wait?: string}} TurningPoint  wait: what was waited for until then */
-
-/** All turning points up to the shown instant, oldest first; with the commands between them. `recorded` are those that are known after it.
- * @param {any} projection @param {Record<string, any>} [recorded] @returns {TurningPoint[]} */
-export const pointsOf = (projection, recorded = {}) =>
-  Object.entries({ ...recorded, ...projection.tables.turning_points })
-    .map(([number, row]) => /** @type {TurningPoint} */ ({ number, ...row }))
-    .sort((one, other) => one.at - other.at || Number(one.number) - Number(other.number));
-
-/** The turning point at which the clock stands, or null. A clock that was paused soon after one does not stand at it, nor does one at which
- * a command was given since.
- * @param {{projection: any, head: {paused: boolean}, standsAt: string}} page */
-export function pointNow({ projection, head, standsAt }) {
-  if (!head.paused) return null;
-  const found = pointsOf(projection)
-    .filter((point) => isAt(point, projection.at))
-    .pop();
-  return found && found.event !== 'command' && (found.at === projection.at || found.number === standsAt)
-    ? found
-    : null;
-}
-
-/** Whether a clock that is paused at `now` stands at this turning point. It moves a little when kubectl reads something there.
- * @param {{at: number}} point @param {number} now in microseconds */
-export const isAt = ({ at }, now) => at <= now && now - at < READ_WITHIN;
-
-/** What the box says when the clock stands because nothing more will happen. After a command that nothing followed, such as the creation of
- * a Role, the status line is enough.
- * @param {{projection: any, over: boolean, isEndSeen: boolean, variant: string}} page @returns {TurningPoint | null} */
-export function endNow({ projection, over, isEndSeen, variant }) {
-  const last = over && !isEndSeen && variant === 'lesson' && pointsOf(projection).pop();
-  return last && last.event !== 'command'
-    ? {
-        ...last,
-        number: 'end',
-        event: 'end',
-        of: '',
-        after: projection.at - last.at + last.after,
-        message: t('Nothing more will happen by itself.'),
-      }
-    : null;
-}
+  BESIDE_LEAST = 260; // px of width for a box beside its place
 
 /** The rectangle on the stage where it happened, or null if the stage does not show it. Pods stand for their machines, and for a failed
  * request with the way to them.
- * @param {TurningPoint} point @param {any} geometry @param {any} projection */
+ * @param {import('../state/turning_points.js').TurningPoint} point @param {any} geometry @param {import('../state/projection.js').Projection} projection */
 export function placeOf({ of, event }, geometry, projection) {
   const [kind, ...words] = of.split('/'),
     name = words.join('/');
@@ -88,7 +44,7 @@ export const veil = ({ x, y, width: wide, height: high }, width, height) =>
   });
 
 /** Show the sentence beside its place, or hide the box.
- * @param {HTMLElement} box @param {TurningPoint | null} point @param {any} place
+ * @param {HTMLElement} box @param {import('../state/turning_points.js').TurningPoint | null} point @param {any} place
  * @param {{mayMove: boolean, isHeld: boolean, scroller: HTMLElement}} room */
 export function show(box, point, place, { mayMove, isHeld, scroller }) {
   const isNew = point !== null && box.dataset.point !== point.number;

@@ -9,6 +9,7 @@
 export const AHEAD_MAX = 4000;
 const QUICK = 60,
   AHEAD_QUICK = 400;
+/** @param {number} speed */
 const aheadMax = (speed) => (speed >= QUICK ? AHEAD_QUICK : AHEAD_MAX);
 
 /** @param {number} at @param {number} wall @param {number} speed @param {boolean} paused @returns {Playhead} */

@@ -1,42 +1,43 @@
 /** The browser's copy of the cluster's state: tables of rows by key. Only `applyFrame` changes it. */
 
-/** @typedef {Record<string, any>} Row
- *  @typedef {{tables: Record<string, Record<string, Row>>, at: number, number: number}} Projection  `at` in microseconds
- *  @typedef {{rows: [string, string, Row | null][], at: number, number: number}} Frame */
+/** @import { Patch, Tables } from '../connection/protocol.js' */
+
+/** @typedef {{tables: Tables, at: number, number: number}} Projection `at` is in microseconds. */
+/** @template {keyof Tables} Table @typedef {NonNullable<Tables[Table]>[string]} Row */
+/** @typedef {Record<string, Record<string, object>>} UntypedTables */
 
 /** @type {Projection} */
 export const EMPTY = { tables: {}, at: 0, number: 0 };
 
-/** Read the complete projection that a new page receives. @param {any} message @returns {Projection} */
-export function readProjection({ tables, at, number }) {
-  const rows = Object.entries(tables).flatMap(([table, all]) =>
-    Object.entries(all).map(([key, fields]) => [table, key, fields]),
-  );
-  const empty = Object.fromEntries(
-    Object.keys(tables)
-      .filter((table) => !FORBIDDEN.has(table))
-      .map((table) => [table, {}]),
-  );
-  return rows.every(isSafeRow)
-    ? { tables, at, number }
-    : applyFrame({ tables: empty, at, number }, { rows: /** @type {any} */ (rows), at, number });
-}
-
 /** Names with a special meaning in JavaScript. Rows that contain one are ignored. */
 const FORBIDDEN = new Set(['__proto__', 'constructor', 'prototype']);
+
+/** @param {Patch['rows'][number]} row */
 const isSafeRow = ([table, key, fields]) =>
   !FORBIDDEN.has(table) &&
   !FORBIDDEN.has(key) &&
   !(fields && Object.keys(fields).some((name) => FORBIDDEN.has(name)));
 
-/** @param {Projection} projection @param {Frame} frame @returns {Projection} */
+/** Read the complete projection that a new page receives. @param {Projection} message @returns {Projection} */
+export function readProjection({ tables, at, number }) {
+  /** @type {Patch['rows']} */
+  const rows = Object.entries(/** @type {UntypedTables} */ (tables)).flatMap(([table, all]) =>
+    Object.entries(all).map(([key, fields]) => /** @type {Patch['rows'][number]} */ ([table, key, fields])),
+  );
+  if (rows.every(isSafeRow)) return { tables, at, number };
+  const names = Object.keys(tables).filter((table) => !FORBIDDEN.has(table));
+  const empty = Object.fromEntries(names.map((table) => [table, {}]));
+  return applyFrame({ tables: empty, at, number }, { rows, at, number });
+}
+
+/** @param {Projection} projection @param {Patch} frame @returns {Projection} */
 export function applyFrame(projection, frame) {
-  const tables = { ...projection.tables };
-  const fresh = new Set(); // copy each table only once per frame
+  const tables = /** @type {UntypedTables} */ ({ ...projection.tables });
+  const copied = new Set(); // copy each table only once per frame
   for (const [table, key, fields] of frame.rows.filter(isSafeRow)) {
-    if (!fresh.has(table)) {
+    if (!copied.has(table)) {
       tables[table] = { ...tables[table] };
-      fresh.add(table);
+      copied.add(table);
     }
     if (fields === null) delete tables[table][key];
     else tables[table][key] = { ...tables[table][key], ...fields };
@@ -44,7 +45,12 @@ export function applyFrame(projection, frame) {
   return { tables, at: frame.at, number: frame.number };
 }
 
-/** Rows of a table with their keys, sorted by key. @param {Projection} projection @param {string} table @returns {[string, Row][]} */
+const collator = new Intl.Collator('en', { numeric: true });
+
+/** Sorted rows by table. Tables are never modified, so they are sorted once. @type {WeakMap<object, [string, any][]>} */
+const sorted = new WeakMap();
+
+/** The rows of a table with their keys, sorted by key. @template {keyof Tables} Table @param {Projection} projection @param {Table} table @returns {[string, Row<Table>][]} */
 export function rowsOf(projection, table) {
   const rows = projection.tables[table];
   if (!rows) return [];
@@ -54,19 +60,19 @@ export function rowsOf(projection, table) {
   return [...found];
 }
 
-/** Sorted rows by table. Tables are never modified, so they are sorted once. @type {WeakMap<Record<string, Row>, [string, Row][]>} */
-const sorted = new WeakMap();
+/** @template {keyof Tables} Table @param {Projection} projection @param {Table} table @param {string} key */
+export const rowOf = (projection, table, key) =>
+  /** @type {Row<Table> | undefined} */ (projection.tables[table]?.[key]);
 
-/** @param {Projection} projection @param {string} table @param {string} key @returns {Row | undefined} */
-export const rowOf = (projection, table, key) => projection.tables[table]?.[key];
-
-/** The row for a reference such as "pods/shop/web-x". @param {Projection} projection @param {string} reference */
+/** The row for a reference such as "pods/shop/web-x". @param {Projection} projection @param {string} reference @returns {Record<string, any> | undefined} */
 export function rowByReference(projection, reference) {
   const cut = reference.indexOf('/');
-  return rowOf(projection, reference.slice(0, cut), reference.slice(cut + 1));
+  return rowOf(projection, /** @type {keyof Tables} */ (reference.slice(0, cut)), reference.slice(cut + 1));
 }
 
-const collator = new Intl.Collator('en', { numeric: true });
-
-/** Whether the sample shop runs in the cluster. */
+/** Whether the sample shop runs in the cluster. @param {Projection} projection */
 export const hasShop = (projection) => Boolean(rowOf(projection, 'metrics', 'shop')?.desired);
+
+/** The events, newest first. @param {Projection} projection */
+export const latestEvents = (projection) =>
+  Object.values(projection.tables.events ?? {}).sort((one, other) => other.number - one.number);

@@ -4,7 +4,7 @@
 const storageOf = (name) => (name.startsWith('tab-') ? sessionStorage : localStorage);
 
 /** @param {string} name */
-export function kept(name) {
+export function readStored(name) {
   try {
     return storageOf(name).getItem(name);
   } catch {
@@ -13,7 +13,7 @@ export function kept(name) {
 }
 
 /** @param {string} name @param {string} value */
-export function keep(name, value) {
+export function store(name, value) {
   try {
     storageOf(name).setItem(name, value);
   } catch {

@@ -3,26 +3,26 @@ import { matchesReference } from '../sandbox/stage/scene.js';
 
 const REST = 800; // milliseconds the pointer must rest on a part
 
-/** @param {HTMLElement} root the stage @param {() => string} wanted the look that is asked for, or empty @param {(of: string) => void} looked */
-export function watchLooks(root, wanted, looked) {
-  const tell = (of) => {
+/** @param {HTMLElement} root the stage @param {() => string} wanted Returns what the hint asks for, or an empty string. @param {(of: string) => void} onViewed */
+export function watchHintTarget(root, wanted, onViewed) {
+  const report = (of) => {
     const asked = wanted();
-    if (asked && (asked === of || matchesReference(asked, of))) looked(of);
+    if (asked && (asked === of || matchesReference(asked, of))) onViewed(of);
   };
-  root.addEventListener('sandbox:see', (event) => tell(/** @type {CustomEvent} */ (event).detail.of));
+  root.addEventListener('sandbox:see', (event) => report(/** @type {CustomEvent} */ (event).detail.of));
   root.addEventListener('click', (event) => {
     const act = /** @type {Element} */ (event.target).closest('[data-act]')?.getAttribute('data-act') ?? '';
-    if (act.startsWith('tab:')) tell(`part:${act.slice(4)}`);
-    if (act.startsWith('depth:inside:')) tell(act.slice('depth:inside:'.length));
+    if (act.startsWith('tab:')) report(`part:${act.slice(4)}`);
+    if (act.startsWith('depth:inside:')) report(act.slice('depth:inside:'.length));
   });
-  root.addEventListener('focusin', (event) => tell(partOf(event.target)));
+  root.addEventListener('focusin', (event) => report(partOf(event.target)));
   let resting = 0;
   root.addEventListener('pointerover', (event) => {
     const part = partOf(event.target);
     clearTimeout(resting);
-    if (part && part === wanted()) resting = window.setTimeout(() => tell(part), REST);
+    if (part && part === wanted()) resting = window.setTimeout(() => report(part), REST);
   });
-  root.addEventListener('pointerdown', (event) => tell(partOf(event.target)));
+  root.addEventListener('pointerdown', (event) => report(partOf(event.target)));
 }
 
 /** "part:timers" for any element inside that part. @param {EventTarget | null} target */

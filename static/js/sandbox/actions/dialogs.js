@@ -1,0 +1,24 @@
+/** Actions that open dialogs, and that show and close notices. The code of a dialog is loaded when it is first opened. */
+import { recentEvents } from '../panels/narration.js';
+import { announce } from '../panels/notices.js';
+import { instantAt } from '../state/playhead.js';
+import { select } from './selection.js';
+import { send } from './send.js';
+
+/** @import { Actions } from './index.js' */
+
+/** @type {Actions} */
+export const dialogActions = {
+  moment: (page) => send(page, { do: 'moment', of: page.selection.reference }),
+  keys: async () => (await import('../panels/keys.js')).toggle(),
+  async graph(page, ...words) {
+    const graph = await import('../panels/graph.js');
+    graph.open(page.sandboxUrl || location.pathname, words.join(':'), (reference) => select(page, reference));
+  },
+  recent(page) {
+    announce(page, recentEvents(page.projection, instantAt(page.playback.playhead, performance.now())));
+  },
+  'close-toast'(page) {
+    page.toastUntil = 0;
+  },
+};

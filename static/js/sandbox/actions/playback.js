@@ -1,0 +1,97 @@
+/** Actions that control the clock and move in time. */
+import { t } from '../i18n.js';
+import { showToast } from '../panels/notices.js';
+import { isQuiet } from '../stage/motion.js';
+import { pointNow, turningPointsOf } from '../state/turning_points.js';
+import { send } from './send.js';
+
+/** @import { Page } from '../state/page.js' */
+/** @import { Actions } from './index.js' */
+
+const REPLAY_FROM = 1.5e6; // microseconds before a turning point
+const CONFIRM_WITHIN = 4000; // milliseconds for which "Start over" waits for its second click
+
+/** @type {Actions} */
+export const playbackActions = {
+  play: (page) => send(page, { do: 'play' }),
+  pause: (page) => send(page, { do: 'pause' }),
+  live: (page) => send(page, { do: 'live' }),
+  speed: (page, speed) => send(page, { do: 'pace', speed: Number(speed) }),
+  go: (page, at) => goTo(page, Number(at)),
+  until: (page, what) => send(page, { do: 'run_until', what }),
+  'timer-end': (page, due) => send(page, { do: 'run_until', what: 'instant', at: Number(due) }),
+  step(page, what, direction) {
+    const back = direction === 'back';
+    if (what === 'cause') stepToCause(page, back);
+    else send(page, { do: 'step', what: 'event', back });
+  },
+  next: (page) => approach(page),
+  again(page) {
+    goTo(page, Math.max(page.projection.at - REPLAY_FROM, 0));
+    approach(page, { slower: true });
+  },
+  previous(page) {
+    const now = pointNow(page)?.at ?? page.projection.at;
+    const point = turningPointsOf(page.projection).findLast(({ at }) => at < now);
+    if (point) goTo(page, point.at);
+    else send(page, { do: 'step', what: 'event', back: true });
+  },
+  seconds(page, seconds) {
+    page.playback.approachSeconds = Number(seconds);
+    if (page.playback.isApproaching) approach(page);
+  },
+  'hide-point'(page) {
+    page.playback.hiddenPoint = page.part('turning').dataset.point ?? '';
+  },
+  story(page) {
+    page.playback.isEndSeen = true;
+    page.emit('sandbox:story');
+  },
+  axis({ timeline }, which) {
+    timeline.showsAll = which === 'whole';
+    timeline.span = null;
+  },
+  history(page) {
+    playbackActions.axis(page, 'whole');
+    /** @type {HTMLElement | null} */ (page.root.querySelector('[data-scrub]'))?.focus();
+    showToast(
+      page,
+      t('Drag along the timeline, or use the arrow keys. What you do in the past starts another branch.'),
+    );
+  },
+  'start-over'({ playback }) {
+    playback.confirmUntil = performance.now() + CONFIRM_WITHIN;
+  },
+  'start-over-yes'(page) {
+    page.playback.confirmUntil = 0;
+    send(page, { do: 'start_over' });
+  },
+};
+
+/** @param {Page} page @param {number} at */
+export const goTo = (page, at) => send(page, { do: 'go', at });
+
+/** Run to the next turning point. With reduced motion, time jumps there. @param {Page} page */
+export function approach(page, { slower = false } = {}) {
+  send(page, { do: 'approach', seconds: isQuiet() && !slower ? 0 : page.playback.approachSeconds, slower });
+}
+
+/** In lessons and on the home page, the clock runs to the next turning point after each command.
+ * @param {Page} page @param {string} [id] The ID of the command, if it was entered in the terminal. */
+export function approachAfterCommand(page, id) {
+  if (page.variant === 'full' || !page.mayTravel) return;
+  const entry = page.terminal.find(id);
+  // A command that fails changes nothing, so the clock then continues as before.
+  if (entry) entry.onFailure = page.playback.playhead.paused ? 'pause' : 'play';
+  approach(page);
+}
+
+/** Go to the previous or next link of the open chain. Without one, the server chooses. @param {Page} page @param {boolean} back */
+function stepToCause(page, back) {
+  const now = page.playback.seekTarget ?? page.projection.at;
+  const instants = (page.causes.answer?.links ?? [])
+    .map((link) => link.at)
+    .filter((at) => (back ? at < now : at > now));
+  if (instants.length) goTo(page, back ? Math.max(...instants) : Math.min(...instants));
+  else send(page, { do: 'step', what: 'cause', back });
+}

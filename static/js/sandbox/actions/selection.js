@@ -1,0 +1,94 @@
+/** Actions that select, highlight and open the things on the stage. */
+import { moveWindow, openDepth, toggleKind, toggleLine } from '../components/depth.js';
+import { matchesReference } from '../stage/scene.js';
+import { hasView } from '../state/depths.js';
+import { showOnly } from './branches.js';
+import { requestCauses, toggleConsequences } from './causes.js';
+import { closeMenu, openMenu } from './fault_menu.js';
+
+/** @import { Page } from '../state/page.js' */
+/** @import { Actions } from './index.js' */
+
+/** @type {Actions} */
+export const selectionActions = {
+  why(page, ...words) {
+    select(page, words.join(':'), { extendsTrail: true });
+    // An open tab takes the place of the causes.
+    if (page.variant === 'lesson' && !page.isPhone()) page.drawer.tab = '';
+  },
+  'because-turn'(page) {
+    const focused = document.activeElement?.closest('[data-see]')?.getAttribute('data-see');
+    if (!focused || focused === page.causes.of) return toggleConsequences(page);
+    page.causes.wantsConsequences = true;
+    select(page, focused);
+  },
+  depth: selectDepth,
+  'depth-line': toggleLine,
+  'depth-kind': toggleKind,
+  'depth-window': (page, last) => moveWindow(page, Number(last)),
+};
+
+/** Select a thing and request its causes.
+ * @param {Page} page @param {string} reference @param {object} [options]
+ * @param {Element} [options.origin] The element that the user activated.
+ * @param {boolean} [options.extendsTrail] Whether "Back" returns to the causes shown so far. */
+export function select(page, reference, { origin, extendsTrail = false } = {}) {
+  const { causes, drawer } = page;
+  if (reference.startsWith('tiles/')) return toggleTile(page, reference.slice('tiles/'.length));
+  const event = new CustomEvent('sandbox:see', {
+    detail: { of: reference },
+    bubbles: true,
+    cancelable: true,
+  });
+  if (origin && !page.root.dispatchEvent(event)) return; // a lesson uses it as a pick
+  const comparedBranch = origin?.closest('[data-branch]')?.getAttribute('data-branch');
+  if (comparedBranch) showOnly(page, comparedBranch);
+  if (!/^(change|waiting|request|field|missing|leader)\b/.test(reference))
+    page.selection.reference = reference;
+  if (!extendsTrail) causes.trail = [];
+  else if (causes.of && causes.of !== reference) causes.trail.push(causes.of);
+  requestCauses(page, reference);
+  if (!origin || comparedBranch) return;
+  const isMachine = reference.startsWith('machines/');
+  if (isMachine) openMenu(page, reference.slice('machines/'.length), origin);
+  else closeMenu(page);
+  // Show the causes, which share their place with the tabs.
+  if (page.variant === 'lesson' && !isMachine) {
+    drawer.showsDetails = true;
+    drawer.tab = '';
+  }
+  if (page.variant === 'full' && drawer.tab === 'kubectl') drawer.tab = '';
+  page.root.dataset.sheet = 'because';
+}
+
+/** Expand or collapse a tile of many pods. @param {Page} page @param {string} name */
+export function toggleTile(page, name) {
+  page.selection.openTile = page.selection.openTile === name ? null : name;
+  page.redraw();
+}
+
+/** Open a depth and select what it shows. @param {Page} page @param {string} level @param {...string} words */
+function selectDepth(page, level, ...words) {
+  if (page.isStill) return; // a moment does not keep what is inside components
+  if (page.depths.returning) return void page.depths.returning.then(() => selectDepth(page, level, ...words));
+  closeMenu(page);
+  openDepth(page, level, words.join(':'));
+  const { of } = page.depths.current;
+  const subject = of.startsWith('links/') ? `machines/${of.slice('links/'.length).split('|')[0]}` : of;
+  if (hasView(of) && page.causes.of !== subject) select(page, subject);
+}
+
+/** Highlight the words that name a shape, and the shape if any word names it. @param {Page} page @param {string | null} reference */
+export function highlight(page, reference) {
+  const { selection } = page;
+  for (const word of selection.highlightedWords) word.classList.remove('lit');
+  const isMatch = (pattern) => pattern === reference || matchesReference(pattern, reference);
+  selection.highlightedWords = reference
+    ? [...document.querySelectorAll('[data-shape]')].filter((word) =>
+        isMatch(word.getAttribute('data-shape')),
+      )
+    : [];
+  for (const word of selection.highlightedWords) word.classList.add('lit');
+  selection.highlighted = selection.highlightedWords.length ? reference : null;
+  page.redraw();
+}

@@ -1,0 +1,77 @@
+/** What the keyboard shortcuts do. gestures.js and keymap.js map keys to the names used here. */
+import { areBothShown } from '../compare/comparison.js';
+import { leaveDepth } from '../components/depth.js';
+import { t } from '../i18n.js';
+import { showToast } from '../panels/notices.js';
+import { SPEEDS } from '../panels/transport.js';
+import { pointNow } from '../state/turning_points.js';
+import { rowByReference } from '../state/projection.js';
+import { toggleTab } from './drawer.js';
+import { closeMenu, openMenu } from './fault_menu.js';
+import { act } from './index.js';
+import { select, toggleTile } from './selection.js';
+
+/** @import { Page } from '../state/page.js' */
+
+/** @param {Page} page @param {string} name */
+export function runShortcut(page, name) {
+  const focused = document.activeElement?.closest('[data-see]') ?? null;
+  const reference = focused?.getAttribute('data-see') ?? '';
+  page.redraw();
+  switch (name) {
+    case 'escape':
+      return closeTopmost(page);
+    case 'because':
+      return reference && select(page, reference);
+    case 'faults': {
+      const machine = reference.startsWith('pods/')
+        ? rowByReference(page.projection, reference)?.node
+        : reference.split('/')[1];
+      return machine && openMenu(page, machine, focused);
+    }
+    case 'recent':
+    case 'keys':
+      return act(page, name);
+    case 'kubectl':
+      return toggleTab(page, name);
+    case 'timers':
+    case 'legend':
+      return page.isPhone() ? toggleTab(page, name) : page.part(name).scrollIntoView({ block: 'nearest' });
+    default:
+      return page.mayMove && controlClock(page, name);
+  }
+}
+
+/** Handle Escape. @param {Page} page */
+function closeTopmost(page) {
+  const { causes, drawer, selection } = page;
+  if (selection.menu) closeMenu(page);
+  else if (areBothShown(page) && !drawer.tab) act(page, 'compare');
+  else if (page.depths.isOpen && !drawer.tab) leaveDepth(page);
+  else if (!page.part('turning').hidden) act(page, 'hide-point');
+  else if (selection.openTile) toggleTile(page, selection.openTile);
+  else if (causes.trail.length) act(page, 'back');
+  else if (drawer.tab) toggleTab(page, drawer.tab);
+  else selection.reference = null;
+}
+
+/** @param {Page} page @param {string} name */
+function controlClock(page, name) {
+  if (page.playback.isHeld) return showToast(page, t('Your instructor controls the clock.'));
+  const { paused, speed } = page.playback.playhead;
+  const speedAction = (step) => {
+    const next = SPEEDS[SPEEDS.indexOf(speed) + step];
+    return next && `speed:${next}`;
+  };
+  const action = {
+    space: page.variant !== 'full' && pointNow(page) ? 'next' : paused ? 'play' : 'pause',
+    live: 'live',
+    next: 'next',
+    'event-back': 'previous',
+    'cause-back': 'step:cause:back',
+    'cause-on': 'step:cause',
+    faster: speedAction(1),
+    slower: speedAction(-1),
+  }[name];
+  if (action) act(page, action);
+}

@@ -1,0 +1,9 @@
+import { t } from '../i18n.js';
+
+/** The text after the sandbox's name in the header, such as "cp-2", "etcd". @param {import('../state/depths.js').Depth} depth @returns {string[]} */
+export function crumbsOf({ of }) {
+  const [kind, ...rest] = of.split('/');
+  if (kind === 'components') return rest;
+  if (kind === 'message') return [rest.join('/').split(':').slice(1, 3).join(' → ')];
+  return kind === 'links' ? [rest.join('/').replace('|', t(' and '))] : [];
+}

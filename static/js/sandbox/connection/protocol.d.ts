@@ -1,0 +1,500 @@
+// Generated from tests/sandbox/protocol_types.py by `pytest tests/sandbox/test_protocol_types.py --rewrite`.
+// docs/reference/protocol.md describes the messages. Instants and durations are microseconds.
+
+export interface MachineRow {
+  role: 'control-plane' | 'worker' | 'outside';
+  zone: string;
+  power: boolean;
+  cable: boolean;
+  slow: boolean;
+  since: number;
+  change: number;
+}
+
+export interface ComponentRow {
+  machine: string;
+  program: string;
+  running: boolean;
+  frozen: boolean;
+  leads: boolean;
+  term: number | null;
+  word: string;
+  change: number;
+  left_out?: boolean;
+}
+
+export interface NodeRow {
+  ready: 'True' | 'False' | 'Unknown';
+  taints: string[];
+  unschedulable: boolean;
+  revision: number;
+  since: number;
+  change: number;
+  renewed?: number | null;
+  lease_change?: number;
+}
+
+export interface PodRow {
+  nickname: string;
+  app: string;
+  shape: number;
+  node: string;
+  phase: string;
+  ready: boolean;
+  word: string;
+  deleting: number | null;
+  restarts: number;
+  ip: string;
+  created: number;
+  bound: number | null;
+  owner: string;
+  replaces: string | null;
+  stopped: boolean;
+  uid: string;
+  revision: number;
+  change: number;
+  born: number;
+  grace?: number;
+  replaced?: string;
+}
+
+export interface WorkloadRow {
+  kind: string;
+  desired: number;
+  ready: number;
+  updated: number;
+  available: number;
+  change: number;
+}
+
+export interface ServiceRow {
+  cluster_ip: string;
+  ready: string[];
+  not_ready: string[];
+  change: number;
+}
+
+export interface ProxyRow {
+  rules: Record<string, string[]>;
+  change: number;
+}
+
+export interface PodTraffic {
+  rate: number;
+  failed?: number;
+}
+
+export interface TrafficRow {
+  rate: number;
+  per_pod: Record<string, PodTraffic>;
+}
+
+export interface MetricsRow {
+  writable?: boolean;
+  full?: boolean;
+  servers?: number;
+  voters?: number;
+  members?: number;
+  desired?: number;
+  ready?: number;
+  success?: number | null;
+  low?: number | null;
+  answered?: number;
+  failed?: number;
+  latency?: number | null;
+  last_failure?: number;
+  act?: number;
+  did?: string;
+  before?: [number, number];
+}
+
+export interface EventRow {
+  number: number;
+  at: number;
+  text: string;
+  kind: string;
+  subject: string;
+  type: 'Normal' | 'Warning';
+}
+
+export interface BandRow {
+  segments: [number, number | null, string, string][];
+}
+
+export interface TallyRow {
+  up: number;
+  desired: number;
+  stood: number | null;
+  below: number;
+  below_since: number | null;
+  anew: number;
+  refused: number;
+}
+
+export interface SwitchRow {
+  process: string;
+  part: string;
+  change: number;
+}
+
+export interface VisitorsRow {
+  start: number;
+  end: number;
+  served: number;
+  failed: number;
+}
+
+export interface TimerRow {
+  owner?: string;
+  text?: string;
+  armed?: number;
+  due?: number;
+  then?: string;
+  tied?: boolean;
+  kind?: string;
+  about?: string;
+  change?: number | null;
+  members?: number;
+  count?: number;
+}
+
+export interface TurningPointRow {
+  at: number;
+  event: string;
+  of: string;
+  after: number;
+  message: string;
+  line?: string;
+  wait?: string;
+}
+
+export interface Tables {
+  machines?: Record<string, MachineRow>;
+  components?: Record<string, ComponentRow>;
+  nodes?: Record<string, NodeRow>;
+  pods?: Record<string, PodRow>;
+  workloads?: Record<string, WorkloadRow>;
+  services?: Record<string, ServiceRow>;
+  proxies?: Record<string, ProxyRow>;
+  traffic?: Record<string, TrafficRow>;
+  metrics?: Record<string, MetricsRow>;
+  events?: Record<string, EventRow>;
+  bands?: Record<string, BandRow>;
+  tally?: Record<string, TallyRow>;
+  switches?: Record<string, SwitchRow>;
+  visitors?: Record<string, VisitorsRow>;
+  timers?: Record<string, TimerRow>;
+  turning_points?: Record<string, TurningPointRow>;
+}
+
+export interface Fault {
+  name: string;
+  label: string;
+  preview: string;
+  needs: string[];
+  hidden: boolean;
+}
+
+export interface PartState {
+  state: 'todo' | 'working' | 'done' | 'missed';
+  message: string;
+  at: number | null;
+}
+
+export interface Verdict {
+  passed: boolean;
+  parts: PartState[];
+  measured: Record<string, any>;
+  begun: number | null;
+  undecided: number;
+  explained: boolean;
+}
+
+export interface Resumed {
+  changes: number;
+  from: number;
+}
+
+export interface Patch {
+  rows: [string, string, Record<string, any> | null][];
+  at: number;
+  number: number;
+}
+
+export interface BranchPatch {
+  rows: [string, string, Record<string, any> | null][];
+  at: number;
+  number: number;
+  branch: string;
+}
+
+export interface Branch {
+  letter: string;
+  parent: string | null;
+  forked_at: number;
+  end: number;
+  first: string;
+  bands: Record<string, any>;
+  instructors: boolean;
+  turning_points?: Record<string, TurningPointRow>;
+}
+
+export interface ChangeSummary {
+  number: number;
+  at: number;
+  message: string;
+  detail: string;
+  glyph: string;
+  fact: string;
+}
+
+export interface ChainLink {
+  number: number;
+  at: number;
+  message: string;
+  detail: string;
+  glyph: string;
+  fact: string;
+  decided: Record<string, number> | null;
+  beside: ChangeSummary[];
+  evidence: Record<string, any>[];
+}
+
+export interface ManifestField {
+  name: string;
+  type: string;
+  help: string;
+  needed: boolean;
+}
+
+export interface ClockState {
+  speed?: number;
+  paused?: boolean;
+  searching?: boolean;
+  approaching?: boolean;
+  over?: boolean;
+  past?: boolean;
+  held?: boolean;
+  undone?: string;
+  stopped?: string;
+}
+
+export interface ProjectionMessage {
+  speed?: number;
+  paused?: boolean;
+  searching?: boolean;
+  approaching?: boolean;
+  over?: boolean;
+  past?: boolean;
+  held?: boolean;
+  undone?: string;
+  stopped?: string;
+  kind: 'projection';
+  tables: Tables;
+  at: number;
+  number: number;
+  spec: Record<string, any>;
+  faults: Fault[];
+  reading: string[];
+  digest: string;
+  verdict: Verdict | null;
+  end: number;
+  branch: string;
+  jumped?: boolean;
+  rights?: 'drive' | 'travel' | 'watch';
+  sandbox?: string;
+  server?: string;
+  resumed?: Resumed | null;
+  stream?: string;
+  print?: number;
+}
+
+export interface FrameMessage {
+  rows: [string, string, Record<string, any> | null][];
+  at: number;
+  number: number;
+  speed?: number;
+  paused?: boolean;
+  searching?: boolean;
+  approaching?: boolean;
+  over?: boolean;
+  past?: boolean;
+  held?: boolean;
+  undone?: string;
+  stopped?: string;
+  kind: 'frame';
+  after: number;
+  messages?: [string, string, string, number, number, string, string][];
+  verdict?: Verdict;
+  beside?: BranchPatch;
+  sent: number;
+  resumed?: Resumed;
+}
+
+export interface BranchesMessage {
+  kind: 'branches';
+  current: string;
+  branches: Branch[];
+}
+
+export interface BesideMessage {
+  kind: 'beside';
+  branch: string | null;
+  tables?: Tables;
+  at?: number;
+  number?: number;
+}
+
+export interface SeekMessage {
+  kind: 'seek';
+  at: number;
+}
+
+export interface PrintedMessage {
+  kind: 'printed';
+  id: string;
+  line: string;
+  text: string;
+  more?: boolean;
+  failed?: boolean;
+  print: number;
+}
+
+export interface BecauseMessage {
+  kind: 'because';
+  of: string;
+  title: string;
+  message: string;
+  tables: Record<string, any>[];
+  waits: Record<string, any>[];
+  absent: any[];
+  links: ChainLink[];
+  missing: string | null;
+  kept_from: number | null;
+  command: number;
+}
+
+export interface CausedMessage {
+  kind: 'caused';
+  of: string;
+  title: string;
+  message: string;
+  total: number;
+  counts: [string, number][];
+  tree: Record<string, any> | null;
+  missing: string | null;
+}
+
+export interface ComponentViewMessage {
+  kind: 'component_view';
+  level: 'map' | 'inside' | 'messages' | 'bytes';
+  of: string;
+  at: number;
+  view: Record<string, any>;
+}
+
+export interface ReadMessage {
+  kind: 'read';
+  what: string;
+  of: string;
+  before: number;
+  at: number;
+  view: Record<string, any>;
+}
+
+export interface CompletionsMessage {
+  kind: 'completions';
+  line: string;
+  words: string[];
+}
+
+export interface FieldsMessage {
+  kind: 'fields';
+  place: string;
+  fields: ManifestField[];
+  is_value: boolean;
+  about: ManifestField | null;
+}
+
+export interface MomentMessage {
+  kind: 'moment';
+  url: string;
+  embed: string;
+  tape: string;
+  at: number;
+}
+
+export interface QueueMessage {
+  kind: 'queue';
+  place: number;
+}
+
+export interface StoppedMessage {
+  kind: 'stopped';
+  message: string;
+}
+
+export interface ErrorMessage {
+  kind: 'error';
+  message: string;
+  id?: string;
+}
+
+export interface BeatMessage {
+  kind: 'beat';
+}
+
+export type ServerMessage =
+  | ProjectionMessage
+  | FrameMessage
+  | BranchesMessage
+  | BesideMessage
+  | SeekMessage
+  | PrintedMessage
+  | BecauseMessage
+  | CausedMessage
+  | ComponentViewMessage
+  | ReadMessage
+  | CompletionsMessage
+  | FieldsMessage
+  | MomentMessage
+  | QueueMessage
+  | StoppedMessage
+  | ErrorMessage
+  | BeatMessage;
+
+// prettier-ignore
+export type Request =
+  | { do: 'hello'; since: number | null; stream?: string | null; printed?: number | null }
+  | { do: 'seen'; number: number }
+  | { do: 'attend'; level: 'closer' | 'map' | 'hidden' }
+  | { do: 'inject'; fault: string; machine?: string; process?: string; controller?: string }
+  | { do: 'heal'; fault: string; machine?: string; process?: string; controller?: string }
+  | { do: 'kubectl'; id: string; line: string }
+  | { do: 'apply'; id: string; manifest: string }
+  | { do: 'interrupt'; line: string }
+  | { do: 'say'; line: string }
+  | { do: 'add_worker'; zone: string }
+  | { do: 'remove_worker'; machine: string }
+  | { do: 'start_over' }
+  | { do: 'play' }
+  | { do: 'pause' }
+  | { do: 'pace'; speed: number }
+  | { do: 'go'; at: number }
+  | { do: 'undo'; at: number }
+  | { do: 'live' }
+  | { do: 'step'; what: 'cause' | 'event'; back: boolean }
+  | { do: 'run_until'; what: string; at?: number; of?: string }
+  | { do: 'approach'; seconds: number; slower: boolean }
+  | { do: 'branch'; branch: string }
+  | { do: 'compare'; with: string | null }
+  | { do: 'drop_branch'; branch: string }
+  | { do: 'why'; of: string; unasked?: boolean }
+  | { do: 'caused'; of: string }
+  | { do: 'component_view'; level: 'map' | 'inside' | 'messages' | 'bytes'; of: string; last?: number; between?: string[]; kinds?: string[] }
+  | { do: 'read'; what: string; of: string; before?: number }
+  | { do: 'complete'; line: string }
+  | { do: 'fields'; text: string }
+  | { do: 'moment'; of: string | null }
+  | { do: 'predict'; number?: number; choice?: string; shape?: string }
+  | { do: 'looked'; of: string };

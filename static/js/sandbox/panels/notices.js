@@ -1,0 +1,23 @@
+/** Short messages to the user. */
+import { t } from '../i18n.js';
+import { render } from '../stage/svg.js';
+import { tag } from '../stage/tag.js';
+
+/** @import { Page } from '../state/page.js' */
+
+const TOAST_SHOWN = 9000; // milliseconds
+
+/** @param {Page} page @param {string} text */
+export function showToast(page, text) {
+  page.toastUntil = performance.now() + TOAST_SHOWN;
+  page.redraw();
+  render(page.part('toast'), [
+    tag('span', null, text),
+    tag('button', { type: 'button', class: 'link-button', 'data-act': 'close-toast' }, t('Close')),
+  ]);
+}
+
+/** Have screen readers read a text. @param {Page} page @param {string} text */
+export function announce(page, text) {
+  page.part('narration').textContent = text;
+}

@@ -1,0 +1,119 @@
+/** The status line of the dock, and the notices about the connection. */
+import { decimal, t } from '../i18n.js';
+import { inSeconds } from '../stage/tag.js';
+import { instantAt, startPlayhead } from '../state/playhead.js';
+
+// Milliseconds.
+const LAG_LEAST = 1500,
+  LAG_EACH = 2000,
+  QUIET_LINK = 1000,
+  QUIET_START = 1000;
+const UNDONE_SHOWN = 80; // characters shown of an undone command
+
+/** @param {import('../state/page.js').Page} page @param {number} wall @param {boolean} isPhone */
+export function statusLine({ connection, playback, hasProjection, isStill }, wall, isPhone) {
+  const { stopped, seekTarget, isOver, isPast } = playback;
+  const isRunning = playback.isSearching || playback.isApproaching;
+  if (isStill) return { kind: 'still', message: t('This is a saved moment.') };
+  if (stopped) return { kind: 'away', message: t('Stopped.') };
+  if (!hasProjection || (connection.isOpen && connection.queuePosition))
+    return { kind: 'away', message: t('Waiting for the cluster.') };
+  if (!connection.isOpen)
+    return {
+      kind: 'away',
+      message: t('Not connected for {seconds} s.', {
+        seconds: Math.round((wall - connection.lostAt) / 1000),
+      }),
+    };
+  if (seekTarget !== null)
+    return {
+      kind: 'seek',
+      message: t('Going to the cluster at {instant}.', { instant: inSeconds(seekTarget) }),
+    };
+  if (isOver) return { kind: 'over', message: t('Nothing more will happen by itself.') };
+  if (isPast && !isRunning) return { kind: 'past', message: t('Past. Press L to go live.') };
+  const lag = lagText(connection, wall, isPhone);
+  if (lag) return { kind: 'away', message: lag };
+  return {
+    kind: 'live',
+    message: isRunning ? t('Running to the next event.') : t('Live'),
+  };
+}
+
+/** @param {import('../state/page.js').Page} page */
+export function drawConnection(page, wall) {
+  const { connection, playback, hasProjection } = page,
+    banner = page.part('connection'),
+    waiting = page.part('waiting');
+  const isLost = !connection.isOpen && hasProjection && wall - connection.lostAt > QUIET_LINK,
+    isBack = connection.isOpen && wall < connection.caughtUp.until;
+  const trying =
+    connection.retryAt > wall
+      ? t('Trying again in {seconds} s.', { seconds: Math.ceil((connection.retryAt - wall) / 1000) })
+      : t('Trying again.');
+  const text =
+    playback.stopped ||
+    connection.finalError ||
+    (connection.isOpen && connection.queuePosition && waitingText(connection)) ||
+    (isBack
+      ? connection.caughtUp.text
+      : isLost &&
+        t('Connection lost. The picture shows {instant} and is {seconds} s old. {trying}', {
+          seconds: Math.round((wall - connection.lostAt) / 1000),
+          instant: inSeconds(page.projection.at),
+          trying,
+        })) ||
+    (playback.undone &&
+      t(
+        'The server could not finish this command, so it was undone: {line}. The cluster is paused at the moment before it.',
+        {
+          line:
+            playback.undone.length > UNDONE_SHOWN
+              ? `${playback.undone.slice(0, UNDONE_SHOWN)}…`
+              : playback.undone,
+        },
+      ));
+  if (!connection.isOpen && !playback.playhead.paused && hasProjection)
+    playback.playhead = startPlayhead(
+      instantAt(playback.playhead, wall),
+      wall,
+      playback.playhead.speed,
+      true,
+    ); // stop the clock at the last known instant
+  if (wall > connection.caughtUp.until) connection.caughtUp.until = 0;
+  banner.hidden = !text;
+  banner.classList.toggle('good', isBack && !playback.stopped);
+  if (banner.textContent !== text) banner.textContent = text;
+  waiting.hidden = hasProjection || (connection.isOpen && connection.queuePosition > 0) || wall < QUIET_START;
+  const reason = waitingText(connection);
+  if (waiting.textContent !== reason) waiting.textContent = reason;
+  if (wall > page.toastUntil) page.toastUntil = 0;
+  page.part('toast').hidden = !page.toastUntil;
+}
+
+/** Why there is no projection yet. @param {import('../state/connection.js').Connection} connection */
+function waitingText({ finalError, lastError, queuePosition }) {
+  if (finalError || lastError) return finalError || lastError;
+  if (queuePosition)
+    return t(
+      'This server is full. You are number {place} in the queue. Keep this page open: your cluster starts by itself when a place is free.',
+      { place: queuePosition },
+    );
+  return t('The cluster is starting. It appears as soon as it is running.');
+}
+
+/** How far this page is behind the server. Updated only every two seconds, so that it can be read. @param {import('../state/connection.js').Connection} connection @param {number} wall @param {boolean} isPhone */
+function lagText(connection, wall, isPhone) {
+  if (wall - connection.lagNotice.at > LAG_EACH) {
+    const isBehind = connection.lag >= LAG_LEAST,
+      seconds = decimal(connection.lag / 1000, 1);
+    connection.lag = 0;
+    if (isBehind) connection.lagNotice.at = wall;
+    connection.lagNotice.text = !isBehind
+      ? ''
+      : isPhone
+        ? t('{seconds} s behind', { seconds })
+        : t('{seconds} s behind; nothing is lost.', { seconds });
+  }
+  return connection.lagNotice.text;
+}

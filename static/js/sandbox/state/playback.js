@@ -1,0 +1,61 @@
+import { startPlayhead, updatePlayhead } from './playhead.js';
+
+/** @import { ClockState, FrameMessage, ProjectionMessage } from '../connection/protocol.js' */
+
+/** The state of the cluster's clock. Instants are microseconds. */
+export class Playback {
+  playhead = startPlayhead(0, performance.now(), 1, true);
+  /** Whether the shown instant is before `end`, the end of the branch. */
+  isPast = false;
+  end = 0;
+  /** The instant of a pending jump. @type {number | null} */
+  seekTarget = null;
+  /** Whether the cluster runs as fast as possible until a condition holds. */
+  isSearching = false;
+  /** Whether it runs to the next turning point, which takes `approachSeconds` of real time. */
+  isApproaching = false;
+  approachSeconds = 4;
+  /** Whether the clock stopped because no turning point follows. */
+  isOver = false;
+  /** Whether an instructor controls the clock. */
+  isHeld = false;
+  /** Why the cluster has stopped, or empty. */
+  stopped = '';
+  /** The last command, if the server could not finish it. */
+  undone = '';
+  /** The number of the turning point at which the clock is paused, or empty. */
+  currentPoint = '';
+  /** The number of the turning point whose sentence the user has hidden. */
+  hiddenPoint = '';
+  /** Whether the user has left the box that says that nothing more will happen. */
+  isEndSeen = false;
+  /** Until when "Start over" waits for its confirmation (`performance.now()`), or 0. */
+  confirmUntil = 0;
+
+  /** @param {ProjectionMessage} message @param {number} wall */
+  readProjection(message, wall) {
+    this.playhead = startPlayhead(message.at, wall, message.speed ?? 1, message.paused ?? false);
+    this.end = message.end ?? message.at;
+    this.isSearching = this.isApproaching = this.isOver = this.isPast = this.isHeld = false;
+    this.stopped = this.undone = '';
+    this.#update(message);
+  }
+
+  /** @param {FrameMessage} frame @param {number} wall */
+  applyFrame(frame, wall) {
+    this.playhead = updatePlayhead(this.playhead, frame, wall);
+    this.#update(frame);
+  }
+
+  /** @param {ClockState} state A frame contains only what has changed. */
+  #update(state) {
+    this.isSearching = state.searching ?? this.isSearching;
+    this.isApproaching = state.approaching ?? this.isApproaching;
+    this.isOver = state.over ?? this.isOver;
+    this.isPast = state.past ?? this.isPast;
+    this.isHeld = state.held ?? this.isHeld;
+    this.stopped = state.stopped ?? this.stopped;
+    this.undone = state.undone ?? this.undone;
+    this.seekTarget = null;
+  }
+}

@@ -1,0 +1,94 @@
+"""The declared types match what a sandbox sends, and `protocol.d.ts` is current. `--rewrite` writes it."""
+
+from typing import Any, get_type_hints
+
+import orjson
+
+from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
+from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.sandbox.web.messages import ANSWERS, LESSON_REQUESTS, REQUESTS
+from tests.sandbox.protocol_types import (
+    DECLARED,
+    PAGE_REQUESTS,
+    SERVER_MESSAGES,
+    Tables,
+    mismatches,
+    typescript,
+)
+from tests.support.servers import ROOT
+
+DECLARATIONS = ROOT / "static" / "js" / "sandbox" / "connection" / "protocol.d.ts"
+HEADER = """\
+// Generated from tests/sandbox/protocol_types.py by `pytest tests/sandbox/test_protocol_types.py --rewrite`.
+// docs/reference/protocol.md describes the messages. Instants and durations are microseconds.
+"""
+
+
+def members(declared: Any) -> list[str]:
+    return [
+        f"{key}{'' if key in declared.__required_keys__ else '?'}: {typescript(value)}"
+        for key, value in get_type_hints(declared).items()
+    ]
+
+
+def declarations() -> str:
+    """Return the text of `protocol.d.ts`, formatted as Prettier does."""
+    blocks = [
+        f"export interface {each.__name__} {{\n" + "".join(f"  {line};\n" for line in members(each)) + "}\n"
+        for each in DECLARED
+    ]
+    messages = [f"\n  | {each.__name__}" for each in SERVER_MESSAGES.values()]
+    requests = [f"\n  | {{ {'; '.join(members(each))} }}" for each in PAGE_REQUESTS.values()]
+    blocks.append(f"export type ServerMessage ={''.join(messages)};\n")
+    blocks.append(f"// prettier-ignore\nexport type Request ={''.join(requests)};\n")
+    return "\n".join([HEADER, *blocks])
+
+
+def test_declarations_are_up_to_date(request):
+    if request.config.getoption("--rewrite"):
+        DECLARATIONS.write_text(declarations(), encoding="utf-8")
+
+    assert DECLARATIONS.read_text(encoding="utf-8") == declarations()
+
+
+def test_server_messages_have_the_documented_keys():
+    declared = {kind: get_type_hints(each).keys() - {"kind"} for kind, each in SERVER_MESSAGES.items()}
+
+    assert declared == {kind: set(answer.keys) for kind, answer in ANSWERS.items()}
+
+
+def test_documented_requests_match_their_types():
+    examples = [each.example for group in (*REQUESTS.values(), LESSON_REQUESTS) for each in group]
+
+    assert {example["do"] for example in examples} == PAGE_REQUESTS.keys()
+    assert [line for each in examples for line in mismatches(each, PAGE_REQUESTS[each["do"]])] == []
+
+
+def test_rows_match_their_types():
+    cluster, projection = Cluster(ClusterSpec(seed=7)), Projection()
+    found = set()
+    for line in (
+        "kubectl delete pod -l app=web -n shop",
+        "fault power_off machine=worker-2",
+        "fault power_off machine=cp-1",
+        "fault switch_off process=scheduler",
+    ):
+        cluster.run(cluster.now + seconds(15))
+        cluster.execute(command_from(line))
+        cluster.run(cluster.now + seconds(2))
+        for change in cluster.take_changes():
+            projection.fold(change)
+        found.update(mismatches(orjson.loads(orjson.dumps(projection.tables)), Tables))
+
+    assert all(projection.tables.values())
+    assert found == set()
+
+
+def test_renamed_field_is_a_mismatch():
+    tables = {"switches": {"scheduler": {"program": "scheduler", "part": "", "change": None}}}
+
+    assert sorted(mismatches(tables, Tables)) == [
+        ".switches.*.change is None, not number",
+        ".switches.*.process is missing",
+        ".switches.*.program is not declared",
+    ]

@@ -9,7 +9,6 @@ from collections.abc import Callable, Iterator
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
-from typing import Any
 from urllib.parse import urlsplit
 
 import pytest
@@ -31,7 +30,6 @@ from tests.support.servers import Server
 ROOT = Path(__file__).parents[2]
 DESKTOP = {"width": 1440, "height": 900}
 PHONE = {"width": 390, "height": 844}
-Ask = Callable[..., Any]
 SCREENSHOTS = Path(__file__).parent / "screenshots"
 
 expect.set_options(timeout=1000 * PATIENCE)
@@ -70,22 +68,6 @@ def static_address() -> Iterator[str]:
     server.shutdown()
     server.server_close()
     thread.join()
-
-
-@pytest.fixture(scope="module")
-def ask(chromium: Browser, static_address: str) -> Iterator[Ask]:
-    """`ask("stage/scene.js", "(module, given) => …", given)`: what the function returns, in a bare page."""
-    context = chromium.new_context()
-    page = context.new_page()
-    page.goto(f"{static_address}/static/js/sandbox/")
-
-    def asked(module: str, function: str, given: Any = None) -> Any:
-        address = f"{static_address}/static/js/sandbox/{module}"
-        call = f"async ([address, given]) => ({function})(await import(address), given)"
-        return page.evaluate(call, [address, given])
-
-    yield asked
-    context.close()
 
 
 class DelayedResponses:

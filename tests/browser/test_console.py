@@ -1,40 +1,13 @@
 """The instructor's console: order of tiles, live updates of the sidebar, and layouts of the wall."""
 
 import re
-from typing import Any
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.people import join, sign_in
 from tests.browser.stage import Stage
 
 LESSON = "/lessons/a-worker-dies/the-long-wait/"
-
-
-@pytest.mark.parametrize(
-    ("now", "wanted", "moves"),
-    [
-        ("a b c d", "a b c d", ""),
-        ("a b c d", "d a b c", "d"),
-        ("a b c d", "b c d a", "a"),
-        ("a b c d", "b a d c", 2),
-        ("a b", "c a b", "c"),
-        ("a b c", "c b a", 2),
-        ("", "a b", "a b"),
-    ],
-)
-def test_reordering_moves_the_fewest_tiles(ask: Any, now: str, wanted: str, moves: str | int):
-    moved = ask(
-        "../console/order.js",
-        "(module, [now, wanted]) => [...module.keysToMove(now, wanted)]",
-        [now.split(), wanted.split()],
-    )
-
-    if isinstance(moves, int):
-        assert len(moved) == moves
-    else:
-        assert moved == moves.split()
 
 
 def test_sidebar_updates_without_losing_typed_text(site, new_page, take_pictures):

@@ -1,0 +1,103 @@
+import assert from 'node:assert/strict';
+import { describe, test } from 'node:test';
+
+import { rows } from '../../static/js/sandbox/compare/numbers.js';
+import { commandsIn } from '../../static/js/sandbox/panels/command_line.js';
+import * as counter from '../../static/js/sandbox/panels/counter.js';
+import * as faultmenu from '../../static/js/sandbox/panels/faultmenu.js';
+import * as metrics from '../../static/js/sandbox/panels/metrics.js';
+import { keysOf, textsOf } from './support.js';
+
+const withMetrics = (shop) => ({ tables: { metrics: { shop } }, at: 1, number: 1 });
+
+describe('counter', () => {
+  test('is empty before the first projection', () => {
+    assert.deepEqual(counter.trees({ tables: {}, at: 0, number: 0 }, 0), []);
+  });
+
+  test('counts errors from the first visitor after a command', () => {
+    const shop = { act: 1, did: 'You cut the power of worker-2', failed: 0, before: [9, 0] };
+    const keys = (answered) => keysOf(counter.trees(withMetrics({ ...shop, answered }), 1));
+
+    assert.deepEqual(keys(9), ['figure', 'of']);
+    assert.deepEqual(keys(10), ['figure', 'of', 'errors']);
+  });
+});
+
+describe('metrics', () => {
+  const draw = (fields, variant) =>
+    metrics.trees(withMetrics({ writable: true, servers: 1, voters: 1, members: 1, ...fields }), [], variant);
+
+  for (const [fields, reason] of [
+    [{ servers: 0, full: false }, 'no API server'],
+    [{ servers: 1, full: true }, 'etcd is full'],
+  ])
+    test(`say why the control plane is not writable: ${reason}`, () => {
+      const trees = draw({ success: 100, answered: 1, writable: false, ...fields }, 'full');
+
+      assert.match(
+        trees.filter(Boolean).flatMap(textsOf).join(' '),
+        RegExp(`Control plane writable no ${reason}`),
+      );
+    });
+
+  test('count ready pods only if there is a shop', () => {
+    const empty = { success: null, ready: 0, desired: 0 };
+
+    assert.deepEqual(keysOf(draw(empty, 'lesson')), ['p']);
+    assert.ok(keysOf(draw({ ...empty, answered: 9 }, 'lesson')).includes('ready'));
+  });
+
+  test('show the latency in a lesson only while requests are slow', () => {
+    const isShown = (latency) =>
+      keysOf(draw({ success: 100, answered: 1, latency }, 'lesson')).includes('latency');
+
+    assert.deepEqual([900_000, 12_000].map(isShown), [true, false]);
+  });
+});
+
+test('the fault menu does not reveal a hidden fault', () => {
+  const machines = { 'worker-1': { role: 'worker', power: false, cable: true } };
+  const actionsOf = (hidden) => {
+    const fault = { name: 'power_off', label: 'Cut the power', preview: '', needs: ['machine'], hidden };
+    const [, items] = faultmenu.trees({ tables: { machines } }, [fault], 'worker-1');
+    return items.children.map((item) => item.attributes['data-act']);
+  };
+
+  assert.deepEqual(actionsOf(false), ['heal:power_off:worker-1']);
+  assert.deepEqual(actionsOf(true), ['inject:power_off:worker-1', 'heal:power_off:worker-1']);
+});
+
+test('a comparison has no total difference while an outage continues', () => {
+  const half = (letter, segments) => ({
+    letter,
+    branch: { end: 90e6 },
+    projection: { tables: { tally: { run: { below: 10e6, desired: 7 } }, bands: { up: { segments } } } },
+  });
+  const ended = [[0, null, 'ok', '']];
+  const ongoing = [
+    [0, 60e6, 'ok', ''],
+    [60e6, null, 'waiting', ''],
+  ];
+  const difference = (segments) =>
+    rows(half('A', ended), half('B', segments), 90e6).find(({ key }) => key === 'in-all').difference;
+
+  assert.equal(difference(ended), 'none');
+  assert.equal(difference(ongoing), 'not known yet');
+});
+
+describe('pasted text is split into commands as by a shell', () => {
+  for (const [text, commands] of [
+    ['$ kubectl get ns\n# a comment\n\n  kubectl get po\n', ['kubectl get ns', 'kubectl get po']],
+    ['kubectl run web \\\n  --image=nginx\nls', ['kubectl run web --image=nginx', 'ls']],
+    ['cat <<EOF\n$ a\n\nEOF\nls', ['cat <<EOF\n$ a\n\nEOF', 'ls']],
+    [
+      'for i in 1 2\ndo\n  if true; then ls; fi\ndone\nls',
+      ['for i in 1 2\ndo\n  if true; then ls; fi\ndone', 'ls'],
+    ],
+    ["echo 'a\nb' |\n  cat\nls", ["echo 'a\nb' |\n  cat", 'ls']],
+    ['kubectl explain if\nls', ['kubectl explain if', 'ls']],
+    ["echo it's", ["echo it's"]],
+  ])
+    test(JSON.stringify(text), () => assert.deepEqual(commandsIn(text), commands));
+});

@@ -1,0 +1,113 @@
+import assert from 'node:assert/strict';
+import { describe, test } from 'node:test';
+
+import { Playback } from '../../static/js/sandbox/state/playback.js';
+import {
+  AHEAD_MAX,
+  instantAt,
+  startPlayhead,
+  updatePlayhead,
+} from '../../static/js/sandbox/state/playhead.js';
+import { applyFrame, readProjection, rowsOf } from '../../static/js/sandbox/state/projection.js';
+import { Terminal } from '../../static/js/sandbox/state/terminal.js';
+import { endNow } from '../../static/js/sandbox/state/turning_points.js';
+
+describe('projection', () => {
+  test('a frame merges fields and removes rows without changing the old projection', () => {
+    const pods = () => ({ 'shop/a': { node: '', ready: false }, 'shop/b': {} });
+    const before = { tables: { pods: pods() }, at: 1, number: 1 };
+    const rows = [
+      ['pods', 'shop/a', { node: 'worker-1' }],
+      ['pods', 'shop/b', null],
+      ['nodes', 'worker-1', { ready: 'True' }],
+    ];
+
+    assert.deepEqual(applyFrame(before, { rows, at: 2, number: 4 }), {
+      tables: {
+        pods: { 'shop/a': { node: 'worker-1', ready: false } },
+        nodes: { 'worker-1': { ready: 'True' } },
+      },
+      at: 2,
+      number: 4,
+    });
+    assert.deepEqual(before.tables.pods, pods());
+  });
+
+  test('rows with names that JavaScript reserves are ignored', () => {
+    const tables = JSON.parse('{"pods": {"__proto__": {"ready": true}, "a": {"constructor": 1}, "b": {}}}');
+
+    assert.deepEqual(readProjection({ tables, at: 0, number: 0 }).tables, { pods: { b: {} } });
+  });
+
+  test('rows are sorted in natural order', () => {
+    const machines = { 'worker-10': {}, 'worker-2': {}, 'cp-1': {} };
+    const keys = rowsOf({ tables: { machines } }, 'machines').map(([key]) => key);
+
+    assert.deepEqual(keys, ['cp-1', 'worker-2', 'worker-10']);
+  });
+});
+
+describe('playhead', () => {
+  const running = startPlayhead(0, 0, 1, false);
+
+  test('runs at the speed of the cluster between frames', () => {
+    assert.equal(instantAt(startPlayhead(5e6, 1000, 10, false), 1250), 7.5e6);
+  });
+
+  test('does not go back for a late frame', () => {
+    const playhead = updatePlayhead(running, { at: 900_000 }, 1000);
+
+    assert.deepEqual(
+      [1000, 1050, 1200].map((wall) => instantAt(playhead, wall)),
+      [1e6, 1e6, 1.1e6],
+    );
+  });
+
+  test('pauses at the instant of the server', () => {
+    const playhead = updatePlayhead(running, { at: 900_000, paused: true }, 1000);
+
+    assert.deepEqual(
+      [1000, 9000].map((wall) => instantAt(playhead, wall)),
+      [900_000, 900_000],
+    );
+  });
+
+  test('waits when the server is silent', () => {
+    assert.equal(instantAt(running, AHEAD_MAX + 60_000), instantAt(running, AHEAD_MAX));
+  });
+
+  test('does not run minutes ahead at high speed', () => {
+    assert.equal(instantAt(startPlayhead(0, 0, 300, false), 3000), 300 * 0.4e6);
+  });
+});
+
+test('a frame keeps the state of the clock that it omits, and a projection resets it', () => {
+  const playback = new Playback();
+  playback.applyFrame({ at: 1, held: true }, 0);
+  playback.applyFrame({ at: 2 }, 0);
+  assert.equal(playback.isHeld, true);
+
+  playback.readProjection({ at: 0 }, 0);
+  assert.equal(playback.isHeld, false);
+});
+
+test('the terminal appends partial output, and ignores output that is sent again', () => {
+  const terminal = new Terminal();
+  const output = (text, print) => ({ id: 'k1', line: 'get pods -w', text, more: true, print });
+  for (const each of [output('a', 1), output('b', 2), output('b', 2)]) terminal.receive(each);
+
+  assert.deepEqual(
+    terminal.entries.map(({ text, isDone }) => [text, isDone]),
+    [['ab', false]],
+  );
+});
+
+test('the end is shown only if a turning point followed the command', () => {
+  const endAfter = (event) => {
+    const tables = { turning_points: { 1: { at: 5, after: 0, event, of: '', message: '' } } };
+    return endNow({ projection: { tables, at: 9 }, playback: { isOver: true }, variant: 'lesson' });
+  };
+
+  assert.equal(endAfter('pods_ready').message, 'Nothing more will happen by itself.');
+  assert.equal(endAfter('command'), null);
+});

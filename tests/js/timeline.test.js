@@ -1,0 +1,136 @@
+import assert from 'node:assert/strict';
+import { describe, test } from 'node:test';
+
+import { timelinePrediction } from '../../static/js/lesson/prediction.js';
+import { instantAt, instantForKey, placeOf, span } from '../../static/js/sandbox/panels/axis.js';
+import { resultLine } from '../../static/js/sandbox/panels/result.js';
+import * as timeline from '../../static/js/sandbox/panels/timeline.js';
+import { visitorMarks } from '../../static/js/sandbox/panels/tracks.js';
+import { elementsOf, NODE_LOST, textsOf, withTables } from './support.js';
+
+describe('axis', () => {
+  test('converts between instants and positions, within its span', () => {
+    const axis = { from: 40e6, to: 140e6, left: 98, right: 1098 };
+
+    for (const at of [40e6, 41.5e6, 90e6, 140e6]) assert.equal(instantAt(axis, placeOf(axis, at)), at);
+    assert.deepEqual([instantAt(axis, -50), instantAt(axis, 5000)], [40e6, 140e6]);
+  });
+
+  for (const [given, expected] of [
+    [{ acts: [], now: 100e6 }, [60e6, 100e6]],
+    [{ acts: [100e6], now: 145e6 }, [100e6, 160e6]],
+    [{ acts: [100e6], now: 161e6 }, [100e6, 220e6]],
+    [{ acts: [100e6], now: 465e6 }, [100e6, 520e6]],
+    [{ acts: [100e6, 400e6], now: 455e6 }, [400e6, 460e6]],
+    [{ acts: [100e6], now: 110e6, end: 455e6 }, [100e6, 520e6]],
+    [{ acts: [100e6], now: 90e6, end: 455e6 }, [0, 900e6]],
+    [{ acts: [100e6], now: 455e6, whole: true }, [0, 900e6]],
+  ])
+    test(`begins at the last command and grows in steps: ${JSON.stringify(given)}`, () => {
+      assert.deepEqual(span({ end: given.now, whole: false, ...given }), expected);
+    });
+
+  for (const [key, shiftKey, expected] of [
+    ['ArrowLeft', false, 49e6],
+    ['ArrowRight', false, 51e6],
+    ['ArrowLeft', true, 40e6],
+    ['ArrowRight', true, 55e6],
+    ['Home', false, 0],
+    ['End', false, 55e6],
+    ['a', false, null],
+  ])
+    test(`${shiftKey ? 'Shift+' : ''}${key} goes to ${expected}`, () => {
+      assert.equal(instantForKey({ key, shiftKey }, 50e6, 55e6), expected);
+    });
+});
+
+describe('visitors', () => {
+  function countMarks(runs, seconds) {
+    const paths = visitorMarks(runs, { from: 0, to: seconds * 1e6, left: 0, right: 900 }, 0, 20).filter(
+      Boolean,
+    );
+    return Object.fromEntries(paths.map(({ key, attributes }) => [key, attributes.d.split('M').length - 1]));
+  }
+
+  test('each is a mark, but on a long axis the served ones are bands', () => {
+    const runs = [
+      [0, 10e6, 21, 0],
+      [10.5e6, 11.5e6, 0, 3],
+      [12e6, 700e6, 1377, 0],
+    ];
+
+    assert.deepEqual(countMarks(runs, 60), { served: 21 + 97, failed: 3 });
+    assert.deepEqual(countMarks(runs, 360), { band: 2, failed: 3 });
+  });
+
+  test('there are no more marks than pixels', () => {
+    assert.ok(countMarks([[0, 3600e6, 0, 7200]], 3600).failed <= 901);
+  });
+});
+
+test('a prediction is marked from the event of its question', () => {
+  const saved = { after: 17, later: 40, unit: 's', begun: null, shape: '' };
+
+  assert.deepEqual(timelinePrediction(saved, null), []);
+  assert.deepEqual(timelinePrediction(saved, 95e6), [
+    { at: 112e6, message: 'you said 17 s' },
+    { at: 135e6, message: 'then 40 s' },
+  ]);
+});
+
+test('the recorded future and the branches are drawn and labelled', () => {
+  const points = { 9: { at: 160e6, event: 'node_ready', message: 'worker-2 is Ready again.' } };
+  const { bands } = NODE_LOST.tables;
+  const branches = [
+    { letter: 'A', parent: null, forked_at: 0, end: 200e6, first: '', bands, turning_points: points },
+    { letter: 'B', parent: 'A', forked_at: 90e6, end: 120e6, first: 'You healed worker-2', bands: {} },
+  ];
+  const options = { branch: 'A', branches, past: true, end: 200e6, mayAct: true };
+  const [svg] = timeline.trees(NODE_LOST, 100e6, 1208, 140, false, options);
+  const elements = elementsOf([svg]);
+  const withClass = (name) => elements.filter(({ attributes }) => attributes.class === name);
+
+  assert.equal(svg.attributes['aria-valuetext'], 'At 100.0 s, in the past; the record ends at 200.0 s');
+  assert.equal(withClass('veil').length, 1);
+  assert.deepEqual(
+    withClass('point').map((point) => textsOf(point)[0]),
+    ['1:40 worker-2 is Ready again.'],
+  );
+  assert.deepEqual(
+    elements
+      .filter(({ attributes }) => attributes['data-future'])
+      .map(({ attributes }) => attributes['aria-label']),
+    ['branch A, shown', 'branch B, forked from A at 90.0 s: switch to it'],
+  );
+});
+
+describe('result', () => {
+  test('names the waits, the prediction and the outcome', () => {
+    const projection = withTables(NODE_LOST, {
+      turning_points: {
+        7: { at: 105e6, event: 'node_unknown', message: 'Now Unknown.' },
+        8: { at: 110e6, event: 'node_tainted', message: 'A taint.', wait: 'to be sure' },
+        9: { at: 111.6e6, event: 'shop_complete', message: 'All are ready.', wait: 'to start' },
+      },
+    });
+    const result = { begun: 60e6, at: 111.6e6, until: 112e6, after: 30, later: null };
+    const draw = (fields, width = 840) => resultLine(projection, { ...result, ...fields }, width);
+    const rest = ['50 s to be sure', '1.6 s to start', '48 visitors got an error.'];
+
+    assert.deepEqual(textsOf(draw({})), ['you said 30 s', 'All are ready', ...rest]);
+    assert.deepEqual(textsOf(draw({ after: null })), ['All are ready', ...rest]);
+    assert.deepEqual(textsOf(draw({}, 180)), ['you said 30 s', ...rest]);
+    assert.equal(draw({ begun: 10e6, at: 20e6, until: 30e6 }), null, 'there is a later command');
+  });
+
+  test('counts no errors from before the command', () => {
+    const visitors = {
+      1: { start: 10e6, end: 70e6, served: 0, failed: 60 },
+      2: { start: 71e6, end: 120e6, served: 50, failed: 0 },
+    };
+    const result = { begun: 60e6, at: 120e6, until: 120e6, after: null, later: null };
+    const texts = textsOf(resultLine(withTables(NODE_LOST, { visitors }), result, 840));
+
+    assert.equal(texts.at(-1), '10 visitors got an error, all of them in the first 10 s.');
+  });
+});

@@ -1,9 +1,12 @@
-/** The class console: the selected learner, the view (tiles, compact, table), the order of the tiles, and keyboard shortcuts. The page also
- * works without this file. */
+/**
+ * The class console: the selected learner, the view (tiles, compact, table), the order of the tiles, and
+ * keyboard shortcuts. The page also works without this file.
+ */
 
 import { arrange } from './order.js';
 
-const REORDER_DELAY = 1500; // milliseconds without pointer movement before tiles may move, so that nobody clicks the wrong one
+// Milliseconds without pointer movement before tiles may move, so that nobody clicks the wrong one.
+const REORDER_DELAY = 1500;
 const SHAPES = ['tiles', 'compact', 'table'];
 const part = /** @type {HTMLElement} */ (document.querySelector('.wall-part'));
 const links = () =>
@@ -11,7 +14,9 @@ const links = () =>
 const address = () => new URL(location.href);
 /** @type {{ send: (message: string) => void } | null} */
 let socket = null;
-const PRESS = 2000; // milliseconds after which a press counts as released. No release event arrives when the browser opens a native list.
+// Milliseconds after which a press counts as released. No release event arrives when the browser opens a
+// native list.
+const PRESS = 2000;
 let moved = 0;
 let pressed = 0; // id of the timeout that ends the press; 0 when nothing is pressed
 let late = { line: /** @type {WebSocket | null} */ (null), messages: /** @type {string[]} */ ([]) };
@@ -37,7 +42,8 @@ document.body.addEventListener('htmx:wsAfterMessage', () => {
   sortTiles();
 });
 
-// A click is lost if its element is replaced between press and release. Messages that arrive in between wait for the release.
+// A click is lost if its element is replaced between press and release. Messages that arrive in between wait
+// for the release.
 document.addEventListener(
   'pointerdown',
   () => {
@@ -82,8 +88,8 @@ function sortTiles() {
 
 part.addEventListener('pointermove', () => (moved = performance.now()));
 
-// The socket may replace a part while a response to one of its controls is pending. The socket's version wins, because htmx would look for
-// the target starting from a control that no longer exists.
+// The socket may replace a part while a response to one of its controls is pending. The socket's version
+// wins, because htmx would look for the target starting from a control that no longer exists.
 document.body.addEventListener('htmx:beforeRequest', ({ target }) =>
   target?.addEventListener('htmx:beforeSwap', unlessGone),
 );
@@ -100,7 +106,10 @@ function sendSelectedLearner() {
   socket?.send(JSON.stringify({ learner: address().searchParams.get('learner') ?? '' }));
 }
 
-/** @param {string} learner the learner's id, or an empty string @param {boolean} [again] whether the address is already up to date */
+/**
+ * @param {string} learner The learner's id, or an empty string.
+ * @param {boolean} [again] Whether the address is already up to date.
+ */
 function selectLearner(learner, again = false) {
   const url = address();
   if (learner) url.searchParams.set('learner', learner);
@@ -112,7 +121,9 @@ function selectLearner(learner, again = false) {
   sendSelectedLearner();
 }
 
-/** Scroll to the selected learner: the side panel has its own scrollbar, and on a phone it is below the tiles. */
+/**
+ * Scroll to the selected learner: the side panel has its own scrollbar, and on a phone it is below the tiles.
+ */
 function showSide() {
   const side = document.querySelector('.wall-side');
   side?.scrollTo(0, 0);
@@ -135,7 +146,10 @@ window.addEventListener('popstate', () => {
 
 /* The view. */
 
-/** @param {string} shape @param {boolean} [again] */
+/**
+ * @param {string} shape
+ * @param {boolean} [again]
+ */
 function show(shape, again = false) {
   if (!SHAPES.includes(shape)) return;
   part.dataset.as = shape;
@@ -177,7 +191,12 @@ function nextInNeed() {
   selectLearner(/** @type {string} */ (next.dataset.learner));
 }
 
-/** Focus the next tile in that direction. @param {KeyboardEvent} event @param {HTMLElement} from */
+/**
+ * Focus the next tile in that direction.
+ *
+ * @param {KeyboardEvent} event
+ * @param {HTMLElement} from
+ */
 function moveFocus(event, from) {
   const all = links();
   const place = all.indexOf(/** @type {HTMLAnchorElement} */ (from.closest('[data-learner]')));

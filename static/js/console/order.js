@@ -1,11 +1,16 @@
 /** Reorders elements with as few moves as possible. */
 
-/** The keys that must move to turn `now` into `wanted`. A longest increasing subsequence stays in place.
- * @param {string[]} now @param {string[]} wanted @returns {Set<string>} */
+/**
+ * The keys that must move to turn `now` into `wanted`. A longest increasing subsequence stays in place.
+ *
+ * @param {string[]} now
+ * @param {string[]} wanted
+ * @returns {Set<string>}
+ */
 export function keysToMove(now, wanted) {
   const indexOf = new Map(wanted.map((key, index) => [key, index]));
   const remaining = now.filter((key) => indexOf.has(key));
-  /** @type {number[]} the place in `remaining` at which the best run of each length ends */
+  /** @type {number[]} The place in `remaining` at which the best run of each length ends. */
   const ends = [];
   const before = remaining.map((key, index) => {
     const at = /** @type {number} */ (indexOf.get(key));
@@ -25,7 +30,10 @@ export function keysToMove(now, wanted) {
   return new Set(wanted.filter((key) => !stays.has(key)));
 }
 
-/** @param {HTMLElement} list @param {string[]} wanted ids of children, in order; others stay where they are */
+/**
+ * @param {HTMLElement} list
+ * @param {string[]} wanted Ids of children, in order; others stay where they are.
+ */
 export function arrange(list, wanted) {
   const there = wanted.filter((key) => document.getElementById(key)?.parentElement === list);
   const now = [...list.children].map((child) => child.id).filter((key) => there.includes(key));

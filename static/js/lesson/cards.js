@@ -1,5 +1,8 @@
-/** The cards of the step "Explain". The learner drags one, moves it by the arrow keys or the buttons, or chooses two to exchange them. The
- * form sends the cards in the order of the page; the first places form the answer. */
+/**
+ * The cards of the step "Explain". The learner drags one, moves it by the arrow keys or the buttons, or
+ * chooses two to exchange them. The form sends the cards in the order of the page; the first places form the
+ * answer.
+ */
 import { readStored, store } from '../sandbox/state/storage.js';
 import { t } from '../sandbox/i18n.js';
 
@@ -7,7 +10,10 @@ const DRAG_FROM = 5; // px that the pointer moves before a click becomes a drag
 
 /** The card under the mouse button, and whether it has been dragged. */
 let held = /** @type {{card: Element, x: number, y: number, isDragged: boolean} | null} */ (null);
-/** The text of the chosen card, and the try. The server may replace the cards before the learner chooses the second one. */
+/**
+ * The text of the chosen card, and the try. The server may replace the cards before the learner chooses the
+ * second one.
+ */
 let choice = { text: '', tries: /** @type {string | undefined} */ ('') };
 
 /** Whether a card is under the pressed mouse button. */
@@ -21,7 +27,11 @@ const indexOf = (card) => card.querySelector('input').value;
 const textOf = (card) => card.querySelector('.card').textContent.trim();
 const cardAt = (target) => (target instanceof Element ? target.closest('[data-places] > li') : null);
 
-/** Show the cards in this order, and keep it until it is checked. @param {Element[]} order */
+/**
+ * Show the cards in this order, and keep it until it is checked.
+ *
+ * @param {Element[]} order
+ */
 function lay(order) {
   const [answer, rest] = lists(),
     needed = answer.children.length,
@@ -45,7 +55,12 @@ export function restoreCards() {
   );
 }
 
-/** Move a card to a place; those between make room. @param {Element} card @param {number} place */
+/**
+ * Move a card to a place; those between make room.
+ *
+ * @param {Element} card
+ * @param {number} place
+ */
 function move(card, place) {
   const others = cards().filter((each) => each !== card);
   if (place < 0 || place > others.length) return;
@@ -55,7 +70,11 @@ function move(card, place) {
   announce(place < needed ? t('Place {place} of {needed}.', { place: place + 1, needed }) : t('Not used.'));
 }
 
-/** Choose a card, or exchange it with the one that was chosen before. @param {Element} card */
+/**
+ * Choose a card, or exchange it with the one that was chosen before.
+ *
+ * @param {Element} card
+ */
 function choose(card) {
   const first = chosen();
   if (first && first !== card) {
@@ -77,7 +96,11 @@ function press(chosen) {
     button.toggleAttribute('disabled', !chosen);
 }
 
-/** For screen readers. @param {string} text */
+/**
+ * For screen readers.
+ *
+ * @param {string} text
+ */
 function announce(text) {
   const status = root()?.querySelector('[data-cards-say]');
   if (status) status.textContent = text;
@@ -118,12 +141,14 @@ document.addEventListener('pointermove', ({ buttons, clientX: x, clientY: y }) =
     [from, to] = [order.indexOf(held.card), over ? order.indexOf(over) : -1];
   if (!over || from === to) return;
   const { top, height } = over.getBoundingClientRect(),
-    place = to + Number(y > top + height / 2) - Number(from < to); // above the card under the pointer, or below it
+    // Above the card under the pointer, or below it.
+    place = to + Number(y > top + height / 2) - Number(from < to);
   if (place !== from) move(held.card, place);
 });
 for (const end of ['pointerup', 'pointercancel'])
   document.addEventListener(end, () => {
     const ended = held;
     ended?.card.classList.remove('is-dragged');
-    setTimeout(() => held === ended && (held = null)); // after the click that ends a drag; the next one may have begun
+    // After the click that ends a drag; the next one may have begun.
+    setTimeout(() => held === ended && (held = null));
   });

@@ -1,15 +1,25 @@
-/** Offers to change a prediction at a turning point that speaks against it, once at each. Nobody has to answer. */
+/**
+ * Offers to change a prediction at a turning point that speaks against it, once at each. Nobody has to
+ * answer.
+ */
 import { isAt } from '../sandbox/state/turning_points.js';
 import { inMinutes } from '../sandbox/stage/tag.js';
 import { t } from '../sandbox/i18n.js';
 
-/** @typedef {import('../sandbox/connection/protocol.js').Verdict} Verdict
- * @typedef {import('../sandbox/state/turning_points.js').TurningPoint} TurningPoint */
+/** @import { Verdict } from '../sandbox/connection/protocol.js' */
+/** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
 
 const answered = /** @type {Set<string>} */ (new Set()); // turning points at which the learner has answered
 
-/** Show the first form that such a turning point speaks against, and hide it later, unless the learner is changing the answer.
- * @param {HTMLFormElement[]} forms one for each answer @param {Verdict | null} verdict @param {TurningPoint[]} points @param {number} now */
+/**
+ * Show the first form that such a turning point speaks against, and hide it later, unless the learner is
+ * changing the answer.
+ *
+ * @param {HTMLFormElement[]} forms One for each answer.
+ * @param {Verdict | null} verdict
+ * @param {TurningPoint[]} points
+ * @param {number} now
+ */
 export function offerChange(forms, verdict, points, now) {
   if (forms.some((form) => form.querySelector('details')?.open)) return;
   const point = points.findLast((each) => isAt(each, now)),
@@ -24,16 +34,25 @@ export function offerChange(forms, verdict, points, now) {
   if (place && seconds) place.textContent = t('It is {time} now, and {yet}.', { time, yet });
 }
 
-/** The learner has answered: do not ask again at this turning point. @param {HTMLElement} form */
+/**
+ * The learner has answered: do not ask again at this turning point.
+ *
+ * @param {HTMLElement} form
+ */
 export function keepAnswer(form) {
   answered.add(form.dataset.point ?? '');
   form.querySelector('details')?.removeAttribute('open');
   form.hidden = true;
 }
 
-/** Whether the predicted time has passed without the event, or the turning point disproves the chosen answer. A verdict that is older
- * than the turning point does not know whether the event happened there.
- * @param {HTMLFormElement} form @param {TurningPoint} point @param {Verdict} verdict */
+/**
+ * Whether the predicted time has passed without the event, or the turning point disproves the chosen answer.
+ * A verdict that is older than the turning point does not know whether the event happened there.
+ *
+ * @param {HTMLFormElement} form
+ * @param {TurningPoint} point
+ * @param {Verdict} verdict
+ */
 function speaksAgainst(form, point, { begun, measured, undecided }) {
   const { seconds, against } = form.dataset;
   if (seconds === undefined) return !measured.choice && JSON.parse(against ?? '[]').includes(point.message);

@@ -1,11 +1,19 @@
-/** The list "What has happened": the learner's commands and the turning points after them. A click goes to that moment. */
+/**
+ * The list "What has happened": the learner's commands and the turning points after them. A click goes to
+ * that moment.
+ */
 import { clock } from '../sandbox/stage/tag.js';
 import { isAt } from '../sandbox/state/turning_points.js';
 
-/** @typedef {import('../sandbox/state/turning_points.js').TurningPoint} TurningPoint */
+/** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
 
-/** Update the list. Returns whether it has an entry.
- * @param {Element} list @param {TurningPoint[]} points @param {number} now */
+/**
+ * Update the list. Returns whether it has an entry.
+ *
+ * @param {Element} list
+ * @param {TurningPoint[]} points
+ * @param {number} now
+ */
 export function listHappened(list, points, now) {
   const wanted = points.map(({ number }) => number).join(' ');
   if (list.getAttribute('data-shown') !== wanted) {
@@ -19,8 +27,11 @@ export function listHappened(list, points, now) {
   return points.length > 0;
 }
 
-/** A word that is not broken at its hyphens, such as "-n".
- * @param {string} text */
+/**
+ * A word that is not broken at its hyphens, such as "-n".
+ *
+ * @param {string} text
+ */
 function whole(text) {
   const word = document.createElement('span');
   word.className = 'word-whole';
@@ -28,8 +39,11 @@ function whole(text) {
   return word;
 }
 
-/** An entry with the time since the last command, as on the cards.
- * @param {TurningPoint} point */
+/**
+ * An entry with the time since the last command, as on the cards.
+ *
+ * @param {TurningPoint} point
+ */
 function entry({ at, after, event, message }) {
   const item = document.createElement('li'),
     button = document.createElement('button'),

@@ -1,9 +1,16 @@
-/** Reports when the learner looks at what a hint asks for: a selected thing, or a part of the page under the pointer or with the focus. */
+/**
+ * Reports when the learner looks at what a hint asks for: a selected thing, or a part of the page under the
+ * pointer or with the focus.
+ */
 import { matchesReference } from '../sandbox/stage/scene.js';
 
 const REST = 800; // milliseconds the pointer must rest on a part
 
-/** @param {HTMLElement} root the stage @param {() => string} wanted Returns what the hint asks for, or an empty string. @param {(of: string) => void} onViewed */
+/**
+ * @param {HTMLElement} root The stage.
+ * @param {() => string} wanted Returns what the hint asks for, or an empty string.
+ * @param {(of: string) => void} onViewed
+ */
 export function watchHintTarget(root, wanted, onViewed) {
   const report = (of) => {
     const asked = wanted();
@@ -25,7 +32,11 @@ export function watchHintTarget(root, wanted, onViewed) {
   root.addEventListener('pointerdown', (event) => report(partOf(event.target)));
 }
 
-/** "part:timers" for any element inside that part. @param {EventTarget | null} target */
+/**
+ * "part:timers" for any element inside that part.
+ *
+ * @param {EventTarget | null} target
+ */
 const partOf = (target) => {
   const name = /** @type {Element} */ (target).closest?.('[data-part]')?.getAttribute('data-part');
   return name ? `part:${name}` : '';

@@ -1,5 +1,8 @@
-/** The steps of a lesson: prediction, parts of the task, what has happened, hints, and refreshing after each step. The server renders the
- * steps; their forms also work without this file. Nothing scrolls or folds unless the learner asks for it. */
+/**
+ * The steps of a lesson: prediction, parts of the task, what has happened, hints, and refreshing after each
+ * step. The server renders the steps; their forms also work without this file. Nothing scrolls or folds
+ * unless the learner asks for it.
+ */
 import { timelinePrediction, paintScale, pick, picksOf } from './prediction.js';
 import { watchHintTarget } from './hint_target.js';
 import { isHolding, restoreCards } from './cards.js';
@@ -11,6 +14,10 @@ import { newsOf, paintParts } from './parts.js';
 import { keepAnswer, offerChange } from './change_of_mind.js';
 import { t } from '../sandbox/i18n.js';
 
+/** @import { FrameMessage, Verdict } from '../sandbox/connection/protocol.js' */
+/** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
+/** @import { SavedPrediction } from './prediction.js' */
+
 const REFRESH_AFTER = 400; // milliseconds; the server saves the cluster's report first
 const SPACE = 32; // px above what is scrolled to
 const BARS = 140; // px at the lower edge that buttons cover
@@ -18,15 +25,18 @@ const RETRY_AFTER = 3000; // milliseconds until the next attempt when the server
 const LATE_MAX = 10; // refreshes while a busy server has not saved yet that the task is done
 
 /** How far the task is. It is painted again after each refresh of the strip. */
-let verdict = /** @type {import('../sandbox/connection/protocol.js').Verdict | null} */ (null);
+let verdict = /** @type {Verdict | null} */ (null);
 let isRefreshScheduled = false;
 let late = 0; // such refreshes since the last report
-/** State of the steps before they were replaced: the first visible one, what was open, the focus, and the form that was sent. */
+/**
+ * State of the steps before they were replaced: the first visible one, what was open, the focus, and the form
+ * that was sent.
+ */
 let before = { visible: { id: '', from: 0 }, open: /** @type {string[]} */ ([]), held: false, sent: '' };
 let now = 0; // cluster time in microseconds
 let isHeld = false; // an instructor controls the clock
 let drawn = '';
-let points = /** @type {import('../sandbox/state/turning_points.js').TurningPoint[]} */ ([]);
+let points = /** @type {TurningPoint[]} */ ([]);
 /** Answers that were selected but not sent when the strip was refreshed. */
 let chosen = /** @type {[string, string][]} */ ([]);
 let isTerminalOpened = false;
@@ -46,9 +56,7 @@ const dispatch = (name, detail) => root?.dispatchEvent(new CustomEvent(name, { d
 document.addEventListener('sandbox:verdict', (event) => {
   const earlier = verdict;
   late = 0;
-  verdict = /** @type {import('../sandbox/connection/protocol.js').Verdict} */ (
-    /** @type {CustomEvent} */ (event).detail
-  );
+  verdict = /** @type {Verdict} */ (/** @type {CustomEvent} */ (event).detail);
   announceProgress(earlier, verdict);
   paintTask();
   paintChange();
@@ -67,7 +75,7 @@ document.addEventListener('sandbox:turning-points', (event) => {
   paintRun();
 });
 document.addEventListener('sandbox:frame', (event) => {
-  /** @type {import('../sandbox/connection/protocol.js').FrameMessage} */
+  /** @type {FrameMessage} */
   const frame = /** @type {CustomEvent} */ (event).detail;
   now = frame.at;
   isHeld = frame.held;
@@ -136,7 +144,8 @@ document.body.addEventListener('htmx:beforeSwap', (event) => {
   };
 });
 document.body.addEventListener('htmx:afterSwap', ({ target }) => {
-  if (target === strip()) restoreCards(); // at once: the learner may press a card before the strip has settled
+  // At once: the learner may press a card before the strip has settled.
+  if (target === strip()) restoreCards();
 });
 document.body.addEventListener('htmx:afterSettle', ({ target }) => {
   if (target !== strip()) return;
@@ -152,7 +161,8 @@ document.body.addEventListener('htmx:afterSettle', ({ target }) => {
     focusOn(answerShown() ?? strip()?.querySelector('.step.is-current') ?? strip());
 });
 document.body.addEventListener('htmx:oobAfterSwap', ({ target }) => {
-  if (/** @type {Element} */ (target).id === 'class-bar-fault') refresh(); // a fault for the whole class, or undoing it, changes the step
+  // A fault for the whole class, or undoing it, changes the step.
+  if (/** @type {Element} */ (target).id === 'class-bar-fault') refresh();
 });
 document.body.addEventListener('htmx:responseError', (event) => {
   if (isForm(event))
@@ -197,7 +207,11 @@ function refresh() {
   }, REFRESH_AFTER);
 }
 
-/** Whether an htmx request sends an answer of the learner. @param {Event} event */
+/**
+ * Whether an htmx request sends an answer of the learner.
+ *
+ * @param {Event} event
+ */
 const isForm = (event) => /** @type {CustomEvent} */ (event).detail.requestConfig.verb !== 'get';
 
 /** Elements with a pending request for the strip: its forms, and <body> for a refresh. */
@@ -223,7 +237,11 @@ function keepInPlace() {
     );
 }
 
-/** Focus the heading of a step, or a text. @param {Element | null} step */
+/**
+ * Focus the heading of a step, or a text.
+ *
+ * @param {Element | null} step
+ */
 function focusOn(step) {
   const heading = /** @type {HTMLElement | null} */ (step?.querySelector('h2, summary') ?? step);
   if (heading?.matches('h2, p')) heading.tabIndex = -1;
@@ -239,7 +257,11 @@ function spaceAbove() {
 /** The part of the task that is still to be done. */
 const currentPart = () => strip()?.querySelector('.step.is-current [data-parts] > [aria-current]') ?? null;
 
-/** Show a step from its beginning. @param {Element | null} step */
+/**
+ * Show a step from its beginning.
+ *
+ * @param {Element | null} step
+ */
 function goTo(step) {
   const place = story();
   if (!place || !step) return;
@@ -297,9 +319,7 @@ function paint() {
 }
 
 const savedPrediction = () =>
-  /** @type {import('./prediction.js').SavedPrediction | null} */ (
-    JSON.parse(strip()?.dataset.prediction ?? 'null')
-  );
+  /** @type {SavedPrediction | null} */ (JSON.parse(strip()?.dataset.prediction ?? 'null'));
 
 /** The dashed line on the timeline. */
 function paintPrediction() {
@@ -322,7 +342,10 @@ function openTerminal() {
   if (!isSmall.matches) dispatch('sandbox:act', 'terminal:unfocused'); // the learner may be using the stage
 }
 
-/** The list of turning points in the step "Act". Where the stage is only a strip, it has no room for the sentence, so the list shows it. */
+/**
+ * The list of turning points in the step "Act". Where the stage is only a strip, it has no room for the
+ * sentence, so the list shows it.
+ */
 function paintHappened() {
   const list = strip()?.querySelector('[data-happened]'),
     box = /** @type {HTMLElement | null} */ (strip()?.querySelector('[data-happened-box]') ?? null);
@@ -341,8 +364,13 @@ function paintTask() {
   followTask?.();
 }
 
-/** Announce a part that is done. If one has become impossible, the clock stops too, because what follows does not help.
- * @param {import('../sandbox/connection/protocol.js').Verdict | null} earlier @param {import('../sandbox/connection/protocol.js').Verdict} verdict */
+/**
+ * Announce a part that is done. If one has become impossible, the clock stops too, because what follows does
+ * not help.
+ *
+ * @param {Verdict | null} earlier
+ * @param {Verdict} verdict
+ */
 function announceProgress(earlier, verdict) {
   const list = /** @type {HTMLElement | null} */ (strip()?.querySelector('[data-parts]') ?? null),
     news = list ? newsOf(list, earlier, verdict) : '';

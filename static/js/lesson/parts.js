@@ -1,14 +1,22 @@
-/** The parts of a task: which are done, where the next one stands, and the way back if it has become impossible. */
+/**
+ * The parts of a task: which are done, where the next one stands, and the way back if it has become
+ * impossible.
+ */
 import { decimal, t } from '../sandbox/i18n.js';
 
-/** @typedef {import('../sandbox/connection/protocol.js').Verdict} Verdict
- * @typedef {import('../sandbox/state/turning_points.js').TurningPoint} TurningPoint */
+/** @import { Verdict } from '../sandbox/connection/protocol.js' */
+/** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
 
 const AT_ONCE = 0.05; // seconds
 
-/** Show the state of each part.
- * @param {HTMLElement} list @param {Verdict} verdict @param {TurningPoint[]} points
- * @param {{isPassed: boolean, hasActed: boolean}} learner */
+/**
+ * Show the state of each part.
+ *
+ * @param {HTMLElement} list
+ * @param {Verdict} verdict
+ * @param {TurningPoint[]} points
+ * @param {{isPassed: boolean, hasActed: boolean}} learner
+ */
 export function paintParts(list, verdict, points, { isPassed, hasActed }) {
   for (const [index, part] of [...list.children].entries()) {
     const { state = 'later', message = '', at = null } = verdict.parts[index] ?? {},
@@ -28,8 +36,13 @@ export function paintParts(list, verdict, points, { isPassed, hasActed }) {
   }
 }
 
-/** What has changed since the last verdict, for screen readers: a part is done, or has become impossible.
- * @param {HTMLElement} list @param {Verdict | null} before @param {Verdict} verdict */
+/**
+ * What has changed since the last verdict, for screen readers: a part is done, or has become impossible.
+ *
+ * @param {HTMLElement} list
+ * @param {Verdict | null} before
+ * @param {Verdict} verdict
+ */
 export function newsOf(list, before, verdict) {
   const count = (each) => each?.parts.filter(({ state }) => state === 'done').length ?? 0,
     next = verdict.parts.at(-1),
@@ -40,9 +53,15 @@ export function newsOf(list, before, verdict) {
   return [t('Done.'), plain(done.message), instructionOf(count(verdict))].filter(Boolean).join(' ');
 }
 
-/** "done after 12.4 s", counted from the last command. A fault works at once. @param {number | null} at @param {TurningPoint[]} points */
+/**
+ * "done after 12.4 s", counted from the last command. A fault works at once.
+ *
+ * @param {number | null} at
+ * @param {TurningPoint[]} points
+ */
 function whenDone(at, points) {
-  const event = points.findIndex((point) => point.at === at && point.event !== 'command'), // a command at the same instant may have come later
+  // A command at the same instant may have come later.
+  const event = points.findIndex((point) => point.at === at && point.event !== 'command'),
     known = event < 0 ? points : points.slice(0, event),
     command =
       at === null ? undefined : known.findLast((point) => point.event === 'command' && point.at <= at);
@@ -50,7 +69,10 @@ function whenDone(at, points) {
   return after < AT_ONCE ? t('done') : t('done after {seconds} s', { seconds: decimal(after, 1) });
 }
 
-/** @param {number} at @param {boolean} isNeeded whether the part is impossible without it */
+/**
+ * @param {number} at
+ * @param {boolean} isNeeded Whether the part is impossible without it.
+ */
 function wayBack(at, isNeeded) {
   const button = document.createElement('button');
   button.type = 'button';
@@ -60,7 +82,12 @@ function wayBack(at, isNeeded) {
   return button;
 }
 
-/** Write a text in which `code` stands in backticks. @param {Element | null} place @param {string} text */
+/**
+ * Write a text in which `code` stands in backticks.
+ *
+ * @param {Element | null} place
+ * @param {string} text
+ */
 function write(place, text) {
   if (!place || place.textContent === plain(text)) return;
   place.replaceChildren(

@@ -1,12 +1,19 @@
-/** On a phone, shows the part of the cluster that the lesson's text is about. One button shows the whole cluster, another opens kubectl. The
- * part of the task that is due stands there too, and a tap on its command types it. */
+/**
+ * On a phone, shows the part of the cluster that the lesson's text is about. One button shows the whole
+ * cluster, another opens kubectl. The part of the task that is due stands there too, and a tap on its command
+ * types it.
+ */
 import { matchesReference } from '../sandbox/stage/scene.js';
 import { t } from '../sandbox/i18n.js';
 
 const AFTER_POINT = 300; // milliseconds; a new turning point scrolls the stage first
 
-/** @param {HTMLElement} root the stage @param {() => void} goToTask scrolls the story to what is to be done @param {() => void} goToResult or to the result
- * @returns {(() => void) | undefined} to be called whenever the task has been painted */
+/**
+ * @param {HTMLElement} root The stage.
+ * @param {() => void} goToTask Scrolls the story to what is to be done.
+ * @param {() => void} goToResult Or to the result.
+ * @returns {(() => void) | undefined} To be called whenever the task has been painted.
+ */
 export function setUpPhoneView(root, goToTask, goToResult) {
   const section = root.closest('.lesson-stage'),
     button = section?.querySelector('[data-whole]'),
@@ -29,7 +36,8 @@ export function setUpPhoneView(root, goToTask, goToResult) {
     button.textContent = isWhole ? t('Back to the task') : t('Whole cluster');
     if (isWhole) {
       scroller.scrollTop = 0;
-      root.querySelector('[data-part="turning"]')?.removeAttribute('data-point'); // it is placed as a new one, now that it can be seen
+      // It is placed as a new one, now that it can be seen.
+      root.querySelector('[data-part="turning"]')?.removeAttribute('data-point');
     }
     requestAnimationFrame(() => requestAnimationFrame(place));
   };
@@ -82,7 +90,11 @@ const partDue = () =>
     '#step-2.is-current [data-parts] > :is([data-state="todo"], [data-state="working"], [data-state="missed"])',
   );
 
-/** A copy of the text in which each command is a link, which can break into lines as a button cannot. @param {Element} text */
+/**
+ * A copy of the text in which each command is a link, which can break into lines as a button cannot.
+ *
+ * @param {Element} text
+ */
 function withLinks(text) {
   const copy = document.createElement('span');
   copy.append(...text.cloneNode(true).childNodes);
@@ -96,8 +108,12 @@ function withLinks(text) {
   return copy;
 }
 
-/** Put the command into the input. A word such as NAME, which the learner replaces, is selected.
- * @param {HTMLInputElement | null} input @param {string} command */
+/**
+ * Put the command into the input. A word such as NAME, which the learner replaces, is selected.
+ *
+ * @param {HTMLInputElement | null} input
+ * @param {string} command
+ */
 function type(input, command) {
   if (!input) return;
   input.value = command;
@@ -106,7 +122,11 @@ function type(input, command) {
   if (blank) input.setSelectionRange(blank.index, blank.index + blank[0].length);
 }
 
-/** The machine that the part due names. @param {HTMLElement} root */
+/**
+ * The machine that the part due names.
+ *
+ * @param {HTMLElement} root
+ */
 function machineOfTask(root) {
   const words = partDue()?.textContent?.split(/[^\w-]+/) ?? [];
   return [...root.querySelectorAll('[data-see^="machines/"]')].find((each) =>
@@ -114,7 +134,12 @@ function machineOfTask(root) {
   );
 }
 
-/** The shape to show: the machine that the task names, or else the first one that can be picked, or that the article mentions. @param {HTMLElement} root */
+/**
+ * The shape to show: the machine that the task names, or else the first one that can be picked, or that the
+ * article mentions.
+ *
+ * @param {HTMLElement} root
+ */
 function shapeInText(root) {
   const machine = machineOfTask(root);
   if (machine) return machine;

@@ -1,22 +1,43 @@
 /** The prediction: the number on its scale, the pick on the stage, and its mark on the timeline. */
 import { predictionMarks } from '../sandbox/panels/labels.js';
 
-/** A prediction, as the server sends it: seconds after the event, the number to which it was changed, when the event happened, and a shape.
- * @typedef {{after: number | null, later: number | null, unit: string, begun: number | null, shape: string}} SavedPrediction */
+/**
+ * A prediction, as the server sends it: seconds after the event, the number to which it was changed, when the
+ * event happened, and a shape.
+ *
+ * @typedef {{
+ *   after: number | null,
+ *   later: number | null,
+ *   unit: string,
+ *   begun: number | null,
+ *   shape: string,
+ * }} SavedPrediction
+ */
 
-/** The marks of the prediction on the timeline, once the event has happened from which the question counts: the first number, and the one to
- * which it was changed.
- * @param {SavedPrediction | null} saved @param {number | null} begun when that event happened, in microseconds
- * @returns {{at: number, message: string}[]} */
+/**
+ * The marks of the prediction on the timeline, once the event has happened from which the question counts:
+ * the first number, and the one to which it was changed.
+ *
+ * @param {SavedPrediction | null} saved
+ * @param {number | null} begun When that event happened, in microseconds.
+ * @returns {{at: number, message: string}[]}
+ */
 export function timelinePrediction(saved, begun) {
   const from = saved?.begun ?? begun;
   return !saved || saved.unit !== 's' || from === null ? [] : predictionMarks(from, saved.after, saved.later);
 }
 
-/** @param {string} number @param {string} unit */
+/**
+ * @param {string} number
+ * @param {string} unit
+ */
 const numberText = (number, unit) => `${number} ${unit}`.trim();
 
-/** Show the number above the thumb of its slider. @param {HTMLInputElement} scale */
+/**
+ * Show the number above the thumb of its slider.
+ *
+ * @param {HTMLInputElement} scale
+ */
 export function paintScale(scale) {
   const place = /** @type {HTMLElement | null} */ (scale.closest('[data-scale]'));
   const output = place?.querySelector('output');
@@ -27,9 +48,12 @@ export function paintScale(scale) {
   output.style.setProperty('--at', String((Number(scale.value) - least) / (most - least)));
 }
 
-/** What can be picked on the stage now, and what is picked.
+/**
+ * What can be picked on the stage now, and what is picked.
+ *
  * @param {HTMLElement | null} strip
- * @returns {{among: string[], picked: string | null} | null} */
+ * @returns {{among: string[], picked: string | null} | null}
+ */
 export function picksOf(strip) {
   const place = strip?.querySelector('[data-picks]');
   if (!place) return null;
@@ -40,8 +64,12 @@ export function picksOf(strip) {
   return { among, picked: field?.value || null };
 }
 
-/** Pick a shape in the strip's form. Returns false if the form does not offer it.
- * @param {HTMLElement | null} strip @param {string} shape */
+/**
+ * Pick a shape in the strip's form. Returns false if the form does not offer it.
+ *
+ * @param {HTMLElement | null} strip
+ * @param {string} shape
+ */
 export function pick(strip, shape) {
   if (!picksOf(strip)?.among.includes(shape)) return false;
   const select = strip?.querySelector('[data-picks] select');

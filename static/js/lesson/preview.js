@@ -1,4 +1,7 @@
-/** For authors: reloads the page when a file of the course is saved, and shows what is wrong with its file. See courses/preview.py. */
+/**
+ * For authors: reloads the page when a file of the course is saved, and shows what is wrong with its file.
+ * See courses/preview.py.
+ */
 const POLL_PERIOD = 500; // ms
 
 const notice = /** @type {HTMLElement} */ (document.querySelector('[data-preview]'));

@@ -1,12 +1,19 @@
-/** Shows the result of the run: on the stage in place of counter and timeline, or in the story where the stage is only a strip. */
+/**
+ * Shows the result of the run: on the stage in place of counter and timeline, or in the story where the stage
+ * is only a strip.
+ */
 import { resultLine } from '../sandbox/panels/result.js';
 import { render } from '../sandbox/stage/svg.js';
 
 const LONG = 34; // characters of a headline that needs smaller letters
 
-/** Draw the result into the story or onto the stage, and hide it there while the stage shows the past.
- * @param {HTMLElement} root the stage @param {HTMLElement | null} place for the line in the story; it carries the result as JSON
- * @param {boolean} isInStory */
+/**
+ * Draw the result into the story or onto the stage, and hide it there while the stage shows the past.
+ *
+ * @param {HTMLElement} root The stage.
+ * @param {HTMLElement | null} place For the line in the story; it carries the result as JSON.
+ * @param {boolean} isInStory
+ */
 export function paintResult(root, place, isInStory) {
   const [headline, line] = ['result', 'result-line'].map(
     (name) => /** @type {HTMLElement} */ (root.querySelector(`[data-part="${name}"]`)),

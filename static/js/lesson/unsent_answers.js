@@ -1,6 +1,9 @@
 /** Keeps answers that were selected but not sent while the strip is refreshed. */
 
-/** @param {HTMLElement | null} strip @returns {[string, string][]} The key and the value of each field. */
+/**
+ * @param {HTMLElement | null} strip
+ * @returns {[string, string][]} The key and the value of each field.
+ */
 export const unsentAnswers = (strip) =>
   fieldsOf(strip).flatMap((field) =>
     field.type === 'radio'
@@ -12,7 +15,10 @@ export const unsentAnswers = (strip) =>
         : [],
   );
 
-/** @param {HTMLElement | null} strip @param {[string, string][]} chosen */
+/**
+ * @param {HTMLElement | null} strip
+ * @param {[string, string][]} chosen
+ */
 export function restoreAnswers(strip, chosen) {
   const values = new Map(chosen);
   for (const field of fieldsOf(strip)) {
@@ -32,5 +38,9 @@ const fieldsOf = (strip) =>
 /** @param {HTMLInputElement | HTMLSelectElement} field */
 const keyOf = (field) => `${field.form?.getAttribute('action')} ${field.name}`;
 
-/** @param {string} key @param {string} value @returns {[string, string]} */
+/**
+ * @param {string} key
+ * @param {string} value
+ * @returns {[string, string]}
+ */
 const pair = (key, value) => [key, value];

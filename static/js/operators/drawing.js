@@ -26,7 +26,10 @@ const WORDS = {
 };
 const POD_STATES = { late: 'unknown', dead: 'stopped', ended: 'stopped' };
 
-/** The machines that are not ready, or else the number of machines. It changes seldom, because screen readers announce it. */
+/**
+ * The machines that are not ready, or else the number of machines. It changes seldom, because screen readers
+ * announce it.
+ */
 export function summary(machines, notDrawn) {
   const troubled = machines.filter(({ state }) => state !== 'ready');
   const count = machines.length - troubled.length;
@@ -39,7 +42,11 @@ export function summary(machines, notDrawn) {
     .trim();
 }
 
-/** @param {any[]} machines @param {number} lease in seconds @param {string} servedBy the ID of a process */
+/**
+ * @param {any[]} machines
+ * @param {number} lease In seconds.
+ * @param {string} servedBy The ID of a process.
+ */
 export function pictures(machines, lease, servedBy) {
   const slots = Math.max(...machines.map((machine) => machine.classes.length + (hidden(machine) ? 1 : 0)));
   const rows = Math.max(ROWS_MIN, Math.ceil(slots / COLUMNS));

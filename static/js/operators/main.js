@@ -1,4 +1,7 @@
-/** The operators' page. It asks for the state of the site each second, because a socket would end with its server. */
+/**
+ * The operators' page. It asks for the state of the site each second, because a socket would end with its
+ * server.
+ */
 import { measureLetters } from '../sandbox/stage/letter_widths.js';
 import { render } from '../sandbox/stage/svg.js';
 import { setLetterWidths } from '../sandbox/stage/tag.js';
@@ -39,7 +42,8 @@ async function refresh() {
     redirect: 'manual',
     signal: AbortSignal.timeout(WAIT_MAX),
   }).catch(() => null);
-  if (answer?.type === 'opaqueredirect' || answer?.status === 403) return location.reload(); // no longer an operator
+  // The user is no longer an operator.
+  if (answer?.type === 'opaqueredirect' || answer?.status === 403) return location.reload();
   const state = answer?.ok && (await answer.json().catch(() => null));
   if (state) show(state);
   else if (Date.now() - heard > STALE) showStale();

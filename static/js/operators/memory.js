@@ -2,8 +2,13 @@
 
 const KEPT = 30_000; // ms for which both are shown
 
-/** The machines to draw. Each keeps its place, and a process that starts at the same address takes that place.
- * @param {any[]} before the last result @param {any[]} processes from the server @param {number} now in ms */
+/**
+ * The machines to draw. Each keeps its place, and a process that starts at the same address takes that place.
+ *
+ * @param {any[]} before The last result.
+ * @param {any[]} processes From the server.
+ * @param {number} now In ms.
+ */
 export function remember(before, processes, now) {
   const machines = new Map();
   const pods = new Map(); // ID of a class → its last pod and machine

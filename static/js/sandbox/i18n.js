@@ -1,10 +1,19 @@
-/** Translations, and numbers in the format of the page's language. Pages in other languages load Django's JavaScriptCatalog. */
+/**
+ * Translations, and numbers in the format of the page's language. Pages in other languages load Django's
+ * JavaScriptCatalog.
+ */
 
 /** @type {(sentence: string) => string} */
 const gettext = /** @type {any} */ (globalThis).django?.gettext ?? ((sentence) => sentence);
 
-/** Translate a sentence and replace {name} by its value. Pass a literal, because `makemessages` finds no others.
- * @param {string} sentence @param {Record<string, any>} [values] @returns {string} */
+/**
+ * Translate a sentence and replace {name} by its value. Pass a literal, because `makemessages` finds no
+ * others.
+ *
+ * @param {string} sentence
+ * @param {Record<string, any>} [values]
+ * @returns {string}
+ */
 export const t = (sentence, values) => {
   const translated = gettext(sentence);
   return values
@@ -14,15 +23,28 @@ export const t = (sentence, values) => {
 
 const language = globalThis.document?.documentElement.lang || 'en';
 
-/** A number with a fixed number of decimals. @param {number} value @param {number} digits */
+/**
+ * A number with a fixed number of decimals.
+ *
+ * @param {number} value
+ * @param {number} digits
+ */
 export const decimal = (value, digits) =>
   language === 'en' ? value.toFixed(digits) : (decimals[digits] ??= formatWith(digits))(value);
 
 // toLocaleString would make a new format for each number, which takes longer than drawing it.
-/** A number with up to three decimals. @type {(value: number) => string} */
+/**
+ * A number with up to three decimals.
+ *
+ * @type {(value: number) => string}
+ */
 export const plain = new Intl.NumberFormat(language, { useGrouping: false }).format;
 
-/** An integer with grouped digits. @type {(value: number) => string} */
+/**
+ * An integer with grouped digits.
+ *
+ * @type {(value: number) => string}
+ */
 export const whole = new Intl.NumberFormat(language).format;
 
 /** @type {Record<number, (value: number) => string>} */

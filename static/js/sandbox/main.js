@@ -1,12 +1,18 @@
-/** Connects the modules: socket → projection → scene → page, and gestures → socket.
+/**
+ * Connects the modules: socket → projection → scene → page, and gestures → socket.
  *
- * Events that the root element dispatches (they bubble; detail is the message): "sandbox:projection", "sandbox:frame", "sandbox:verdict".
- * "sandbox:turning-points" has all turning points that are recorded, whenever there is a new one. "sandbox:see" announces a selection and can be
- * cancelled.
+ * The root element dispatches these events, which bubble:
+ * - "sandbox:projection", "sandbox:frame", "sandbox:verdict": the detail is the server's message.
+ * - "sandbox:turning-points": all recorded turning points, whenever there is a new one.
+ * - "sandbox:see": a thing is about to be selected. The event can be cancelled.
  *
- * Events that the root element accepts: "sandbox:send" sends its detail to the server. "sandbox:act" does what a button with that data-act
- * does. "sandbox:edit" opens its detail, a manifest, in the editor. "sandbox:where" gets its detail filled with {sandbox, of, projection, past}: the sandbox's id, the selection and what is shown. "sandbox:prediction" and
- * "sandbox:picks" ({among: references, picked}) are drawn; prediction.js describes the first. */
+ * It accepts these events:
+ * - "sandbox:send" sends its detail to the server.
+ * - "sandbox:act" does what a button with that data-act does.
+ * - "sandbox:edit" opens its detail, a manifest, in the editor.
+ * - "sandbox:where" fills its detail with `sandbox` (the ID), `of` (the selection), `projection` and `past`.
+ * - "sandbox:prediction" and "sandbox:picks" set `Timeline.prediction` and `Selection.picks`.
+ */
 import { requestCauses, toggleConsequences } from './actions/causes.js';
 import { followDeepLink, parseDeepLink } from './actions/deep_link.js';
 import { ensureTabStop, listen, restoreFocus } from './actions/gestures.js';
@@ -38,6 +44,10 @@ import { instantAt } from './state/playhead.js';
 import { rowOf } from './state/projection.js';
 import { endNow, pointNow } from './state/turning_points.js';
 
+/** @import { Effects } from './connection/receive.js' */
+/** @import { Connect } from './connection/socket.js' */
+/** @import { Projection } from './state/projection.js' */
+
 // Milliseconds between two drawings.
 const REDRAW_LEAST = 40,
   REDRAW = 100,
@@ -47,7 +57,10 @@ const REDRAW_LEAST = 40,
 const SIZED = ['scroller', 'timers', 'timeline', 'legend']; // parts whose size decides what is drawn
 const STEPS_SHOWN = 2000; // milliseconds
 
-/** @param {HTMLElement} root @param {import('./connection/socket.js').Connect} connect Connects to a socket, or to a saved moment. */
+/**
+ * @param {HTMLElement} root
+ * @param {Connect} connect Connects to a socket, or to a saved moment.
+ */
 function startStage(root, connect) {
   const page = new Page(root);
   const { part, connection, playback, selection } = page;
@@ -93,7 +106,7 @@ function startStage(root, connect) {
     }
   }
 
-  /** @type {import('./connection/receive.js').Effects} */
+  /** @type {Effects} */
   const effects = {
     animateMessages,
     showToast: (text) => showToast(page, text),
@@ -219,7 +232,10 @@ function startStage(root, connect) {
     if (page.hasProjection) ensureTabStop(root);
   }
 
-  /** Draw at the time `wall`, or earlier if a drawing is due earlier. Without a due drawing the page runs no frames. */
+  /**
+   * Draw at the time `wall`, or earlier if a drawing is due earlier. Without a due drawing the page runs no
+   * frames.
+   */
   function drawAt(wall) {
     if (wall >= dueAt) return;
     dueAt = wall;
@@ -255,12 +271,17 @@ function startStage(root, connect) {
 
   page.redraw = () => {
     const isCrowded = Object.keys(page.projection.tables.pods ?? {}).length > SINGLE_MAX;
-    drawAt(drawnAt + (isCrowded ? REDRAW : REDRAW_LEAST)); // at most 25 drawings per second, 10 with many pods
+    // At most 25 drawings per second, 10 with many pods.
+    drawAt(drawnAt + (isCrowded ? REDRAW : REDRAW_LEAST));
   };
   page.redraw();
 }
 
-/** The highlighted first action, until the user has done something. @param {import('./state/page.js').Page} page */
+/**
+ * The highlighted first action, until the user has done something.
+ *
+ * @param {Page} page
+ */
 function invitationOf(page) {
   const { projection, root, variant } = page;
   const isDown = (row) => !row.power && row.role !== 'outside' && row.since > 0;
@@ -288,7 +309,11 @@ function invitationOf(page) {
   };
 }
 
-/** What the Because panel of a new sandbox shows first: a ready pod. Empty if something was already done. @param {import('./state/projection.js').Projection} projection */
+/**
+ * What the Because panel of a new sandbox shows first: a ready pod. Empty if something was already done.
+ *
+ * @param {Projection} projection
+ */
 function firstQuestion(projection) {
   const { machines = {}, pods = {} } = projection.tables;
   const acted =
@@ -298,7 +323,11 @@ function firstQuestion(projection) {
   return acted || !ready.length ? '' : `pods/${ready.sort().at(-1)}`;
 }
 
-/** "worker-3/kubelet" as "kubelet of worker-3". @param {string} address */
+/**
+ * "worker-3/kubelet" as "kubelet of worker-3".
+ *
+ * @param {string} address
+ */
 function addressText(address) {
   const [machine, program] = address.split('/');
   return program ? t('{program} of {machine}', { program, machine }) : address;
@@ -309,7 +338,8 @@ const sizeOf = ({ clientWidth, clientHeight }) => ({ width: clientWidth, height:
 
 const order = new Intl.Collator('en', { numeric: true });
 
-const isReadOnly = document.querySelector('[data-read-only]') !== null; // the server's disk is full, so no cluster can start
+// The server's disk is full, so no cluster can start.
+const isReadOnly = document.querySelector('[data-read-only]') !== null;
 for (const root of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('[data-stage]'))) {
   if (isReadOnly && !root.dataset.still) {
     const waiting = /** @type {HTMLElement} */ (root.querySelector('[data-part="waiting"]'));

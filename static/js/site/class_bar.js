@@ -1,5 +1,7 @@
-/** The class bar of a learner: follows the instructor to a lesson, raises a hand, and folds into one row on a phone. htmx updates its
- * parts. The bar can be read and answered without this file. */
+/**
+ * The class bar of a learner: follows the instructor to a lesson, raises a hand, and folds into one row on a
+ * phone. htmx updates its parts. The bar can be read and answered without this file.
+ */
 import { areLettersOn } from '../sandbox/actions/keymap.js';
 import { openSocket } from '../sandbox/connection/heartbeat.js';
 import { readStored, store } from '../sandbox/state/storage.js';
@@ -18,8 +20,12 @@ function callShown() {
 
 let known = callShown()?.name ?? '';
 
-/** Follow a call. A new call moves every open page; one that existed when the page was loaded moves a browser only once.
- * @param {boolean} isNew */
+/**
+ * Follow a call. A new call moves every open page; one that existed when the page was loaded moves a browser
+ * only once.
+ *
+ * @param {boolean} isNew
+ */
 function followCall(isNew) {
   const call = callShown();
   if (!call || (!isNew && call.name === readStored(FOLLOWED))) return;
@@ -84,8 +90,8 @@ document.body.addEventListener('htmx:oobAfterSwap', () => {
   followCall(true);
 });
 
-// The socket may replace a part while a response to its form is pending. The socket's version wins: it gets every answer, and htmx
-// would look for the target starting from a form that no longer exists.
+// The socket may replace a part while a response to its form is pending. The socket's version wins: it gets
+// every answer, and htmx would look for the target starting from a form that no longer exists.
 bar?.addEventListener('htmx:beforeRequest', ({ target }) =>
   target?.addEventListener('htmx:beforeSwap', unlessGone),
 );
@@ -114,8 +120,12 @@ function whereOnStage() {
   return where;
 }
 
-/** Fill in what the hand is about and focus the text field at once, because the next key press may already be text.
- * @param {HTMLDetailsElement} form */
+/**
+ * Fill in what the hand is about and focus the text field at once, because the next key press may already be
+ * text.
+ *
+ * @param {HTMLDetailsElement} form
+ */
 function prepare(form) {
   const where = whereOnStage();
   for (const [name, value] of Object.entries(where))

@@ -5,7 +5,7 @@ import { render } from '../sandbox/stage/svg.js';
 import { clock, inMinutes } from '../sandbox/stage/tag.js';
 import { t } from '../sandbox/i18n.js';
 
-/** @typedef {import('../sandbox/state/turning_points.js').TurningPoint} TurningPoint */
+/** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
 
 const GUESS = 'k8sarch-first-guess';
 const CUT = 'inject:power_off:worker-2';
@@ -29,7 +29,11 @@ place?.querySelector('[data-once-more]')?.addEventListener('click', () => {
   act('start-over-yes');
 });
 
-/** Show the beat that the history of the cluster has reached. @param {TurningPoint[]} points */
+/**
+ * Show the beat that the history of the cluster has reached.
+ *
+ * @param {TurningPoint[]} points
+ */
 function paint(points) {
   if (!place) return;
   const end = points.find(({ event }) => event === 'shop_complete');
@@ -41,7 +45,12 @@ function paint(points) {
   if (run) render(run, end ? [runLine(end, run.clientWidth)] : []);
 }
 
-/** The guess and the true time on one line. @param {TurningPoint} end @param {number} width */
+/**
+ * The guess and the true time on one line.
+ *
+ * @param {TurningPoint} end
+ * @param {number} width
+ */
 function runLine({ at, after }, width) {
   const shown = { projection: null };
   root?.dispatchEvent(new CustomEvent('sandbox:where', { detail: shown }));
@@ -62,7 +71,11 @@ function entry({ after, message }) {
   return item;
 }
 
-/** "5 min 56 s. You said 30 s." @param {number} seconds */
+/**
+ * "5 min 56 s. You said 30 s."
+ *
+ * @param {number} seconds
+ */
 function answerText(seconds) {
   const guess = /** @type {HTMLInputElement | null} */ (
     place?.querySelector(`[name="guess"][value="${readStored(GUESS)}"]`)

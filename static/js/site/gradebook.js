@@ -1,4 +1,7 @@
-/** Marks the selected cell of the gradebook, and scrolls to its details if they are below the table. htmx loads the details. */
+/**
+ * Marks the selected cell of the gradebook, and scrolls to its details if they are below the table. htmx
+ * loads the details.
+ */
 
 document.body.addEventListener('htmx:afterSwap', (event) => {
   const cell = /** @type {HTMLElement} */ (/** @type {any} */ (event).detail.requestConfig?.elt);

@@ -15,7 +15,10 @@ form?.addEventListener('submit', () => {
   fill('of', selected);
 });
 
-/** @param {string} name @param {string} value */
+/**
+ * @param {string} name
+ * @param {string} value
+ */
 function fill(name, value) {
   const field = form?.elements.namedItem(name);
   if (field instanceof HTMLInputElement) field.value = value;

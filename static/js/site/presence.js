@@ -1,4 +1,7 @@
-/** Tells the server that an instructor has a page of this class open, so that the class keeps its clocks. The console uses its own socket. */
+/**
+ * Tells the server that an instructor has a page of this class open, so that the class keeps its clocks. The
+ * console uses its own socket.
+ */
 
 const AGAIN = 5000; // milliseconds before reconnecting
 const GONE = 4404; // close code: this account no longer teaches the class

@@ -1,10 +1,13 @@
-/** Replays a session. The slider holds the current second; the track, the list, the forms and the address follow it, and htmx loads the
- * tiles. Without this file the slider is a form and every event a link. */
+/**
+ * Replays a session. The slider holds the current second; the track, the list, the forms and the address
+ * follow it, and htmx loads the tiles. Without this file the slider is a form and every event a link.
+ */
 
 import { t } from '../sandbox/i18n.js';
 
 const PERIOD = 500; // milliseconds between two steps while playing
-const REST = 200; // minimum milliseconds between two requests while dragging; the last position is always requested
+// Minimum milliseconds between two requests while dragging; the last position is always requested.
+const REST = 200;
 
 const root = document.querySelector('[data-replay]');
 const slider = /** @type {HTMLInputElement} */ (document.querySelector('#replay-second'));
@@ -65,7 +68,11 @@ function fetchWall() {
   }, REST);
 }
 
-/** Go to the next event in a direction. @param {number} way */
+/**
+ * Go to the next event in a direction.
+ *
+ * @param {number} way
+ */
 function step(way) {
   const now = Number(slider.value);
   const seconds = events.map(secondOf).filter((second) => (way > 0 ? second > now : second < now));
@@ -112,7 +119,11 @@ function updatePage() {
   window.history.replaceState(null, '', `${root?.getAttribute('data-address')}?at=${now}`);
 }
 
-/** Scroll the list, but never the page: on a phone the list is not scrollable. @param {Element} event */
+/**
+ * Scroll the list, but never the page: on a phone the list is not scrollable.
+ *
+ * @param {Element} event
+ */
 function bringIntoList(event) {
   const list = event.parentElement;
   if (!list) return;

@@ -1,10 +1,12 @@
-/** Applies a chosen light or dark theme to <html> before the first paint, so it is a classic script in the head. Without a choice, the page
- * follows the system. */
+/**
+ * Applies a chosen light or dark theme to <html> before the first paint, so it is a classic script in the
+ * head. Without a choice, the page follows the system.
+ */
 (() => {
   const NAME = 'k8sarch-theme';
   const root = document.documentElement;
 
-  /** @returns {string | null} "light", "dark", or null when nothing is pinned or storage is closed to us */
+  /** @returns {string | null} "light", "dark", or null when nothing is pinned or storage is closed to us. */
   const pinned = () => {
     try {
       const stored = localStorage.getItem(NAME);

@@ -17,7 +17,12 @@ export const branchActions = {
   },
 };
 
-/** Start comparing, show both branches again, or stop. @param {Page} page @param {string} [letter] By default the parent, or else the newest branch. */
+/**
+ * Start comparing, show both branches again, or stop.
+ *
+ * @param {Page} page
+ * @param {string} [letter] By default the parent, or else the newest branch.
+ */
 function compare(page, letter) {
   const { branches } = page;
   if (branches.compared && !letter) {
@@ -37,7 +42,12 @@ function compare(page, letter) {
   send(page, { do: 'compare', with: chosen });
 }
 
-/** Show one branch on the whole stage. The comparison continues in the background. @param {Page} page @param {string} letter */
+/**
+ * Show one branch on the whole stage. The comparison continues in the background.
+ *
+ * @param {Page} page
+ * @param {string} letter
+ */
 export function showOnly(page, letter) {
   page.branches.isSideBySide = false;
   if (letter !== page.branches.current) send(page, { do: 'branch', branch: letter });

@@ -22,7 +22,12 @@ export const causeActions = {
   chain: toggleConsequences,
 };
 
-/** Request the causes of a thing. `unasked` is true when the page refreshes the panel by itself. @param {Page} page @param {string} reference */
+/**
+ * Request the causes of a thing. `unasked` is true when the page refreshes the panel by itself.
+ *
+ * @param {Page} page
+ * @param {string} reference
+ */
 export function requestCauses(page, reference, { unasked = false } = {}) {
   const { causes } = page;
   if (reference !== causes.of) {
@@ -37,7 +42,12 @@ export function requestCauses(page, reference, { unasked = false } = {}) {
   page.redraw();
 }
 
-/** Show what a change caused instead of why it happened. @param {Page} page @param {number} number */
+/**
+ * Show what a change caused instead of why it happened.
+ *
+ * @param {Page} page
+ * @param {number} number
+ */
 function showConsequences(page, number) {
   const of = `change/${number}`;
   const shown = page.causes.consequences;
@@ -45,7 +55,11 @@ function showConsequences(page, number) {
   page.send({ do: 'caused', of });
 }
 
-/** Switch between the causes of a thing and its consequences. @param {Page} page */
+/**
+ * Switch between the causes of a thing and its consequences.
+ *
+ * @param {Page} page
+ */
 export function toggleConsequences(page) {
   const first = page.causes.answer?.links[0];
   if (page.causes.consequences) page.causes.consequences = null;

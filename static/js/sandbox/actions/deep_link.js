@@ -1,8 +1,18 @@
-/** A link to an instant of the user's own cluster, with a thing selected: ?at=MICROSECONDS&of=REFERENCE&branch=LETTER. */
+/**
+ * A link to an instant of the user's own cluster, with a thing selected:
+ * ?at=MICROSECONDS&of=REFERENCE&branch=LETTER.
+ */
+
+/** @import { Page } from '../state/page.js' */
 
 /** @typedef {{at: number, of: string, branch: string}} DeepLink */
 
-/** The target in an address, or null. @param {string} search @returns {DeepLink | null} */
+/**
+ * The target in an address, or null.
+ *
+ * @param {string} search
+ * @returns {DeepLink | null}
+ */
 export function parseDeepLink(search) {
   const query = new URLSearchParams(search);
   if (!/^\d{1,15}$/.test(query.get('at') ?? '')) return null;
@@ -13,9 +23,14 @@ export function parseDeepLink(search) {
   };
 }
 
-/** Go to the target when the first projection arrives. Selects the thing at once and again after the jump, and removes the query from the
- * address, so that a reload does not jump again.
- * @param {import('../state/page.js').Page} page @param {DeepLink} link @param {(reference: string) => void} select */
+/**
+ * Go to the target when the first projection arrives. Selects the thing at once and again after the jump, and
+ * removes the query from the address, so that a reload does not jump again.
+ *
+ * @param {Page} page
+ * @param {DeepLink} link
+ * @param {(reference: string) => void} select
+ */
 export function followDeepLink(page, link, select) {
   const selectTarget = () => link.of && select(link.of);
   page.root.addEventListener(

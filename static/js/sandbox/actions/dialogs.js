@@ -1,4 +1,7 @@
-/** Actions that open dialogs, and that show and close notices. The code of a dialog is loaded when it is first opened. */
+/**
+ * Actions that open dialogs, and that show and close notices. The code of a dialog is loaded when it is first
+ * opened.
+ */
 import { recentEvents } from '../panels/narration.js';
 import { announce } from '../panels/notices.js';
 import { instantAt } from '../state/playhead.js';

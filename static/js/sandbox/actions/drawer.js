@@ -25,7 +25,12 @@ export const drawerActions = {
     ),
 };
 
-/** Open or close a tab. On a phone, tabs belong to the sheet, and a second tap enlarges it. @param {Page} page @param {string} name */
+/**
+ * Open or close a tab. On a phone, tabs belong to the sheet, and a second tap enlarges it.
+ *
+ * @param {Page} page
+ * @param {string} name
+ */
 export function toggleTab(page, name) {
   const { drawer, root } = page;
   page.redraw();
@@ -39,7 +44,13 @@ export function toggleTab(page, name) {
   if (drawer.tab === 'kubectl') focusTerminal(page);
 }
 
-/** Choose the watcher, the etcd member or the filter that a tab shows. @param {Page} page @param {string} tab @param {string} value */
+/**
+ * Choose the watcher, the etcd member or the filter that a tab shows.
+ *
+ * @param {Page} page
+ * @param {string} tab
+ * @param {string} value
+ */
 export function chooseInTab(page, tab, value) {
   if (tab === 'watch') page.drawer.watcher = value;
   else if (tab === 'raft') page.drawer.member = value;

@@ -5,11 +5,20 @@ import { rowOf } from '../state/projection.js';
 
 /** @import { Page } from '../state/page.js' */
 
-/** Focus an element without scrolling. @param {Element | null} element */
+/**
+ * Focus an element without scrolling.
+ *
+ * @param {Element | null} element
+ */
 export const focus = (element) => /** @type {HTMLElement | null} */ (element)?.focus({ preventScroll: true });
 
-/** Open the menu and focus it. If the user cannot act on this machine, close the menu instead.
- * @param {Page} page @param {string} machine @param {Element | null} [origin] */
+/**
+ * Open the menu and focus it. If the user cannot act on this machine, close the menu instead.
+ *
+ * @param {Page} page
+ * @param {string} machine
+ * @param {Element | null} [origin]
+ */
 export function openMenu(page, machine, origin = null) {
   if (!page.mayAct || !page.hasProjection || !rowOf(page.projection, 'machines', machine))
     return closeMenu(page);
@@ -26,7 +35,11 @@ export function openMenu(page, machine, origin = null) {
   focus(box.querySelector('[role="menuitem"]'));
 }
 
-/** Close the menu and restore the focus. @param {Page} page */
+/**
+ * Close the menu and restore the focus.
+ *
+ * @param {Page} page
+ */
 export function closeMenu(page) {
   const { selection, root } = page;
   page.redraw();
@@ -43,8 +56,13 @@ export function closeMenu(page) {
     );
 }
 
-/** Place the menu beside its machine, and cover the machine only if there is no room.
- * @param {HTMLElement} box @param {{x: number, y: number, width: number}} machine @param {HTMLElement} scroller */
+/**
+ * Place the menu beside its machine, and cover the machine only if there is no room.
+ *
+ * @param {HTMLElement} box
+ * @param {{x: number, y: number, width: number}} machine
+ * @param {HTMLElement} scroller
+ */
 function placeMenu(box, machine, scroller) {
   const { offsetWidth: width, offsetHeight: height } = box;
   const left = machine.x - scroller.scrollLeft;

@@ -1,6 +1,9 @@
-/** Turns clicks, pointer movements and keys into actions.
+/**
+ * Turns clicks, pointer movements and keys into actions.
  *
- * Elements that do something have data-act ("inject:power_off:worker-2"). Things that can be selected have data-see ("pods/shop/web-x"). */
+ * Elements that do something have data-act ("inject:power_off:worker-2"). Things that can be selected have
+ * data-see ("pods/shop/web-x").
+ */
 
 import { hasView } from '../state/depths.js';
 import { chooseInTab } from './drawer.js';
@@ -18,7 +21,9 @@ import {
   submitCommandLine,
 } from './terminal.js';
 
-/** @param {import('../state/page.js').Page} page */
+/** @import { Page } from '../state/page.js' */
+
+/** @param {Page} page */
 export function listen(page) {
   const { root } = page;
   root.addEventListener('click', (event) => {
@@ -80,8 +85,13 @@ export function listen(page) {
   linkWordsToShapes(page);
 }
 
-/** In the editor, a new line begins as far in as the one above it, and Ctrl+Enter applies the manifest. On the command line, Enter runs it.
- * @param {KeyboardEvent} event @param {HTMLTextAreaElement} editor */
+/**
+ * In the editor, a new line begins as far in as the one above it, and Ctrl+Enter applies the manifest. On the
+ * command line, Enter runs it.
+ *
+ * @param {KeyboardEvent} event
+ * @param {HTMLTextAreaElement} editor
+ */
 function writeLine(event, editor) {
   const isCommand = editor.name === 'line';
   if (event.isComposing || (isCommand && event.shiftKey)) return;
@@ -89,10 +99,15 @@ function writeLine(event, editor) {
   if (isCommand || event.ctrlKey || event.metaKey) return editor.form?.requestSubmit();
   const above = editor.value.slice(0, editor.selectionStart).split('\n').at(-1) ?? '';
   const more = /:\s*$/.test(above) ? '  ' : ''; // what belongs to a key stands further in
-  document.execCommand('insertText', false, `\n${above.match(/^ */)?.[0] ?? ''}${more}`); // unlike setRangeText, this can be undone
+  // Unlike setRangeText, this can be undone.
+  document.execCommand('insertText', false, `\n${above.match(/^ */)?.[0] ?? ''}${more}`);
 }
 
-/** Close the menu beside the playback buttons and restore the focus. Returns whether it was open. @param {HTMLElement} root */
+/**
+ * Close the menu beside the playback buttons and restore the focus. Returns whether it was open.
+ *
+ * @param {HTMLElement} root
+ */
 function closeMore(root) {
   const more = root.querySelector('[data-more][open]');
   if (more?.contains(document.activeElement)) focusOn(more.querySelector('summary'));
@@ -100,14 +115,23 @@ function closeMore(root) {
   return more !== null;
 }
 
-/** Make this the only thing on the stage that Tab reaches. The arrow keys move from it. @param {HTMLElement} root @param {Element} thing */
+/**
+ * Make this the only thing on the stage that Tab reaches. The arrow keys move from it.
+ *
+ * @param {HTMLElement} root
+ * @param {Element} thing
+ */
 function moveTabStop(root, thing) {
   for (const other of (thing.closest('.stage') ?? root).querySelectorAll('[data-see][tabindex="0"]'))
     if (other !== thing) other.setAttribute('tabindex', '-1');
   thing.setAttribute('tabindex', '0');
 }
 
-/** Make sure that Tab reaches one thing on the stage. @param {HTMLElement} root */
+/**
+ * Make sure that Tab reaches one thing on the stage.
+ *
+ * @param {HTMLElement} root
+ */
 export function ensureTabStop(root) {
   const stage = root.querySelector('.stage') ?? root;
   if (!stage.querySelector('[data-see][tabindex="0"]:not([data-leaving])'))
@@ -116,7 +140,11 @@ export function ensureTabStop(root) {
 
 let last = /** @type {{element: Element, part: HTMLElement | null} | null} */ (null);
 
-/** If the focused element was removed, focus the panel around it or the stage's tab stop. @param {HTMLElement} root */
+/**
+ * If the focused element was removed, focus the panel around it or the stage's tab stop.
+ *
+ * @param {HTMLElement} root
+ */
 export function restoreFocus(root) {
   if (!last || last.element.isConnected || document.activeElement !== document.body) return;
   const { part } = last;
@@ -128,7 +156,10 @@ export function restoreFocus(root) {
 
 const ARROWS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
 
-/** @param {import('../state/page.js').Page} page @param {KeyboardEvent} event */
+/**
+ * @param {Page} page
+ * @param {KeyboardEvent} event
+ */
 function onKey(page, event) {
   const { root } = page;
   const target = /** @type {Element} */ (event.target);
@@ -172,7 +203,7 @@ function onKey(page, event) {
   }
 }
 
-/** @param {import('../state/page.js').Page} page */
+/** @param {Page} page */
 function onMenuKey(page, event) {
   const items = [...event.currentTarget.querySelectorAll('.faultmenu [role="menuitem"]')];
   const step = { ArrowDown: 1, ArrowRight: 1, ArrowUp: -1, ArrowLeft: -1 }[event.key];
@@ -218,7 +249,12 @@ function nearestThing(root, from, [dx, dy]) {
 
 const focusOn = (element) => element?.focus();
 
-/** Link words and shapes: pointing at one highlights the other. Words have [data-shape="components/worker-2/kubelet"]; * matches anything. @param {import('../state/page.js').Page} page */
+/**
+ * Link words and shapes: pointing at one highlights the other. Words have
+ * [data-shape="components/worker-2/kubelet"]; * matches anything.
+ *
+ * @param {Page} page
+ */
 function linkWordsToShapes(page) {
   const { root } = page;
   const reference = (event) => /** @type {Element} */ (event.target).closest?.('[data-shape], [data-see]');

@@ -1,4 +1,7 @@
-/** Runs the actions that elements name in data-act. An action sends a request or changes the state of the page, never the projection. */
+/**
+ * Runs the actions that elements name in data-act. An action sends a request or changes the state of the
+ * page, never the projection.
+ */
 import { branchActions } from './branches.js';
 import { causeActions } from './causes.js';
 import { dialogActions } from './dialogs.js';
@@ -11,8 +14,11 @@ import { terminalActions } from './terminal.js';
 
 /** @import { Page } from '../state/page.js' */
 
-/** Handlers by the first word of data-act. The other words are their arguments.
- * @typedef {Record<string, (page: Page, ...words: string[]) => unknown>} Actions */
+/**
+ * Handlers by the first word of data-act. The other words are their arguments.
+ *
+ * @typedef {Record<string, (page: Page, ...words: string[]) => unknown>} Actions
+ */
 
 /** @type {Actions} */
 const ACTIONS = {
@@ -26,7 +32,11 @@ const ACTIONS = {
   ...terminalActions,
 };
 
-/** @param {Page} page @param {string} action Such as "inject:power_off:worker-2". @param {Element} [origin] The element that was activated. */
+/**
+ * @param {Page} page
+ * @param {string} action Such as "inject:power_off:worker-2".
+ * @param {Element} [origin] The element that was activated.
+ */
 export function act(page, action, origin) {
   const [name, ...words] = action.split(':');
   if (!name.startsWith('start-over')) origin?.closest('[data-more]')?.removeAttribute('open');

@@ -51,7 +51,13 @@ export const machineActions = {
   },
 };
 
-/** @param {Page} page @param {'inject' | 'heal'} verb @param {string} fault @param {string} machine @param {string} [process] */
+/**
+ * @param {Page} page
+ * @param {'inject' | 'heal'} verb
+ * @param {string} fault
+ * @param {string} machine
+ * @param {string} [process]
+ */
 function sendFault(page, verb, fault, machine, process) {
   const isSent = send(page, { do: verb, fault, machine, ...(process ? { process } : {}) });
   closeMenu(page);

@@ -68,16 +68,27 @@ export const playbackActions = {
   },
 };
 
-/** @param {Page} page @param {number} at */
+/**
+ * @param {Page} page
+ * @param {number} at
+ */
 export const goTo = (page, at) => send(page, { do: 'go', at });
 
-/** Run to the next turning point. With reduced motion, time jumps there. @param {Page} page */
+/**
+ * Run to the next turning point. With reduced motion, time jumps there.
+ *
+ * @param {Page} page
+ */
 export function approach(page, { slower = false } = {}) {
   send(page, { do: 'approach', seconds: isQuiet() && !slower ? 0 : page.playback.approachSeconds, slower });
 }
 
-/** In lessons and on the home page, the clock runs to the next turning point after each command.
- * @param {Page} page @param {string} [id] The ID of the command, if it was entered in the terminal. */
+/**
+ * In lessons and on the home page, the clock runs to the next turning point after each command.
+ *
+ * @param {Page} page
+ * @param {string} [id] The ID of the command, if it was entered in the terminal.
+ */
 export function approachAfterCommand(page, id) {
   if (page.variant === 'full' || !page.mayTravel) return;
   const entry = page.terminal.find(id);
@@ -86,7 +97,12 @@ export function approachAfterCommand(page, id) {
   approach(page);
 }
 
-/** Go to the previous or next link of the open chain. Without one, the server chooses. @param {Page} page @param {boolean} back */
+/**
+ * Go to the previous or next link of the open chain. Without one, the server chooses.
+ *
+ * @param {Page} page
+ * @param {boolean} back
+ */
 function stepToCause(page, back) {
   const now = page.playback.seekTarget ?? page.projection.at;
   const instants = (page.causes.answer?.links ?? [])

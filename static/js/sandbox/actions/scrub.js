@@ -1,13 +1,18 @@
-/** Moves in time when the user drags on the timeline or presses keys. The timeline follows the pointer at once; the server is asked at most
- * ten times per second, always for the newest position. */
+/**
+ * Moves in time when the user drags on the timeline or presses keys. The timeline follows the pointer at
+ * once; the server is asked at most ten times per second, always for the newest position.
+ */
 import { instantAt, instantForKey, placeOf } from '../panels/axis.js';
 import * as playhead from '../state/playhead.js';
 import { goTo } from './playback.js';
 
+/** @import { Axis } from '../panels/axis.js' */
+/** @import { Page } from '../state/page.js' */
+
 const REQUEST_PERIOD = 100; // milliseconds
 const NEAR = 12; // px; a click so near a turning point goes to it
 
-/** @param {import('../state/page.js').Page} page */
+/** @param {Page} page */
 export function listenForScrubbing(page) {
   let requestedAt = 0,
     timer = 0;
@@ -66,7 +71,13 @@ export function listenForScrubbing(page) {
   });
 }
 
-/** Handle a key on the dock that moves in time. @param {import('../state/page.js').Page} page @param {KeyboardEvent} event @returns {boolean} Whether it was handled. */
+/**
+ * Handle a key on the dock that moves in time.
+ *
+ * @param {Page} page
+ * @param {KeyboardEvent} event
+ * @returns {boolean} Whether it was handled.
+ */
 export function scrubWithKey(page, event) {
   if (!page.mayTravel || !page.hasProjection) return false;
   const { playback } = page;
@@ -80,11 +91,21 @@ export function scrubWithKey(page, event) {
   return true;
 }
 
-/** The latest instant that can be reached. @param {import('../state/page.js').Page} page */
+/**
+ * The latest instant that can be reached.
+ *
+ * @param {Page} page
+ */
 const endOf = (page) =>
   page.playback.isPast ? page.playback.end : Math.max(page.projection.at, page.playback.playhead.at);
 
-/** The instant of the command or turning point that is drawn near `x`, or null. @param {Element} timeline @param {import('../panels/axis.js').Axis} axis @param {number} x */
+/**
+ * The instant of the command or turning point that is drawn near `x`, or null.
+ *
+ * @param {Element} timeline
+ * @param {Axis} axis
+ * @param {number} x
+ */
 function markedNear(timeline, axis, x) {
   const far = (at) => Math.abs(placeOf(axis, at) - x);
   const marked = [...timeline.querySelectorAll('[data-at]')].map((mark) =>
@@ -93,7 +114,11 @@ function markedNear(timeline, axis, x) {
   return marked.filter((at) => far(at) <= NEAR).sort((one, other) => far(one) - far(other))[0] ?? null;
 }
 
-/** The axis as it is drawn. @param {Element} timeline */
+/**
+ * The axis as it is drawn.
+ *
+ * @param {Element} timeline
+ */
 function axisOf(timeline) {
   const [from, to, left, right] = (timeline.getAttribute('data-axis') ?? '0 1 0 1').split(' ').map(Number);
   return { from, to, left, right };

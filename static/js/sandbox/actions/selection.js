@@ -28,10 +28,15 @@ export const selectionActions = {
   'depth-window': (page, last) => moveWindow(page, Number(last)),
 };
 
-/** Select a thing and request its causes.
- * @param {Page} page @param {string} reference @param {object} [options]
+/**
+ * Select a thing and request its causes.
+ *
+ * @param {Page} page
+ * @param {string} reference
+ * @param {object} [options]
  * @param {Element} [options.origin] The element that the user activated.
- * @param {boolean} [options.extendsTrail] Whether "Back" returns to the causes shown so far. */
+ * @param {boolean} [options.extendsTrail] Whether "Back" returns to the causes shown so far.
+ */
 export function select(page, reference, { origin, extendsTrail = false } = {}) {
   const { causes, drawer } = page;
   if (reference.startsWith('tiles/')) return toggleTile(page, reference.slice('tiles/'.length));
@@ -61,13 +66,24 @@ export function select(page, reference, { origin, extendsTrail = false } = {}) {
   page.root.dataset.sheet = 'because';
 }
 
-/** Expand or collapse a tile of many pods. @param {Page} page @param {string} name */
+/**
+ * Expand or collapse a tile of many pods.
+ *
+ * @param {Page} page
+ * @param {string} name
+ */
 export function toggleTile(page, name) {
   page.selection.openTile = page.selection.openTile === name ? null : name;
   page.redraw();
 }
 
-/** Open a depth and select what it shows. @param {Page} page @param {string} level @param {...string} words */
+/**
+ * Open a depth and select what it shows.
+ *
+ * @param {Page} page
+ * @param {string} level
+ * @param {...string} words
+ */
 function selectDepth(page, level, ...words) {
   if (page.isStill) return; // a moment does not keep what is inside components
   if (page.depths.returning) return void page.depths.returning.then(() => selectDepth(page, level, ...words));
@@ -78,7 +94,12 @@ function selectDepth(page, level, ...words) {
   if (hasView(of) && page.causes.of !== subject) select(page, subject);
 }
 
-/** Highlight the words that name a shape, and the shape if any word names it. @param {Page} page @param {string | null} reference */
+/**
+ * Highlight the words that name a shape, and the shape if any word names it.
+ *
+ * @param {Page} page
+ * @param {string | null} reference
+ */
 export function highlight(page, reference) {
   const { selection } = page;
   for (const word of selection.highlightedWords) word.classList.remove('lit');

@@ -13,7 +13,10 @@ import { select, toggleTile } from './selection.js';
 
 /** @import { Page } from '../state/page.js' */
 
-/** @param {Page} page @param {string} name */
+/**
+ * @param {Page} page
+ * @param {string} name
+ */
 export function runShortcut(page, name) {
   const focused = document.activeElement?.closest('[data-see]') ?? null;
   const reference = focused?.getAttribute('data-see') ?? '';
@@ -42,7 +45,11 @@ export function runShortcut(page, name) {
   }
 }
 
-/** Handle Escape. @param {Page} page */
+/**
+ * Handle Escape.
+ *
+ * @param {Page} page
+ */
 function closeTopmost(page) {
   const { causes, drawer, selection } = page;
   if (selection.menu) closeMenu(page);
@@ -55,7 +62,10 @@ function closeTopmost(page) {
   else selection.reference = null;
 }
 
-/** @param {Page} page @param {string} name */
+/**
+ * @param {Page} page
+ * @param {string} name
+ */
 function controlClock(page, name) {
   if (page.playback.isHeld) return showToast(page, t('Your instructor controls the clock.'));
   const { paused, speed } = page.playback.playhead;

@@ -52,7 +52,13 @@ async function loadManifestHelp(page) {
   return manifestHelps.get(page);
 }
 
-/** Handle a key on the command line. @param {Page} page @param {KeyboardEvent} event @returns {boolean} Whether it was handled. */
+/**
+ * Handle a key on the command line.
+ *
+ * @param {Page} page
+ * @param {KeyboardEvent} event
+ * @returns {boolean} Whether it was handled.
+ */
 export function onCommandLineKey(page, event) {
   if (commandLines.has(page)) return commandLines.get(page).key(event);
   const loading = loadCommandLine(page);
@@ -62,10 +68,22 @@ export function onCommandLineKey(page, event) {
   return true;
 }
 
-/** Run what was entered on the command line. @param {Page} page @param {string} text */
+/**
+ * Run what was entered on the command line.
+ *
+ * @param {Page} page
+ * @param {string} text
+ */
 export const submitCommandLine = async (page, text) => (await loadCommandLine(page)).enter(text);
 
-/** Run one command. @param {Page} page @param {string} typed @param {string} [shown] What the terminal shows instead. @returns {string} Its ID. */
+/**
+ * Run one command.
+ *
+ * @param {Page} page
+ * @param {string} typed
+ * @param {string} [shown] What the terminal shows instead.
+ * @returns {string} Its ID.
+ */
 export function runCommand(page, typed, shown) {
   // Phones turn two hyphens into a dash.
   const line = expandNicknames(
@@ -82,7 +100,12 @@ export function runCommand(page, typed, shown) {
   return id;
 }
 
-/** Open a manifest in the editor beside the terminal. @param {Page} page @param {string} text */
+/**
+ * Open a manifest in the editor beside the terminal.
+ *
+ * @param {Page} page
+ * @param {string} text
+ */
 export function openEditor(page, text) {
   if (text !== page.terminal.editor?.text) page.terminal.editor = { text, id: '', key: `manifest ${text}` };
   openTerminal(page);
@@ -91,14 +114,23 @@ export function openEditor(page, text) {
   page.redraw();
 }
 
-/** Keep what is written in the editor. @param {Page} page @param {string} text */
+/**
+ * Keep what is written in the editor.
+ *
+ * @param {Page} page
+ * @param {string} text
+ */
 export function saveManifest(page, text) {
   if (page.terminal.editor) page.terminal.editor.text = text;
   store(MANIFEST_KEY, text);
   page.redraw();
 }
 
-/** Apply what is in the editor. @param {Page} page */
+/**
+ * Apply what is in the editor.
+ *
+ * @param {Page} page
+ */
 export function applyManifest(page) {
   const { editor } = page.terminal;
   if (!editor) return;
@@ -109,10 +141,15 @@ export function applyManifest(page) {
 
 const newId = () => Math.random().toString(36).slice(2, 14);
 
-/** Send a command, and show it in the terminal.
+/**
+ * Send a command, and show it in the terminal.
+ *
  * @param {Page} page
- * @param {{do: 'kubectl', id: string, line: string} | {do: 'apply', id: string, manifest: string}} request The keys must be in this order; see the protocol.
- * @param {string} line @returns {boolean} Whether it was sent. */
+ * @param {{do: 'kubectl', id: string, line: string} | {do: 'apply', id: string, manifest: string}} request
+ *   The keys must be in this order; see the protocol.
+ * @param {string} line
+ * @returns {boolean} Whether it was sent.
+ */
 function sendCommand(page, request, line, shown = `$ ${line}`) {
   const isSent = trySend(page, request);
   const text = isSent ? null : unsentText(page);
@@ -122,7 +159,12 @@ function sendCommand(page, request, line, shown = `$ ${line}`) {
   return isSent;
 }
 
-/** Replace the nicknames of pods by their names. @param {Page} page @param {string} typed */
+/**
+ * Replace the nicknames of pods by their names.
+ *
+ * @param {Page} page
+ * @param {string} typed
+ */
 function expandNicknames(page, typed) {
   const [line] = typed.split(/\s--\s/, 1); // what follows is a command for a container
   if (!TAKES_PODS.test(line)) return typed;
@@ -131,7 +173,11 @@ function expandNicknames(page, typed) {
   return line.replace(/(?<=\s)[a-z]+(?=\s|$)/g, (word) => names.get(word) ?? word) + typed.slice(line.length);
 }
 
-/** Open the terminal; on a phone, in the large sheet. @param {Page} page */
+/**
+ * Open the terminal; on a phone, in the large sheet.
+ *
+ * @param {Page} page
+ */
 function openTerminal(page) {
   if (page.variant === 'lesson') page.drawer.showsDetails = true; // elsewhere the panels are always open
   page.drawer.tab = 'kubectl';
@@ -140,7 +186,11 @@ function openTerminal(page) {
   page.root.classList.add('raised');
 }
 
-/** Focus the command line, or the editor, as soon as it is drawn. @param {Page} page */
+/**
+ * Focus the command line, or the editor, as soon as it is drawn.
+ *
+ * @param {Page} page
+ */
 export function focusTerminal(page, selector = '[data-kubectl] textarea', framesLeft = 60) {
   requestAnimationFrame(() => {
     const field = /** @type {HTMLElement | null} */ (page.root.querySelector(selector));
@@ -149,7 +199,11 @@ export function focusTerminal(page, selector = '[data-kubectl] textarea', frames
   });
 }
 
-/** Scroll the terminal to its end, from where it follows the output. @param {Page} page */
+/**
+ * Scroll the terminal to its end, from where it follows the output.
+ *
+ * @param {Page} page
+ */
 export function scrollToPrompt(page) {
   const body = page.part('drawer');
   body.scrollTop = body.scrollHeight;

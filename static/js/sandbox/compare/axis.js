@@ -1,18 +1,26 @@
-/** The time axis of a comparison: running pods and answered requests of both branches, with actions above. What is recorded after the
- * playhead is dotted. Pure. */
+/**
+ * The time axis of a comparison: running pods and answered requests of both branches, with actions above.
+ * What is recorded after the playhead is dotted. Pure.
+ */
 import { truncate, inSeconds, tag, textWidth } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { upOf } from './numbers.js';
 import { unknownInBoth } from './sentences.js';
 
-/** @typedef {import('./numbers.js').Half} Half */
+/** @import { Half } from './numbers.js' */
 
 const STEPS = [5, 10, 15, 30, 60, 120, 300, 600, 1800, 3600].map((step) => step * 1e6);
 const BEFORE = 20e6; // cluster time shown before the first action
 const ROW = { up: 24, answered: 18 }; // px between the tops of two tracks
 
-/** The visible time span, and functions that convert between instants and px.
- * @param {Half[]} halves @param {number} now @param {number} width @param {boolean} phone */
+/**
+ * The visible time span, and functions that convert between instants and px.
+ *
+ * @param {Half[]} halves
+ * @param {number} now
+ * @param {number} width
+ * @param {boolean} phone
+ */
 export function scaleOf(halves, now, width, phone) {
   const left = phone ? 84 : 140,
     right = width - (phone ? 12 : 40);
@@ -30,14 +38,25 @@ export function scaleOf(halves, now, width, phone) {
   };
 }
 
-/** The user's recorded actions. @param {Half} half @returns {any[]} */
+/**
+ * The user's recorded actions.
+ *
+ * @param {Half} half
+ * @returns {any[]}
+ */
 const actsOf = ({ branch, projection }) =>
   ((branch?.end ?? 0) > projection.at && branch.bands?.acts
     ? branch.bands.acts
     : projection.tables.bands?.acts
   )?.segments.filter(([, , state]) => state === 'act') ?? [];
 
-/** @param {[Half, Half]} halves @param {number} now @param {number} width @param {number} height @param {boolean} phone */
+/**
+ * @param {[Half, Half]} halves
+ * @param {number} now
+ * @param {number} width
+ * @param {number} height
+ * @param {boolean} phone
+ */
 export function trees(halves, now, width, height, phone) {
   const scale = scaleOf(halves, now, width, phone),
     { x, left, right, from, to } = scale;
@@ -164,7 +183,10 @@ function piece(key, kind, start, stop, text, now, x, y, tall) {
   );
 }
 
-/** Actions above the tracks. An action taken in both branches at the same time appears once; the others have the letter of their branch. */
+/**
+ * Actions above the tracks. An action taken in both branches at the same time appears once; the others have
+ * the letter of their branch.
+ */
 function actMarks(halves, now, { x, right }, top, foot) {
   const known = new Map();
   for (const half of halves)

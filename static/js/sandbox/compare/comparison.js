@@ -1,11 +1,17 @@
-/** Shows and hides the comparison of two branches. Loads the drawing code and its stylesheet when first needed. */
+/**
+ * Shows and hides the comparison of two branches. Loads the drawing code and its stylesheet when first
+ * needed.
+ */
 import { loadStylesheet } from '../stylesheets.js';
+
+/** @import { Page } from '../state/page.js' */
 
 let drawing = /** @type {typeof import('./index.js') | null} */ (null);
 let isLoading = false;
-let lostFocus = /** @type {string | null} */ (null); // reference of the thing that had the focus before the stages were replaced
+// Reference of the thing that had the focus before the stages were replaced.
+let lostFocus = /** @type {string | null} */ (null);
 
-/** @param {import('../state/page.js').Page} page */
+/** @param {Page} page */
 export const areBothShown = (page) =>
   page.branches.compared !== null &&
   page.branches.compared.letter !== page.branches.current &&
@@ -13,15 +19,24 @@ export const areBothShown = (page) =>
   !page.depths.isOpen &&
   drawing !== null;
 
-/** Load the drawing code and its stylesheet, once. @param {import('../state/page.js').Page} page */
+/**
+ * Load the drawing code and its stylesheet, once.
+ *
+ * @param {Page} page
+ */
 async function load(page) {
   isLoading = true;
   [drawing] = await Promise.all([import('./index.js'), loadStylesheet(page.root.dataset.compareSheet)]);
   page.redraw();
 }
 
-/** Draw the comparison if both branches are visible, and the buttons in the header in any case.
- * @param {import('../state/page.js').Page} page @param {number} now @returns {boolean} whether the one stage is covered */
+/**
+ * Draw the comparison if both branches are visible, and the buttons in the header in any case.
+ *
+ * @param {Page} page
+ * @param {number} now
+ * @returns {boolean} Whether the one stage is covered.
+ */
 export function drawComparison(page, now) {
   if (page.branches.compared && !isLoading) load(page);
   const shows = areBothShown(page);
@@ -38,11 +53,16 @@ export function drawComparison(page, now) {
   if (shows) drawing?.draw(page, now);
   else if (drawing) drawing.clear(page);
   if (lostFocus !== null) refocus(page, shows);
-  if (lostFocus !== null && shows) page.part('compare').focus({ preventScroll: true }); // receives key presses until the thing is drawn
+  // Receives key presses until the thing is drawn.
+  if (lostFocus !== null && shows) page.part('compare').focus({ preventScroll: true });
   return shows;
 }
 
-/** Focus the same thing on the new stage as soon as it is drawn. @param {import('../state/page.js').Page} page */
+/**
+ * Focus the same thing on the new stage as soon as it is drawn.
+ *
+ * @param {Page} page
+ */
 function refocus(page, areBoth) {
   const container = areBoth
     ? page.part('compare').querySelector(`[data-branch="${page.branches.current}"]`)

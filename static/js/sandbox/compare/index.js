@@ -10,14 +10,24 @@ import * as axis from './axis.js';
 import { rows } from './numbers.js';
 import { forkOf, sentences } from './sentences.js';
 
-/** @typedef {import('./numbers.js').Half} Half */
+/** @import { Page } from '../state/page.js' */
+/** @import { Half } from './numbers.js' */
 
 const order = new Intl.Collator('en', { numeric: true });
 const STAGE_LEAST = 300; // px
-/** Slots of the pods, by branch. @type {Record<string, any>} */
+/**
+ * Slots of the pods, by branch.
+ *
+ * @type {Record<string, any>}
+ */
 const slots = {};
 
-/** Both branches, in alphabetical order. @param {import('../state/page.js').Page} page @returns {[Half, Half]} */
+/**
+ * Both branches, in alphabetical order.
+ *
+ * @param {Page} page
+ * @returns {[Half, Half]}
+ */
 function halvesOf({ branches, projection }) {
   const { current, compared } = branches;
   const half = (letter, shown) => ({
@@ -29,7 +39,11 @@ function halvesOf({ branches, projection }) {
   return /** @type {[Half, Half]} */ (both.sort((one, other) => order.compare(one.letter, other.letter)));
 }
 
-/** "Only A, Side by side, Only B" in the page header. @param {import('../state/page.js').Page} page */
+/**
+ * "Only A, Side by side, Only B" in the page header.
+ *
+ * @param {Page} page
+ */
 export function drawHead(page) {
   for (const box of /** @type {NodeListOf<HTMLElement>} */ (
     document.querySelectorAll('[data-compare-head]')
@@ -55,7 +69,10 @@ export function drawHead(page) {
   }
 }
 
-/** @param {import('../state/page.js').Page} page @param {number} now */
+/**
+ * @param {Page} page
+ * @param {number} now
+ */
 export function draw(page, now) {
   const box = page.part('compare'),
     halves = halvesOf(page),
@@ -72,15 +89,20 @@ export function draw(page, now) {
   const bar = page.part('axis');
   if (bar.clientWidth > 0) render(bar, axis.trees(halves, now, bar.clientWidth, bar.clientHeight, isPhone));
   if (!bar.dataset.listening) listenToAxis(page, bar);
-  if (halves.some(({ letter }) => !box.querySelector(`[data-branch="${letter}"] svg`))) page.redraw(); // the elements now have a size
+  // The elements now have a size.
+  if (halves.some(({ letter }) => !box.querySelector(`[data-branch="${letter}"] svg`))) page.redraw();
 }
 
-/** Remove the comparison, so that keyboard navigation does not find it. @param {import('../state/page.js').Page} page */
+/**
+ * Remove the comparison, so that keyboard navigation does not find it.
+ *
+ * @param {Page} page
+ */
 export function clear(page) {
   for (const part of [page.part('compare'), page.part('axis')]) if (part.firstChild) render(part, []);
 }
 
-/** @param {import('../state/page.js').Page} page */
+/** @param {Page} page */
 function stage(page, half, now, width, height, index, fork) {
   const metrics = rowOf(half.projection, 'metrics', 'shop');
   const isWhole = (metrics?.ready ?? 0) >= (metrics?.desired ?? 0);
@@ -120,7 +142,7 @@ function whichOf({ letter, branch }, fork) {
   return t('your first branch');
 }
 
-/** @param {import('../state/page.js').Page} page */
+/** @param {Page} page */
 function drawScene(page, half, now, width, height, index) {
   const machines = Object.entries(half.projection.tables.machines ?? {})
     .map(([name, row]) => ({ name, role: row.role, zone: row.zone }))
@@ -139,7 +161,8 @@ function drawScene(page, half, now, width, height, index) {
     mayBuild: false,
   };
   const drawn = scene(half.projection, now, geometry, slots[half.letter], options);
-  const trees = index === 0 ? drawn.trees : drawn.trees.filter((tree) => tree && tree.tag !== 'defs'); // pattern ids must be unique on a page
+  // Pattern ids must be unique on a page.
+  const trees = index === 0 ? drawn.trees : drawn.trees.filter((tree) => tree && tree.tag !== 'defs');
   return tag(
     'svg',
     {
@@ -207,7 +230,11 @@ const findings = ([left, right], now) =>
     ),
   );
 
-/** Clicking or dragging on the axis moves in time. @param {import('../state/page.js').Page} page */
+/**
+ * Clicking or dragging on the axis moves in time.
+ *
+ * @param {Page} page
+ */
 function listenToAxis(page, bar) {
   bar.dataset.listening = '';
   let isDragging = false;

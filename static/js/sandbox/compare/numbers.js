@@ -3,21 +3,42 @@ import { rowOf } from '../state/projection.js';
 import { inSeconds } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
-/** @typedef {{letter: string, branch: any, projection: import('../state/projection.js').Projection}} Half  one of the two: its letter, what the server tells of the branch, its projection
- *  @typedef {{key: string, title: string, values: string[], notes: string[], difference: string}} Row */
+/** @import { Projection } from '../state/projection.js' */
 
-/** Time until `now` with fewer running pods than desired. @param {Half} half @param {number} now */
+/**
+ * @typedef {{letter: string, branch: any, projection: Projection}} Half One of the two: its letter, what the
+ *   server tells of the branch, its projection.
+ * @typedef {{key: string, title: string, values: string[], notes: string[], difference: string}} Row
+ */
+
+/**
+ * Time until `now` with fewer running pods than desired.
+ *
+ * @param {Half} half
+ * @param {number} now
+ */
 function shortSoFar({ projection }, now) {
   const run = rowOf(projection, 'tally', 'run');
   return (run?.below ?? 0) + (run?.below_since == null ? 0 : Math.max(now - run.below_since, 0));
 }
 
-/** The track of running pods, over everything recorded in the branch. @param {Half} half @param {number} now @returns {any[]} */
+/**
+ * The track of running pods, over everything recorded in the branch.
+ *
+ * @param {Half} half
+ * @param {number} now
+ * @returns {any[]}
+ */
 export const upOf = ({ branch, projection }, now) =>
   ((branch?.end ?? 0) > now && branch.bands?.up ? branch.bands.up : projection.tables.bands?.up)?.segments ??
   [];
 
-/** Total recorded time with too few pods, and whether the shortage has ended. @param {Half} half @param {number} now */
+/**
+ * Total recorded time with too few pods, and whether the shortage has ended.
+ *
+ * @param {Half} half
+ * @param {number} now
+ */
 export function shortInAll(half, now) {
   const segments = upOf(half, now),
     end = Math.max(half.branch?.end ?? 0, now);
@@ -27,7 +48,11 @@ export function shortInAll(half, now) {
   return { lasts: shortSoFar(half, now) + ahead, isOver: segments.at(-1)?.[2] !== 'waiting', end };
 }
 
-/** Pods on machines without power. Their objects stay until they are deleted. @param {Half} half */
+/**
+ * Pods on machines without power. Their objects stay until they are deleted.
+ *
+ * @param {Half} half
+ */
 function leftBehind({ projection }) {
   const dead = Object.entries(projection.tables.machines ?? {})
     .filter(([, row]) => !row.power && row.role === 'worker')
@@ -37,7 +62,12 @@ function leftBehind({ projection }) {
   return { dead, count: pods.length, going };
 }
 
-/** @param {Half} left @param {Half} right @param {number} now @returns {Row[]} */
+/**
+ * @param {Half} left
+ * @param {Half} right
+ * @param {number} now
+ * @returns {Row[]}
+ */
 export function rows(left, right, now) {
   const halves = [left, right];
   const desired = halves.map(({ projection }) => rowOf(projection, 'tally', 'run')?.desired ?? 0);
@@ -102,7 +132,12 @@ export function rows(left, right, now) {
   );
 }
 
-/** The difference is unknown while the shortage lasts in one of the branches. @param {Row} row @param {boolean} areOver */
+/**
+ * The difference is unknown while the shortage lasts in one of the branches.
+ *
+ * @param {Row} row
+ * @param {boolean} areOver
+ */
 const inAll = (row, areOver) => (areOver ? row : { ...row, difference: t('not known yet') });
 
 const tenths = (duration) => Math.round(duration / 1e5);

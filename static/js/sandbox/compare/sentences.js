@@ -1,14 +1,21 @@
-/** Summarises the differences between two branches. The sentences state recorded facts, never causes. Pure. */
+/**
+ * Summarises the differences between two branches. The sentences state recorded facts, never causes. Pure.
+ */
 import { inSeconds } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { shortInAll, upOf } from './numbers.js';
 
-/** @typedef {import('./numbers.js').Half} Half */
+/** @import { Half } from './numbers.js' */
 
 const ACT_LETTERS = 60;
 const SAME = 1e5; // microseconds; smaller differences disappear when rounded to one decimal
 
-/** @param {Half} left @param {Half} right @param {number} now @returns {string[]} */
+/**
+ * @param {Half} left
+ * @param {Half} right
+ * @param {number} now
+ * @returns {string[]}
+ */
 export function sentences(left, right, now) {
   const fork = forkOf(left, right);
   if (fork && now < fork.at)
@@ -25,7 +32,12 @@ export function sentences(left, right, now) {
   ].filter(Boolean);
 }
 
-/** Where the branches parted, and the first action after that. @param {Half} left @param {Half} right */
+/**
+ * Where the branches parted, and the first action after that.
+ *
+ * @param {Half} left
+ * @param {Half} right
+ */
 export function forkOf(left, right) {
   const child = [right, left].find(
     (half) => half.branch?.parent && half.branch.parent === (half === right ? left : right).letter,
@@ -38,7 +50,8 @@ export function forkOf(left, right) {
       first: child.branch.first,
     };
   const forks = [left, right].filter((half) => half.branch?.parent).map((half) => half.branch.forked_at);
-  return forks.length ? { letter: '', from: '', at: Math.min(...forks), first: '' } : null; // both are branches of a third one
+  // Both are branches of a third one.
+  return forks.length ? { letter: '', from: '', at: Math.min(...forks), first: '' } : null;
 }
 
 function forked({ letter, from, at, first }) {
@@ -72,7 +85,8 @@ function capacity(left, right, now) {
         ? t('in {branch} all pods were running the whole time', { branch: letter })
         : t('in {branch} some are still missing', { branch: letter });
   const message = `${describe(one)}; ${describe(other)}`;
-  const much = Math.abs(Math.round(one.lasts / SAME) - Math.round(other.lasts / SAME)) * SAME; // compare the rounded values, as in the table
+  // Compare the rounded values, as in the table.
+  const much = Math.abs(Math.round(one.lasts / SAME) - Math.round(other.lasts / SAME)) * SAME;
   const difference =
     one.isOver && other.isOver && much >= SAME
       ? t(' In {branch}, the shortage of pods is {much} shorter.', {
@@ -123,7 +137,12 @@ function beliefs(left, right) {
   );
 }
 
-/** Nodes that became Unknown at the same time in both branches. @param {Half} left @param {Half} right */
+/**
+ * Nodes that became Unknown at the same time in both branches.
+ *
+ * @param {Half} left
+ * @param {Half} right
+ */
 export function unknownInBoth(left, right) {
   const first = ({ projection }, track) =>
     (projection.tables.bands?.[track]?.segments ?? []).find(([, , state]) => state === 'unknown')?.[0];

@@ -1,4 +1,7 @@
-/** Inside an API server: the request pipeline, watches with their revisions, and clients with their request rates. Pure. */
+/**
+ * Inside an API server: the request pipeline, watches with their revisions, and clients with their request
+ * rates. Pure.
+ */
 import { classes, inSeconds, tag } from '../stage/tag.js';
 import { decimal, t } from '../i18n.js';
 

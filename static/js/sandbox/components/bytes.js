@@ -1,10 +1,18 @@
-/** A message as bytes: a hex dump beside the decoded fields. Pointing at a field highlights its bytes, and the reverse. Pure. */
+/**
+ * A message as bytes: a hex dump beside the decoded fields. Pointing at a field highlights its bytes, and the
+ * reverse. Pure.
+ */
 import { classes, inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
+/** @import { Page } from '../state/page.js' */
+
 const COLUMNS = 16;
 
-/** @param {any} view @param {{page: import('../state/page.js').Page}} eye */
+/**
+ * @param {any} view
+ * @param {{page: Page}} eye
+ */
 export const draw = (view, { page }) => {
   const bytes = new TextEncoder().encode(view.text),
     lit = page.depths.highlightedBytes;
@@ -142,7 +150,13 @@ function pieces(words, from, to, between) {
   ];
 }
 
-/** The smallest field that contains a byte. @param {any[]} fields @param {number} offset @returns {[number, number] | null} */
+/**
+ * The smallest field that contains a byte.
+ *
+ * @param {any[]} fields
+ * @param {number} offset
+ * @returns {[number, number] | null}
+ */
 export function fieldAt(fields, offset) {
   const holding = fields
     .filter(({ at, to }) => at <= offset && offset < to)
@@ -150,7 +164,12 @@ export function fieldAt(fields, offset) {
   return holding.length ? [holding[0].from, holding[0].to] : null;
 }
 
-/** The offset of the byte at a position on the page, or -1. @param {Element} element what is pointed at @param {number} x */
+/**
+ * The offset of the byte at a position on the page, or -1.
+ *
+ * @param {Element} element What is pointed at.
+ * @param {number} x
+ */
 export function byteAt(element, x) {
   const line = element.closest('[data-first]');
   if (!line) return -1;

@@ -1,14 +1,22 @@
-/** Inside a controller-manager: a card for each controller, with its queue, desired and observed state, and last plan. Pure. */
+/**
+ * Inside a controller-manager: a card for each controller, with its queue, desired and observed state, and
+ * last plan. Pure.
+ */
 import { fullName } from '../stage/pod_names.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { instantButton, leadership, switchOf, waitBar, whyButton } from './widgets.js';
 import { steps } from './steps.js';
 
+/** @import { Page } from '../state/page.js' */
+
 /** Show differences between belief and fact above the drawing. */
 export const believesFirst = true;
 
-/** @param {any} view @param {{time: number, page: import('../state/page.js').Page}} eye */
+/**
+ * @param {any} view
+ * @param {{time: number, page: Page}} eye
+ */
 export const draw = (view, { time: now, page }) => [
   tag(
     'div',
@@ -99,7 +107,12 @@ const planItem = (plan, page) =>
     tag('p', { class: 'links' }, instantButton(plan.at), whyButton(plan.change)),
   );
 
-/** Add the nickname of each pod to its name. @param {import('../state/page.js').Page} page @param {string} sentence */
+/**
+ * Add the nickname of each pod to its name.
+ *
+ * @param {Page} page
+ * @param {string} sentence
+ */
 const called = (page, sentence) =>
   sentence.replace(/\b[a-z0-9-]+\/[a-z0-9][a-z0-9.-]*[a-z0-9]\b/g, (key) => {
     const row = page.projection.tables.pods?.[key];

@@ -1,6 +1,13 @@
 import { t } from '../i18n.js';
 
-/** The text after the sandbox's name in the header, such as "cp-2", "etcd". @param {import('../state/depths.js').Depth} depth @returns {string[]} */
+/** @import { Depth } from '../state/depths.js' */
+
+/**
+ * The text after the sandbox's name in the header, such as "cp-2", "etcd".
+ *
+ * @param {Depth} depth
+ * @returns {string[]}
+ */
 export function crumbsOf({ of }) {
   const [kind, ...rest] = of.split('/');
   if (kind === 'components') return rest;

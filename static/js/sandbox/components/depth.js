@@ -1,9 +1,13 @@
-/** The levels below the map: inside a component, messages between components, and the bytes of a message. page.depths.current holds the current
- * level. The server sends its content as "component_view" messages. The drawing code (index.js) is loaded when first needed.
+/**
+ * The levels below the map: inside a component, messages between components, and the bytes of a message.
+ * page.depths.current holds the current level. The server sends its content as "component_view" messages. The
+ * drawing code (index.js) is loaded when first needed.
  *
  * Each opened depth is an entry in the browser's history, so Back returns to the previous depth.
  *
- * The root element dispatches "sandbox:depth" when the depth changes (it bubbles; detail: {level, of, crumbs}). */
+ * The root element dispatches "sandbox:depth" when the depth changes (it bubbles; detail: {level, of,
+ * crumbs}).
+ */
 import { render } from '../stage/svg.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
@@ -11,13 +15,20 @@ import { hasView, MAP } from '../state/depths.js';
 import { loadStylesheet } from '../stylesheets.js';
 import { crumbsOf } from './crumbs.js';
 
+/** @import { Depth } from '../state/depths.js' */
+/** @import { Page } from '../state/page.js' */
+
 const SCROLLBAR = 16; // px left free, so that one scrollbar does not cause a second one
 const TRAIL_MOST = 20,
   AT_END = 30; // px from the end within which the view keeps scrolling with new content
 
 let drawing = /** @type {typeof import('./index.js') | null} */ (null);
 
-/** Load the drawing code and its stylesheets, once. @param {import('../state/page.js').Page} page */
+/**
+ * Load the drawing code and its stylesheets, once.
+ *
+ * @param {Page} page
+ */
 async function load(page) {
   const styled = [page.root.dataset.depthsSheet, page.root.dataset.componentsSheet].map(loadStylesheet);
   const [module] = await Promise.all([import('./index.js'), ...styled]);
@@ -26,13 +37,17 @@ async function load(page) {
   module.listen(page);
 }
 
-/** @param {import('../state/page.js').Page} page @param {string} level @param {string} of */
+/**
+ * @param {Page} page
+ * @param {string} level
+ * @param {string} of
+ */
 export function openDepth(page, level, of) {
   if (!['map', 'inside', 'messages', 'bytes'].includes(level)) return;
   const wanted =
     level === 'map'
       ? MAP
-      : /** @type {import('../state/depths.js').Depth} */ ({
+      : /** @type {Depth} */ ({
           level,
           of: of || (level === 'bytes' && focusedMessage()) || placeOf(page),
         });
@@ -45,14 +60,23 @@ export function openDepth(page, level, of) {
   showDepth(page, wanted);
 }
 
-/** Return to where this depth was opened from. @param {import('../state/page.js').Page} page */
+/**
+ * Return to where this depth was opened from.
+ *
+ * @param {Page} page
+ */
 export const leaveDepth = (page) => goBack(page, 1);
 
 /** Number of history entries between the map and this depth. */
 const stepsDown = () => history.state?.steps ?? 0;
 
-/** Go back in the browser's history. `followHistory` updates the page; page.depths.returning is a promise until then.
- * @param {import('../state/page.js').Page} page @param {number} steps */
+/**
+ * Go back in the browser's history. `followHistory` updates the page; page.depths.returning is a promise
+ * until then.
+ *
+ * @param {Page} page
+ * @param {number} steps
+ */
 function goBack(page, steps) {
   page.depths.returning = new Promise((resolve) => addEventListener('popstate', resolve, { once: true }));
   page.depths.returning.then(() => {
@@ -61,7 +85,11 @@ function goBack(page, steps) {
   history.go(-steps);
 }
 
-/** Show the depth of the current history entry, also after Back, Forward and a reload. @param {import('../state/page.js').Page} page */
+/**
+ * Show the depth of the current history entry, also after Back, Forward and a reload.
+ *
+ * @param {Page} page
+ */
 export function followHistory(page) {
   const follow = () => {
     const { depth, trail } = history.state?.depth ? history.state : { depth: MAP, trail: [] };
@@ -72,10 +100,14 @@ export function followHistory(page) {
   page.root.addEventListener('sandbox:projection', follow, { once: true });
 }
 
-/** Store the current depth in the history entry. @param {import('../state/page.js').Page} page */
+/**
+ * Store the current depth in the history entry.
+ *
+ * @param {Page} page
+ */
 const remember = (page) => history.replaceState({ ...history.state, depth: page.depths.current }, '');
 
-/** @param {import('../state/page.js').Page} page */
+/** @param {Page} page */
 function showDepth(page, wanted, trail = page.depths.trail) {
   const wasOpen = page.depths.isOpen;
   page.depths.current = wanted;
@@ -108,7 +140,11 @@ function showCrumbs({ variant }, crumbs) {
   }
 }
 
-/** Focus the thing from which the depth was opened. @param {import('../state/page.js').Page} page */
+/**
+ * Focus the thing from which the depth was opened.
+ *
+ * @param {Page} page
+ */
 function focusOpener(page) {
   const thing =
     page.depths.openedFrom &&
@@ -118,7 +154,12 @@ function focusOpener(page) {
   )?.focus({ preventScroll: true });
 }
 
-/** Show other entries of the log. 0 follows the newest ones. @param {import('../state/page.js').Page} page @param {number} last */
+/**
+ * Show other entries of the log. 0 follows the newest ones.
+ *
+ * @param {Page} page
+ * @param {number} last
+ */
 export function moveWindow(page, last) {
   updateDepth(page, { last });
 }
@@ -130,14 +171,24 @@ const focusedMessage = () =>
     ?.getAttribute('data-act')
     ?.slice('depth:bytes:'.length) ?? '';
 
-/** Add or remove a lifeline. @param {import('../state/page.js').Page} page @param {string} address */
+/**
+ * Add or remove a lifeline.
+ *
+ * @param {Page} page
+ * @param {string} address
+ */
 export function toggleLine(page, address) {
   const shown = (page.depths.componentView?.view.lifelines ?? []).map((line) => line.address);
   const between = shown.includes(address) ? shown.filter((other) => other !== address) : [...shown, address];
   if (between.length) updateDepth(page, { between });
 }
 
-/** Show or hide one kind of message. If all are hidden, all are shown. @param {import('../state/page.js').Page} page @param {string} kind */
+/**
+ * Show or hide one kind of message. If all are hidden, all are shown.
+ *
+ * @param {Page} page
+ * @param {string} kind
+ */
 export function toggleKind(page, kind) {
   const all = Object.keys(page.depths.componentView?.view.kinds ?? {}),
     shown = page.depths.current.kinds?.length ? page.depths.current.kinds : all;
@@ -145,7 +196,7 @@ export function toggleKind(page, kind) {
   updateDepth(page, { kinds: kinds.length === all.length ? [] : kinds });
 }
 
-/** @param {import('../state/page.js').Page} page */
+/** @param {Page} page */
 function updateDepth(page, what) {
   page.depths.current = { ...page.depths.current, ...what };
   remember(page);
@@ -153,7 +204,11 @@ function updateDepth(page, what) {
   page.redraw();
 }
 
-/** What a shortcut opens: the focused, open or selected thing, or else the leader of etcd. @param {import('../state/page.js').Page} page */
+/**
+ * What a shortcut opens: the focused, open or selected thing, or else the leader of etcd.
+ *
+ * @param {Page} page
+ */
 function placeOf(page) {
   const focused = document.activeElement?.closest('[data-see]')?.getAttribute('data-see') ?? '';
   const known = [
@@ -169,20 +224,29 @@ function placeOf(page) {
   return `components/${key}`;
 }
 
-/** Store a view from the server, unless another depth was opened meanwhile. @param {import('../state/page.js').Page} page @param {any} message */
+/**
+ * Store a view from the server, unless another depth was opened meanwhile.
+ *
+ * @param {Page} page
+ * @param {any} message
+ */
 export function receiveView(page, message) {
   const depth = page.depths.current;
   if (message.level !== depth.level || message.of !== depth.of) return;
   page.depths.componentView = message;
   if (depth.level !== 'bytes' || depth.of.startsWith('message/') || !message.view.row) return;
-  page.depths.current = { level: 'bytes', of: `message/${message.view.row.id}` }; // keep the newest message, otherwise it would change before anyone could read it
+  // Keep the newest message, otherwise it would change before anyone could read it.
+  page.depths.current = { level: 'bytes', of: `message/${message.view.row.id}` };
   page.depths.componentView = { ...message, of: page.depths.current.of };
   remember(page);
   page.send(page.depths.request);
   showCrumbs(page, crumbsOf(page.depths.current));
 }
 
-/** @param {import('../state/page.js').Page} page @param {number} now */
+/**
+ * @param {Page} page
+ * @param {number} now
+ */
 export function drawDepth(page, now) {
   const box = page.part('depth'),
     isOpen = page.depths.isOpen;

@@ -1,11 +1,18 @@
-/** Inside an etcd member: the Raft log of every member, committed and discarded entries, and the messages between members. Pure. */
+/**
+ * Inside an etcd member: the Raft log of every member, committed and discarded entries, and the messages
+ * between members. Pure.
+ */
 import { crown } from '../stage/glyphs.js';
 import { classes, inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { termOf } from './parts.js';
 import { sequence } from './sequence.js';
 
-/** The legend of the term colours. @param {any} view */
+/**
+ * The legend of the term colours.
+ *
+ * @param {any} view
+ */
 export const aside = (view) =>
   view.terms.filter(Boolean).length > 0 && [
     tag('span', { key: 'message' }, t('Colours show terms:')),
@@ -21,7 +28,10 @@ export const aside = (view) =>
       ),
   ];
 
-/** @param {any} view @param {{now: number, width: number, height: number}} eye */
+/**
+ * @param {any} view
+ * @param {{now: number, width: number, height: number}} eye
+ */
 export const draw = (view, eye) => [
   tag(
     'section',

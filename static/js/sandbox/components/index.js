@@ -1,5 +1,7 @@
-/** Draws the current depth. Each component has a file that exports `draw(view, {now, width, height, page}) → trees` and optionally
- * `aside(view)`, shown to the right of the facts. */
+/**
+ * Draws the current depth. Each component has a file that exports `draw(view, {now, width, height, page}) →
+ * trees` and optionally `aside(view)`, shown to the right of the facts.
+ */
 import { tag } from '../stage/tag.js';
 import { crumbsOf } from './crumbs.js';
 import * as apiServer from './api_server.js';
@@ -15,8 +17,14 @@ import * as runtime from './runtime.js';
 import * as scheduler from './scheduler.js';
 import { beliefs, head } from './parts.js';
 
-/** Drawing code by component.
- * @type {Record<string, {draw: (view: any, eye: any) => any[], aside?: (view: any) => any, believesFirst?: boolean}>} */
+/** @import { Page } from '../state/page.js' */
+
+/**
+ * Drawing code by component.
+ *
+ * @type {Record<string, {draw: (view: any, eye: any) => any[], aside?: (view: any) => any, believesFirst?:
+ *   boolean}>}
+ */
 const INSIDE = {
   etcd,
   'api-server': apiServer,
@@ -29,7 +37,11 @@ const INSIDE = {
 
 const LEVELS = { messages, bytes };
 
-/** Highlight the bytes of the field under the pointer, and the field of the byte under it. @param {import('../state/page.js').Page} page */
+/**
+ * Highlight the bytes of the field under the pointer, and the field of the byte under it.
+ *
+ * @param {Page} page
+ */
 export function listen(page) {
   const light = (/** @type {any} */ event) => {
     if (page.depths.current.level !== 'bytes' || !page.depths.componentView?.view.fields) return;
@@ -47,8 +59,12 @@ export function listen(page) {
   for (const kind of ['pointermove', 'focusin']) page.part('depth').addEventListener(kind, light);
 }
 
-/** Old entries leave a view as new ones arrive. Call the result after drawing: if the focused entry has left, it focuses the next one, so that
- * the keyboard keeps its place. @param {Element} box */
+/**
+ * Old entries leave a view as new ones arrive. Call the result after drawing: if the focused entry has left,
+ * it focuses the next one, so that the keyboard keeps its place.
+ *
+ * @param {Element} box
+ */
 export function focusKeeper(box) {
   const focused = document.activeElement;
   if (!focused?.matches('.depth [data-walk]')) return null;
@@ -57,7 +73,12 @@ export function focusKeeper(box) {
   return () => later.find((each) => each.isConnected)?.focus({ preventScroll: true });
 }
 
-/** @param {import('../state/page.js').Page} page @param {number} now @param {number} width @param {number} height */
+/**
+ * @param {Page} page
+ * @param {number} now
+ * @param {number} width
+ * @param {number} height
+ */
 export function trees(page, now, width, height) {
   const { view, of, level, at } = page.depths.componentView;
   const drawing =

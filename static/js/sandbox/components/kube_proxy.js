@@ -1,12 +1,20 @@
-/** Inside kube-proxy: this node's rules for each Service, compared with the current EndpointSlices, with connection counts. Pure. */
+/**
+ * Inside kube-proxy: this node's rules for each Service, compared with the current EndpointSlices, with
+ * connection counts. Pure.
+ */
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { section, podButton, waitBar, whyButton } from './widgets.js';
 
+/** @import { Page } from '../state/page.js' */
+
 /** Show differences between belief and fact above the drawing. */
 export const believesFirst = true;
 
-/** @param {any} view @param {{time: number, page: import('../state/page.js').Page}} eye */
+/**
+ * @param {any} view
+ * @param {{time: number, page: Page}} eye
+ */
 export const draw = (view, { time: now, page }) => [
   tag('div', { key: 'left', class: 'inside-column wide' }, rules(view.rules, page)),
   tag(

@@ -1,12 +1,20 @@
-/** Inside a kubelet: each pod as stored in the API, as the kubelet knows it, and as it runs; probes, timers and duties. Pure. */
+/**
+ * Inside a kubelet: each pod as stored in the API, as the kubelet knows it, and as it runs; probes, timers
+ * and duties. Pure.
+ */
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { section, podButton, waitBar, whyButton } from './widgets.js';
 
+/** @import { Page } from '../state/page.js' */
+
 /** Show differences between belief and fact above the drawing. */
 export const believesFirst = true;
 
-/** @param {any} view @param {{time: number, page: import('../state/page.js').Page}} eye */
+/**
+ * @param {any} view
+ * @param {{time: number, page: Page}} eye
+ */
 export const draw = (view, { time: now, page }) => [
   tag('div', { key: 'left', class: 'inside-column wide' }, podTable(view.pods, now, page)),
   tag('div', { key: 'right', class: 'inside-column' }, duties(view.timers, now), explanation()),

@@ -6,7 +6,10 @@ import { sequence } from './sequence.js';
 const APART = 200,
   DIGITS = 3;
 
-/** @param {any} view @param {{now: number, width: number}} eye */
+/**
+ * @param {any} view
+ * @param {{now: number, width: number}} eye
+ */
 export const draw = (view, eye) => [
   tag(
     'div',

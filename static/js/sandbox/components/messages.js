@@ -4,11 +4,16 @@ import { tag } from '../stage/tag.js';
 import { decimal, t } from '../i18n.js';
 import { sequence, programName } from './sequence.js';
 
+/** @import { Page } from '../state/page.js' */
+
 const APART = 200, // px between lifelines
   DIGITS = 3;
 const LINES_MOST = 8;
 
-/** @param {any} view @param {{now: number, width: number, page: import('../state/page.js').Page}} eye */
+/**
+ * @param {any} view
+ * @param {{now: number, width: number, page: Page}} eye
+ */
 export const draw = (view, eye) => [
   tag(
     'div',

@@ -2,11 +2,20 @@
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
-/** CSS class for the colour of a Raft term. @param {number} term */
+/**
+ * CSS class for the colour of a Raft term.
+ *
+ * @param {number} term
+ */
 export const termOf = (term) => (term > 0 ? `term${((term - 1) % 6) + 1}` : '');
 
-/** The top line: location, facts as [word, value, note], and an optional element on the right.
- * @param {any} view @param {string[]} crumbs @param {any} [aside] */
+/**
+ * The top line: location, facts as [word, value, note], and an optional element on the right.
+ *
+ * @param {any} view
+ * @param {string[]} crumbs
+ * @param {any} [aside]
+ */
 export const head = (view, crumbs, aside) =>
   tag(
     'div',
@@ -35,7 +44,11 @@ export const head = (view, crumbs, aside) =>
     aside && tag('div', { key: 'aside', class: 'aside' }, ...[aside].flat()),
   );
 
-/** What the component believes. Wrong beliefs are listed; correct ones are folded into one line. @param {any} view */
+/**
+ * What the component believes. Wrong beliefs are listed; correct ones are folded into one line.
+ *
+ * @param {any} view
+ */
 export function beliefs(view) {
   const rows = view.believes ?? [],
     wrong = rows.filter((row) => row.differs),

@@ -3,12 +3,17 @@ import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { section, podButton, waitBar, whyButton } from './widgets.js';
 
+/** @import { Page } from '../state/page.js' */
+
 const AT = { absent: [60, 44], created: [220, 44], running: [380, 44], exited: [540, 44] };
 
 /** Show differences between belief and fact above the drawing. */
 export const believesFirst = true;
 
-/** @param {any} view @param {{time: number, page: import('../state/page.js').Page}} eye */
+/**
+ * @param {any} view
+ * @param {{time: number, page: Page}} eye
+ */
 export const draw = (view, { time: now, page }) => [
   tag(
     'div',

@@ -1,7 +1,12 @@
-/** Inside a scheduler: its queues, its cached view of the nodes, and its last decisions with their scores. Pure. */
+/**
+ * Inside a scheduler: its queues, its cached view of the nodes, and its last decisions with their scores.
+ * Pure.
+ */
 import { inSeconds, tag } from '../stage/tag.js';
 import { decimal, plain, t } from '../i18n.js';
 import { instantButton, leadership, nameOf, section, podButton, waitBar, whyButton } from './widgets.js';
+
+/** @import { Page } from '../state/page.js' */
 
 const BACK_OFF_MOST = 10e6,
   FLUSH = 300e6; // microseconds
@@ -9,7 +14,10 @@ const BACK_OFF_MOST = 10e6,
 /** Show differences between belief and fact above the drawing. */
 export const believesFirst = true;
 
-/** @param {any} view @param {{time: number, page: import('../state/page.js').Page}} eye */
+/**
+ * @param {any} view
+ * @param {{time: number, page: Page}} eye
+ */
 export const draw = (view, { time: now, page }) => [
   tag('div', { key: 'left', class: 'inside-column' }, queues(view, now, page), leadership(view.lease, now)),
   tag(
@@ -58,7 +66,12 @@ function queues({ queues, lease }, now, page) {
   );
 }
 
-/** Group pods that wait for the same reasons. @param {any[]} rows @returns {any[][]} */
+/**
+ * Group pods that wait for the same reasons.
+ *
+ * @param {any[]} rows
+ * @returns {any[][]}
+ */
 function groupByReason(rows) {
   const groups = new Map();
   for (const row of rows) {

@@ -14,9 +14,18 @@ const ROW = 23,
   BOX = [92, 24],
   LOST_AT = 0.42; // how far a lost message is drawn, as a fraction
 
-/** @param {{lifelines: any[], rows: any[], bands: any[]}} given
- *  @param {{now: number, width: number, apart?: number, digits?: number, focused?: string, named?: 'machine' | 'program'}} eye  `apart`: px between lifelines; without it they
- *  share the width  @returns {any[]} the boxes and the rows, two <svg> */
+/**
+ * @param {{lifelines: any[], rows: any[], bands: any[]}} given
+ * @param {{
+ *   now: number,
+ *   width: number,
+ *   apart?: number,
+ *   digits?: number,
+ *   focused?: string,
+ *   named?: 'machine' | 'program',
+ * }} eye `apart`: px between lifelines; without it they share the width.
+ * @returns {any[]} The boxes and the rows, two <svg>.
+ */
 export function sequence({ lifelines, rows, bands }, eye) {
   const xs = places(lifelines.length, eye),
     at = Object.fromEntries(lifelines.map(({ address }, index) => [address, xs[index]]));
@@ -252,7 +261,11 @@ const timeOf = (at, y, eye) =>
     textLine(timesOf(eye), y - 1, instant(at, eye), ''),
   );
 
-/** "cp-2/etcd" as "etcd on cp-2". @param {string} address */
+/**
+ * "cp-2/etcd" as "etcd on cp-2".
+ *
+ * @param {string} address
+ */
 export function programName(address) {
   const [machine, program] = address.split('/');
   return t('{program} on {machine}', { program: PROGRAMS[program] ?? program, machine });

@@ -5,7 +5,10 @@ import { t } from '../i18n.js';
 const WIDE = 240,
   HIGH = 40;
 
-/** @param {{what: string, points: [number, number, number][]}} gap @param {number} now */
+/**
+ * @param {{what: string, points: [number, number, number][]}} gap
+ * @param {number} now
+ */
 export function steps({ what, points }, now) {
   const from = points[0][0],
     span = Math.max(now - from, 1),

@@ -1,12 +1,27 @@
-/** Elements that the views of components share: pods by nickname, waits as bars, times and causes as links, and the on/off switch. Pure. */
+/**
+ * Elements that the views of components share: pods by nickname, waits as bars, times and causes as links,
+ * and the on/off switch. Pure.
+ */
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
-/** The nickname of a pod, or the last part of its key. @param {import('../state/page.js').Page} page @param {string} key */
+/** @import { Page } from '../state/page.js' */
+
+/**
+ * The nickname of a pod, or the last part of its key.
+ *
+ * @param {Page} page
+ * @param {string} key
+ */
 export const nameOf = (page, key) =>
   page.projection.tables.pods?.[key]?.nickname ?? key.split('/').pop() ?? key;
 
-/** A pod's nickname as a button that asks for its causes. @param {import('../state/page.js').Page} page @param {string} key */
+/**
+ * A pod's nickname as a button that asks for its causes.
+ *
+ * @param {Page} page
+ * @param {string} key
+ */
 export function podButton(page, key) {
   const row = page.projection.tables.pods?.[key];
   return tag(
@@ -22,7 +37,11 @@ export function podButton(page, key) {
   );
 }
 
-/** A time such as "41.2 s" as a button that moves the timeline there. @param {number | null} at */
+/**
+ * A time such as "41.2 s" as a button that moves the timeline there.
+ *
+ * @param {number | null} at
+ */
 export const instantButton = (at) =>
   at === null || at === undefined
     ? ''
@@ -36,8 +55,14 @@ export const instantButton = (at) =>
 export const whyButton = (change) =>
   change && tag('button', { type: 'button', class: 'why', 'data-act': `why:change/${change}` }, t('why'));
 
-/** A wait: what ends, the time left, and a bar. `of` is the whole duration.
- * @param {string} words @param {number} due @param {number} now @param {number} of */
+/**
+ * A wait: what ends, the time left, and a bar. `of` is the whole duration.
+ *
+ * @param {string} words
+ * @param {number} due
+ * @param {number} now
+ * @param {number} of
+ */
 export function waitBar(words, due, now, of) {
   const left = Math.max(due - now, 0);
   return tag(
@@ -53,7 +78,13 @@ export function waitBar(words, due, now, of) {
   );
 }
 
-/** A section with a heading. @param {string} title @param {string} note @param {...any} children */
+/**
+ * A section with a heading.
+ *
+ * @param {string} title
+ * @param {string} note
+ * @param {...any} children
+ */
 export const section = (title, note, ...children) =>
   tag(
     'section',
@@ -62,7 +93,12 @@ export const section = (title, note, ...children) =>
     ...children,
   );
 
-/** The lease that decides which instance leads. @param {any} lease @param {number} now */
+/**
+ * The lease that decides which instance leads.
+ *
+ * @param {any} lease
+ * @param {number} now
+ */
 export const leadership = (lease, now) =>
   section(
     t('Leader lease'),
@@ -78,8 +114,13 @@ export const leadership = (lease, now) =>
     lease.free !== null && waitBar(t('free for others'), lease.free, now, lease.lasts),
   );
 
-/** A button that switches the component off on every machine, or on again.
- * @param {import('../state/page.js').Page} page @param {string} program @param {string} controller */
+/**
+ * A button that switches the component off on every machine, or on again.
+ *
+ * @param {Page} page
+ * @param {string} program
+ * @param {string} controller
+ */
 export function switchOf(page, program, controller = '') {
   const isOff = Boolean(page.projection.tables.switches?.[controller ? `${program}/${controller}` : program]);
   const act = `switch:${isOff ? 'on' : 'off'}:${program}${controller ? `:${controller}` : ''}`;

@@ -1,4 +1,7 @@
-/** How much the server sends to this page: `closer` includes the routine traffic of an idle cluster, `map` omits it, `hidden` is for tabs in the background. */
+/**
+ * How much the server sends to this page: `closer` includes the routine traffic of an idle cluster, `map`
+ * omits it, `hidden` is for tabs in the background.
+ */
 
 /** @import { Page } from '../state/page.js' */
 
@@ -12,7 +15,11 @@ function detailLevelOf({ depths, playback, selection }) {
   return isCloser ? 'closer' : 'map';
 }
 
-/** Tell the server if the level has changed. A new socket starts with `map`. @param {Page} page */
+/**
+ * Tell the server if the level has changed. A new socket starts with `map`.
+ *
+ * @param {Page} page
+ */
 export function sendDetailLevel(page) {
   const { connection } = page;
   const level = detailLevelOf(page);

@@ -1,20 +1,31 @@
-/** Replaces socket.js on the page of a moment, which has no running cluster. It answers from JSON in the page. */
+/**
+ * Replaces socket.js on the page of a moment, which has no running cluster. It answers from JSON in the page.
+ */
 import { t } from '../i18n.js';
 import { CONNECTED } from './socket.js';
 
 /** @import { BecauseMessage, CausedMessage, ChainLink, ProjectionMessage, ServerMessage } from './protocol.js' */
 /** @import { Connect } from './socket.js' */
 
-/** @typedef {object} SavedMoment
+/**
+ * @typedef {object} SavedMoment
  * @property {ProjectionMessage} projection
  * @property {string | null} of The selected thing.
- * @property {{links: ChainLink[], answers: Record<string, Omit<BecauseMessage, 'links'> & {links: number[]}>}} because Many chains share links, so an answer holds indexes into `links`.
- * @property {Record<string, CausedMessage>} [caused] */
+ * @property {{
+ *   links: ChainLink[],
+ *   answers: Record<string, Omit<BecauseMessage, 'links'> & {links: number[]}>,
+ * }} because Many chains share links, so an answer holds indexes into `links`.
+ * @property {Record<string, CausedMessage>} [caused]
+ */
 
 const notSaved = () =>
   t('This was not saved with the moment. Choose “Continue from here” to ask the cluster.');
 
-/** @param {SavedMoment} moment @param {string} of @returns {BecauseMessage} */
+/**
+ * @param {SavedMoment} moment
+ * @param {string} of
+ * @returns {BecauseMessage}
+ */
 function savedCauses({ because }, of) {
   const saved = because.answers[of];
   if (saved) return { ...saved, links: saved.links.map((index) => because.links[index]) };
@@ -22,7 +33,11 @@ function savedCauses({ because }, of) {
   return { kind: 'because', of, ...empty, kept_from: null, missing: notSaved() };
 }
 
-/** @param {SavedMoment} moment @param {string} of @returns {CausedMessage} */
+/**
+ * @param {SavedMoment} moment
+ * @param {string} of
+ * @returns {CausedMessage}
+ */
 const savedConsequences = (moment, of) =>
   moment.caused?.[of] ?? {
     kind: 'caused',
@@ -35,7 +50,11 @@ const savedConsequences = (moment, of) =>
     missing: notSaved(),
   };
 
-/** Its first argument is the ID of the <script type="application/json"> that holds the moment. @type {Connect} */
+/**
+ * Its first argument is the ID of the <script type="application/json"> that holds the moment.
+ *
+ * @type {Connect}
+ */
 export const connect = (id, { onMessage, onStatus }) => {
   /** @type {SavedMoment} */
   const moment = JSON.parse(document.getElementById(id)?.textContent ?? 'null');

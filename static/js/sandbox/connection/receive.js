@@ -5,22 +5,33 @@ import { addSample } from '../state/samples.js';
 import { turningPointsOf } from '../state/turning_points.js';
 
 /** @import { Page } from '../state/page.js' */
+
 /** @import * as protocol from './protocol.js' */
 
-/** What a message causes besides a change of state.
+/**
+ * What a message causes besides a change of state.
+ *
  * @typedef {object} Effects
  * @property {(messages: NonNullable<protocol.FrameMessage['messages']>) => void} animateMessages
  * @property {(text: string) => void} showToast
  * @property {() => void} toggleConsequences
  * @property {(message: protocol.ComponentViewMessage) => void} showComponentView
- * @property {(message: protocol.MomentMessage) => void} showMoment */
+ * @property {(message: protocol.MomentMessage) => void} showMoment
+ */
 
-/** A saved moment adds the selected thing to its projection.
- * @typedef {protocol.ProjectionMessage & {selected?: string | null}} ProjectionMessage */
+/**
+ * A saved moment adds the selected thing to its projection.
+ *
+ * @typedef {protocol.ProjectionMessage & {selected?: string | null}} ProjectionMessage
+ */
 
 const CAUGHT_UP_SHOWN = 4000; // milliseconds
 
-/** @param {Page} page @param {protocol.ServerMessage} message @param {Effects} effects */
+/**
+ * @param {Page} page
+ * @param {protocol.ServerMessage} message
+ * @param {Effects} effects
+ */
 export function receive(page, message, effects) {
   const { causes } = page;
   page.redraw();
@@ -76,7 +87,10 @@ export function receive(page, message, effects) {
   }
 }
 
-/** @param {Page} page @param {ProjectionMessage} message */
+/**
+ * @param {Page} page
+ * @param {ProjectionMessage} message
+ */
 function receiveProjection(page, message) {
   const { connection, playback, selection, terminal } = page;
   const wall = performance.now();
@@ -123,7 +137,11 @@ function receiveProjection(page, message) {
   if (message.verdict) page.emit('sandbox:verdict', message.verdict);
 }
 
-/** @param {Page} page @param {protocol.FrameMessage} frame @param {Effects} effects */
+/**
+ * @param {Page} page
+ * @param {protocol.FrameMessage} frame
+ * @param {Effects} effects
+ */
 function receiveFrame(page, frame, effects) {
   if (!page.hasProjection || frame.number < page.projection.number) return;
   if (frame.after > page.projection.number) {
@@ -148,7 +166,10 @@ function receiveFrame(page, frame, effects) {
   page.emit('sandbox:frame', frame);
 }
 
-/** @param {Page} page @param {protocol.BranchesMessage} message */
+/**
+ * @param {Page} page
+ * @param {protocol.BranchesMessage} message
+ */
 function receiveBranches(page, { current, branches }) {
   page.branches.current = current;
   page.branches.all = branches;
@@ -156,7 +177,10 @@ function receiveBranches(page, { current, branches }) {
   if (page.playback.isPast) page.emit('sandbox:turning-points', turningPointsOf(page.projection, recorded));
 }
 
-/** @param {Page} page @param {Parameters<Page['terminal']['receive']>[0]} output */
+/**
+ * @param {Page} page
+ * @param {Parameters<Page['terminal']['receive']>[0]} output
+ */
 function receiveOutput(page, output, hasFailed = false) {
   const entry = page.terminal.receive(output);
   if (!entry) return;
@@ -164,7 +188,11 @@ function receiveOutput(page, output, hasFailed = false) {
   page.emit('sandbox:printed', entry);
 }
 
-/** Reset what belongs to the old connection. @param {Page} page */
+/**
+ * Reset what belongs to the old connection.
+ *
+ * @param {Page} page
+ */
 function onNewSocket(page) {
   page.terminal.abandonRunning(
     t('The connection was lost before the answer arrived. If it does not appear, enter the command again.'),
@@ -174,7 +202,11 @@ function onNewSocket(page) {
   if (page.depths.isOpen) page.send(page.depths.request);
 }
 
-/** @param {Page} page @param {number} missed Cluster time, in microseconds. @param {protocol.Resumed} resumed */
+/**
+ * @param {Page} page
+ * @param {number} missed Cluster time, in microseconds.
+ * @param {protocol.Resumed} resumed
+ */
 function showCaughtUp(page, missed, { changes }) {
   const seconds = Math.round(Math.max(missed, 0) / 1e6);
   page.connection.caughtUp = {

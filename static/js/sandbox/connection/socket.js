@@ -1,7 +1,9 @@
-/** The connection to a sandbox. It reconnects by itself and tells the server which change was shown last.
+/**
+ * The connection to a sandbox. It reconnects by itself and tells the server which change was shown last.
  *
- * Close codes from 4400 are refusals by the server (4404 not found or no access, 4429 too many viewers). They are shown, and the page does
- * not reconnect. */
+ * Close codes from 4400 are refusals by the server (4404 not found or no access, 4429 too many viewers). They
+ * are shown, and the page does not reconnect.
+ */
 import { t } from '../i18n.js';
 import { openSocket } from './heartbeat.js';
 
@@ -10,13 +12,18 @@ import { openSocket } from './heartbeat.js';
 
 /** @typedef {Pick<Connection, 'isOpen' | 'lostAt' | 'retryAt' | 'finalError' | 'lastError'>} Status */
 
-/** @typedef {object} Client
+/**
+ * @typedef {object} Client
  * @property {() => Request} hello Returns the first request on a new socket.
  * @property {(message: ServerMessage) => void} onMessage
- * @property {(status: Status) => void} onStatus */
+ * @property {(status: Status) => void} onStatus
+ */
 
-/** Connect, and return the function that sends a request. That returns false if there is no connection.
- * @typedef {(url: string, client: Client) => (request: Request) => boolean} Connect */
+/**
+ * Connect, and return the function that sends a request. That returns false if there is no connection.
+ *
+ * @typedef {(url: string, client: Client) => (request: Request) => boolean} Connect
+ */
 
 // Milliseconds between two attempts to connect. The wait doubles after each.
 const FIRST_WAIT = 500;
@@ -62,7 +69,10 @@ export const connect = (url, { hello, onMessage, onStatus }) => {
     };
   }
 
-  /** @param {number} code @param {number} heardAt */
+  /**
+   * @param {number} code
+   * @param {number} heardAt
+   */
   function onLost(code, heardAt) {
     if (isOpen) lostAt = heardAt;
     current = null;
@@ -79,16 +89,24 @@ export const connect = (url, { hello, onMessage, onStatus }) => {
   return (request) => send(current, request);
 };
 
-/** @param {WebSocket | null} socket @param {Request} request @returns {boolean} Whether it was sent. */
+/**
+ * @param {WebSocket | null} socket
+ * @param {Request} request
+ * @returns {boolean} Whether it was sent.
+ */
 function send(socket, request) {
   if (socket?.readyState !== WebSocket.OPEN) return false;
   socket.send(JSON.stringify(request));
   return true;
 }
 
-/** Tells the server how many messages have arrived, so that it knows whether this page keeps up. Timers are slow in hidden tabs, so these
- * acknowledge each message.
- * @param {WebSocket} socket @returns {(bytes: number) => void} */
+/**
+ * Tells the server how many messages have arrived, so that it knows whether this page keeps up. Timers are
+ * slow in hidden tabs, so these acknowledge each message.
+ *
+ * @param {WebSocket} socket
+ * @returns {(bytes: number) => void}
+ */
 function createAcknowledger(socket) {
   let received = 0;
   let acknowledged = 0;

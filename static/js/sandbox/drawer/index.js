@@ -6,9 +6,15 @@ import * as revisions from './revisions.js';
 import * as watch from './watch.js';
 import * as yaml from './yaml.js';
 
+/** @import { Page } from '../state/page.js' */
+
 const DRAWN = { yaml, revisions, watch, raft };
 
-/** @param {import('../state/page.js').Page} page @param {string} tab @returns {any[]} */
+/**
+ * @param {Page} page
+ * @param {string} tab
+ * @returns {any[]}
+ */
 export function trees(page, tab) {
   const { record } = page.drawer;
   if (!record.of)
@@ -57,7 +63,11 @@ const chooser = (tab, view) =>
     ),
   );
 
-/** "watchers/worker-2/kubelet/pods" as "kubelet of worker-2: pods". @param {string} choice */
+/**
+ * "watchers/worker-2/kubelet/pods" as "kubelet of worker-2: pods".
+ *
+ * @param {string} choice
+ */
 function named(choice) {
   const [, machine, program, resource] = choice.split('/');
   return resource

@@ -1,13 +1,22 @@
-/** Decides which record the drawer shows and when to request it. Loaded with its stylesheet when a record is first opened. */
+/**
+ * Decides which record the drawer shows and when to request it. Loaded with its stylesheet when a record is
+ * first opened.
+ */
 import { trees } from './index.js';
+
+/** @import { Page } from '../state/page.js' */
 
 /** The server's name of each tab's record. */
 const RECORDS = { yaml: 'document', revisions: 'revisions', watch: 'watch', raft: 'raft' };
 const AGAIN = 700, // milliseconds between requests while the cluster changes
   WAITING = 2500; // milliseconds after which an unanswered request is repeated
 
-/** The subject of a tab: the chosen watcher or member, or else the selected thing.
- * @param {import('../state/page.js').Page} page @param {string} tab */
+/**
+ * The subject of a tab: the chosen watcher or member, or else the selected thing.
+ *
+ * @param {Page} page
+ * @param {string} tab
+ */
 function subjectOf(page, tab) {
   const selected = page.selection.reference;
   const machine =
@@ -29,7 +38,13 @@ function subjectOf(page, tab) {
   return selected ?? (subject.startsWith('change/') ? '' : subject);
 }
 
-/** Request the record of the open tab if it is due. @param {import('../state/page.js').Page} page @param {string} tab @param {number} wall */
+/**
+ * Request the record of the open tab if it is due.
+ *
+ * @param {Page} page
+ * @param {string} tab
+ * @param {number} wall
+ */
 function requestRecord(page, tab, wall) {
   const { record } = page.drawer,
     what = RECORDS[tab],
@@ -47,8 +62,14 @@ function requestRecord(page, tab, wall) {
 /** The last drawing and its input. A record is drawn again only when it changes. */
 let last = { answer: /** @type {any} */ (null), tab: '', of: '', trees: /** @type {any[]} */ ([]) };
 
-/** The drawing of a record. Returns the same array if nothing has changed.
- * @param {import('../state/page.js').Page} page @param {string} tab @param {number} wall @returns {any[]} */
+/**
+ * The drawing of a record. Returns the same array if nothing has changed.
+ *
+ * @param {Page} page
+ * @param {string} tab
+ * @param {number} wall
+ * @returns {any[]}
+ */
 export function recordTrees(page, tab, wall) {
   requestRecord(page, tab, wall);
   const { answer, of } = page.drawer.record;

@@ -5,10 +5,18 @@ import { componentState, podState, machineState } from '../stage/states.js';
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
+/** @import { Projection } from '../state/projection.js' */
+
 const EVENTS_SHOWN = 20;
 
-/** A table. The first cell of each row is its header.
- * @param {string} key @param {string} caption @param {string[]} heads @param {[string, any[]][]} rows */
+/**
+ * A table. The first cell of each row is its header.
+ *
+ * @param {string} key
+ * @param {string} caption
+ * @param {string[]} heads
+ * @param {[string, any[]][]} rows
+ */
 const table = (key, caption, heads, rows) =>
   tag(
     'table',
@@ -44,7 +52,11 @@ const why = (reference, words) =>
   tag('button', { type: 'button', class: 'link-button', 'data-act': `why:${reference}` }, words);
 const english = (words) => tag('span', { lang: 'en' }, words);
 
-/** @param {import('../state/projection.js').Projection} projection @param {number} now @returns {any[]} */
+/**
+ * @param {Projection} projection
+ * @param {number} now
+ * @returns {any[]}
+ */
 export function trees(projection, now) {
   const machines = rowsOf(projection, 'machines').filter(([, row]) => row.role !== 'outside');
   return [

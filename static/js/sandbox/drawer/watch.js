@@ -1,10 +1,17 @@
-/** The events of one watch, newest first. Events that the watcher has not received yet are above a line. Pure. */
+/**
+ * The events of one watch, newest first. Events that the watcher has not received yet are above a line. Pure.
+ */
 import { fullName } from '../stage/pod_names.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { when, why } from './links.js';
 
-/** @param {any} view @param {import('../state/page.js').Page} page */
+/** @import { Page } from '../state/page.js' */
+
+/**
+ * @param {any} view
+ * @param {Page} page
+ */
 export function draw(view, page) {
   const late = view.events.filter((event) => !event.seen),
     seen = view.events.filter((event) => event.seen);
@@ -43,7 +50,7 @@ export function draw(view, page) {
   };
 }
 
-/** @param {import('../state/page.js').Page} page */
+/** @param {Page} page */
 function row(event, page) {
   const pod = page.projection.tables.pods?.[event.key];
   return tag(

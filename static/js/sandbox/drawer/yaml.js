@@ -17,7 +17,12 @@ export const draw = (view) => ({
   ),
 });
 
-/** One line: key, punctuation, value. @param {string} text @param {number} index */
+/**
+ * One line: key, punctuation, value.
+ *
+ * @param {string} text
+ * @param {number} index
+ */
 function painted(text, index) {
   const found = LINE.exec(text);
   const parts = found

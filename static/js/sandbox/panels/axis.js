@@ -3,21 +3,37 @@
 const MINUTE = 60e6,
   DAY = 1440 * MINUTE,
   RECENT = 40e6; // shown before the first command
-const SCALES = [1, 2, 7, 15, 30, 60, 120, 360, 720].map((minutes) => minutes * MINUTE); // after a power cut, a shop heals within 7
+// After a power cut, the shop heals within 7 minutes.
+const SCALES = [1, 2, 7, 15, 30, 60, 120, 360, 720].map((minutes) => minutes * MINUTE);
 const STEPS = [5, 10, 15, 30, 60, 120, 180, 300, 600, 900, 1800, 3600].map((seconds) => seconds * 1e6);
 
 /** @typedef {{from: number, to: number, left: number, right: number}} Axis */
 
-/** The x position of an instant, in px. @param {Axis} axis @param {number} at */
+/**
+ * The x position of an instant, in px.
+ *
+ * @param {Axis} axis
+ * @param {number} at
+ */
 export const placeOf = ({ from, to, left, right }, at) =>
   left + ((Math.min(Math.max(at, from), to) - from) / (to - from)) * (right - left);
 
-/** The instant at an x position. @param {Axis} axis @param {number} x */
+/**
+ * The instant at an x position.
+ *
+ * @param {Axis} axis
+ * @param {number} x
+ */
 export const instantAt = ({ from, to, left, right }, x) =>
   Math.round(from + Math.min(Math.max((x - left) / (right - left), 0), 1) * (to - from));
 
-/** The visible span. It begins at the last command, and grows in steps. Before the first command, it is the last 40 s.
- * @param {{acts: number[], now: number, end: number, whole: boolean}} given  acts: the commands; end: of the record; whole: show all of it */
+/**
+ * The visible span. It begins at the last command, and grows in steps. Before the first command, it is the
+ * last 40 s.
+ *
+ * @param {{acts: number[], now: number, end: number, whole: boolean}} given `acts`: the commands; end: of the
+ *   record; whole: show all of it.
+ */
 export function span({ acts, now, end, whole }) {
   const begun = whole ? 0 : (acts.filter((at) => at <= now).pop() ?? (end > now ? 0 : null));
   if (begun === null) return [now - RECENT, now];
@@ -25,7 +41,12 @@ export function span({ acts, now, end, whole }) {
   return [begun, begun + (SCALES.find((scale) => scale >= lasts) ?? Math.ceil(lasts / DAY) * DAY)];
 }
 
-/** The instants of the ticks, counted from the start and far enough apart for their labels. @param {Axis} axis @param {number} room px a tick */
+/**
+ * The instants of the ticks, counted from the start and far enough apart for their labels.
+ *
+ * @param {Axis} axis
+ * @param {number} room px a tick.
+ */
 export function ticksOf({ from, to, left, right }, room) {
   const most = Math.max(Math.floor((right - left) / room), 1);
   const step =
@@ -33,8 +54,13 @@ export function ticksOf({ from, to, left, right }, room) {
   return Array.from({ length: Math.floor((to - from) / step) }, (_, index) => from + (index + 1) * step);
 }
 
-/** The instant that a key leads to, or null for other keys.
- * @param {{key: string, shiftKey: boolean}} event @param {number} now @param {number} end */
+/**
+ * The instant that a key leads to, or null for other keys.
+ *
+ * @param {{key: string, shiftKey: boolean}} event
+ * @param {number} now
+ * @param {number} end
+ */
 export function instantForKey({ key, shiftKey }, now, end) {
   const far = shiftKey ? 10e6 : 1e6;
   const at = { ArrowLeft: now - far, ArrowRight: now + far, Home: 0, End: end }[key];

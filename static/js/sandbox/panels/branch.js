@@ -1,12 +1,20 @@
-/** The note shown on an instructor's branch: which branch counts for the lesson, and a way back to it. Pure. */
+/**
+ * The note shown on an instructor's branch: which branch counts for the lesson, and a way back to it. Pure.
+ */
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
-/** @param {import('../state/branches.js').Branches} branches @param {boolean} mayTravel */
+/** @import { Branches } from '../state/branches.js' */
+
+/**
+ * @param {Branches} branches
+ * @param {boolean} mayTravel
+ */
 export function trees(branches, mayTravel) {
   const { current } = branches;
   if (!branches.find(current)?.instructors) return [];
-  const own = branches.all.filter((branch) => !branch.instructors).at(-1); // the latest one: an undone fault is still in force in older branches
+  // The latest one: an undone fault is still in force in older branches.
+  const own = branches.all.filter((branch) => !branch.instructors).at(-1);
   if (!own)
     return [
       tag(

@@ -1,11 +1,17 @@
-/** The Because panel: the recorded chain of causes from the selected thing back to an action. Clicking a sentence asks for its own causes,
- * clicking a time moves the timeline there. evidence.js draws evidence and consequences. Pure. */
+/**
+ * The Because panel: the recorded chain of causes from the selected thing back to an action. Clicking a
+ * sentence asks for its own causes, clicking a time moves the timeline there. evidence.js draws evidence and
+ * consequences. Pure.
+ */
 import { nameInside } from '../stage/pod_names.js';
 import { rowByReference } from '../state/projection.js';
 import { link } from '../stage/glyphs.js';
 import { nick, outline } from '../stage/shapes/pod.js';
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
+
+/** @import { Causes } from '../state/causes.js' */
+/** @import { Projection } from '../state/projection.js' */
 
 /** @typedef {typeof import('./evidence.js')} Drawing */
 
@@ -14,8 +20,13 @@ const MAY_WAIT = /^(pods|nodes|machines|components)\//;
 /** References that belong to an API object. */
 const HAS_OWNERS = /^(pods|nodes|services|object|machines\/worker-)/;
 
-/** @param {import('../state/causes.js').Causes} causes @param {import('../state/projection.js').Projection} projection @param {boolean} mayGo whether the timeline may be moved @param {boolean} isStill a kept moment
- *  @param {Drawing | null} drawing */
+/**
+ * @param {Causes} causes
+ * @param {Projection} projection
+ * @param {boolean} mayGo Whether the timeline may be moved.
+ * @param {boolean} isStill A kept moment.
+ * @param {Drawing | null} drawing
+ */
 export function trees(causes, projection, mayGo, isStill, drawing) {
   const { answer: because, consequences: tree } = causes;
   if (!because) {
@@ -170,7 +181,12 @@ function chainLink(each, isOpen, mayGo, isStill, drawing) {
   );
 }
 
-/** A time that moves the timeline there, or plain text. @param {number} at @param {boolean} mayGo */
+/**
+ * A time that moves the timeline there, or plain text.
+ *
+ * @param {number} at
+ * @param {boolean} mayGo
+ */
 export const instantButton = (at, mayGo) =>
   mayGo
     ? tag(

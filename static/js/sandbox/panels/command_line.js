@@ -1,15 +1,25 @@
-/** What the keys of the terminal's command line do: earlier lines, completion, and several commands at once. Loaded when it is first used. */
+/**
+ * What the keys of the terminal's command line do: earlier lines, completion, and several commands at once.
+ * Loaded when it is first used.
+ */
 import { readStored, store } from '../state/storage.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
-/** The shell of a container. `moved`: the last command that changed its folder. `isRemoved`: whether its pod is deleted afterwards (--rm).
- * @typedef {{exec: string, shell: string, folder: string, moved: string, isRemoved: boolean}} Container */
+/** @import { Page } from '../state/page.js' */
+
+/**
+ * The shell of a container. `moved`: the last command that changed its folder. `isRemoved`: whether its pod
+ * is deleted afterwards (--rm).
+ *
+ * @typedef {{exec: string, shell: string, folder: string, moved: string, isRemoved: boolean}} Container
+ */
 
 const HISTORY = 'tab-k8sarch-history'; // lasts as long as the tab
 const HISTORY_MAX = 200;
 const EDIT = /^((?:kubectl\s+)?(?:-\S+\s+\S+\s+)?)edit(?=\s+\S)/;
-const ENTER = /^(k(?:ubectl)?\s.*\bexec\s.*)\s--\s+((?:\/\S*)?(?:ba|a|da|z)?sh)$/; // an interactive shell in a container
+// An interactive shell in a container.
+const ENTER = /^(k(?:ubectl)?\s.*\bexec\s.*)\s--\s+((?:\/\S*)?(?:ba|a|da|z)?sh)$/;
 const ENTERS = /^To enter it: (.+)$/m; // what kubectl run and debug say with -i
 const INTERACTIVE = /\s(?:-(?:it|ti|i|t)|--stdin|--tty)(?=\s|$)/g;
 const IN_BACKGROUND = /[^&]&\s*$/;
@@ -17,8 +27,11 @@ const OPERATOR_AT_END = /(\||&&|\\)\s*$/;
 const BLOCK = /(?:^|[;&|(\n]|\b(?:do|then|else)\b)\s*(?:for|while|until|if|case)\s/g;
 const BLOCK_END = /(?:^|[;\s])(?:done|fi|esac)(?=\s*(?:$|[;&|)\n]))/g;
 
-/** @param {import('../state/page.js').Page} page @param {(line: string, shown?: string) => string} run runs a command, and returns its id.
- *  The text `shown` stands in the terminal in place of it */
+/**
+ * @param {Page} page
+ * @param {(line: string, shown?: string) => string} run Runs a command, and returns its id. The text `shown`
+ *   stands in the terminal in place of it.
+ */
 export function createCommandLine(page, run) {
   const history = /** @type {string[]} */ (JSON.parse(readStored(HISTORY) ?? '[]'));
   let step = history.length, // in the history
@@ -32,7 +45,11 @@ export function createCommandLine(page, run) {
 
   const field = () => /** @type {HTMLTextAreaElement} */ (page.root.querySelector('[data-kubectl] textarea'));
 
-  /** Run what was entered. A single command runs at once, several one after the other. @param {string} text */
+  /**
+   * Run what was entered. A single command runs at once, several one after the other.
+   *
+   * @param {string} text
+   */
   function enter(text) {
     const commands = commandsIn(text);
     for (const each of commands) if (history.at(-1) !== each) history.push(each);
@@ -56,7 +73,10 @@ export function createCommandLine(page, run) {
       awaited = begin(/** @type {string} */ (queue.shift()));
   }
 
-  /** @param {string} line @returns {string} its id */
+  /**
+   * @param {string} line
+   * @returns {string} Its id.
+   */
   function begin(line) {
     const shell = line.match(ENTER);
     if (line === 'clear') clear();
@@ -81,8 +101,13 @@ export function createCommandLine(page, run) {
     return '';
   }
 
-  /** Run a line in a container. Each gets a new shell, so the page remembers the folder. @param {Container} place @param {string} line
-   * @param {string} shown */
+  /**
+   * Run a line in a container. Each gets a new shell, so the page remembers the folder.
+   *
+   * @param {Container} place
+   * @param {string} line
+   * @param {string} shown
+   */
   function runInside({ exec, shell, folder }, line, shown) {
     const moves = /^cd\b/.test(line),
       script = `${folder && `cd ${folder} && `}${line}${moves ? ' && pwd' : ''}`;
@@ -103,7 +128,11 @@ export function createCommandLine(page, run) {
     page.redraw();
   }
 
-  /** Use the answers of commands that are not what was typed. @param {Event} event */
+  /**
+   * Use the answers of commands that are not what was typed.
+   *
+   * @param {Event} event
+   */
   function hear(event) {
     const answer = /** @type {CustomEvent} */ (event).detail,
       text = answer.text ?? '';
@@ -119,8 +148,9 @@ export function createCommandLine(page, run) {
       page.root.dispatchEvent(new CustomEvent('sandbox:edit', { detail: text }));
       answer.text = t('It is in the editor. “Apply” saves it.');
     }
+    // A shell would not say it.
     if (answer.shown?.includes(' # '))
-      answer.text = answer.text.replace(/\n?command terminated with exit code \d+$/, ''); // a shell would not say it
+      answer.text = answer.text.replace(/\n?command terminated with exit code \d+$/, '');
     goOn();
   }
 
@@ -137,14 +167,22 @@ export function createCommandLine(page, run) {
     line.setSelectionRange(text.length, text.length);
   }
 
-  /** Show an earlier or a later line. @param {number} by */
+  /**
+   * Show an earlier or a later line.
+   *
+   * @param {number} by
+   */
   function move(by) {
     if (step === history.length) draft = field().value;
     step = Math.min(Math.max(step + by, 0), history.length);
     write(history[step] ?? draft);
   }
 
-  /** Show the latest earlier line that contains what was typed. The next search continues from there. @param {string} text */
+  /**
+   * Show the latest earlier line that contains what was typed. The next search continues from there.
+   *
+   * @param {string} text
+   */
   function search(text) {
     if (step === history.length) draft = text;
     const found = history.findLastIndex((line, index) => index < step && line.includes(draft));
@@ -153,7 +191,11 @@ export function createCommandLine(page, run) {
     write(history[found]);
   }
 
-  /** Show what the last word can become, and on a phone the keys that it does not have. @param {string[]} words */
+  /**
+   * Show what the last word can become, and on a phone the keys that it does not have.
+   *
+   * @param {string[]} words
+   */
   function choose(words) {
     page.terminal.help = tag(
       'div',
@@ -189,7 +231,12 @@ export function createCommandLine(page, run) {
     page.redraw();
   }
 
-  /** Replace the last word before the cursor. @param {string} word @param {string} end what follows it */
+  /**
+   * Replace the last word before the cursor.
+   *
+   * @param {string} word
+   * @param {string} end What follows it.
+   */
   function complete(word, end) {
     const line = field(),
       at = line.selectionStart,
@@ -216,7 +263,11 @@ export function createCommandLine(page, run) {
       field().focus(); // who goes on typing
   });
 
-  /** Handle a key on the command line. Returns whether it did. @param {KeyboardEvent} event */
+  /**
+   * Handle a key on the command line. Returns whether it did.
+   *
+   * @param {KeyboardEvent} event
+   */
   function key(event) {
     const line = field(),
       { key: name, ctrlKey, altKey, metaKey, shiftKey } = event;
@@ -240,7 +291,10 @@ export function createCommandLine(page, run) {
     return true;
   }
 
-  /** Forget what was typed and the commands that wait. If nothing was typed, end the commands that run, except those in the background. */
+  /**
+   * Forget what was typed and the commands that wait. If nothing was typed, end the commands that run, except
+   * those in the background.
+   */
   function interrupt() {
     queue = [];
     if (!field().value)
@@ -251,7 +305,11 @@ export function createCommandLine(page, run) {
     [step, draft, asked] = [history.length, '', ''];
   }
 
-  /** Do what a key does that phones do not have. @param {string} name */
+  /**
+   * Do what a key does that phones do not have.
+   *
+   * @param {string} name
+   */
   function press(name) {
     field().focus();
     key(new KeyboardEvent('keydown', { key: name }));
@@ -271,13 +329,19 @@ function commonBeginning(words) {
 /** @param {string} text */
 const lastWord = (text) => text.match(/\S*$/)?.[0] ?? '';
 
-/** Split a text into its commands. Lines that belong together stay together: here-documents, loops, and lines that end with an operator.
- * @param {string} text @returns {string[]} */
+/**
+ * Split a text into its commands. Lines that belong together stay together: here-documents, loops, and lines
+ * that end with an operator.
+ *
+ * @param {string} text
+ * @returns {string[]}
+ */
 export function commandsIn(text) {
   const found = [];
   let begun = '';
   for (const line of text.split('\n')) {
-    begun = begun ? `${begun}\n${line}` : line.replace(/^\s*(\$ )?/, ''); // examples in documents often begin with a prompt
+    // Examples in documents often begin with a prompt.
+    begun = begun ? `${begun}\n${line}` : line.replace(/^\s*(\$ )?/, '');
     if (!begun || (begun[0] === '#' && !begun.includes('\n'))) begun = '';
     else if (!isUnfinished(begun)) {
       found.push(begun);
@@ -288,7 +352,11 @@ export function commandsIn(text) {
   return found.map((each) => (each.includes('<<') ? each : each.replace(/\s*\\\n\s*/g, ' ')).trim());
 }
 
-/** Whether a shell would wait for more. @param {string} text */
+/**
+ * Whether a shell would wait for more.
+ *
+ * @param {string} text
+ */
 function isUnfinished(text) {
   const word = text.match(/<<-?\s*["']?(\w+)/)?.[1];
   if (word) return !new RegExp(`\\n\\s*${word}\\s*$`).test(text);

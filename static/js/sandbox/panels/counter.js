@@ -1,9 +1,17 @@
-/** The line above the stage of a lesson: how the visitors of the shop fare, and the time since the learner's last command. Pure. */
+/**
+ * The line above the stage of a lesson: how the visitors of the shop fare, and the time since the learner's
+ * last command. Pure.
+ */
 import { rowOf } from '../state/projection.js';
 import { clock, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
-/** @param {import('../state/projection.js').Projection} projection @param {number} now */
+/** @import { Projection } from '../state/projection.js' */
+
+/**
+ * @param {Projection} projection
+ * @param {number} now
+ */
 export function trees(projection, now) {
   const row = rowOf(projection, 'metrics', 'shop');
   if (!row || row.answered === undefined) return [];
@@ -32,5 +40,9 @@ export function trees(projection, now) {
   ];
 }
 
-/** "You cut the power of worker-2" as "after you cut the power of worker-2". @param {string} did */
+/**
+ * "You cut the power of worker-2" as "after you cut the power of worker-2".
+ *
+ * @param {string} did
+ */
 const afterWords = (did) => (did ? `after ${did.charAt(0).toLowerCase()}${did.slice(1)}` : '');

@@ -2,8 +2,13 @@
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
-/** The dialog with the class `name`. It is created at the first call, and then passed to `setUp`.
- * @param {string} name @param {(made: HTMLDialogElement) => void} setUp @returns {HTMLDialogElement} */
+/**
+ * The dialog with the class `name`. It is created at the first call, and then passed to `setUp`.
+ *
+ * @param {string} name
+ * @param {(made: HTMLDialogElement) => void} setUp
+ * @returns {HTMLDialogElement}
+ */
 export function dialogNamed(name, setUp) {
   const found = document.querySelector(`dialog.${name}`);
   if (found) return /** @type {HTMLDialogElement} */ (found);
@@ -12,14 +17,20 @@ export function dialogNamed(name, setUp) {
   made.setAttribute('aria-labelledby', `${name}-title`);
   made.addEventListener('click', (event) => {
     const on = /** @type {Element} */ (event.target);
-    if (on === made || on.closest('[data-close]')) made.close(); // `made` is the target of a click on the backdrop
+    // `made` is the target of a click on the backdrop.
+    if (on === made || on.closest('[data-close]')) made.close();
   });
   setUp(made);
   document.body.append(made);
   return made;
 }
 
-/** The title of the dialog `name`, and its Close button. @param {string} name @param {string} title */
+/**
+ * The title of the dialog `name`, and its Close button.
+ *
+ * @param {string} name
+ * @param {string} title
+ */
 export const dialogHeader = (name, title) =>
   tag(
     'header',

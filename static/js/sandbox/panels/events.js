@@ -3,9 +3,14 @@ import { latestEvents } from '../state/projection.js';
 import { tag } from '../stage/tag.js';
 import { decimal, t } from '../i18n.js';
 
+/** @import { Projection } from '../state/projection.js' */
+
 const SHOWN_MAX = 60;
 
-/** @param {import('../state/projection.js').Projection} projection @param {string} filter words of which each must stand in the line */
+/**
+ * @param {Projection} projection
+ * @param {string} filter Words of which each must stand in the line.
+ */
 export function trees(projection, filter = '') {
   const words = filter.toLowerCase().split(/\s+/).filter(Boolean);
   const all = latestEvents(projection),

@@ -1,5 +1,7 @@
-/** Evidence behind the links of a chain, running timers, missing processes, and the tree of consequences. Loaded with its stylesheet when
- * an answer first arrives. Pure. */
+/**
+ * Evidence behind the links of a chain, running timers, missing processes, and the tree of consequences.
+ * Loaded with its stylesheet when an answer first arrives. Pure.
+ */
 import { link } from '../stage/glyphs.js';
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
@@ -16,7 +18,11 @@ const NAMES = {
   diff: () => t('Fields'),
 };
 
-/** @param {any[]} tables @param {any[]} beside @returns {string} */
+/**
+ * @param {any[]} tables
+ * @param {any[]} beside
+ * @returns {string}
+ */
 export function label(tables, beside) {
   const names = [...new Set(tables.map(({ kind }) => NAMES[kind]?.() ?? kind))];
   if (beside.length)
@@ -59,7 +65,10 @@ const sentence = (each, hasDetail = true) =>
     hasDetail && each.detail && tag('span', { class: 'detail' }, each.detail),
   );
 
-/** @param {any} each @param {number} place */
+/**
+ * @param {any} each
+ * @param {number} place
+ */
 function table(each, place) {
   return tag(
     'div',
@@ -169,7 +178,12 @@ const timers = (waits) =>
     ),
   );
 
-/** The tree of consequences. @param {any} answer @param {boolean} mayGo */
+/**
+ * The tree of consequences.
+ *
+ * @param {any} answer
+ * @param {boolean} mayGo
+ */
 export function caused(answer, mayGo) {
   if (!answer) return null;
   if (!answer.tree) return [tag('p', { key: 'none', class: 'empty', lang: 'en' }, answer.missing)];

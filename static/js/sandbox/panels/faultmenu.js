@@ -1,10 +1,19 @@
-/** The fault menu of a machine: available faults with their immediate effect, and the end of active ones. Pure. */
+/**
+ * The fault menu of a machine: available faults with their immediate effect, and the end of active ones.
+ * Pure.
+ */
 import { rowsOf } from '../state/projection.js';
 import { PROGRAMS } from '../stage/layout.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
-/** Tells from a machine's state whether a fault is active. Fault names come from the server. @type {[RegExp, (machine: any) => boolean][]} */
+/** @import { Projection } from '../state/projection.js' */
+
+/**
+ * Tells from a machine's state whether a fault is active. Fault names come from the server.
+ *
+ * @type {[RegExp, (machine: any) => boolean][]}
+ */
 const SIGNS = [
   [/power/, (machine) => !machine.power],
   [/isolat|cable|cut|partition/, (machine) => !machine.cable],
@@ -16,7 +25,13 @@ const PROCESS_SIGNS = [
   [/kill|crash/, (process) => !process.running],
 ];
 
-/** The faults that apply to a machine, as {label, preview, act, heals}. @param {import('../state/projection.js').Projection} projection @param {any[]} faults @param {string} name */
+/**
+ * The faults that apply to a machine, as {label, preview, act, heals}.
+ *
+ * @param {Projection} projection
+ * @param {any[]} faults
+ * @param {string} name
+ */
 function linesFor(projection, faults, name) {
   const machine = projection.tables.machines?.[name];
   if (!machine) return [];
@@ -43,7 +58,10 @@ function linesFor(projection, faults, name) {
   });
 }
 
-/** Whether a fault is active. Both answers if the lesson hides that: the menu then offers to start and to end it. */
+/**
+ * Whether a fault is active. Both answers if the lesson hides that: the menu then offers to start and to end
+ * it.
+ */
 const statesOf = (fault, isInForce) => (fault.hidden ? [false, true] : [isInForce]);
 
 const linesOf = (fault, name, program, isInForce) =>
@@ -92,7 +110,12 @@ function menuLine(fault, name, program, isInForce) {
   };
 }
 
-/** The label of the action that ends a fault. @param {{name: string, label: string}} fault @param {string} program */
+/**
+ * The label of the action that ends a fault.
+ *
+ * @param {{name: string, label: string}} fault
+ * @param {string} program
+ */
 function healLabel(fault, program) {
   if (fault.name === 'power_off') return t('Restore the power');
   if (fault.name === 'isolate') return t('Reconnect the cable');
@@ -101,7 +124,11 @@ function healLabel(fault, program) {
   return t('End: {fault}', { fault: fault.label.charAt(0).toLowerCase() + fault.label.slice(1) });
 }
 
-/** @param {import('../state/projection.js').Projection} projection @param {any[]} faults @param {string} name */
+/**
+ * @param {Projection} projection
+ * @param {any[]} faults
+ * @param {string} name
+ */
 export function trees(projection, faults, name, mayBuild = false) {
   const lines = [...linesFor(projection, faults, name), ...switches(projection, faults, name)];
   const whole = lines.filter((line) => !line.program),

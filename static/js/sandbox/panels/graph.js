@@ -1,4 +1,7 @@
-/** A dialog with the owners of an object, drawn by the server. Clicking a box selects it on the stage. Loaded when first needed. */
+/**
+ * A dialog with the owners of an object, drawn by the server. Clicking a box selects it on the stage. Loaded
+ * when first needed.
+ */
 import { render } from '../stage/svg.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
@@ -9,7 +12,11 @@ sheet.rel = 'stylesheet';
 sheet.href = document.querySelector('[data-stage]')?.getAttribute('data-graph-sheet') ?? '';
 document.head.append(sheet);
 
-/** @param {string} url The URL of the sandbox's page @param {string} reference @param {(reference: string) => void} select what a box does */
+/**
+ * @param {string} url The URL of the sandbox's page.
+ * @param {string} reference
+ * @param {(reference: string) => void} select What a box does.
+ */
 export async function open(url, reference, select) {
   const dialog = box(select);
   const address = `${url}graph/?of=${encodeURIComponent(reference)}`;
@@ -57,7 +64,13 @@ const box = (select) =>
     }),
   );
 
-/** @param {HTMLDialogElement} dialog @param {string} title @param {string} message @param {string} file @param {Element[]} drawing */
+/**
+ * @param {HTMLDialogElement} dialog
+ * @param {string} title
+ * @param {string} message
+ * @param {string} file
+ * @param {Element[]} drawing
+ */
 function draw(dialog, title, message, file, ...drawing) {
   render(dialog, [
     dialogHeader('graph', title),

@@ -23,13 +23,20 @@ import * as narration from './narration.js';
 import { announce } from './notices.js';
 import { drawConnection, statusLine } from './status.js';
 
+/** @import { Page } from '../state/page.js' */
+
 const WHY_AGAIN = 1000,
   ROUTINE_AGAIN = 1000; // milliseconds
 const TIMER_HEIGHT = 47,
   TIMERS_MARGIN = 70,
   LINE_HEIGHT = 40; // px
 
-/** @param {import('../state/page.js').Page} page @param {number} wall @param {number} now @param {Record<string, {width: number, height: number}>} sizes Of the parts. */
+/**
+ * @param {Page} page
+ * @param {number} wall
+ * @param {number} now
+ * @param {Record<string, {width: number, height: number}>} sizes Of the parts.
+ */
 export function drawPanels(page, wall, now, sizes) {
   const { part, projection, causes, variant } = page,
     isPhone = page.isPhone();
@@ -82,7 +89,11 @@ export function drawPanels(page, wall, now, sizes) {
 let evidence = /** @type {typeof import('./evidence.js') | null} */ (null);
 let isLoadingEvidence = false;
 
-/** The module that draws evidence and consequences, or null until it is loaded. The first answer loads it. @param {import('../state/page.js').Page} page */
+/**
+ * The module that draws evidence and consequences, or null until it is loaded. The first answer loads it.
+ *
+ * @param {Page} page
+ */
 function evidenceModule(page) {
   if (page.causes.answer && !isLoadingEvidence) {
     isLoadingEvidence = true;
@@ -96,7 +107,12 @@ function evidenceModule(page) {
   return evidence;
 }
 
-/** Draw the dock. While dragging or jumping, it already shows the target; the stage follows when the server answers. @param {import('../state/page.js').Page} page */
+/**
+ * Draw the dock. While dragging or jumping, it already shows the target; the stage follows when the server
+ * answers.
+ *
+ * @param {Page} page
+ */
 function drawDock(page, wall, now, isPhone, { width, height }) {
   const { part, projection, variant } = page,
     target = page.timeline.dragAt ?? page.playback.seekTarget ?? now;
@@ -149,7 +165,7 @@ function drawDock(page, wall, now, isPhone, { width, height }) {
   );
 }
 
-/** @param {import('../state/page.js').Page} page */
+/** @param {Page} page */
 function drawTabs(page, now, isPhone, hasLegend) {
   const { part, projection, variant } = page,
     open = isPhone ? page.root.dataset.sheet : page.drawer.tab;
@@ -208,11 +224,12 @@ function drawTabs(page, now, isPhone, hasLegend) {
   ]);
 }
 
-const RECORDS = new Set(['table', 'yaml', 'revisions', 'watch', 'raft']); // tabs whose code is loaded when first needed
+// Tabs whose code is loaded when first needed.
+const RECORDS = new Set(['table', 'yaml', 'revisions', 'watch', 'raft']);
 let records = /** @type {typeof import('../drawer/records.js') | 'loading' | null} */ (null);
 let recordDrawn = /** @type {any} */ (null); // the record that is drawn
 
-/** @param {import('../state/page.js').Page} page */
+/** @param {Page} page */
 function recordTrees(page, tab, wall, now) {
   if (records && records !== 'loading')
     return tab === 'table' ? records.twinTrees(page.projection, now) : records.recordTrees(page, tab, wall);
@@ -227,7 +244,7 @@ function recordTrees(page, tab, wall, now) {
   return [t('Loading.')];
 }
 
-/** @param {import('../state/page.js').Page} page */
+/** @param {Page} page */
 function drawDrawer(page, isPhone, wall, now) {
   const open = (isPhone ? page.root.dataset.sheet : page.drawer.tab) ?? '',
     body = page.part('drawer');
@@ -239,7 +256,8 @@ function drawDrawer(page, isPhone, wall, now) {
   if (trees) return render(body, trees);
   if (open === 'kubectl') {
     const before = body.textContent,
-      grows = page.terminal.entries.some(({ text, isDone }) => text !== null && !isDone), // then nobody who reads above is disturbed
+      // While output grows, do not scroll away from somebody who reads further up.
+      grows = page.terminal.entries.some(({ text, isDone }) => text !== null && !isDone),
       isAtEnd = !grows || body.scrollHeight - body.scrollTop - body.clientHeight < LINE_HEIGHT;
     const answer = page.terminal.entries.find(({ id }) => id === page.terminal.editor?.id)?.text;
     render(body, [
@@ -256,13 +274,18 @@ function drawDrawer(page, isPhone, wall, now) {
         wall,
       ),
     ]);
-    if (isAtEnd && body.textContent !== before) body.scrollTop = body.scrollHeight; // the newest output and the prompt
+    // Keep the newest output and the prompt in view.
+    if (isAtEnd && body.textContent !== before) body.scrollTop = body.scrollHeight;
   } else if (open === 'legend')
     render(body, [tag('div', { key: 'legend', class: 'legend folded' }, legend.trees())]);
   else render(body, events.trees(page.projection, page.drawer.eventFilter));
 }
 
-/** Show the note about an instructor's branch in the header. @param {import('../state/page.js').Page} page */
+/**
+ * Show the note about an instructor's branch in the header.
+ *
+ * @param {Page} page
+ */
 function drawBranch(page) {
   const place = /** @type {HTMLElement | null} */ (document.querySelector('[data-branch-note]'));
   if (!place) return;
@@ -271,7 +294,7 @@ function drawBranch(page) {
   render(place, note);
 }
 
-/** @param {import('../state/page.js').Page} page */
+/** @param {Page} page */
 function narrate(page, wall) {
   const news = narration.nextAnnouncement(page.projection, page.announced, wall);
   if (!news) return;

@@ -5,7 +5,11 @@ import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { dialogHeader, dialogNamed } from './dialog.js';
 
-/** Keys, their effect, and whether they are single characters, which can be switched off. @returns {[string[], string, boolean][]} */
+/**
+ * Keys, their effect, and whether they are single characters, which can be switched off.
+ *
+ * @returns {[string[], string, boolean][]}
+ */
 const rows = () => [
   [['Space'], t('play or pause'), false],
   [['Arrows'], t('in the picture: move in that direction'), false],

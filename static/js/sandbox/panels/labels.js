@@ -6,10 +6,20 @@ export const SIZE = 12; // px
 const APART = 10, // px between two labels
   READABLE = 60; // px; a shorter piece of a sentence is left out
 
-/** @typedef {{words: string, x: number, side?: number, kind?: string, isCut?: boolean}} Label  kind: its class; if it has one, it is bold; side: -1 if it begins at x, 1 if it ends there; isCut: it may be truncated */
+/**
+ * @typedef {{words: string, x: number, side?: number, kind?: string, isCut?: boolean}} Label `kind`: its
+ *   class; if it has one, it is bold; side: -1 if it begins at x, 1 if it ends there; isCut: it may be
+ *   truncated.
+ */
 
-/** Where a predicted time stands, and the one to which it was changed. @param {number} begun @param {number | null} after @param {number | null} later
- * both in seconds @returns {{at: number, message: string}[]} */
+/**
+ * Where a predicted time stands, and the one to which it was changed.
+ *
+ * @param {number} begun
+ * @param {number | null} after
+ * @param {number | null} later Both in seconds.
+ * @returns {{at: number, message: string}[]}
+ */
 export const predictionMarks = (begun, after, later) => [
   ...(after === null
     ? []
@@ -19,8 +29,15 @@ export const predictionMarks = (begun, after, later) => [
     : [{ at: begun + later * 1e6, message: t('then {number}', { number: inMinutes(later) }) }]),
 ];
 
-/** Labels on the first line that has room, the most important first. One that would touch another on every line is left out.
- * @param {(Label | null | false)[]} labels @param {number[]} lines y of the lines @param {number} left @param {number} right */
+/**
+ * Labels on the first line that has room, the most important first. One that would touch another on every
+ * line is left out.
+ *
+ * @param {(Label | null | false)[]} labels
+ * @param {number[]} lines Y of the lines.
+ * @param {number} left
+ * @param {number} right
+ */
 export function placeLabels(labels, lines, left, right) {
   const taken = lines.map(() => /** @type {[number, number][]} */ ([]));
   return labels.map((label) => {

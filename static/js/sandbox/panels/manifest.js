@@ -2,7 +2,10 @@
 import { classes, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
-/** @param {{text: string, key: string, help?: any}} manifest @param {string | null | undefined} answer kubectl's answer to it */
+/**
+ * @param {{text: string, key: string, help?: any}} manifest
+ * @param {string | null | undefined} answer kubectl's answer to it.
+ */
 export function trees({ text, key, help }, answer) {
   const lines = text.split('\n').length,
     wrong = Number(answer?.match(/yaml: line (\d+):/)?.[1]);

@@ -1,6 +1,11 @@
-/** Asks what can be written at the cursor of the editor, and writes it. Loaded with the first use of the editor. */
+/**
+ * Asks what can be written at the cursor of the editor, and writes it. Loaded with the first use of the
+ * editor.
+ */
 import { classes, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
+
+/** @import { Page } from '../state/page.js' */
 
 const PAUSE = 250; // milliseconds without a key until the page asks
 
@@ -22,7 +27,11 @@ spec:
           image: nginx
 `;
 
-/** What can be written at the cursor, with its help text. @param {{place: string, about: any, fields: any[]}} help */
+/**
+ * What can be written at the cursor, with its help text.
+ *
+ * @param {{place: string, about: any, fields: any[]}} help
+ */
 const helpTrees = ({ place, about, fields }) =>
   tag(
     'div',
@@ -52,7 +61,7 @@ const helpTrees = ({ place, about, fields }) =>
     ),
   );
 
-/** @param {import('../state/page.js').Page} page */
+/** @param {Page} page */
 export function createManifestHelp(page) {
   let help = /** @type {any} */ (null), // the last answer
     timer = 0,
@@ -82,7 +91,11 @@ export function createManifestHelp(page) {
       page.terminal.editor.help = (help.fields.length > 0 || help.about) && helpTrees(help);
   });
 
-  /** Write one of the fields or values, in place of its beginning. @param {string} name */
+  /**
+   * Write one of the fields or values, in place of its beginning.
+   *
+   * @param {string} name
+   */
   function write(name) {
     const area = editor();
     if (!area || !help) return;

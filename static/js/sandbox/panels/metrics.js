@@ -4,10 +4,17 @@ import { SAMPLED_SPAN } from '../state/samples.js';
 import { inSeconds, formatRate, tag } from '../stage/tag.js';
 import { t, whole } from '../i18n.js';
 
+/** @import { Projection } from '../state/projection.js' */
+/** @import { Sample } from '../state/samples.js' */
+
 const CURVE_LEAST = 6e6; // shorter charts are not drawn
 const SLOW = 100e3; // the usual latency is 12 ms
 
-/** @param {import('../state/projection.js').Projection} projection @param {import('../state/samples.js').Sample[]} samples @param {string} variant */
+/**
+ * @param {Projection} projection
+ * @param {Sample[]} samples
+ * @param {string} variant
+ */
 export function trees(projection, samples, variant) {
   const [, row] = rowsOf(projection, 'metrics')[0] ?? [];
   if (!row || (row.answered === undefined && !row.desired))

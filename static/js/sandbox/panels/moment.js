@@ -1,4 +1,7 @@
-/** The dialog with the link to a moment. It copies the link if the browser allows it. Loaded when first needed. */
+/**
+ * The dialog with the link to a moment. It copies the link if the browser allows it. Loaded when first
+ * needed.
+ */
 import { render } from '../stage/svg.js';
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
@@ -6,7 +9,7 @@ import { dialogHeader, dialogNamed } from './dialog.js';
 
 const FRAME = { width: 960, height: 760 }; // initial size of an embedded frame, in px
 
-/** @param {{url: string, embed: string, tape: string, at: number}} message  paths on this site */
+/** @param {{url: string, embed: string, tape: string, at: number}} message Paths on this site. */
 export async function open(message) {
   const link = new URL(message.url, location.href).href;
   const dialog = box();
@@ -65,8 +68,12 @@ const field = (name, words, value, copied) =>
     ),
   );
 
-/** Copy a field: with the clipboard API on secure connections, or else with execCommand. If both fail, the text stays selected.
- * @returns {Promise<{name: string, done: boolean}>} */
+/**
+ * Copy a field: with the clipboard API on secure connections, or else with execCommand. If both fail, the
+ * text stays selected.
+ *
+ * @returns {Promise<{name: string, done: boolean}>}
+ */
 async function copied(dialog, name) {
   const input = /** @type {HTMLInputElement} */ (dialog.querySelector(`[data-field="${name}"]`));
   try {

@@ -1,8 +1,12 @@
-/** Announces events to screen readers: at most one sentence every few seconds, the most important first, with the number of the others.
- * Pure. */
+/**
+ * Announces events to screen readers: at most one sentence every few seconds, the most important first, with
+ * the number of the others. Pure.
+ */
 import { latestEvents } from '../state/projection.js';
 import { inSeconds } from '../stage/tag.js';
 import { t } from '../i18n.js';
+
+/** @import { Projection } from '../state/projection.js' */
 
 const EACH = 4000; // milliseconds between two announcements
 const WEIGHT = { leader: 4, node: 4, pod: 2, act: 1 };
@@ -10,14 +14,20 @@ const WEIGHT = { leader: 4, node: 4, pod: 2, act: 1 };
 /** Warnings matter more than other events. */
 const weight = (event) => (WEIGHT[event.kind] ?? 2) + (event.type === 'Warning' ? 3 : 0);
 
-/** The next announcement, or null.
- * @param {import('../state/projection.js').Projection} projection @param {{number: number, wall: number}} last @param {number} wall
- *  @returns {{message: string, last: {number: number, wall: number}} | null} */
+/**
+ * The next announcement, or null.
+ *
+ * @param {Projection} projection
+ * @param {{number: number, wall: number}} last
+ * @param {number} wall
+ * @returns {{message: string, last: {number: number, wall: number}} | null}
+ */
 export function nextAnnouncement(projection, last, wall) {
   if (wall - last.wall < EACH) return null;
   const fresh = latestEvents(projection).filter((event) => event.number > last.number);
   if (!fresh.length) return null;
-  const { text } = fresh.reduce((best, event) => (weight(event) >= weight(best) ? event : best)); // the earliest of equally important events
+  // The earliest of equally important events.
+  const { text } = fresh.reduce((best, event) => (weight(event) >= weight(best) ? event : best));
   const more = fresh.length - 1;
   return {
     message:
@@ -30,7 +40,12 @@ export function nextAnnouncement(projection, last, wall) {
   };
 }
 
-/** The events of the last ten seconds as text. @param {import('../state/projection.js').Projection} projection @param {number} now */
+/**
+ * The events of the last ten seconds as text.
+ *
+ * @param {Projection} projection
+ * @param {number} now
+ */
 export function recentEvents(projection, now) {
   const events = latestEvents(projection)
     .filter((event) => event.at > now - 10e6)

@@ -7,7 +7,10 @@ import { tag } from '../stage/tag.js';
 
 const TOAST_SHOWN = 9000; // milliseconds
 
-/** @param {Page} page @param {string} text */
+/**
+ * @param {Page} page
+ * @param {string} text
+ */
 export function showToast(page, text) {
   page.toastUntil = performance.now() + TOAST_SHOWN;
   page.redraw();
@@ -17,7 +20,12 @@ export function showToast(page, text) {
   ]);
 }
 
-/** Have screen readers read a text. @param {Page} page @param {string} text */
+/**
+ * Have screen readers read a text.
+ *
+ * @param {Page} page
+ * @param {string} text
+ */
 export function announce(page, text) {
   page.part('narration').textContent = text;
 }

@@ -1,17 +1,31 @@
-/** The result of a run as one line, from the command to the end: the predicted time and the true one, and what the cluster waited for. Pure. */
+/**
+ * The result of a run as one line, from the command to the end: the predicted time and the true one, and what
+ * the cluster waited for. Pure.
+ */
 import { inMinutes, tag } from '../stage/tag.js';
 import { plain, t } from '../i18n.js';
 import { placeOf } from './axis.js';
 import { placeLabels, predictionMarks } from './labels.js';
 import { knownOf, visitorMarks } from './tracks.js';
 
+/** @import { Tree } from '../stage/tag.js' */
+/** @import { Projection } from '../state/projection.js' */
+/** @import { Run } from './tracks.js' */
+
 const NARROW = 560, // px; below, the names of the waits need several lines
   PITCH = 17; // px between two lines of text
 
-/** @typedef {{begun: number, at: number, until: number, after: number | null, later: number | null}} Result  see StripState.result in courses/learning/reports.py */
+/**
+ * @typedef {{begun: number, at: number, until: number, after: number | null, later: number | null}} Result
+ *   See StripState.result in courses/learning/reports.py.
+ */
 
-/** @param {import('../state/projection.js').Projection} projection @param {Result} result @param {number} width
- * @returns {import('../stage/tag.js').Tree | null} null if a later command has made the result out of date */
+/**
+ * @param {Projection} projection
+ * @param {Result} result
+ * @param {number} width
+ * @returns {Tree | null} Null if a later command has made the result out of date.
+ */
 export function resultLine(projection, { begun, at, until, after, later }, width) {
   const { acts, points, visitors } = knownOf(projection, null, false);
   if (acts.some((act) => act.at > until)) return null;
@@ -81,8 +95,14 @@ export function resultLine(projection, { begun, at, until, after, later }, width
   );
 }
 
-/** The visitors of a run between two instants, if they came evenly. @param {import('./tracks.js').Run} run @param {number} start @param {number} end
- * @returns {import('./tracks.js').Run} */
+/**
+ * The visitors of a run between two instants, if they came evenly.
+ *
+ * @param {Run} run
+ * @param {number} start
+ * @param {number} end
+ * @returns {Run}
+ */
 function partOf([first, final, served, failed], start, end) {
   const from = Math.max(first, start),
     to = Math.min(final, end);
@@ -90,7 +110,11 @@ function partOf([first, final, served, failed], start, end) {
   return [from, to, Math.round(served * share), Math.round(failed * share)];
 }
 
-/** @param {import('./tracks.js').Run[]} runs @param {number} start @param {number} end */
+/**
+ * @param {Run[]} runs
+ * @param {number} start
+ * @param {number} end
+ */
 function errorWords(runs, start, end) {
   const failing = runs.filter(([, , , failed]) => failed),
     count = failing.reduce((sum, [, , , failed]) => sum + failed, 0);
@@ -104,7 +128,11 @@ function errorWords(runs, start, end) {
     : t('{count} visitors got an error.', { count });
 }
 
-/** How long a wait was: "5 min", "1.6 s", "12 ms". @param {number} duration */
+/**
+ * How long a wait was: "5 min", "1.6 s", "12 ms".
+ *
+ * @param {number} duration
+ */
 function lasting(duration) {
   if (duration < 1e6) return t('{number} ms', { number: Math.round(duration / 1e3) });
   return duration < 1e7

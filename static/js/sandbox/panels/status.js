@@ -3,6 +3,9 @@ import { decimal, t } from '../i18n.js';
 import { inSeconds } from '../stage/tag.js';
 import { instantAt, startPlayhead } from '../state/playhead.js';
 
+/** @import { Connection } from '../state/connection.js' */
+/** @import { Page } from '../state/page.js' */
+
 // Milliseconds.
 const LAG_LEAST = 1500,
   LAG_EACH = 2000,
@@ -10,7 +13,11 @@ const LAG_LEAST = 1500,
   QUIET_START = 1000;
 const UNDONE_SHOWN = 80; // characters shown of an undone command
 
-/** @param {import('../state/page.js').Page} page @param {number} wall @param {boolean} isPhone */
+/**
+ * @param {Page} page
+ * @param {number} wall
+ * @param {boolean} isPhone
+ */
 export function statusLine({ connection, playback, hasProjection, isStill }, wall, isPhone) {
   const { stopped, seekTarget, isOver, isPast } = playback;
   const isRunning = playback.isSearching || playback.isApproaching;
@@ -40,7 +47,7 @@ export function statusLine({ connection, playback, hasProjection, isStill }, wal
   };
 }
 
-/** @param {import('../state/page.js').Page} page */
+/** @param {Page} page */
 export function drawConnection(page, wall) {
   const { connection, playback, hasProjection } = page,
     banner = page.part('connection'),
@@ -91,7 +98,11 @@ export function drawConnection(page, wall) {
   page.part('toast').hidden = !page.toastUntil;
 }
 
-/** Why there is no projection yet. @param {import('../state/connection.js').Connection} connection */
+/**
+ * Why there is no projection yet.
+ *
+ * @param {Connection} connection
+ */
 function waitingText({ finalError, lastError, queuePosition }) {
   if (finalError || lastError) return finalError || lastError;
   if (queuePosition)
@@ -102,7 +113,13 @@ function waitingText({ finalError, lastError, queuePosition }) {
   return t('The cluster is starting. It appears as soon as it is running.');
 }
 
-/** How far this page is behind the server. Updated only every two seconds, so that it can be read. @param {import('../state/connection.js').Connection} connection @param {number} wall @param {boolean} isPhone */
+/**
+ * How far this page is behind the server. Updated only every two seconds, so that it can be read.
+ *
+ * @param {Connection} connection
+ * @param {number} wall
+ * @param {boolean} isPhone
+ */
 function lagText(connection, wall, isPhone) {
   if (wall - connection.lagNotice.at > LAG_EACH) {
     const isBehind = connection.lag >= LAG_LEAST,

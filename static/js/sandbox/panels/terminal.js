@@ -2,13 +2,19 @@
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
+/** @import { Entry, Terminal } from '../state/terminal.js' */
+
 const COLUMNS = /^.*\S {3,}\S/; // in the first line: its columns must stay below each other
 
 const LONG = 1000; // milliseconds until a command can be stopped
 
-/** @param {import('../state/terminal.js').Entry[]} lines @param {string} refusal why commands are not allowed, or an empty string
- *  @param {boolean} isPaused whether the clock is paused, which delays answers
- *  @param {import('../state/terminal.js').Terminal} terminal @param {number} now real milliseconds */
+/**
+ * @param {Entry[]} lines
+ * @param {string} refusal Why commands are not allowed, or an empty string.
+ * @param {boolean} isPaused Whether the clock is paused, which delays answers.
+ * @param {Terminal} terminal
+ * @param {number} now Real milliseconds.
+ */
 export const trees = (lines, refusal, isPaused, { prompt, help }, now) => [
   tag(
     'div',

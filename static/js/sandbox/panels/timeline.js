@@ -1,6 +1,9 @@
-/** The timeline: a mark for each visitor, the turning points since the last command, the prediction, and branches. Pure.
+/**
+ * The timeline: a mark for each visitor, the turning points since the last command, the prediction, and
+ * branches. Pure.
  *
- * What was recorded after the shown instant remains visible, but dimmed. scrub.js handles dragging and keys. */
+ * What was recorded after the shown instant remains visible, but dimmed. scrub.js handles dragging and keys.
+ */
 import { clock, inSeconds, tag, truncate } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { isAt } from '../state/turning_points.js';
@@ -8,12 +11,34 @@ import { placeOf, span, ticksOf } from './axis.js';
 import { SIZE, placeLabels } from './labels.js';
 import { knownOf, visitorMarks } from './tracks.js';
 
+/** @import { Projection } from '../state/projection.js' */
+/** @import { Axis } from './axis.js' */
+/** @import { Run } from './tracks.js' */
+
 const BRANCH_PITCH = 13; // px
 
-/** @typedef {{branch?: string, branches?: any[], past?: boolean, end?: number, prediction?: {at: number, message: string}[], whole?: boolean,
- *   held?: [number, number] | null, mayAct?: boolean, beside?: string | null}} Branches  held: the span that stands while a finger drags */
+/**
+ * @typedef {{
+ *   branch?: string,
+ *   branches?: any[],
+ *   past?: boolean,
+ *   end?: number,
+ *   prediction?: {at: number, message: string}[],
+ *   whole?: boolean,
+ *   held?: [number, number] | null,
+ *   mayAct?: boolean,
+ *   beside?: string | null,
+ * }} Branches `held`: the span that stands while a finger drags.
+ */
 
-/** @param {import('../state/projection.js').Projection} projection @param {number} now @param {number} width @param {number} height @param {boolean} phone @param {Branches} [about] */
+/**
+ * @param {Projection} projection
+ * @param {number} now
+ * @param {number} width
+ * @param {number} height
+ * @param {boolean} phone
+ * @param {Branches} [about]
+ */
 export function trees(projection, now, width, height, phone, about = {}) {
   const { branch = 'A', branches = [], past = false, prediction = [] } = about;
   const known = knownOf(projection, ownBranch(about), past),
@@ -133,8 +158,16 @@ export function trees(projection, now, width, height, phone, about = {}) {
 
 const ownBranch = ({ branch = 'A', branches = [] }) => branches.find(({ letter }) => letter === branch);
 
-/** The current axis.
- * @param {import('../state/projection.js').Projection} projection @param {number} now @param {number} width @param {boolean} phone @param {Branches} about @returns {import('./axis.js').Axis} */
+/**
+ * The current axis.
+ *
+ * @param {Projection} projection
+ * @param {number} now
+ * @param {number} width
+ * @param {boolean} phone
+ * @param {Branches} about
+ * @returns {Axis}
+ */
 export function axisOf(projection, now, width, phone, about) {
   const { past = false, branches = [], whole = false, end = now } = about;
   const last = whole ? Math.max(now, ...branches.map((each) => each.end)) : past ? end : now;
@@ -150,7 +183,12 @@ export function axisOf(projection, now, width, phone, about) {
   return { from, to, left: branches.length > 1 && !phone ? 98 : margin, right: width - margin };
 }
 
-/** What the marks mean. @param {import('./tracks.js').Run[]} visitors @param {number} from */
+/**
+ * What the marks mean.
+ *
+ * @param {Run[]} visitors
+ * @param {number} from
+ */
 const steadyLabel = (visitors, from) =>
   visitors.some(([, end, , failed]) => failed && end >= from)
     ? t('Each mark is a visitor. The tall ones got an error.')
@@ -158,7 +196,10 @@ const steadyLabel = (visitors, from) =>
       ? t('Each mark is a visitor. All of them were served.')
       : '';
 
-/** A branch below the line: its letter and a line from its start to its end. Clicking it switches to the branch. */
+/**
+ * A branch below the line: its letter and a line from its start to its end. Clicking it switches to the
+ * branch.
+ */
 function branchOf(branch, current, about, y, axis, now) {
   const isShown = branch.letter === current,
     end = isShown && !about.past ? now : branch.end;

@@ -3,11 +3,19 @@ import { rowsOf } from '../state/projection.js';
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
+/** @import { Projection } from '../state/projection.js' */
+
 const KEPT = 60e6; // how long an expired timer stays visible
 const FOLDED = 'routine'; // the row with the number of routine timers
 
-/** @param {import('../state/projection.js').Projection} projection @param {number} now @param {number} room how many are shown folded @param {boolean} unfolded
- *  @param {any[] | null} routine the routine timers, once loaded @param {boolean} mayAct whether a click may run the cluster to the timer's end */
+/**
+ * @param {Projection} projection
+ * @param {number} now
+ * @param {number} room How many are shown folded.
+ * @param {boolean} unfolded
+ * @param {any[] | null} routine The routine timers, once loaded.
+ * @param {boolean} mayAct Whether a click may run the cluster to the timer's end.
+ */
 export function trees(projection, now, room, unfolded, routine = null, mayAct = true) {
   const timers = rowsOf(projection, 'timers')
     .filter(([key, timer]) => key !== FOLDED && timer.due > now - KEPT)
@@ -66,7 +74,12 @@ const rank = (timer, now) => (timer.tied ? (timer.due < now ? 1 : 0) : timer.kin
 const compareTimers = (one, other, now) =>
   rank(one, now) === 3 ? (one.text < other.text ? -1 : 1) : one.due - other.due;
 
-/** The number of running timers, for the phone's tab. @param {import('../state/projection.js').Projection} projection @param {number} now */
+/**
+ * The number of running timers, for the phone's tab.
+ *
+ * @param {Projection} projection
+ * @param {number} now
+ */
 export const count = (projection, now) =>
   rowsOf(projection, 'timers').filter(([key, timer]) => key !== FOLDED && timer.due > now).length;
 

@@ -1,14 +1,29 @@
-/** What the timeline knows of the past, and of the recorded future: commands, turning points and visitors. Pure. */
+/**
+ * What the timeline knows of the past, and of the recorded future: commands, turning points and visitors.
+ * Pure.
+ */
 import { turningPointsOf } from '../state/turning_points.js';
 import { tag } from '../stage/tag.js';
 import { placeOf } from './axis.js';
 
+/** @import { Projection } from '../state/projection.js' */
+/** @import { TurningPoint } from '../state/turning_points.js' */
+/** @import { Axis } from './axis.js' */
+
 const SINGLE_MAX = 120e6; // microseconds; on a longer axis, served visitors are a band
 
-/** @typedef {[number, number, number, number]} Run  visitors in a row: instants of the first and the last, how many were served, how many got an error
- *  @typedef {{acts: {at: number, message: string}[], points: import('../state/turning_points.js').TurningPoint[], visitors: Run[]}} Known */
+/**
+ * @typedef {[number, number, number, number]} Run Visitors in a row: instants of the first and the last, how
+ *   many were served, how many got an error.
+ * @typedef {{acts: {at: number, message: string}[], points: TurningPoint[], visitors: Run[]}} Known
+ */
 
-/** @param {import('../state/projection.js').Projection} projection @param {any} branch the shown branch, as the server describes it @param {boolean} past @returns {Known} */
+/**
+ * @param {Projection} projection
+ * @param {any} branch The shown branch, as the server describes it.
+ * @param {boolean} past
+ * @returns {Known}
+ */
 export function knownOf(projection, branch, past) {
   const { bands = {}, visitors = {} } = projection.tables;
   const acts = new Map();
@@ -28,8 +43,14 @@ export function knownOf(projection, branch, past) {
   };
 }
 
-/** Visitors as marks: short if served, tall if not. There are never more marks than there is room for.
- * @param {Run[]} runs @param {import('./axis.js').Axis} axis @param {number} y @param {number} tall px */
+/**
+ * Visitors as marks: short if served, tall if not. There are never more marks than there is room for.
+ *
+ * @param {Run[]} runs
+ * @param {Axis} axis
+ * @param {number} y
+ * @param {number} tall px.
+ */
 export function visitorMarks(runs, axis, y, tall) {
   const short = Math.round(tall * 0.6),
     areSingle = axis.to - axis.from <= SINGLE_MAX;
@@ -47,8 +68,15 @@ export function visitorMarks(runs, axis, y, tall) {
   return Object.entries(strokes).map(([kind, d]) => d !== '' && tag('path', { key: kind, class: kind, d }));
 }
 
-/** Instants of `count` visitors between two instants, as far as they are on the axis. They come at an even pace.
- * @param {number} start @param {number} end @param {number} count @param {import('./axis.js').Axis} axis */
+/**
+ * Instants of `count` visitors between two instants, as far as they are on the axis. They come at an even
+ * pace.
+ *
+ * @param {number} start
+ * @param {number} end
+ * @param {number} count
+ * @param {Axis} axis
+ */
 function instantsOf(start, end, count, axis) {
   if (!count) return [];
   const pace = (end - start) / Math.max(count - 1, 1) || 1;

@@ -7,8 +7,28 @@ const PLAY = 'M-4-7L7 0L-4 7Z',
   PAUSE = 'M-5-7h3.4v14h-3.4zM1.6-7h3.4v14h-3.4z',
   BACK = 'M5-6L-3 0L5 6ZM-6-6h2.4v12H-6z';
 
-/** @typedef {{now: number, speed: number, paused: boolean, held?: boolean, line: {kind: string, message: string}, mayAct: boolean, phone: boolean, asking: boolean,
- *   running: boolean, seconds?: number, detailed?: boolean | null, full: string, keeps?: boolean, branches?: any[], current?: string, beside?: string | null, whole?: boolean}} Transport  full: where the same cluster stands in full, or nothing; keeps: its branches stay, for it is a copy to look at */
+/**
+ * @typedef {{
+ *   now: number,
+ *   speed: number,
+ *   paused: boolean,
+ *   held?: boolean,
+ *   line: {kind: string, message: string},
+ *   mayAct: boolean,
+ *   phone: boolean,
+ *   asking: boolean,
+ *   running: boolean,
+ *   seconds?: number,
+ *   detailed?: boolean | null,
+ *   full: string,
+ *   keeps?: boolean,
+ *   branches?: any[],
+ *   current?: string,
+ *   beside?: string | null,
+ *   whole?: boolean,
+ * }} Transport `full`: where the same cluster stands in full, or nothing; keeps: its branches stay, for it is
+ *   a copy to look at.
+ */
 
 /** @param {Transport} transport */
 export function trees(transport) {

@@ -1,4 +1,7 @@
-/** Data for the stage's background: margin notes, connections to the bus (broken without power or cable), and zone frames. Pure. */
+/**
+ * Data for the stage's background: margin notes, connections to the bus (broken without power or cable), and
+ * zone frames. Pure.
+ */
 import { hasShop, rowOf } from '../state/projection.js';
 import { inSeconds } from './tag.js';
 import { t } from '../i18n.js';
@@ -12,7 +15,8 @@ export function backgroundOf(projection, now, geometry, machines, waiting) {
     const row = rowOf(projection, 'machines', name) ?? { power: true, cable: true };
     const above = place.stub[1] < bus.y;
     if (form === 'phone' && above) continue;
-    if (above && (program === 'etcd' || program === 'scheduler')) continue; // etcd has none: only its own API server connects to it
+    // etcd has none: only its own API server connects to it.
+    if (above && (program === 'etcd' || program === 'scheduler')) continue;
     if (!above && form !== 'wide' && program !== 'kubelet') continue;
     const broken = !row.power || !row.cable;
     const renewed = rowOf(projection, 'nodes', name)?.renewed;

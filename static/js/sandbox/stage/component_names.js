@@ -8,16 +8,22 @@ const NAMES = {
   'kube-proxy': ['kube-proxy', 'proxy'],
 };
 const CROWN = 18; // px that the leader's crown takes beside a name
-const FACTS = { kubelet: '88.8 s ago', runtime: '88 running', 'kube-proxy': 'in step' }; // the widest texts that appear
+// The widest texts that appear.
+const FACTS = { kubelet: '88.8 s ago', runtime: '88 running', 'kube-proxy': 'in step' };
 
 export const nameOf = (program, short = false) => (NAMES[program] ?? [program, program])[short ? 1 : 0];
 
 /** @typedef {{size: number, pad: number, short: boolean, plain?: boolean}} Way */
 
-/** Lay out a row of boxes. Each gets the width of its text and a share of the rest.
- * @param {string[]} programs @param {number} room without the gaps @param {Way[]} ways the dearest first
- * @param {{crowns?: boolean, facts?: boolean}} holds what else a box shows besides its name
- * @returns {{way: Way, widths: number[]}} */
+/**
+ * Lay out a row of boxes. Each gets the width of its text and a share of the rest.
+ *
+ * @param {string[]} programs
+ * @param {number} room Without the gaps.
+ * @param {Way[]} ways The dearest first.
+ * @param {{crowns?: boolean, facts?: boolean}} holds What else a box shows besides its name.
+ * @returns {{way: Way, widths: number[]}}
+ */
 export function fitInRow(programs, room, ways, { crowns = false, facts = false }) {
   const needs = (way) =>
     programs.map((program) => {
@@ -37,10 +43,16 @@ export function fitInRow(programs, room, ways, { crowns = false, facts = false }
   return { way, widths: least.map((width) => width + spare) };
 }
 
-/** Choose one font size and name length for boxes of equal width, so that all machines look the same. Also tells whether a crown fits
- * beside a name.
- * @param {string[]} programs @param {number} width @param {number} pad @param {number[]} sizes largest first
- * @param {boolean} hasFacts whether the crown can be on the line below the name */
+/**
+ * Choose one font size and name length for boxes of equal width, so that all machines look the same. Also
+ * tells whether a crown fits beside a name.
+ *
+ * @param {string[]} programs
+ * @param {number} width
+ * @param {number} pad
+ * @param {number[]} sizes Largest first.
+ * @param {boolean} hasFacts Whether the crown can be on the line below the name.
+ */
 export function fitInBox(programs, width, pad, sizes, hasFacts) {
   const fits = (program, size, short, spare) =>
     textWidth(nameOf(program, short), size, true) + 2 * pad + (mayLead(program) ? spare : 0) <= width;

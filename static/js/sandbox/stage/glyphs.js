@@ -1,4 +1,7 @@
-/** Small symbols: power, crown, eye, the six kinds of messages, and the links of a causal chain. All are centred on 0,0. */
+/**
+ * Small symbols: power, crown, eye, the six kinds of messages, and the links of a causal chain. All are
+ * centred on 0,0.
+ */
 import { tag } from './tag.js';
 
 export const power = () => tag('path', { class: 'glyph', d: 'M-3.7-3.7A5.3 5.3 0 1 0 3.7-3.7M0-6.6V-1' });
@@ -29,7 +32,11 @@ const KINDS = {
   traffic: 'M-4 0A4 4 0 1 0 4 0A4 4 0 1 0-4 0Z',
 };
 
-/** @param {string} kind @param {string} outcome way | done | refused | lost @param {number} turn degrees, for what points its way */
+/**
+ * @param {string} kind
+ * @param {string} outcome Way | done | refused | lost.
+ * @param {number} turn Degrees, for what points its way.
+ */
 export const message = (kind, outcome, turn = 0) =>
   tag(
     'g',
@@ -42,7 +49,11 @@ export const message = (kind, outcome, turn = 0) =>
     outcome === 'lost' && tag('path', { class: 'lostcross', d: cross(5.5) }),
   );
 
-/** The symbol of a link in a causal chain: asked, object, clock, machine, gone, you. @param {string} kind */
+/**
+ * The symbol of a link in a causal chain: asked, object, clock, machine, gone, you.
+ *
+ * @param {string} kind
+ */
 export function link(kind) {
   if (kind === 'object') return tag('rect', { class: 'link', x: -4.5, y: -4.5, width: 9, height: 9 });
   if (kind === 'clock')

@@ -1,14 +1,18 @@
-/** Computes where everything on the stage is placed, from the machines and the available size. Pure.
+/**
+ * Computes where everything on the stage is placed, from the machines and the available size. Pure.
  *
- * There are three forms: wide (the full stage), small (in a lesson, on a tablet) and phone. All numbers are px. Between the heights FULL
- * and LEAST every band shrinks a little; below that the stage scrolls. */
+ * There are three forms: wide (the full stage), small (in a lesson, on a tablet) and phone. All numbers are
+ * px. Between the heights FULL and LEAST every band shrinks a little; below that the stage scrolls.
+ */
 
 import { fitInBox, fitInRow, nameOf } from './component_names.js';
 import { textWidth } from './tag.js';
 
-/** @typedef {{name: string, role: string, zone: string}} Machine
- *  @typedef {{x: number, y: number, width: number, height: number} & Record<string, any>} Place
- *  @typedef {Record<string, any>} Geometry */
+/**
+ * @typedef {{name: string, role: string, zone: string}} Machine
+ * @typedef {{x: number, y: number, width: number, height: number} & Record<string, any>} Place
+ * @typedef {Record<string, any>} Geometry
+ */
 
 const WORKER_PROGRAMS = ['kubelet', 'runtime', 'kube-proxy'];
 const CONTROL_PLANE_PROGRAMS = ['etcd', 'scheduler', 'api-server', 'controller-manager'];
@@ -59,7 +63,12 @@ const WORKER_ROW_SMALL = [
   { size: 10.5, pad: 2, short: true, plain: true },
 ];
 
-/** @param {Machine[]} machines @param {number} width @param {number} height @returns {Geometry} */
+/**
+ * @param {Machine[]} machines
+ * @param {number} width
+ * @param {number} height
+ * @returns {Geometry}
+ */
 export function computeLayout(machines, width, height) {
   const control = machines.filter((machine) => machine.role === 'control-plane');
   const workers = machines.filter((machine) => machine.role === 'worker');
@@ -209,7 +218,10 @@ function placeInRow(geometry, machines, gap, y, then) {
   machines.forEach((machine, column) => then(machine, { x: x + column * (each + gap), y, width: each }));
 }
 
-/** A control-plane machine: etcd above the API server on the left, scheduler above controller-manager on the right. */
+/**
+ * A control-plane machine: etcd above the API server on the left, scheduler above controller-manager on the
+ * right.
+ */
 function controlPlaneMachine(geometry, machine, { x, y, width }, height) {
   const facts = height > 110;
   const pad = width > 260 ? 12 : 8,

@@ -3,8 +3,12 @@
 const LETTERS = Array.from({ length: 95 }, (_, place) => String.fromCharCode(32 + place)).join('') + '–…×';
 const SIZE = 100; // px; large, so that rounding does not matter
 
-/** Widths in em, plain and bold, scaled by the browser's font size.
- * @param {Element} element with the font to measure @returns {Record<string, number>[]} */
+/**
+ * Widths in em, plain and bold, scaled by the browser's font size.
+ *
+ * @param {Element} element With the font to measure.
+ * @returns {Record<string, number>[]}
+ */
 export function measureLetters(element) {
   const ink = document.createElement('canvas').getContext('2d');
   const { fontFamily } = getComputedStyle(element);

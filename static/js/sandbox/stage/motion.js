@@ -1,10 +1,16 @@
-/** Animates what changed in the cluster, with transform and opacity only. With reduced motion nothing moves.
+/**
+ * Animates what changed in the cluster, with transform and opacity only. With reduced motion nothing moves.
  *
- * Durations are in milliseconds. A pod moves only once, from "no node yet" to its node. */
+ * Durations are in milliseconds. A pod moves only once, from "no node yet" to its node.
+ */
 import { message as glyph } from './glyphs.js';
 import { tag } from './tag.js';
 
-/** svg.js sets this, because importing it here would create a circular import. @type {(parent: Element, trees: any[]) => void} */
+/**
+ * svg.js sets this, because importing it here would create a circular import.
+ *
+ * @type {(parent: Element, trees: any[]) => void}
+ */
 let render = () => {};
 export const setRenderer = (hand) => {
   render = hand;
@@ -22,7 +28,11 @@ let moving = 0; // number of running animations
 /** Whether another animation may start. Without one, things appear at once. */
 const mayMove = () => moving < ((globalThis.visualViewport?.scale ?? 1) > 1 ? ZOOMED_MAX : AT_ONCE_MAX);
 
-/** @param {Element} element @param {any} frames @param {KeyframeAnimationOptions} options */
+/**
+ * @param {Element} element
+ * @param {any} frames
+ * @param {KeyframeAnimationOptions} options
+ */
 function startAnimation(element, frames, options) {
   const animation = element.animate(frames, options);
   moving += 1;
@@ -33,7 +43,12 @@ function startAnimation(element, frames, options) {
   return animation;
 }
 
-/** Animate a new element. @param {any} element @param {{motion?: string, at?: number[]}} attributes */
+/**
+ * Animate a new element.
+ *
+ * @param {any} element
+ * @param {{motion?: string, at?: number[]}} attributes
+ */
 export function animateEnter(element, { motion, at }) {
   if (motion === 'pass') return void animateRequest(element); // requests on lanes have their own limit
   if (!motion || !element.animate || !mayMove()) return;
@@ -69,7 +84,11 @@ export function animateMove(element, from, to, motion) {
   );
 }
 
-/** Move a request along its lane and up to its pod, again and again until it is removed. @param {Element} element */
+/**
+ * Move a request along its lane and up to its pod, again and again until it is removed.
+ *
+ * @param {Element} element
+ */
 function animateRequest(element) {
   const [across, up, lasts, gone] = (element.getAttribute('data-pass') ?? '').split(' ').map(Number);
   const bend = Math.abs(across) / (Math.abs(across) + Math.abs(up));
@@ -83,7 +102,12 @@ function animateRequest(element) {
   );
 }
 
-/** Fade out and remove an element. @param {any} element @param {{motion?: string}} attributes */
+/**
+ * Fade out and remove an element.
+ *
+ * @param {any} element
+ * @param {{motion?: string}} attributes
+ */
 export function animateLeave(element, { motion }) {
   if (motion === 'pass') for (const animation of element.getAnimations()) animation.cancel();
   if (!motion || motion === 'pass' || !element.animate || !element.isConnected || !mayMove())
@@ -93,9 +117,13 @@ export function animateLeave(element, { motion }) {
   fade.onfinish = fade.oncancel = () => element.remove();
 }
 
-/** Animate messages in `layer`.
- * @param {Element} layer @param {{kind: string, outcome: string, points: number[][], hue: number, lasts: number}[]} flights
- *  @param {number} speed */
+/**
+ * Animate messages in `layer`.
+ *
+ * @param {Element} layer
+ * @param {{kind: string, outcome: string, points: number[][], hue: number, lasts: number}[]} flights
+ * @param {number} speed
+ */
 export function fly(layer, flights, speed) {
   stood = 0;
   for (const flight of flights) {
@@ -119,7 +147,8 @@ function showAtReceiver(layer, { kind, outcome, points, hue }) {
 
 function travel(layer, { kind, outcome, points, hue, lasts }, speed) {
   const lost = outcome === 'lost';
-  const way = lost && kind !== 'traffic' ? firstHalf(points) : points; // a visitor's request runs into the dead machine
+  // A visitor's request runs into the dead machine.
+  const way = lost && kind !== 'traffic' ? firstHalf(points) : points;
   const lengths = way
     .slice(1)
     .map((point, index) => Math.abs(point[0] - way[index][0]) + Math.abs(point[1] - way[index][1]));

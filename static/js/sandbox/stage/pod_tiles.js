@@ -1,13 +1,36 @@
-/** With more than sixty pods, workers show tiles: the number of an app's pods in one state. A tile can be expanded to show its pods. Pure. */
+/**
+ * With more than sixty pods, workers show tiles: the number of an app's pods in one state. A tile can be
+ * expanded to show its pods. Pure.
+ */
 import { podState } from './states.js';
 import { t } from '../i18n.js';
+
+/** @import { Projection } from '../state/projection.js' */
 
 export const SINGLE_MAX = 60; // up to this many pods are drawn one by one
 const OPEN_POD_PITCH = 19; // px between two pods of an expanded tile
 
-/** @typedef {{key: string, node: string, app: string, shape: number, state: string, word: string, count: number, pods: [string, any][], bound: number}} Tile */
+/**
+ * @typedef {{
+ *   key: string,
+ *   node: string,
+ *   app: string,
+ *   shape: number,
+ *   state: string,
+ *   word: string,
+ *   count: number,
+ *   pods: [string, any][],
+ *   bound: number,
+ * }} Tile
+ */
 
-/** The pods, or tiles if there are too many pods. @param {import('../state/projection.js').Projection} projection @param {number} now @returns {[string, any][]} */
+/**
+ * The pods, or tiles if there are too many pods.
+ *
+ * @param {Projection} projection
+ * @param {number} now
+ * @returns {[string, any][]}
+ */
 export function podsOrTiles(projection, now) {
   const pods = Object.entries(projection.tables.pods ?? {});
   return pods.length > SINGLE_MAX ? tilesOf(projection, now, pods).map((tile) => [tile.key, tile]) : pods;
@@ -16,7 +39,12 @@ export function podsOrTiles(projection, now) {
 /** Whether a row from `podsOrTiles` is a tile. */
 export const isTile = (row) => 'pods' in row;
 
-/** @param {import('../state/projection.js').Projection} projection @param {number} now @param {[string, any][]} pods @returns {Tile[]} */
+/**
+ * @param {Projection} projection
+ * @param {number} now
+ * @param {[string, any][]} pods
+ * @returns {Tile[]}
+ */
 function tilesOf(projection, now, pods) {
   /** @type {Record<string, Tile>} */
   const tiles = {};
@@ -29,7 +57,8 @@ function tilesOf(projection, now, pods) {
       app: row.app,
       shape: row.shape,
       state,
-      word: state === 'ending' ? t('Terminating') : word, // without the seconds left, which differ between pods
+      // Without the seconds left, which differ between pods.
+      word: state === 'ending' ? t('Terminating') : word,
       count: 0,
       pods: [],
       bound: row.bound ?? 0,
@@ -40,7 +69,13 @@ function tilesOf(projection, now, pods) {
   return Object.values(tiles);
 }
 
-/** The layout of an expanded tile above its worker. @param {Tile} tile @param {any} strip @param {{x: number, y: number}} from */
+/**
+ * The layout of an expanded tile above its worker.
+ *
+ * @param {Tile} tile
+ * @param {any} strip
+ * @param {{x: number, y: number}} from
+ */
 export function layOutOpenTile(tile, strip, from) {
   const across = Math.max(Math.floor((strip.width - 12) / OPEN_POD_PITCH), 4),
     rows = Math.min(Math.ceil(tile.count / across), 7);

@@ -1,9 +1,20 @@
-/** The routes of messages on the stage: Raft along the rail, app traffic along its lane, everything else along the bus. Pure. */
+/**
+ * The routes of messages on the stage: Raft along the rail, app traffic along its lane, everything else along
+ * the bus. Pure.
+ */
 
-/** @typedef {import('./layout.js').Geometry} Geometry */
+/** @import { Geometry } from './layout.js' */
+/** @import { Scene } from './scene.js' */
 
-/** The route between two components, or null if one of them is not drawn.
- * @param {Geometry} geometry @param {string} kind @param {string} from @param {string} to @returns {number[][] | null} */
+/**
+ * The route between two components, or null if one of them is not drawn.
+ *
+ * @param {Geometry} geometry
+ * @param {string} kind
+ * @param {string} from
+ * @param {string} to
+ * @returns {number[][] | null}
+ */
 export function route(geometry, kind, from, to) {
   const { bus, rail, components } = geometry;
   const start = components[from],
@@ -53,7 +64,13 @@ function neighbours(one, other) {
   return one === left ? ends : ends.reverse();
 }
 
-/** The route of app traffic, or null. @param {import('./scene.js').Scene} drawn @param {string} from @param {string} to */
+/**
+ * The route of app traffic, or null.
+ *
+ * @param {Scene} drawn
+ * @param {string} from
+ * @param {string} to
+ */
 export function trafficRoute({ hops, places }, from, to) {
   const hop = hops[to.replace(/^pods\//, '')];
   if (!hop) return null;

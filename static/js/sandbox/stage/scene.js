@@ -7,14 +7,35 @@ import { backgroundOf } from './background.js';
 import { lanesOf } from './traffic.js';
 import * as shapes from './shapes/index.js';
 
-/** @typedef {{selected: string | null, lit: string | null, picks: {among: string[], picked: string | null} | null, invitation: any, mayAct: boolean, mayBuild: boolean, open?: string | null, pace?: number}} Eye  what the learner does, as far as it is drawn
- *  @typedef {{trees: any[], hops: Record<string, any>, places: Record<string, any>}} Scene  hops: the tap of each pod on its lane; places: of pods */
+/** @import { Projection } from '../state/projection.js' */
+
+/**
+ * @typedef {{
+ *   selected: string | null,
+ *   lit: string | null,
+ *   picks: {among: string[], picked: string | null} | null,
+ *   invitation: any,
+ *   mayAct: boolean,
+ *   mayBuild: boolean,
+ *   open?: string | null,
+ *   pace?: number,
+ * }} Eye What the learner does, as far as it is drawn.
+ * @typedef {{trees: any[], hops: Record<string, any>, places: Record<string, any>}} Scene `hops`: the tap of
+ *   each pod on its lane; places: of pods.
+ */
 
 const PASSING_MAX = 24;
-const LINEAGE_SHOWN = 60e6; // how long the arc from a replaced pod stays visible, unless one of the two is selected
+// How long the arc from a replaced pod stays visible, unless one of the two is selected.
+const LINEAGE_SHOWN = 60e6;
 
-/** @param {import('../state/projection.js').Projection} projection @param {number} now @param {any} geometry @param {Record<string, {node: string, slot: number}>} seats @param {Eye} eye
- *  @returns {Scene} */
+/**
+ * @param {Projection} projection
+ * @param {number} now
+ * @param {any} geometry
+ * @param {Record<string, {node: string, slot: number}>} seats
+ * @param {Eye} eye
+ * @returns {Scene}
+ */
 export function scene(projection, now, geometry, seats, eye) {
   const pods = placePods(podsOrTiles(projection, now), geometry, seats);
   const open = openTile(pods, geometry, eye);
@@ -61,7 +82,8 @@ export function scene(projection, now, geometry, seats, eye) {
             name,
             place: geometry.strips[name],
             ...beliefAndTaints(projection, name, row),
-            invitation: eye.invitation?.machine === name && !eye.invitation.ring ? eye.invitation : null, // with a ring, the page has the button
+            // With a ring, the page has the button.
+            invitation: eye.invitation?.machine === name && !eye.invitation.ring ? eye.invitation : null,
           }),
         ),
       ...pods.dots.map((dot) => ({
@@ -108,7 +130,12 @@ const pickOf = ({ among, picked }, references) =>
     ? 'picked'
     : references.some((reference) => among.includes(reference)) && 'pickable';
 
-/** Whether a pattern matches a reference. * matches anything. @param {string | null} pattern @param {string} reference */
+/**
+ * Whether a pattern matches a reference. * matches anything.
+ *
+ * @param {string | null} pattern
+ * @param {string} reference
+ */
 export function matchesReference(pattern, reference) {
   if (!pattern) return false;
   if (!pattern.includes('*'))

@@ -1,11 +1,17 @@
-/** Assigns pods to slots, and computes the positions of slots on workers and in the tray. Pure.
+/**
+ * Assigns pods to slots, and computes the positions of slots on workers and in the tray. Pure.
  *
- * Pods keep their slots, so that they can be found again. */
+ * Pods keep their slots, so that they can be found again.
+ */
 
-/** @typedef {import('./layout.js').Geometry} Geometry */
+/** @import { Geometry } from './layout.js' */
 
-/** Assign slots. A pod keeps its slot while it stays on its node; new pods get the lowest free one.
- * @param {[string, any][]} pods @param {Record<string, {node: string, slot: number}>} before */
+/**
+ * Assign slots. A pod keeps its slot while it stays on its node; new pods get the lowest free one.
+ *
+ * @param {[string, any][]} pods
+ * @param {Record<string, {node: string, slot: number}>} before
+ */
 export function assignSlots(pods, before) {
   /** @type {Record<string, {node: string, slot: number}>} */
   const seats = {};
@@ -31,7 +37,13 @@ export function assignSlots(pods, before) {
   return seats;
 }
 
-/** The slots of a worker whose highest used slot is `used - 1`. @param {Geometry} geometry @param {string} node @param {number} used */
+/**
+ * The slots of a worker whose highest used slot is `used - 1`.
+ *
+ * @param {Geometry} geometry
+ * @param {string} node
+ * @param {number} used
+ */
 export function slotsOf(geometry, node, used) {
   const strip = geometry.strips[node],
     { style } = geometry.machines[node];
@@ -71,7 +83,11 @@ export function slotsOf(geometry, node, used) {
   return { places, dots: big || style !== 'full' ? places.slice(0, columns * rows) : places };
 }
 
-/** The places for pods without a node. @param {Geometry} geometry */
+/**
+ * The places for pods without a node.
+ *
+ * @param {Geometry} geometry
+ */
 export function trayPlaces({ tray }) {
   if (tray.flat) {
     return Array.from({ length: tray.columns }, (_, slot) => ({

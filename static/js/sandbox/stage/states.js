@@ -1,5 +1,7 @@
-/** The states of machines, components, nodes and pods as text, both real and as the cluster believes them. Uses the words of Kubernetes
- * where they exist. Pure. */
+/**
+ * The states of machines, components, nodes and pods as text, both real and as the cluster believes them.
+ * Uses the words of Kubernetes where they exist. Pure.
+ */
 import { rowOf, rowsOf } from '../state/projection.js';
 import { inSeconds } from './tag.js';
 import { t } from '../i18n.js';
@@ -136,7 +138,10 @@ const WORDS = {
   unknown: 'Unknown',
 };
 
-/** The state of a pod. `believed` is what the cluster thinks, if that differs; `left` is the part of the ring to draw. */
+/**
+ * The state of a pod. `believed` is what the cluster thinks, if that differs; `left` is the part of the ring
+ * to draw.
+ */
 export function podState(projection, now, row) {
   const said = row.word || row.phase;
   const machine = row.node ? rowOf(projection, 'machines', row.node) : null;

@@ -1,18 +1,35 @@
-/** Updates the page from trees (see tag.js) by comparing keys, for SVG and HTML. Drawing the same trees again changes nothing. */
+/**
+ * Updates the page from trees (see tag.js) by comparing keys, for SVG and HTML. Drawing the same trees again
+ * changes nothing.
+ */
 import * as motion from './motion.js';
 
+/** @import { Tree } from './tag.js' */
+
 const SVG = 'http://www.w3.org/2000/svg';
-/** The attributes last set on an element. @type {WeakMap<Element, Record<string, any>>} */
+/**
+ * The attributes last set on an element.
+ *
+ * @type {WeakMap<Element, Record<string, any>>}
+ */
 const drawn = new WeakMap();
-/** The trees inside an element. @type {WeakMap<Element, any[]>} */
+/**
+ * The trees inside an element.
+ *
+ * @type {WeakMap<Element, any[]>}
+ */
 const shown = new WeakMap();
 
-/** Make `trees` the children of `parent`. null and false are skipped.
- * @param {Element} parent @param {(import('./tag.js').Tree | string | null | false)[]} list */
+/**
+ * Make `trees` the children of `parent`. null and false are skipped.
+ *
+ * @param {Element} parent
+ * @param {(Tree | string | null | false)[]} list
+ */
 export function render(parent, list) {
   if (isEqual(shown.get(parent), list)) return;
   shown.set(parent, list);
-  const trees = /** @type {(import('./tag.js').Tree | string)[]} */ (
+  const trees = /** @type {(Tree | string)[]} */ (
     list.filter((tree) => tree !== null && tree !== false && tree !== undefined)
   );
   if (trees.length === 1 && typeof trees[0] === 'string') {
@@ -38,14 +55,18 @@ export function render(parent, list) {
     setAttributes(element, tree.attributes);
     render(element, tree.children);
     if (element === cursor) cursor = cursor.nextSibling;
-    else parent.insertBefore(element, cursor); // elements that stay in place are not moved, so they keep the focus
+    // Elements that stay in place are not moved, so they keep the focus.
+    else parent.insertBefore(element, cursor);
     if (fresh) motion.animateEnter(element, tree.attributes);
   });
 }
 
 motion.setRenderer(render);
 
-/** Whether two trees, or parts of them, are equal. Comparing plain data is much cheaper than looking at the page. */
+/**
+ * Whether two trees, or parts of them, are equal. Comparing plain data is much cheaper than looking at the
+ * page.
+ */
 function isEqual(one, other) {
   if (one === other) return true;
   if (!one || !other || typeof one !== 'object' || typeof other !== 'object') return false;

@@ -1,10 +1,21 @@
 /** Trees: plain data that describe elements with attributes and children. svg.js puts them on the page. */
 import { decimal, t } from '../i18n.js';
 
-/** @typedef {{tag: string, key: string | undefined, attributes: Record<string, any>, children: (Tree | string)[]}} Tree */
+/**
+ * @typedef {{
+ *   tag: string,
+ *   key: string | undefined,
+ *   attributes: Record<string, any>,
+ *   children: (Tree | string)[],
+ * }} Tree
+ */
 
-/** @param {string} name @param {Record<string, any> | null} attributes @param {...any} children  false, null and undefined are left out
- *  @returns {Tree} */
+/**
+ * @param {string} name
+ * @param {Record<string, any> | null} attributes
+ * @param {...any} children False, null and undefined are left out.
+ * @returns {Tree}
+ */
 export const tag = (name, attributes, ...children) => ({
   tag: name,
   key: attributes?.key,
@@ -15,16 +26,34 @@ export const tag = (name, attributes, ...children) => ({
     .map((child) => (typeof child === 'number' ? String(child) : child)),
 });
 
-/** A line of SVG text. @param {number} x @param {number} y @param {string} words @param {string} className */
+/**
+ * A line of SVG text.
+ *
+ * @param {number} x
+ * @param {number} y
+ * @param {string} words
+ * @param {string} className
+ */
 export const textLine = (x, y, words, className = '') => tag('text', { x, y, class: className }, words);
 
-/** The first text that fits into a width in px. If none fits, the last one is truncated.
- * @param {string[]} ways longest first @param {number} width @param {number} size */
+/**
+ * The first text that fits into a width in px. If none fits, the last one is truncated.
+ *
+ * @param {string[]} ways Longest first.
+ * @param {number} width
+ * @param {number} size
+ */
 export const firstThatFits = (ways, width, size, bold = false) =>
   ways.find((words) => textWidth(words, size, bold) <= width) ??
   truncate(ways[ways.length - 1], width, size, bold);
 
-/** Truncate a text to a width in px. @param {string} words @param {number} width @param {number} size */
+/**
+ * Truncate a text to a width in px.
+ *
+ * @param {string} words
+ * @param {number} width
+ * @param {number} size
+ */
 export function truncate(words, width, size, bold = false) {
   if (textWidth(words, size, bold) <= width) return words;
   let letters = words.length - 1;
@@ -32,10 +61,18 @@ export function truncate(words, width, size, bold = false) {
   return `${words.slice(0, letters).trimEnd()}…`;
 }
 
-/** Widths of letters in em, plain and bold. @type {Record<string, number>[]} */
+/**
+ * Widths of letters in em, plain and bold.
+ *
+ * @type {Record<string, number>[]}
+ */
 let letterWidths = [{}, {}];
 
-/** Set the measured widths (letter_widths.js). Other letters are estimated. @param {Record<string, number>[]} widths plain, bold */
+/**
+ * Set the measured widths (letter_widths.js). Other letters are estimated.
+ *
+ * @param {Record<string, number>[]} widths Plain, bold.
+ */
 export const setLetterWidths = (widths) => {
   letterWidths = widths;
 };
@@ -59,26 +96,50 @@ const guessWidth = (letter) =>
           ? 0.68
           : 0.54;
 
-/** Join class names and skip empty ones. @param {...(string | false | null | undefined)} names */
+/**
+ * Join class names and skip empty ones.
+ *
+ * @param {...(string | false | null | undefined)} names
+ */
 export const classes = (...names) => names.filter(Boolean).join(' ');
 
-/** A label for screen readers, joined from its non-empty parts. @param {...(string | false | null | undefined)} parts */
+/**
+ * A label for screen readers, joined from its non-empty parts.
+ *
+ * @param {...(string | false | null | undefined)} parts
+ */
 export const joinLabel = (...parts) => parts.filter(Boolean).join(', ');
 
-/** Whether a shape can be picked as a prediction, for screen readers. @param {string | false} pick */
+/**
+ * Whether a shape can be picked as a prediction, for screen readers.
+ *
+ * @param {string | false} pick
+ */
 export const pickLabel = (pick) =>
   pick === 'picked' ? t('your prediction') : pick ? t('can be picked') : '';
 
-/** Microseconds as "41.2 s". @param {number} duration */
+/**
+ * Microseconds as "41.2 s".
+ *
+ * @param {number} duration
+ */
 export const inSeconds = (duration, digits = 1) => `${decimal(duration / 1e6, digits)} s`;
 
-/** Microseconds as minutes and seconds: "5:56". @param {number} duration */
+/**
+ * Microseconds as minutes and seconds: "5:56".
+ *
+ * @param {number} duration
+ */
 export const clock = (duration) => {
   const seconds = Math.floor(duration / 1e6);
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 };
 
-/** A number of seconds in words: "5 min 56 s". @param {number} seconds */
+/**
+ * A number of seconds in words: "5 min 56 s".
+ *
+ * @param {number} seconds
+ */
 export function inMinutes(seconds) {
   const all = Math.floor(seconds),
     minutes = Math.floor(all / 60);
@@ -88,6 +149,10 @@ export function inMinutes(seconds) {
     : t('{minutes} min', { minutes });
 }
 
-/** A rate per second, with one decimal below ten. @param {number} rate */
+/**
+ * A rate per second, with one decimal below ten.
+ *
+ * @param {number} rate
+ */
 export const formatRate = (rate) =>
   `${rate >= 10 || Number.isInteger(rate) ? String(Math.round(rate)) : decimal(rate, 1)}/s`;

@@ -69,7 +69,12 @@ export function lanesOf(projection, geometry, pods) {
   };
 }
 
-/** The nearest of some positions, or 0. @param {number[]} all @param {number} x */
+/**
+ * The nearest of some positions, or 0.
+ *
+ * @param {number[]} all
+ * @param {number} x
+ */
 const nearest = (all, x) =>
   all.reduce((best, each) => (Math.abs(each - x) < Math.abs(best - x) ? each : best), all[0] ?? 0);
 

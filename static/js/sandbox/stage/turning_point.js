@@ -1,16 +1,27 @@
-/** The turning point at which the clock stands: its place on the stage, with everything else dimmed, and the sentence beside it. */
+/**
+ * The turning point at which the clock stands: its place on the stage, with everything else dimmed, and the
+ * sentence beside it.
+ */
 import { rowOf } from '../state/projection.js';
 import { render } from './svg.js';
 import { tag } from './tag.js';
 import { t } from '../i18n.js';
 
+/** @import { Projection } from '../state/projection.js' */
+/** @import { TurningPoint } from '../state/turning_points.js' */
+
 const GAP = 14, // px between the place and the box with the sentence
   MARGIN = 12,
   BESIDE_LEAST = 260; // px of width for a box beside its place
 
-/** The rectangle on the stage where it happened, or null if the stage does not show it. Pods stand for their machines, and for a failed
- * request with the way to them.
- * @param {import('../state/turning_points.js').TurningPoint} point @param {any} geometry @param {import('../state/projection.js').Projection} projection */
+/**
+ * The rectangle on the stage where it happened, or null if the stage does not show it. Pods stand for their
+ * machines, and for a failed request with the way to them.
+ *
+ * @param {TurningPoint} point
+ * @param {any} geometry
+ * @param {Projection} projection
+ */
 export function placeOf({ of, event }, geometry, projection) {
   const [kind, ...words] = of.split('/'),
     name = words.join('/');
@@ -34,7 +45,13 @@ const lanesBox = ({ bus, lanes, lanesTop }) => ({
   height: lanes[lanes.length - 1] - lanesTop + 12,
 });
 
-/** A veil over the stage with a hole for the place. @param {any} place @param {number} width @param {number} height */
+/**
+ * A veil over the stage with a hole for the place.
+ *
+ * @param {any} place
+ * @param {number} width
+ * @param {number} height
+ */
 export const veil = ({ x, y, width: wide, height: high }, width, height) =>
   tag('path', {
     key: 'veil',
@@ -43,9 +60,14 @@ export const veil = ({ x, y, width: wide, height: high }, width, height) =>
     d: `M0 0H${width}V${height}H0ZM${x - 4} ${y - 4}h${wide + 8}v${high + 8}h${-wide - 8}z`,
   });
 
-/** Show the sentence beside its place, or hide the box.
- * @param {HTMLElement} box @param {import('../state/turning_points.js').TurningPoint | null} point @param {any} place
- * @param {{mayMove: boolean, isHeld: boolean, scroller: HTMLElement}} room */
+/**
+ * Show the sentence beside its place, or hide the box.
+ *
+ * @param {HTMLElement} box
+ * @param {TurningPoint | null} point
+ * @param {any} place
+ * @param {{mayMove: boolean, isHeld: boolean, scroller: HTMLElement}} room
+ */
 export function show(box, point, place, { mayMove, isHeld, scroller }) {
   const isNew = point !== null && box.dataset.point !== point.number;
   box.hidden = point === null;
@@ -104,8 +126,10 @@ function bringIntoView({ y, height }, room, scroller) {
   if (!isVisible) scroller.scrollTop = y - room - GAP - 4;
 }
 
-/** Put the box above its place, or below it, or beside it, or on it if nothing else has room. Without a place, or for the traffic of the
- * whole shop, it stands over the control plane, where it hides no pod. */
+/**
+ * Put the box above its place, or below it, or beside it, or on it if nothing else has room. Without a place,
+ * or for the traffic of the whole shop, it stands over the control plane, where it hides no pod.
+ */
 function stand(box, place, scroller) {
   const { clientWidth: width, clientHeight: height, scrollTop, scrollLeft } = scroller;
   box.style.maxWidth = '';
@@ -115,7 +139,8 @@ function stand(box, place, scroller) {
     box.style.top = `${MARGIN}px`;
     return;
   }
-  const free = place.machine ?? place, // a component's machine is not covered either: its menu can heal the component
+  // A component's machine is not covered either: its menu can heal the component.
+  const free = place.machine ?? place,
     start = free.x - scrollLeft,
     end = start + free.width,
     middle = place.x - scrollLeft + place.width / 2,

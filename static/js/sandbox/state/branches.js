@@ -9,7 +9,11 @@ export class Branches {
   current = 'A';
   /** @type {Branch[]} */
   all = [];
-  /** The compared branch at the shown instant. @type {{letter: string, projection: Projection} | null} */
+  /**
+   * The compared branch at the shown instant.
+   *
+   * @type {{letter: string, projection: Projection} | null}
+   */
   compared = null;
   /** Whether a comparison shows both branches. */
   isSideBySide = true;
@@ -19,12 +23,20 @@ export class Branches {
     return this.all.find((branch) => branch.letter === letter);
   }
 
-  /** Start or end a comparison. @param {BesideMessage} message */
+  /**
+   * Start or end a comparison.
+   *
+   * @param {BesideMessage} message
+   */
   readCompared({ branch, tables = {}, at = 0, number = 0 }) {
     this.compared = branch ? { letter: branch, projection: readProjection({ tables, at, number }) } : null;
   }
 
-  /** Apply the changes of the compared branch, which are part of a frame. @param {BranchPatch} patch */
+  /**
+   * Apply the changes of the compared branch, which are part of a frame.
+   *
+   * @param {BranchPatch} patch
+   */
   patchCompared(patch) {
     const before = this.compared;
     if (before?.letter === patch.branch && patch.number >= before.projection.number)

@@ -10,7 +10,11 @@ export class Connection {
   lastError = '';
   /** The position in the queue of a full server; 0 if not queued. */
   queuePosition = 0;
-  /** The stream to which the next frames belong. @type {string | null} */
+  /**
+   * The stream to which the next frames belong.
+   *
+   * @type {string | null}
+   */
   stream = null;
   /** The level of detail that was requested; see connection/detail_level.js. */
   detailLevel = 'map';
@@ -22,7 +26,7 @@ export class Connection {
   lag = 0;
   lagNotice = { text: '', at: -Infinity };
 
-  /** @param {number} delay between sending and receiving a frame */
+  /** @param {number} delay Between sending and receiving a frame. */
   recordDelay(delay) {
     this.minDelay = Math.min(this.minDelay, delay);
     this.lag = Math.max(this.lag, delay - this.minDelay);

@@ -1,7 +1,17 @@
 /** @import { ComponentViewMessage, Request } from '../connection/protocol.js' */
 
-/** A level of detail, and what it shows. `of` is a reference, and empty on the map. `last`, `between` and `kinds` are those of the request `component_view`.
- * @typedef {{level: ComponentViewMessage['level'], of: string, last?: number, between?: string[], kinds?: string[]}} Depth */
+/**
+ * A level of detail, and what it shows. `of` is a reference, and empty on the map. `last`, `between` and
+ * `kinds` are those of the request `component_view`.
+ *
+ * @typedef {{
+ *   level: ComponentViewMessage['level'],
+ *   of: string,
+ *   last?: number,
+ *   between?: string[],
+ *   kinds?: string[],
+ * }} Depth
+ */
 
 /** @type {Depth} */
 export const MAP = { level: 'map', of: '' };
@@ -9,26 +19,46 @@ export const MAP = { level: 'map', of: '' };
 /** The open depth, and the way back to the map. components/depth.js changes it. */
 export class Depths {
   current = MAP;
-  /** The last view from the server. @type {ComponentViewMessage | null} */
+  /**
+   * The last view from the server.
+   *
+   * @type {ComponentViewMessage | null}
+   */
   componentView = null;
   /** @type {Depth[]} */
   trail = [];
-  /** Pending while the browser goes back to an earlier depth. @type {Promise<unknown> | null} */
+  /**
+   * Pending while the browser goes back to an earlier depth.
+   *
+   * @type {Promise<unknown> | null}
+   */
   returning = null;
   /** The reference of the thing that had the focus on the map. */
   openedFrom = '';
-  /** The first highlighted byte, and the first one after the highlight. @type {number[] | null} */
+  /**
+   * The first highlighted byte, and the first one after the highlight.
+   *
+   * @type {number[] | null}
+   */
   highlightedBytes = null;
 
   get isOpen() {
     return this.current.level !== 'map';
   }
 
-  /** The request that tells the server which view to send. @returns {Request} */
+  /**
+   * The request that tells the server which view to send.
+   *
+   * @returns {Request}
+   */
   get request() {
     return { do: 'component_view', ...this.current };
   }
 }
 
-/** Whether a reference has a view: "components/cp-2/etcd" or "links/cp-1|cp-2". @param {string} reference */
+/**
+ * Whether a reference has a view: "components/cp-2/etcd" or "links/cp-1|cp-2".
+ *
+ * @param {string} reference
+ */
 export const hasView = (reference) => /^(components|links)\//.test(reference);

@@ -20,7 +20,11 @@ export class Drawer {
   member = '';
   eventFilter = '';
 
-  /** Store a record, unless another one was opened meanwhile. @param {ReadMessage} message */
+  /**
+   * Store a record, unless another one was opened meanwhile.
+   *
+   * @param {ReadMessage} message
+   */
   receiveRecord(message) {
     const { what, of, before } = this.record;
     if (message.what === what && message.of === of && message.before === before) this.record.answer = message;

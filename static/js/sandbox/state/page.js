@@ -27,15 +27,27 @@ export class Page {
 
   /** Until the first projection arrives, `projection` holds placeholders. */
   hasProjection = false;
-  /** The recent metrics, for their charts. @type {Sample[]} */
+  /**
+   * The recent metrics, for their charts.
+   *
+   * @type {Sample[]}
+   */
   samples = [];
-  /** The faults for the menus. @type {Fault[]} */
+  /**
+   * The faults for the menus.
+   *
+   * @type {Fault[]}
+   */
   faults = [];
   /** The URL of the full page of this sandbox. */
   sandboxUrl = '';
   /** Whether the user has changed the cluster. */
   hasActed = false;
-  /** The layout of the stage as it was drawn last; see stage/layout.js. @type {any} */
+  /**
+   * The layout of the stage as it was drawn last; see stage/layout.js.
+   *
+   * @type {any}
+   */
   geometry = null;
   /** The panel of timers. While it is expanded, it loads the routine ones. */
   timers = { isExpanded: false, routine: /** @type {object[] | null} */ (null), requestedAt: 0 };
@@ -44,7 +56,11 @@ export class Page {
   /** When the toast disappears, or 0. */
   toastUntil = 0;
 
-  /** Send a request to the server. Returns false if there is no connection. main.js sets this. @type {(request: Request) => boolean} */
+  /**
+   * Send a request to the server. Returns false if there is no connection. main.js sets this.
+   *
+   * @type {(request: Request) => boolean}
+   */
   send = () => false;
   /** Draw the page with the next frame. main.js sets this. */
   redraw = () => {};
@@ -57,7 +73,11 @@ export class Page {
     );
     this.root = root;
     this.variant = root.dataset.variant ?? 'full';
-    /** The element with this data-part. @type {(name: string) => HTMLElement} */
+    /**
+     * The element with this data-part.
+     *
+     * @type {(name: string) => HTMLElement}
+     */
     this.part = (name) => /** @type {HTMLElement} */ (parts[name]);
     this.isPhone = () => narrow.matches && this.variant !== 'home';
     /** Whether this is a saved moment, without a running cluster. */
@@ -75,13 +95,23 @@ export class Page {
     return this.mayMove && !this.playback.isHeld;
   }
 
-  /** Dispatch a bubbling event on the root element. main.js lists them. @param {string} name @param {unknown} [detail] */
+  /**
+   * Dispatch a bubbling event on the root element. main.js lists them.
+   *
+   * @param {string} name
+   * @param {unknown} [detail]
+   */
   emit(name, detail) {
     this.root.dispatchEvent(new CustomEvent(name, { detail, bubbles: true }));
   }
 }
 
-/** A projection with only the machines that the page announces. @param {DOMStringMap} hints @returns {Projection} */
+/**
+ * A projection with only the machines that the page announces.
+ *
+ * @param {DOMStringMap} hints
+ * @returns {Projection}
+ */
 function placeholderProjection(hints) {
   const zones = Number(hints.zones) || 2;
   const workers = Number(hints.workers) || 4;

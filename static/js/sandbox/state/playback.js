@@ -8,7 +8,11 @@ export class Playback {
   /** Whether the shown instant is before `end`, the end of the branch. */
   isPast = false;
   end = 0;
-  /** The instant of a pending jump. @type {number | null} */
+  /**
+   * The instant of a pending jump.
+   *
+   * @type {number | null}
+   */
   seekTarget = null;
   /** Whether the cluster runs as fast as possible until a condition holds. */
   isSearching = false;
@@ -32,7 +36,10 @@ export class Playback {
   /** Until when "Start over" waits for its confirmation (`performance.now()`), or 0. */
   confirmUntil = 0;
 
-  /** @param {ProjectionMessage} message @param {number} wall */
+  /**
+   * @param {ProjectionMessage} message
+   * @param {number} wall
+   */
   readProjection(message, wall) {
     this.playhead = startPlayhead(message.at, wall, message.speed ?? 1, message.paused ?? false);
     this.end = message.end ?? message.at;
@@ -41,7 +48,10 @@ export class Playback {
     this.#update(message);
   }
 
-  /** @param {FrameMessage} frame @param {number} wall */
+  /**
+   * @param {FrameMessage} frame
+   * @param {number} wall
+   */
   applyFrame(frame, wall) {
     this.playhead = updatePlayhead(this.playhead, frame, wall);
     this.#update(frame);

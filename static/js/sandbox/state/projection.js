@@ -3,7 +3,10 @@
 /** @import { Patch, Tables } from '../connection/protocol.js' */
 
 /** @typedef {{tables: Tables, at: number, number: number}} Projection `at` is in microseconds. */
-/** @template {keyof Tables} Table @typedef {NonNullable<Tables[Table]>[string]} Row */
+/**
+ * @template {keyof Tables} Table
+ * @typedef {NonNullable<Tables[Table]>[string]} Row
+ */
 /** @typedef {Record<string, Record<string, object>>} UntypedTables */
 
 /** @type {Projection} */
@@ -18,7 +21,12 @@ const isSafeRow = ([table, key, fields]) =>
   !FORBIDDEN.has(key) &&
   !(fields && Object.keys(fields).some((name) => FORBIDDEN.has(name)));
 
-/** Read the complete projection that a new page receives. @param {Projection} message @returns {Projection} */
+/**
+ * Read the complete projection that a new page receives.
+ *
+ * @param {Projection} message
+ * @returns {Projection}
+ */
 export function readProjection({ tables, at, number }) {
   /** @type {Patch['rows']} */
   const rows = Object.entries(/** @type {UntypedTables} */ (tables)).flatMap(([table, all]) =>
@@ -30,7 +38,11 @@ export function readProjection({ tables, at, number }) {
   return applyFrame({ tables: empty, at, number }, { rows, at, number });
 }
 
-/** @param {Projection} projection @param {Patch} frame @returns {Projection} */
+/**
+ * @param {Projection} projection
+ * @param {Patch} frame
+ * @returns {Projection}
+ */
 export function applyFrame(projection, frame) {
   const tables = /** @type {UntypedTables} */ ({ ...projection.tables });
   const copied = new Set(); // copy each table only once per frame
@@ -47,10 +59,21 @@ export function applyFrame(projection, frame) {
 
 const collator = new Intl.Collator('en', { numeric: true });
 
-/** Sorted rows by table. Tables are never modified, so they are sorted once. @type {WeakMap<object, [string, any][]>} */
+/**
+ * Sorted rows by table. Tables are never modified, so they are sorted once.
+ *
+ * @type {WeakMap<object, [string, any][]>}
+ */
 const sorted = new WeakMap();
 
-/** The rows of a table with their keys, sorted by key. @template {keyof Tables} Table @param {Projection} projection @param {Table} table @returns {[string, Row<Table>][]} */
+/**
+ * The rows of a table with their keys, sorted by key.
+ *
+ * @template {keyof Tables} Table
+ * @param {Projection} projection
+ * @param {Table} table
+ * @returns {[string, Row<Table>][]}
+ */
 export function rowsOf(projection, table) {
   const rows = projection.tables[table];
   if (!rows) return [];
@@ -60,19 +83,38 @@ export function rowsOf(projection, table) {
   return [...found];
 }
 
-/** @template {keyof Tables} Table @param {Projection} projection @param {Table} table @param {string} key */
+/**
+ * @template {keyof Tables} Table
+ * @param {Projection} projection
+ * @param {Table} table
+ * @param {string} key
+ */
 export const rowOf = (projection, table, key) =>
   /** @type {Row<Table> | undefined} */ (projection.tables[table]?.[key]);
 
-/** The row for a reference such as "pods/shop/web-x". @param {Projection} projection @param {string} reference @returns {Record<string, any> | undefined} */
+/**
+ * The row for a reference such as "pods/shop/web-x".
+ *
+ * @param {Projection} projection
+ * @param {string} reference
+ * @returns {Record<string, any> | undefined}
+ */
 export function rowByReference(projection, reference) {
   const cut = reference.indexOf('/');
   return rowOf(projection, /** @type {keyof Tables} */ (reference.slice(0, cut)), reference.slice(cut + 1));
 }
 
-/** Whether the sample shop runs in the cluster. @param {Projection} projection */
+/**
+ * Whether the sample shop runs in the cluster.
+ *
+ * @param {Projection} projection
+ */
 export const hasShop = (projection) => Boolean(rowOf(projection, 'metrics', 'shop')?.desired);
 
-/** The events, newest first. @param {Projection} projection */
+/**
+ * The events, newest first.
+ *
+ * @param {Projection} projection
+ */
 export const latestEvents = (projection) =>
   Object.values(projection.tables.events ?? {}).sort((one, other) => other.number - one.number);

@@ -8,7 +8,13 @@ import { rowsOf } from './projection.js';
 /** The cluster time that the samples cover, in microseconds. */
 export const SAMPLED_SPAN = 60e6;
 
-/** Add a sample once per second of cluster time. @param {Sample[]} samples @param {Projection} projection @returns {Sample[]} */
+/**
+ * Add a sample once per second of cluster time.
+ *
+ * @param {Sample[]} samples
+ * @param {Projection} projection
+ * @returns {Sample[]}
+ */
 export function addSample(samples, projection) {
   const [, row] = rowsOf(projection, 'metrics')[0] ?? [];
   if (!row) return samples;

@@ -1,4 +1,7 @@
-/** Small values that the browser keeps. Those whose name begins with "tab-" last as long as the tab. Without storage they are lost with the page. */
+/**
+ * Small values that the browser keeps. Those whose name begins with "tab-" last as long as the tab. Without
+ * storage they are lost with the page.
+ */
 
 /** @param {string} name */
 const storageOf = (name) => (name.startsWith('tab-') ? sessionStorage : localStorage);
@@ -12,7 +15,10 @@ export function readStored(name) {
   }
 }
 
-/** @param {string} name @param {string} value */
+/**
+ * @param {string} name
+ * @param {string} value
+ */
 export function store(name, value) {
   try {
     storageOf(name).setItem(name, value);

@@ -1,6 +1,8 @@
 /** @import { PrintedMessage } from '../connection/protocol.js' */
 
-/** A command and its output.
+/**
+ * A command and its output.
+ *
  * @typedef {object} Entry
  * @property {string} id
  * @property {string} line
@@ -8,7 +10,8 @@
  * @property {string | null} text The output; null until there is some.
  * @property {boolean} isDone
  * @property {number} since When it was entered (`performance.now()`).
- * @property {'play' | 'pause'} [onFailure] The request that restores the clock if the command fails. */
+ * @property {'play' | 'pause'} [onFailure] The request that restores the clock if the command fails.
+ */
 
 const ENTRIES_MAX = 40;
 
@@ -16,15 +19,31 @@ const ENTRIES_MAX = 40;
 export class Terminal {
   /** @type {Entry[]} */
   entries = [];
-  /** The number of the last output received. @type {number | null} */
+  /**
+   * The number of the last output received.
+   *
+   * @type {number | null}
+   */
   lastPrint = null;
   prompt = '$';
-  /** The tree that is drawn below the command line. @type {object | null} */
+  /**
+   * The tree that is drawn below the command line.
+   *
+   * @type {object | null}
+   */
   help = null;
-  /** How the kubectl commands that change nothing begin. @type {string[]} */
+  /**
+   * How the kubectl commands that change nothing begin.
+   *
+   * @type {string[]}
+   */
   readOnlyVerbs = [];
-  /** The open editor: its text, the ID of its last command, and the tree of what fits at the cursor. A new `key` creates a new editor.
-   * @type {{text: string, id: string, key: string, help?: object | false | null} | null} */
+  /**
+   * The open editor: its text, the ID of its last command, and the tree of what fits at the cursor. A new
+   * `key` creates a new editor.
+   *
+   * @type {{text: string, id: string, key: string, help?: object | false | null} | null}
+   */
   editor = null;
 
   /** @param {string | undefined} id */
@@ -38,9 +57,12 @@ export class Terminal {
     this.entries.splice(0, this.entries.length - ENTRIES_MAX);
   }
 
-  /** Store the output of a command.
+  /**
+   * Store the output of a command.
+   *
    * @param {Pick<PrintedMessage, 'id' | 'line' | 'text' | 'more'> & {print?: number}} output
-   * @returns {Entry | null} Null if it was already received before the connection was lost. */
+   * @returns {Entry | null} Null if it was already received before the connection was lost.
+   */
   receive({ id, line, text, more = false, print }) {
     if (print !== undefined && print <= (this.lastPrint ?? -1)) return null;
     this.lastPrint = print ?? this.lastPrint;
@@ -55,7 +77,11 @@ export class Terminal {
     return entry;
   }
 
-  /** End the running commands, whose output is lost. Output that does arrive replaces the text. @param {string} text */
+  /**
+   * End the running commands, whose output is lost. Output that does arrive replaces the text.
+   *
+   * @param {string} text
+   */
   abandonRunning(text) {
     for (const entry of this.entries.filter(({ isDone }) => !isDone)) {
       entry.text ??= text;

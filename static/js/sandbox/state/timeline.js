@@ -2,12 +2,28 @@
 export class Timeline {
   /** Whether it shows the whole past, instead of the time since the last command. */
   showsAll = false;
-  /** The span that was drawn last. @type {[number, number] | null} */
+  /**
+   * The span that was drawn last.
+   *
+   * @type {[number, number] | null}
+   */
   span = null;
-  /** While dragging: the instant under the pointer. @type {number | null} */
+  /**
+   * While dragging: the instant under the pointer.
+   *
+   * @type {number | null}
+   */
   dragAt = null;
-  /** While dragging: the span, which must not move. @type {[number, number] | null} */
+  /**
+   * While dragging: the span, which must not move.
+   *
+   * @type {[number, number] | null}
+   */
   dragSpan = null;
-  /** The marks of the learner's prediction. A lesson sets them. @type {{at: number, message: string}[]} */
+  /**
+   * The marks of the learner's prediction. A lesson sets them.
+   *
+   * @type {{at: number, message: string}[]}
+   */
   prediction = [];
 }

@@ -2,22 +2,31 @@
 import { t } from '../i18n.js';
 
 /** @import { TurningPointRow } from '../connection/protocol.js' */
+/** @import { Page } from './page.js' */
 /** @import { Projection } from './projection.js' */
 
 /** @typedef {TurningPointRow & {number: string}} TurningPoint */
 
 const READ_WITHIN = 1e6; // microseconds
 
-/** The turning points and commands up to the shown instant, oldest first.
- * @param {Projection} projection @param {Record<string, TurningPointRow>} [recorded] Those that are known after that instant. @returns {TurningPoint[]} */
+/**
+ * The turning points and commands up to the shown instant, oldest first.
+ *
+ * @param {Projection} projection
+ * @param {Record<string, TurningPointRow>} [recorded] Those that are known after that instant.
+ * @returns {TurningPoint[]}
+ */
 export const turningPointsOf = (projection, recorded = {}) =>
   Object.entries({ ...recorded, ...projection.tables.turning_points })
     .map(([number, row]) => ({ number, ...row }))
     .sort((one, other) => one.at - other.at || Number(one.number) - Number(other.number));
 
-/** The turning point at which the clock stands, or null. A clock that was paused soon after one does not stand at it, nor does one at which
- * a command was given since.
- * @param {import('./page.js').Page} page */
+/**
+ * The turning point at which the clock stands, or null. A clock that was paused soon after one does not stand
+ * at it, nor does one at which a command was given since.
+ *
+ * @param {Page} page
+ */
 export function pointNow({ projection, playback }) {
   if (!playback.playhead.paused) return null;
   const found = turningPointsOf(projection)
@@ -30,13 +39,22 @@ export function pointNow({ projection, playback }) {
     : null;
 }
 
-/** Whether a clock that is paused at `now` stands at this turning point. It moves a little when kubectl reads something there.
- * @param {{at: number}} point @param {number} now in microseconds */
+/**
+ * Whether a clock that is paused at `now` stands at this turning point. It moves a little when kubectl reads
+ * something there.
+ *
+ * @param {{at: number}} point
+ * @param {number} now In microseconds.
+ */
 export const isAt = ({ at }, now) => at <= now && now - at < READ_WITHIN;
 
-/** What the box says when the clock stands because nothing more will happen. After a command that nothing followed, such as the creation of
- * a Role, the status line is enough.
- * @param {import('./page.js').Page} page @returns {TurningPoint | null} */
+/**
+ * What the box says when the clock stands because nothing more will happen. After a command that nothing
+ * followed, such as the creation of a Role, the status line is enough.
+ *
+ * @param {Page} page
+ * @returns {TurningPoint | null}
+ */
 export function endNow({ projection, playback, variant }) {
   const last =
     playback.isOver && !playback.isEndSeen && variant === 'lesson' && turningPointsOf(projection).pop();

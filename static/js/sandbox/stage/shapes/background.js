@@ -1,11 +1,18 @@
-/** The background of the stage: Raft rail, bus, connections, zones, margin notes, and the tray of pods without a node. */
+/**
+ * The background of the stage: Raft rail, bus, connections, zones, margin notes, and the tray of pods without
+ * a node.
+ */
 import { classes, truncate, textLine, tag, textWidth } from '../tag.js';
 import { cross } from '../glyphs.js';
 import { t } from '../../i18n.js';
 
 const NOTE_ROOM = 86; // px available for margin notes
 
-/** @param {any} geometry @param {boolean} mayBuild whether workers may be added @param {{stubs: any[], zones: any[], notes: any[], tray: number}} ground */
+/**
+ * @param {any} geometry
+ * @param {boolean} mayBuild Whether workers may be added.
+ * @param {{stubs: any[], zones: any[], notes: any[], tray: number}} ground
+ */
 export function draw(geometry, mayBuild, { stubs, zones, notes, tray }) {
   const { rail, bus } = geometry;
   return [

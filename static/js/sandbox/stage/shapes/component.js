@@ -1,21 +1,41 @@
-/** A component on its machine: name, one current fact, and a crown if it leads. The name of a stopped one is struck through. */
+/**
+ * A component on its machine: name, one current fact, and a crown if it leads. The name of a stopped one is
+ * struck through.
+ */
 import { nameOf } from '../component_names.js';
 import { classes, firstThatFits, textLine, pickLabel, joinLabel, tag, textWidth } from '../tag.js';
 import { crown, eye } from '../glyphs.js';
 import { t } from '../../i18n.js';
 
-/** A fact, and shorter versions of it. @param {string} word */
+/**
+ * A fact, and shorter versions of it.
+ *
+ * @param {string} word
+ */
 const waysOf = (word) => [
   word,
   word.replace(/, [Tt]erm (\d+)/, ', t$1').replace(/^vor | (ago|running|laufen)$/g, ''),
   word.replace(/^vor |,(?!\d).*/g, '').replace(/[.,]\d s( ago)?$/, ' s'),
 ];
 
-/** @param {{key: string, row: any, place: any, word: string, on: boolean, behind: boolean, selected: boolean, lit: boolean, pick: string | false}} component */
+/**
+ * @param {{
+ *   key: string,
+ *   row: any,
+ *   place: any,
+ *   word: string,
+ *   on: boolean,
+ *   behind: boolean,
+ *   selected: boolean,
+ *   lit: boolean,
+ *   pick: string | false,
+ * }} component
+ */
 export function draw({ key, row, place, word, on, behind, selected, lit, pick }) {
   const { x, y, width, height, size, pad, called } = place;
   const standsBy = on && row.word === 'stands by';
-  const taken = (behind ? 16 : 0) + (row.leads && place.crownBelow ? 18 : 0); // px used on the line of the fact
+  // px used on the line of the fact.
+  const taken = (behind ? 16 : 0) + (row.leads && place.crownBelow ? 18 : 0);
   const beside = place.inline; // name and fact on one line
   const nameY = place.fact && !beside ? y + place.nameY : y + height / 2 + size * 0.36;
   return tag(

@@ -4,11 +4,19 @@ import { cross } from '../glyphs.js';
 
 const DOT_SPEED = 260; // px per second
 
-/** The number of requests on the way to the pods of a lane at the same time. @param {any} lane @param {number} pace */
+/**
+ * The number of requests on the way to the pods of a lane at the same time.
+ *
+ * @param {any} lane
+ * @param {number} pace
+ */
 export const passingOn = (lane, pace) =>
   lane.taps.reduce((sum, tap) => sum + dotsTo(tap, lane, pace).count, 0);
 
-/** How many requests are on the way to a pod, and how long each takes. They begin at the visitors or at the next pod that sends any. */
+/**
+ * How many requests are on the way to a pod, and how long each takes. They begin at the visitors or at the
+ * next pod that sends any.
+ */
 function dotsTo(tap, { from, y }, pace) {
   const start = from || tap.from || tap.x;
   const lasts = (Math.abs(tap.x - start) + y - tap.top) / DOT_SPEED;
@@ -20,8 +28,13 @@ const endsOf = ({ sources, taps, from }) => {
   return [Math.min(...ends), Math.max(...ends), ends.length];
 };
 
-/** A dot for each request on the way: along the lane, and then up to its pod. The browser moves each dot on a layer of its own, so they are
- * drawn last: shapes above them would need further layers. @param {any} lane @param {number} pace  cluster seconds a second */
+/**
+ * A dot for each request on the way: along the lane, and then up to its pod. The browser moves each dot on a
+ * layer of its own, so they are drawn last: shapes above them would need further layers.
+ *
+ * @param {any} lane
+ * @param {number} pace Cluster seconds a second.
+ */
 export const drawPassing = (lane, pace) =>
   lane.taps.flatMap((tap) => {
     const { start, lasts, count } = dotsTo(tap, lane, pace);
@@ -38,8 +51,21 @@ export const drawPassing = (lane, pace) =>
     );
   });
 
-/** @param {{key: string, title: string, app: number, y: number, labelX: number, from: number, sumX: number, rate: number, sources: number[],
- *   taps: {pod: string, x: number, top: number, rate: number, failing: boolean, isSaid: boolean}[], titled: boolean}} lane */
+/**
+ * @param {{
+ *   key: string,
+ *   title: string,
+ *   app: number,
+ *   y: number,
+ *   labelX: number,
+ *   from: number,
+ *   sumX: number,
+ *   rate: number,
+ *   sources: number[],
+ *   taps: {pod: string, x: number, top: number, rate: number, failing: boolean, isSaid: boolean}[],
+ *   titled: boolean,
+ * }} lane
+ */
 export function draw({ key, title, app, y, labelX, from, sumX, rate, sources, taps, titled }) {
   const [left, right, count] = endsOf({ sources, taps, from });
   return tag(

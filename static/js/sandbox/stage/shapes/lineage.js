@@ -2,7 +2,14 @@
 import { tag } from '../tag.js';
 import { t } from '../../i18n.js';
 
-/** @param {{key: string, from: {x: number, y: number, r: number}, to: {x: number, y: number, r: number}, said: boolean}} lineage */
+/**
+ * @param {{
+ *   key: string,
+ *   from: {x: number, y: number, r: number},
+ *   to: {x: number, y: number, r: number},
+ *   said: boolean,
+ * }} lineage
+ */
 export function draw({ key, from, to, said }) {
   const top = Math.min(from.y - from.r, to.y - to.r) - 20;
   const start = [from.x, from.y - from.r - 5],

@@ -12,7 +12,20 @@ const SHORTER = {
 };
 const KNOB = 18; // px between the end of the header and the middle of the power symbol
 
-/** @param {{name: string, row: any, place: any, word: string, lost: boolean, selected?: boolean, lit?: boolean, pick?: string | false, invited?: boolean, mayAct?: boolean}} machine */
+/**
+ * @param {{
+ *   name: string,
+ *   row: any,
+ *   place: any,
+ *   word: string,
+ *   lost: boolean,
+ *   selected?: boolean,
+ *   lit?: boolean,
+ *   pick?: string | false,
+ *   invited?: boolean,
+ *   mayAct?: boolean,
+ * }} machine
+ */
 export function draw({ name, row, place, word, lost, selected, lit, pick, invited, mayAct }) {
   const { x, y, width, height, headY, compact } = place;
   const hasKnob = mayAct && (!compact || lost) && place.stateX !== null;

@@ -1,4 +1,7 @@
-/** A pod: the outline shows its app, the fill its state. The hatched shape behind it shows what the cluster believes. */
+/**
+ * A pod: the outline shows its app, the fill its state. The hatched shape behind it shows what the cluster
+ * believes.
+ */
 import { fullName, nameInside } from '../pod_names.js';
 import { classes, firstThatFits, tag, textWidth } from '../tag.js';
 import { cross } from '../glyphs.js';
@@ -58,16 +61,38 @@ const OUTLINES = [
 const polygon = (r, points) => `M${points.map(([x, y]) => `${round(x * r)} ${round(y * r)}`).join('L')}Z`;
 const round = (number) => Math.round(number * 100) / 100;
 
-/** @param {number} shape 1 to 8; the ninth app starts again at 1 @param {number} r */
+/**
+ * @param {number} shape 1 to 8; the ninth app starts again at 1.
+ * @param {number} r
+ */
 export const outline = (shape, r) => OUTLINES[((shape || 1) - 1) % 8](r);
 
-/** An arc that starts at the top and runs clockwise. @param {number} r @param {number} part 0 to 1 */
+/**
+ * An arc that starts at the top and runs clockwise.
+ *
+ * @param {number} r
+ * @param {number} part 0 to 1.
+ */
 const arc = (r, part) => {
   const angle = Math.min(part, 0.999) * 2 * Math.PI;
   return `M0 ${-r}A${r} ${r} 0 ${part > 0.5 ? 1 : 0} 1 ${round(r * Math.sin(angle))} ${round(-r * Math.cos(angle))}`;
 };
 
-/** @param {{key: string, row: any, place: any, state: string, word: string, believed?: string, left?: number, fresh?: boolean, selected?: boolean, lit?: boolean, motion: string}} pod */
+/**
+ * @param {{
+ *   key: string,
+ *   row: any,
+ *   place: any,
+ *   state: string,
+ *   word: string,
+ *   believed?: string,
+ *   left?: number,
+ *   fresh?: boolean,
+ *   selected?: boolean,
+ *   lit?: boolean,
+ *   motion: string,
+ * }} pod
+ */
 export function draw({ key, row, place, state, word, believed, left, fresh, selected, lit, motion }) {
   const { x, y, r, big } = place;
   const face = outline(row.shape, r);

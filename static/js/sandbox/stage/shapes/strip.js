@@ -1,9 +1,20 @@
-/** The state strip of a worker: what the cluster believes, taints, or the suggested first action. Its space is always reserved. */
+/**
+ * The state strip of a worker: what the cluster believes, taints, or the suggested first action. Its space is
+ * always reserved.
+ */
 import { firstThatFits, tag, textWidth } from '../tag.js';
 import { eye, power } from '../glyphs.js';
 import { t } from '../../i18n.js';
 
-/** @param {{name: string, place: any, belief: {of: string, words: string[], since: string[], so: string} | null, chips: {words: string[], kind: string}[], invitation: any}} strip */
+/**
+ * @param {{
+ *   name: string,
+ *   place: any,
+ *   belief: {of: string, words: string[], since: string[], so: string} | null,
+ *   chips: {words: string[], kind: string}[],
+ *   invitation: any,
+ * }} strip
+ */
 export function draw({ name, place, belief, chips, invitation }) {
   const { x, y, width, lines } = place;
   if (invitation && !belief) return [invite(invitation, place)];

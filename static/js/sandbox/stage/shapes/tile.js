@@ -1,12 +1,17 @@
-/** A tile of many pods: the outline shows the app, the fill the state, the number how many. When expanded, it shows each pod. */
+/**
+ * A tile of many pods: the outline shows the app, the fill the state, the number how many. When expanded, it
+ * shows each pod.
+ */
 import { fullName } from '../pod_names.js';
 import { classes, truncate, textLine, joinLabel, tag } from '../tag.js';
 import { nick, outline } from './pod.js';
 import { t } from '../../i18n.js';
 
+/** @import { Tile } from '../pod_tiles.js' */
+
 const appOf = (shape) => `app${(((shape || 1) - 1) % 8) + 1}`;
 
-/** @param {{tile: import('../pod_tiles.js').Tile, place: any, selected: boolean, lit: boolean, isOpen: boolean}} many */
+/** @param {{tile: Tile, place: any, selected: boolean, lit: boolean, isOpen: boolean}} many */
 export function draw({ tile, place, selected, lit, isOpen }) {
   const { key, node, app, shape, state, word, count } = tile,
     { x, y, r, big } = place;
@@ -50,7 +55,10 @@ export function draw({ tile, place, selected, lit, isOpen }) {
   );
 }
 
-/** @param {ReturnType<typeof import('../pod_tiles.js').layOutOpenTile>} open @param {string | null} selected */
+/**
+ * @param {ReturnType<typeof import('../pod_tiles.js').layOutOpenTile>} open
+ * @param {string | null} selected
+ */
 export function drawOpen({ tile, box, rest, pods }, selected) {
   return tag(
     'g',

@@ -8,6 +8,7 @@ from urllib.parse import urlsplit
 
 import django
 from django.conf import settings
+from django.urls import URLPattern
 
 os.environ.setdefault("DJANGO_SETTINGS_MODULE", "k8sarch.settings")
 django.setup(set_prefix=False)
@@ -24,16 +25,17 @@ from k8sarch.sandbox.web.heartbeat import with_early_heartbeat, with_heartbeat  
 from k8sarch.sandbox.web.open_sockets import track_sockets  # noqa: E402
 from k8sarch.sharding.process import process  # noqa: E402
 from k8sarch.sharding.router import Router  # noqa: E402
+from k8sarch.site.asgi_types import Application, Receive, Scope, Send  # noqa: E402
 from k8sarch.site.fair_queue import limit_connecting_sockets  # noqa: E402
 from k8sarch.site.handlers import Pages, StaticFiles  # noqa: E402
 from k8sarch.site.limits import WEB_BODY_BYTES_MAX  # noqa: E402
 from k8sarch.site.monitoring import with_monitoring  # noqa: E402
 from k8sarch.site.socket_language import with_language  # noqa: E402
 
-NOBODY_HERE = 4404
+NOT_FOUND = 4404
 CLIENTS = "/clusters/"  # the Kubernetes API of the sandboxes
 
-# The content type and text of the answer to a body over the limit, which web_server.py sends.
+# The content type and text of the response to a body over the limit, which web_server.py sends.
 BODY_REFUSAL = (
     "text/plain; charset=utf-8",
     f"This request cannot be read: a form has {WEB_BODY_BYTES_MAX // 1024} KiB at most. "
@@ -43,15 +45,15 @@ BODY_REFUSAL = (
 django_application, static_files = Pages(), StaticFiles()
 
 
-async def nobody_here(scope, receive, send) -> None:
+async def close_unknown_socket(scope: Scope, receive: Receive, send: Send) -> None:
     """Close a socket with an unknown path. Accepts it first, because otherwise the page does not get the
     close code."""
     await receive()
     await send({"type": "websocket.accept"})
-    await send({"type": "websocket.close", "code": NOBODY_HERE})
+    await send({"type": "websocket.close", "code": NOT_FOUND})
 
 
-async def http_application(scope, receive, send) -> None:
+async def http_application(scope: Scope, receive: Receive, send: Send) -> None:
     """Serve static files directly, and everything else with Django."""
     if static_files.has(scope["path"]):
         await static_files(scope, receive, send)
@@ -59,26 +61,26 @@ async def http_application(scope, receive, send) -> None:
     await django_application(scope, receive, send)
 
 
-def only_from_this_site(application):
+def only_from_this_site(application: Application) -> Application:
     """Refuse a WebSocket whose page has another port, because the ports of a host share their cookies."""
 
-    async def guarded(scope, receive, send) -> None:
+    async def guarded(scope: Scope, receive: Receive, send: Send) -> None:
         headers = dict(scope["headers"])
         origin = urlsplit(headers.get(b"origin", b"").decode("latin1")).netloc
-        asked = headers.get(b"host", b"").decode("latin1")
-        chosen = application if not asked or asked == origin else WebsocketDenier()
+        host = headers.get(b"host", b"").decode("latin1")
+        chosen = application if not host or host == origin else WebsocketDenier()
         await chosen(scope, receive, send)
 
     return guarded
 
 
-def only_known_paths(routes, application):
+def only_known_paths(routes: list[URLPattern], application: Application) -> Application:
     """Use `application` only for the paths of `routes`. Other sockets are not authenticated: that needs
     several changes of thread, so a flood of such sockets delayed every page."""
 
-    async def routed(scope, receive, send) -> None:
+    async def routed(scope: Scope, receive: Receive, send: Send) -> None:
         is_known = any(route.pattern.match(scope["path"].removeprefix("/")) for route in routes)
-        await (application if is_known else nobody_here)(scope, receive, send)
+        await (application if is_known else close_unknown_socket)(scope, receive, send)
 
     return routed
 
@@ -102,13 +104,13 @@ site = ProtocolTypeRouter(
 )
 
 
-async def serve_here(scope, receive, send) -> None:
-    """Serve the site, or a program outside it that uses a sandbox."""
+async def serve_locally(scope: Scope, receive: Receive, send: Send) -> None:
+    """Serve the site, or the Kubernetes API of a sandbox."""
     await (serve_client if scope.get("path", "").startswith(CLIENTS) else site)(scope, receive, send)
 
 
 # Only a server has an address. Tests and other commands that use PostgreSQL need no router.
-router = Router(serve_here, static_files.has) if settings.IS_SHARDED and settings.PROCESS_ADDRESS else None
+router = Router(serve_locally, static_files.has) if settings.IS_SHARDED and settings.PROCESS_ADDRESS else None
 application = with_monitoring(
-    with_early_heartbeat(router or serve_here), is_ready=lambda: not process.is_leaving
+    with_early_heartbeat(router or serve_locally), is_ready=lambda: not process.is_leaving
 )

@@ -19,6 +19,7 @@ from urllib.parse import parse_qs, urlencode
 import orjson
 
 from k8sarch.cluster import BadRequest, RequestEntityTooLarge, StatusError
+from k8sarch.site.asgi_types import Receive, Scope, Send
 
 Message = dict[str, Any]
 STDIN, STDOUT, STDERR, ERROR = 0, 1, 2, 3
@@ -35,12 +36,12 @@ INTERRUPT, END, RUBOUTS, RETURNS = "\x03", "\x04", "\x08\x7f", "\r\n"
 class Socket:
     """One open WebSocket of a client."""
 
-    def __init__(self, scope: Message, receive: Any, send: Any, gateway: Any, who: str) -> None:
+    def __init__(self, scope: Scope, receive: Receive, send: Send, gateway: Any, who: str) -> None:
         self.path = scope["path"]
         self.options = parse_qs(scope["query_string"].decode("ascii", "replace"), keep_blank_values=True)
         self.offered = scope.get("subprotocols", ())
         self.receive, self.send, self.gateway = receive, send, gateway
-        self.who = who  # the parameters that say who asks
+        self.who = who  # the client's identity, as query parameters
 
     def is_on(self, option: str) -> bool:
         return self.options.get(option, ["0"])[-1].lower() not in ("", "0", "false")
@@ -53,7 +54,7 @@ class Socket:
         return await self.gateway.ask("GET", f"{self.path}?{query}&{self.who}", {"stdin": stdin, **more})
 
     async def serve(self) -> None:
-        """Accept the connection, run the command, and say how it ended."""
+        """Accept the connection, run the command, and report how it ended."""
         protocol = next((each for each in PROTOCOLS if each in self.offered), None)
         code, state = await self.run([]) if protocol else (400, {})
         if code != 200:
@@ -143,7 +144,7 @@ class Socket:
             await self.write(channel, text.encode())
 
     async def write(self, channel: int, content: bytes) -> None:
-        await send_on(self.send, channel, content)
+        await send_on_channel(self.send, channel, content)
 
     async def read(self) -> bytes | None:
         """The next part of the standard input; None at its end. Raises Gone."""
@@ -158,7 +159,7 @@ class Socket:
                 return None
 
 
-async def send_on(send: Any, channel: int, content: bytes) -> None:
+async def send_on_channel(send: Send, channel: int, content: bytes) -> None:
     """Send something on a channel, in messages that every client accepts."""
     for start in range(0, len(content), MESSAGE_BYTES):
         await send(

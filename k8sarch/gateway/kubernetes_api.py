@@ -12,7 +12,7 @@ import asyncio
 import logging
 import re
 import time
-from collections.abc import AsyncIterator, Awaitable, Callable
+from collections.abc import AsyncIterator
 from contextlib import asynccontextmanager, suppress
 from contextvars import ContextVar
 from datetime import UTC, datetime
@@ -63,10 +63,9 @@ from k8sarch.sandbox.limits import (
     API_WATCHES_MAX,
     size_problem,
 )
+from k8sarch.site.asgi_types import Receive, Scope, Send
 
 log = logging.getLogger(__name__)
-Send = Callable[[dict[str, Any]], Awaitable[None]]
-Receive = Callable[[], Awaitable[dict[str, Any]]]
 MAX = "max"
 EVENTS_A_TURN = 300
 TURN = 0.01  # real seconds between two turns, unless the speed is "max"
@@ -120,7 +119,7 @@ class Gateway:
         self.ahead = round((datetime.now(UTC) - EPOCH).total_seconds()) - cluster.now // 1_000_000
         self.answering = asyncio.Lock()  # serializes one answer at a time: large lists would fill the memory
 
-    async def __call__(self, scope: dict[str, Any], receive: Receive, send: Send) -> None:
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         """Serve one request, or one WebSocket."""
         if scope["type"] not in ("http", "websocket"):
             return
@@ -136,7 +135,7 @@ class Gateway:
         except StatusError as error:
             await respond(send, error.code, error.status())
 
-    async def serve_socket(self, scope: dict[str, Any], path: str, receive: Receive, send: Send) -> None:
+    async def serve_socket(self, scope: Scope, path: str, receive: Receive, send: Send) -> None:
         """Serve a WebSocket of `kubectl exec`. If it is refused, kubectl asks for the reason (`refuse`)."""
         await receive()  # websocket.connect
         if self.sockets >= self.sockets_max or not SOCKET.fullmatch(path):
@@ -155,7 +154,7 @@ class Gateway:
         finally:
             self.sockets -= 1
 
-    async def forward(self, scope: dict[str, Any], path: str, receive: Receive, send: Send) -> None:
+    async def forward(self, scope: Scope, path: str, receive: Receive, send: Send) -> None:
         """Serve `kubectl port-forward`, or that of another client. Raises StatusError."""
         code, _ = await self.ask("GET", path, None)  # a path with its query
         is_tunnel, ports = PROTOCOL in scope["subprotocols"], asked_ports(scope["query_string"])
@@ -182,7 +181,7 @@ class Gateway:
         else:
             await respond(send, code, document)
 
-    async def serve(self, scope: dict[str, Any], path: str, query: str, receive: Receive, send: Send) -> None:
+    async def serve(self, scope: Scope, path: str, query: str, receive: Receive, send: Send) -> None:
         """Answer from the discovery documents, or ask the cluster. Raises StatusError."""
         headers = dict(scope["headers"])
         check_sender(headers)
@@ -263,7 +262,7 @@ class Gateway:
         return document
 
     async def pass_on(
-        self, scope: dict[str, Any], target: str, path: str, query: str, receive: Receive, send: Send
+        self, scope: Scope, target: str, path: str, query: str, receive: Receive, send: Send
     ) -> None:
         """Send a request for `path` to a program in the cluster, and its answer back. Raises StatusError."""
         body = (await whole_body(receive)).decode("latin-1")
@@ -329,7 +328,7 @@ class Gateway:
         except CommandError as error:
             raise BadRequest(str(error)) from error
         self.wake.set()
-        self.hear()
+        self.take_changes()
 
     async def stream(
         self, call: int, receive: Receive, send: Send, is_log: bool, other: OtherVersion | None
@@ -354,13 +353,13 @@ class Gateway:
             # Without a body, Daphne would keep the headers back until the first event.
             await send({"type": "http.response.body", "body": b"", "more_body": True})
             while True:
-                told = asyncio.ensure_future(queue.get())
-                await asyncio.wait((told, gone), return_when=asyncio.FIRST_COMPLETED)
-                if not told.done():
-                    told.cancel()
+                next_event = asyncio.ensure_future(queue.get())
+                await asyncio.wait((next_event, gone), return_when=asyncio.FIRST_COMPLETED)
+                if not next_event.done():
+                    next_event.cancel()
                     self.give(HangUp(call))
                     return
-                event = told.result()
+                event = next_event.result()
                 if event is None:
                     await send({"type": "http.response.body", "body": b""})
                     return
@@ -410,7 +409,7 @@ class Gateway:
                     and time.monotonic() - now < TURN
                 ):
                     pass
-            self.hear()
+            self.take_changes()
 
     def stopped(self, task: asyncio.Task) -> None:
         """Answer all open requests after a bug stopped the clock."""
@@ -423,7 +422,7 @@ class Gateway:
         for queue in self.streams.values():
             queue.put_nowait(None)
 
-    def hear(self) -> None:
+    def take_changes(self) -> None:
         """Pass the cluster's answers to the requests that wait for them."""
         for change in self.cluster.take_changes():
             self.take(change.fact)
@@ -488,16 +487,16 @@ def media_type(headers: dict[bytes, bytes]) -> str:
 
 def identity(headers: list[tuple[bytes, bytes]]) -> list[str]:
     """Return the sender's identity as query parameters: its bearer token, and whom it impersonates."""
-    said: dict[str, str] = {}
+    parameters: dict[str, str] = {}
     for name, value in headers:
         text = value.decode("latin-1")
         if name == b"authorization" and text[:7].lower() == "bearer ":
-            said["token"] = text[7:].strip()
+            parameters["token"] = text[7:].strip()
         elif name == b"impersonate-user":
-            said["impersonateUser"] = text
+            parameters["impersonateUser"] = text
         elif name == b"impersonate-group":
-            said["impersonateGroups"] = f"{said.get('impersonateGroups', '')},{text}"
-    return [f"{name}={quote(value)}" for name, value in said.items()]
+            parameters["impersonateGroups"] = f"{parameters.get('impersonateGroups', '')},{text}"
+    return [f"{name}={quote(value)}" for name, value in parameters.items()]
 
 
 def default_manager(headers: dict[bytes, bytes]) -> str:
@@ -508,7 +507,7 @@ def default_manager(headers: dict[bytes, bytes]) -> str:
     return f"fieldManager={quote(program[:128])}" if program else ""
 
 
-def wants_indents(scope: dict[str, Any]) -> bool:
+def wants_indents(scope: Scope) -> bool:
     """Whether the answer to a request is indented."""
     asked = parse_qs(scope["query_string"].decode("ascii", "replace"), keep_blank_values=True).get("pretty")
     if asked:

@@ -16,8 +16,9 @@ from urllib.parse import parse_qs
 
 from k8sarch.cluster import StatusError
 from k8sarch.gateway import spdy
-from k8sarch.gateway.container_sockets import send_on
+from k8sarch.gateway.container_sockets import send_on_channel
 from k8sarch.sandbox.limits import FRAME_PERIOD, TUNNEL_FRAMES_A_SECOND, TUNNEL_FRAMES_BURST
+from k8sarch.site.asgi_types import Receive, Send
 from k8sarch.site.limits import Bucket
 
 PROTOCOL = "SPDY/3.1+portforward.k8s.io"
@@ -40,7 +41,7 @@ class Channel:
 class Forwarding:
     """The connections of one `kubectl port-forward`."""
 
-    def __init__(self, path: str, receive: Any, send: Any, ask: Any) -> None:
+    def __init__(self, path: str, receive: Receive, send: Send, ask: Any) -> None:
         self.path, self.receive, self.send, self.ask = path, receive, send, ask
         self.reader, self.writer = spdy.Reader(), spdy.Writer()
         self.frames = Bucket(TUNNEL_FRAMES_A_SECOND, TUNNEL_FRAMES_BURST)
@@ -91,7 +92,7 @@ class Forwarding:
 
     async def answer(self, stream: int, channel: Channel) -> None:
         """Send a request to the pod, and its answer to the client."""
-        text, why = await answer_of(self.ask, self.path, channel.port, channel.request)
+        text, why = await request_from_pod(self.ask, self.path, channel.port, channel.request)
         await self.write(self.writer.data(stream, text, is_last=True))
         await self.write(self.writer.data(channel.error, why, is_last=True))
 
@@ -100,7 +101,7 @@ class PlainForwarding:
     """The connection of a client library to one or more ports. Each port has a channel for data and one for
     errors, and each channel begins with the number of the port."""
 
-    def __init__(self, path: str, ports: list[int], receive: Any, send: Any, ask: Any) -> None:
+    def __init__(self, path: str, ports: list[int], receive: Receive, send: Send, ask: Any) -> None:
         self.path, self.ports, self.receive, self.send, self.ask = path, ports, receive, send, ask
         self.requests = [b""] * len(ports)
 
@@ -117,14 +118,14 @@ class PlainForwarding:
             self.requests[index] += frame[1:]
             request = self.requests[index]
             if is_complete(request) or len(request) > REQUEST_BYTES_MAX:
-                text, why = await answer_of(self.ask, self.path, str(self.ports[index]), request)
+                text, why = await request_from_pod(self.ask, self.path, str(self.ports[index]), request)
                 await self.write(2 * index, text)
                 await self.write(2 * index + 1, why)
                 await self.send({"type": "websocket.close", "code": 1000})
                 return
 
     async def write(self, channel: int, content: bytes) -> None:
-        await send_on(self.send, channel, content)
+        await send_on_channel(self.send, channel, content)
 
 
 def asked_ports(query: bytes) -> list[int]:
@@ -135,7 +136,7 @@ def asked_ports(query: bytes) -> list[int]:
     return ports if is_good else []
 
 
-async def answer_of(ask: Any, path: str, port: str, request: bytes) -> tuple[bytes, bytes]:
+async def request_from_pod(ask: Any, path: str, port: str, request: bytes) -> tuple[bytes, bytes]:
     """Send a request to the pod. Returns its answer, and what went wrong."""
     if not request:
         return b"", b""

@@ -29,7 +29,7 @@ from k8sarch.cluster import (
     command_from,
 )
 from k8sarch.gateway.authentication import authenticate
-from k8sarch.gateway.kubernetes_api import Gateway, Receive, Send, respond
+from k8sarch.gateway.kubernetes_api import Gateway, respond
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.limits import (
     ANSWERED_WITHIN,
@@ -49,6 +49,7 @@ from k8sarch.sandbox.limits import (
     reasons_budget,
 )
 from k8sarch.sandbox.requests import RequestError
+from k8sarch.site.asgi_types import Receive, Scope, Send
 from k8sarch.site.limits import Bucket
 
 FOLLOWS = re.compile(r"[?&](watch|follow)=(?!false|0)", re.IGNORECASE)
@@ -84,7 +85,7 @@ class SandboxGateway(Gateway):
         if abs(ahead - self.ahead) > DRIFT:
             self.ahead = ahead
 
-    async def serve_socket(self, scope: dict[str, Any], path: str, receive: Receive, send: Send) -> None:
+    async def serve_socket(self, scope: Scope, path: str, receive: Receive, send: Send) -> None:
         """Serve a WebSocket until `disconnect`, and no longer than a key works."""
         limit = asyncio.timeout(CLIENT_KEY_HOURS * 3600)
         self.socket_limits.add(limit)
@@ -200,7 +201,7 @@ class SandboxGateway(Gateway):
                 limit.reschedule(0)
 
 
-async def serve_client(scope: dict[str, Any], receive: Receive, send: Send) -> None:
+async def serve_client(scope: Scope, receive: Receive, send: Send) -> None:
     """Serve a request or a WebSocket of an API client."""
     try:
         sandbox_id, scope = await authenticate(scope)

@@ -64,7 +64,7 @@ class Meter:
         finally:
             self.note(name, time.perf_counter() - begun)
 
-    def say(self) -> None:
+    def flush(self) -> None:
         """Append a line to the file, and start again."""
         if self.file is None:
             return

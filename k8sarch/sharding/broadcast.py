@@ -1,4 +1,4 @@
-"""Tells the other processes something, through Redis or Valkey.
+"""Sends messages to the other processes, through Redis or Valkey.
 
 A broadcast may be lost, so it only makes something happen sooner: pages read the database anyway, and open
 sockets are identified again. Consumers keep the channel layer in memory. So no socket depends on Redis.
@@ -10,7 +10,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
 
-from channels.layers import get_channel_layer
+from channels.layers import BaseChannelLayer, get_channel_layer
 from redis import RedisError
 
 from k8sarch.sharding.limits import BROADCASTS_WAITING_MAX, POLL_PERIOD
@@ -29,26 +29,26 @@ def on(kind: str, handler: Callable[..., None]) -> None:
     handlers[kind] = handler
 
 
-def send(kind: str, *arguments: Any) -> None:
-    """Tell the other processes, if there can be any. Never blocks, and can be called from any thread. The
-    arguments are plain data."""
+def send(kind: str, *arguments: object) -> None:
+    """Send a message to the other processes, if there can be any. Never blocks, and can be called from any
+    thread. The arguments are plain data."""
     if process.id is not None:
         message = {"type": kind, "from": process.id.hex, "arguments": arguments}
-        process.loop.call_soon_threadsafe(put, message)
+        process.loop.call_soon_threadsafe(enqueue, message)
 
 
-def put(message: dict[str, Any]) -> None:
+def enqueue(message: dict[str, Any]) -> None:
     with suppress(asyncio.QueueFull):
         outbox.put_nowait(message)
 
 
 async def run() -> None:
-    """Send and receive broadcasts, for ever."""
+    """Send and receive broadcasts until cancelled."""
     layer = get_channel_layer(LAYER)
-    await asyncio.gather(keep_sending(layer), keep_receiving(layer))
+    await asyncio.gather(send_loop(layer), receive_loop(layer))
 
 
-async def keep_sending(layer: Any) -> None:
+async def send_loop(layer: BaseChannelLayer) -> None:
     while True:
         message = await outbox.get()
         for is_last_try in (False, True):  # after a restart of Redis, the first try finds the old connection
@@ -60,8 +60,8 @@ async def keep_sending(layer: Any) -> None:
                     log.warning("A message to the other processes was lost: %s", error)
 
 
-async def keep_receiving(layer: Any) -> None:
-    """Once it has subscribed, the layer connects again by itself."""
+async def receive_loop(layer: BaseChannelLayer) -> None:
+    """Subscribe, and call the handlers. Once it has subscribed, the layer reconnects by itself."""
     while True:
         try:
             channel = await layer.new_channel()
@@ -71,6 +71,7 @@ async def keep_receiving(layer: Any) -> None:
             await asyncio.sleep(POLL_PERIOD)
     while True:
         message = await layer.receive(channel)
-        if message["from"] != process.me.hex and message["type"] in handlers:  # else of a later release
-            # If it fails, the loop logs that, and this task goes on.
+        # A later release may send types that have no handler here.
+        if message["from"] != process.me.hex and message["type"] in handlers:
+            # If it fails, the loop logs that, and this task continues.
             process.loop.call_soon(handlers[message["type"]], *message["arguments"])

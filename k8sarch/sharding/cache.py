@@ -13,25 +13,25 @@ class CountsCache(RedisCache):
 
     def __init__(self, server: str, params: dict[str, Any]) -> None:
         super().__init__(server, params)
-        self.own = LocMemCache("counts", {"OPTIONS": {"MAX_ENTRIES": 50_000}})
+        self.fallback = LocMemCache("counts", {"OPTIONS": {"MAX_ENTRIES": 50_000}})
 
-    def either(self, method: str, *arguments: Any, **options: Any) -> Any:
+    def call_with_fallback(self, method: str, *arguments: Any, **options: Any) -> Any:
         try:
             return getattr(super(), method)(*arguments, **options)
         except RedisError:
-            return getattr(self.own, method)(*arguments, **options)
+            return getattr(self.fallback, method)(*arguments, **options)
 
     def add(self, *arguments: Any, **options: Any) -> Any:
-        return self.either("add", *arguments, **options)
+        return self.call_with_fallback("add", *arguments, **options)
 
     def get(self, *arguments: Any, **options: Any) -> Any:
-        return self.either("get", *arguments, **options)
+        return self.call_with_fallback("get", *arguments, **options)
 
     def set(self, *arguments: Any, **options: Any) -> Any:
-        return self.either("set", *arguments, **options)
+        return self.call_with_fallback("set", *arguments, **options)
 
     def incr(self, *arguments: Any, **options: Any) -> Any:
-        return self.either("incr", *arguments, **options)
+        return self.call_with_fallback("incr", *arguments, **options)
 
     def touch(self, *arguments: Any, **options: Any) -> Any:
-        return self.either("touch", *arguments, **options)
+        return self.call_with_fallback("touch", *arguments, **options)

@@ -16,7 +16,8 @@ from typing import Any
 from uuid import UUID
 
 from django.db import IntegrityError, OperationalError, ProgrammingError, connection, transaction
-from django.db.models import Count, F, Q, QuerySet
+from django.db.backends.base.base import BaseDatabaseWrapper
+from django.db.models import Count, Expression, F, Q, QuerySet
 from django.db.models.functions import Now
 
 from k8sarch.database.prepared import Prepared
@@ -32,11 +33,11 @@ from k8sarch.sharding.models import CLASS, Process, SandboxLock, Shard
 log = logging.getLogger(__name__)
 
 # Makes PostgreSQL abort a transaction that stays idle for longer than a lease.
-TIMEOUT = f"SELECT set_config('idle_in_transaction_session_timeout', '{LEASE:.0f}s', true)"
+SET_TIMEOUT = f"SELECT set_config('idle_in_transaction_session_timeout', '{LEASE:.0f}s', true)"
 # FOR KEY SHARE blocks a DELETE of the row, but not the UPDATE of a heartbeat. The name lets other processes
 # find the transaction.
 FENCE = (
-    f"{TIMEOUT}, set_config('application_name', id::text, true) "
+    f"{SET_TIMEOUT}, set_config('application_name', id::text, true) "
     "FROM homes_process WHERE id = %s FOR KEY SHARE"
 )
 END_TRANSACTIONS = (
@@ -50,7 +51,7 @@ LOCK = (
     "SET is_wanted = held.is_wanted OR held.process_id <> excluded.process_id RETURNING process_id"
 )
 # Classes are placed one at a time. Otherwise several routers could choose the same process for all of them.
-ONE_CLASS_AT_A_TIME = "SELECT pg_advisory_xact_lock(hashtext('k8sarch.sharding'))"
+LOCK_CLASS_PLACEMENT = "SELECT pg_advisory_xact_lock(hashtext('k8sarch.sharding'))"
 OWNER = Prepared(lambda key: Process.objects.filter(shards__key=key))
 RELEASES = Prepared(lambda: Process.objects.values_list("id", "release"))
 SHARDS = Prepared(lambda me: Shard.objects.filter(process=me).values_list("key"))
@@ -61,7 +62,7 @@ class LeaseLost(OperationalError):
     """Another process has declared this one dead."""
 
 
-def fence(database: Any, me: UUID) -> None:
+def fence(database: BaseDatabaseWrapper, me: UUID) -> None:
     """Lock the row of this process until the transaction ends. Raises LeaseLost if there is none."""
     with database.cursor() as cursor:
         cursor.execute(FENCE, [me])
@@ -78,8 +79,8 @@ def end_transactions(processes: QuerySet[Process]) -> None:
         cursor.execute(END_TRANSACTIONS, [[str(each) for each in processes.values_list("id", flat=True)]])
 
 
-def from_now(seconds: float) -> Any:
-    """An instant by the database's clock, as an expression."""
+def from_now(seconds: float) -> Expression:
+    """Return an expression for an instant by the database's clock."""
     return Now() + timedelta(seconds=seconds)
 
 
@@ -91,25 +92,25 @@ def register(name: str, address: str, release: str) -> UUID:
     """Add a process and return its ID. An earlier process at that address is taken over at once: it must have
     ended, because the caller could get its port."""
     with connection.cursor() as cursor:
-        cursor.execute(TIMEOUT)  # this transaction has no fence yet
+        cursor.execute(SET_TIMEOUT)  # this transaction has no fence yet
     end_transactions(Process.objects.filter(address=address))
     for earlier in Process.objects.select_for_update().filter(address=address):
         earlier.delete()
     return Process.objects.create(name=name, address=address, release=release, until=from_now(LEASE)).id
 
 
-def renew(me: UUID, **state: Any) -> None:
+def renew(me: UUID, **fields: object) -> None:
     """Extend the lease of a process, and save other fields of its row. Raises LeaseLost through the fence."""
-    Process.objects.filter(id=me).update(until=from_now(LEASE), **state)
+    Process.objects.filter(id=me).update(until=from_now(LEASE), **fields)
 
 
-def is_anybody_late() -> bool:
+def is_any_process_late() -> bool:
     """Whether a process has missed a heartbeat, so that its lease may soon end."""
     return Process.objects.filter(until__lt=from_now(LEASE - LEASE_IF_REFUSING)).exists()
 
 
 def take_over_expired(refusing: Iterable[UUID] = ()) -> list[str]:
-    """Delete the processes whose lease has ended, give their classes to their `successors`, and return their
+    """Delete the processes whose lease has ended, give their classes to their successors, and return their
     names. One whose statement is still running is left for the next call.
 
     Those in `refusing` have refused a connection. They need to miss only one heartbeat. If one of them is
@@ -133,14 +134,16 @@ def take_over_expired(refusing: Iterable[UUID] = ()) -> list[str]:
 
 @transaction.atomic
 def give_to_successors(owners: list[UUID]) -> None:
-    for key, successor in successors(owners).items():
+    for key, successor in choose_successors(owners).items():
         Shard.objects.filter(key=key, process__in=owners).update(process=successor, claimed=Now())
 
 
-def successors(owners: list[UUID]) -> dict[str, UUID]:
+def choose_successors(owners: list[UUID]) -> dict[str, UUID]:
     """Choose the next owner for each class of these processes. Processes with fewer classes come first."""
     count = Count("shards", filter=Q(shards__key__startswith=CLASS))
-    loads = dict(available().exclude(id__in=owners).annotate(count=count).values_list("id", "count"))
+    loads = dict(
+        available_processes().exclude(id__in=owners).annotate(count=count).values_list("id", "count")
+    )
     classes = Shard.objects.filter(process__in=owners, key__startswith=CLASS).order_by("key")
     chosen = {}
     for key in classes.values_list("key", flat=True) if loads else ():
@@ -150,15 +153,18 @@ def successors(owners: list[UUID]) -> dict[str, UUID]:
 
 
 def unregister(me: UUID) -> None:
-    """Delete a process that ends in good order, so that nobody has to wait for its lease."""
+    """Delete a process that exits cleanly, so that nobody has to wait for its lease."""
     with transaction.atomic():
         Process.objects.select_for_update().get(id=me).delete()
 
 
 @dataclass(frozen=True, slots=True)
 class Ownership:
-    """What a process needs to know. `releases`: that of each living process. `shards`: its own. `sandboxes`:
-    those that it has locked, each with whether another process wants it."""
+    """The live processes, and the shards and locks that this one holds.
+
+    `releases` maps each live process to its release. `sandboxes` maps each sandbox that this process has
+    locked to whether another process wants it.
+    """
 
     releases: dict[UUID, str]
     shards: frozenset[str]
@@ -182,16 +188,16 @@ def owner_of(key: str, me: UUID) -> Process | None:
     # IntegrityError: the chosen process was taken over just now
     with suppress(IntegrityError), transaction.atomic():
         if key.startswith(CLASS):
-            wait_for_other_classes()
-        if (chosen := emptiest(me)) is not None:
+            lock_class_placement()
+        if (chosen := least_loaded(me)) is not None:
             claim(chosen.id, key)
     return OWNER.first(key=key)
 
 
-def wait_for_other_classes() -> None:
-    """Wait until no other transaction places a class. The next one waits for this transaction."""
+def lock_class_placement() -> None:
+    """Take the lock for placing a class, until the transaction ends."""
     with connection.cursor() as cursor:
-        cursor.execute(ONE_CLASS_AT_A_TIME)
+        cursor.execute(LOCK_CLASS_PLACEMENT)
 
 
 def claim(process_id: UUID, key: str) -> None:
@@ -199,8 +205,8 @@ def claim(process_id: UUID, key: str) -> None:
     Shard.objects.bulk_create([Shard(key=key, process_id=process_id)], ignore_conflicts=True)
 
 
-def available() -> QuerySet[Process]:
-    """The processes that can take a shard: they are not leaving, and have not missed heartbeats."""
+def available_processes() -> QuerySet[Process]:
+    """Return the processes that can take a shard: they are not leaving, and have not missed heartbeats."""
     return Process.objects.filter(is_leaving=False, until__gt=from_now(LEASE / 2))
 
 
@@ -216,22 +222,22 @@ def with_load(processes: QuerySet[Process]) -> QuerySet[Any]:
     )
 
 
-def emptiest(me: UUID) -> Process | None:
-    """Choose the process for a new shard. That is `me`, which saves a proxy, unless another one has a whole
-    class less to do."""
-    candidates = with_load(available())
+def least_loaded(me: UUID) -> Process | None:
+    """Choose the process for a new shard. That is `me`, which saves a proxy, unless the load of another one
+    is lower by a whole class."""
+    candidates = with_load(available_processes())
     return min(candidates, key=lambda each: each.load - (CLASS_LOAD - 1) * (each.id == me), default=None)
 
 
-def pass_on(me: UUID, key: str, sockets_max: int) -> str:
+def move_class(me: UUID, key: str, sockets_max: int) -> str:
     """Give a class to the process with the fewest sockets. It must run the same release, have at most
     `sockets_max` sockets, and not be opening another class. Returns its name, or "" if there is none."""
     release = Process.objects.filter(id=me).values("release")
-    others = available().filter(release__in=release, sockets__lte=sockets_max).exclude(id=me)
+    others = available_processes().filter(release__in=release, sockets__lte=sockets_max).exclude(id=me)
     if not others.exists():  # the usual case needs no lock
         return ""
     with transaction.atomic():
-        wait_for_other_classes()
+        lock_class_placement()
         chosen = with_load(others).filter(new_classes=0).order_by("sockets").first()
         if chosen and Shard.objects.filter(key=key, process=me).update(process=chosen, claimed=Now()):
             return chosen.name
@@ -259,12 +265,12 @@ def unlock_sandbox(me: UUID, sandbox_id: UUID) -> None:
     SandboxLock.objects.filter(sandbox=sandbox_id, process=me).delete()
 
 
-def ask_to_close(sandbox_ids: Iterable[UUID], me: UUID | None) -> None:
+def request_close(sandbox_ids: Iterable[UUID], me: UUID | None) -> None:
     """Ask the processes other than `me` to close these sandboxes."""
     locks = SandboxLock.objects.filter(sandbox__in=list(sandbox_ids), is_wanted=False)
     locks.exclude(process=me).update(is_wanted=True)
 
 
-def close_all(me: UUID) -> None:
+def request_close_all(me: UUID) -> None:
     """Mark all sandboxes of this process as wanted, so that it closes them."""
     SandboxLock.objects.filter(process=me).update(is_wanted=True)

@@ -4,10 +4,9 @@ import asyncio
 import logging
 import time
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
-from typing import Any
 
 from django.db import DatabaseError, IntegrityError
 from django.dispatch import Signal
@@ -22,11 +21,12 @@ from k8sarch.sharding.limits import (
     RECHECK_PERIOD,
     SHARD_IDLE_MAX,
     SHARD_IDLE_MAX_LEAVING,
-    SOCKETS_A_PROCESS,
+    SOCKETS_PER_PROCESS,
 )
 from k8sarch.sharding.models import CLASS
 from k8sarch.sharding.process import ownership_polled, process
 from k8sarch.sharding.resolver import Route, resolve
+from k8sarch.site.asgi_types import Message, Scope, Send
 from k8sarch.site.limits import MOVED, TRY_AGAIN
 
 log = logging.getLogger(__name__)
@@ -36,70 +36,70 @@ shard_arrived, shard_left = Signal(), Signal()
 
 
 @dataclass(eq=False, slots=True)
-class Visit:
-    """A request or a socket that this process serves. Times are monotonic."""
+class LocalConnection:
+    """An HTTP request or a WebSocket that this process serves. Times are monotonic."""
 
     route: Route
-    scope: dict[str, Any]
-    send_on: Callable[[dict[str, Any]], Any]
-    begun: float
-    checked: float
+    scope: Scope
+    _send: Send
+    opened_at: float
+    checked_at: float
     is_closed: bool = False
 
-    async def send(self, message: dict[str, Any]) -> None:
+    async def send(self, message: Message) -> None:
         if not self.is_closed:
             self.is_closed = message["type"] == "websocket.close"
-            await self.send_on(message)
+            await self._send(message)
 
     async def close(self, code: int = MOVED) -> None:
-        """Close the socket. Its page connects again, through a router."""
+        """Close the socket. Its page reconnects and is routed again."""
         await self.send({"type": "websocket.close", "code": code})
 
 
 class LocalShards:
-    """`used` has the monotonic time of the last use of each shard, and `users` counts its open visits."""
+    """`used` has the monotonic time of the last use of each shard, and `users` counts its connections."""
 
     def __init__(self) -> None:
         self.used: dict[str, float] = {}
         self.users: Counter[str] = Counter()
-        self.sockets: set[Visit] = set()
-        self.polled_at = 0.0  # when the reading of `process.ownership` began
+        self.sockets: set[LocalConnection] = set()
+        self.polled_at = 0.0  # when the last poll of `process.ownership` began
         self.deadline = 0.0  # of leaving
-        self.moved = 0.0  # when a class last came or was passed on
-        ownership_polled.connect(self.follow)
+        self.moved_at = 0.0  # when a class last arrived or was moved away
+        ownership_polled.connect(self.update)
 
     @contextmanager
-    def visit(self, route: Route, scope: dict[str, Any], send: Any) -> Iterator[Visit]:
+    def track(self, route: Route, scope: Scope, send: Send) -> Iterator[LocalConnection]:
         """Count a request or a socket as a use of its shard."""
         now, shard = time.monotonic(), route.shard
-        visit = Visit(route, scope, send, now, now)
-        self.use(shard)
+        connection = LocalConnection(route, scope, send, now, now)
+        self.mark_used(shard)
         self.users[shard] += 1
         if scope["type"] == "websocket":
-            self.sockets.add(visit)
+            self.sockets.add(connection)
         try:
-            yield visit
+            yield connection
         finally:
-            self.sockets.discard(visit)
+            self.sockets.discard(connection)
             self.users[shard] -= 1
             if not self.users[shard]:
                 del self.users[shard]
             if shard in self.used:
                 self.used[shard] = time.monotonic()
 
-    def use(self, shard: str) -> None:
+    def mark_used(self, shard: str) -> None:
         if not shard:
             return
         if shard not in self.used:
             if shard.startswith(CLASS):
                 log.info("This process now serves %s.", shard)
-                self.moved = time.monotonic()
+                self.moved_at = time.monotonic()
             shard_arrived.send(type(self), key=shard)
         self.used[shard] = time.monotonic()
 
-    def follow(self, ownership: Ownership, polled_at: float, **kwargs: object) -> None:
+    def update(self, ownership: Ownership, polled_at: float, **kwargs: object) -> None:
         """Forget the shards that this process no longer owns. Add those that it got without a request. If
-        such a shard is a class, another process has given it up, and its pages are about to come."""
+        such a shard is a class, another process has given it up, and its pages are about to connect."""
         self.polled_at = polled_at
         for shard in [
             shard for shard, used in self.used.items() if shard not in ownership.shards and used < polled_at
@@ -109,21 +109,22 @@ class LocalShards:
                 log.info("This process no longer serves %s.", shard)
             shard_left.send(type(self), key=shard)
         for shard in ownership.shards - self.used.keys():
-            self.use(shard)
+            self.mark_used(shard)
             if shard.startswith(CLASS):
                 process.begin_failover()
 
     async def run(self) -> None:
+        """Run the background tasks until cancelled."""
         await asyncio.gather(
-            repeat_forever(self.tidy), repeat_forever(self.recheck), repeat_forever(self.pass_on)
+            repeat_forever(self.clean_up), repeat_forever(self.recheck), repeat_forever(self.rebalance)
         )
 
-    async def tidy(self) -> None:
+    async def clean_up(self) -> None:
         """Close the sockets of shards that have moved, and release the shards that nobody uses."""
-        for visit in list(self.sockets):
-            shard = visit.route.shard
-            if shard and shard not in process.ownership.shards and visit.begun < self.polled_at:
-                await visit.close()
+        for connection in list(self.sockets):
+            shard = connection.route.shard
+            if shard and shard not in process.ownership.shards and connection.opened_at < self.polled_at:
+                await connection.close()
         since = time.monotonic() - (SHARD_IDLE_MAX_LEAVING if process.is_leaving else SHARD_IDLE_MAX)
         idle = [shard for shard, used in self.used.items() if used < since and shard not in self.users]
         if idle:
@@ -131,34 +132,36 @@ class LocalShards:
 
     def class_sizes(self) -> Counter[str]:
         """Count the open sockets of each class."""
-        return Counter(visit.route.shard for visit in self.sockets if visit.route.shard.startswith(CLASS))
+        return Counter(
+            connection.route.shard for connection in self.sockets if connection.route.shard.startswith(CLASS)
+        )
 
-    async def pass_on(self) -> None:
+    async def rebalance(self) -> None:
         """If this process is busy, give its smallest class to one that has much less to do.
         After some failures, one process could otherwise keep all classes while the others are idle."""
         if (
-            time.monotonic() - self.moved < CLASS_OPENS_WITHIN
+            time.monotonic() - self.moved_at < CLASS_OPENS_WITHIN
             or process.seconds_since_failover < FAILOVER_SECONDS_MAX
         ):
             return
         sizes = self.class_sizes()
         count = sizes.total()  # visitors' sockets do not count, so visitors cannot make a class move
-        if count <= SOCKETS_A_PROCESS:
+        if count <= SOCKETS_PER_PROCESS:
             return
         shard, size = sizes.most_common()[-1]
         if name := await process.run_query(
-            leases.pass_on, process.me, shard, min(count // 2, count - 2 * size)
+            leases.move_class, process.me, shard, min(count // 2, count - 2 * size)
         ):
             log.info("The classes here have %d sockets, so %s now serves %s.", count, name, shard)
-            self.moved = time.monotonic()
+            self.moved_at = time.monotonic()
 
     async def recheck(self) -> None:
         """Close the sockets whose user has signed out, lost a right, or changed shards."""
-        for visit in list(self.sockets):
-            if time.monotonic() - visit.checked > RECHECK_PERIOD and visit in self.sockets:
-                if await process.run_query(resolve, visit.scope) != visit.route:
-                    await visit.close(TRY_AGAIN)
-                visit.checked = time.monotonic()
+        for connection in list(self.sockets):
+            if time.monotonic() - connection.checked_at > RECHECK_PERIOD and connection in self.sockets:
+                if await process.run_query(resolve, connection.scope) != connection.route:
+                    await connection.close(TRY_AGAIN)
+                connection.checked_at = time.monotonic()
 
     async def leave(self, seconds: float) -> None:
         """Take no new shards, and wait until the others are no longer used. After `seconds`, hand them over.
@@ -166,15 +169,15 @@ class LocalShards:
         is given up."""
         process.is_leaving, self.deadline = True, time.monotonic() + seconds
         log.info("Leaving within %d s. This process still serves %d shards.", seconds, len(self.used))
-        with suppress(DatabaseError):  # the next heartbeat says it, too
+        with suppress(DatabaseError):  # the next heartbeat saves it, too
             await process.run_query(lambda: leases.renew(process.me, is_leaving=True))
         while self.used and time.monotonic() < self.deadline:
             await asyncio.sleep(POLL_PERIOD)
         process.is_handing_over = True
         with suppress(DatabaseError):  # every acknowledged command is saved; only checkpoints are lost
             await self.hand_over()
-        for visit in list(self.sockets):
-            await visit.close()
+        for connection in list(self.sockets):
+            await connection.close()
         await process.unregister()
 
     def hurry(self) -> None:
@@ -185,18 +188,18 @@ class LocalShards:
         """Give the classes to other processes, release the other shards, and save and close all sandboxes."""
         with suppress(IntegrityError):  # a successor has just ended; then the classes are released, too
             await process.run_query(leases.give_to_successors, [process.me])
-        ends = time.monotonic() + CLOSING_SECONDS_MAX
-        while time.monotonic() < ends:
+        deadline = time.monotonic() + CLOSING_SECONDS_MAX
+        while time.monotonic() < deadline:
             ownership = await process.run_query(leases.read_ownership, process.me)
             if not ownership.shards and not ownership.sandboxes:
                 return
             await process.run_query(leases.release, process.me, ownership.shards)
-            await process.run_query(leases.close_all, process.me)
+            await process.run_query(leases.request_close_all, process.me)
             await asyncio.sleep(POLL_PERIOD)
 
 
-async def repeat_forever(work: Callable[[], Any]) -> None:
-    """Repeat `work` for ever. While the database cannot be reached, open sockets stay as they are."""
+async def repeat_forever(work: Callable[[], Awaitable[None]]) -> None:
+    """Repeat `work` until cancelled. While the database cannot be reached, open sockets stay as they are."""
     while True:
         await asyncio.sleep(POLL_PERIOD)
         with suppress(DatabaseError):

@@ -1,4 +1,4 @@
-"""Which processes live, and what each of them owns. Deleting a process frees all of that."""
+"""The live processes, and the shards and locks that each holds. Deleting a process releases them."""
 
 from uuid import uuid4
 

@@ -1,4 +1,4 @@
-"""This process among the others: it keeps its lease, and follows what it owns.
+"""Renews the lease of this process, and polls which shards and locks it holds.
 
 The heartbeat has a thread of its own. So a busy event loop, or a long queue of writers, does not cost a
 process its classes. With SQLite nothing starts, and `id` stays None.
@@ -18,6 +18,7 @@ from uuid import UUID
 from asgiref.sync import sync_to_async
 from django.conf import settings
 from django.db import DatabaseError, connections
+from django.db.backends.base.base import BaseDatabaseWrapper
 from django.dispatch import Signal
 from prometheus_client import Counter, Gauge
 
@@ -29,7 +30,7 @@ from k8sarch.sharding.limits import (
     HEARTBEAT_PERIOD,
     LEASE,
     LOCK_RETRY_MAX,
-    LOOP_STANDS_MAX,
+    LOOP_BLOCKED_MAX,
     POLL_PERIOD,
     RETRY_PERIOD,
     TAKEOVER_WAIT_MAX,
@@ -72,7 +73,7 @@ class ThisProcess:
         self.ownership = Ownership({}, frozenset(), {})
         self.threads = ThreadPoolExecutor(DATABASE_THREADS, "shards")
         self.has_ended = threading.Event()
-        self.loop_turned = 0.0  # monotonic
+        self.loop_seen_at = 0.0  # monotonic
         self.refusals: dict[UUID, float] = {}  # process → when it last refused a connection (monotonic)
         self.failed: set[UUID] = set()  # processes that this one has seen fail
         # when a process last failed, or gave a class to this one (monotonic)
@@ -80,15 +81,16 @@ class ThisProcess:
 
     @property
     def me(self) -> UUID:
+        """The ID, for code that runs only in a registered process."""
         assert self.id is not None, "the process has registered"
         return self.id
 
     def register(self, release: str, loop: asyncio.AbstractEventLoop, load: Load) -> None:
-        """Take a lease and keep it. From now on, every transaction checks it."""
+        """Take a lease and start to renew it. From now on, every transaction checks it."""
         self.id = leases.register(settings.PROCESS_NAME, settings.PROCESS_ADDRESS, release)
-        self.loop, self.loop_turned = loop, time.monotonic()
+        self.loop, self.loop_seen_at = loop, time.monotonic()
         transaction_begun.connect(self.fence)
-        threading.Thread(target=self.beat, args=[load], name="heartbeat", daemon=True).start()
+        threading.Thread(target=self.send_heartbeats, args=[load], name="heartbeat", daemon=True).start()
 
     async def unregister(self) -> None:
         """Give up the lease. If the database cannot be reached, it runs out instead."""
@@ -97,12 +99,13 @@ class ThisProcess:
             await self.run_query(leases.unregister, self.me)
 
     async def run_query(self, query: Callable[..., Result], *arguments: Any) -> Result:
-        """Run a function that uses the database. It does not wait for the queries of open sockets."""
+        """Run a function that uses the database, in threads that open sockets cannot keep busy."""
         return await sync_to_async(query, thread_sensitive=False, executor=self.threads)(*arguments)
 
     # The lease
 
-    def fence(self, connection: Any, **_signal: Any) -> None:
+    def fence(self, connection: BaseDatabaseWrapper, **kwargs: object) -> None:
+        """Check the lease at the start of a transaction. If it is lost, raise LeaseLost and exit."""
         try:
             leases.fence(connection, self.me)
         except LeaseLost:
@@ -111,30 +114,32 @@ class ThisProcess:
                 self.loop.call_soon_threadsafe(exit_as_dead)
             raise
 
-    def beat(self, load: Load) -> None:
+    def send_heartbeats(self, load: Load) -> None:
         """Renew the lease each second, and take over from processes that do not. Check more often while
         one of them is late.
 
-        After a restart of the database all leases have ended. So a process judges others only when its own
+        After a restart of the database all leases have ended. So a process takes over only when its own
         heartbeat has worked for a whole lease: by then, theirs could have, too.
         """
         connections["default"].takes_turns = False  # type: ignore[attr-defined]
-        works_since = last = time.monotonic()
+        healthy_since = last = time.monotonic()
         used, is_late = time.process_time(), False
-        while not self.has_ended.wait(RETRY_PERIOD if is_late or self.refusing() else HEARTBEAT_PERIOD):
-            self.loop.call_soon_threadsafe(self.note_turn)
-            if time.monotonic() - self.loop_turned > LOOP_STANDS_MAX:
+        while not self.has_ended.wait(
+            RETRY_PERIOD if is_late or self.refusing_processes() else HEARTBEAT_PERIOD
+        ):
+            self.loop.call_soon_threadsafe(self.note_loop_alive)
+            if time.monotonic() - self.loop_seen_at > LOOP_BLOCKED_MAX:
                 continue
             cpu = (time.process_time() - used) / (time.monotonic() - last)
             try:
                 leases.renew(self.me, is_leaving=self.is_leaving, cpu=cpu, **load.socket_counts()._asdict())
                 now = time.monotonic()
                 if now - last > LEASE / 2:
-                    works_since = now
+                    healthy_since = now
                 last, used = now, time.process_time()
-                may_judge = now - works_since > LEASE
-                is_late = may_judge and leases.is_anybody_late()
-                for name in leases.take_over_expired(self.refusing()) if is_late else ():
+                may_take_over = now - healthy_since > LEASE
+                is_late = may_take_over and leases.is_any_process_late()
+                for name in leases.take_over_expired(self.refusing_processes()) if is_late else ():
                     TAKEOVERS.inc()
                     log.warning("The lease of %s has ended. Others now serve its shards.", name)
             except DatabaseError as error:
@@ -143,7 +148,7 @@ class ThisProcess:
                 log.warning("The lease could not be renewed: %s", str(error).partition("\n")[0])
 
     def note_refusal(self, other: UUID) -> None:
-        """Nothing listens at the address of that process, so it has probably ended."""
+        """Record that a process has refused a connection, so it has probably exited."""
         living = {each: at for each, at in self.refusals.items() if each in self.ownership.releases}
         self.refusals = living | {other: time.monotonic()}
         self.note_failure(other)
@@ -155,6 +160,7 @@ class ThisProcess:
             self.begin_failover()
 
     def begin_failover(self) -> None:
+        """Record that the pages of another process are about to reconnect here."""
         self.failover_began = time.monotonic()
 
     @property
@@ -162,25 +168,26 @@ class ThisProcess:
         """The time since another process failed or gave a class to this one; infinite if none ever did."""
         return time.monotonic() - self.failover_began
 
-    def refusing(self) -> list[UUID]:
-        """The other processes that have just refused a connection."""
+    def refusing_processes(self) -> list[UUID]:
+        """Return the other processes that have just refused a connection."""
         since = time.monotonic() - LEASE
         return [
             other for other, at in self.refusals.items() if at > since and other in self.ownership.releases
         ]
 
-    def note_turn(self) -> None:
-        self.loop_turned = time.monotonic()
+    def note_loop_alive(self) -> None:
+        self.loop_seen_at = time.monotonic()
 
-    # What it owns
+    # Ownership
 
     async def poll_ownership(self) -> None:
+        """Keep `ownership` up to date until cancelled."""
         while True:
-            begun = time.monotonic()
+            polled_at = time.monotonic()
             with suppress(DatabaseError):  # the heartbeat logs it
                 self.ownership = await self.run_query(leases.read_ownership, self.me)
                 SHARDS.set(len(self.ownership.shards))
-                ownership_polled.send(type(self), ownership=self.ownership, polled_at=begun)
+                ownership_polled.send(type(self), ownership=self.ownership, polled_at=polled_at)
             await asyncio.sleep(POLL_PERIOD)
 
     async def claim(self, key: str) -> None:
@@ -191,9 +198,9 @@ class ThisProcess:
     async def lock_sandbox(self, sandbox_id: UUID) -> bool:
         """Wait until no other process has the sandbox in memory, and lock it. Returns False if that takes too
         long. Raises DatabaseError."""
-        ends, wait = time.monotonic() + TAKEOVER_WAIT_MAX, RETRY_PERIOD
+        deadline, wait = time.monotonic() + TAKEOVER_WAIT_MAX, RETRY_PERIOD
         while self.id is not None and not await self.run_query(leases.lock_sandbox, self.id, sandbox_id):
-            if time.monotonic() > ends:
+            if time.monotonic() > deadline:
                 return False
             await asyncio.sleep(wait)
             wait = min(2 * wait, LOCK_RETRY_MAX)
@@ -210,7 +217,7 @@ def reload_elsewhere(sandbox_ids: Iterable[UUID]) -> None:
     """Call this after changing the rows of sandboxes. Another process that has one of them in memory closes
     it, and its pages open it again."""
     if settings.IS_SHARDED:
-        leases.ask_to_close(sandbox_ids, process.id)
+        leases.request_close(sandbox_ids, process.id)
 
 
 process = ThisProcess()

@@ -1,4 +1,4 @@
-"""Proxies an HTTP request or a WebSocket to another process, and its answers back.
+"""Proxies an HTTP request or a WebSocket to another process, and the responses back.
 
 The other process sees the browser's own headers and authenticates the request itself. The proxy adds one
 signed header with the address of the client.
@@ -6,7 +6,7 @@ signed header with the address of the client.
 
 import asyncio
 import re
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable
 from typing import Any
 
 import aiohttp
@@ -14,22 +14,18 @@ from django.core.signing import BadSignature, Signer
 from yarl import URL
 
 from k8sarch.sharding.limits import CONNECT_SECONDS_MAX
+from k8sarch.site.asgi_types import Receive, Scope, Send
 from k8sarch.site.limits import MOVED
-
-Scope = dict[str, Any]
-Message = dict[str, Any]
-Receive = Callable[[], Awaitable[Message]]
-Send = Callable[[Message], Awaitable[None]]
 
 HEADER = b"x-k8sarch-proxy"
 SIGNER = Signer(salt="k8sarch.sharding.proxy")
 # These describe one connection (RFC 9110, section 7.6.1), or each server sets them itself.
-NOT_PASSED = (b"connection", b"keep-alive", b"te", b"transfer-encoding", b"upgrade", b"expect", b"server")
+HOP_BY_HOP = (b"connection", b"keep-alive", b"te", b"transfer-encoding", b"upgrade", b"expect", b"server")
 CONTROL = re.compile(rb"[\x00-\x08\x0a-\x1f\x7f]")
-BROKEN = (aiohttp.ClientError, ConnectionError)
+CONNECTION_ERRORS = (aiohttp.ClientError, ConnectionError)
 
 
-def arrived(scope: Scope) -> tuple[Scope, int]:
+def unwrap_scope(scope: Scope) -> tuple[Scope, int]:
     """Return the scope with the address of the original client, and how often it has been proxied. A header
     that none of our processes signed is dropped."""
     signed = dict(scope["headers"]).get(HEADER)
@@ -43,14 +39,14 @@ def arrived(scope: Scope) -> tuple[Scope, int]:
     return {**scope, "client": [client, 0]}, int(hops)
 
 
-def is_valid(scope: Scope) -> bool:
-    """Whether the headers have no control characters. Daphne accepts some that must not be sent on."""
+def has_valid_headers(scope: Scope) -> bool:
+    """Whether the headers have no control characters. Daphne accepts some that must not be forwarded."""
     return not any(CONTROL.search(value) for _name, value in scope["headers"])
 
 
 def new_client() -> aiohttp.ClientSession:
-    """An HTTP client that adds and changes nothing. Each request gets a new connection: on an old one, a
-    failure would not tell whether the request had arrived."""
+    """Return an HTTP client that adds and changes nothing. Each request gets a new connection: on an old one,
+    a failure would not tell whether the request had arrived."""
     return aiohttp.ClientSession(
         connector=aiohttp.TCPConnector(limit=0, force_close=True),
         cookie_jar=aiohttp.DummyCookieJar(),
@@ -62,18 +58,20 @@ def new_client() -> aiohttp.ClientSession:
 
 
 class Proxy:
-    """One try to pass a request on. `has_answered`: the client has got the beginning of an answer.
+    """One attempt to forward a request. `has_responded`: the client has received the start of a response.
     `may_repeat`: trying again cannot do anything twice. `is_refused`: nothing listens at that address."""
 
-    def __init__(self, client: aiohttp.ClientSession, scope: Scope, hops: int, receive: Receive, send: Send):
+    def __init__(
+        self, client: aiohttp.ClientSession, scope: Scope, hops: int, receive: Receive, send: Send
+    ) -> None:
         self.client, self.scope, self.receive, self.send = client, scope, receive, send
-        self.has_answered = self.is_refused = False
+        self.has_responded = self.is_refused = False
         self.may_repeat = scope.get("method", "GET") in ("GET", "HEAD")
-        mark = SIGNER.sign(f"{hops + 1} {(scope.get('client') or [''])[0]}")
-        self.headers = [(HEADER.decode(), mark)] + [
+        signed = SIGNER.sign(f"{hops + 1} {(scope.get('client') or [''])[0]}")
+        self.headers = [(HEADER.decode(), signed)] + [
             (name.decode("latin1"), value.decode("utf8", "replace"))
             for name, value in scope["headers"]
-            if name not in NOT_PASSED and name != b"content-length" and not name.startswith(b"sec-websocket-")
+            if name not in HOP_BY_HOP and name != b"content-length" and not name.startswith(b"sec-websocket-")
         ]
 
     async def run(self, address: str, body: bytes) -> bool:
@@ -82,32 +80,34 @@ class Proxy:
         url = URL.build(scheme="http", authority=address, path=path, query_string=query, encoded=True)
         try:
             if self.scope["type"] == "websocket":
-                await self.pass_socket(url)
+                await self.forward_socket(url)
             else:
-                await first_of(self.pass_request(url, body), self.receive())  # which ends with the client
+                await first_of(self.forward_request(url, body), self.receive())  # or until the client leaves
         except (aiohttp.ClientConnectorError, aiohttp.ConnectionTimeoutError) as error:
             self.may_repeat = True  # nothing was sent
             self.is_refused = isinstance(error.__cause__, ConnectionRefusedError)
             return False
-        except BROKEN:
+        except CONNECTION_ERRORS:
             return False
         return True
 
-    async def pass_request(self, url: URL, body: bytes) -> None:
+    async def forward_request(self, url: URL, body: bytes) -> None:
         method = self.scope["method"]
         async with self.client.request(
             method, url, headers=self.headers, data=body or None, allow_redirects=False
-        ) as answer:
-            headers = [(name, value) for name, value in answer.raw_headers if name.lower() not in NOT_PASSED]
-            self.has_answered = True
-            await self.send({"type": "http.response.start", "status": answer.status, "headers": headers})
-            if answer.content_length is None:  # a watch may have no body yet, and Daphne would wait for one
+        ) as response:
+            headers = [
+                (name, value) for name, value in response.raw_headers if name.lower() not in HOP_BY_HOP
+            ]
+            self.has_responded = True
+            await self.send({"type": "http.response.start", "status": response.status, "headers": headers})
+            if response.content_length is None:  # a watch may have no body yet, and Daphne would wait for one
                 await self.send({"type": "http.response.body", "more_body": True})
-            async for part in answer.content.iter_any():
+            async for part in response.content.iter_any():
                 await self.send({"type": "http.response.body", "body": part, "more_body": True})
             await self.send({"type": "http.response.body"})
 
-    async def pass_socket(self, url: URL) -> None:
+    async def forward_socket(self, url: URL) -> None:
         protocols = self.scope.get("subprotocols", ())
         try:
             socket = await self.client.ws_connect(
@@ -117,18 +117,18 @@ class Proxy:
             await self.send({"type": "websocket.close"})
             return
         async with socket:
-            self.has_answered = True
+            self.has_responded = True
             await self.send({"type": "websocket.accept", "subprotocol": socket.protocol})
-            await first_of(self.pass_to_owner(socket), self.pass_to_client(socket))
+            await first_of(self.forward_to_owner(socket), self.forward_to_client(socket))
 
-    async def pass_to_owner(self, socket: aiohttp.ClientWebSocketResponse) -> None:
+    async def forward_to_owner(self, socket: aiohttp.ClientWebSocketResponse) -> None:
         while (message := await self.receive())["type"] == "websocket.receive":
             if message.get("text") is not None:
                 await socket.send_str(message["text"])
             else:
                 await socket.send_bytes(message["bytes"])
 
-    async def pass_to_client(self, socket: aiohttp.ClientWebSocketResponse) -> None:
+    async def forward_to_client(self, socket: aiohttp.ClientWebSocketResponse) -> None:
         while (message := await socket.receive()).type in (aiohttp.WSMsgType.TEXT, aiohttp.WSMsgType.BINARY):
             kind = "text" if message.type == aiohttp.WSMsgType.TEXT else "bytes"
             await self.send({"type": "websocket.send", kind: message.data})
@@ -138,7 +138,7 @@ class Proxy:
 
 
 async def first_of(*awaitables: Awaitable[Any]) -> None:
-    """Run them until one ends, and raise what that one raises."""
+    """Run the awaitables until one finishes, and cancel the others. Raises what the first one raises."""
     tasks = [asyncio.ensure_future(each) for each in awaitables]
     try:
         done, _ = await asyncio.wait(tasks, return_when=asyncio.FIRST_COMPLETED)

@@ -1,13 +1,12 @@
-"""The router stands before the site. It serves a request if this process owns its shard, and proxies it to
-the owner otherwise.
+"""ASGI middleware that routes each request to the process that owns its shard.
 
 If the owner has died, the request waits until another process has the shard. The router decides only where a
-request is served. The site behind it checks all rights.
+request is served. The application checks all rights.
 """
 
 import asyncio
 import time
-from collections.abc import Awaitable, Callable
+from collections.abc import Callable
 from contextlib import suppress
 
 from django.db import DatabaseError, DataError
@@ -19,13 +18,12 @@ from k8sarch.sharding.limits import HOPS_MAX, LOOKUPS_AT_ONCE, POLL_PERIOD, RETR
 from k8sarch.sharding.local_shards import LocalShards
 from k8sarch.sharding.models import Process
 from k8sarch.sharding.process import SocketCounts, ownership_polled, process
-from k8sarch.sharding.proxy import Message, Proxy, Receive, Scope, Send
+from k8sarch.sharding.proxy import Proxy
 from k8sarch.sharding.resolver import Route, resolve
+from k8sarch.site.asgi_types import Application, Message, Receive, Scope, Send
 from k8sarch.site.fair_queue import FairQueue
 from k8sarch.site.limits import MOVED
 from k8sarch.site.proxies import network_in
-
-Application = Callable[[Scope, Receive, Send], Awaitable[None]]
 
 ROUTED = Counter(
     "k8sarch_router_requests", "Requests and sockets, by what the router did with them", ["result"]
@@ -39,40 +37,42 @@ OWNER_FAILED = b"The server failed while it handled your request. Go back and ch
 
 
 class Router:
-    """An ASGI application. `is_static` says whether this process has a static file with that path.
-    `application` finds the key of the shard in its scope, as `shard`."""
+    """Passes local requests to `application`, with the key of their shard in `scope["shard"]`.
+
+    `is_static` returns whether this process has a static file with that path.
+    """
 
     def __init__(self, application: Application, is_static: Callable[[str], bool]) -> None:
         self.application, self.is_static = application, is_static
         self.local_shards = LocalShards()
-        self.turns = FairQueue(LOOKUPS_AT_ONCE)
+        self.lookups = FairQueue(LOOKUPS_AT_ONCE)
         self.proxies: dict[asyncio.Timeout, tuple[Process, float, str]] = {}  # → owner, since, type of scope
-        ownership_polled.connect(self.break_dead_proxies)
+        ownership_polled.connect(self.abort_dead_proxies)
         PROXIED.set_function(lambda: len(self.proxies))
 
     async def run(self) -> None:
-        """Do the work beside the requests, for ever."""
+        """Run the background tasks until cancelled."""
         async with proxy.new_client() as self.client:
             await asyncio.gather(process.poll_ownership(), self.local_shards.run())
 
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
-        scope, hops = proxy.arrived(scope)
+        scope, hops = proxy.unwrap_scope(scope)
         # During an update, a page needs the static files of the process that rendered it.
         if self.is_static(scope["path"]) and len(set(process.ownership.releases.values())) <= 1:
             await self.application(scope, receive, send)
             return
-        if not proxy.is_valid(scope):
-            await refuse(scope, send, 400, NOT_READABLE)
+        if not proxy.has_valid_headers(scope):
+            await send_error(scope, send, 400, NOT_READABLE)
             return
-        opening = await opening_of(receive)
-        ends = time.monotonic() + TAKEOVER_WAIT_MAX
+        first = await receive_first_message(receive)
+        deadline = time.monotonic() + TAKEOVER_WAIT_MAX
         known = None
-        while hops < HOPS_MAX and time.monotonic() < ends:
+        while hops < HOPS_MAX and time.monotonic() < deadline:
             try:
-                async with self.turns.turn(network_in(scope)):
+                async with self.lookups.acquire(network_in(scope)):
                     route, owner = await process.run_query(self.find_owner, scope, known)
             except DataError:
-                await refuse(scope, send, 400, NOT_READABLE)
+                await send_error(scope, send, 400, NOT_READABLE)
                 return
             except DatabaseError:
                 await asyncio.sleep(2 * POLL_PERIOD)
@@ -80,55 +80,55 @@ class Router:
             known = route
             if not route.shard or (owner is not None and owner.id == process.id):
                 ROUTED.labels("served").inc()
-                with self.local_shards.visit(route, scope, send) as visit:
+                with self.local_shards.track(route, scope, send) as connection:
                     await self.application(
-                        {**scope, "shard": route.shard}, beginning_with(opening, receive), visit.send
+                        {**scope, "shard": route.shard}, prepend_message(first, receive), connection.send
                     )
                 return
             if owner is not None:
-                way = Proxy(self.client, scope, hops, receive, send)
-                if await self.proxy_to(owner, way, opening.get("body", b"")):
+                attempt = Proxy(self.client, scope, hops, receive, send)
+                if await self.proxy_to(owner, attempt, first.get("body", b"")):
                     ROUTED.labels("proxied").inc()
                     return
-                if way.is_refused:
+                if attempt.is_refused:
                     process.note_refusal(owner.id)
-                if way.has_answered or not way.may_repeat:
+                if attempt.has_responded or not attempt.may_repeat:
                     ROUTED.labels("broken").inc()
-                    await break_off(way)
+                    await report_owner_failure(attempt)
                     return
             await wait_for_takeover(owner)
         ROUTED.labels("refused").inc()
-        await refuse(scope, send, 503, NO_SERVER)
+        await send_error(scope, send, 503, NO_SERVER)
 
     def find_owner(self, scope: Scope, known: Route | None) -> tuple[Route, Process | None]:
         route = known or resolve(scope)
         return route, leases.owner_of(route.shard, process.me) if route.shard else None
 
-    async def proxy_to(self, owner: Process, way: Proxy, body: bytes) -> bool:
+    async def proxy_to(self, owner: Process, attempt: Proxy, body: bytes) -> bool:
         """Proxy until the request ends. Returns False if the owner fails before that."""
         with suppress(TimeoutError):
-            async with asyncio.timeout(None) as breaker:
-                self.proxies[breaker] = owner, time.monotonic(), way.scope["type"]
+            async with asyncio.timeout(None) as timeout:
+                self.proxies[timeout] = owner, time.monotonic(), attempt.scope["type"]
                 try:
-                    return await way.run(owner.address, body)
+                    return await attempt.run(owner.address, body)
                 finally:
-                    del self.proxies[breaker]
+                    del self.proxies[timeout]
         return False
 
-    def break_dead_proxies(self, ownership: Ownership, polled_at: float, **kwargs: object) -> None:
-        """A process that hangs, or whose machine is gone, does not close its connections."""
-        for breaker, (owner, since, _type) in self.proxies.items():
-            if owner.id not in ownership.releases and since < polled_at and not breaker.expired():
-                breaker.reschedule(0)
+    def abort_dead_proxies(self, ownership: Ownership, polled_at: float, **kwargs: object) -> None:
+        """Abort the requests to dead processes. One that hangs, or whose machine is gone, closes nothing."""
+        for timeout, (owner, since, _type) in self.proxies.items():
+            if owner.id not in ownership.releases and since < polled_at and not timeout.expired():
+                timeout.reschedule(0)
                 process.note_failure(owner.id)
 
     def socket_counts(self) -> SocketCounts:
-        """Called in the thread of the heartbeat."""
+        """Implements `Load`."""
         proxied = sum(kind == "websocket" for _owner, _since, kind in list(self.proxies.values()))
         return SocketCounts(len(self.local_shards.sockets), proxied)
 
 
-async def opening_of(receive: Receive) -> Message:
+async def receive_first_message(receive: Receive) -> Message:
     """Return the first message of a socket, or a request with its whole body. The web server limits that."""
     message = await receive()
     parts = [message.get("body", b"")]
@@ -138,8 +138,8 @@ async def opening_of(receive: Receive) -> Message:
     return {**message, "body": b"".join(parts)} if message["type"] == "http.request" else message
 
 
-def beginning_with(opening: Message, receive: Receive) -> Receive:
-    waiting = [opening]
+def prepend_message(first: Message, receive: Receive) -> Receive:
+    waiting = [first]
 
     async def receive_next() -> Message:
         return waiting.pop() if waiting else await receive()
@@ -148,24 +148,23 @@ def beginning_with(opening: Message, receive: Receive) -> Receive:
 
 
 async def wait_for_takeover(owner: Process | None) -> None:
-    """Wait until the process is gone, or until it is worth another try."""
+    """Wait until the process is gone, or until the next retry is due."""
     for _ in range(8):
         await asyncio.sleep(RETRY_PERIOD)
         if owner is not None and owner.id not in process.ownership.releases:
             return
 
 
-async def break_off(way: Proxy) -> None:
-    """Tell the client that the owner has failed."""
-    if way.scope["type"] == "websocket":
-        await way.send({"type": "websocket.close", "code": MOVED})
-    elif way.has_answered:
-        raise ConnectionError("the owner of a shard failed during its answer")  # Daphne drops the connection
+async def report_owner_failure(attempt: Proxy) -> None:
+    if attempt.scope["type"] == "websocket":
+        await attempt.send({"type": "websocket.close", "code": MOVED})
+    elif attempt.has_responded:
+        raise ConnectionError("the owner of a shard failed mid-response")  # Daphne drops the connection
     else:
-        await refuse(way.scope, way.send, 502, OWNER_FAILED)
+        await send_error(attempt.scope, attempt.send, 502, OWNER_FAILED)
 
 
-async def refuse(scope: Scope, send: Send, status: int, text: bytes) -> None:
+async def send_error(scope: Scope, send: Send, status: int, text: bytes) -> None:
     if scope["type"] == "websocket":
         await send({"type": "websocket.accept"})  # otherwise the page does not get the code
         await send({"type": "websocket.close", "code": MOVED})

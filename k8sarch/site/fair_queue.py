@@ -1,60 +1,56 @@
-"""Lets clients take turns when there are more requests than the server can handle at once.
+"""A semaphore that serves the waiting networks round-robin.
 
 Otherwise a client that sends a thousand requests would make all others wait.
 """
 
 import asyncio
 from collections import deque
-from collections.abc import AsyncIterator, Awaitable, Callable
+from collections.abc import AsyncIterator
 from contextlib import AsyncExitStack, asynccontextmanager
-from typing import Any
 
+from k8sarch.site.asgi_types import Application, Message, Receive, Scope, Send
 from k8sarch.site.limits import SOCKETS_CONNECTING
 from k8sarch.site.proxies import network_in
 
 
 class FairQueue:
-    """At most `at_once` blocks run at the same time. The networks that wait take turns, and the blocks of one
-    network run in order of arrival."""
+    """Networks get the slots round-robin, and the requests of one network in order of arrival."""
 
-    def __init__(self, at_once: int) -> None:
-        self.free = at_once
+    def __init__(self, slots: int) -> None:
+        self.free = slots
         self.waiting: dict[str, deque[asyncio.Future[None]]] = {}  # by network; the next one comes first
 
     @asynccontextmanager
-    async def turn(self, network: str) -> AsyncIterator[None]:
-        """Run the block when it is the turn of this network."""
+    async def acquire(self, network: str) -> AsyncIterator[None]:
+        """Wait for a slot, and hold it during the block."""
         if self.free:
             self.free -= 1
         else:
-            called = asyncio.get_running_loop().create_future()
-            self.waiting.setdefault(network, deque()).append(called)
+            waiter = asyncio.get_running_loop().create_future()
+            self.waiting.setdefault(network, deque()).append(waiter)
             try:
-                await called
+                await waiter
             except asyncio.CancelledError:
-                if not called.cancelled():  # it was called at the same time
-                    self.call_next()
+                if not waiter.cancelled():  # it got the slot at the same time
+                    self.release()
                 raise
         try:
             yield
         finally:
-            self.call_next()
+            self.release()
 
-    def call_next(self) -> None:
-        """Pass a turn on to the next network, which then waits behind the others."""
+    def release(self) -> None:
+        """Give a slot to the next network, which then moves to the end of the queue."""
         while self.waiting:
             network = next(iter(self.waiting))
-            line = self.waiting.pop(network)
-            called = line.popleft()
-            if line:
-                self.waiting[network] = line
-            if not called.done():  # its client is still there
-                called.set_result(None)
+            waiters = self.waiting.pop(network)
+            waiter = waiters.popleft()
+            if waiters:
+                self.waiting[network] = waiters
+            if not waiter.done():  # its client is still there
+                waiter.set_result(None)
                 return
         self.free += 1
-
-
-Application = Callable[[dict[str, Any], Callable, Callable], Awaitable[None]]
 
 
 def limit_connecting_sockets(application: Application) -> Application:
@@ -63,20 +59,20 @@ def limit_connecting_sockets(application: Application) -> Application:
     To identify their users and find their clusters, all sockets use one thread for the database. The messages
     of open sockets would wait there for everybody who connects.
     """
-    turns = FairQueue(SOCKETS_CONNECTING)
+    queue = FairQueue(SOCKETS_CONNECTING)
 
-    async def connecting(scope: dict[str, Any], receive: Callable, send: Callable) -> None:
+    async def connecting(scope: Scope, receive: Receive, send: Send) -> None:
         received = 0
 
-        async def receive_next() -> dict[str, Any]:
+        async def receive_next() -> Message:
             nonlocal received
             received += 1
             if received == 2:  # the first message opened the socket, and the application has handled it
-                await turn.aclose()
+                await slot.aclose()
             return await receive()
 
-        async with AsyncExitStack() as turn:
-            await turn.enter_async_context(turns.turn(network_in(scope)))
+        async with AsyncExitStack() as slot:
+            await slot.enter_async_context(queue.acquire(network_in(scope)))
             await application(scope, receive_next, send)
 
     return connecting

@@ -22,6 +22,7 @@ from django.http.response import HttpResponseBase
 from django.urls import Resolver404, resolve
 from whitenoise.middleware import WhiteNoiseMiddleware
 
+from k8sarch.site.asgi_types import Message, Receive, Scope, Send
 from k8sarch.site.fair_queue import FairQueue
 from k8sarch.site.proxies import network_in
 
@@ -33,9 +34,9 @@ SLOW_FORMS_AT_ONCE = 4
 # Async views wait for a cluster, some for 20 s. The middleware keeps a thread until they have ended.
 ASYNC_VIEWS_AT_ONCE = 32
 
-PARTLY = (b"if-none-match", b"if-modified-since")  # headers of requests for less than a whole file
+CONDITIONAL_HEADERS = (b"if-none-match", b"if-modified-since")
 
-SECURITY = (
+SECURITY_HEADERS = (
     (b"x-content-type-options", b"nosniff"),
     (b"referrer-policy", settings.SECURE_REFERRER_POLICY.encode()),
     (b"cross-origin-opener-policy", settings.SECURE_CROSS_ORIGIN_OPENER_POLICY.encode()),
@@ -47,12 +48,12 @@ class Threads:
 
     def __init__(self, name: str, count: int) -> None:
         self.free = [ThreadPoolExecutor(1, f"{name}-{number}") for number in reversed(range(count))]
-        self.turns = FairQueue(count)
+        self.queue = FairQueue(count)
 
     @asynccontextmanager
-    async def use(self, scope: dict[str, Any]) -> AsyncIterator[None]:
+    async def use(self, scope: Scope) -> AsyncIterator[None]:
         """Run the synchronous code of the block in a free thread."""
-        async with self.turns.turn(network_in(scope)):
+        async with self.queue.acquire(network_in(scope)):
             thread = self.free.pop()
             try:
                 async with ThreadSensitiveContext(executor=thread):
@@ -62,7 +63,7 @@ class Threads:
 
 
 def is_async(path: str) -> bool:
-    """Whether an async view answers requests for that path."""
+    """Whether an async view handles requests for that path."""
     try:
         return iscoroutinefunction(resolve(path).func)
     except Resolver404:
@@ -83,7 +84,7 @@ class Pages(ASGIHandler):
         async with self.threads_for(scope).use(scope):
             await self.handle(scope, receive, send)
 
-    def threads_for(self, scope: dict[str, Any]) -> Threads:
+    def threads_for(self, scope: Scope) -> Threads:
         if scope["method"] == "POST" and scope["path"].startswith(SLOW_FORMS):
             return self.slow_forms
         return self.async_views if is_async(scope["path"]) else self.pages
@@ -100,45 +101,45 @@ class StaticFiles:
     def __init__(self) -> None:
         is_collected = not settings.DEBUG and Path(settings.STATIC_ROOT).is_dir()
         self.files = WhiteNoiseMiddleware(lambda request: None).files if is_collected else {}
-        self.whole: dict[tuple[str, str], tuple[dict[str, Any], dict[str, Any]]] = {}
+        self.whole: dict[tuple[str, str], tuple[Message, Message]] = {}
 
     def has(self, path: str) -> bool:
         return path in self.files
 
-    async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
-        for message in self.answer(scope["method"], scope["path"], dict(scope["headers"])):
+    async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
+        for message in self.respond(scope["method"], scope["path"], dict(scope["headers"])):
             await send(message)
 
-    def answer(
-        self, method: str, path: str, headers: dict[bytes, bytes]
-    ) -> tuple[dict[str, Any], dict[str, Any]]:
-        """Return the start and the body of the answer. Whole files are kept in memory for each encoding: they
-        are few and small, and a class requests all of them at once."""
+    def respond(self, method: str, path: str, headers: dict[bytes, bytes]) -> tuple[Message, Message]:
+        """Return the start and the body of the response. Whole files are kept in memory for each encoding:
+        they are few and small, and a class requests all of them at once."""
         accepted = headers.get(b"accept-encoding", b"")
         encodings = ", ".join(name for name in ("br", "gzip") if name.encode() in accepted)
-        if method != "GET" or any(name in headers for name in PARTLY):
+        if method != "GET" or any(name in headers for name in CONDITIONAL_HEADERS):
             return self.read(method, path, {**headers, b"accept-encoding": encodings.encode()})
         if (path, encodings) not in self.whole:
             self.whole[path, encodings] = self.read(method, path, {b"accept-encoding": encodings.encode()})
         return self.whole[path, encodings]
 
-    def read(
-        self, method: str, path: str, headers: dict[bytes, bytes]
-    ) -> tuple[dict[str, Any], dict[str, Any]]:
-        """Let WhiteNoise answer. It does not get the Range header, because it refuses ranges of one byte, and
-        HTTP allows the whole file as the answer."""
-        asked = {
+    def read(self, method: str, path: str, headers: dict[bytes, bytes]) -> tuple[Message, Message]:
+        """Get the response from WhiteNoise. It does not get the Range header, because it refuses ranges of
+        one byte, and HTTP allows the whole file as the response."""
+        environ = {
             f"HTTP_{name.decode('latin1').upper().replace('-', '_')}": value.decode("latin1")
             for name, value in headers.items()
             if name != b"range"
         }
-        found = self.files[path].get_response(method, asked)
+        found = self.files[path].get_response(method, environ)
         body = b""
         if found.file is not None:
             with found.file:
                 body = found.file.read()
-        heads = [
+        response_headers = [
             (name.lower().encode("latin1"), str(value).encode("latin1")) for name, value in found.headers
         ]
-        head = {"type": "http.response.start", "status": found.status.value, "headers": [*heads, *SECURITY]}
-        return head, {"type": "http.response.body", "body": body}
+        start = {
+            "type": "http.response.start",
+            "status": found.status.value,
+            "headers": [*response_headers, *SECURITY_HEADERS],
+        }
+        return start, {"type": "http.response.body", "body": body}

@@ -9,10 +9,11 @@ comes from `Host`.
 from collections.abc import Callable
 from contextlib import suppress
 from ipaddress import ip_address, ip_network
-from typing import Any
 
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse
+
+from k8sarch.site.asgi_types import Scope
 
 FORWARDED = ("HTTP_X_FORWARDED_FOR", "HTTP_X_FORWARDED_PROTO", "HTTP_X_FORWARDED_HOST", "HTTP_FORWARDED")
 
@@ -29,8 +30,8 @@ def client_address(address: str, forwarded_for: str) -> str:
     """Return the address of the client, given the address of the connection and the header
     `X-Forwarded-For`."""
     if is_trusted(address):
-        said = [each.strip() for each in forwarded_for.split(",")]
-        client = next((each for each in reversed(said) if each and not is_trusted(each)), "")
+        hops = [each.strip() for each in forwarded_for.split(",")]
+        client = next((each for each in reversed(hops) if each and not is_trusted(each)), "")
         with suppress(ValueError):  # "unknown", or an address with a port: use the proxy's address
             return str(ip_address(client))
     return address
@@ -50,7 +51,7 @@ def network_of(address: str) -> str:
     return str(ip_network(f"{mapped}/{24 if mapped.version == 4 else 64}", strict=False))
 
 
-def network_in(scope: dict[str, Any]) -> str:
+def network_in(scope: Scope) -> str:
     """Return the network of the client behind an ASGI scope; "" if it has no address."""
     address = (scope.get("client") or [""])[0]
     forwarded = [value.decode("latin1") for name, value in scope["headers"] if name == b"x-forwarded-for"]

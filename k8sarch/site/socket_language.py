@@ -1,15 +1,13 @@
 """Gives a WebSocket the language of the page that opened it, as LocaleMiddleware does for requests."""
 
-from collections.abc import Awaitable, Callable
 from types import SimpleNamespace
-from typing import Any
 
 from django.utils import translation
 
-Application = Callable[[dict[str, Any], Any, Any], Awaitable[None]]
+from k8sarch.site.asgi_types import Application, Receive, Scope, Send
 
 
-def language_of(scope: dict[str, Any]) -> str:
+def language_of(scope: Scope) -> str:
     """The language that the browser asks for, or English."""
     accepted = dict(scope["headers"]).get(b"accept-language", b"").decode("latin1")
     request = SimpleNamespace(COOKIES={}, META={"HTTP_ACCEPT_LANGUAGE": accepted}, path_info="/")
@@ -19,7 +17,7 @@ def language_of(scope: dict[str, Any]) -> str:
 def with_language(application: Application) -> Application:
     """Run `application` with the language of its socket active."""
 
-    async def translated(scope: dict[str, Any], receive: Any, send: Any) -> None:
+    async def translated(scope: Scope, receive: Receive, send: Send) -> None:
         with translation.override(language_of(scope)):
             await application(scope, receive, send)
 

@@ -139,7 +139,7 @@ def test_leaving_process_does_not_close_a_moved_sandbox():
     a, b, kept, moved = living("a"), living("b"), uuid4(), uuid4()
     assert leases.lock_sandbox(a, kept) and leases.lock_sandbox(b, moved)
 
-    leases.close_all(a)
+    leases.request_close_all(a)
 
     assert (leases.read_ownership(a).sandboxes, leases.read_ownership(b).sandboxes) == (
         {kept: True},
@@ -162,8 +162,8 @@ def test_shard_moves_only_to_a_process_with_room_and_the_same_release():
     Process.objects.filter(id=newer).update(release="newer")
     Process.objects.filter(id=leaving).update(is_leaving=True)
 
-    assert leases.pass_on(me, "class/1", sockets_max=99) == ""
-    assert leases.pass_on(me, "class/1", sockets_max=100) == "busy"
+    assert leases.move_class(me, "class/1", sockets_max=99) == ""
+    assert leases.move_class(me, "class/1", sockets_max=100) == "busy"
     assert leases.owner_of("class/1", me).id == busy
 
 
@@ -172,10 +172,10 @@ def test_process_opening_a_class_gets_no_other():
     for key in ("class/1", "class/2"):
         leases.claim(me, key)
 
-    assert leases.pass_on(me, "class/1", sockets_max=100) == "idle"
-    assert leases.pass_on(me, "class/2", sockets_max=100) == ""
+    assert leases.move_class(me, "class/1", sockets_max=100) == "idle"
+    assert leases.move_class(me, "class/2", sockets_max=100) == ""
     Shard.objects.filter(process=idle).update(claimed=leases.from_now(-CLASS_OPENS_WITHIN))
-    assert leases.pass_on(me, "class/2", sockets_max=100) == "idle"
+    assert leases.move_class(me, "class/2", sockets_max=100) == "idle"
 
 
 @pytest.mark.parametrize("take_over", [leases.take_over_expired, lambda: living("a")], ids=["ended", "again"])

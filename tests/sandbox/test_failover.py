@@ -51,7 +51,7 @@ def test_class_that_arrives_without_a_request_begins_a_failover(monkeypatch):
     shards = local_shards.LocalShards()
     shards.used["class/1"] = time.monotonic()
 
-    shards.follow(Ownership({}, frozenset({"class/1", "person/a"}), {}), 0.0)
+    shards.update(Ownership({}, frozenset({"class/1", "person/a"}), {}), 0.0)
     assert process.failover_began == NEVER
-    shards.follow(Ownership({}, frozenset({"class/1", "class/2"}), {}), 0.0)
+    shards.update(Ownership({}, frozenset({"class/1", "class/2"}), {}), 0.0)
     assert process.failover_began != NEVER

@@ -274,7 +274,7 @@ async def test_moment_times_out_waiting_for_other_moments(monkeypatch):
     moment = await create_moment()
     monkeypatch.setattr(engine_moments, "MOMENT_PATIENCE", 0.0)
 
-    async with host.moment_queue.turn("another network"):
+    async with host.moment_queue.acquire("another network"):
         with pytest.raises(moments.NoMoment, match="other moments"):
             await engine_moments.keep(host, moment.sandbox, "a", None)
 

@@ -1,4 +1,4 @@
-"""The fair queue: networks take turns, and a cancelled waiter gives up its turn."""
+"""The fair queue: networks take queue, and a cancelled waiter gives up its turn."""
 
 import asyncio
 
@@ -12,11 +12,11 @@ from tests.support.patience import PATIENCE
 pytestmark = pytest.mark.asyncio
 
 
-async def begin(turns: FairQueue, networks: str, served: list[str]) -> list[asyncio.Task]:
+async def begin(queue: FairQueue, networks: str, served: list[str]) -> list[asyncio.Task]:
     """Let a client of each network wait for its turn, in that order."""
 
     async def take(network: str) -> None:
-        async with turns.turn(network):
+        async with queue.acquire(network):
             served.append(network)
             await asyncio.sleep(0)
 
@@ -26,26 +26,26 @@ async def begin(turns: FairQueue, networks: str, served: list[str]) -> list[asyn
 
 
 async def test_busy_network_does_not_starve_others():
-    turns, served = FairQueue(1), []
-    tasks = await begin(turns, "aaaaaabbc", served)
+    queue, served = FairQueue(1), []
+    tasks = await begin(queue, "aaaaaabbc", served)
 
     await asyncio.gather(*tasks)
 
     assert "".join(served) == "aabcabaaa"
-    assert turns.free == 1
+    assert queue.free == 1
 
 
-async def test_cancelled_waiter_passes_its_turn_on():
-    turns, served = FairQueue(1), []
-    async with turns.turn("a"):
-        tasks = await begin(turns, "abc", served)
+async def test_cancelled_waiter_passes_its_slot_on():
+    queue, served = FairQueue(1), []
+    async with queue.acquire("a"):
+        tasks = await begin(queue, "abc", served)
         tasks[0].cancel()
     tasks[1].cancel()  # at the moment in which it is called
 
     await asyncio.gather(*tasks, return_exceptions=True)
 
     assert served == ["c"]
-    assert turns.free == 1
+    assert queue.free == 1
 
 
 async def test_socket_holds_its_slot_until_it_is_accepted():

@@ -108,9 +108,15 @@ def static_files(settings, tmp_path):
 
 def test_static_file_is_read_once_per_encoding(static_files, tmp_path):
     address = "/static/class_bar.css"
-    first = [static_files.answer("GET", address, {b"accept-encoding": way}) for way in (b"br, zstd", b"")]
+    first = [
+        static_files.respond("GET", address, {b"accept-encoding": encodings})
+        for encodings in (b"br, zstd", b"")
+    ]
     (tmp_path / "class_bar.css").write_bytes(b"another")
-    again = [static_files.answer("GET", address, {b"accept-encoding": way}) for way in (b"gzip, br", b"")]
+    again = [
+        static_files.respond("GET", address, {b"accept-encoding": encodings})
+        for encodings in (b"gzip, br", b"")
+    ]
 
     assert [body["body"] for _head, body in first] == [b"less", b"whole"]
     assert again == first
@@ -118,20 +124,20 @@ def test_static_file_is_read_once_per_encoding(static_files, tmp_path):
 
 def test_static_files_support_etags_and_head(static_files):
     address = "/static/class_bar.css"
-    head, _body = static_files.answer("GET", address, {})
+    head, _body = static_files.respond("GET", address, {})
     tag = dict(head["headers"])[b"etag"]
 
-    assert static_files.answer("GET", address, {b"if-none-match": tag})[0]["status"] == 304
-    only_head, nothing = static_files.answer("HEAD", address, {})
+    assert static_files.respond("GET", address, {b"if-none-match": tag})[0]["status"] == 304
+    only_head, nothing = static_files.respond("HEAD", address, {})
     assert (only_head["status"], nothing["body"]) == (200, b"")
-    assert static_files.answer("POST", address, {})[0]["status"] == 405
+    assert static_files.respond("POST", address, {})[0]["status"] == 405
     assert not static_files.has("/static/none.css")
 
 
 @pytest.mark.parametrize("part", [b"bytes=0-0", b"bytes=1-2", b"bytes=-1", b"bytes=9-", b"lines=1-2"])
 @pytest.mark.parametrize("method, sent", [("GET", b"whole"), ("HEAD", b"")])
 def test_range_requests_get_the_whole_file(part, method, sent, static_files):
-    head, body = static_files.answer(method, "/static/class_bar.css", {b"range": part})
+    head, body = static_files.respond(method, "/static/class_bar.css", {b"range": part})
 
     assert (head["status"], body["body"]) == (200, sent)
 

@@ -21,7 +21,7 @@ def rows(server: Server, query: str) -> list[tuple]:
 
 
 def until(server: Server, query: str, condition) -> list[tuple]:
-    """The rows when they say so. Raises AssertionError after ROWS_WITHIN."""
+    """The rows once they meet the condition. Raises AssertionError after ROWS_WITHIN."""
     ends = time.monotonic() + ROWS_WITHIN
     while time.monotonic() < ends:
         found = rows(server, query)

@@ -77,10 +77,10 @@ async def site(site_to_reconfigure) -> SharedSite:
     return site_to_reconfigure
 
 
-async def until(is_so: Callable[[], object]) -> None:
+async def until(condition: Callable[[], object]) -> None:
     """Ask the database or a server again and again."""
     async with asyncio.timeout(PATIENCE):
-        while not await (is_so() if iscoroutinefunction(is_so) else asyncio.to_thread(is_so)):
+        while not await (condition() if iscoroutinefunction(condition) else asyncio.to_thread(condition)):
             await asyncio.sleep(0.1)
 
 
@@ -91,12 +91,12 @@ async def ended(server: SiteServer) -> int:
 class Class:
     """A class at the lesson of the witnesses, with its instructor."""
 
-    def __init__(self, site: SharedSite, router: SiteServer) -> None:
-        self.site, self.router, self.instructor = site, router, Instructor(router.address)
+    def __init__(self, site: SharedSite, entry: SiteServer) -> None:
+        self.site, self.entry, self.instructor = site, entry, Instructor(entry.address)
         self.learners: list[Witness] = []
 
     async def join(self) -> Witness:
-        learner = Witness(self.router.address, f"Learner {next(NUMBERS)}")
+        learner = Witness(self.entry.address, f"Learner {next(NUMBERS)}")
         self.learners.append(learner)
         await learner.join(self.code)
         await learner.connect()
@@ -111,10 +111,10 @@ class Class:
 
 
 @asynccontextmanager
-async def taught(site: SharedSite, *, owner: SiteServer, router: SiteServer) -> AsyncIterator[Class]:
-    """A new class that `owner` serves and that is reached through `router`. At the end, all that its learners
+async def taught(site: SharedSite, *, owner: SiteServer, entry: SiteServer) -> AsyncIterator[Class]:
+    """A new class that `owner` serves and that is reached through `entry`. At the end, all that its learners
     saw is checked."""
-    room = Class(site, router)
+    room = Class(site, entry)
     async with asyncio.timeout(3 * PATIENCE):
         await room.instructor.sign_in(site.demo["instructor"], site.demo["password"])
         room.id, room.code = await room.instructor.new_class(f"Class {next(NUMBERS)}")
@@ -134,20 +134,20 @@ async def taught(site: SharedSite, *, owner: SiteServer, router: SiteServer) -> 
 
 
 async def go_to(browser: Browser, server: SiteServer) -> None:
-    """The load balancer sends this browser to another router."""
+    """The load balancer sends this browser to another server."""
     await browser.close()
     browser.port = server.port
 
 
-async def reconnect(learner: Witness, router: SiteServer) -> None:
+async def reconnect(learner: Witness, entry: SiteServer) -> None:
     await learner.disconnect()
-    await go_to(learner.browser, router)
+    await go_to(learner.browser, entry)
     await learner.connect()
 
 
-async def test_class_is_served_by_its_owner_through_any_router(site):
-    owner, router = site.servers
-    async with taught(site, owner=owner, router=router) as room:
+async def test_class_is_served_by_its_owner_through_any_server(site):
+    owner, entry = site.servers
+    async with taught(site, owner=owner, entry=entry) as room:
         commands = [server.metric("k8sarch_commands_total") for server in site.servers]
         learner, console = await room.join(), await room.console()
         assert await learner.click()
@@ -163,9 +163,9 @@ async def test_class_is_served_by_its_owner_through_any_router(site):
         )
 
 
-async def test_kubectl_reaches_a_sandbox_through_another_router(site):
-    owner, router = site.servers
-    async with taught(site, owner=owner, router=router) as room, aiohttp.ClientSession() as client:
+async def test_kubectl_reaches_a_sandbox_through_another_server(site):
+    owner, entry = site.servers
+    async with taught(site, owner=owner, entry=entry) as room, aiohttp.ClientSession() as client:
         learner = await room.join()
         config = (await learner.browser.post(f"/sandboxes/{learner.sandbox}/connect/", {})).text
         api = next(word.strip('",') for word in config.split() if "/clusters/" in word)
@@ -174,13 +174,13 @@ async def test_kubectl_reaches_a_sandbox_through_another_router(site):
             created = await client.post(maps, json={"metadata": {"name": "proxied"}})
             event = json.loads(await watch.content.readline())
 
-    assert api.startswith(router.address)
+    assert api.startswith(entry.address)
     assert (created.status, event["type"], event["object"]["metadata"]["name"]) == (201, "ADDED", "proxied")
 
 
 async def test_killing_the_owner_loses_no_acknowledged_command(site, request):
-    owner, router = site.servers
-    async with taught(site, owner=owner, router=router) as room:
+    owner, entry = site.servers
+    async with taught(site, owner=owner, entry=entry) as room:
         learner = await room.join()
         await learner.act("fault power_off machine=worker-2")
         for _kill in range(request.config.getoption("--kills") or KILLS):
@@ -189,18 +189,18 @@ async def test_killing_the_owner_loses_no_acknowledged_command(site, request):
             await learner.send_click()  # this one may or may not arrive
             owner.stop()
             closed = await learner.until_closed()
-            await reconnect(learner, router)
+            await reconnect(learner, entry)
 
-            assert site.owner_of(room.shard) is router
+            assert site.owner_of(room.shard) is entry
             assert MOVED in closed
             await site.revive()
-            owner, router = router, owner
-            await reconnect(learner, router)
+            owner, entry = entry, owner
+            await reconnect(learner, entry)
 
 
 async def test_next_owner_starts_from_a_checkpoint(site):
-    owner, router = site.servers
-    async with taught(site, owner=owner, router=router) as room:
+    owner, entry = site.servers
+    async with taught(site, owner=owner, entry=entry) as room:
         learner = await room.join()
         assert await learner.click()
         await learner.stage.send({"do": "pace", "speed": 60})
@@ -209,22 +209,22 @@ async def test_next_owner_starts_from_a_checkpoint(site):
         assert await ended(owner) == 0
         saved = site.postgresql.rows(SAVED, learner.sandbox)
         left = site.postgresql.rows("select name from homes_process")
-        await reconnect(learner, router)
+        await reconnect(learner, entry)
 
-    assert saved and left == [(router.name,)]
+    assert saved and left == [(entry.name,)]
     site.postgresql.stop()  # as in a crash
     site.postgresql.start()
     assert site.postgresql.rows(SAVED, learner.sandbox)
 
 
 async def test_owner_refusing_connections_is_taken_over_before_its_lease_ends(site):
-    owner, router = site.servers
-    async with taught(site, owner=owner, router=router) as room:
+    owner, entry = site.servers
+    async with taught(site, owner=owner, entry=entry) as room:
         learner = await room.join()
         owner.stop()
         # From now on its lease never ends, but it always lacks more than one heartbeat.
         late = "update homes_process set until = now() + interval '3 s' where name = %s"
-        reconnecting = asyncio.create_task(reconnect(learner, router))
+        reconnecting = asyncio.create_task(reconnect(learner, entry))
         with psycopg.connect(site.postgresql.url, autocommit=True) as database:
             await until(lambda: not database.execute(late, [owner.name]).rowcount)
         await reconnecting
@@ -238,7 +238,7 @@ async def test_full_process_moves_a_class_to_an_idle_one(site_to_reconfigure):
     full.stop(signal.SIGINT)
     full.environment["K8SARCH_CLUSTERS"] = "4"
     await site.revive()
-    async with taught(site, owner=full, router=idle) as large, taught(site, owner=full, router=idle) as small:
+    async with taught(site, owner=full, entry=idle) as large, taught(site, owner=full, entry=idle) as small:
         staying, moving = [await large.join() for _ in range(3)], await small.join()
         await large.console()
         assert await moving.click()
@@ -252,11 +252,11 @@ async def test_full_process_moves_a_class_to_an_idle_one(site_to_reconfigure):
 
 async def test_learner_is_queued_on_a_full_process(site_to_reconfigure):
     site = site_to_reconfigure
-    full, router = site.servers
+    full, entry = site.servers
     full.stop(signal.SIGINT)
     full.environment["K8SARCH_CLUSTERS"] = "1"
     await site.revive()
-    async with taught(site, owner=full, router=router) as room:
+    async with taught(site, owner=full, entry=entry) as room:
         first, joining = await room.join(), asyncio.create_task(room.join())
         await until(lambda: room.learners[-1] is not first and room.learners[-1].stage.number)
         assert not joining.done()
@@ -267,15 +267,15 @@ async def test_learner_is_queued_on_a_full_process(site_to_reconfigure):
 
 
 async def test_frozen_owner_is_taken_over_and_fenced(site):
-    owner, router = site.servers
-    async with taught(site, owner=owner, router=router) as room:
+    owner, entry = site.servers
+    async with taught(site, owner=owner, entry=entry) as room:
         proxied, direct = await room.join(), await room.join()
         await reconnect(direct, owner)
         owner.freeze()
         late = await direct.send_click()
 
         assert MOVED in await proxied.until_closed()
-        await reconnect(proxied, router)
+        await reconnect(proxied, entry)
         assert await proxied.click()
 
         owner.thaw()
@@ -284,21 +284,21 @@ async def test_frozen_owner_is_taken_over_and_fenced(site):
 
 
 async def test_sandbox_is_unlocked_when_its_class_moves(site):
-    owner, router = site.servers
-    async with taught(site, owner=owner, router=router) as room:
+    owner, entry = site.servers
+    async with taught(site, owner=owner, entry=entry) as room:
         learner = await room.join()
-        site.place(room.shard, router)
+        site.place(room.shard, entry)
 
         assert MOVED in await learner.until_closed()
         await until(lambda: not site.postgresql.rows(LOCKED, learner.sandbox))
 
 
 async def test_owner_frozen_in_a_transaction_is_taken_over(site):
-    owner, router = site.servers
+    owner, entry = site.servers
     waits = (
         "select 1 from pg_stat_activity where wait_event_type = 'Lock' and query like '%%sandbox_tapeline%%'"
     )
-    async with taught(site, owner=owner, router=router) as room:
+    async with taught(site, owner=owner, entry=entry) as room:
         learner = await room.join()
         with psycopg.connect(site.postgresql.url) as blocker:
             blocker.execute("lock table sandbox_tapeline in share mode")
@@ -307,7 +307,7 @@ async def test_owner_frozen_in_a_transaction_is_taken_over(site):
             owner.freeze()
 
         await learner.until_closed()
-        await reconnect(learner, router)
+        await reconnect(learner, entry)
         owner.thaw()
 
         assert await ended(owner) == 1
@@ -316,13 +316,13 @@ async def test_owner_frozen_in_a_transaction_is_taken_over(site):
 
 
 async def test_no_shard_moves_while_the_database_is_down(site):
-    owner, router = site.servers
+    owner, entry = site.servers
     failures = "k8sarch_heartbeat_failures_total"
-    async with taught(site, owner=owner, router=router) as room:
-        learner, line = await room.join(), HtmxSocket()
-        room.instructor.consoles.append(line)  # to be closed at the end
-        await line.open(learner.browser, "/ws/class/")
-        await until(lambda: line.received)
+    async with taught(site, owner=owner, entry=entry) as room:
+        learner, class_bar = await room.join(), HtmxSocket()
+        room.instructor.consoles.append(class_bar)  # to be closed at the end
+        await class_bar.open(learner.browser, "/ws/class/")
+        await until(lambda: class_bar.received)
         assert await learner.click()
         living, before = (
             site.postgresql.rows("select id from homes_process order by id"),
@@ -346,16 +346,16 @@ async def test_no_shard_moves_while_the_database_is_down(site):
 
         assert await learner.click()
         assert site.postgresql.rows("select id from homes_process order by id") == living
-        assert not line.closed
+        assert not class_bar.closed
         assert site.owner_of(room.shard) is owner
 
 
 async def test_command_with_an_unconfirmed_commit_follows_the_tape(site):
     """The commit waits for a standby that does not exist, and then loses its connection. It is saved."""
-    owner, router = site.servers
+    owner, entry = site.servers
     database = site.postgresql
     waiting = "select pg_terminate_backend(pid) from pg_stat_activity where wait_event = 'SyncRep'"
-    async with taught(site, owner=owner, router=router) as room:
+    async with taught(site, owner=owner, entry=entry) as room:
         learner = await room.join()
         database.rows(
             """create function wait() returns trigger language plpgsql as
@@ -369,14 +369,14 @@ async def test_command_with_an_unconfirmed_commit_follows_the_tape(site):
             database.rows("drop function wait cascade")
 
         assert TRY_AGAIN in await learner.until_closed()
-        await reconnect(learner, router)
+        await reconnect(learner, entry)
         assert doubtful in learner.acknowledged
         assert await learner.click()
 
 
 async def test_classes_and_sign_out_work_without_valkey(site):
-    owner, router = site.servers
-    async with taught(site, owner=owner, router=router) as room:
+    owner, entry = site.servers
+    async with taught(site, owner=owner, entry=entry) as room:
         console, browser = await room.console(), room.instructor.browser
         site.valkey.stop()
 
@@ -385,7 +385,7 @@ async def test_classes_and_sign_out_work_without_valkey(site):
         await until(lambda: learner.nickname in console.last)
 
         ((account,),) = site.postgresql.rows("select id from courses_learner where user_id is not null")
-        site.place(f"person/{account}", router)
+        site.place(f"person/{account}", entry)
         await browser.get("/lessons/")
         await browser.post("/sign-out/", {})
         await asyncio.wait([console.reading])
@@ -393,18 +393,18 @@ async def test_classes_and_sign_out_work_without_valkey(site):
 
 
 async def test_processes_resubscribe_after_valkey_restarts(site):
-    owner, router = site.servers
+    owner, entry = site.servers
     site.valkey.stop()
     await asyncio.to_thread(site.valkey.start)
     layer = RedisPubSubChannelLayer(hosts=[site.valkey.url], prefix="k8sarch")
     channel = await layer.new_channel()
     await layer.group_add("processes", channel)
-    async with taught(site, owner=owner, router=router) as room:
+    async with taught(site, owner=owner, entry=entry) as room:
         console = await room.console()
         await room.join()
-        while (told := await layer.receive(channel))["arguments"][:1] != [room.id]:
+        while (broadcast := await layer.receive(channel))["arguments"][:1] != [room.id]:
             pass
-        assert told["type"] == "notice"
+        assert broadcast["type"] == "notice"
 
         ((account,),) = site.postgresql.rows("select id from auth_user")
         while not console.closed:  # the owner may not have subscribed again yet
@@ -430,12 +430,12 @@ async def test_join_code_limit_is_shared_between_routers(site):
 
 async def test_cut_proxy_connection_loses_no_command(site_to_reconfigure):
     site = site_to_reconfigure
-    owner, router = site.servers
+    owner, entry = site.servers
     async with Balancer([owner.port]) as cable:
         owner.stop(signal.SIGINT)
         owner.environment["K8SARCH_ADDRESS"] = f"127.0.0.1:{cable.port}"
         await site.revive()
-        async with taught(site, owner=owner, router=router) as room:
+        async with taught(site, owner=owner, entry=entry) as room:
             learner = await room.join()
             await learner.act("fault power_off machine=worker-2")
             for frames in range(5):
@@ -445,18 +445,18 @@ async def test_cut_proxy_connection_loses_no_command(site_to_reconfigure):
                 cable.cut()
 
                 assert MOVED in await learner.until_closed()
-                await reconnect(learner, router)
+                await reconnect(learner, entry)
             assert await learner.click()
             assert site.owner_of(room.shard) is owner
 
 
 async def test_class_fault_survives_termination_of_the_owner(site_to_reconfigure):
     site = site_to_reconfigure
-    owner, router = site.servers
+    owner, entry = site.servers
     owner.stop(signal.SIGINT)
     owner.environment["K8SARCH_LEAVES_WITHIN"] = "0"
     await site.revive()
-    async with taught(site, owner=owner, router=router) as room:
+    async with taught(site, owner=owner, entry=entry) as room:
         learners = [await room.join() for _ in range(3)]
         for learner in learners:
             await learner.disconnect()
@@ -483,8 +483,8 @@ async def test_a_leaving_process_hands_over_all_its_classes(site_to_reconfigure)
     owner.environment["K8SARCH_LEAVES_WITHIN"] = "1"
     await site.revive()
     async with (
-        taught(site, owner=owner, router=successor) as one,
-        taught(site, owner=owner, router=successor) as other,
+        taught(site, owner=owner, entry=successor) as one,
+        taught(site, owner=owner, entry=successor) as other,
     ):
         learners = [await one.join(), await other.join()]
 
@@ -498,7 +498,7 @@ async def test_a_leaving_process_hands_over_all_its_classes(site_to_reconfigure)
 
 async def test_sandbox_moves_with_a_learner_who_joins_a_class(site):
     alone, owner = site.servers
-    async with taught(site, owner=owner, router=alone) as room:
+    async with taught(site, owner=owner, entry=alone) as room:
         learner = Witness(alone.address, "Latecomer")
         room.learners.append(learner)
         await learner.browser.get(LESSON)
@@ -519,16 +519,16 @@ async def test_sandbox_moves_with_a_learner_who_joins_a_class(site):
 
 async def test_class_bar_socket_closes_when_its_learner_changes_shard(site):
     one, other = site.servers
-    async with taught(site, owner=one, router=one) as first, taught(site, owner=other, router=one) as second:
-        learner, line = await first.join(), HtmxSocket()
-        await line.open(learner.browser, "/ws/class/")
-        await until(lambda: line.received)
+    async with taught(site, owner=one, entry=one) as first, taught(site, owner=other, entry=one) as second:
+        learner, class_bar = await first.join(), HtmxSocket()
+        await class_bar.open(learner.browser, "/ws/class/")
+        await until(lambda: class_bar.received)
 
         await learner.join(second.code)
         await learner.browser.post("/join/leave/", {"classroom": str(first.id)})
-        await asyncio.wait([line.reading])
+        await asyncio.wait([class_bar.reading])
 
-        assert TRY_AGAIN in line.closed
+        assert TRY_AGAIN in class_bar.closed
         assert not site.postgresql.rows(
             "select 1 from courses_classsession where classroom_id = %s", second.id
         )
@@ -536,7 +536,7 @@ async def test_class_bar_socket_closes_when_its_learner_changes_shard(site):
 
 async def test_locked_speed_applies_to_a_sandbox_on_another_process(site):
     one, other = site.servers
-    async with taught(site, owner=one, router=one) as first, taught(site, owner=other, router=one) as second:
+    async with taught(site, owner=one, entry=one) as first, taught(site, owner=other, entry=one) as second:
         learner = await first.join()
         clock = f"select speed, held from sandbox_sandboxrecord where id = '{learner.sandbox}'"
         await learner.stage.send({"do": "pace", "speed": 10})
@@ -559,7 +559,7 @@ async def test_locked_speed_applies_to_a_sandbox_on_another_process(site):
 
 async def test_rehearsal_ends_when_its_class_moves(site):
     owner, other = site.servers
-    async with taught(site, owner=owner, router=other) as room:
+    async with taught(site, owner=owner, entry=other) as room:
         browser, console = room.instructor.browser, f"/teach/classes/{room.id}/"
 
         async def shows(text: str) -> bool:
@@ -588,12 +588,12 @@ runpy.run_path({str(ROOT / "manage.py")!r}, run_name="__main__")
 @pytest.mark.skipif(sys.platform != "linux", reason="needs /proc")
 async def test_next_owner_undoes_the_command_that_hung_the_last_one(site_to_reconfigure, tmp_path):
     site = site_to_reconfigure
-    owner, router = site.servers
+    owner, entry = site.servers
     owner.stop(signal.SIGINT)
     (tmp_path / "manage.py").write_text(WITH_A_BUG)
     owner.source = tmp_path
     await site.revive()
-    async with taught(site, owner=owner, router=router) as room:
+    async with taught(site, owner=owner, entry=entry) as room:
         learner, neighbour = await room.join(), await room.join()
         assert await learner.click() and await neighbour.click()
         try:
@@ -602,8 +602,8 @@ async def test_next_owner_undoes_the_command_that_hung_the_last_one(site_to_reco
             await until(lambda: site.postgresql.rows("select 1 from sandbox_stuckstep"))
         finally:
             owner.stop()
-        await reconnect(learner, router)
-        await reconnect(neighbour, router)
+        await reconnect(learner, entry)
+        await reconnect(neighbour, entry)
 
         undone = "select undone from sandbox_sandboxrecord where id = %s"
         assert site.postgresql.rows(undone, learner.sandbox) == [("kubectl create namespace hangs",)]
@@ -640,7 +640,7 @@ async def test_rolling_update_waits_for_a_class_to_end(site_to_reconfigure, tmp_
     release_next(new, tmp_path)
     await site.revive()
     assert len(site.postgresql.rows("select distinct release from homes_process")) == 2
-    async with taught(site, owner=old, router=new) as room:
+    async with taught(site, owner=old, entry=new) as room:
         learner = await room.join()
         old.process.terminate()
         await until(lambda: site.postgresql.rows("select 1 from homes_process where is_leaving"))
@@ -662,9 +662,9 @@ async def test_rolling_update_waits_for_a_class_to_end(site_to_reconfigure, tmp_
 
 
 async def test_routing_grants_no_rights(site):
-    owner, router = site.servers
-    async with taught(site, owner=owner, router=router) as room:
-        learner, stranger = await room.join(), Browser(router.address)
+    owner, entry = site.servers
+    async with taught(site, owner=owner, entry=entry) as room:
+        learner, stranger = await room.join(), Browser(entry.address)
         await stranger.get(LESSON)
 
         with pytest.raises(SocketClosed, match=GONE):
@@ -677,10 +677,10 @@ async def test_routing_grants_no_rights(site):
 
 async def test_owner_sees_the_real_client_address(site):
     """Wrong passwords are saved with the address that they came from."""
-    owner, router = site.servers
+    owner, entry = site.servers
     connector = aiohttp.TCPConnector(local_addr=("127.0.0.9", 0))
     async with aiohttp.ClientSession(
-        router.address, connector=connector, cookie_jar=aiohttp.CookieJar(unsafe=True)
+        entry.address, connector=connector, cookie_jar=aiohttp.CookieJar(unsafe=True)
     ) as client:
         await client.get(LESSON)
         await client.get("/sign-in/")

@@ -28,13 +28,13 @@ SPOKEN = ("what", "message", "so", "believed", "title", "words")
 class Shown:
     """The last text that was sent for a view, what it was computed from, and when (real clock)."""
 
-    __slots__ = ("stamp", "view", "text", "looked")
+    __slots__ = ("stamp", "view", "text", "evaluated_at")
 
     def __init__(self) -> None:
         self.stamp: tuple = ()
         self.view: View | None = None
         self.text = ""
-        self.looked = 0.0
+        self.evaluated_at = 0.0
 
 
 class ComponentViews:
@@ -86,8 +86,8 @@ class ComponentViews:
             messages = sandbox.output.messages if sandbox is not None else None
             if messages is not None and messages.is_filling:
                 self.fill(messages, began + VIEWS_BUDGET / 2)
-        waiting = [each for each in self.shown.items() if began - each[1].looked >= VIEW_PERIOD]
-        waiting.sort(key=lambda each: each[1].looked)
+        waiting = [each for each in self.shown.items() if began - each[1].evaluated_at >= VIEW_PERIOD]
+        waiting.sort(key=lambda each: each[1].evaluated_at)
         news = []
         for (sandbox_id, request), shown in waiting:
             sandbox = sandboxes.get(sandbox_id)
@@ -113,7 +113,7 @@ class ComponentViews:
         self.keep_messages(sandbox, request)
         cluster, messages = sandbox.cluster, sandbox.output.messages
         stamp = (id(cluster), cluster.now, cluster.given, messages and messages.since, sandbox.hides)
-        shown.looked = time.perf_counter()
+        shown.evaluated_at = time.perf_counter()
         if stamp == shown.stamp:
             return False
         shown.stamp = stamp

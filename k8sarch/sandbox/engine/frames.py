@@ -59,8 +59,8 @@ def projection_after_jump(sandbox: Sandbox) -> Message:
 
 def frame_of(sandbox: Sandbox, now: float, patience: float = 0.0) -> Message | None:
     """Return what changed since the last frame, or None. `now` is the real clock. `patience`: real seconds
-    between two looks at its timers and its task, if that is more than usual. `judged` is a new verdict; the
-    page gets it as `verdict` once it is saved."""
+    between two evaluations of its timers and its task, if that is more than usual. `judged` is a new verdict;
+    the page gets it as `verdict` once it is saved."""
     sandbox.absorb()
     cluster, output, task = sandbox.cluster, sandbox.output, sandbox.task
     rows = sandbox.projection.take_patch(sandbox.hides) + turning_points_patch(sandbox)
@@ -70,8 +70,8 @@ def frame_of(sandbox: Sandbox, now: float, patience: float = 0.0) -> Message | N
     judged = verdict = None
     if task is not None:
         verdict = task.take_settled()
-        if now - task.looked >= max(STILL_PERIOD, patience):
-            task.looked = now
+        if now - task.evaluated_at >= max(STILL_PERIOD, patience):
+            task.evaluated_at = now
             judged = verdict_of(sandbox)
     state = state_of(sandbox)
     has_moved = output.last_state[:1] != (cluster.now,)

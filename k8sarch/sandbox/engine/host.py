@@ -367,7 +367,7 @@ class Host:
             self.collector.collect(self.worker.closed, is_idle=True)
 
     async def _each_second(self, now: float) -> None:
-        meter.say()
+        meter.flush()
         if self.failover.postpones_collection:
             collector.freeze()
         else:

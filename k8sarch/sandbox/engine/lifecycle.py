@@ -229,7 +229,7 @@ class Lifecycle:
         last = self._saver.checkpoints.get(sandbox_id)
         async with self._closing(sandbox_id) as sandbox:
             if sandbox is not None:
-                await self._saver.save_wanted(sandbox, last)
+                await self._saver.save_for_handover(sandbox, last)
 
     @asynccontextmanager
     async def _closing(self, sandbox_id: UUID) -> AsyncIterator[Sandbox | None]:

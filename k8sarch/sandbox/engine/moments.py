@@ -50,7 +50,7 @@ async def keep(host: Host, sandbox_id: UUID, owner: str, of: str | None, network
     """
     await sync_to_async(moments.check_room)(owner)
     await (await host.open(sandbox_id)).wait_for_arrival()
-    async with turn_of(host, network), host.lifecycle.locked(sandbox_id) as sandbox:
+    async with saving_slot(host, network), host.lifecycle.locked(sandbox_id) as sandbox:
         if sandbox.stopped:
             raise moments.NoMoment(sandbox.stopped)
         if sandbox.hides:
@@ -67,12 +67,12 @@ async def keep(host: Host, sandbox_id: UUID, owner: str, of: str | None, network
 
 
 @asynccontextmanager
-async def turn_of(host: Host, network: str) -> AsyncIterator[None]:
+async def saving_slot(host: Host, network: str) -> AsyncIterator[None]:
     """Wait until no other moment is being saved. Raises NoMoment if that takes too long."""
-    async with AsyncExitStack() as turn:
+    async with AsyncExitStack() as slot:
         try:
             async with asyncio.timeout(MOMENT_PATIENCE):
-                await turn.enter_async_context(host.moment_queue.turn(network))
+                await slot.enter_async_context(host.moment_queue.acquire(network))
         except TimeoutError:
             message = _("This server is saving other moments. Try again in a minute.")
             raise moments.NoMoment(message) from None

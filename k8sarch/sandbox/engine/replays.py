@@ -206,7 +206,7 @@ class Plays:
             activate(language)
         is_through = False
         try:
-            async with (self.visitors if play.network else self.members).turn(play.network):
+            async with (self.visitors if play.network else self.members).acquire(play.network):
                 try:
                     await play.run()
                 except CannotPlay as error:

@@ -70,7 +70,7 @@ class Saver:
     def __init__(self, worker: Worker) -> None:
         self.worker = worker
         self.saves = 0  # since all positions were last saved
-        self.looked = 0.0  # real clock of the last save
+        self.saved_at = 0.0  # real clock of the last save
         self.were_steady: dict[UUID, bool] = {}  # for each sandbox that was moving then
         self.snapshot_file = SnapshotFile(settings.DATA_DIR)
         self.checkpoints: dict[UUID, Checkpointed] = {}  # the last one of each sandbox
@@ -89,7 +89,7 @@ class Saver:
     def closed(self, sandbox_id: UUID) -> None:
         self.checkpoints.pop(sandbox_id, None)
 
-    async def save_wanted(self, sandbox: Sandbox, last: Checkpointed | None) -> None:
+    async def save_for_handover(self, sandbox: Sandbox, last: Checkpointed | None) -> None:
         """Save a closed sandbox that another process waits for. The positions of a class are written in
         one transaction. No checkpoint is written if the `last` one is recent."""
         async with self.one_write:  # wait for pending writes, which could overwrite this position
@@ -131,7 +131,7 @@ class Saver:
         are soon computed again, up to what their pages have shown."""
         moving, earlier = self.moving(), self.were_steady
         self.were_steady = {each.id: each.is_steady for each in moving}
-        since, self.looked = self.looked, time.perf_counter()
+        since, self.saved_at = self.saved_at, time.perf_counter()
         self.saves += 1
         left = [self.worker.sandboxes.get(name) for name in earlier.keys() - self.were_steady.keys()]
         urgent = [each for each in left if each is not None and not each.stopped]

@@ -35,7 +35,7 @@ class OpenTask:
     last: dict[str, Any] | None = None  # the last verdict
     branch: str = ""  # that it is about
     settled: dict[str, Any] | None = None  # the last verdict that is saved and not shown yet
-    looked: float = 0.0  # real clock of the last evaluation, which costs some milliseconds
+    evaluated_at: float = 0.0  # real clock of the last evaluation, which costs some milliseconds
     measured: dict[str, dict[str, Any]] = field(default_factory=dict)  # decided once and never changed
     begun: int | None = None  # the instant from which the predicted number counts, once it is known
     has_chain: bool = False  # the causal chain has happened; this may be after the task is passed

@@ -28,12 +28,12 @@ NOT_WRITTEN = gettext_noop("Your change could not be saved, so nothing was chang
 
 @dataclass(slots=True)
 class Write:
-    """A function that writes rows. `then` is resolved when they are on disk. `said_in`: the context with the
-    user's language."""
+    """A function that writes rows. `future` is resolved when they are on disk. `context` has the user's
+    language."""
 
-    verb: Callable[[], object]
-    then: asyncio.Future[None]
-    said_in: Context
+    function: Callable[[], object]
+    future: asyncio.Future[None]
+    context: Context
 
 
 class Writing:
@@ -45,17 +45,17 @@ class Writing:
         self.loop: asyncio.AbstractEventLoop | None = None
         self.task: asyncio.Task[None] | None = None
 
-    async def written(self, verb: Callable[..., object], *arguments: Any, **named: Any) -> None:
-        """Call `verb`, a function that writes rows, in the next transaction. Returns when that is on disk,
-        and raises what `verb` raises: TooMany, ObjectDoesNotExist, DatabaseError."""
+    async def written(self, function: Callable[..., object], *arguments: Any, **named: Any) -> None:
+        """Call `function`, which writes rows, in the next transaction. Returns when that is on disk,
+        and raises what `function` raises: TooMany, ObjectDoesNotExist, DatabaseError."""
         loop = asyncio.get_running_loop()
         if self.loop is not loop:  # a new event loop (tests): nothing of the old one can be used
             self.loop, self.task, self.waiting = loop, None, []
-        then = loop.create_future()
-        self.waiting.append(Write(partial(verb, *arguments, **named), then, copy_context()))
+        future = loop.create_future()
+        self.waiting.append(Write(partial(function, *arguments, **named), future, copy_context()))
         if self.task is None or self.task.done():
             self.task = loop.create_task(self.write())
-        await then
+        await future
 
     async def write(self) -> None:
         """Write until nothing waits."""
@@ -67,26 +67,26 @@ class Writing:
                 refusals = await loop.run_in_executor(self.thread, write_together, some)
             finally:  # every caller gets an answer, even after an unexpected error
                 for write, refusal in zip(some, refusals, strict=True):
-                    resolve(write.then, refusal)
+                    resolve(write.future, refusal)
 
 
-def resolve(then: asyncio.Future[None], refusal: Refusal | None) -> None:
+def resolve(future: asyncio.Future[None], refusal: Refusal | None) -> None:
     """Pass the result to the caller, unless it has stopped waiting."""
-    if then.done():
+    if future.done():
         return
     if refusal is None:
-        then.set_result(None)
+        future.set_result(None)
     else:
-        then.set_exception(refusal)
+        future.set_exception(refusal)
 
 
 def write_together(writes: list[Write]) -> list[Refusal | None]:
     """Carry out all writes in one transaction. Returns for each why it was refused, or None."""
     if len(writes) == 1:  # it needs no savepoint
-        return [writes[0].said_in.run(write_one, writes[0])]
+        return [writes[0].context.run(write_one, writes[0])]
     try:
         with transaction.atomic():
-            refusals = [write.said_in.run(write_one, write) for write in writes]
+            refusals = [write.context.run(write_one, write) for write in writes]
             if transaction.get_rollback():  # Django would roll back the earlier writes without an error
                 raise OperationalError("the transaction was lost during one of its writes")
         return refusals
@@ -98,7 +98,7 @@ def write_one(write: Write) -> Refusal | None:
     """Carry out one write, completely or not at all. Returns why it was refused, or None."""
     try:
         with transaction.atomic():
-            write.verb()
+            write.function()
     except (store.TooMany, ObjectDoesNotExist, DatabaseError) as error:
         return error
     return None

@@ -5,16 +5,16 @@ the database. A learner's command would wait there for other writes, for more th
 a class (measured). Connections here never get old: CONN_MAX_AGE is None.
 """
 
-from typing import Any
-
 from channels.consumer import get_handler_name
 from channels.generic.websocket import AsyncWebsocketConsumer
+
+from k8sarch.site.asgi_types import Message
 
 
 class PromptConsumer(AsyncWebsocketConsumer):
     """Passes each message directly to its handler."""
 
-    async def dispatch(self, message: dict[str, Any]) -> None:
+    async def dispatch(self, message: Message) -> None:
         """Call the handler of the message. Raises ValueError if there is none."""
         handler = getattr(self, get_handler_name(message), None)
         if handler is None:

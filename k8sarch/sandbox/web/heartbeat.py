@@ -9,18 +9,16 @@ Heartbeats bypass the consumer and its count of unacknowledged messages.
 import asyncio
 import time
 from collections import deque
-from collections.abc import Awaitable, Callable
 from contextlib import suppress
-from typing import Any
 
 from k8sarch.sandbox.limits import ACCEPT_WAIT_MAX, BEAT_PERIOD, EARLY_BYTES_MAX
+from k8sarch.site.asgi_types import Application, Message, Receive, Scope, Send
 from k8sarch.site.limits import TRY_AGAIN
 
 BEAT = '{"kind":"beat"}'
-Application = Callable[[dict[str, Any], Callable, Callable], Awaitable[None]]
 
 
-def wants_heartbeat(scope: dict[str, Any]) -> bool:
+def wants_heartbeat(scope: Scope) -> bool:
     return scope["type"] == "websocket" and b"beat=1" in scope["query_string"].split(b"&")
 
 
@@ -29,87 +27,87 @@ def with_early_heartbeat(application: Application) -> Application:
     behind a whole class. Otherwise their pages would give up, and all would have to wait again. A browser
     also opens only one socket at a time."""
 
-    async def waiting(scope: dict[str, Any], receive: Callable, send: Callable) -> None:
+    async def waiting(scope: Scope, receive: Receive, send: Send) -> None:
         if not wants_heartbeat(scope):
             await application(scope, receive, send)
             return
-        lobby = Lobby(await receive(), receive, send)
+        pending = PendingSocket(await receive(), receive, send)
         try:
-            await application(scope, lobby.receive, lobby.send)
+            await application(scope, pending.receive, pending.send)
         finally:
-            lobby.task.cancel()
+            pending.task.cancel()
 
     return waiting
 
 
-class Lobby:
-    """Accepts a socket if the application takes longer than BEAT_PERIOD to answer, and sends
+class PendingSocket:
+    """Accepts a socket if the application takes longer than BEAT_PERIOD to respond, and sends
     heartbeats until it does. Nothing else is sent before the application has checked the socket."""
 
-    def __init__(self, opening: dict[str, Any], receive: Callable, send: Callable) -> None:
+    def __init__(self, opening: Message, receive: Receive, send: Send) -> None:
         self.received = deque([opening])  # messages that the application has not read yet
-        self.receive_on, self.send_on = receive, send
+        self._receive, self._send = receive, send
         self.has_accepted = False
         self.task = asyncio.get_running_loop().create_task(self.wait())
 
-    async def receive(self) -> dict[str, Any]:
-        return self.received.popleft() if self.received else await self.receive_on()
+    async def receive(self) -> Message:
+        return self.received.popleft() if self.received else await self._receive()
 
-    async def send(self, message: dict[str, Any]) -> None:
+    async def send(self, message: Message) -> None:
         self.task.cancel()
         if self.has_accepted and message["type"] == "websocket.accept":
             return
         if self.has_accepted and message["type"] == "websocket.close":
             message = {"code": TRY_AGAIN, **message}  # the page tries again, as after a refused handshake
-        await self.send_on(message)
+        await self._send(message)
 
     async def wait(self) -> None:
         await asyncio.sleep(BEAT_PERIOD)
         self.has_accepted = True
-        await self.send_on({"type": "websocket.accept"})
+        await self._send({"type": "websocket.accept"})
         size, ends = 0, time.monotonic() + ACCEPT_WAIT_MAX
         while size <= EARLY_BYTES_MAX and time.monotonic() < ends:
-            await self.send_on({"type": "websocket.send", "text": BEAT})
+            await self._send({"type": "websocket.send", "text": BEAT})
             with suppress(TimeoutError):
                 async with asyncio.timeout(BEAT_PERIOD):
-                    message = await self.receive_on()
+                    message = await self._receive()
                 if message["type"] == "websocket.disconnect":
                     self.received.append(message)
                     return
                 size += len(message.get("text") or message.get("bytes") or "") + len(BEAT)
                 if size <= EARLY_BYTES_MAX:
                     self.received.append(message)
-        await self.send_on({"type": "websocket.close", "code": TRY_AGAIN})
+        await self._send({"type": "websocket.close", "code": TRY_AGAIN})
 
 
 def with_heartbeat(application: Application) -> Application:
     """Wrap `application` so that its quiet sockets get a heartbeat."""
 
-    async def beating(scope: dict[str, Any], receive: Callable, send: Callable) -> None:
+    async def beating(scope: Scope, receive: Receive, send: Send) -> None:
         if not wants_heartbeat(scope):
             await application(scope, receive, send)
             return
-        pulse = Pulse(send)
+        heartbeat = Heartbeat(send)
         try:
-            await application(scope, receive, pulse.send)
+            await application(scope, receive, heartbeat.send)
         finally:
-            pulse.stop()
+            heartbeat.stop()
 
     return beating
 
 
-class Pulse:
+class Heartbeat:
     """Passes on the messages of one socket, and sends heartbeats in between."""
 
-    def __init__(self, send: Callable[[dict[str, Any]], Awaitable[None]]) -> None:
-        self.send_on = send
+    def __init__(self, send: Send) -> None:
+        self._send = send
         self.sent_at = 0.0
         self.task: asyncio.Task[None] | None = None
 
-    async def send(self, message: dict[str, Any]) -> None:
+    async def send(self, message: Message) -> None:
         if message["type"] == "websocket.close":
             self.stop()
-        await self.send_on(message)
+        await self._send(message)
         self.sent_at = time.monotonic()
         if message["type"] == "websocket.accept":
             self.task = asyncio.get_running_loop().create_task(self.beat())

@@ -8,7 +8,7 @@ identified again. The functions can be called from any thread.
 
 import asyncio
 from collections import defaultdict
-from collections.abc import Awaitable, Callable, Coroutine, Iterable
+from collections.abc import Callable, Coroutine, Iterable
 from dataclasses import dataclass, field
 from typing import Any
 from urllib.parse import parse_qs
@@ -16,10 +16,10 @@ from uuid import uuid4
 
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.sharding import broadcast
+from k8sarch.site.asgi_types import Application, Receive, Scope, Send
 from k8sarch.site.limits import TRY_AGAIN
 
 SESSION = "session"  # the key for a value that no other session has, even of the same account
-Application = Callable[[dict, Callable, Callable], Awaitable[None]]
 
 
 @dataclass(eq=False, slots=True)
@@ -85,25 +85,25 @@ def give_own_name(session: Any) -> None:
     session[SESSION] = uuid4().hex
 
 
-def register(scope: dict, name: str) -> None:
+def register(scope: Scope, name: str) -> None:
     """Register the socket of `scope` under another name, until it closes."""
-    ending: OpenSocket | None = scope.get("ending")
-    if ending is not None and name and not ending.is_forgotten:
-        ending.names.add(name)
-        open_under[name].add(ending)
+    socket: OpenSocket | None = scope.get("open_socket")
+    if socket is not None and name and not socket.is_forgotten:
+        socket.names.add(name)
+        open_under[name].add(socket)
 
 
-def forget(ending: OpenSocket) -> None:
+def forget(socket: OpenSocket) -> None:
     """Remove the socket from all names."""
-    ending.is_forgotten = True
-    names, ending.names = ending.names, set()
+    socket.is_forgotten = True
+    names, socket.names = socket.names, set()
     for name in names:
-        open_under[name].discard(ending)
+        open_under[name].discard(socket)
         if not open_under[name]:
             del open_under[name]
 
 
-def replace_earlier(scope: dict) -> None:
+def replace_earlier(scope: Scope) -> None:
     """Close the earlier socket of the same page. The page reconnects when it notices that its connection
     broke. The server may not have noticed yet, and would count both sockets."""
     asked = parse_qs(scope["query_string"].decode("latin1"))
@@ -131,8 +131,8 @@ def end(names: Iterable[str]) -> None:
 
 def end_here(names: list[str]) -> None:
     for name in names:
-        for ending in list(open_under.get(name, ())):
-            ending.end()
+        for socket in list(open_under.get(name, ())):
+            socket.end()
 
 
 broadcast.on("end_sockets", end_here)
@@ -141,9 +141,9 @@ broadcast.on("end_sockets", end_here)
 def track_sockets(application: Application) -> Application:
     """Wrap `application` so that its sockets are registered under their session and account."""
 
-    async def known(scope: dict, receive: Callable, send: Callable) -> None:
-        ending = OpenSocket(asyncio.get_running_loop(), send)
-        scope = {**scope, "ending": ending}
+    async def known(scope: Scope, receive: Receive, send: Send) -> None:
+        socket = OpenSocket(asyncio.get_running_loop(), send)
+        scope = {**scope, "open_socket": socket}
         register(scope, session_name(scope["session"]))
         if scope["user"].is_authenticated:
             register(scope, account_name(scope["user"].pk))
@@ -151,7 +151,7 @@ def track_sockets(application: Application) -> Application:
         try:
             await application(scope, receive, send)
         finally:
-            ending.is_closed = True
-            forget(ending)
+            socket.is_closed = True
+            forget(socket)
 
     return known

@@ -76,13 +76,25 @@ from .kernel.facts import (
     ProcessStopped,
     ProcessThawed,
     Switched,
+    TerminalPrinted,
+    TerminalWrote,
 )
 from .kernel.journal import Change, Fact
 from .kubectl.kubectl import changes_nothing
 from .kubectl.parser import in_short
 from .kubectl.typed import needs_shell
 from .kubelet.facts import ContainerBackedOff, DiskRanShort, MemoryRanShort
-from .outside.facts import BackendDown, BackendSilent, BackendUp, EntryLeft, RequestAnswered, RequestFailed
+from .outside.facts import (
+    ApiAnswered,
+    ApiStreamed,
+    ApiStreamEnded,
+    BackendDown,
+    BackendSilent,
+    BackendUp,
+    EntryLeft,
+    RequestAnswered,
+    RequestFailed,
+)
 from .proxy.facts import RulesSynced
 from .runtime.facts import ContainerStarted, ContainerStopped, ImagePullFailed, NameLookedUp
 from .scheduler.facts import PodUnschedulable
@@ -100,7 +112,10 @@ __all__ = [
     "AddMachine",
     "AlarmDisarmed",
     "AlarmRaised",
+    "ApiAnswered",
     "ApiCall",
+    "ApiStreamEnded",
+    "ApiStreamed",
     "BackendDown",
     "BackendSilent",
     "BackendUp",
@@ -168,6 +183,8 @@ __all__ = [
     "Switched",
     "Tape",
     "TapeError",
+    "TerminalPrinted",
+    "TerminalWrote",
     "Unauthorized",
     "UnsupportedMediaType",
     "WorldSnapshot",

@@ -13,15 +13,15 @@ Source: apimachinery `pkg/util/remotecommand/constants.go`, apiserver
 import asyncio
 import shlex
 from codecs import getincrementaldecoder
-from typing import Any
+from collections.abc import AsyncIterator
+from typing import Protocol
 from urllib.parse import parse_qs, urlencode
 
 import orjson
 
-from k8sarch.cluster import BadRequest, RequestEntityTooLarge, StatusError
+from k8sarch.cluster import BadRequest, Document, RequestEntityTooLarge, StatusError
 from k8sarch.site.asgi_types import Receive, Scope, Send
 
-Message = dict[str, Any]
 STDIN, STDOUT, STDERR, ERROR = 0, 1, 2, 3
 CLOSE = 255  # followed by the number of the channel that ends
 PROTOCOLS = ("v5.channel.k8s.io", "v4.channel.k8s.io")
@@ -33,10 +33,20 @@ PROMPT = "# "
 INTERRUPT, END, RUBOUTS, RETURNS = "\x03", "\x04", "\x08\x7f", "\r\n"
 
 
+class Api(Protocol):
+    """Sends requests to the API of a cluster. Both methods raise StatusError."""
+
+    async def ask(self, method: str, target: str, body: Document | None) -> tuple[int, Document]:
+        """Return the status code and the body of the response."""
+
+    def follow(self, target: str) -> AsyncIterator[str]:
+        """Yield a log as it grows."""
+
+
 class Socket:
     """One open WebSocket of a client."""
 
-    def __init__(self, scope: Scope, receive: Receive, send: Send, gateway: Any, who: str) -> None:
+    def __init__(self, scope: Scope, receive: Receive, send: Send, gateway: Api, who: str) -> None:
         self.path = scope["path"]
         self.options = parse_qs(scope["query_string"].decode("ascii", "replace"), keep_blank_values=True)
         self.offered = scope.get("subprotocols", ())
@@ -46,7 +56,7 @@ class Socket:
     def is_on(self, option: str) -> bool:
         return self.options.get(option, ["0"])[-1].lower() not in ("", "0", "false")
 
-    async def run(self, command: list[str], stdin: str = "", **more: str) -> tuple[int, Message]:
+    async def run(self, command: list[str], stdin: str = "", **more: str) -> tuple[int, Document]:
         """Run a command in the container. Without a command, check whether the container runs. `more`: see
         `RunCommand`."""
         asked = {key: self.options[key][-1:] for key in ("container",) if key in self.options}
@@ -67,11 +77,11 @@ class Socket:
         is_by_line = self.is_on("stdin") and (self.is_on("tty") or protocol == PROTOCOLS[1])
         try:
             if self.path.endswith("/attach"):
-                status = await self.attach(bool(state.get("waitsForLines")) and self.is_on("stdin"))
+                status = await self.attach(has_shell=bool(state.get("waitsForLines")) and self.is_on("stdin"))
             elif is_by_line and is_shell:
                 status = await Shell(self, command[0]).serve()
             else:
-                status = await self.run_once(command, self.is_on("stdin") and not is_by_line)
+                status = await self.run_once(command, has_input=self.is_on("stdin") and not is_by_line)
         except Gone:
             return
         except StatusError as error:
@@ -79,7 +89,7 @@ class Socket:
         await self.write(ERROR, orjson.dumps(status))
         await self.send({"type": "websocket.close", "code": 1000})
 
-    async def attach(self, has_shell: bool) -> Message:
+    async def attach(self, *, has_shell: bool) -> Document:
         """Attach to the main process of the container. A shell reads lines; other programs only print."""
         if has_shell:
             status = await Shell(self, "sh").serve()
@@ -108,7 +118,7 @@ class Socket:
         while (await self.receive())["type"] != "websocket.disconnect":
             pass
 
-    async def run_once(self, command: list[str], has_input: bool) -> Message:
+    async def run_once(self, command: list[str], *, has_input: bool) -> Document:
         """Run a command, pass on its input and output, and return how it ended.
 
         Raises Gone, BadRequest or RequestEntityTooLarge.
@@ -181,7 +191,7 @@ class Shell:
         self.line = ""
         self.exit_code = 0
 
-    async def serve(self) -> Message:
+    async def serve(self) -> Document:
         """Run lines until the user leaves. Returns how the shell ended."""
         await self.echo(PROMPT)
         while (part := await self.socket.read()) is not None:
@@ -237,13 +247,13 @@ class Shell:
         await self.socket.show(result["stderr"], STDERR)
 
 
-def exit_code_of(status: Message) -> int:
+def exit_code_of(status: Document) -> int:
     """The exit code in the Status of a command."""
     causes = status.get("details", {}).get("causes", [])
     return int(causes[0]["message"]) if causes else 0
 
 
-def ended(exit_code: int) -> Message:
+def ended(exit_code: int) -> Document:
     """The Status of a command that ended."""
     if not exit_code:
         return {"metadata": {}, "status": "Success"}

@@ -27,11 +27,16 @@ from k8sarch.cluster import (
     EPOCH,
     HEALTH,
     PROXY_PATH,
+    ApiAnswered,
     ApiCall,
+    ApiStreamed,
+    ApiStreamEnded,
     BadRequest,
     Cluster,
     Command,
     CommandError,
+    Document,
+    Fact,
     Forbidden,
     HangUp,
     InternalError,
@@ -66,6 +71,7 @@ from k8sarch.sandbox.limits import (
 from k8sarch.site.asgi_types import Receive, Scope, Send
 
 log = logging.getLogger(__name__)
+Response = tuple[int, Document, tuple[str, ...]]  # status code, body, warnings
 MAX = "max"
 EVENTS_A_TURN = 300
 TURN = 0.01  # real seconds between two turns, unless the speed is "max"
@@ -109,11 +115,13 @@ class Gateway:
         self.cluster = cluster
         self.speed = speed
         self.last_call = 0
-        self.answers: dict[int, asyncio.Future] = {}  # number of a call → its answer
-        self.streams: dict[int, asyncio.Queue] = {}  # number of a call → the events of its watch
+        self.answers: dict[int, asyncio.Future[Response]] = {}  # number of a call → its answer
+        self.streams: dict[
+            int, asyncio.Queue[Document | None]
+        ] = {}  # number of a call → the events of its watch
         self.watches = 0  # how many are open
         self.sockets = 0  # the same for WebSockets
-        self.task: asyncio.Task | None = None
+        self.task: asyncio.Task[None] | None = None
         self.wake = asyncio.Event()
         # The real clock minus the cluster's at the start, in seconds: clients compute ages by the real one.
         self.ahead = round((datetime.now(UTC) - EPOCH).total_seconds()) - cluster.now // 1_000_000
@@ -233,7 +241,7 @@ class Gateway:
             code, document, warnings = await future
             if code == 200 and not document:
                 is_log = "follow=" in query and path.endswith("/log")
-                await self.stream(call, receive, send, is_log, other)
+                await self.stream(call, receive, send, is_log=is_log, other=other)
             else:
                 async with self.answering:
                     if "text" in document and "kind" not in document:
@@ -278,7 +286,7 @@ class Gateway:
         kind = headers.get("Content-Type", "text/plain").encode()
         await respond(send, int(first.split()[1]), None, text.encode(), kind)
 
-    async def ask(self, method: str, target: str, body: Any) -> tuple[int, dict[str, Any]]:
+    async def ask(self, method: str, target: str, body: Any) -> tuple[int, Document]:
         """Send one request to the cluster. Returns status and document. Raises StatusError."""
         async with self.call(method, target, "application/json", body) as (_, future):
             code, document, _ = await future
@@ -296,7 +304,7 @@ class Gateway:
     @asynccontextmanager
     async def call(
         self, method: str, target: str, kind: str, document: Any
-    ) -> AsyncIterator[tuple[int, asyncio.Future]]:
+    ) -> AsyncIterator[tuple[int, asyncio.Future[Response]]]:
         """Send a request to the cluster. Yields its number and the future answer. Raises StatusError."""
         if self.task is not None and self.task.done():
             raise broken()
@@ -331,7 +339,7 @@ class Gateway:
         self.take_changes()
 
     async def stream(
-        self, call: int, receive: Receive, send: Send, is_log: bool, other: OtherVersion | None
+        self, call: int, receive: Receive, send: Send, *, is_log: bool, other: OtherVersion | None
     ) -> None:
         """Send the events of a watch, or the parts of a log, until either side ends it. `other`: the version
         that the client asked for, if it is not the stored one. Raises ServiceUnavailable if there are too
@@ -411,7 +419,7 @@ class Gateway:
                     pass
             self.take_changes()
 
-    def stopped(self, task: asyncio.Task) -> None:
+    def stopped(self, task: asyncio.Task[None]) -> None:
         """Answer all open requests after a bug stopped the clock."""
         if task.cancelled():
             return
@@ -427,28 +435,26 @@ class Gateway:
         for change in self.cluster.take_changes():
             self.take(change.fact)
 
-    def take(self, fact: Any) -> None:
-        """Pass on a fact if it answers a request."""
-        match type(fact).__name__:
-            case "ApiAnswered":
+    def take(self, fact: Fact) -> None:
+        """Pass on a fact if it is the response to a request, or an event of a watch."""
+        match fact:
+            case ApiAnswered():
                 future = self.answers.get(fact.call)
                 if future is not None and not future.done():
                     future.set_result((fact.code, fact.body, fact.warnings))
-            case "ApiStreamed":
-                if fact.call in self.streams:
-                    self.streams[fact.call].put_nowait({"type": fact.type, "object": fact.document})
-            case "ApiStreamEnded":
-                if fact.call in self.streams:
-                    self.streams[fact.call].put_nowait(None)
+            case ApiStreamed() if fact.call in self.streams:
+                self.streams[fact.call].put_nowait({"type": fact.type, "object": fact.document})
+            case ApiStreamEnded() if fact.call in self.streams:
+                self.streams[fact.call].put_nowait(None)
 
 
-def log_bytes(document: dict[str, Any], seconds: int) -> bytes:
+def log_bytes(document: Document, seconds: int) -> bytes:
     """The body of an answer in plain text. The timestamps of a log are moved by `seconds`."""
     text = STAMP.sub(lambda found: moved_time(found[0] + "Z", seconds)[:-1], document["text"])
     return text.encode()
 
 
-def since_moved(found: re.Match, seconds: int) -> str:
+def since_moved(found: re.Match[str], seconds: int) -> str:
     """The parameter `sinceTime` of a query, moved."""
     return found[1] + quote(moved_time(unquote(found[2]), seconds))
 

@@ -10,11 +10,11 @@ Source: client-go `tools/portforward/portforward.go`, `tunneling_connection.go`;
 import asyncio
 import re
 import time
+from collections.abc import Awaitable, Callable
 from dataclasses import dataclass
-from typing import Any
 from urllib.parse import parse_qs
 
-from k8sarch.cluster import StatusError
+from k8sarch.cluster import Document, StatusError
 from k8sarch.gateway import spdy
 from k8sarch.gateway.container_sockets import send_on_channel
 from k8sarch.sandbox.limits import FRAME_PERIOD, TUNNEL_FRAMES_A_SECOND, TUNNEL_FRAMES_BURST
@@ -27,6 +27,8 @@ PORTS_MAX = 100  # of one WebSocket; a channel has a number below 256
 REQUEST_BYTES_MAX = 64 * 1024
 STREAMS_MAX = 200  # of one client
 LENGTH = re.compile(rb"(?im)^content-length:\s*(\d{1,9})\s*$")
+# Sends (method, target, body) to the API of the cluster, and returns the status code and the body.
+Ask = Callable[[str, str, Document | None], Awaitable[tuple[int, Document]]]
 
 
 @dataclass(slots=True)
@@ -41,7 +43,7 @@ class Channel:
 class Forwarding:
     """The connections of one `kubectl port-forward`."""
 
-    def __init__(self, path: str, receive: Receive, send: Send, ask: Any) -> None:
+    def __init__(self, path: str, receive: Receive, send: Send, ask: Ask) -> None:
         self.path, self.receive, self.send, self.ask = path, receive, send, ask
         self.reader, self.writer = spdy.Reader(), spdy.Writer()
         self.frames = Bucket(TUNNEL_FRAMES_A_SECOND, TUNNEL_FRAMES_BURST)
@@ -101,7 +103,7 @@ class PlainForwarding:
     """The connection of a client library to one or more ports. Each port has a channel for data and one for
     errors, and each channel begins with the number of the port."""
 
-    def __init__(self, path: str, ports: list[int], receive: Receive, send: Send, ask: Any) -> None:
+    def __init__(self, path: str, ports: list[int], receive: Receive, send: Send, ask: Ask) -> None:
         self.path, self.ports, self.receive, self.send, self.ask = path, ports, receive, send, ask
         self.requests = [b""] * len(ports)
 
@@ -136,7 +138,7 @@ def asked_ports(query: bytes) -> list[int]:
     return ports if is_good else []
 
 
-async def request_from_pod(ask: Any, path: str, port: str, request: bytes) -> tuple[bytes, bytes]:
+async def request_from_pod(ask: Ask, path: str, port: str, request: bytes) -> tuple[bytes, bytes]:
     """Send a request to the pod. Returns its answer, and what went wrong."""
     if not request:
         return b"", b""

@@ -126,7 +126,7 @@ def parsed(name: str, body: bytes) -> Message:
     return message
 
 
-def document_of(message: Message, name: str, is_raw: bool = False) -> Any:
+def document_of(message: Message, name: str, *, is_raw: bool = False) -> Any:
     """A message as Go writes it in JSON: without zero values, unless a pointer holds them."""
     if name in SPECIAL:
         return SPECIAL[name](message)
@@ -134,21 +134,21 @@ def document_of(message: Message, name: str, is_raw: bool = False) -> Any:
     for descriptor, value in message.ListFields():
         field = fields()[name][descriptor.name]
         if field.form == "list":
-            document[field.name] = [value_of(each, field.type, is_raw) for each in value]
+            document[field.name] = [value_of(each, field.type, is_raw=is_raw) for each in value]
         elif field.form == "map":
             document[field.name] = {
-                text_of(each.key): value_of(each.value, field.type, is_raw) for each in value
+                text_of(each.key): value_of(each.value, field.type, is_raw=is_raw) for each in value
             }
         elif field.form == "inline":
             document |= document_of(value, field.type)
         else:
-            plain = value_of(value, field.type, is_raw)
+            plain = value_of(value, field.type, is_raw=is_raw)
             if plain is not None and (field.form == "pointer" or isinstance(plain, dict | list) or plain):
                 document[field.name] = plain
     return document
 
 
-def value_of(value: Any, kind: str, is_raw: bool) -> Any:
+def value_of(value: Any, kind: str, *, is_raw: bool) -> Any:
     """A value of a field, a list or a map."""
     if kind == "bytes":
         return value if is_raw else b64encode(value).decode()

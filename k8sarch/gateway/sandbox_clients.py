@@ -29,7 +29,7 @@ from k8sarch.cluster import (
     command_from,
 )
 from k8sarch.gateway.authentication import authenticate
-from k8sarch.gateway.kubernetes_api import Gateway, respond
+from k8sarch.gateway.kubernetes_api import Gateway, Response, respond
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.limits import (
     ANSWERED_WITHIN,
@@ -74,7 +74,7 @@ class SandboxGateway(Gateway):
         self.sandbox = sandbox
         self.commands = Bucket(COMMANDS_A_SECOND, COMMANDS_BURST)
         self.reading = reasons_budget()
-        self.ends: dict[int, asyncio.Task] = {}  # number of a watch → the task that ends it in time
+        self.ends: dict[int, asyncio.Task[None]] = {}  # number of a watch → the task that ends it in time
         self.socket_limits: set[asyncio.Timeout] = set()  # the time limits of open WebSockets
 
     def begin(self) -> None:
@@ -117,7 +117,7 @@ class SandboxGateway(Gateway):
     @asynccontextmanager
     async def call(
         self, method: str, target: str, kind: str, document: Any
-    ) -> AsyncIterator[tuple[int, asyncio.Future]]:
+    ) -> AsyncIterator[tuple[int, asyncio.Future[Response]]]:
         """Send a request to the cluster, and yield its number and its answer. Raises StatusError."""
         self.check_waiting()
         call = ApiCall(next(NUMBERS), method, target, document, kind)
@@ -156,7 +156,7 @@ class SandboxGateway(Gateway):
             raise ServiceUnavailable(NO_SERVER)
         self.take(answer)
 
-    async def command(self, call: ApiCall, answer: asyncio.Future) -> None:
+    async def command(self, call: ApiCall, answer: asyncio.Future[Response]) -> None:
         """Write the call on the tape, carry it out, and wait for its answer. Raises RequestError and
         ServiceUnavailable."""
         while not self.commands.takes(time.monotonic()):

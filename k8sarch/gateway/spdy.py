@@ -118,6 +118,6 @@ class Writer:
         none = self.deflater.compress(bytes(4)) + self.deflater.flush(zlib.Z_SYNC_FLUSH)
         return self.control(SYN_REPLY, stream.to_bytes(4, "big") + none)
 
-    def data(self, stream: int, content: bytes, is_last: bool) -> bytes:
+    def data(self, stream: int, content: bytes, *, is_last: bool) -> bytes:
         """Data of a stream."""
         return stream.to_bytes(4, "big") + bytes((FIN * is_last,)) + len(content).to_bytes(3, "big") + content

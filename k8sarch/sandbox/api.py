@@ -303,7 +303,10 @@ def has_acted_in_lesson(owner: str, lesson: str) -> bool:
 
 
 def watch_task(
-    sandbox_id: UUID, connection: Connection, asked: Asked, listener: Callable[[dict], Awaitable[None]]
+    sandbox_id: UUID,
+    connection: Connection,
+    asked: Asked,
+    listener: Callable[[dict[str, Any]], Awaitable[None]],
 ) -> dict[str, Any] | None:
     """Judge the task of a lesson in a sandbox that `connection` has joined. Returns the verdict. `listener`
     is called with each later verdict until the connection closes."""
@@ -357,7 +360,7 @@ async def judge_incident(
 # Faults that happen in many sandboxes at the same instant of cluster time
 
 
-async def reserve_instant(sandbox_ids: list[UUID], at: int | None = None, leaves_out: bool = False) -> int:
+async def reserve_instant(sandbox_ids: list[UUID], at: int | None = None, *, leaves_out: bool = False) -> int:
     """Reserve an instant (microseconds) for a fault: `at`, or else the next multiple of ten seconds that none
     of these sandboxes has passed. The sandboxes in memory stop there. Always call `release_instant`
     afterwards.
@@ -365,7 +368,7 @@ async def reserve_instant(sandbox_ids: list[UUID], at: int | None = None, leaves
     Raises TooLate if a sandbox has passed `at`; with `leaves_out`, only if all have.
     """
     ends = await sync_to_async(fault_rows.ends_of)(sandbox_ids)
-    return scheduled_faults.reserve(host, ends, at, leaves_out)
+    return scheduled_faults.reserve(host, ends, at, leaves_out=leaves_out)
 
 
 def spread_in_lesson(owners: Sequence[str], lesson: str) -> tuple[int, int]:

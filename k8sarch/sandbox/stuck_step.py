@@ -62,7 +62,7 @@ def computed(pid: int) -> float:
     return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
 
-def execute(database_url: str, statement: str, values: tuple) -> bool:
+def execute(database_url: str, statement: str, values: tuple[object, ...]) -> bool:
     """Run a statement, and return whether that worked."""
     import psycopg  # only now, because it needs more memory than the rest of this process
 

@@ -50,10 +50,10 @@ def test_full_collection_runs_when_idle_or_over_a_limit(monkeypatch, collections
     assert gone() is not None, "frozen objects are not collected"
 
     new: list = []
-    scheduler.collect(3 + closed, is_idle)
+    scheduler.collect(3 + closed, is_idle=is_idle)
     assert not any(each is new for each in gc.get_objects(generation=0)), "newer objects are frozen too"
     assert (gone() is None) is is_gone
-    scheduler.collect(3 + closed, is_idle)
+    scheduler.collect(3 + closed, is_idle=is_idle)
     assert (scheduler.collections, scheduler.closed) == (
         (10 + collections, 3 + closed) if is_gone else (10, 3)
     )

@@ -26,7 +26,7 @@ class Clock(RuleBasedStateMachine):
     def let_time_pass(self, real_seconds: float, is_watched: bool) -> None:
         playback, before = self.playback, self.now
         is_watched = is_watched or playback.runs_unwatched
-        playback.grant(self.now, real_seconds, is_watched, self.is_past)
+        playback.grant(self.now, real_seconds, is_moving=is_watched, is_past=self.is_past)
         self.now = max(self.now, min(playback.target, self.end) if self.is_past else playback.target)
         self.end = max(self.end, self.now)
 

@@ -120,7 +120,7 @@ async def test_fault_hits_a_sandbox_that_is_paused_in_the_past(outcomes):
     sandbox = await host.open(record.id)
     host.worker.run_folding(sandbox, WARM_UP + 25 * SECOND)
     await host.travel(record.id, Go(WARM_UP + 5 * SECOND))
-    await host.pace(record.id, None, True)
+    await host.pace(record.id, None, is_paused=True)
 
     at = await schedule([record])
     await host.travel(record.id, Go(WARM_UP + 2 * SECOND))

@@ -49,7 +49,7 @@ class Collector:
         self.collections = 0  # value of collections_so_far() at the last full collection
         self.closed = 0  # sandboxes that had been closed by then
 
-    def collect(self, closed: int, is_idle: bool) -> None:
+    def collect(self, closed: int, *, is_idle: bool) -> None:
         """Run a full collection if it is worth the time, else freeze the present objects. When `is_idle`,
         nobody waits, so it runs sooner. `closed`: how many sandboxes were closed so far."""
         collections = collections_so_far()

@@ -31,7 +31,7 @@ class Shown:
     __slots__ = ("stamp", "view", "text", "evaluated_at")
 
     def __init__(self) -> None:
-        self.stamp: tuple = ()
+        self.stamp: tuple[object, ...] = ()
         self.view: View | None = None
         self.text = ""
         self.evaluated_at = 0.0

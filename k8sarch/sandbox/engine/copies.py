@@ -70,7 +70,7 @@ class Copy:
             )
             address = self.opened(record.id)
         play.projection.take_patch()
-        checkpoints.write(record.id, checkpoints.take(play.cluster, play.projection, self.tape))
+        checkpoints.write(record.id, checkpoints.take(play.running_cluster, play.projection, self.tape))
         return gone, address
 
 

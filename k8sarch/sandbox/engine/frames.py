@@ -33,7 +33,7 @@ def projection_of(sandbox: Sandbox) -> Message:
         "at": timeline.cluster.now,
         "number": timeline.cluster.world.journal.count,
         "spec": timeline.tape.spec.plain() | ({"past": [], "accidents": []} if hides else {}),
-        "faults": fault_menu(hides),
+        "faults": fault_menu(hides=hides),
         "reading": READING,
         "digest": timeline.cluster.digest,
         "verdict": verdict_of(sandbox, always=True),
@@ -153,7 +153,7 @@ def state_of(sandbox: Sandbox) -> Message:
     return state | ({"stopped": sandbox.stopped} if sandbox.stopped else {})
 
 
-def verdict_of(sandbox: Sandbox, always: bool = False) -> Message | None:
+def verdict_of(sandbox: Sandbox, *, always: bool = False) -> Message | None:
     """Return the verdict of the open task if it is new (or `always`). In the past it stays as it was. An
     instructor's branch does not count."""
     task = sandbox.task
@@ -249,7 +249,7 @@ def summary_of(sandbox: Sandbox) -> Message:
     }
 
 
-def fault_menu(hides: bool = False) -> list[Message]:
+def fault_menu(*, hides: bool = False) -> list[Message]:
     """The faults for the menus. `needs`: the settings of each; one without `machine` affects all. `hidden`:
     the menu must not tell whether a machine has the fault."""
     return [

@@ -2,7 +2,7 @@
 
 import logging
 from collections.abc import Callable
-from typing import Any
+from typing import TypeVar, TypeVarTuple
 
 from django.utils.translation import gettext_noop
 
@@ -10,6 +10,8 @@ from k8sarch.cluster import CommandError
 from k8sarch.sandbox.watchdog import TooMuchWork
 
 log = logging.getLogger(__name__)
+Arguments = TypeVarTuple("Arguments")
+Result = TypeVar("Result")
 STOPPED = gettext_noop(
     "This cluster stopped because of a bug in the simulation. Your commands are saved. Start over, or go "
     "back to your sandboxes."
@@ -20,7 +22,7 @@ class Broken(Exception):
     """A bug in the simulation was caught and logged."""
 
 
-def guarded(function: Callable[..., Any], *arguments: Any) -> Any:
+def guarded(function: Callable[[*Arguments], Result], *arguments: *Arguments) -> Result:
     """Call `function`. Raises Broken for a bug, CommandError for a refused command, and TooMuchWork."""
     try:
         return function(*arguments)

@@ -232,7 +232,7 @@ class Host:
         ]
         return f"worker-{max(numbers) + 1}"
 
-    async def pace(self, sandbox_id: UUID, speed: float | None, is_paused: bool | None) -> None:
+    async def pace(self, sandbox_id: UUID, speed: float | None, *, is_paused: bool | None) -> None:
         """Change the speed, pause or play, and save it."""
         sandbox = await self.open(sandbox_id)
         now, playback = sandbox.cluster.now, sandbox.playback

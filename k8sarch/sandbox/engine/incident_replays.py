@@ -25,7 +25,7 @@ class AnswerReplay(Play):
     """A replay whose commands can contain placeholders such as {pod:web}."""
 
     def read(self, line: str) -> Command:
-        view = ClusterView(self.cluster)
+        view = ClusterView(self.running_cluster)
         return command_from(PLACEHOLDER.sub(lambda match: view.word(match[1]), line))
 
 
@@ -73,5 +73,5 @@ async def collect(play: Play) -> Evidence:
     evidence = Evidence({}, play.tape.spec.arrival)
     play.see = evidence.take
     await play.run()
-    evidence.look(play.cluster, play.projection)
+    evidence.look(play.running_cluster, play.projection)
     return evidence

@@ -106,7 +106,7 @@ class NewSandbox:
         """Create the sandbox and return its address. Raises TooMany."""
         record = store.create_played(owner=self.owner, name=self.name, tape=self.tape, position=play.until)
         play.projection.take_patch()
-        checkpoints.write(record.id, checkpoints.take(play.cluster, play.projection, self.tape))
+        checkpoints.write(record.id, checkpoints.take(play.running_cluster, play.projection, self.tape))
         return f"/sandboxes/{record.id}/"
 
     def notice(self, play: Play) -> str:

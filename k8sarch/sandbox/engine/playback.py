@@ -127,7 +127,7 @@ class Playback:
     def runs_unwatched(self) -> bool:
         return self.approach is not None and self.approach.is_for_class and not self.stands
 
-    def grant(self, now: int, real_seconds: float, is_moving: bool, is_past: bool = False) -> None:
+    def grant(self, now: int, real_seconds: float, *, is_moving: bool, is_past: bool = False) -> None:
         """Let `real_seconds` pass for a cluster at the instant `now`. If the server is too slow, the clock
         slows down: a backlog of more than BEHIND_MAX seconds is dropped."""
         if self.search is not None:

@@ -52,7 +52,7 @@ class Play:
     network: str = ""  # only of a visitor who is in no class
     see: Callable[[Change], None] = lambda change: None
     id: UUID = field(default_factory=uuid4)
-    cluster: Any = None  # the Cluster; None before the play and after it
+    cluster: Cluster | None = None  # None before the play and after it
     projection: Projection = field(default_factory=Projection)
     spent: float = 0.0  # CPU seconds
     begun: float = 0.0  # real clock at the start of the slice
@@ -63,6 +63,12 @@ class Play:
     notice: str = ""
     refusal: str = ""  # why it failed
     ended: float = 0.0  # real clock
+
+    @property
+    def running_cluster(self) -> Cluster:
+        """The cluster, for code that runs during the replay or in its callback."""
+        assert self.cluster is not None
+        return self.cluster
 
     @property
     def reached(self) -> int:
@@ -80,15 +86,15 @@ class Play:
             if self.cluster is None:
                 self.cluster = guarded(Cluster, self.tape.spec)
                 self.projection = projection_for(self.tape.spec)
-            for at, line in self.tape.lines[self.cluster.given :]:
+            for at, line in self.tape.lines[self.running_cluster.given :]:
                 await self.run_to(at)
                 command = self.read(line)
-                command.check(self.cluster)
-                self.step(self.cluster.execute, command)
+                command.check(self.running_cluster)
+                self.step(self.running_cluster.execute, command)
                 await self.pause_if_due()
             await self.run_to(self.until)
             self.absorb()
-            self.changes, self.digest = self.cluster.world.journal.count, self.cluster.digest
+            self.changes, self.digest = self.running_cluster.world.journal.count, self.running_cluster.digest
         except CommandError as error:
             raise CannotPlay(
                 _("At {value:.1f} s this release refuses {value2}: {error}").format(
@@ -119,14 +125,14 @@ class Play:
         """Run the cluster until the slice is used up. Returns whether it has reached `until`. The clock is
         checked after each event, because a single one can take as long as a slice."""
         ends = self.begun + SLICE
-        while self.cluster.run(until, 1):
+        while self.running_cluster.run(until, 1):
             if time.perf_counter() >= ends:
                 return False
         return True
 
     def step(self, act: Callable[..., Any], *arguments: Any) -> Any:
         """Call `act` under the watchdog. Raises TooMuchWork, Broken, CommandError."""
-        with watchdog.step(self.id, FIRST, self.cluster.given, self.cluster.now):
+        with watchdog.step(self.id, FIRST, self.running_cluster.given, self.running_cluster.now):
             return guarded(act, *arguments)
 
     async def pause_if_due(self) -> None:
@@ -150,7 +156,7 @@ class Play:
 
     def absorb(self) -> None:
         """Apply the new changes to the projection, and pass them to `see`."""
-        for change in self.cluster.take_changes():
+        for change in self.running_cluster.take_changes():
             guarded(self.projection.fold, change)
             self.see(change)
 
@@ -161,7 +167,7 @@ class Plays:
 
     def __init__(self) -> None:
         self.known: dict[UUID, Play] = {}
-        self.tasks: dict[UUID, asyncio.Task] = {}
+        self.tasks: dict[UUID, asyncio.Task[None]] = {}
         self.members, self.visitors = FairQueue(PLAYS_AT_ONCE), FairQueue(VISITORS_PLAYS_AT_ONCE)
         self.loop: asyncio.AbstractEventLoop | None = None
 

@@ -9,7 +9,16 @@ from uuid import UUID
 
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import Change, Cluster, Fact, Tape, in_short
+from k8sarch.cluster import (
+    Change,
+    Cluster,
+    Fact,
+    RequestFailed,
+    Tape,
+    TerminalPrinted,
+    TerminalWrote,
+    in_short,
+)
 from k8sarch.explain import is_known
 from k8sarch.sandbox.engine.playback import Playback
 from k8sarch.sandbox.engine.tasks import OpenTask
@@ -186,18 +195,17 @@ class Sandbox:
         """Remember what the lesson and the viewers need of a change."""
         if self.task is not None:
             self.task.evidence.take(change)
-        if self.viewers and type(change.fact).__name__ == "RequestFailed":
+        if self.viewers and isinstance(change.fact, RequestFailed):
             self.output.failures.append(change)
             del self.output.failures[:-FAILURES_SHOWN]
         if self.client_api is not None and not self.is_past:
             self.client_api.take(change.fact)
-        if type(change.fact).__name__ in ("TerminalPrinted", "TerminalWrote") and not self.is_past:
-            self.note_output(change)
+        if isinstance(change.fact, TerminalPrinted | TerminalWrote) and not self.is_past:
+            self.note_output(change, change.fact)
 
-    def note_output(self, change: Change) -> None:
+    def note_output(self, change: Change, fact: TerminalPrinted | TerminalWrote) -> None:
         """Send the output of a line in the terminal. Partial outputs within one frame are joined."""
-        fact: Any = change.fact
-        waiting, more = self.output.kubectl, type(fact).__name__ == "TerminalWrote"
+        waiting, more = self.output.kubectl, isinstance(fact, TerminalWrote)
         asked = next((number for number in change.because if number in waiting), 0)
         request_id = waiting.get(asked, "") if more else waiting.pop(asked, "")
         notice = {"kind": "printed", "line": in_short(fact.line)[0], "id": request_id, "more": more}
@@ -205,6 +213,6 @@ class Sandbox:
             if {**earlier, "text": ""} == {**notice, "text": ""}:
                 earlier["text"] += fact.text
                 return
-        if not more:
+        if isinstance(fact, TerminalPrinted):
             notice["failed"] = fact.exit_code != 0 and str(asked) not in self.projection.turning_points.rows
         self.output.notices.append({**notice, "text": fact.text})

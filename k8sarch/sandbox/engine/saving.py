@@ -7,7 +7,7 @@ import time
 from collections.abc import Awaitable, Callable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
-from typing import NamedTuple
+from typing import Any, NamedTuple
 from uuid import UUID
 
 from asgiref.sync import sync_to_async
@@ -74,7 +74,7 @@ class Saver:
         self.were_steady: dict[UUID, bool] = {}  # for each sandbox that was moving then
         self.snapshot_file = SnapshotFile(settings.DATA_DIR)
         self.checkpoints: dict[UUID, Checkpointed] = {}  # the last one of each sandbox
-        self.task: asyncio.Task | None = None
+        self.task: asyncio.Task[None] | None = None
         # Held while positions are written, and while a new branch is. A position from before the branch would
         # otherwise lead back to the old one.
         self.one_write = asyncio.Lock()
@@ -154,7 +154,7 @@ class Saver:
     async def save_pace(sandbox: Sandbox) -> None:
         """Save the speed of its clock, and whether it is paused."""
         playback = sandbox.playback
-        await sync_to_async(store.remember_pace)(sandbox.id, playback.speed, playback.is_paused)
+        await sync_to_async(store.remember_pace)(sandbox.id, playback.speed, paused=playback.is_paused)
 
     async def save_places(self, sandboxes: list[Sandbox], *, are_used: bool = True) -> None:
         if sandboxes:
@@ -223,7 +223,7 @@ class Saver:
 def place_of(sandbox: Sandbox) -> store.Place:
     """Return the position of the sandbox and the unsaved ends of its branches."""
     timeline, playback = sandbox.timeline, sandbox.playback
-    ends: dict[str, tuple[int, str, dict | None]] = {}
+    ends: dict[str, tuple[int, str, dict[str, Any] | None]] = {}
     for branch in timeline.branches.values():
         if not branch.is_saved:
             ends[branch.letter] = (branch.end, branch.digest, branch.bands)

@@ -94,7 +94,7 @@ def end_of(sandbox: Sandbox) -> int:
     return timeline.end if timeline.seek is None else timeline.destination.end
 
 
-def reserve(host: Host, ends: dict[UUID, int], at: int | None, leaves_out: bool = False) -> int:
+def reserve(host: Host, ends: dict[UUID, int], at: int | None, *, leaves_out: bool = False) -> int:
     """Reserve `at`, or the next multiple of ten seconds that none of the sandboxes has passed. Those in
     memory will not pass it. `ends`: see `ends_now`. Raises TooLate if one has passed `at`; with `leaves_out`,
     only if all have."""
@@ -254,7 +254,7 @@ async def carry_out(host: Host, sandbox_id: UUID) -> Outcome | None:
             sandbox.is_saving = sandbox.is_fault_running = False
         end(sandbox, fault, is_done=bool(lines))
         await writing.written(
-            store.remember_pace, sandbox_id, sandbox.playback.speed, sandbox.playback.is_paused
+            store.remember_pace, sandbox_id, sandbox.playback.speed, paused=sandbox.playback.is_paused
         )
     state = DONE if lines else REFUSED
     return Outcome(fault.name, sandbox_id, state, message, sandbox.attempt, sandbox.branch.letter, prepared)

@@ -8,8 +8,11 @@ import re
 from functools import cache
 from typing import Any
 
-from k8sarch.cluster import Change
+from k8sarch.cluster import Change, RequestFailed
+from k8sarch.sandbox.engine.sandbox import Sandbox
+from k8sarch.sandbox.projection.rows import Tables
 
+ShownMessage = list[Any]  # [shape, from, to, sent, arrives, outcome, label]
 SHOWN_MAX = 12
 SHOWN_UP_TO = 10  # cluster seconds a second; nobody could follow a message at a higher speed
 RAFT_MAX = 3
@@ -24,10 +27,10 @@ SHAPES = {
 }
 
 
-def messages_shown(sandbox) -> tuple[list[list], list[list]]:
+def messages_shown(sandbox: Sandbox) -> tuple[list[ShownMessage], list[ShownMessage]]:
     """Return [shape, from, to, sent, arrives, outcome, label] of the messages since the last frame: those
     that are news, and the routine ones. Records messages only while somebody watches. If the cluster
-    hides its machines, these are only the messages of people: who sends nothing any more would be told."""
+    hides its machines, these are only the messages of people: others would reveal which machine is down."""
     world = sandbox.cluster.world
     speed = sandbox.playback.shown_speed(sandbox.cluster.now)
     is_fast = speed > SHOWN_UP_TO or sandbox.playback.search is not None
@@ -43,8 +46,8 @@ def messages_shown(sandbox) -> tuple[list[list], list[list]]:
         return [], []
     components = sandbox.projection.tables["components"]
     failed = [found for each in failures if (found := failed_request(each, sandbox.projection.tables))]
-    shown: list[list] = []
-    chatter: list[list] = []
+    shown: list[ShownMessage] = []
+    chatter: list[ShownMessage] = []
     raft, has_chatter = 0, sandbox.output.has_chatter
     for sent, arrives, sender, to, message, outcome, _ in wire:
         shape = SHAPES.get(type(message).__name__)
@@ -70,10 +73,11 @@ def messages_shown(sandbox) -> tuple[list[list], list[list]]:
     return news, labelled(chatter[: SHOWN_MAX - len(news)])
 
 
-def failed_request(change: Change, tables: dict[str, dict[str, dict]]) -> list | None:
+def failed_request(change: Change, tables: Tables) -> ShownMessage | None:
     """Return a failed request of a visitor as a message, or None if it was sent to no pod. A request that
     reached no node ends at the pod that it would have found there."""
-    fact: Any = change.fact
+    fact = change.fact
+    assert isinstance(fact, RequestFailed)
     source, _, app = fact.hop.partition(">")
     to = fact.at_pod
     if fact.entry and not fact.by:
@@ -82,12 +86,12 @@ def failed_request(change: Change, tables: dict[str, dict[str, dict]]) -> list |
     return ["traffic", source, f"pods/{to}", change.at, change.at, "lost", ""] if to else None
 
 
-def labelled(rows: list[list]) -> list[list]:
+def labelled(rows: list[ShownMessage]) -> list[ShownMessage]:
     """Replace the message at the end of each row by its label."""
     return [[*row, label(message)] for *row, message in rows]
 
 
-def is_routine(shape: str, message) -> bool:
+def is_routine(shape: str, message: Any) -> bool:
     """Whether such messages repeat in a cluster at rest: Raft, probes, renewals of leases."""
     if shape in ("raft", "probe"):
         return True
@@ -102,7 +106,7 @@ def is_routine(shape: str, message) -> bool:
             )
 
 
-def rank(shown: list) -> tuple[bool, bool, bool]:
+def rank(shown: ShownMessage) -> tuple[bool, bool, bool]:
     """Sort key: lost messages first, then a person's own, and Raft last."""
     shape, sender, to, _, _, outcome, _ = shown
     return outcome == "done", not is_of_person(sender, to), shape == "raft"
@@ -113,7 +117,7 @@ def is_of_person(sender: str, to: str) -> bool:
     return sender.startswith(WORKSTATION) or to.startswith(WORKSTATION)
 
 
-def label(message) -> str:
+def label(message: Any) -> str:
     """The label of a selected message."""
     match type(message).__name__:
         case "Request":

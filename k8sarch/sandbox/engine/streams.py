@@ -28,6 +28,7 @@ from k8sarch.sandbox.limits import (
     STILL_PERIOD,
     VISITORS_PERIOD,
 )
+from k8sarch.sandbox.projection.rows import Patch, Row
 from k8sarch.sandbox.requests import encoded
 
 Frame = dict[str, Any]
@@ -50,14 +51,17 @@ class Kept(NamedTuple):
     text: str
 
 
+RowPatch = tuple[bool, Row | None]  # whether the old row is removed, and the fields that were set since
+
+
 @dataclass(slots=True)
 class Pending:
     """The unsent frames of one level, merged into one, and what was sent last."""
 
     frame: Frame | None = None
-    rows: dict[tuple[str, str], tuple[bool, dict | None]] = field(default_factory=dict)
+    rows: dict[tuple[str, str], RowPatch] = field(default_factory=dict)
     # the same for the compared branch
-    beside: dict[tuple[str, str], tuple[bool, dict | None]] = field(default_factory=dict)
+    beside: dict[tuple[str, str], RowPatch] = field(default_factory=dict)
     wait: float = 0.0  # real seconds after the last frame until it is due
     sent_at: float = float("-inf")
     state: dict[str, Any] = field(default_factory=dict)
@@ -94,20 +98,24 @@ class Pending:
         return frame
 
 
-def folded(before: tuple[bool, dict | None] | None, fields: dict | None) -> tuple[bool, dict | None]:
-    """Merge two patches of a row: whether the old row is removed, and the fields set since."""
+def folded(before: RowPatch | None, fields: Row | None) -> RowPatch:
+    """Merge two patches of a row."""
     if fields is None:
         return True, None
     was_removed, known = before or (False, None)
     return was_removed, {**(known or {}), **fields}
 
 
-def unfolded(rows: dict[tuple[str, str], tuple[bool, dict | None]]) -> list[list]:
+def unfolded(rows: dict[tuple[str, str], RowPatch]) -> Patch:
     """The merged patches of all rows."""
-    return [row for (table, key), (gone, fields) in rows.items() for row in patches(table, key, gone, fields)]
+    return [
+        row
+        for (table, key), (gone, fields) in rows.items()
+        for row in patches(table, key, fields, is_removed=gone)
+    ]
 
 
-def patches(table: str, key: str, is_removed: bool, fields: dict | None) -> list[list]:
+def patches(table: str, key: str, fields: Row | None, *, is_removed: bool) -> Patch:
     """The patches to send for one row. A row that was removed and created again is removed first."""
     removed = [[table, key, None]] if is_removed else []
     return removed + ([[table, key, fields]] if fields is not None else [])
@@ -236,7 +244,7 @@ def waiting_time(frame: Frame, quiet: float) -> float:
     return min([routine, *waits])
 
 
-def row_waits(table: str, key: str, fields: dict | None) -> float:
+def row_waits(table: str, key: str, fields: Row | None) -> float:
     """How long (real seconds) a change of a row may wait. Only routine changes wait."""
     if table == "timers" and (fields is None or not fields.get("tied")):
         return SOON_PERIOD if fields is None or "count" not in fields else ROUTINE_PERIOD

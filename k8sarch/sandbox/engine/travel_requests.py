@@ -29,7 +29,7 @@ def carry_out(worker: Worker, sandbox: Sandbox, request: Travel) -> None:
         case Go(at):
             visit(worker, sandbox, at)
         case Step(what, True):
-            visit(worker, sandbox, sandbox.timeline.before(what, sandbox.hides))
+            visit(worker, sandbox, sandbox.timeline.before(what, hides=sandbox.hides))
         case Step(what, False):
             playback.run_until(now + SEEK_MAX, CONDITIONS[what], pauses=what == "cause")
         case RunUntil("instant", at=int() as at):

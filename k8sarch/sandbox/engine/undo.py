@@ -88,7 +88,7 @@ async def continue_from_before(host: Host, sandbox: Sandbox, at: int, *, gives_u
     # otherwise only if nothing came after the instructor's commands
     replaces = is_full and (gives_up or old.tape.lines[-1][0] == at)
     branch = old.fork(old.letter, timeline.cluster) if replaces else travel_requests.fork_of(sandbox)
-    await writing.written(store.add_branch, sandbox.id, sandbox.attempt, branch, replaces)
+    await writing.written(store.add_branch, sandbox.id, sandbox.attempt, branch, replaces_parent=replaces)
     timeline.enter(branch)
     playback.leave_past()
     if replaces:
@@ -96,5 +96,5 @@ async def continue_from_before(host: Host, sandbox: Sandbox, at: int, *, gives_u
     playback.recover(sandbox.cluster.now)
     if sandbox.task is not None:
         sandbox.task.measured.clear()
-    await writing.written(store.remember_pace, sandbox.id, playback.speed, playback.is_paused)
+    await writing.written(store.remember_pace, sandbox.id, playback.speed, paused=playback.is_paused)
     await host.saver.save_places([sandbox])

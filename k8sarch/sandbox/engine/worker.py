@@ -74,7 +74,7 @@ class Worker:
         self.replayed: dict[UUID, float] = {}  # real clock at which older history was last replayed
         self.templates: dict[bytes, Template] = {}  # by the spec as text; the one used last is the last
         # those under way, by what they depend on: see `look_ahead_of`
-        self.futures: WeakValueDictionary[tuple, LookAhead] = WeakValueDictionary()
+        self.futures: WeakValueDictionary[tuple[object, ...], LookAhead] = WeakValueDictionary()
 
     # Opening and closing
 
@@ -359,7 +359,9 @@ class Worker:
         turns = self.whose_turn(real_seconds, now)
         for sandbox in turns:
             waited, sandbox.waited = sandbox.waited, 0.0
-            sandbox.playback.grant(sandbox.cluster.now, waited, sandbox.is_moving, sandbox.is_past)
+            sandbox.playback.grant(
+                sandbox.cluster.now, waited, is_moving=sandbox.is_moving, is_past=sandbox.is_past
+            )
         yield from self.share_out(turns, budget)
         piece = 0.0
         for sandbox in turns:
@@ -542,7 +544,7 @@ class Worker:
 
     def wants_snapshot(self, sandbox: Sandbox) -> bool:
         is_dense = self.moving <= SNAPSHOTS_DENSE_UP_TO
-        return not self.is_failing_over and sandbox.branch.snapshots.wants(sandbox.cluster, is_dense)
+        return not self.is_failing_over and sandbox.branch.snapshots.wants(sandbox.cluster, is_dense=is_dense)
 
     def travel(self, sandbox: Sandbox, ends: float) -> None:
         seek = sandbox.timeline.seek

@@ -36,6 +36,7 @@ from k8sarch.sandbox.limits import (
 )
 from k8sarch.sandbox.models import Moment, SandboxRecord
 from k8sarch.sandbox.policy import get_policy
+from k8sarch.sandbox.projection.rows import Tables
 
 ASKABLE = ("pods", "nodes", "machines", "components", "services", "workloads")
 PRINT_BYTES = 4
@@ -91,9 +92,7 @@ def prints_of(moment: Moment) -> dict[int, bytes]:
     }
 
 
-def answers(
-    ask: Callable[[str], Answer], tables: dict[str, dict], of: str | None
-) -> Iterator[tuple[str, Answer]]:
+def answers(ask: Callable[[str], Answer], tables: Tables, of: str | None) -> Iterator[tuple[str, Answer]]:
     """Yield (reference, answer) of the Because panel for `of`, for everything else that can be selected, and
     for each change in an answer. The most useful ones come first, at most MOMENT_ANSWERS_MAX."""
     waiting = [of] if of else []
@@ -162,7 +161,7 @@ def create(
     owner: str,
     sandbox_id: UUID,
     content: bytes,
-    lines: list[list],
+    lines: list[list[int | str]],
     prints: dict[int, bytes],
     **fields: Any,
 ) -> Moment:

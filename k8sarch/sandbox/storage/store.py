@@ -266,7 +266,7 @@ def append(sandbox_id: UUID, branch: Branch, at: int, line: str, *, is_new: bool
     record = RECORD.first(id=sandbox_id)
     if record is None:
         raise SandboxRecord.DoesNotExist
-    check_limits(record, line, is_new)
+    check_limits(record, line, opens_branch=is_new)
     with transaction.atomic(savepoint=False):
         if is_new:
             assert branch.parent is not None, "a new branch forks from another"
@@ -289,7 +289,7 @@ def append(sandbox_id: UUID, branch: Branch, at: int, line: str, *, is_new: bool
             record.save(update_fields=["undone", "paused"])
 
 
-def check_limits(record: SandboxRecord, line: str, opens_branch: bool) -> None:
+def check_limits(record: SandboxRecord, line: str, *, opens_branch: bool) -> None:
     """Raise TooMany if the sandbox may not have this command."""
     if has_all_commands(record):
         raise TooMany(command_limit_text(commands_max(record)))
@@ -351,7 +351,7 @@ def undo_stuck_command(sandbox_id: UUID) -> bool:
         return not has_ended and undo_command(place)
 
 
-def add_branch(sandbox_id: UUID, attempt: int, branch: Branch, replaces_parent: bool = False) -> None:
+def add_branch(sandbox_id: UUID, attempt: int, branch: Branch, *, replaces_parent: bool = False) -> None:
     """Save a branch that was made elsewhere. Its parent is a branch of the same attempt, which is dropped if
     `replaces_parent`. Raises TooMany."""
     with transaction.atomic():
@@ -461,7 +461,7 @@ def drop_branch(sandbox_id: UUID, letter: str) -> None:
         row.save(update_fields=["dropped"])
 
 
-def remember_pace(sandbox_id: UUID, speed: float, paused: bool) -> None:
+def remember_pace(sandbox_id: UUID, speed: float, *, paused: bool) -> None:
     """Save the speed and the pause of a sandbox."""
     row = {"speed": speed, "paused": paused, "id": sandbox_id}
     update_each(SandboxRecord, ("speed", "paused"), ("id",), [row], speed=SPEED_UNLESS_HELD)

@@ -11,7 +11,7 @@ from concurrent.futures import ThreadPoolExecutor
 from contextvars import Context, copy_context
 from dataclasses import dataclass
 from functools import partial
-from typing import Any
+from typing import ParamSpec
 
 from django.core.exceptions import ObjectDoesNotExist
 from django.db import DatabaseError, OperationalError, transaction
@@ -20,6 +20,7 @@ from django.utils.translation import gettext_noop
 
 from k8sarch.sandbox.storage import store
 
+Parameters = ParamSpec("Parameters")
 Refusal = store.TooMany | ObjectDoesNotExist | DatabaseError
 # in one transaction, which takes a tenth of a second; other writers get a turn between two
 TOGETHER_MAX = 200
@@ -45,7 +46,9 @@ class Writing:
         self.loop: asyncio.AbstractEventLoop | None = None
         self.task: asyncio.Task[None] | None = None
 
-    async def written(self, function: Callable[..., object], *arguments: Any, **named: Any) -> None:
+    async def written(
+        self, function: Callable[Parameters, object], *arguments: Parameters.args, **named: Parameters.kwargs
+    ) -> None:
         """Call `function`, which writes rows, in the next transaction. Returns when that is on disk,
         and raises what `function` raises: TooMany, ObjectDoesNotExist, DatabaseError."""
         loop = asyncio.get_running_loop()

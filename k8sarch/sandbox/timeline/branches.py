@@ -71,7 +71,7 @@ class Snapshots:
         place = bisect_right(self.kept, at, key=lambda snapshot: snapshot.at)
         return self.kept[place - 1] if place else None
 
-    def wants(self, cluster: Cluster, is_dense: bool = False) -> bool:
+    def wants(self, cluster: Cluster, *, is_dense: bool = False) -> bool:
         """Whether a snapshot here would save replaying: none is near, or there is room between two. Never
         twice at the same position: if the first one was deleted, memory has no room for it. `is_dense`:
         the server has time for more snapshots."""

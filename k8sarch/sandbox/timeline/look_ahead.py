@@ -30,7 +30,7 @@ class LookAhead:
     cluster: Cluster
     projection: Projection
 
-    def __init__(self, timeline: Timeline, named: tuple[Named, ...], keeps_way: bool = False) -> None:
+    def __init__(self, timeline: Timeline, named: tuple[Named, ...], *, keeps_way: bool = False) -> None:
         self.branch = copy(timeline.branch)  # without the commands that somebody gives from now on
         self.named = named
         self.begun = self.clear_until = timeline.cluster.now

@@ -7,6 +7,7 @@ a view also shows what happened just before it was opened.
 
 import time
 from collections.abc import Iterable
+from typing import Any
 
 from k8sarch.cluster import Cluster
 from k8sarch.explain import components
@@ -23,11 +24,11 @@ class Ring:
 
     __slots__ = ("cluster", "since", "kept", "counts", "branch", "snapshot", "begins", "until", "past")
 
-    def __init__(self, cluster, branch: Branch) -> None:
+    def __init__(self, cluster: Cluster, branch: Branch) -> None:
         self.cluster = cluster
         self.since = self.until = cluster.now
         self.kept: list[Message] = []
-        self.counts: dict[tuple, int] = {}
+        self.counts: dict[tuple[int, str, str], int] = {}
         self.branch = branch
         begins = max(cluster.now - RING_WINDOW, 0)
         # Start of the replay: a snapshot before the window, or, early in a sandbox's life, one within it.
@@ -63,7 +64,7 @@ class Ring:
         self.since = self.begins
         self.count_again()
 
-    def take(self, wire: Iterable[tuple]) -> None:
+    def take(self, wire: Iterable[tuple[Any, ...]]) -> None:
         """Add the messages from the world's `wire`."""
         self.kept += components.numbered(wire, self.counts)
         if len(self.kept) >= 2 * MESSAGES_KEPT:

@@ -288,7 +288,7 @@ class Timeline:
 
     # History
 
-    def before(self, what: str, hides: bool = False) -> int:
+    def before(self, what: str, *, hides: bool = False) -> int:
         """Return the instant of the last cause, or event, before the one that is shown; 0 if there is none.
         `hides`: only what the cluster can know."""
         now = self.cluster.now

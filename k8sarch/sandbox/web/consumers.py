@@ -258,7 +258,7 @@ class SandboxConsumer(PromptConsumer):
                 name = await host.new_worker_name(self.sandbox_id)
                 await host.act(self.sandbox_id, self.signed(AddMachine(name, zone)))
             case Pace(speed, paused):
-                await host.pace(self.sandbox_id, speed, paused)
+                await host.pace(self.sandbox_id, speed, is_paused=paused)
             case Go() | Step() | RunUntil() | Approach() | Live() | ToBranch() | DropBranch() | Compare():
                 await host.travel(self.sandbox_id, request)
             case Undo(at):

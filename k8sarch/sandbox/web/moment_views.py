@@ -4,6 +4,7 @@ moment's tape, or continue from a moment in a new sandbox.
 Reading needs no account and no cookie. Only the view `embed` may appear in a frame of another site.
 """
 
+from typing import Any
 from uuid import UUID
 
 from asgiref.sync import sync_to_async
@@ -44,7 +45,7 @@ def moment_or_404(token: str) -> Moment:
     return moment
 
 
-def context_of(moment: Moment, token: str) -> dict:
+def context_of(moment: Moment, token: str) -> dict[str, Any]:
     """Return the context of both pages."""
     return {
         "moment": moment,

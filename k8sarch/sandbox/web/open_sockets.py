@@ -8,11 +8,12 @@ identified again. The functions can be called from any thread.
 
 import asyncio
 from collections import defaultdict
-from collections.abc import Callable, Coroutine, Iterable
+from collections.abc import Iterable
 from dataclasses import dataclass, field
-from typing import Any
 from urllib.parse import parse_qs
 from uuid import uuid4
+
+from django.contrib.sessions.backends.base import SessionBase
 
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.sharding import broadcast
@@ -27,11 +28,11 @@ class OpenSocket:
     """An open socket, with the names that it is registered under."""
 
     loop: asyncio.AbstractEventLoop
-    send: Callable[[dict], Coroutine[Any, Any, None]]
+    send: Send
     names: set[str] = field(default_factory=set)
     is_closed: bool = False
     is_forgotten: bool = False  # must not be registered any more
-    tasks: set[asyncio.Task] = field(default_factory=set)
+    tasks: set[asyncio.Task[None]] = field(default_factory=set)
 
     def end(self) -> None:
         """Close the socket soon. Can be called from any thread."""
@@ -40,7 +41,7 @@ class OpenSocket:
 
     def _close(self) -> None:
         if not self.is_closed:
-            task = self.loop.create_task(self.send({"type": "websocket.close", "code": TRY_AGAIN}))
+            task = asyncio.ensure_future(self.send({"type": "websocket.close", "code": TRY_AGAIN}))
             self.tasks.add(task)
             task.add_done_callback(self.tasks.discard)
 
@@ -48,7 +49,7 @@ class OpenSocket:
 open_under: dict[str, set[OpenSocket]] = defaultdict(set)
 
 
-def session_name(session: Any) -> str:
+def session_name(session: SessionBase) -> str:
     """Return the name for a session: its own if somebody signed in, else its browser's; "" if it has none."""
     known = session.get(SESSION) or known_owner(session)
     return browser_name(known) if known else ""
@@ -69,7 +70,7 @@ def watching_name(owner: str) -> str:
     return f"watching/{owner}"
 
 
-def clusters_name(session: Any) -> str:
+def clusters_name(session: SessionBase) -> str:
     """Return the name for the sockets on which one person has clusters open."""
     return f"clusters/{known_owner(session) or session.session_key}"
 
@@ -80,7 +81,7 @@ def visitors_name(network: str = "") -> str:
     return f"visitors/{network}"
 
 
-def give_own_name(session: Any) -> None:
+def give_own_name(session: SessionBase) -> None:
     """Give the session of a signed-in user a name of its own."""
     session[SESSION] = uuid4().hex
 

@@ -3,9 +3,10 @@ cluster without the site."""
 
 import sys
 from pathlib import Path
+from typing import Any
 
 import orjson
-from django.core.management.base import BaseCommand, CommandError
+from django.core.management.base import BaseCommand, CommandError, CommandParser
 
 from k8sarch.cluster import Cluster, RequestEntityTooLarge, SpecError, seconds, spec_from
 from k8sarch.gateway.kubeconfig import kubeconfig_for
@@ -22,7 +23,7 @@ class Command(BaseCommand):
 
     help = "Run one cluster without the site and serve its Kubernetes API over HTTP on 127.0.0.1."
 
-    def add_arguments(self, parser):
+    def add_arguments(self, parser: CommandParser) -> None:
         parser.add_argument("--nodes", type=int, default=3, help="how many workers (3)")
         parser.add_argument("--control-planes", type=int, default=3, help="1, 3 or 5 (3)")
         parser.add_argument("--zones", type=int, default=1, help="1 to 3 (1)")
@@ -34,7 +35,7 @@ class Command(BaseCommand):
         parser.add_argument("--port", type=int, default=0, help="0 picks a free port (0)")
         parser.add_argument("--kubeconfig", help="write a kubeconfig to this file")
 
-    def handle(self, *args, **options):
+    def handle(self, *args: str, **options: Any) -> None:
         speed = options["speed"]
         if speed != "max" and not (
             speed.replace(".", "", 1).isascii()

@@ -10,5 +10,5 @@ from k8sarch.explain.__main__ import main
 class Command(BaseCommand):
     help = "Play a scenario, story or tape on virtual time."
 
-    def run_from_argv(self, argv):
+    def run_from_argv(self, argv: list[str]) -> None:
         sys.exit(main(argv[2:]))

@@ -45,7 +45,7 @@ BODY_REFUSAL = (
 django_application, static_files = Pages(), StaticFiles()
 
 
-async def close_unknown_socket(scope: Scope, receive: Receive, send: Send) -> None:
+async def _close_unknown_socket(scope: Scope, receive: Receive, send: Send) -> None:
     """Close a socket with an unknown path. Accepts it first, because otherwise the page does not get the
     close code."""
     await receive()
@@ -53,7 +53,7 @@ async def close_unknown_socket(scope: Scope, receive: Receive, send: Send) -> No
     await send({"type": "websocket.close", "code": NOT_FOUND})
 
 
-async def http_application(scope: Scope, receive: Receive, send: Send) -> None:
+async def _http_application(scope: Scope, receive: Receive, send: Send) -> None:
     """Serve static files directly, and everything else with Django."""
     if static_files.has(scope["path"]):
         await static_files(scope, receive, send)
@@ -61,7 +61,7 @@ async def http_application(scope: Scope, receive: Receive, send: Send) -> None:
     await django_application(scope, receive, send)
 
 
-def only_from_this_site(application: Application) -> Application:
+def _only_from_this_site(application: Application) -> Application:
     """Refuse a WebSocket whose page has another port, because the ports of a host share their cookies."""
 
     async def guarded(scope: Scope, receive: Receive, send: Send) -> None:
@@ -74,13 +74,13 @@ def only_from_this_site(application: Application) -> Application:
     return guarded
 
 
-def only_known_paths(routes: list[URLPattern], application: Application) -> Application:
+def _only_known_paths(routes: list[URLPattern], application: Application) -> Application:
     """Use `application` only for the paths of `routes`. Other sockets are not authenticated: that needs
     several changes of thread, so a flood of such sockets delayed every page."""
 
     async def routed(scope: Scope, receive: Receive, send: Send) -> None:
         is_known = any(route.pattern.match(scope["path"].removeprefix("/")) for route in routes)
-        await (application if is_known else close_unknown_socket)(scope, receive, send)
+        await (application if is_known else _close_unknown_socket)(scope, receive, send)
 
     return routed
 
@@ -90,7 +90,7 @@ websocket_routes = [
     *courses.routing.websocket_urlpatterns,
 ]
 websocket_application = AllowedHostsOriginValidator(
-    only_known_paths(
+    _only_known_paths(
         websocket_routes,
         limit_connecting_sockets(AuthMiddlewareStack(track_sockets(URLRouter(websocket_routes)))),
     )
@@ -98,19 +98,21 @@ websocket_application = AllowedHostsOriginValidator(
 
 site = ProtocolTypeRouter(
     {
-        "http": http_application,
-        "websocket": only_from_this_site(with_heartbeat(with_language(websocket_application))),
+        "http": _http_application,
+        "websocket": _only_from_this_site(with_heartbeat(with_language(websocket_application))),
     }
 )
 
 
-async def serve_locally(scope: Scope, receive: Receive, send: Send) -> None:
+async def _serve_locally(scope: Scope, receive: Receive, send: Send) -> None:
     """Serve the site, or the Kubernetes API of a sandbox."""
     await (serve_client if scope.get("path", "").startswith(CLIENTS) else site)(scope, receive, send)
 
 
 # Only a server has an address. Tests and other commands that use PostgreSQL need no router.
-router = Router(serve_locally, static_files.has) if settings.IS_SHARDED and settings.PROCESS_ADDRESS else None
+router = (
+    Router(_serve_locally, static_files.has) if settings.IS_SHARDED and settings.PROCESS_ADDRESS else None
+)
 application = with_monitoring(
-    with_early_heartbeat(router or serve_locally), is_ready=lambda: not process.is_leaving
+    with_early_heartbeat(router or _serve_locally), is_ready=lambda: not process.is_leaving
 )

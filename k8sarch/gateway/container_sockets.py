@@ -49,7 +49,7 @@ class Socket:
     def __init__(self, scope: Scope, receive: Receive, send: Send, gateway: Api, who: str) -> None:
         self.path = scope["path"]
         self.options = parse_qs(scope["query_string"].decode("ascii", "replace"), keep_blank_values=True)
-        self.offered = scope.get("subprotocols", ())
+        self._offered = scope.get("subprotocols", ())
         self.receive, self.send, self.gateway = receive, send, gateway
         self.who = who  # the client's identity, as query parameters
 
@@ -65,7 +65,7 @@ class Socket:
 
     async def serve(self) -> None:
         """Accept the connection, run the command, and report how it ended."""
-        protocol = next((each for each in PROTOCOLS if each in self.offered), None)
+        protocol = next((each for each in PROTOCOLS if each in self._offered), None)
         code, state = await self.run([]) if protocol else (400, {})
         if code != 200:
             await self.send({"type": "websocket.close"})
@@ -81,7 +81,7 @@ class Socket:
             elif is_by_line and is_shell:
                 status = await Shell(self, command[0]).serve()
             else:
-                status = await self.run_once(command, has_input=self.is_on("stdin") and not is_by_line)
+                status = await self._run_once(command, has_input=self.is_on("stdin") and not is_by_line)
         except Gone:
             return
         except StatusError as error:
@@ -93,10 +93,10 @@ class Socket:
         """Attach to the main process of the container. A shell reads lines; other programs only print."""
         if has_shell:
             status = await Shell(self, "sh").serve()
-            await self.run([], f"exit {exit_code_of(status)}\n")
+            await self.run([], f"exit {_exit_code_of(status)}\n")
             return status
-        printing = asyncio.ensure_future(self.print_log())
-        leaving = asyncio.ensure_future(self.until_gone())
+        printing = asyncio.ensure_future(self._print_log())
+        leaving = asyncio.ensure_future(self._until_gone())
         try:
             await asyncio.wait((printing, leaving), return_when=asyncio.FIRST_COMPLETED)
             if not printing.done():
@@ -107,18 +107,18 @@ class Socket:
             printing.cancel()
             leaving.cancel()
 
-    async def print_log(self) -> None:
+    async def _print_log(self) -> None:
         """Send what the container prints, from its first line on."""
         asked = urlencode({"follow": "true", "container": self.options.get("container", [""])[-1]})
         async for text in self.gateway.follow(f"{self.path.removesuffix('attach')}log?{asked}&{self.who}"):
             await self.show(text)
 
-    async def until_gone(self) -> None:
+    async def _until_gone(self) -> None:
         """Return when the client has disconnected."""
         while (await self.receive())["type"] != "websocket.disconnect":
             pass
 
-    async def run_once(self, command: list[str], *, has_input: bool) -> Document:
+    async def _run_once(self, command: list[str], *, has_input: bool) -> Document:
         """Run a command, pass on its input and output, and return how it ended.
 
         Raises Gone, BadRequest or RequestEntityTooLarge.
@@ -187,7 +187,7 @@ class Shell:
     def __init__(self, socket: Socket, program: str) -> None:
         self.socket = socket
         self.program = program
-        self.directory = ""
+        self._directory = ""
         self.line = ""
         self.exit_code = 0
 
@@ -236,18 +236,18 @@ class Shell:
     async def run(self, line: str) -> None:
         """Run one line in the directory of the shell."""
         is_move = line == "cd" or line.startswith("cd ")
-        start = f"cd {shlex.quote(self.directory)} && " if self.directory else ""
+        start = f"cd {shlex.quote(self._directory)} && " if self._directory else ""
         code, result = await self.socket.run([self.program, "-c", start + line + " && pwd" * is_move])
         if code != 200:
             raise Gone
         output, self.exit_code = result["stdout"], result["exitCode"]
         if is_move and not self.exit_code:
-            self.directory, output = output.strip(), ""
+            self._directory, output = output.strip(), ""
         await self.socket.show(output)
         await self.socket.show(result["stderr"], STDERR)
 
 
-def exit_code_of(status: Document) -> int:
+def _exit_code_of(status: Document) -> int:
     """The exit code in the Status of a command."""
     causes = status.get("details", {}).get("causes", [])
     return int(causes[0]["message"]) if causes else 0

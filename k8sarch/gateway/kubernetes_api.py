@@ -114,7 +114,7 @@ class Gateway:
     def __init__(self, cluster: Cluster, speed: float | str) -> None:
         self.cluster = cluster
         self.speed = speed
-        self.last_call = 0
+        self._last_call = 0
         self.answers: dict[int, asyncio.Future[Response]] = {}  # number of a call → its answer
         self.streams: dict[
             int, asyncio.Queue[Document | None]
@@ -122,7 +122,7 @@ class Gateway:
         self.watches = 0  # how many are open
         self.sockets = 0  # the same for WebSockets
         self.task: asyncio.Task[None] | None = None
-        self.wake = asyncio.Event()
+        self._wake = asyncio.Event()
         # The real clock minus the cluster's at the start, in seconds: clients compute ages by the real one.
         self.ahead = round((datetime.now(UTC) - EPOCH).total_seconds()) - cluster.now // 1_000_000
         self.answering = asyncio.Lock()  # serializes one answer at a time: large lists would fill the memory
@@ -132,7 +132,7 @@ class Gateway:
         if scope["type"] not in ("http", "websocket"):
             return
         self.begin()
-        is_indented.set(wants_indents(scope))
+        is_indented.set(_wants_indents(scope))
         path = scope.get("raw_path", scope["path"].encode()).decode("ascii", "replace").partition("?")[0]
         query = scope["query_string"].decode("ascii", "replace")
         if scope["type"] == "websocket":
@@ -151,10 +151,10 @@ class Gateway:
             return
         self.sockets += 1
         try:
-            check_sender(dict(scope["headers"]))
-            who = "&".join(identity(scope["headers"]))
+            _check_sender(dict(scope["headers"]))
+            who = "&".join(_identity(scope["headers"]))
             if path.endswith("/portforward"):
-                await self.forward(scope, f"{path}?{who}", receive, send)
+                await self._forward(scope, f"{path}?{who}", receive, send)
             else:
                 await Socket(scope, receive, send, self, who).serve()
         except StatusError:
@@ -162,7 +162,7 @@ class Gateway:
         finally:
             self.sockets -= 1
 
-    async def forward(self, scope: Scope, path: str, receive: Receive, send: Send) -> None:
+    async def _forward(self, scope: Scope, path: str, receive: Receive, send: Send) -> None:
         """Serve `kubectl port-forward`, or that of another client. Raises StatusError."""
         code, _ = await self.ask("GET", path, None)  # a path with its query
         is_tunnel, ports = PROTOCOL in scope["subprotocols"], asked_ports(scope["query_string"])
@@ -192,18 +192,18 @@ class Gateway:
     async def serve(self, scope: Scope, path: str, query: str, receive: Receive, send: Send) -> None:
         """Answer from the discovery documents, or ask the cluster. Raises StatusError."""
         headers = dict(scope["headers"])
-        check_sender(headers)
+        _check_sender(headers)
         if path in HEALTH:
             text = health_text(path, query)
             await respond(send, 200, None, text.encode(), b"text/plain; charset=utf-8")
             return
         method = scope["method"]
         if SOCKET.fullmatch(path):
-            await self.refuse(path, query, identity(scope["headers"]), send)
+            await self.refuse(path, query, _identity(scope["headers"]), send)
             return
         if proxied := PROXY_PATH.fullmatch(path):
             target, rest = proxied.groups("/")
-            await self.pass_on(scope, target, rest, query, receive, send)
+            await self._pass_on(scope, target, rest, query, receive, send)
             return
         if method == "GET":
             aggregated = path in ("/api", "/apis") and b"as=APIGroupDiscoveryList" in headers.get(
@@ -222,8 +222,8 @@ class Gateway:
             if path.startswith("/openapi/"):
                 await respond(send, 200, None, openapi(path, self.cluster.custom_kinds()), JSON)
                 return
-        kind = media_type(headers)
-        document = await self.parsed(await whole_body(receive), method, kind)
+        kind = _media_type(headers)
+        document = await self.parsed(await _whole_body(receive), method, kind)
         if kind == protobuf.MEDIA_TYPE:
             kind = "application/json"
         other = other_version(path)
@@ -231,11 +231,11 @@ class Gateway:
             path, query = other.stored_place(path, query)
         if isinstance(document, dict):
             document = moved_object(other.converted(document) if other else document, -self.ahead)
-        form = asked_form(headers.get(b"accept", b"").decode("latin-1"))
-        manager = default_manager(headers) if method in WRITES and "fieldManager=" not in query else ""
-        query = "&".join(filter(None, (query, form and f"as={form}", manager, *identity(scope["headers"]))))
+        form = _asked_form(headers.get(b"accept", b"").decode("latin-1"))
+        manager = _default_manager(headers) if method in WRITES and "fieldManager=" not in query else ""
+        query = "&".join(filter(None, (query, form and f"as={form}", manager, *_identity(scope["headers"]))))
         if "sinceTime=" in query:
-            query = SINCE.sub(lambda found: since_moved(found, -self.ahead), query)
+            query = SINCE.sub(lambda found: _since_moved(found, -self.ahead), query)
         target = f"{path}?{query}" if query else path
         async with self.call(method, target, kind, document) as (call, future):
             code, document, warnings = await future
@@ -245,7 +245,7 @@ class Gateway:
             else:
                 async with self.answering:
                     if "text" in document and "kind" not in document:
-                        await respond(send, code, None, log_bytes(document, self.ahead), PLAIN)
+                        await respond(send, code, None, _log_bytes(document, self.ahead), PLAIN)
                     else:
                         document = moved(document, self.ahead)
                         document = other.served(document) if other else document
@@ -255,11 +255,11 @@ class Gateway:
     async def parsed(self, body: bytes, method: str, kind: str) -> Any:
         """Return the document in the body of a request. Raises StatusError."""
         if kind == APPLY_PATCH:
-            document = from_yaml(body, self.yaml_bytes_max)
+            document = _from_yaml(body, self.yaml_bytes_max)
         elif kind == protobuf.MEDIA_TYPE:
             document = protobuf.decoded(body)
         elif not body or method == "PATCH" or kind == "application/json":  # the cluster checks patch types
-            document = decoded(body)
+            document = _decoded(body)
         else:
             raise UnsupportedMediaType(
                 "the body of the request was in an unknown format - accepted media types include: "
@@ -269,13 +269,13 @@ class Gateway:
             raise BadRequest(f"the object {problem}")
         return document
 
-    async def pass_on(
+    async def _pass_on(
         self, scope: Scope, target: str, path: str, query: str, receive: Receive, send: Send
     ) -> None:
         """Send a request for `path` to a program in the cluster, and its answer back. Raises StatusError."""
-        body = (await whole_body(receive)).decode("latin-1")
+        body = (await _whole_body(receive)).decode("latin-1")
         line = f"{scope['method']} {path}{f'?{query}' if query else ''} HTTP/1.1"
-        target = f"{target}?{'&'.join(identity(scope['headers']))}"
+        target = f"{target}?{'&'.join(_identity(scope['headers']))}"
         code, answer = await self.ask("GET", target, {"request": f"{line}\r\n\r\n{body}"})
         if "response" not in answer:
             await respond(send, code, answer)
@@ -309,7 +309,7 @@ class Gateway:
         if self.task is not None and self.task.done():
             raise broken()
         self.check_waiting()
-        self.last_call = call = self.last_call + 1
+        self._last_call = call = self._last_call + 1
         future = self.answers[call] = asyncio.get_running_loop().create_future()
         self.streams[call] = asyncio.Queue()
         try:
@@ -335,7 +335,7 @@ class Gateway:
             self.cluster.execute(command)
         except CommandError as error:
             raise BadRequest(str(error)) from error
-        self.wake.set()
+        self._wake.set()
         self.take_changes()
 
     async def stream(
@@ -348,7 +348,7 @@ class Gateway:
             self.give(HangUp(call))
             raise ServiceUnavailable(f"{self.watches_max} watches are open, the maximum; end one of them")
         self.watches += 1
-        gone = asyncio.ensure_future(hung_up(receive))
+        gone = asyncio.ensure_future(_hung_up(receive))
         queue = self.streams[call]
         try:
             # nginx would hold back small events
@@ -372,7 +372,7 @@ class Gateway:
                     await send({"type": "http.response.body", "body": b""})
                     return
                 if is_log:
-                    body = log_bytes(event["object"], self.ahead)
+                    body = _log_bytes(event["object"], self.ahead)
                 else:
                     document = moved(event["object"], self.ahead)
                     document = other.served(document) if other else document
@@ -397,8 +397,8 @@ class Gateway:
         while True:
             if self.speed == MAX:
                 if not self.answers:
-                    self.wake.clear()
-                    await self.wake.wait()
+                    self._wake.clear()
+                    await self._wake.wait()
                 cluster.run(
                     cluster.world.event_queue.due(cluster.now) or cluster.now, events_max=EVENTS_A_TURN
                 )
@@ -448,13 +448,13 @@ class Gateway:
                 self.streams[fact.call].put_nowait(None)
 
 
-def log_bytes(document: Document, seconds: int) -> bytes:
+def _log_bytes(document: Document, seconds: int) -> bytes:
     """The body of an answer in plain text. The timestamps of a log are moved by `seconds`."""
     text = STAMP.sub(lambda found: moved_time(found[0] + "Z", seconds)[:-1], document["text"])
     return text.encode()
 
 
-def since_moved(found: re.Match[str], seconds: int) -> str:
+def _since_moved(found: re.Match[str], seconds: int) -> str:
     """The parameter `sinceTime` of a query, moved."""
     return found[1] + quote(moved_time(unquote(found[2]), seconds))
 
@@ -464,13 +464,13 @@ def broken() -> InternalError:
     return InternalError("the simulated cluster stopped because of an error in k8sarch; start it again")
 
 
-async def hung_up(receive: Receive) -> None:
+async def _hung_up(receive: Receive) -> None:
     """Return when the client has disconnected."""
     while (await receive())["type"] != "http.disconnect":
         pass
 
 
-def check_sender(headers: dict[bytes, bytes]) -> None:
+def _check_sender(headers: dict[bytes, bytes]) -> None:
     """Refuse requests of web pages in a browser on this machine, also from a host name that its owner points
     at the loopback address (DNS rebinding). kubectl and libraries send neither `Origin` nor `Sec-Fetch-Site`.
 
@@ -485,13 +485,13 @@ def check_sender(headers: dict[bytes, bytes]) -> None:
         raise Forbidden("request", "", "it comes from a web page of another site")
 
 
-def media_type(headers: dict[bytes, bytes]) -> str:
+def _media_type(headers: dict[bytes, bytes]) -> str:
     """Return the type of the body without its parameters; JSON by default, as upstream."""
     named = headers.get(b"content-type", JSON).decode("latin-1").partition(";")[0].strip().lower()
     return named or "application/json"
 
 
-def identity(headers: list[tuple[bytes, bytes]]) -> list[str]:
+def _identity(headers: list[tuple[bytes, bytes]]) -> list[str]:
     """Return the sender's identity as query parameters: its bearer token, and whom it impersonates."""
     parameters: dict[str, str] = {}
     for name, value in headers:
@@ -505,15 +505,15 @@ def identity(headers: list[tuple[bytes, bytes]]) -> list[str]:
     return [f"{name}={quote(value)}" for name, value in parameters.items()]
 
 
-def default_manager(headers: dict[bytes, bytes]) -> str:
+def _default_manager(headers: dict[bytes, bytes]) -> str:
     """Return the default field manager of a write as a query parameter: the program in `User-Agent`."""
-    if media_type(headers) == APPLY_PATCH:
+    if _media_type(headers) == APPLY_PATCH:
         return ""
     program = headers.get(b"user-agent", b"").decode("latin-1").partition("/")[0]
     return f"fieldManager={quote(program[:128])}" if program else ""
 
 
-def wants_indents(scope: Scope) -> bool:
+def _wants_indents(scope: Scope) -> bool:
     """Whether the answer to a request is indented."""
     asked = parse_qs(scope["query_string"].decode("ascii", "replace"), keep_blank_values=True).get("pretty")
     if asked:
@@ -521,7 +521,7 @@ def wants_indents(scope: Scope) -> bool:
     return dict(scope["headers"]).get(b"user-agent", b"").startswith(READERS)
 
 
-def asked_form(accept: str) -> str:
+def _asked_form(accept: str) -> str:
     """The form that the header `Accept` prefers: one of FORMS, or "" for whole objects."""
     for choice in accept.split(","):
         kind, *pairs = (part.strip() for part in choice.split(";"))
@@ -534,7 +534,7 @@ def asked_form(accept: str) -> str:
     return ""
 
 
-async def whole_body(receive: Receive) -> bytes:
+async def _whole_body(receive: Receive) -> bytes:
     """Read the body of a request. The server has already checked its size (web_server.py)."""
     body = bytearray()
     while True:
@@ -546,7 +546,7 @@ async def whole_body(receive: Receive) -> bytes:
             return bytes(body)
 
 
-def decoded(body: bytes) -> Any:
+def _decoded(body: bytes) -> Any:
     """Parse a JSON body; None if it is empty. Raises BadRequest if it is not JSON."""
     if not body:
         return None
@@ -556,7 +556,7 @@ def decoded(body: bytes) -> Any:
         raise BadRequest(json_problem(body.decode(errors="replace")) or str(error)) from error
 
 
-def from_yaml(body: bytes, bytes_max: int) -> Any:
+def _from_yaml(body: bytes, bytes_max: int) -> Any:
     """Parse a YAML body, or return None if it is empty. kubectl sends JSON, which is also YAML and takes a
     hundredth of the time. Raises BadRequest, and RequestEntityTooLarge for other YAML over `bytes_max`."""
     with suppress(orjson.JSONDecodeError):
@@ -570,7 +570,7 @@ def from_yaml(body: bytes, bytes_max: int) -> Any:
     return documents[0] if documents else None
 
 
-def quoted(text: str) -> str:
+def _quoted(text: str) -> str:
     """A text in quotes, as a header has it. Other characters than printable ASCII become question marks."""
     plain = "".join(each if " " <= each <= "~" else "?" for each in text)
     return '"' + plain.replace("\\", "\\\\").replace('"', '\\"') + '"'
@@ -596,7 +596,7 @@ async def respond(
                 (b"content-type", kind),
                 (b"content-length", str(len(text)).encode()),
                 *NO_SCRIPTS,
-                *((b"warning", f"299 - {quoted(each)}".encode()) for each in warnings),
+                *((b"warning", f"299 - {_quoted(each)}".encode()) for each in warnings),
             ],
         }
     )

@@ -94,7 +94,7 @@ class Forwarding:
 
     async def answer(self, stream: int, channel: Channel) -> None:
         """Send a request to the pod, and its answer to the client."""
-        text, why = await request_from_pod(self.ask, self.path, channel.port, channel.request)
+        text, why = await _request_from_pod(self.ask, self.path, channel.port, channel.request)
         await self.write(self.writer.data(stream, text, is_last=True))
         await self.write(self.writer.data(channel.error, why, is_last=True))
 
@@ -120,7 +120,7 @@ class PlainForwarding:
             self.requests[index] += frame[1:]
             request = self.requests[index]
             if is_complete(request) or len(request) > REQUEST_BYTES_MAX:
-                text, why = await request_from_pod(self.ask, self.path, str(self.ports[index]), request)
+                text, why = await _request_from_pod(self.ask, self.path, str(self.ports[index]), request)
                 await self.write(2 * index, text)
                 await self.write(2 * index + 1, why)
                 await self.send({"type": "websocket.close", "code": 1000})
@@ -138,7 +138,7 @@ def asked_ports(query: bytes) -> list[int]:
     return ports if is_good else []
 
 
-async def request_from_pod(ask: Ask, path: str, port: str, request: bytes) -> tuple[bytes, bytes]:
+async def _request_from_pod(ask: Ask, path: str, port: str, request: bytes) -> tuple[bytes, bytes]:
     """Send a request to the pod. Returns its answer, and what went wrong."""
     if not request:
         return b"", b""

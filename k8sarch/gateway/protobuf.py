@@ -65,33 +65,33 @@ def pool() -> DescriptorPool:
     """All messages, for the protobuf library. A map is a list of its entries."""
     file = FileDescriptorProto(name="kubernetes", syntax="proto2")
     for name, message in fields().items():
-        described = file.message_type.add(name=identifier(name))
+        described = file.message_type.add(name=_identifier(name))
         for field in message.values():
             added = described.field.add(name=field.name, number=field.number)
             added.label = added.LABEL_REPEATED if field.form in ("list", "map") else added.LABEL_OPTIONAL
-            set_type(added, "map " * (field.form == "map") + field.type)
+            _set_type(added, "map " * (field.form == "map") + field.type)
     for kind in sorted(
         {field.type for message in fields().values() for field in message.values() if field.form == "map"}
     ):
-        entry = file.message_type.add(name=identifier(f"map {kind}"))
+        entry = file.message_type.add(name=_identifier(f"map {kind}"))
         entry.field.add(name="key", number=1, label=1, type=SCALARS["string"])
-        set_type(entry.field.add(name="value", number=2, label=1), kind)
+        _set_type(entry.field.add(name="value", number=2, label=1), kind)
     pool = DescriptorPool()
     pool.Add(file)
     return pool
 
 
-def identifier(name: str) -> str:
+def _identifier(name: str) -> str:
     """The name of a message in the library, which allows no dots."""
     return re.sub(r"\W", "_", name)
 
 
-def set_type(field: FieldDescriptorProto, kind: str) -> None:
+def _set_type(field: FieldDescriptorProto, kind: str) -> None:
     """Set the type of a described field."""
     if kind in SCALARS:
         field.type = SCALARS[kind]
     else:
-        field.type, field.type_name = field.TYPE_MESSAGE, f".{identifier(kind)}"
+        field.type, field.type_name = field.TYPE_MESSAGE, f".{_identifier(kind)}"
 
 
 @cache
@@ -107,12 +107,12 @@ def decoded(body: bytes) -> Any:
     if not body.startswith(MAGIC):
         raise BadRequest("the object provided is unrecognized (must be of type protobuf): no magic number")
     try:
-        envelope = document_of(parsed(UNKNOWN, body.removeprefix(MAGIC)), UNKNOWN, is_raw=True)
+        envelope = _document_of(parsed(UNKNOWN, body.removeprefix(MAGIC)), UNKNOWN, is_raw=True)
         named = {key: envelope[key] for key in ("apiVersion", "kind")}
         group, _, version = named["apiVersion"].rpartition("/")
         place = (group.partition(".")[0] or "core", version, named["kind"])
         name = kinds().get(place) or f"{META}{named['kind']}"
-        return {**named, **document_of(parsed(name, envelope.get("raw", b"")), name)}
+        return {**named, **_document_of(parsed(name, envelope.get("raw", b"")), name)}
     except (DecodeError, KeyError, ValueError, OverflowError) as error:
         raise BadRequest(
             f"the object provided is unrecognized (must be of type protobuf): {error}"
@@ -121,12 +121,12 @@ def decoded(body: bytes) -> Any:
 
 def parsed(name: str, body: bytes) -> Message:
     """Parse a message. Raises KeyError if there is no such message, DecodeError if the body is not one."""
-    message = GetMessageClass(pool().FindMessageTypeByName(identifier(name)))()
+    message = GetMessageClass(pool().FindMessageTypeByName(_identifier(name)))()
     message.ParseFromString(body)
     return message
 
 
-def document_of(message: Message, name: str, *, is_raw: bool = False) -> Any:
+def _document_of(message: Message, name: str, *, is_raw: bool = False) -> Any:
     """A message as Go writes it in JSON: without zero values, unless a pointer holds them."""
     if name in SPECIAL:
         return SPECIAL[name](message)
@@ -134,35 +134,35 @@ def document_of(message: Message, name: str, *, is_raw: bool = False) -> Any:
     for descriptor, value in message.ListFields():
         field = fields()[name][descriptor.name]
         if field.form == "list":
-            document[field.name] = [value_of(each, field.type, is_raw=is_raw) for each in value]
+            document[field.name] = [_value_of(each, field.type, is_raw=is_raw) for each in value]
         elif field.form == "map":
             document[field.name] = {
-                text_of(each.key): value_of(each.value, field.type, is_raw=is_raw) for each in value
+                _text_of(each.key): _value_of(each.value, field.type, is_raw=is_raw) for each in value
             }
         elif field.form == "inline":
-            document |= document_of(value, field.type)
+            document |= _document_of(value, field.type)
         else:
-            plain = value_of(value, field.type, is_raw=is_raw)
+            plain = _value_of(value, field.type, is_raw=is_raw)
             if plain is not None and (field.form == "pointer" or isinstance(plain, dict | list) or plain):
                 document[field.name] = plain
     return document
 
 
-def value_of(value: Any, kind: str, *, is_raw: bool) -> Any:
+def _value_of(value: Any, kind: str, *, is_raw: bool) -> Any:
     """A value of a field, a list or a map."""
     if kind == "bytes":
         return value if is_raw else b64encode(value).decode()
     if kind == "string":
-        return text_of(value)
-    return value if kind in SCALARS else document_of(value, kind)
+        return _text_of(value)
+    return value if kind in SCALARS else _document_of(value, kind)
 
 
-def text_of(value: str | bytes) -> str:
+def _text_of(value: str | bytes) -> str:
     """Check a text. The library returns bytes if it is not UTF-8; this raises ValueError."""
     return value.decode() if isinstance(value, bytes) else value
 
 
-def time_of(message: Any) -> str | None:
+def _time_of(message: Any) -> str | None:
     """A point in time; None for Go's zero time."""
     if not message.ListFields():
         return None
@@ -170,27 +170,27 @@ def time_of(message: Any) -> str | None:
     return instant.isoformat().replace("+00:00", "Z")
 
 
-def json_of(message: Any) -> Any:
+def _json_of(message: Any) -> Any:
     """JSON inside a message."""
     return orjson.loads(next((value for _, value in message.ListFields()), b"null"))
 
 
-def items_of(message: Any) -> list[str]:
+def _items_of(message: Any) -> list[str]:
     """A message that stands for a list of texts."""
-    return [text_of(item) for item in message.items]
+    return [_text_of(item) for item in message.items]
 
 
 SPECIAL: dict[str, Callable[[Any], Any]] = {
-    f"{META}Time": time_of,
-    f"{META}MicroTime": time_of,
+    f"{META}Time": _time_of,
+    f"{META}MicroTime": _time_of,
     f"{META}Duration": lambda message: f"{message.duration / 1e9:g}s",
-    f"{META}FieldsV1": json_of,
-    "k8s.io.apimachinery.pkg.runtime.RawExtension": json_of,
-    "k8s.io.apimachinery.pkg.api.resource.Quantity": lambda message: text_of(message.string),
+    f"{META}FieldsV1": _json_of,
+    "k8s.io.apimachinery.pkg.runtime.RawExtension": _json_of,
+    "k8s.io.apimachinery.pkg.api.resource.Quantity": lambda message: _text_of(message.string),
     "k8s.io.apimachinery.pkg.util.intstr.IntOrString": lambda message: (
-        text_of(message.strVal) if message.type else message.intVal
+        _text_of(message.strVal) if message.type else message.intVal
     ),
-    "k8s.io.api.authentication.v1.ExtraValue": items_of,
-    "k8s.io.api.authorization.v1.ExtraValue": items_of,
-    "k8s.io.api.certificates.v1.ExtraValue": items_of,
+    "k8s.io.api.authentication.v1.ExtraValue": _items_of,
+    "k8s.io.api.authorization.v1.ExtraValue": _items_of,
+    "k8s.io.api.certificates.v1.ExtraValue": _items_of,
 }

@@ -75,7 +75,7 @@ class SandboxGateway(Gateway):
         self.commands = Bucket(COMMANDS_A_SECOND, COMMANDS_BURST)
         self.reading = reasons_budget()
         self.ends: dict[int, asyncio.Task[None]] = {}  # number of a watch → the task that ends it in time
-        self.socket_limits: set[asyncio.Timeout] = set()  # the time limits of open WebSockets
+        self._socket_limits: set[asyncio.Timeout] = set()  # the time limits of open WebSockets
 
     def begin(self) -> None:
         """Follow the page to the cluster that it shows. The host runs its clock."""
@@ -88,28 +88,28 @@ class SandboxGateway(Gateway):
     async def serve_socket(self, scope: Scope, path: str, receive: Receive, send: Send) -> None:
         """Serve a WebSocket until `disconnect`, and no longer than a key works."""
         limit = asyncio.timeout(CLIENT_KEY_HOURS * 3600)
-        self.socket_limits.add(limit)
+        self._socket_limits.add(limit)
         try:
             async with limit:
                 await super().serve_socket(scope, path, receive, send)
         except TimeoutError:
             await send({"type": "websocket.close"})
         finally:
-            self.socket_limits.discard(limit)
+            self._socket_limits.discard(limit)
 
     async def parsed(self, body: bytes, method: str, kind: str) -> Any:
         """Parse a body that fits on a tape. Parsing blocks the server, so its time counts against the budget
         for reading. Raises StatusError."""
         if len(body) > CLIENT_BODY_BYTES_MAX:
             raise RequestEntityTooLarge(f"limit is {CLIENT_BODY_BYTES_MAX}")
-        await self.room_to_read()
+        await self._room_to_read()
         begun = time.thread_time()
         try:
             return await super().parsed(body, method, kind)
         finally:
             self.reading.spend(time.thread_time() - begun)
 
-    async def room_to_read(self) -> None:
+    async def _room_to_read(self) -> None:
         """Wait until the budget for reading allows more."""
         while not self.reading.has_room(time.monotonic()):
             await asyncio.sleep(FRAME_PERIOD)
@@ -122,7 +122,7 @@ class SandboxGateway(Gateway):
         self.check_waiting()
         call = ApiCall(next(NUMBERS), method, target, document, kind)
         begun = time.thread_time()
-        check_line(call)
+        _check_line(call)
         self.reading.spend(time.thread_time() - begun)
         number = call.call
         future = self.answers[number] = asyncio.get_running_loop().create_future()
@@ -134,7 +134,7 @@ class SandboxGateway(Gateway):
             else:
                 await self.command(call, future)
             if follows:
-                self.ends[number] = asyncio.create_task(self.end_in_time(number))
+                self.ends[number] = asyncio.create_task(self._end_in_time(number))
             yield number, future
         except RequestError as error:
             raise ServiceUnavailable(str(error)) from error
@@ -150,7 +150,7 @@ class SandboxGateway(Gateway):
 
     async def read(self, call: ApiCall) -> None:
         """Let a copy of the cluster answer. Raises RequestError and ServiceUnavailable."""
-        await self.room_to_read()
+        await self._room_to_read()
         answer = await sandboxes.read(self.sandbox, call, self.reading)
         if answer is None:
             raise ServiceUnavailable(NO_SERVER)
@@ -176,7 +176,7 @@ class SandboxGateway(Gateway):
                 playback.let_answer(sandbox.cluster.now)
             await asyncio.wait((answer,), timeout=FRAME_PERIOD)
 
-    async def end_in_time(self, number: int) -> None:
+    async def _end_in_time(self, number: int) -> None:
         """End a watch when the sandbox starts over or continues in another branch, or after
         CLIENT_WATCH_MAX. The client then lists and watches again."""
         sandbox, branch, ends = self.sandbox, self.sandbox.branch, time.monotonic() + CLIENT_WATCH_MAX
@@ -196,7 +196,7 @@ class SandboxGateway(Gateway):
         for number in self.ends:
             self.streams[number].put_nowait(None)
             self.give(HangUp(number))
-        for limit in self.socket_limits:
+        for limit in self._socket_limits:
             if not limit.expired():
                 limit.reschedule(0)
 
@@ -220,7 +220,7 @@ async def serve_client(scope: Scope, receive: Receive, send: Send) -> None:
     await sandbox.client_api(scope, receive, send)
 
 
-def check_line(command: ApiCall) -> None:
+def _check_line(command: ApiCall) -> None:
     """Check that the command fits on a tape, and is read from there as it is. Raises StatusError."""
     line = command.line()
     if len(line) > CLIENT_LINE_MAX:

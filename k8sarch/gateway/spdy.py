@@ -59,7 +59,7 @@ class Reader:
 
     def __init__(self) -> None:
         self.buffer = b""
-        self.inflater = zlib.decompressobj(zdict=DICTIONARY)
+        self._inflater = zlib.decompressobj(zdict=DICTIONARY)
 
     def frames(self, content: bytes) -> list[Frame]:
         """The frames that are complete now. Raises BadFrame."""
@@ -90,10 +90,10 @@ class Reader:
     def headers(self, compressed: bytes) -> dict[str, str]:
         """The headers of a stream. Raises BadFrame."""
         try:
-            plain = self.inflater.decompress(compressed, HEADERS_BYTES_MAX)
+            plain = self._inflater.decompress(compressed, HEADERS_BYTES_MAX)
         except zlib.error as error:
             raise BadFrame(str(error)) from error
-        if self.inflater.unconsumed_tail:
+        if self._inflater.unconsumed_tail:
             raise BadFrame("the headers are too long")
         texts, place = [], 4
         while place < len(plain):
@@ -107,7 +107,7 @@ class Writer:
     """Makes frames."""
 
     def __init__(self) -> None:
-        self.deflater = zlib.compressobj(zdict=DICTIONARY)
+        self._deflater = zlib.compressobj(zdict=DICTIONARY)
 
     def control(self, type_: int, content: bytes) -> bytes:
         """A frame that has a type."""
@@ -115,7 +115,7 @@ class Writer:
 
     def accept(self, stream: int) -> bytes:
         """The answer to a new stream, without headers."""
-        none = self.deflater.compress(bytes(4)) + self.deflater.flush(zlib.Z_SYNC_FLUSH)
+        none = self._deflater.compress(bytes(4)) + self._deflater.flush(zlib.Z_SYNC_FLUSH)
         return self.control(SYN_REPLY, stream.to_bytes(4, "big") + none)
 
     def data(self, stream: int, content: bytes, *, is_last: bool) -> bytes:

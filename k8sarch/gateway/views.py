@@ -18,7 +18,7 @@ FILE = "k8sarch.yaml"
 @require_POST
 def connect(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
     """Send a kubeconfig with a new key. The page stays open, because the response is a file."""
-    check_right(request, sandbox_id)
+    _check_right(request, sandbox_id)
     key, url = new_key(sandbox_id), request.build_absolute_uri(f"/clusters/{sandbox_id}")
     content = kubeconfig_for(url, key) if request.is_secure() else kubeconfig_for(f"{url}/key/{key}")
     headers = {"Content-Disposition": f'attachment; filename="{FILE}"', "Cache-Control": "no-store"}
@@ -28,12 +28,12 @@ def connect(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
 @require_POST
 async def disconnect(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
     """Revoke all keys of the sandbox."""
-    await sync_to_async(check_right)(request, sandbox_id)
+    await sync_to_async(_check_right)(request, sandbox_id)
     await revoke_keys(sandbox_id)
     return redirect("sandbox:show", sandbox_id=sandbox_id)
 
 
-def check_right(request: HttpRequest, sandbox_id: UUID) -> None:
+def _check_right(request: HttpRequest, sandbox_id: UUID) -> None:
     """Raise Http404 unless the visitor may change the sandbox."""
     if not sandboxes.may_drive(request, sandbox_id):
         raise Http404(_("This sandbox does not exist, or you cannot change it."))

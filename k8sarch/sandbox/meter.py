@@ -29,7 +29,7 @@ class Meter:
     def __init__(self) -> None:
         self.file: Path | None = None
         self.spans: dict[str, tuple[int, float, float, int]] = {}
-        self.collecting = 0.0  # real clock at which Python's garbage collector started
+        self._collecting = 0.0  # real clock at which Python's garbage collector started
 
     @property
     def is_on(self) -> bool:
@@ -44,9 +44,9 @@ class Meter:
     def collected(self, phase: str, told: dict[str, int]) -> None:
         """Called by Python when the garbage collector starts or ends."""
         if phase == "start":
-            self.collecting = time.perf_counter()
+            self._collecting = time.perf_counter()
         elif told["generation"] == 2:
-            self.note("collection", time.perf_counter() - self.collecting)
+            self.note("collection", time.perf_counter() - self._collecting)
 
     def note(self, name: str, seconds: float) -> None:
         """Count one span with that name."""

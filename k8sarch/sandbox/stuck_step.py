@@ -48,15 +48,15 @@ def watch(file: Path, seconds_max: float, database_url: str) -> None:
             if begun and database_url:
                 with suppress(OSError):  # there is no /proc
                     if begun != step:
-                        step, save_at = begun, computed(os.getppid()) + SAVE_AFTER
-                    elif not saved and computed(os.getppid()) > save_at:
+                        step, save_at = begun, _computed(os.getppid()) + SAVE_AFTER
+                    elif not saved and _computed(os.getppid()) > save_at:
                         sandbox_id, seen = UUID(bytes=name), time.time()
                         if execute(database_url, SAVE, (branch.decode(), commands, at, seen, sandbox_id)):
                             saved = sandbox_id, seen
             other_process.join(LOOK_PERIOD)
 
 
-def computed(pid: int) -> float:
+def _computed(pid: int) -> float:
     """Return the CPU seconds of the main thread of a process: fields 14 and 15 in proc_pid_stat(5)."""
     fields = Path(f"/proc/{pid}/task/{pid}/stat").read_bytes().rpartition(b")")[2].split()
     return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")

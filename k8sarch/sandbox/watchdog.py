@@ -59,9 +59,9 @@ class Watchdog:
         self.seconds_max = seconds_max
         self.report_after = report_after
         self.place: Place | None = None  # None between two steps
-        self.wakes_after = 0.0  # the limit for which the timer was started; 0 if it is not running
+        self._wakes_after = 0.0  # the limit for which the timer was started; 0 if it is not running
         self.begun = 0.0  # CPU time of this thread
-        self.begun_at = 0.0  # monotonic
+        self._begun_at = 0.0  # monotonic
         # the mark of this process, then the mark of the last process that died in a step
         self.marks: mmap.mmap | None = None
         # runs stuck_step.py; ends when its standard input is closed
@@ -80,7 +80,7 @@ class Watchdog:
         self.marks = mmap.mmap(marks, 2 * MARK.size)
         os.close(marks)
         _begun, is_stuck = stuck_step.BEGUN.unpack_from(self.marks)
-        died, died_before = (place_of(self.marks[at : at + MARK.size]) for at in (0, MARK.size))
+        died, died_before = (_place_of(self.marks[at : at + MARK.size]) for at in (0, MARK.size))
         is_again = (
             died is not None
             and died_before is not None
@@ -110,13 +110,13 @@ class Watchdog:
             return False
         if HAS_TIMER and Watchdog.awake is not self:
             signal.signal(signal.SIGPROF, self.interrupt)
-            Watchdog.awake, self.wakes_after = self, 0.0
-        self.begun, self.begun_at = time.thread_time(), time.monotonic()
+            Watchdog.awake, self._wakes_after = self, 0.0
+        self.begun, self._begun_at = time.thread_time(), time.monotonic()
         self.place = Place(sandbox_id, branch, commands, at)
         self.mark()
-        if self.wakes_after != self.seconds_max:
-            self.wakes_after = self.seconds_max
-            wake_after(self.seconds_max)
+        if self._wakes_after != self.seconds_max:
+            self._wakes_after = self.seconds_max
+            _wake_after(self.seconds_max)
         return True
 
     def end(self) -> None:
@@ -138,28 +138,28 @@ class Watchdog:
         """Write the place of this step into the file."""
         assert self.place is not None and self.marks is not None, "only a step that is watched has a place"
         name, branch, commands, at = self.place
-        MARK.pack_into(self.marks, 0, self.begun_at, False, name.bytes, branch.encode(), commands, at)
+        MARK.pack_into(self.marks, 0, self._begun_at, False, name.bytes, branch.encode(), commands, at)
 
     def interrupt(self, _signal: int, _frame: FrameType | None) -> None:
         """Called when the process has computed for `seconds_max`, perhaps in several threads or steps."""
         if self.place is None:
-            self.wakes_after = 0.0
+            self._wakes_after = 0.0
             return
         left = self.seconds_max - (time.thread_time() - self.begun)
         if left > 0:
-            wake_after(left)
+            _wake_after(left)
             return
-        self.wakes_after = 0.0
+        self._wakes_after = 0.0
         raise TooMuchWork(self.place)
 
 
-def wake_after(seconds: float) -> None:
+def _wake_after(seconds: float) -> None:
     """Send SIGPROF after that many CPU seconds of this process. Windows has no such timer."""
     if HAS_TIMER:
         signal.setitimer(signal.ITIMER_PROF, seconds)
 
 
-def place_of(mark: bytes) -> Place | None:
+def _place_of(mark: bytes) -> Place | None:
     """Return the place in a mark; None if the mark is empty."""
     if mark == NO_MARK:
         return None

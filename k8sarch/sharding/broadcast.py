@@ -34,10 +34,10 @@ def send(kind: str, *arguments: object) -> None:
     thread. The arguments are plain data."""
     if process.id is not None:
         message = {"type": kind, "from": process.id.hex, "arguments": arguments}
-        process.loop.call_soon_threadsafe(enqueue, message)
+        process.loop.call_soon_threadsafe(_enqueue, message)
 
 
-def enqueue(message: dict[str, Any]) -> None:
+def _enqueue(message: dict[str, Any]) -> None:
     with suppress(asyncio.QueueFull):
         outbox.put_nowait(message)
 
@@ -45,10 +45,10 @@ def enqueue(message: dict[str, Any]) -> None:
 async def run() -> None:
     """Send and receive broadcasts until cancelled."""
     layer = get_channel_layer(LAYER)
-    await asyncio.gather(send_loop(layer), receive_loop(layer))
+    await asyncio.gather(_send_loop(layer), _receive_loop(layer))
 
 
-async def send_loop(layer: BaseChannelLayer) -> None:
+async def _send_loop(layer: BaseChannelLayer) -> None:
     while True:
         message = await outbox.get()
         for is_last_try in (False, True):  # after a restart of Redis, the first try finds the old connection
@@ -60,7 +60,7 @@ async def send_loop(layer: BaseChannelLayer) -> None:
                     log.warning("A message to the other processes was lost: %s", error)
 
 
-async def receive_loop(layer: BaseChannelLayer) -> None:
+async def _receive_loop(layer: BaseChannelLayer) -> None:
     """Subscribe, and call the handlers. Once it has subscribed, the layer reconnects by itself."""
     while True:
         try:

@@ -70,7 +70,7 @@ def fence(database: BaseDatabaseWrapper, me: UUID) -> None:
             raise LeaseLost("another process has taken over from this one")
 
 
-def end_transactions(processes: QuerySet[Process]) -> None:
+def _end_transactions(processes: QuerySet[Process]) -> None:
     """Abort the stalled transactions of these processes, so that their locks cannot block a takeover.
 
     PostgreSQL's idle timeout is not enough. It does not fire if a process freezes after `executemany`.
@@ -93,7 +93,7 @@ def register(name: str, address: str, release: str) -> UUID:
     ended, because the caller could get its port."""
     with connection.cursor() as cursor:
         cursor.execute(SET_TIMEOUT)  # this transaction has no fence yet
-    end_transactions(Process.objects.filter(address=address))
+    _end_transactions(Process.objects.filter(address=address))
     for earlier in Process.objects.select_for_update().filter(address=address):
         earlier.delete()
     return Process.objects.create(name=name, address=address, release=release, until=from_now(LEASE)).id
@@ -121,7 +121,7 @@ def take_over_expired(refusing: Iterable[UUID] = ()) -> list[str]:
     if not expired.exists():
         return []
     try:
-        end_transactions(expired)
+        _end_transactions(expired)
     except ProgrammingError as error:  # the others can still be taken over
         log.warning("Cannot abort the transactions of a dead process: %s", str(error).partition("\n")[0])
     with transaction.atomic():
@@ -142,7 +142,7 @@ def choose_successors(owners: list[UUID]) -> dict[str, UUID]:
     """Choose the next owner for each class of these processes. Processes with fewer classes come first."""
     count = Count("shards", filter=Q(shards__key__startswith=CLASS))
     loads = dict(
-        available_processes().exclude(id__in=owners).annotate(count=count).values_list("id", "count")
+        _available_processes().exclude(id__in=owners).annotate(count=count).values_list("id", "count")
     )
     classes = Shard.objects.filter(process__in=owners, key__startswith=CLASS).order_by("key")
     chosen = {}
@@ -188,13 +188,13 @@ def owner_of(key: str, me: UUID) -> Process | None:
     # IntegrityError: the chosen process was taken over just now
     with suppress(IntegrityError), transaction.atomic():
         if key.startswith(CLASS):
-            lock_class_placement()
-        if (chosen := least_loaded(me)) is not None:
+            _lock_class_placement()
+        if (chosen := _least_loaded(me)) is not None:
             claim(chosen.id, key)
     return OWNER.first(key=key)
 
 
-def lock_class_placement() -> None:
+def _lock_class_placement() -> None:
     """Take the lock for placing a class, until the transaction ends."""
     with connection.cursor() as cursor:
         cursor.execute(LOCK_CLASS_PLACEMENT)
@@ -205,12 +205,12 @@ def claim(process_id: UUID, key: str) -> None:
     Shard.objects.bulk_create([Shard(key=key, process_id=process_id)], ignore_conflicts=True)
 
 
-def available_processes() -> QuerySet[Process]:
+def _available_processes() -> QuerySet[Process]:
     """Return the processes that can take a shard: they are not leaving, and have not missed heartbeats."""
     return Process.objects.filter(is_leaving=False, until__gt=from_now(LEASE / 2))
 
 
-def with_load(processes: QuerySet[Process]) -> QuerySet[Any]:
+def _with_load(processes: QuerySet[Process]) -> QuerySet[Any]:
     """Add the number of `new_classes`, whose clusters are being opened, and the `load` in people."""
     is_class = Q(shards__key__startswith=CLASS)
     is_new = is_class & Q(shards__claimed__gt=from_now(-CLASS_OPENS_WITHIN))
@@ -222,10 +222,10 @@ def with_load(processes: QuerySet[Process]) -> QuerySet[Any]:
     )
 
 
-def least_loaded(me: UUID) -> Process | None:
+def _least_loaded(me: UUID) -> Process | None:
     """Choose the process for a new shard. That is `me`, which saves a proxy, unless the load of another one
     is lower by a whole class."""
-    candidates = with_load(available_processes())
+    candidates = _with_load(_available_processes())
     return min(candidates, key=lambda each: each.load - (CLASS_LOAD - 1) * (each.id == me), default=None)
 
 
@@ -233,12 +233,12 @@ def move_class(me: UUID, key: str, sockets_max: int) -> str:
     """Give a class to the process with the fewest sockets. It must run the same release, have at most
     `sockets_max` sockets, and not be opening another class. Returns its name, or "" if there is none."""
     release = Process.objects.filter(id=me).values("release")
-    others = available_processes().filter(release__in=release, sockets__lte=sockets_max).exclude(id=me)
+    others = _available_processes().filter(release__in=release, sockets__lte=sockets_max).exclude(id=me)
     if not others.exists():  # the usual case needs no lock
         return ""
     with transaction.atomic():
-        lock_class_placement()
-        chosen = with_load(others).filter(new_classes=0).order_by("sockets").first()
+        _lock_class_placement()
+        chosen = _with_load(others).filter(new_classes=0).order_by("sockets").first()
         if chosen and Shard.objects.filter(key=key, process=me).update(process=chosen, claimed=Now()):
             return chosen.name
     return ""

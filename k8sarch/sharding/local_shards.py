@@ -63,9 +63,9 @@ class LocalShards:
         self.used: dict[str, float] = {}
         self.users: Counter[str] = Counter()
         self.sockets: set[LocalConnection] = set()
-        self.polled_at = 0.0  # when the last poll of `process.ownership` began
-        self.deadline = 0.0  # of leaving
-        self.moved_at = 0.0  # when a class last arrived or was moved away
+        self._polled_at = 0.0  # when the last poll of `process.ownership` began
+        self._deadline = 0.0  # of leaving
+        self._moved_at = 0.0  # when a class last arrived or was moved away
         ownership_polled.connect(self.update)
 
     @contextmanager
@@ -73,7 +73,7 @@ class LocalShards:
         """Count a request or a socket as a use of its shard."""
         now, shard = time.monotonic(), route.shard
         connection = LocalConnection(route, scope, send, now, now)
-        self.mark_used(shard)
+        self._mark_used(shard)
         self.users[shard] += 1
         if scope["type"] == "websocket":
             self.sockets.add(connection)
@@ -87,20 +87,20 @@ class LocalShards:
             if shard in self.used:
                 self.used[shard] = time.monotonic()
 
-    def mark_used(self, shard: str) -> None:
+    def _mark_used(self, shard: str) -> None:
         if not shard:
             return
         if shard not in self.used:
             if shard.startswith(CLASS):
                 log.info("This process now serves %s.", shard)
-                self.moved_at = time.monotonic()
+                self._moved_at = time.monotonic()
             shard_arrived.send(type(self), key=shard)
         self.used[shard] = time.monotonic()
 
     def update(self, ownership: Ownership, polled_at: float, **kwargs: object) -> None:
         """Forget the shards that this process no longer owns. Add those that it got without a request. If
         such a shard is a class, another process has given it up, and its pages are about to connect."""
-        self.polled_at = polled_at
+        self._polled_at = polled_at
         for shard in [
             shard for shard, used in self.used.items() if shard not in ownership.shards and used < polled_at
         ]:
@@ -109,42 +109,42 @@ class LocalShards:
                 log.info("This process no longer serves %s.", shard)
             shard_left.send(type(self), key=shard)
         for shard in ownership.shards - self.used.keys():
-            self.mark_used(shard)
+            self._mark_used(shard)
             if shard.startswith(CLASS):
                 process.begin_failover()
 
     async def run(self) -> None:
         """Run the background tasks until cancelled."""
         await asyncio.gather(
-            repeat_forever(self.clean_up), repeat_forever(self.recheck), repeat_forever(self.rebalance)
+            _repeat_forever(self._clean_up), _repeat_forever(self._recheck), _repeat_forever(self._rebalance)
         )
 
-    async def clean_up(self) -> None:
+    async def _clean_up(self) -> None:
         """Close the sockets of shards that have moved, and release the shards that nobody uses."""
         for connection in list(self.sockets):
             shard = connection.route.shard
-            if shard and shard not in process.ownership.shards and connection.opened_at < self.polled_at:
+            if shard and shard not in process.ownership.shards and connection.opened_at < self._polled_at:
                 await connection.close()
         since = time.monotonic() - (SHARD_IDLE_MAX_LEAVING if process.is_leaving else SHARD_IDLE_MAX)
         idle = [shard for shard, used in self.used.items() if used < since and shard not in self.users]
         if idle:
             await process.run_query(leases.release, process.me, idle)
 
-    def class_sizes(self) -> Counter[str]:
+    def _class_sizes(self) -> Counter[str]:
         """Count the open sockets of each class."""
         return Counter(
             connection.route.shard for connection in self.sockets if connection.route.shard.startswith(CLASS)
         )
 
-    async def rebalance(self) -> None:
+    async def _rebalance(self) -> None:
         """If this process is busy, give its smallest class to one that has much less to do.
         After some failures, one process could otherwise keep all classes while the others are idle."""
         if (
-            time.monotonic() - self.moved_at < CLASS_OPENS_WITHIN
+            time.monotonic() - self._moved_at < CLASS_OPENS_WITHIN
             or process.seconds_since_failover < FAILOVER_SECONDS_MAX
         ):
             return
-        sizes = self.class_sizes()
+        sizes = self._class_sizes()
         count = sizes.total()  # visitors' sockets do not count, so visitors cannot make a class move
         if count <= SOCKETS_PER_PROCESS:
             return
@@ -153,9 +153,9 @@ class LocalShards:
             leases.move_class, process.me, shard, min(count // 2, count - 2 * size)
         ):
             log.info("The classes here have %d sockets, so %s now serves %s.", count, name, shard)
-            self.moved_at = time.monotonic()
+            self._moved_at = time.monotonic()
 
-    async def recheck(self) -> None:
+    async def _recheck(self) -> None:
         """Close the sockets whose user has signed out, lost a right, or changed shards."""
         for connection in list(self.sockets):
             if time.monotonic() - connection.checked_at > RECHECK_PERIOD and connection in self.sockets:
@@ -167,11 +167,11 @@ class LocalShards:
         """Take no new shards, and wait until the others are no longer used. After `seconds`, hand them over.
         `hurry` ends the wait. Returns when every sandbox is saved and the lease
         is given up."""
-        process.is_leaving, self.deadline = True, time.monotonic() + seconds
+        process.is_leaving, self._deadline = True, time.monotonic() + seconds
         log.info("Leaving within %d s. This process still serves %d shards.", seconds, len(self.used))
         with suppress(DatabaseError):  # the next heartbeat saves it, too
             await process.run_query(lambda: leases.renew(process.me, is_leaving=True))
-        while self.used and time.monotonic() < self.deadline:
+        while self.used and time.monotonic() < self._deadline:
             await asyncio.sleep(POLL_PERIOD)
         process.is_handing_over = True
         with suppress(DatabaseError):  # every acknowledged command is saved; only checkpoints are lost
@@ -182,7 +182,7 @@ class LocalShards:
 
     def hurry(self) -> None:
         """Stop waiting in `leave`."""
-        self.deadline = float("-inf")
+        self._deadline = float("-inf")
 
     async def hand_over(self) -> None:
         """Give the classes to other processes, release the other shards, and save and close all sandboxes."""
@@ -198,7 +198,7 @@ class LocalShards:
             await asyncio.sleep(POLL_PERIOD)
 
 
-async def repeat_forever(work: Callable[[], Awaitable[None]]) -> None:
+async def _repeat_forever(work: Callable[[], Awaitable[None]]) -> None:
     """Repeat `work` until cancelled. While the database cannot be reached, open sockets stay as they are."""
     while True:
         await asyncio.sleep(POLL_PERIOD)

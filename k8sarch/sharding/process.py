@@ -72,8 +72,8 @@ class ThisProcess:
         self.is_handing_over = False  # it is about to exit, so it need not free memory
         self.ownership = Ownership({}, frozenset(), {})
         self.threads = ThreadPoolExecutor(DATABASE_THREADS, "shards")
-        self.has_ended = threading.Event()
-        self.loop_seen_at = 0.0  # monotonic
+        self._has_ended = threading.Event()
+        self._loop_seen_at = 0.0  # monotonic
         self.refusals: dict[UUID, float] = {}  # process → when it last refused a connection (monotonic)
         self.failed: set[UUID] = set()  # processes that this one has seen fail
         # when a process last failed, or gave a class to this one (monotonic)
@@ -88,13 +88,13 @@ class ThisProcess:
     def register(self, release: str, loop: asyncio.AbstractEventLoop, load: Load) -> None:
         """Take a lease and start to renew it. From now on, every transaction checks it."""
         self.id = leases.register(settings.PROCESS_NAME, settings.PROCESS_ADDRESS, release)
-        self.loop, self.loop_seen_at = loop, time.monotonic()
+        self.loop, self._loop_seen_at = loop, time.monotonic()
         transaction_begun.connect(self.fence)
-        threading.Thread(target=self.send_heartbeats, args=[load], name="heartbeat", daemon=True).start()
+        threading.Thread(target=self._send_heartbeats, args=[load], name="heartbeat", daemon=True).start()
 
     async def unregister(self) -> None:
         """Give up the lease. If the database cannot be reached, it runs out instead."""
-        self.has_ended.set()
+        self._has_ended.set()
         with suppress(DatabaseError):
             await self.run_query(leases.unregister, self.me)
 
@@ -109,12 +109,12 @@ class ThisProcess:
         try:
             leases.fence(connection, self.me)
         except LeaseLost:
-            if not self.has_ended.is_set():
-                self.has_ended.set()
-                self.loop.call_soon_threadsafe(exit_as_dead)
+            if not self._has_ended.is_set():
+                self._has_ended.set()
+                self.loop.call_soon_threadsafe(_exit_as_dead)
             raise
 
-    def send_heartbeats(self, load: Load) -> None:
+    def _send_heartbeats(self, load: Load) -> None:
         """Renew the lease each second, and take over from processes that do not. Check more often while
         one of them is late.
 
@@ -124,11 +124,11 @@ class ThisProcess:
         connections["default"].takes_turns = False  # type: ignore[attr-defined]
         healthy_since = last = time.monotonic()
         used, is_late = time.process_time(), False
-        while not self.has_ended.wait(
-            RETRY_PERIOD if is_late or self.refusing_processes() else HEARTBEAT_PERIOD
+        while not self._has_ended.wait(
+            RETRY_PERIOD if is_late or self._refusing_processes() else HEARTBEAT_PERIOD
         ):
-            self.loop.call_soon_threadsafe(self.note_loop_alive)
-            if time.monotonic() - self.loop_seen_at > LOOP_BLOCKED_MAX:
+            self.loop.call_soon_threadsafe(self._note_loop_alive)
+            if time.monotonic() - self._loop_seen_at > LOOP_BLOCKED_MAX:
                 continue
             cpu = (time.process_time() - used) / (time.monotonic() - last)
             try:
@@ -139,7 +139,7 @@ class ThisProcess:
                 last, used = now, time.process_time()
                 may_take_over = now - healthy_since > LEASE
                 is_late = may_take_over and leases.is_any_process_late()
-                for name in leases.take_over_expired(self.refusing_processes()) if is_late else ():
+                for name in leases.take_over_expired(self._refusing_processes()) if is_late else ():
                     TAKEOVERS.inc()
                     log.warning("The lease of %s has ended. Others now serve its shards.", name)
             except DatabaseError as error:
@@ -168,15 +168,15 @@ class ThisProcess:
         """The time since another process failed or gave a class to this one; infinite if none ever did."""
         return time.monotonic() - self.failover_began
 
-    def refusing_processes(self) -> list[UUID]:
+    def _refusing_processes(self) -> list[UUID]:
         """Return the other processes that have just refused a connection."""
         since = time.monotonic() - LEASE
         return [
             other for other, at in self.refusals.items() if at > since and other in self.ownership.releases
         ]
 
-    def note_loop_alive(self) -> None:
-        self.loop_seen_at = time.monotonic()
+    def _note_loop_alive(self) -> None:
+        self._loop_seen_at = time.monotonic()
 
     # Ownership
 
@@ -207,7 +207,7 @@ class ThisProcess:
         return True
 
 
-def exit_as_dead() -> None:
+def _exit_as_dead() -> None:
     """Exit at once, because others own everything that this process has in memory."""
     log.critical("Another process has taken over from this one, which did not renew its lease in time.")
     os._exit(1)

@@ -80,9 +80,11 @@ class Proxy:
         url = URL.build(scheme="http", authority=address, path=path, query_string=query, encoded=True)
         try:
             if self.scope["type"] == "websocket":
-                await self.forward_socket(url)
+                await self._forward_socket(url)
             else:
-                await first_of(self.forward_request(url, body), self.receive())  # or until the client leaves
+                await _first_of(
+                    self._forward_request(url, body), self.receive()
+                )  # or until the client leaves
         except (aiohttp.ClientConnectorError, aiohttp.ConnectionTimeoutError) as error:
             self.may_repeat = True  # nothing was sent
             self.is_refused = isinstance(error.__cause__, ConnectionRefusedError)
@@ -91,7 +93,7 @@ class Proxy:
             return False
         return True
 
-    async def forward_request(self, url: URL, body: bytes) -> None:
+    async def _forward_request(self, url: URL, body: bytes) -> None:
         method = self.scope["method"]
         async with self.client.request(
             method, url, headers=self.headers, data=body or None, allow_redirects=False
@@ -107,7 +109,7 @@ class Proxy:
                 await self.send({"type": "http.response.body", "body": part, "more_body": True})
             await self.send({"type": "http.response.body"})
 
-    async def forward_socket(self, url: URL) -> None:
+    async def _forward_socket(self, url: URL) -> None:
         protocols = self.scope.get("subprotocols", ())
         try:
             socket = await self.client.ws_connect(
@@ -119,16 +121,16 @@ class Proxy:
         async with socket:
             self.has_responded = True
             await self.send({"type": "websocket.accept", "subprotocol": socket.protocol})
-            await first_of(self.forward_to_owner(socket), self.forward_to_client(socket))
+            await _first_of(self._forward_to_owner(socket), self._forward_to_client(socket))
 
-    async def forward_to_owner(self, socket: aiohttp.ClientWebSocketResponse) -> None:
+    async def _forward_to_owner(self, socket: aiohttp.ClientWebSocketResponse) -> None:
         while (message := await self.receive())["type"] == "websocket.receive":
             if message.get("text") is not None:
                 await socket.send_str(message["text"])
             else:
                 await socket.send_bytes(message["bytes"])
 
-    async def forward_to_client(self, socket: aiohttp.ClientWebSocketResponse) -> None:
+    async def _forward_to_client(self, socket: aiohttp.ClientWebSocketResponse) -> None:
         while (message := await socket.receive()).type in (aiohttp.WSMsgType.TEXT, aiohttp.WSMsgType.BINARY):
             kind = "text" if message.type == aiohttp.WSMsgType.TEXT else "bytes"
             await self.send({"type": "websocket.send", kind: message.data})
@@ -137,7 +139,7 @@ class Proxy:
         await self.send({"type": "websocket.close", "code": code if is_allowed else MOVED})
 
 
-async def first_of(*awaitables: Awaitable[Any]) -> None:
+async def _first_of(*awaitables: Awaitable[Any]) -> None:
     """Run the awaitables until one finishes, and cancel the others. Raises what the first one raises."""
     tasks = [asyncio.ensure_future(each) for each in awaitables]
     try:

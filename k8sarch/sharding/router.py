@@ -43,11 +43,11 @@ class Router:
     """
 
     def __init__(self, application: Application, is_static: Callable[[str], bool]) -> None:
-        self.application, self.is_static = application, is_static
+        self.application, self._is_static = application, is_static
         self.local_shards = LocalShards()
-        self.lookups = FairQueue(LOOKUPS_AT_ONCE)
+        self._lookups = FairQueue(LOOKUPS_AT_ONCE)
         self.proxies: dict[asyncio.Timeout, tuple[Process, float, str]] = {}  # → owner, since, type of scope
-        ownership_polled.connect(self.abort_dead_proxies)
+        ownership_polled.connect(self._abort_dead_proxies)
         PROXIED.set_function(lambda: len(self.proxies))
 
     async def run(self) -> None:
@@ -58,21 +58,21 @@ class Router:
     async def __call__(self, scope: Scope, receive: Receive, send: Send) -> None:
         scope, hops = proxy.unwrap_scope(scope)
         # During an update, a page needs the static files of the process that rendered it.
-        if self.is_static(scope["path"]) and len(set(process.ownership.releases.values())) <= 1:
+        if self._is_static(scope["path"]) and len(set(process.ownership.releases.values())) <= 1:
             await self.application(scope, receive, send)
             return
         if not proxy.has_valid_headers(scope):
-            await send_error(scope, send, 400, NOT_READABLE)
+            await _send_error(scope, send, 400, NOT_READABLE)
             return
-        first = await receive_first_message(receive)
+        first = await _receive_first_message(receive)
         deadline = time.monotonic() + TAKEOVER_WAIT_MAX
         known = None
         while hops < HOPS_MAX and time.monotonic() < deadline:
             try:
-                async with self.lookups.acquire(network_in(scope)):
-                    route, owner = await process.run_query(self.find_owner, scope, known)
+                async with self._lookups.acquire(network_in(scope)):
+                    route, owner = await process.run_query(self._find_owner, scope, known)
             except DataError:
-                await send_error(scope, send, 400, NOT_READABLE)
+                await _send_error(scope, send, 400, NOT_READABLE)
                 return
             except DatabaseError:
                 await asyncio.sleep(2 * POLL_PERIOD)
@@ -82,29 +82,29 @@ class Router:
                 ROUTED.labels("served").inc()
                 with self.local_shards.track(route, scope, send) as connection:
                     await self.application(
-                        {**scope, "shard": route.shard}, prepend_message(first, receive), connection.send
+                        {**scope, "shard": route.shard}, _prepend_message(first, receive), connection.send
                     )
                 return
             if owner is not None:
                 attempt = Proxy(self.client, scope, hops, receive, send)
-                if await self.proxy_to(owner, attempt, first.get("body", b"")):
+                if await self._proxy_to(owner, attempt, first.get("body", b"")):
                     ROUTED.labels("proxied").inc()
                     return
                 if attempt.is_refused:
                     process.note_refusal(owner.id)
                 if attempt.has_responded or not attempt.may_repeat:
                     ROUTED.labels("broken").inc()
-                    await report_owner_failure(attempt)
+                    await _report_owner_failure(attempt)
                     return
-            await wait_for_takeover(owner)
+            await _wait_for_takeover(owner)
         ROUTED.labels("refused").inc()
-        await send_error(scope, send, 503, NO_SERVER)
+        await _send_error(scope, send, 503, NO_SERVER)
 
-    def find_owner(self, scope: Scope, known: Route | None) -> tuple[Route, Process | None]:
+    def _find_owner(self, scope: Scope, known: Route | None) -> tuple[Route, Process | None]:
         route = known or resolve(scope)
         return route, leases.owner_of(route.shard, process.me) if route.shard else None
 
-    async def proxy_to(self, owner: Process, attempt: Proxy, body: bytes) -> bool:
+    async def _proxy_to(self, owner: Process, attempt: Proxy, body: bytes) -> bool:
         """Proxy until the request ends. Returns False if the owner fails before that."""
         with suppress(TimeoutError):
             async with asyncio.timeout(None) as timeout:
@@ -115,7 +115,7 @@ class Router:
                     del self.proxies[timeout]
         return False
 
-    def abort_dead_proxies(self, ownership: Ownership, polled_at: float, **kwargs: object) -> None:
+    def _abort_dead_proxies(self, ownership: Ownership, polled_at: float, **kwargs: object) -> None:
         """Abort the requests to dead processes. One that hangs, or whose machine is gone, closes nothing."""
         for timeout, (owner, since, _type) in self.proxies.items():
             if owner.id not in ownership.releases and since < polled_at and not timeout.expired():
@@ -128,7 +128,7 @@ class Router:
         return SocketCounts(len(self.local_shards.sockets), proxied)
 
 
-async def receive_first_message(receive: Receive) -> Message:
+async def _receive_first_message(receive: Receive) -> Message:
     """Return the first message of a socket, or a request with its whole body. The web server limits that."""
     message = await receive()
     parts = [message.get("body", b"")]
@@ -138,7 +138,7 @@ async def receive_first_message(receive: Receive) -> Message:
     return {**message, "body": b"".join(parts)} if message["type"] == "http.request" else message
 
 
-def prepend_message(first: Message, receive: Receive) -> Receive:
+def _prepend_message(first: Message, receive: Receive) -> Receive:
     waiting = [first]
 
     async def receive_next() -> Message:
@@ -147,7 +147,7 @@ def prepend_message(first: Message, receive: Receive) -> Receive:
     return receive_next
 
 
-async def wait_for_takeover(owner: Process | None) -> None:
+async def _wait_for_takeover(owner: Process | None) -> None:
     """Wait until the process is gone, or until the next retry is due."""
     for _ in range(8):
         await asyncio.sleep(RETRY_PERIOD)
@@ -155,16 +155,16 @@ async def wait_for_takeover(owner: Process | None) -> None:
             return
 
 
-async def report_owner_failure(attempt: Proxy) -> None:
+async def _report_owner_failure(attempt: Proxy) -> None:
     if attempt.scope["type"] == "websocket":
         await attempt.send({"type": "websocket.close", "code": MOVED})
     elif attempt.has_responded:
         raise ConnectionError("the owner of a shard failed mid-response")  # Daphne drops the connection
     else:
-        await send_error(attempt.scope, attempt.send, 502, OWNER_FAILED)
+        await _send_error(attempt.scope, attempt.send, 502, OWNER_FAILED)
 
 
-async def send_error(scope: Scope, send: Send, status: int, text: bytes) -> None:
+async def _send_error(scope: Scope, send: Send, status: int, text: bytes) -> None:
     if scope["type"] == "websocket":
         await send({"type": "websocket.accept"})  # otherwise the page does not get the code
         await send({"type": "websocket.close", "code": MOVED})

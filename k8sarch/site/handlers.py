@@ -62,7 +62,7 @@ class Threads:
                 self.free.append(thread)
 
 
-def is_async(path: str) -> bool:
+def _is_async(path: str) -> bool:
     """Whether an async view handles requests for that path."""
     try:
         return iscoroutinefunction(resolve(path).func)
@@ -87,7 +87,7 @@ class Pages(ASGIHandler):
     def threads_for(self, scope: Scope) -> Threads:
         if scope["method"] == "POST" and scope["path"].startswith(SLOW_FORMS):
             return self.slow_forms
-        return self.async_views if is_async(scope["path"]) else self.pages
+        return self.async_views if _is_async(scope["path"]) else self.pages
 
     async def run_get_response(self, request: HttpRequest) -> HttpResponseBase:
         response = await sync_to_async(self.get_response)(request)

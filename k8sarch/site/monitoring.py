@@ -25,18 +25,18 @@ def with_monitoring(application: Application, is_ready: Callable[[], bool]) -> A
         if scope["type"] != "http":
             await application(scope, receive, send)
         elif scope["path"] == "/healthz":
-            await respond(send, 200, b"ok\n")
+            await _respond(send, 200, b"ok\n")
         elif scope["path"] == "/readyz":
-            await (respond(send, 200, b"ok\n") if is_ready() else respond(send, 503, b"leaving\n"))
+            await (_respond(send, 200, b"ok\n") if is_ready() else _respond(send, 503, b"leaving\n"))
         elif scope["path"] == "/metrics" and settings.METRICS_TOKEN:
-            await send_metrics(scope, send)
+            await _send_metrics(scope, send)
         else:
-            await application(scope, receive, with_metrics(send))
+            await application(scope, receive, _with_metrics(send))
 
     return monitored
 
 
-def with_metrics(send: Send) -> Send:
+def _with_metrics(send: Send) -> Send:
     begun = time.monotonic()
 
     async def measured_send(message: Message) -> None:
@@ -48,15 +48,15 @@ def with_metrics(send: Send) -> Send:
     return measured_send
 
 
-async def send_metrics(scope: Scope, send: Send) -> None:
+async def _send_metrics(scope: Scope, send: Send) -> None:
     given = dict(scope["headers"]).get(b"authorization", b"")
     if constant_time_compare(given, f"Bearer {settings.METRICS_TOKEN}"):
-        await respond(send, 200, generate_latest(), CONTENT_TYPE_PLAIN_0_0_4)
+        await _respond(send, 200, generate_latest(), CONTENT_TYPE_PLAIN_0_0_4)
     else:
-        await respond(send, 403, b"Send the header 'Authorization: Bearer' with K8SARCH_METRICS_TOKEN.\n")
+        await _respond(send, 403, b"Send the header 'Authorization: Bearer' with K8SARCH_METRICS_TOKEN.\n")
 
 
-async def respond(send: Send, status: int, body: bytes, content_type: str = TEXT) -> None:
+async def _respond(send: Send, status: int, body: bytes, content_type: str = TEXT) -> None:
     headers = [(b"content-type", content_type.encode()), (b"content-length", b"%d" % len(body))]
     await send({"type": "http.response.start", "status": status, "headers": headers})
     await send({"type": "http.response.body", "body": body})

@@ -18,7 +18,7 @@ from k8sarch.site.asgi_types import Scope
 FORWARDED = ("HTTP_X_FORWARDED_FOR", "HTTP_X_FORWARDED_PROTO", "HTTP_X_FORWARDED_HOST", "HTTP_FORWARDED")
 
 
-def is_trusted(address: str) -> bool:
+def _is_trusted(address: str) -> bool:
     try:
         found = ip_address(address)
     except ValueError:
@@ -26,12 +26,12 @@ def is_trusted(address: str) -> bool:
     return any(found in network for network in settings.TRUSTED_PROXIES)
 
 
-def client_address(address: str, forwarded_for: str) -> str:
+def _client_address(address: str, forwarded_for: str) -> str:
     """Return the address of the client, given the address of the connection and the header
     `X-Forwarded-For`."""
-    if is_trusted(address):
+    if _is_trusted(address):
         hops = [each.strip() for each in forwarded_for.split(",")]
-        client = next((each for each in reversed(hops) if each and not is_trusted(each)), "")
+        client = next((each for each in reversed(hops) if each and not _is_trusted(each)), "")
         with suppress(ValueError):  # "unknown", or an address with a port: use the proxy's address
             return str(ip_address(client))
     return address
@@ -55,7 +55,7 @@ def network_in(scope: Scope) -> str:
     """Return the network of the client behind an ASGI scope; "" if it has no address."""
     address = (scope.get("client") or [""])[0]
     forwarded = [value.decode("latin1") for name, value in scope["headers"] if name == b"x-forwarded-for"]
-    return network_of(client_address(address, ",".join(forwarded)))
+    return network_of(_client_address(address, ",".join(forwarded)))
 
 
 class TrustedProxies:
@@ -64,9 +64,9 @@ class TrustedProxies:
 
     def __call__(self, request: HttpRequest) -> HttpResponse:
         address = request.META.get("REMOTE_ADDR", "")
-        if is_trusted(address):
+        if _is_trusted(address):
             forwarded_for = request.META.get("HTTP_X_FORWARDED_FOR", "")
-            request.META["REMOTE_ADDR"] = client_address(address, forwarded_for)
+            request.META["REMOTE_ADDR"] = _client_address(address, forwarded_for)
         else:
             for name in FORWARDED:
                 request.META.pop(name, None)

@@ -72,14 +72,14 @@ class Oldest:
     """Connections in order of arrival. If there are too many, the oldest one is closed."""
 
     def __init__(self, size_max: int) -> None:
-        self.size_max = size_max
+        self._size_max = size_max
         self.connections: dict[Connection, None] = {}
 
     def add(self, connection: "Connection") -> None:
         """Add the connection, or move it to the end."""
         self.discard(connection)
         self.connections[connection] = None
-        if len(self.connections) > self.size_max:
+        if len(self.connections) > self._size_max:
             oldest = next(iter(self.connections))
             self.discard(oldest)
             oldest.transport.abortConnection()
@@ -94,28 +94,28 @@ class Unsent:
     buffer is closed."""
 
     def __init__(self, size_max: int) -> None:
-        self.size_max = size_max
+        self._size_max = size_max
         self.size = 0
-        self.transports: dict[Any, int] = {}
+        self._transports: dict[Any, int] = {}
 
     def begin(self, transport: Any) -> None:
         """Count for this transport from now on, because its buffer is full."""
-        self.transports.setdefault(transport, 0)
+        self._transports.setdefault(transport, 0)
 
     def add(self, transport: Any, size: int) -> None:
         """Count `size` more bytes if the client is behind."""
-        if transport not in self.transports:
+        if transport not in self._transports:
             return
-        self.transports[transport] += size
+        self._transports[transport] += size
         self.size += size
-        while self.size > self.size_max:
-            slowest = max(self.transports, key=self.transports.__getitem__)
+        while self.size > self._size_max:
+            slowest = max(self._transports, key=self._transports.__getitem__)
             self.discard(slowest)
             slowest.abortConnection()
 
     def discard(self, transport: Any) -> None:
         """Stop counting: everything is sent, or the connection is closed."""
-        self.size -= self.transports.pop(transport, 0)
+        self.size -= self._transports.pop(transport, 0)
 
 
 class Connection(HTTPChannel):
@@ -253,7 +253,7 @@ class ConnectionFactory(HTTPFactory):
         return connection
 
 
-def accept_deflate(offers: list[Any]) -> PerMessageDeflateOfferAccept | None:
+def _accept_deflate(offers: list[Any]) -> PerMessageDeflateOfferAccept | None:
     """Choose among a client's offers of compression. The limit of the length also applies to a message after
     decompression."""
     offer = next((offer for offer in offers if isinstance(offer, PerMessageDeflateOffer)), None)
@@ -280,7 +280,7 @@ class Socket(WebSocketProtocol):
 
     def onConnect(self, request: Any) -> Any:
         if request.path.startswith(COMPRESSED_PATHS):
-            self.perMessageCompressionAccept = accept_deflate
+            self.perMessageCompressionAccept = _accept_deflate
         return super().onConnect(request)
 
     def processData(self) -> bool:

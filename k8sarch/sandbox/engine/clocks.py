@@ -16,7 +16,7 @@ from k8sarch.sandbox.engine.travel_requests import go_live
 async def hold(host: Host, ids: Iterable[UUID], *, paused: bool, speed: float | None, is_live: bool) -> None:
     """Hold the clocks. With `speed` None each cluster keeps its own. `is_live`: a learner who views the past
     is brought back to the end of the branch."""
-    for sandbox in await in_memory(host, ids):
+    for sandbox in await _in_memory(host, ids):
         sandbox.playback.hold(sandbox.cluster.now, is_halted=paused, speed=speed)
         if is_live and not sandbox.timeline.is_live:
             go_live(host.worker, sandbox)
@@ -25,11 +25,11 @@ async def hold(host: Host, ids: Iterable[UUID], *, paused: bool, speed: float | 
 
 async def release(host: Host, ids: Iterable[UUID]) -> None:
     """Give the clocks back to the learners. Each continues as it was."""
-    for sandbox in await in_memory(host, ids):
+    for sandbox in await _in_memory(host, ids):
         sandbox.playback.release(sandbox.cluster.now)
 
 
-async def in_memory(host: Host, ids: Iterable[UUID]) -> list[Sandbox]:
+async def _in_memory(host: Host, ids: Iterable[UUID]) -> list[Sandbox]:
     """Return those of the sandboxes that are in memory. Waits for those that are being opened, because they
     may be opening from rows that were read before the change."""
     ids = list(ids)

@@ -54,7 +54,7 @@ class ComponentViews:
             raise RequestError(str(error)) from error
         self.forget(sandbox.id, connection)
         self.requests.setdefault(sandbox.id, {})[connection] = request
-        self.drop_messages(sandbox)
+        self._drop_messages(sandbox)
         shown = self.shown.setdefault((sandbox.id, request), Shown())
         self.renew(sandbox, request, shown)
         return shown.text
@@ -62,11 +62,11 @@ class ComponentViews:
     def close(self, sandbox: Sandbox, connection: Connection) -> None:
         """Close the view of a connection that shows the map again or is gone."""
         self.forget(sandbox.id, connection)
-        self.drop_messages(sandbox)
+        self._drop_messages(sandbox)
 
-    def drop_messages(self, sandbox: Sandbox) -> None:
+    def _drop_messages(self, sandbox: Sandbox) -> None:
         """Stop recording messages if no view shows them."""
-        if not any(map(needs_messages, self.requests.get(sandbox.id, {}).values())):
+        if not any(map(_needs_messages, self.requests.get(sandbox.id, {}).values())):
             sandbox.output.messages = None
 
     def forget(self, sandbox_id: UUID, connection: Connection) -> None:
@@ -110,7 +110,7 @@ class ComponentViews:
 
     def renew(self, sandbox: Sandbox, request: ComponentView, shown: Shown) -> bool:
         """Compute the view again unless nothing can have changed. Returns whether it is different."""
-        self.keep_messages(sandbox, request)
+        self._keep_messages(sandbox, request)
         cluster, messages = sandbox.cluster, sandbox.output.messages
         stamp = (id(cluster), cluster.now, cluster.given, messages and messages.since, sandbox.hides)
         shown.evaluated_at = time.perf_counter()
@@ -135,9 +135,9 @@ class ComponentViews:
         return True
 
     @staticmethod
-    def keep_messages(sandbox: Sandbox, request: ComponentView) -> None:
+    def _keep_messages(sandbox: Sandbox, request: ComponentView) -> None:
         """Record the cluster's messages if the view shows some and the clock is slow enough."""
-        if not needs_messages(request):
+        if not _needs_messages(request):
             return
         playback, output = sandbox.playback, sandbox.output
         if playback.speed > RING_SPEED_MAX and not (playback.stands and playback.search is None):
@@ -147,7 +147,7 @@ class ComponentViews:
             sandbox.cluster.world.wire, sandbox.cluster.world.records_heartbeats = [], True
 
 
-def needs_messages(request: ComponentView) -> bool:
+def _needs_messages(request: ComponentView) -> bool:
     """Whether the view shows messages."""
     return request.level != "inside" or components.has_sequence(request.of)
 
@@ -170,7 +170,7 @@ def view_of(sandbox: Sandbox, request: ComponentView) -> View:
             view = components.bytes_of(cluster, request.of, messages)
     except components.UnknownPlace as error:  # the machine does not exist in this branch, or not yet
         view = absent(request.of, str(error))
-    return with_nicknames(view, sandbox.projection.called)
+    return _with_nicknames(view, sandbox.projection.called)
 
 
 def absent(of: str, why: str) -> View:
@@ -178,10 +178,10 @@ def absent(of: str, why: str) -> View:
     return {"title": of.partition("/")[2], "facts": [], "believes": [], "absent": why}
 
 
-def with_nicknames(value: Any, called: Callable[[str], str], key: str = "") -> Any:
+def _with_nicknames(value: Any, called: Callable[[str], str], key: str = "") -> Any:
     """Return the view with pods replaced by their nicknames in all texts that people read."""
     if isinstance(value, dict):
-        return {name: with_nicknames(each, called, name) for name, each in value.items()}
+        return {name: _with_nicknames(each, called, name) for name, each in value.items()}
     if isinstance(value, list | tuple):
-        return [with_nicknames(each, called, key) for each in value]
+        return [_with_nicknames(each, called, key) for each in value]
     return called(value) if key in SPOKEN and isinstance(value, str) and "/" in value else value

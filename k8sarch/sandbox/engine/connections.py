@@ -22,7 +22,7 @@ class Connections:
     """All connections of this process. `on_lost` is called with each one that is or will be closed."""
 
     def __init__(self, on_lost: Callable[[UUID, Connection], None]) -> None:
-        self.on_lost = on_lost
+        self._on_lost = on_lost
         self.by_sandbox: dict[UUID, dict[Connection, None]] = {}  # in the order in which they joined
         self.streams: dict[UUID, Streams] = {}
 
@@ -46,7 +46,7 @@ class Connections:
         """Close the sockets of a sandbox. Its pages reconnect."""
         connections = list(self.of(sandbox_id))
         for connection in connections:
-            self.on_lost(sandbox_id, connection)
+            self._on_lost(sandbox_id, connection)
         for connection in connections:
             with suppress(RuntimeError):  # it closed in the meantime
                 await connection.close(TRY_AGAIN)
@@ -59,7 +59,7 @@ class Connections:
             try:
                 await connection.send(text)
             except RuntimeError:  # it closed while we were sending
-                self.on_lost(sandbox_id, connection)
+                self._on_lost(sandbox_id, connection)
 
     async def send_all(self, sandbox_id: UUID, text: str) -> None:
         for connection in list(self.of(sandbox_id)):
@@ -138,5 +138,5 @@ class Connections:
         for sandbox_id, connections in list(self.by_sandbox.items()):
             for connection in list(connections):
                 if connection.is_silent(now):
-                    self.on_lost(sandbox_id, connection)
+                    self._on_lost(sandbox_id, connection)
                     await connection.close(TRY_AGAIN)

@@ -152,7 +152,7 @@ async def send_branch(host: Host, *, source: UUID, attempt: int, branch: str, fo
             )
         letter = free_letter([each.letter for each in branches])
         if kept.attempt != attempt or letter is None or alive is not None and alive.stopped:
-            return await sync_to_async(own_sandbox)(source, fork, name)
+            return await sync_to_async(_own_sandbox)(source, fork, name)
         received = received_branches.as_branch(
             received_branches.parent_of(branches, fork, branch), fork, letter
         )
@@ -161,14 +161,14 @@ async def send_branch(host: Host, *, source: UUID, attempt: int, branch: str, fo
         try:
             await sync_to_async(store.add_branch)(source, attempt, received)
         except store.TooMany:
-            return await sync_to_async(own_sandbox)(source, fork, name)
+            return await sync_to_async(_own_sandbox)(source, fork, name)
         if alive is not None:
             alive.timeline.branches[letter] = received
             await host.connections.send_all(source, encoded(branches_of(alive)))
         return Sent(source, letter, received_branches.shown_first(fork, received.forked_at))
 
 
-def own_sandbox(source: UUID, fork: Fork, name: str) -> Sent:
+def _own_sandbox(source: UUID, fork: Fork, name: str) -> Sent:
     """Save the fork as a new sandbox of the owner, at the instant to open it at. Raises CannotSend."""
     record = SandboxRecord.objects.get(id=source)
     at = received_branches.shown_first(fork, min(fork.at, fork.end))

@@ -28,7 +28,7 @@ def projection_of(sandbox: Sandbox) -> Message:
         "tables": {
             **timeline.projection.seen(hides).tables,
             "timers": output.timers.rows,
-            "turning_points": turning_points_of(sandbox),
+            "turning_points": _turning_points_of(sandbox),
         },
         "at": timeline.cluster.now,
         "number": timeline.cluster.world.journal.count,
@@ -39,7 +39,7 @@ def projection_of(sandbox: Sandbox) -> Message:
         "verdict": verdict_of(sandbox, always=True),
         "end": timeline.end,
         "branch": timeline.branch.letter,
-        **state_of(sandbox),
+        **_state_of(sandbox),
         "stopped": sandbox.stopped,
     }
 
@@ -73,9 +73,9 @@ def frame_of(sandbox: Sandbox, now: float, patience: float = 0.0) -> Message | N
         if now - task.evaluated_at >= max(STILL_PERIOD, patience):
             task.evaluated_at = now
             judged = verdict_of(sandbox)
-    state = state_of(sandbox)
+    state = _state_of(sandbox)
     has_moved = output.last_state[:1] != (cluster.now,)
-    compared = comparison_patch(sandbox)
+    compared = _comparison_patch(sandbox)
     if (
         not rows
         and not (compared and compared["rows"])
@@ -109,7 +109,7 @@ def frame_of(sandbox: Sandbox, now: float, patience: float = 0.0) -> Message | N
     return frame
 
 
-def turning_points_of(sandbox: Sandbox) -> dict[str, Row]:
+def _turning_points_of(sandbox: Sandbox) -> dict[str, Row]:
     """The commands, and the turning points at which the clock of this sandbox stops, up to now."""
     return told(sandbox.projection.turning_points.rows, sandbox.turning_points, sandbox.cluster.now)
 
@@ -124,7 +124,7 @@ def turning_points_patch(sandbox: Sandbox) -> Patch:
     output.turning_points_from = origin
     coming = [row["at"] for row in timed(rows, named).values() if row["at"] > now]
     output.next_turning_point = min(coming, default=float("inf"))
-    shown = turning_points_of(sandbox)
+    shown = _turning_points_of(sandbox)
     sent, output.turning_points = output.turning_points, shown
     gone = [["turning_points", number, None] for number in sent.keys() - shown.keys()]
     return gone + [["turning_points", number, row] for number, row in shown.items() if number not in sent]
@@ -134,10 +134,10 @@ def last_frame_of(sandbox: Sandbox) -> Message:
     """The frame of a sandbox that has stopped: its state, without rows."""
     cluster = sandbox.cluster
     place = {"at": cluster.now, "number": cluster.world.journal.count, "after": sandbox.output.last_change}
-    return {"kind": "frame", "rows": [], "messages": [], **state_of(sandbox), **place}
+    return {"kind": "frame", "rows": [], "messages": [], **_state_of(sandbox), **place}
 
 
-def state_of(sandbox: Sandbox) -> Message:
+def _state_of(sandbox: Sandbox) -> Message:
     """The state of the clock."""
     playback = sandbox.playback
     state = {
@@ -208,7 +208,7 @@ def comparison_of(sandbox: Sandbox) -> Message:
     }
 
 
-def comparison_patch(sandbox: Sandbox) -> Message | None:
+def _comparison_patch(sandbox: Sandbox) -> Message | None:
     """What changed in the compared branch since the last frame. The first time all of it is sent as a
     notice."""
     other = sandbox.timeline.comparison

@@ -65,7 +65,7 @@ class Host:
         self.connections = Connections(self.leave)
         self.verdicts = Verdicts(self.worker)
         self.views = ComponentViews()
-        self.publisher = Publisher(self.worker, self.connections, self.verdicts, self.views)
+        self._publisher = Publisher(self.worker, self.connections, self.verdicts, self.views)
         self.saver = Saver(self.worker)
         self.slicer = Slicer(self.worker)
         self.lifecycle = Lifecycle(self.worker, self.saver, self.connections, self.slicer)
@@ -200,7 +200,7 @@ class Host:
             finally:
                 sandbox.is_saving = False
             COMMANDS.inc()
-            await self.publisher.send_result(sandbox)
+            await self._publisher.send_result(sandbox)
             return number
 
     async def _undo_command(self, sandbox_id: UUID) -> None:
@@ -219,7 +219,7 @@ class Host:
                 self.lifecycle.unwatched_since.pop(sandbox_id, None)
             if sandbox.task is not None:
                 self.worker.watch_task(fresh, sandbox.task.asked)
-        await self.publisher.send_everything(sandbox_id)
+        await self._publisher.send_everything(sandbox_id)
 
     async def new_worker_name(self, sandbox_id: UUID) -> str:
         """Return a name for a new worker. Its number is one higher than any on this branch's tape."""
@@ -295,7 +295,7 @@ class Host:
             if sandbox.task is not None:
                 self.worker.watch_task(fresh, sandbox.task.asked)
             self.saver.opened(fresh)
-        await self.publisher.send_everything(sandbox_id)
+        await self._publisher.send_everything(sandbox_id)
 
     # The clocks
 
@@ -347,7 +347,7 @@ class Host:
             )
             for sent in self.worker.ticking(now - last, budget):
                 if sent is not None:
-                    await self.publisher.send_frame(*sent, now)
+                    await self._publisher.send_frame(*sent, now)
                 else:
                     await asyncio.sleep(0)
             for sandbox_id in [each.id for each in self.worker.sandboxes.values() if each.overworked]:
@@ -355,7 +355,7 @@ class Host:
             ticked.send(self)
             last = now
             meter.note("tick", time.monotonic() - now)
-            await self.publisher.send_due(now)
+            await self._publisher.send_due(now)
             if now - last_second >= CLOCK_PERIOD:
                 last_second = now
                 await self._each_second(now)

@@ -41,12 +41,12 @@ class IncidentReplay(Play):
 
     async def run(self) -> None:
         """Replay everything. Raises CannotPlay."""
-        spec, own = self.tape.spec, await collect(Play(self.tape, self.until, self.owner))
+        spec, own = self.tape.spec, await _collect(Play(self.tape, self.until, self.owner))
         by_others = tuple(each for each in self.tape.lines if each[1].startswith(f"{ByInstructor.verb} "))
         # twice the time that the learner has: whoever needs longer is not compared beyond that
         alone = Tape(spec, by_others, end=spec.arrival + 2_000_000 * self.incident.within)
-        baseline = await once("baseline", Play(alone, alone.end, self.owner), Baseline.of)
-        answer = await once(
+        baseline = await _once("baseline", Play(alone, alone.end, self.owner), Baseline.of)
+        answer = await _once(
             "answer", AnswerReplay(self.answer, self.answer.end, self.owner), partial(tell, self.incident)
         )
         marks = [asdict(mark) for mark in judge(self.incident, own, baseline)]
@@ -58,17 +58,17 @@ class IncidentReplay(Play):
             await sync_to_async(self.save)(self.result)
 
 
-async def once(kind: str, play: Play, result_of: Callable[[Evidence], Any]) -> Any:
+async def _once(kind: str, play: Play, result_of: Callable[[Evidence], Any]) -> Any:
     """Return the result of a replay. It is computed once. Raises CannotPlay."""
     key = f"{kind} {play.tape.text()}"
     if key not in kept:
-        kept[key] = result_of(await collect(play))
+        kept[key] = result_of(await _collect(play))
         while len(kept) > INCIDENTS_KEPT:
             del kept[next(iter(kept))]
     return kept[key]
 
 
-async def collect(play: Play) -> Evidence:
+async def _collect(play: Play) -> Evidence:
     """Replay a tape, and return what checks look at. Raises CannotPlay."""
     evidence = Evidence({}, play.tape.spec.arrival)
     play.see = evidence.take

@@ -50,7 +50,7 @@ async def keep(host: Host, sandbox_id: UUID, owner: str, of: str | None, network
     """
     await sync_to_async(moments.check_room)(owner)
     await (await host.open(sandbox_id)).wait_for_arrival()
-    async with saving_slot(host, network), host.lifecycle.locked(sandbox_id) as sandbox:
+    async with _saving_slot(host, network), host.lifecycle.locked(sandbox_id) as sandbox:
         if sandbox.stopped:
             raise moments.NoMoment(sandbox.stopped)
         if sandbox.hides:
@@ -58,7 +58,7 @@ async def keep(host: Host, sandbox_id: UUID, owner: str, of: str | None, network
         sandbox.is_saving = True
         try:
             await host.settle(sandbox)
-            fields = await collect_fields(host, sandbox, of)
+            fields = await _collect_fields(host, sandbox, of)
         finally:
             sandbox.is_saving = False
     # Packing takes a tenth of a second, so it does not run in the thread that writes all sandboxes.
@@ -67,7 +67,7 @@ async def keep(host: Host, sandbox_id: UUID, owner: str, of: str | None, network
 
 
 @asynccontextmanager
-async def saving_slot(host: Host, network: str) -> AsyncIterator[None]:
+async def _saving_slot(host: Host, network: str) -> AsyncIterator[None]:
     """Wait until no other moment is being saved. Raises NoMoment if that takes too long."""
     async with AsyncExitStack() as slot:
         try:
@@ -87,27 +87,27 @@ async def tape_now(host: Host, sandbox_id: UUID) -> Tape:
         if sandbox.hides:
             raise RequestError(_(HIDDEN))
         if sandbox.stopped:  # because of a bug, for which this tape is the report
-            return replace(tape_so_far(sandbox), end=sandbox.cluster.now)
-        return finished_tape(host.worker, sandbox)
+            return replace(_tape_so_far(sandbox), end=sandbox.cluster.now)
+        return _finished_tape(host.worker, sandbox)
 
 
-def tape_so_far(sandbox: Sandbox) -> Tape:
+def _tape_so_far(sandbox: Sandbox) -> Tape:
     """Return the tape of the current branch, up to the last command that was carried out."""
     tape = sandbox.tape
     return replace(tape, lines=tape.lines[: sandbox.cluster.given], release=release())
 
 
-def finished_tape(worker: Worker, sandbox: Sandbox) -> Tape:
+def _finished_tape(worker: Worker, sandbox: Sandbox) -> Tape:
     """Return the tape up to this instant, after everything that is due at it has happened."""
     cluster = sandbox.cluster
     worker.run_folding(sandbox, cluster.now)
-    return replace(tape_so_far(sandbox), end=cluster.now, digest=cluster.digest)
+    return replace(_tape_so_far(sandbox), end=cluster.now, digest=cluster.digest)
 
 
-async def collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[str, Any]:
+async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[str, Any]:
     """Collect the arguments of `moments.create`. Only the answer about `of` may need a replay."""
     worker, cluster, pauses = host.worker, sandbox.cluster, SliceTimer()
-    tape = finished_tape(worker, sandbox)
+    tape = _finished_tape(worker, sandbox)
     projection = orjson.loads(orjson.dumps(projection_of(sandbox)))
     projection |= {"paused": True, "held": False, "faults": [], "verdict": None, "rights": "watch"}
     fields = {
@@ -127,7 +127,7 @@ async def collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[s
         if selected is not None and reference == of:
             return selected
         begun = time.thread_time()
-        answer = worker.because(sandbox, reference, no_history)
+        answer = worker.because(sandbox, reference, _no_history)
         spent += time.thread_time() - begun
         return answer
 
@@ -149,6 +149,6 @@ async def collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[s
     return {**fields, "shown": shown, "prints": prints}
 
 
-def no_history(_first: int, _last: int) -> list[Change]:
+def _no_history(_first: int, _last: int) -> list[Change]:
     """Replay nothing: in a large cluster that takes seconds."""
     return []

@@ -29,7 +29,7 @@ async def open_component_view(
     if request.level == "map":
         host.views.close(sandbox, connection)
         return
-    with reasoning(sandbox):
+    with _reasoning(sandbox):
         text = host.views.open(sandbox, connection, request)
     await connection.send(text)
 
@@ -48,7 +48,7 @@ async def explain(host: Host, sandbox: Sandbox, of: str) -> dict[str, Any]:
         asked.append((first, last))
         return []
 
-    with reasoning(sandbox):
+    with _reasoning(sandbox):
         answer = host.worker.because(sandbox, of, none)
     if not asked or not host.worker.may_replay(sandbox):
         return answer
@@ -67,12 +67,12 @@ async def explain(host: Host, sandbox: Sandbox, of: str) -> dict[str, Any]:
 async def caused(host: Host, sandbox_id: UUID, of: str) -> dict[str, Any]:
     """Return what a change has caused so far. Raises RequestError."""
     sandbox = await host.open(sandbox_id)
-    with reasoning(sandbox):
+    with _reasoning(sandbox):
         return host.worker.caused(sandbox, of)
 
 
 @contextmanager
-def reasoning(sandbox: Sandbox) -> Iterator[None]:
+def _reasoning(sandbox: Sandbox) -> Iterator[None]:
     """Count the time of a question against the budget of its sandbox. Raises RequestError if nothing is
     left."""
     if not sandbox.reasons.has_room(time.monotonic()):

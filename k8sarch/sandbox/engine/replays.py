@@ -91,7 +91,7 @@ class Play:
                 command = self.read(line)
                 command.check(self.running_cluster)
                 self.step(self.running_cluster.execute, command)
-                await self.pause_if_due()
+                await self._pause_if_due()
             await self.run_to(self.until)
             self.absorb()
             self.changes, self.digest = self.running_cluster.world.journal.count, self.running_cluster.digest
@@ -119,7 +119,7 @@ class Play:
     async def run_to(self, until: int) -> None:
         """Run the cluster up to `until`. Raises CannotPlay if its computing time is used up."""
         while not self.step(self.run_slice, until):
-            await self.pause_if_due()
+            await self._pause_if_due()
 
     def run_slice(self, until: int) -> bool:
         """Run the cluster until the slice is used up. Returns whether it has reached `until`. The clock is
@@ -135,7 +135,7 @@ class Play:
         with watchdog.step(self.id, FIRST, self.running_cluster.given, self.running_cluster.now):
             return guarded(act, *arguments)
 
-    async def pause_if_due(self) -> None:
+    async def _pause_if_due(self) -> None:
         """Pause for other work if the slice is used up. Raises CannotPlay if the computing time of the whole
         replay is used up."""
         if time.perf_counter() - self.begun < SLICE:
@@ -167,7 +167,7 @@ class Plays:
 
     def __init__(self) -> None:
         self.known: dict[UUID, Play] = {}
-        self.tasks: dict[UUID, asyncio.Task[None]] = {}
+        self._tasks: dict[UUID, asyncio.Task[None]] = {}
         self.members, self.visitors = FairQueue(PLAYS_AT_ONCE), FairQueue(VISITORS_PLAYS_AT_ONCE)
         self.loop: asyncio.AbstractEventLoop | None = None
 
@@ -176,7 +176,7 @@ class Plays:
         CannotPlay if too many wait, or if this person's last replay still runs."""
         loop = asyncio.get_running_loop()
         if self.loop is not loop:  # a new event loop (tests): nothing of the old one can be used
-            self.loop, self.known, self.tasks = loop, {}, {}
+            self.loop, self.known, self._tasks = loop, {}, {}
             self.members, self.visitors = FairQueue(PLAYS_AT_ONCE), FairQueue(VISITORS_PLAYS_AT_ONCE)
         for old in [
             each for each in self.known.values() if each.ended and time.monotonic() - each.ended > PLAY_KEPT
@@ -198,12 +198,12 @@ class Plays:
         self.known[play.id] = play
         # Without the context of the request, except for its language: the request may be over long before the
         # replay.
-        carried = self.carry(play, then, get_language())
-        task = self.tasks[play.id] = loop.create_task(carried, context=Context())
-        task.add_done_callback(lambda _: self.tasks.pop(play.id, None))
+        carried = self._carry(play, then, get_language())
+        task = self._tasks[play.id] = loop.create_task(carried, context=Context())
+        task.add_done_callback(lambda _: self._tasks.pop(play.id, None))
         return play
 
-    async def carry(
+    async def _carry(
         self, play: Play, then: Callable[[Play], Awaitable[None]], language: str | None = None
     ) -> None:
         """Run the replay when it is its turn, and call `then` in the language of the person who started
@@ -228,7 +228,7 @@ class Plays:
 
     async def wait(self, play: Play, patience: float = PLAY_PATIENCE) -> None:
         """Return when the replay has ended, or after `patience` seconds."""
-        task = self.tasks.get(play.id)
+        task = self._tasks.get(play.id)
         if task is not None:
             await asyncio.wait([task], timeout=patience)
 

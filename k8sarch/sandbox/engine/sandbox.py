@@ -201,9 +201,9 @@ class Sandbox:
         if self.client_api is not None and not self.is_past:
             self.client_api.take(change.fact)
         if isinstance(change.fact, TerminalPrinted | TerminalWrote) and not self.is_past:
-            self.note_output(change, change.fact)
+            self._note_output(change, change.fact)
 
-    def note_output(self, change: Change, fact: TerminalPrinted | TerminalWrote) -> None:
+    def _note_output(self, change: Change, fact: TerminalPrinted | TerminalWrote) -> None:
         """Send the output of a line in the terminal. Partial outputs within one frame are joined."""
         waiting, more = self.output.kubectl, isinstance(fact, TerminalWrote)
         asked = next((number for number in change.because if number in waiting), 0)

@@ -46,7 +46,7 @@ class Checkpointed(NamedTuple):
     work: int
 
 
-def checkpointed(sandbox: Sandbox) -> Checkpointed:
+def _checkpointed(sandbox: Sandbox) -> Checkpointed:
     """Return the present position of the sandbox."""
     cluster = sandbox.cluster
     return Checkpointed(
@@ -57,7 +57,7 @@ def checkpointed(sandbox: Sandbox) -> Checkpointed:
 def work_since(last: Checkpointed, sandbox: Sandbox) -> float:
     """Return how much work a new checkpoint would save. It is infinite if the `last` one does not lead to the
     position of the sandbox."""
-    here = checkpointed(sandbox)
+    here = _checkpointed(sandbox)
     if last.at == here.at:
         return 0
     is_on_the_way = last[1:3] == here[1:3] and last.at < here.at
@@ -69,9 +69,9 @@ class Saver:
 
     def __init__(self, worker: Worker) -> None:
         self.worker = worker
-        self.saves = 0  # since all positions were last saved
-        self.saved_at = 0.0  # real clock of the last save
-        self.were_steady: dict[UUID, bool] = {}  # for each sandbox that was moving then
+        self._saves = 0  # since all positions were last saved
+        self._saved_at = 0.0  # real clock of the last save
+        self._were_steady: dict[UUID, bool] = {}  # for each sandbox that was moving then
         self.snapshot_file = SnapshotFile(settings.DATA_DIR)
         self.checkpoints: dict[UUID, Checkpointed] = {}  # the last one of each sandbox
         self.task: asyncio.Task[None] | None = None
@@ -84,7 +84,7 @@ class Saver:
         """Remember the snapshot that the sandbox was opened from: its checkpoint, or else its template."""
         start = sandbox.branch.snapshots.best(sandbox.cluster.now)
         at, work = (start.at, start.work) if start is not None else (0, 0)
-        self.checkpoints[sandbox.id] = checkpointed(sandbox)._replace(clock=0.0, at=at, work=work)
+        self.checkpoints[sandbox.id] = _checkpointed(sandbox)._replace(clock=0.0, at=at, work=work)
 
     def closed(self, sandbox_id: UUID) -> None:
         self.checkpoints.pop(sandbox_id, None)
@@ -118,26 +118,30 @@ class Saver:
             self.is_disk_refusing = True
 
     async def save(self, unload_idle: Callable[[], Awaitable[None]]) -> None:
-        await self.save_due_places()
+        await self._save_due_places()
         await self.save_checkpoints()
         await unload_idle()
-        await self.pack_snapshots()
+        await self._pack_snapshots()
 
     def moving(self) -> list[Sandbox]:
         return [each for each in self.worker.sandboxes.values() if each.is_moving]
 
-    async def save_due_places(self) -> None:
+    async def _save_due_places(self) -> None:
         """Save the positions. In a crowd, those of quiet sandboxes wait for some seconds: after a crash they
         are soon computed again, up to what their pages have shown."""
-        moving, earlier = self.moving(), self.were_steady
-        self.were_steady = {each.id: each.is_steady for each in moving}
-        since, self.saved_at = self.saved_at, time.perf_counter()
-        self.saves += 1
-        left = [self.worker.sandboxes.get(name) for name in earlier.keys() - self.were_steady.keys()]
+        moving, earlier = self.moving(), self._were_steady
+        self._were_steady = {each.id: each.is_steady for each in moving}
+        since, self._saved_at = self._saved_at, time.perf_counter()
+        self._saves += 1
+        left = [self.worker.sandboxes.get(name) for name in earlier.keys() - self._were_steady.keys()]
         urgent = [each for each in left if each is not None and not each.stopped]
-        if self.saves * CLOCKS_SAVED >= len(moving) or self.saves >= CLOCKS_WAIT_MAX or self.is_disk_refusing:
+        if (
+            self._saves * CLOCKS_SAVED >= len(moving)
+            or self._saves >= CLOCKS_WAIT_MAX
+            or self.is_disk_refusing
+        ):
             await self.save_places(moving)
-            self.saves = 0
+            self._saves = 0
         else:
             urgent += [
                 each
@@ -183,7 +187,7 @@ class Saver:
                 and sandbox.id in self.checkpoints
                 and not self.worker.is_failing_over
             ):
-                last, here = self.checkpoints[sandbox.id], checkpointed(sandbox)
+                last, here = self.checkpoints[sandbox.id], _checkpointed(sandbox)
                 self.checkpoints[sandbox.id] = tried = last._replace(clock=here.clock)
                 await self.write_checkpoint(sandbox)
                 if self.checkpoints.get(sandbox.id) is tried:  # it was not closed meanwhile
@@ -201,16 +205,16 @@ class Saver:
         self.worker.bound_snapshots()
         # A checkpoint beyond the saved position could not be opened.
         await self.save_places([sandbox], are_used=False)
-        write = sync_to_async(self.write_both, thread_sensitive=False, executor=WRITERS)
+        write = sync_to_async(self._write_both, thread_sensitive=False, executor=WRITERS)
         snapshot.world = await write(sandbox.id, taken)
 
-    def write_both(self, sandbox_id: UUID, taken: checkpoints.Checkpoint) -> World:
+    def _write_both(self, sandbox_id: UUID, taken: checkpoints.Checkpoint) -> World:
         """Write a checkpoint, and return its snapshot on the disk."""
         packed = taken.world.packed()
         checkpoints.write(sandbox_id, replace(taken, world=packed))
         return self.snapshot_file.store(packed)
 
-    async def pack_snapshots(self) -> None:
+    async def _pack_snapshots(self) -> None:
         """Move some old snapshots to the disk. They would take most of the memory of a class."""
         for _snapshot in range(SNAPSHOTS_PACKED):
             snapshot = self.worker.snapshot_to_pack()

@@ -125,30 +125,30 @@ async def schedule(host: Host, sandbox_ids: list[UUID], fault: ScheduledFault) -
     for sandbox_id in sandbox_ids:
         if sandbox_id in host.worker.sandboxes:
             host.worker.sandboxes[sandbox_id].schedule(fault)
-    host.run_in_background(open_all(host, sandbox_ids, fault.name))
+    host.run_in_background(_open_all(host, sandbox_ids, fault.name))
 
 
 async def resume(host: Host, sandbox_ids: list[UUID]) -> None:
     """Open those of the sandboxes that have a scheduled fault in the database but not in memory."""
-    unaware = [sandbox_id for sandbox_id in sandbox_ids if not knows(host, sandbox_id)]
+    unaware = [sandbox_id for sandbox_id in sandbox_ids if not _knows(host, sandbox_id)]
     waiting = await sync_to_async(fault_rows.pending)(unaware) if unaware else {}
     for name in set(waiting.values()):
-        host.run_in_background(open_all(host, [each for each in waiting if waiting[each] == name], name))
+        host.run_in_background(_open_all(host, [each for each in waiting if waiting[each] == name], name))
 
 
-def knows(host: Host, sandbox_id: UUID) -> bool:
+def _knows(host: Host, sandbox_id: UUID) -> bool:
     """Whether the sandbox is in memory and has a scheduled fault."""
     sandbox = host.worker.sandboxes.get(sandbox_id)
     return sandbox is not None and sandbox.fault is not None
 
 
-async def open_all(host: Host, sandbox_ids: list[UUID], name: str) -> None:
+async def _open_all(host: Host, sandbox_ids: list[UUID], name: str) -> None:
     """Open the sandboxes that are not in memory, one by one. If one cannot be opened, its fault is
     refused. While the database is down, this waits."""
     waiting = deque(sandbox_ids)
     while waiting:
         sandbox_id = waiting.popleft()
-        if knows(host, sandbox_id):
+        if _knows(host, sandbox_id):
             continue
         try:
             async with host.lifecycle.locked(sandbox_id) as sandbox:
@@ -174,23 +174,23 @@ def on_tick(sender: Host, **kwargs: object) -> None:
             sandbox.absorb()  # no frame does it
         if sandbox.fault is None or sandbox.is_fault_running or sandbox.is_saving:
             continue
-        if is_due(sandbox, sandbox.fault):
+        if _is_due(sandbox, sandbox.fault):
             sandbox.is_fault_running = True
             due.append(sandbox.id)
         else:
-            move_on(host, sandbox, sandbox.fault)
+            _move_on(host, sandbox, sandbox.fault)
     if due:
-        host.run_in_background(carry_out_all(host, due))
+        host.run_in_background(_carry_out_all(host, due))
 
 
-def is_due(sandbox: Sandbox, fault: ScheduledFault) -> bool:
+def _is_due(sandbox: Sandbox, fault: ScheduledFault) -> bool:
     """Whether the sandbox is at the instant of the fault, or can never get there."""
     if sandbox.stopped or end_of(sandbox) > fault.at:
         return True
     return sandbox.timeline.is_live and sandbox.cluster.now >= fault.at
 
 
-def move_on(host: Host, sandbox: Sandbox, fault: ScheduledFault) -> None:
+def _move_on(host: Host, sandbox: Sandbox, fault: ScheduledFault) -> None:
     """Go to the end of the branch, then run as fast as possible until the instant of the fault."""
     timeline = sandbox.timeline
     if timeline.is_live:
@@ -200,20 +200,20 @@ def move_on(host: Host, sandbox: Sandbox, fault: ScheduledFault) -> None:
         go_live(host.worker, sandbox)
 
 
-async def carry_out_all(host: Host, sandbox_ids: list[UUID]) -> None:
+async def _carry_out_all(host: Host, sandbox_ids: list[UUID]) -> None:
     """Carry out all faults that are due, then report the outcomes. They share database transactions, but each
     is computed in a separate turn of the event loop, so that nobody waits for a whole class. A fault that
     cannot be saved stays scheduled."""
-    outcomes = await asyncio.gather(*(outcome_of(host, sandbox_id) for sandbox_id in sandbox_ids))
+    outcomes = await asyncio.gather(*(_outcome_of(host, sandbox_id) for sandbox_id in sandbox_ids))
     ended = [outcome for outcome in outcomes if outcome is not None]
     if ended:
         await report(ended)
 
 
-async def outcome_of(host: Host, sandbox_id: UUID) -> Outcome | None:
+async def _outcome_of(host: Host, sandbox_id: UUID) -> Outcome | None:
     """Carry out the fault of one sandbox; None if it did not end now."""
     try:
-        return await carry_out(host, sandbox_id)
+        return await _carry_out(host, sandbox_id)
     except ObjectDoesNotExist:  # its rows were deleted just now, perhaps by another process
         await host.lifecycle.close_deleted(sandbox_id)
     except (DatabaseError, store.TooMany) as error:  # TooMany: the writer thread failed
@@ -222,7 +222,7 @@ async def outcome_of(host: Host, sandbox_id: UUID) -> Outcome | None:
 
 
 @asynccontextmanager
-async def turn(lock: asyncio.Lock) -> AsyncIterator[None]:
+async def _turn(lock: asyncio.Lock) -> AsyncIterator[None]:
     """Hold the lock for a turn of the event loop, and leave the next turn to others."""
     async with lock:
         await asyncio.sleep(0)
@@ -230,24 +230,24 @@ async def turn(lock: asyncio.Lock) -> AsyncIterator[None]:
         await asyncio.sleep(0)  # otherwise the next holder would follow at once
 
 
-async def carry_out(host: Host, sandbox_id: UUID) -> Outcome | None:
+async def _carry_out(host: Host, sandbox_id: UUID) -> Outcome | None:
     async with host.lifecycle.lock(sandbox_id):
         sandbox = host.worker.sandboxes.get(sandbox_id)
         if sandbox is None or sandbox.fault is None:
             return None
         worker, fault = host.worker, sandbox.fault
         try:
-            async with turn(host.fault_lock):
-                if not is_due(sandbox, fault):
+            async with _turn(host.fault_lock):
+                if not _is_due(sandbox, fault):
                     return None  # the learner went elsewhere in the meantime
                 if not sandbox.stopped:  # finish everything else that is due here
                     worker.run_guarded(sandbox, worker.run_folding, sandbox, sandbox.cluster.now)
-                lines, message = possible(sandbox, fault)
+                lines, message = _possible(sandbox, fault)
                 sandbox.is_saving = True
                 prepared = prepared_of(sandbox.projection, sandbox.cluster, lines)
                 given = [instructor_line(line) for line in lines]
             await writing.written(fault_rows.finish, sandbox_id, sandbox.branch, sandbox.cluster.now, given)
-            async with turn(host.fault_lock):
+            async with _turn(host.fault_lock):
                 for line in given:
                     worker.run_guarded(sandbox, worker.give, sandbox, command_from(line))
         finally:
@@ -287,7 +287,7 @@ async def follow(host: Host, sandbox_id: UUID, at: int | None, event: int, named
             await sandbox.wait_for_arrival()
             if sandbox.stopped or sandbox.fault is not None:
                 return
-            missing = event if at is None else missing_events(sandbox, at, event, named)
+            missing = event if at is None else _missing_events(sandbox, at, event, named)
             if missing > 0:
                 if sandbox.is_past:
                     go_live(host.worker, sandbox)
@@ -297,7 +297,7 @@ async def follow(host: Host, sandbox_id: UUID, at: int | None, event: int, named
         log.warning("sandbox %s does not follow its class: %s", sandbox_id, error)
 
 
-def missing_events(sandbox: Sandbox, at: int, event: int, named: tuple[Named, ...]) -> int:
+def _missing_events(sandbox: Sandbox, at: int, event: int, named: tuple[Named, ...]) -> int:
     """Return how many turning points a sandbox is behind number `event` after the fault at the instant `at`.
     Not positive for one that is further, and for a learner who works without the fault. But a clock that an
     instructor holds cannot go on alone, so it never waits because of the learner's own commands."""
@@ -334,7 +334,7 @@ def end_of_branch(sandbox: Sandbox, branch: Branch) -> tuple[int, Projection] | 
     return None if branch.head is None else (branch.head[0].now, branch.head[1])
 
 
-def possible(sandbox: Sandbox, fault: ScheduledFault) -> tuple[list[str], str]:
+def _possible(sandbox: Sandbox, fault: ScheduledFault) -> tuple[list[str], str]:
     """Return the commands that can be carried out in this sandbox, and why the others cannot."""
     if sandbox.stopped:
         return [], _(sandbox.stopped)
@@ -345,7 +345,7 @@ def possible(sandbox: Sandbox, fault: ScheduledFault) -> tuple[list[str], str]:
     lines, message = [], []
     for line in fault.lines:
         try:
-            meant = on_machines(sandbox, line)
+            meant = _on_machines(sandbox, line)
         except LookupError:
             message.append(_("This cluster had no leader at that instant, so the fault had no target."))
             continue
@@ -359,7 +359,7 @@ def possible(sandbox: Sandbox, fault: ScheduledFault) -> tuple[list[str], str]:
     return lines, " ".join(message)
 
 
-def on_machines(sandbox: Sandbox, line: str) -> list[str]:
+def _on_machines(sandbox: Sandbox, line: str) -> list[str]:
     """Return a command for a zone, or for the machine of a leader, as commands for machines of this sandbox.
     Any other command is returned unchanged. Raises LookupError if there is no leader."""
     words = line.split()

@@ -45,13 +45,13 @@ def messages_shown(sandbox: Sandbox) -> tuple[list[ShownMessage], list[ShownMess
     if is_fast:
         return [], []
     components = sandbox.projection.tables["components"]
-    failed = [found for each in failures if (found := failed_request(each, sandbox.projection.tables))]
+    failed = [found for each in failures if (found := _failed_request(each, sandbox.projection.tables))]
     shown: list[ShownMessage] = []
     chatter: list[ShownMessage] = []
     raft, has_chatter = 0, sandbox.output.has_chatter
     for sent, arrives, sender, to, message, outcome, _ in wire:
         shape = SHAPES.get(type(message).__name__)
-        if not has_chatter and outcome == "done" and is_routine(shape or "raft", message):
+        if not has_chatter and outcome == "done" and _is_routine(shape or "raft", message):
             continue
         if shape is None and raft >= RAFT_MAX and outcome == "done":
             continue  # probably another Raft message, and there are enough of them
@@ -65,15 +65,15 @@ def messages_shown(sandbox: Sandbox) -> tuple[list[ShownMessage], list[ShownMess
             if raft > RAFT_MAX and outcome == "done":
                 continue
         if shape is not None:
-            list_ = chatter if outcome == "done" and is_routine(shape, message) else shown
+            list_ = chatter if outcome == "done" and _is_routine(shape, message) else shown
             list_.append([shape, sender, to, sent, arrives, outcome, message])
-    shown.sort(key=rank)
-    chatter.sort(key=rank)
-    news = failed + labelled(shown[: SHOWN_MAX - len(failed)])
-    return news, labelled(chatter[: SHOWN_MAX - len(news)])
+    shown.sort(key=_rank)
+    chatter.sort(key=_rank)
+    news = failed + _labelled(shown[: SHOWN_MAX - len(failed)])
+    return news, _labelled(chatter[: SHOWN_MAX - len(news)])
 
 
-def failed_request(change: Change, tables: Tables) -> ShownMessage | None:
+def _failed_request(change: Change, tables: Tables) -> ShownMessage | None:
     """Return a failed request of a visitor as a message, or None if it was sent to no pod. A request that
     reached no node ends at the pod that it would have found there."""
     fact = change.fact
@@ -86,12 +86,12 @@ def failed_request(change: Change, tables: Tables) -> ShownMessage | None:
     return ["traffic", source, f"pods/{to}", change.at, change.at, "lost", ""] if to else None
 
 
-def labelled(rows: list[ShownMessage]) -> list[ShownMessage]:
+def _labelled(rows: list[ShownMessage]) -> list[ShownMessage]:
     """Replace the message at the end of each row by its label."""
     return [[*row, label(message)] for *row, message in rows]
 
 
-def is_routine(shape: str, message: Any) -> bool:
+def _is_routine(shape: str, message: Any) -> bool:
     """Whether such messages repeat in a cluster at rest: Raft, probes, renewals of leases."""
     if shape in ("raft", "probe"):
         return True
@@ -106,7 +106,7 @@ def is_routine(shape: str, message: Any) -> bool:
             )
 
 
-def rank(shown: ShownMessage) -> tuple[bool, bool, bool]:
+def _rank(shown: ShownMessage) -> tuple[bool, bool, bool]:
     """Sort key: lost messages first, then a person's own, and Raft last."""
     shape, sender, to, _, _, outcome, _ = shown
     return outcome == "done", not is_of_person(sender, to), shape == "raft"
@@ -127,10 +127,10 @@ def label(message: Any) -> str:
         case "WatchEvents":
             return f"{len(message.events)} watch event{'s' if len(message.events) > 1 else ''}"
         case name:
-            return in_words(name)
+            return _in_words(name)
 
 
 @cache
-def in_words(name: str) -> str:
+def _in_words(name: str) -> str:
     """Split the class name of a message into words: `append reply`."""
     return BETWEEN_WORDS.sub(" ", name).lower()

@@ -76,17 +76,17 @@ class Pending:
         if before is not None:
             self.frame["after"] = before["after"]
         for table, key, fields in frame["rows"]:
-            self.rows[table, key] = folded(self.rows.get((table, key)), fields)
+            self.rows[table, key] = _folded(self.rows.get((table, key)), fields)
         for table, key, fields in frame.get("beside", {}).get("rows", ()):
-            self.beside[table, key] = folded(self.beside.get((table, key)), fields)
+            self.beside[table, key] = _folded(self.beside.get((table, key)), fields)
 
     def take(self, now: float) -> Frame:
         """Return the frame to send, with the state only where it has changed."""
         assert self.frame is not None, "nothing is pending"
         frame, self.frame, self.sent_at = self.frame, None, now
-        frame["rows"], self.rows = unfolded(self.rows), {}
+        frame["rows"], self.rows = _unfolded(self.rows), {}
         if "beside" in frame:
-            frame["beside"] = {**frame["beside"], "rows": unfolded(self.beside)}
+            frame["beside"] = {**frame["beside"], "rows": _unfolded(self.beside)}
             self.beside = {}
         state = {name: frame[name] for name in STATE if name in frame}
         for name, value in state.items():
@@ -98,7 +98,7 @@ class Pending:
         return frame
 
 
-def folded(before: RowPatch | None, fields: Row | None) -> RowPatch:
+def _folded(before: RowPatch | None, fields: Row | None) -> RowPatch:
     """Merge two patches of a row."""
     if fields is None:
         return True, None
@@ -106,16 +106,16 @@ def folded(before: RowPatch | None, fields: Row | None) -> RowPatch:
     return was_removed, {**(known or {}), **fields}
 
 
-def unfolded(rows: dict[tuple[str, str], RowPatch]) -> Patch:
+def _unfolded(rows: dict[tuple[str, str], RowPatch]) -> Patch:
     """The merged patches of all rows."""
     return [
         row
         for (table, key), (gone, fields) in rows.items()
-        for row in patches(table, key, fields, is_removed=gone)
+        for row in _patches(table, key, fields, is_removed=gone)
     ]
 
 
-def patches(table: str, key: str, fields: Row | None, *, is_removed: bool) -> Patch:
+def _patches(table: str, key: str, fields: Row | None, *, is_removed: bool) -> Patch:
     """The patches to send for one row. A row that was removed and created again is removed first."""
     removed = [[table, key, None]] if is_removed else []
     return removed + ([[table, key, fields]] if fields is not None else [])
@@ -137,7 +137,7 @@ class Streams:
         self.pending = {level: Pending() for level in LEVELS}
         self.due_at = inf  # real clock; no frame is due before it
         self.kept: deque[Kept] = deque()
-        self.kept_rows = 0
+        self._kept_rows = 0
         self.state: dict[str, Any] = {}
 
     def numbered(self, notice: Frame) -> Frame:
@@ -170,12 +170,12 @@ class Streams:
             self.pending[CLOSER].add({**frame, "messages": [*frame["messages"], *chatter]}, 0.0)
         if MAP in levels:
             quiet = now - self.pending[MAP].sent_at
-            self.pending[MAP].add(frame, 0.0 if is_other else waiting_time(frame, quiet))
+            self.pending[MAP].add(frame, 0.0 if is_other else _waiting_time(frame, quiet))
         if HIDDEN in levels:
             self.pending[HIDDEN].add({**frame, "messages": []}, HIDDEN_PERIOD)
-        self.note_due()
+        self._note_due()
 
-    def note_due(self) -> None:
+    def _note_due(self) -> None:
         waiting = [each.sent_at + each.wait for each in self.pending.values() if each.frame is not None]
         self.due_at = min(waiting, default=inf)
 
@@ -183,16 +183,16 @@ class Streams:
         """Make the pending frames due now, because a notice follows that must not overtake them."""
         for pending in self.pending.values():
             pending.wait = 0.0
-        self.note_due()
+        self._note_due()
 
     def due(self, now: float) -> list[tuple[str, Frame]]:
         """Return the levels whose frame is due, with the frame."""
         frames = [
-            (level, self.stamped(pending.take(now), now))
+            (level, self._stamped(pending.take(now), now))
             for level, pending in self.pending.items()
             if pending.frame is not None and now - pending.sent_at >= pending.wait
         ]
-        self.note_due()
+        self._note_due()
         return frames
 
     def keep(self, frame: Frame, now: float) -> None:
@@ -203,9 +203,9 @@ class Streams:
             after = self.kept.pop().after
         text = encoded({**frame, "after": after, "messages": []})
         self.kept.append(Kept(now, after, frame["number"], rows, is_still(frame), text))
-        self.kept_rows += rows
-        while self.kept and (self.kept_rows > KEPT_ROWS_MAX or now - self.kept[0].added_at > KEPT_SECONDS):
-            self.kept_rows -= self.kept.popleft().rows
+        self._kept_rows += rows
+        while self.kept and (self._kept_rows > KEPT_ROWS_MAX or now - self.kept[0].added_at > KEPT_SECONDS):
+            self._kept_rows -= self.kept.popleft().rows
 
     def gap(self, since: int, now: float) -> Frame | None:
         """Return everything after the number `since` as one frame; None if that is not kept any more."""
@@ -217,9 +217,9 @@ class Streams:
         pending = Pending()
         for frame in missed:
             pending.add(frame, 0.0)
-        return self.stamped(pending.take(now), now)
+        return self._stamped(pending.take(now), now)
 
-    def stamped(self, frame: Frame, now: float) -> Frame:
+    def _stamped(self, frame: Frame, now: float) -> Frame:
         """Add the real time (ms) at which the frame is sent, so that a page knows how far behind it is."""
         return {**frame, "sent": round((now - self.born) * 1000)}
 
@@ -229,7 +229,7 @@ def is_still(frame: Frame) -> bool:
     return not frame["rows"] and "beside" not in frame and "verdict" not in frame
 
 
-def waiting_time(frame: Frame, quiet: float) -> float:
+def _waiting_time(frame: Frame, quiet: float) -> float:
     """How long (real seconds) a frame may wait for others on the map, where the last one was sent `quiet`
     seconds ago. News do not wait."""
     if frame["messages"] or frame.get("verdict") is not None or not frame["rows"] and frame["speed"] > 1:
@@ -239,12 +239,12 @@ def waiting_time(frame: Frame, quiet: float) -> float:
     # the clock of the page would stall.
     if (quiet >= VISITORS_PERIOD or frame["speed"] > 1) and any(row[0] == "visitors" for row in rows):
         return 0.0
-    waits = [row_waits(*row) for row in rows]
+    waits = [_row_waits(*row) for row in rows]
     routine = ROUTINE_PERIOD if frame["speed"] <= 1 else STILL_PERIOD
     return min([routine, *waits])
 
 
-def row_waits(table: str, key: str, fields: Row | None) -> float:
+def _row_waits(table: str, key: str, fields: Row | None) -> float:
     """How long (real seconds) a change of a row may wait. Only routine changes wait."""
     if table == "timers" and (fields is None or not fields.get("tied")):
         return SOON_PERIOD if fields is None or "count" not in fields else ROUTINE_PERIOD

@@ -50,7 +50,7 @@ def carry_out(worker: Worker, sandbox: Sandbox, request: Travel) -> None:
             go_live(worker, sandbox)
             playback.play(sandbox.cluster.now)
         case ToBranch(letter):
-            show_branch(worker, sandbox, branch_named(sandbox, letter))
+            _show_branch(worker, sandbox, _branch_named(sandbox, letter))
         case DropBranch(letter):
             drop_branch(worker, sandbox, letter)
         case Compare(letter):
@@ -68,7 +68,7 @@ def visit(worker: Worker, sandbox: Sandbox, at: int, letter: str | None = None) 
         sandbox.playback.visit_past()
 
 
-def branch_named(sandbox: Sandbox, letter: str) -> Branch:
+def _branch_named(sandbox: Sandbox, letter: str) -> Branch:
     """Return the branch with that letter. Raises RequestError."""
     branches = sandbox.timeline.branches
     if letter not in branches:
@@ -80,7 +80,7 @@ def branch_named(sandbox: Sandbox, letter: str) -> Branch:
     return branches[letter]
 
 
-def show_branch(worker: Worker, sandbox: Sandbox, branch: Branch) -> None:
+def _show_branch(worker: Worker, sandbox: Sandbox, branch: Branch) -> None:
     """Show another branch at the same instant, or at its end if it is shorter. If it is the compared branch,
     the two are swapped."""
     before, compared = sandbox.branch, sandbox.timeline.comparison
@@ -94,7 +94,7 @@ def show_branch(worker: Worker, sandbox: Sandbox, branch: Branch) -> None:
 
 def compare(worker: Worker, sandbox: Sandbox, letter: str | None) -> None:
     """Show a branch beside the current one. Raises RequestError."""
-    branch = None if letter is None else branch_named(sandbox, letter)
+    branch = None if letter is None else _branch_named(sandbox, letter)
     if branch is sandbox.branch:
         raise RequestError(
             _("Branch {letter} is already shown. Choose another one to compare.").format(letter=letter)
@@ -104,7 +104,7 @@ def compare(worker: Worker, sandbox: Sandbox, letter: str | None) -> None:
 
 def drop_branch(worker: Worker, sandbox: Sandbox, letter: str) -> None:
     """Remove a branch that is not shown. Raises RequestError."""
-    timeline, branch = sandbox.timeline, branch_named(sandbox, letter)
+    timeline, branch = sandbox.timeline, _branch_named(sandbox, letter)
     if branch is timeline.branch or branch is timeline.destination:
         raise RequestError(
             _("Branch {letter} is shown. Go to another branch before you delete it.").format(letter=letter)

@@ -38,16 +38,16 @@ async def undo_own(host: Host, sandbox_id: UUID, at: int) -> None:
             raise RequestError(_(sandbox.stopped))
         if not sandbox.cluster.spec.arrival <= at <= scheduled_faults.end_of(sandbox):
             raise RequestError(_("The cluster has no history at that instant. Nothing was changed."))
-        await continue_from_before(host, sandbox, at, gives_up=True)
+        await _continue_from_before(host, sandbox, at, gives_up=True)
 
 
 def begin(host: Host, sandbox_ids: list[UUID], name: str, at: int) -> None:
     """Undo the fault `name`, scheduled for the instant `at`, in each of the sandboxes. Returns at once; the
     listeners of scheduled faults get the outcomes."""
-    host.run_in_background(undo_all(host, sandbox_ids, name, at))
+    host.run_in_background(_undo_all(host, sandbox_ids, name, at))
 
 
-async def undo_all(host: Host, sandbox_ids: list[UUID], name: str, at: int) -> None:
+async def _undo_all(host: Host, sandbox_ids: list[UUID], name: str, at: int) -> None:
     for sandbox_id in sandbox_ids:  # one by one, so that other sandboxes continue
         try:
             await undo(host, sandbox_id, name, at)
@@ -74,10 +74,10 @@ async def undo(host: Host, sandbox_id: UUID, name: str, at: int) -> None:
         elif sandbox.stopped:
             raise RequestError(_(sandbox.stopped))
         elif scheduled_faults.is_on_tape(sandbox, at):
-            await continue_from_before(host, sandbox, at)
+            await _continue_from_before(host, sandbox, at)
 
 
-async def continue_from_before(host: Host, sandbox: Sandbox, at: int, *, gives_up: bool = False) -> None:
+async def _continue_from_before(host: Host, sandbox: Sandbox, at: int, *, gives_up: bool = False) -> None:
     """Open a branch just before the instant `at`. The caller holds the sandbox's lock. `gives_up`: the
     learner no longer needs what came after it."""
     timeline, playback = sandbox.timeline, sandbox.playback

@@ -21,22 +21,22 @@ class Verdicts:
 
     def __init__(self, worker: Worker) -> None:
         self.worker = worker
-        self.listeners: dict[UUID, dict[object, Listener]] = {}
+        self._listeners: dict[UUID, dict[object, Listener]] = {}
         self.waiting: dict[UUID, list[Verdict]] = {}
-        self.tasks: set[asyncio.Task[None]] = set()
+        self._tasks: set[asyncio.Task[None]] = set()
 
     def listen(self, sandbox_id: UUID, viewer: object, listener: Listener) -> None:
         """Call `listener` with each verdict until the viewer leaves."""
-        self.listeners.setdefault(sandbox_id, {})[viewer] = listener
+        self._listeners.setdefault(sandbox_id, {})[viewer] = listener
 
     def leave(self, sandbox_id: UUID, viewer: object) -> None:
-        listeners = self.listeners.get(sandbox_id, {})
+        listeners = self._listeners.get(sandbox_id, {})
         listeners.pop(viewer, None)
         if not listeners:
-            self.listeners.pop(sandbox_id, None)
+            self._listeners.pop(sandbox_id, None)
 
     def has_listener(self, sandbox_id: UUID) -> bool:
-        return bool(self.listeners.get(sandbox_id))
+        return bool(self._listeners.get(sandbox_id))
 
     def add(self, sandbox_id: UUID, verdict: Verdict) -> None:
         """Let the listeners save a verdict in a separate task."""
@@ -47,8 +47,8 @@ class Verdicts:
             return
         self.waiting[sandbox_id] = [verdict]
         task = asyncio.get_running_loop().create_task(self.save(sandbox_id))
-        self.tasks.add(task)
-        task.add_done_callback(self.tasks.discard)
+        self._tasks.add(task)
+        task.add_done_callback(self._tasks.discard)
 
     async def save(self, sandbox_id: UUID) -> None:
         """Save all waiting verdicts, in order. One that cannot be saved is judged again later."""
@@ -69,7 +69,7 @@ class Verdicts:
 
     async def is_saved(self, sandbox_id: UUID, verdict: Verdict) -> bool:
         try:
-            for listener in list(self.listeners.get(sandbox_id, {}).values()):
+            for listener in list(self._listeners.get(sandbox_id, {}).values()):
                 await listener(verdict)
         except DatabaseError:
             log.warning("a verdict of sandbox %s was not saved", sandbox_id, exc_info=True)

@@ -70,10 +70,10 @@ class Worker:
         self.moving = 0  # sandboxes whose clocks may run
         self.is_failing_over = False  # see `Failover.is_under_way`
         self.shares = 1  # every quiet sandbox has a turn once in so many ticks
-        self.busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes rest
+        self._busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes rest
         self.replayed: dict[UUID, float] = {}  # real clock at which older history was last replayed
         self.templates: dict[bytes, Template] = {}  # by the spec as text; the one used last is the last
-        # those under way, by what they depend on: see `look_ahead_of`
+        # those under way, by what they depend on: see `_look_ahead_of`
         self.futures: WeakValueDictionary[tuple[object, ...], LookAhead] = WeakValueDictionary()
 
     # Opening and closing
@@ -115,7 +115,7 @@ class Worker:
         for each in branches.values():
             each.snapshots = template.snapshots_for(each)
         if checkpoint is None:
-            cluster, projection = self.beginning(branch, position, template)
+            cluster, projection = self._beginning(branch, position, template)
         else:
             cluster, projection, world = checkpoint
             branch.snapshots.add(cluster, world)
@@ -136,14 +136,14 @@ class Worker:
         """Let a sandbox from `opening` run. It is first played up to the change `since`, which a page has
         shown already."""
         if since is not None and not sandbox.is_past:
-            self.catch_up(sandbox, since)
+            self._catch_up(sandbox, since)
         sandbox.playback.jump(sandbox.cluster.now)
         sandbox.projection.take_patch()
         self.sandboxes[sandbox.id] = sandbox
         return sandbox
 
     @staticmethod
-    def catch_up(sandbox: Sandbox, since: int) -> None:
+    def _catch_up(sandbox: Sandbox, since: int) -> None:
         """Run up to the change `since`, within limits, because any page can send that number."""
         cluster, ends = sandbox.cluster, time.thread_time() + CATCH_UP_SPENT
         last = cluster.now + CATCH_UP_MAX
@@ -172,7 +172,7 @@ class Worker:
             yield
         return template
 
-    def beginning(
+    def _beginning(
         self, branch: Branch, at: int, template: Template | None = None
     ) -> tuple[Cluster, Projection]:
         """Return the cluster from which a branch without a snapshot before the instant `at` is replayed: a
@@ -299,7 +299,7 @@ class Worker:
     def replay(self, sandbox: Sandbox, first: int, last: int) -> Iterator[list[Change]]:
         """Replay the changes `first` to `last` in steps of about a millisecond. This takes some tenths of a
         second."""
-        steps = sandbox.timeline.history(first, last, lambda: self.beginning(sandbox.branch, 0))
+        steps = sandbox.timeline.history(first, last, lambda: self._beginning(sandbox.branch, 0))
         while True:
             with self.measured(sandbox):
                 changes = next(steps, None)
@@ -341,7 +341,7 @@ class Worker:
             sandbox.output.notices.append(frames.comparison_of(sandbox))
         else:
             now = sandbox.cluster.now
-            self.run_guarded(sandbox, timeline.compare, branch, lambda: self.beginning(branch, now))
+            self.run_guarded(sandbox, timeline.compare, branch, lambda: self._beginning(branch, now))
 
     # Time
 
@@ -365,7 +365,7 @@ class Worker:
         yield from self.share_out(turns, budget)
         piece = 0.0
         for sandbox in turns:
-            if not self.has(sandbox) or (self.shares > 1 and not self.is_framed(sandbox, now)):
+            if not self.has(sandbox) or (self.shares > 1 and not self._is_framed(sandbox, now)):
                 continue
             if self.rests(sandbox) and not sandbox.stopped:
                 continue
@@ -405,7 +405,7 @@ class Worker:
                 turns.append(sandbox)
         return turns
 
-    def is_framed(self, sandbox: Sandbox, now: float) -> bool:
+    def _is_framed(self, sandbox: Sandbox, now: float) -> bool:
         """Whether a sandbox that has a turn gets a frame in this tick of a crowd. One that runs fast towards
         a scheduled fault gets few frames, because it would never arrive otherwise."""
         is_changing = bool(sandbox.output.notices) or sandbox.timeline.has_jumped
@@ -419,7 +419,7 @@ class Worker:
             return None
         patience = QUIET_LOOKS * self.shares * FRAME_PERIOD if sandbox.is_quiet(now) else 0.0
         try:
-            return self.compute(sandbox, frames.frame_of, sandbox, now, patience)
+            return self._compute(sandbox, frames.frame_of, sandbox, now, patience)
         except TooMuchWork as error:
             sandbox.is_mute, sandbox.stopped, sandbox.overworked = True, STOPPED, error.place
         except (Broken, CommandError):
@@ -467,10 +467,10 @@ class Worker:
             return False
         if sandbox.timeline.seek is not None or sandbox.timeline.comparison_lags:
             return True
-        return sandbox.playback.has_time(sandbox.cluster.now) or self.looks_ahead(sandbox)
+        return sandbox.playback.has_time(sandbox.cluster.now) or self._looks_ahead(sandbox)
 
     @staticmethod
-    def looks_ahead(sandbox: Sandbox) -> bool:
+    def _looks_ahead(sandbox: Sandbox) -> bool:
         """Whether it approaches a turning point that is not known yet."""
         approach = sandbox.playback.approach
         return approach is not None and approach.to is None and sandbox.is_moving
@@ -482,9 +482,9 @@ class Worker:
         try:
             yield
         finally:
-            self.rest_after(sandbox, begun_at, begun)
+            self._rest_after(sandbox, begun_at, begun)
 
-    def rest_after(self, sandbox: Sandbox, begun_at: float, begun: float) -> None:
+    def _rest_after(self, sandbox: Sandbox, begun_at: float, begun: float) -> None:
         """Let the sandbox rest if its computation was long. `begun_at` is real time, and `begun` CPU time."""
         now = time.perf_counter()
         if now - begun_at <= LONG_SLICE:  # CPU time is never longer than real time, and slow to read
@@ -492,9 +492,9 @@ class Worker:
         computed = time.thread_time() - begun
         if computed > LONG_SLICE:
             sandbox.rests_until = now + RESTS * computed
-            self.busy_rest_until = now + BUSY_RESTS * computed
+            self._busy_rest_until = now + BUSY_RESTS * computed
 
-    def compute(self, sandbox: Sandbox, function: Callable[..., Any], *arguments: Any) -> Any:
+    def _compute(self, sandbox: Sandbox, function: Callable[..., Any], *arguments: Any) -> Any:
         """Call `function` as a step of this sandbox: watched, measured and guarded. This runs forty times a
         second for each sandbox, so it avoids context managers, which take twice as long. Raises Broken,
         CommandError, TooMuchWork."""
@@ -507,13 +507,13 @@ class Worker:
         finally:
             if is_watched:
                 watchdog.end()
-            self.rest_after(sandbox, begun_at, begun)
+            self._rest_after(sandbox, begun_at, begun)
 
     def rests(self, sandbox: Sandbox) -> bool:
         """Whether the sandbox has to wait, because it had a long slice or shares its rest with other busy
         sandboxes."""
         now = time.perf_counter()
-        return now < sandbox.rests_until or (now < self.busy_rest_until and self.is_busy(sandbox))
+        return now < sandbox.rests_until or (now < self._busy_rest_until and self.is_busy(sandbox))
 
     @staticmethod
     def is_busy(sandbox: Sandbox) -> bool:
@@ -529,16 +529,16 @@ class Worker:
         elif timeline.comparison is not None and timeline.comparison_lags:
             branch = timeline.comparison.branch
             self.run_guarded(
-                sandbox, timeline.follow, ends, lambda: self.beginning(branch, sandbox.cluster.now)
+                sandbox, timeline.follow, ends, lambda: self._beginning(branch, sandbox.cluster.now)
             )
-        elif self.looks_ahead(sandbox) and (
+        elif self._looks_ahead(sandbox) and (
             self.turn % 2 or not sandbox.playback.has_time(timeline.cluster.now)
         ):
             self.run_guarded(sandbox, self.look_ahead, sandbox, ends)
         elif self.is_late(sandbox):
-            self.run_guarded(sandbox, self.catch_up_with_class, sandbox, ends)
+            self.run_guarded(sandbox, self._catch_up_with_class, sandbox, ends)
         elif self.wants_snapshot(sandbox):
-            self.run_guarded(sandbox, self.take_snapshot, sandbox)
+            self.run_guarded(sandbox, self._take_snapshot, sandbox)
         else:
             self.run_guarded(sandbox, self.advance, sandbox, ends)
 
@@ -551,7 +551,7 @@ class Worker:
         assert seek is not None, "there is no seek"
         is_restoring = seek.cluster is None
         with collector.disabled():
-            has_arrived = sandbox.timeline.travel(ends, lambda: self.beginning(seek.branch, seek.at))
+            has_arrived = sandbox.timeline.travel(ends, lambda: self._beginning(seek.branch, seek.at))
             if is_restoring:  # checking the new objects would take half as long as restoring them
                 collector.freeze()
         if has_arrived:
@@ -564,7 +564,7 @@ class Worker:
         assert approach is not None, "no turning point is approached"
         if sandbox.look_ahead is None:
             sandbox.absorb()
-            sandbox.look_ahead = self.look_ahead_of(sandbox)
+            sandbox.look_ahead = self._look_ahead_of(sandbox)
             return
         ahead = sandbox.look_ahead
         ahead.run(ends)
@@ -572,7 +572,7 @@ class Worker:
         if ahead.is_over:
             playback.give_up(sandbox.cluster.now)
 
-    def look_ahead_of(self, sandbox: Sandbox) -> LookAhead:
+    def _look_ahead_of(self, sandbox: Sandbox) -> LookAhead:
         """Begin to look ahead. After a fault for a whole class most clusters have the same history, and so
         the same future: these share one copy."""
         if sandbox.is_past:  # commands that are already on the tape follow
@@ -598,7 +598,7 @@ class Worker:
         )
 
     @staticmethod
-    def catch_up_with_class(sandbox: Sandbox, ends: float) -> None:
+    def _catch_up_with_class(sandbox: Sandbox, ends: float) -> None:
         """Jump to the last second before the turning point. Clusters with the same history take the same
         state, so this costs little for each."""
         approach, ahead, timeline = sandbox.playback.approach, sandbox.look_ahead, sandbox.timeline
@@ -615,7 +615,7 @@ class Worker:
         for change in skipped:
             sandbox.note(change)
 
-    def take_snapshot(self, sandbox: Sandbox) -> None:
+    def _take_snapshot(self, sandbox: Sandbox) -> None:
         sandbox.absorb()
         sandbox.branch.snapshots.take(sandbox.cluster, sandbox.projection)
         self.bound_snapshots()
@@ -670,7 +670,7 @@ class Worker:
     def run_guarded(self, sandbox: Sandbox, function: Callable[..., Any], *arguments: Any) -> None:
         """Call `function` for this sandbox. A bug, or a step that takes too long, stops only this sandbox."""
         try:
-            self.compute(sandbox, function, *arguments)
+            self._compute(sandbox, function, *arguments)
         except TooMuchWork as error:
             log.error("sandbox %s was interrupted at %s", sandbox.id, error.place)
             sandbox.timeline.seek = None

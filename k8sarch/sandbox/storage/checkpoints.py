@@ -34,16 +34,16 @@ class Restored(NamedTuple):
     world: PackedSnapshot
 
 
-def signature_of(body: bytes) -> bytes:
+def _signature_of(body: bytes) -> bytes:
     """Sign `body` and the release."""
     return hmac.digest(settings.SECRET_KEY.encode(), release().encode() + LAYOUT + body, sha256)
 
 
-def verified(content: bytes) -> tuple[Restored, bytes] | None:
+def _verified(content: bytes) -> tuple[Restored, bytes] | None:
     """Return what a checkpoint holds, and the name of its tape; None if the bytes are damaged, or signed by
     another server or release."""
     signature, body = content[:SIGNATURE], content[SIGNATURE:]
-    if not hmac.compare_digest(signature, signature_of(body)):
+    if not hmac.compare_digest(signature, _signature_of(body)):
         return None
     try:
         world, changes, name = pickle.loads(body)  # noqa: S301 - signed by this server
@@ -79,7 +79,7 @@ class Checkpoint:
         changes answer questions after a restart."""
         changes = brotli.compress(pickle.dumps(worth_keeping(self.recent)), quality=1)
         body = pickle.dumps((self.world.packed(), changes, self.name))
-        return signature_of(body) + body
+        return _signature_of(body) + body
 
 
 def worth_keeping(changes: Sequence[Change]) -> list[Change]:
@@ -97,10 +97,10 @@ def worth_keeping(changes: Sequence[Change]) -> list[Change]:
 def take(cluster: Cluster, projection: Projection, tape: Tape) -> Checkpoint:
     """Take a checkpoint of a cluster that plays `tape`. The projection must have all its changes."""
     world = WorldSnapshot((cluster, projection))
-    return Checkpoint(world, cluster.world.journal.recent(), name_of(tape, cluster.given))
+    return Checkpoint(world, cluster.world.journal.recent(), _name_of(tape, cluster.given))
 
 
-def name_of(tape: Tape, given: int) -> bytes:
+def _name_of(tape: Tape, given: int) -> bytes:
     """Name the first `given` commands of a tape. Branches that share these commands have the same name."""
     return sha256(repr((tape.spec.plain(), tape.lines[:given])).encode()).digest()
 
@@ -120,12 +120,12 @@ def write(sandbox_id: UUID, checkpoint: Checkpoint) -> None:
 def load(sandbox_id: UUID, tape: Tape, position: int) -> Restored | None:
     """Restore the sandbox's checkpoint. Returns None if there is none, if another release wrote it, or if it
     is not on the way to `position` of `tape`."""
-    found = verified(shelf().read(sandbox_id))
+    found = _verified(shelf().read(sandbox_id))
     if found is None:
         return None
     restored, name = found
     cluster = restored.cluster
-    is_on_the_way = cluster.now <= position and name == name_of(tape, cluster.given)
+    is_on_the_way = cluster.now <= position and name == _name_of(tape, cluster.given)
     is_complete = not any(at < cluster.now for at, _ in tape.lines[cluster.given : cluster.given + 1])
     return restored if is_on_the_way and is_complete else None
 

@@ -50,20 +50,20 @@ class NoMoment(Exception):
 # The link
 
 
-def signer() -> Signer:
+def _signer() -> Signer:
     """Signs IDs of moments with the server's key."""
     return Signer(sep=".", salt="k8sarch.sandbox.moment")
 
 
 def token_of(moment: Moment) -> str:
     """Return the token for the link."""
-    return signer().sign(moment.id.hex)
+    return _signer().sign(moment.id.hex)
 
 
 def found(token: str) -> Moment | None:
     """Return the moment of a token; None if it does not exist any more or the token is not valid."""
     try:
-        return Moment.objects.filter(id=UUID(hex=signer().unsign(token))).first()
+        return Moment.objects.filter(id=UUID(hex=_signer().unsign(token))).first()
     except (BadSignature, ValueError):
         return None
 

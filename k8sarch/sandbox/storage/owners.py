@@ -30,8 +30,8 @@ def hand_over(source: str, target: str) -> list[UUID]:
         if record.kind not in SandboxRecord.MANY:
             other = SandboxRecord.objects.filter(owner=target, kind=record.kind, lesson=record.lesson).first()
         if other is not None:
-            first, second = sorted((record, other), key=lambda each: (has_commands(each), each.used))
-            if has_commands(first):
+            first, second = sorted((record, other), key=lambda each: (_has_commands(each), each.used))
+            if _has_commands(first):
                 change(first, owner=target, kind=SandboxRecord.OWN, lesson="")
             else:
                 gone.append(first.id)
@@ -42,7 +42,7 @@ def hand_over(source: str, target: str) -> list[UUID]:
     return gone
 
 
-def has_commands(record: SandboxRecord) -> bool:
+def _has_commands(record: SandboxRecord) -> bool:
     """Whether any branch of any attempt of the sandbox has a command."""
     return TapeLine.objects.filter(branch__sandbox=record).exists()
 
@@ -56,7 +56,7 @@ def export_data(owner: str) -> dict[str, Any]:
     """Return all stored data about the owner's sandboxes and moments as plain data. A branch is exported as a
     tape file, which `sandboxes/bring/` can import."""
     return {
-        "sandboxes": [sandbox_data(record) for record in SandboxRecord.objects.filter(owner=owner)],
+        "sandboxes": [_sandbox_data(record) for record in SandboxRecord.objects.filter(owner=owner)],
         "moments": [
             {
                 "name": moment.name,
@@ -71,7 +71,7 @@ def export_data(owner: str) -> dict[str, Any]:
     }
 
 
-def sandbox_data(record: SandboxRecord) -> dict[str, Any]:
+def _sandbox_data(record: SandboxRecord) -> dict[str, Any]:
     """Return the data of one sandbox, with every branch of every attempt."""
     branches = BranchRecord.objects.filter(sandbox=record).select_related("parent")
     lines: dict[int, tuple[tuple[int, str], ...]] = {}
@@ -84,7 +84,7 @@ def sandbox_data(record: SandboxRecord) -> dict[str, Any]:
                 "attempt": branch.attempt,
                 "letter": branch.letter,
                 "dropped": branch.dropped,
-                "tape": tape_text(record, lines[branch.id], branch.end),
+                "tape": _tape_text(record, lines[branch.id], branch.end),
             }
         )
     return {
@@ -100,7 +100,7 @@ def sandbox_data(record: SandboxRecord) -> dict[str, Any]:
     }
 
 
-def tape_text(record: SandboxRecord, lines: tuple[tuple[int, str], ...], end: int) -> str:
+def _tape_text(record: SandboxRecord, lines: tuple[tuple[int, str], ...], end: int) -> str:
     """Return the tape as text, or only its commands if this release cannot build its machines."""
     try:
         return Tape(spec_from(record.spec), lines, record.release, end).text()

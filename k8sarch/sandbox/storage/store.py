@@ -57,20 +57,20 @@ def sandbox_limit_text() -> str:
     )
 
 
-def branch_limit_text() -> str:
+def _branch_limit_text() -> str:
     return _(
         "This sandbox has had {count} branches, the maximum. Nothing was changed; start over to fork again."
     ).format(count=BRANCHES_PER_ATTEMPT)
 
 
-def command_limit_text(count: int) -> str:
+def _command_limit_text(count: int) -> str:
     return _(
         "Your clusters have {count} commands, the maximum. Nothing was changed. Start over to continue: this "
         "deletes the earlier attempts of this cluster."
     ).format(count=count)
 
 
-def manifest_limit_text() -> str:
+def _manifest_limit_text() -> str:
     return _(
         "The long manifests in your clusters can have {count} million characters in total. Nothing was "
         "changed. Start over to continue: this deletes the earlier attempts of this cluster."
@@ -109,7 +109,7 @@ def load(sandbox_id: UUID) -> SavedSandbox | None:
         return None
     spec = spec_from(record.spec)
     branches: dict[str, Branch] = {}
-    for branch, lines in histories(record, record.attempt):
+    for branch, lines in _histories(record, record.attempt):
         if not branch.dropped:
             branches[branch.letter] = Branch(
                 letter=branch.letter,
@@ -142,7 +142,7 @@ def load(sandbox_id: UUID) -> SavedSandbox | None:
     )
 
 
-def histories(record: SandboxRecord, attempt: int) -> list[tuple[BranchRecord, tuple[tuple[int, str], ...]]]:
+def _histories(record: SandboxRecord, attempt: int) -> list[tuple[BranchRecord, tuple[tuple[int, str], ...]]]:
     """Return the branches of an attempt, the oldest first and including dropped ones. Each comes with its
     commands, from the start of the cluster."""
     found: dict[int, tuple[BranchRecord, tuple[tuple[int, str], ...]]] = {}
@@ -158,7 +158,7 @@ def tape_of(sandbox_id: UUID, attempt: int, letter: str) -> Tape | None:
     record = SandboxRecord.objects.filter(id=sandbox_id).first()
     if record is None:
         return None
-    named = [(branch, lines) for branch, lines in histories(record, attempt) if branch.letter == letter]
+    named = [(branch, lines) for branch, lines in _histories(record, attempt) if branch.letter == letter]
     if not named:
         return None
     _branch, lines = next((each for each in named if not each[0].dropped), named[-1])
@@ -237,24 +237,24 @@ def branch_of(record: SandboxRecord, letter: str) -> BranchRecord:
     return branch
 
 
-def is_of_visitor(record: SandboxRecord) -> bool:
+def _is_of_visitor(record: SandboxRecord) -> bool:
     """Whether the owner has no account and is in no class."""
     return record.kind != SandboxRecord.HELP and not get_policy().is_member(owner=record.owner)
 
 
-def commands_max(record: SandboxRecord) -> int:
+def _commands_max(record: SandboxRecord) -> int:
     """Return how many commands all clusters of the owner may have."""
-    return VISITOR_COMMANDS_MAX if is_of_visitor(record) else MEMBER_COMMANDS_MAX
+    return VISITOR_COMMANDS_MAX if _is_of_visitor(record) else MEMBER_COMMANDS_MAX
 
 
-def has_all_commands(record: SandboxRecord) -> bool:
+def _has_all_commands(record: SandboxRecord) -> bool:
     """Whether the owner's clusters have as many commands as they may have."""
     count = sum(count for _owner, count in COMMAND_COUNT.rows(owner=record.owner))
     # Most owners have few commands. For them, the limit is not queried.
-    return count >= min(VISITOR_COMMANDS_MAX, MEMBER_COMMANDS_MAX) and count >= commands_max(record)
+    return count >= min(VISITOR_COMMANDS_MAX, MEMBER_COMMANDS_MAX) and count >= _commands_max(record)
 
 
-def manifest_letters(record: SandboxRecord) -> int:
+def _manifest_letters(record: SandboxRecord) -> int:
     """The characters of all long commands in the owner's clusters."""
     lines = TapeLine.objects.filter(branch__sandbox__owner=record.owner).annotate(letters=Length("line"))
     return lines.filter(letters__gt=LINE_LETTERS_MAX).aggregate(all=Sum("letters"))["all"] or 0
@@ -266,7 +266,7 @@ def append(sandbox_id: UUID, branch: Branch, at: int, line: str, *, is_new: bool
     record = RECORD.first(id=sandbox_id)
     if record is None:
         raise SandboxRecord.DoesNotExist
-    check_limits(record, line, opens_branch=is_new)
+    _check_limits(record, line, opens_branch=is_new)
     with transaction.atomic(savepoint=False):
         if is_new:
             assert branch.parent is not None, "a new branch forks from another"
@@ -281,22 +281,22 @@ def append(sandbox_id: UUID, branch: Branch, at: int, line: str, *, is_new: bool
         row = branch_of(record, branch.letter)
         TapeLine.objects.create(branch=row, place=len(branch.tape.lines), at=at, line=line)
         end = {"end": max(row.end, at), "digest": "", "id": row.id}
-        update_each(BranchRecord, ("end", "digest"), ("id",), [end])
+        _update_each(BranchRecord, ("end", "digest"), ("id",), [end])
         place = {"position": at, "branch": branch.letter, "used": timezone.now(), "id": sandbox_id}
-        update_each(SandboxRecord, ("position", "branch", "used"), ("id",), [place])
+        _update_each(SandboxRecord, ("position", "branch", "used"), ("id",), [place])
         if record.undone:  # the clock was stopped only because of that command
             record.undone, record.paused = "", False
             record.save(update_fields=["undone", "paused"])
 
 
-def check_limits(record: SandboxRecord, line: str, *, opens_branch: bool) -> None:
+def _check_limits(record: SandboxRecord, line: str, *, opens_branch: bool) -> None:
     """Raise TooMany if the sandbox may not have this command."""
-    if has_all_commands(record):
-        raise TooMany(command_limit_text(commands_max(record)))
-    if len(line) > LINE_LETTERS_MAX and manifest_letters(record) + len(line) > MANIFESTS_LETTERS_MAX:
-        raise TooMany(manifest_limit_text())
+    if _has_all_commands(record):
+        raise TooMany(_command_limit_text(_commands_max(record)))
+    if len(line) > LINE_LETTERS_MAX and _manifest_letters(record) + len(line) > MANIFESTS_LETTERS_MAX:
+        raise TooMany(_manifest_limit_text())
     if opens_branch and record.branches.filter(attempt=record.attempt).count() >= BRANCHES_PER_ATTEMPT:
-        raise TooMany(branch_limit_text())
+        raise TooMany(_branch_limit_text())
 
 
 def undo_command(place: StepPlace) -> bool:
@@ -309,7 +309,7 @@ def undo_command(place: StepPlace) -> bool:
         record = SandboxRecord.objects.filter(id=place.sandbox_id).first()
         if record is None:
             return False
-        for branch, lines in histories(record, record.attempt):
+        for branch, lines in _histories(record, record.attempt):
             if branch.letter == place.branch and not branch.dropped and 0 < place.commands <= len(lines):
                 break
         else:
@@ -357,7 +357,7 @@ def add_branch(sandbox_id: UUID, attempt: int, branch: Branch, *, replaces_paren
     with transaction.atomic():
         record = SandboxRecord.objects.get(id=sandbox_id)
         if BranchRecord.objects.filter(sandbox=record, attempt=attempt).count() >= BRANCHES_PER_ATTEMPT:
-            raise TooMany(branch_limit_text())
+            raise TooMany(_branch_limit_text())
         assert branch.parent is not None, "a branch that comes from elsewhere forks from one of the sandbox"
         parent = BranchRecord.objects.get(
             sandbox=record, attempt=attempt, letter=branch.parent, dropped=False
@@ -429,8 +429,8 @@ def remember_places(places: dict[UUID, Place], *, are_used: bool = True) -> None
     ]
     with transaction.atomic():
         values = ("position", "speed", "paused", "branch", *(["used"] if are_used else []))
-        update_each(SandboxRecord, values, ("id", "attempt"), spots, speed=SPEED_UNLESS_HELD)
-        update_each(BranchRecord, ("end", "digest"), ("sandbox", "attempt", "letter", "dropped"), ends)
+        _update_each(SandboxRecord, values, ("id", "attempt"), spots, speed=SPEED_UNLESS_HELD)
+        _update_each(BranchRecord, ("end", "digest"), ("sandbox", "attempt", "letter", "dropped"), ends)
         for sandbox_id, place in places.items():
             for letter, (_end, _digest, bands) in place.ends.items():
                 if bands is not None:
@@ -439,7 +439,7 @@ def remember_places(places: dict[UUID, Place], *, are_used: bool = True) -> None
                     ).update(bands=bands)
 
 
-def update_each(
+def _update_each(
     model: type[Model], values: tuple[str, ...], keys: tuple[str, ...], rows: list[dict[str, Any]], **sql: str
 ) -> None:
     """Set the fields `values` of each row that matches its `keys`, with one prepared statement. `sql` maps a
@@ -464,7 +464,7 @@ def drop_branch(sandbox_id: UUID, letter: str) -> None:
 def remember_pace(sandbox_id: UUID, speed: float, *, paused: bool) -> None:
     """Save the speed and the pause of a sandbox."""
     row = {"speed": speed, "paused": paused, "id": sandbox_id}
-    update_each(SandboxRecord, ("speed", "paused"), ("id",), [row], speed=SPEED_UNLESS_HELD)
+    _update_each(SandboxRecord, ("speed", "paused"), ("id",), [row], speed=SPEED_UNLESS_HELD)
     if not paused:
         SandboxRecord.objects.filter(id=sandbox_id).exclude(undone="").update(undone="")
 
@@ -505,8 +505,8 @@ def start_over(sandbox_id: UUID) -> int:
     none if the owner has reached the limit of commands, or half of the limit for long manifests."""
     with transaction.atomic():
         record = SandboxRecord.objects.get(id=sandbox_id)
-        kept = VISITOR_ATTEMPTS_MAX if is_of_visitor(record) else MEMBER_ATTEMPTS_MAX
-        if has_all_commands(record) or manifest_letters(record) > MANIFESTS_LETTERS_MAX // 2:
+        kept = VISITOR_ATTEMPTS_MAX if _is_of_visitor(record) else MEMBER_ATTEMPTS_MAX
+        if _has_all_commands(record) or _manifest_letters(record) > MANIFESTS_LETTERS_MAX // 2:
             kept = 0
         BranchRecord.objects.filter(sandbox=record, attempt__lte=record.attempt - kept).delete()
         record.attempt, record.position, record.release, record.branch = record.attempt + 1, 0, release(), "A"

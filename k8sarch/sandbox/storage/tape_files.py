@@ -44,8 +44,8 @@ def tape_of(content: bytes) -> Tape:
         )
     if not content.strip():
         raise TapeError(_("The file is empty."))
-    lines = [text_of(place, line) for place, line in enumerate(content.split(b"\n"), start=1)]
-    check_heads(lines)
+    lines = [_text_of(place, line) for place, line in enumerate(content.split(b"\n"), start=1)]
+    _check_heads(lines)
     tape = tape_from("\n".join(lines))
     check(lines, tape)
     return tape
@@ -59,7 +59,7 @@ def too_large(size: int) -> TapeError:
     )
 
 
-def text_of(place: int, line: bytes) -> str:
+def _text_of(place: int, line: bytes) -> str:
     """Decode a line. Raises TapeError."""
     if len(line) > TAPE_FILE_LINE_BYTES_MAX:
         raise TapeError(
@@ -77,7 +77,7 @@ def text_of(place: int, line: bytes) -> str:
         ) from error
 
 
-def check_heads(lines: list[str]) -> None:
+def _check_heads(lines: list[str]) -> None:
     """Check that the file starts with the cluster and has each header once. Raises TapeError."""
     seen: dict[str, int] = {}
     for place, line in enumerate(lines, start=1):

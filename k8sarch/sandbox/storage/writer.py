@@ -70,10 +70,10 @@ class Writing:
                 refusals = await loop.run_in_executor(self.thread, write_together, some)
             finally:  # every caller gets an answer, even after an unexpected error
                 for write, refusal in zip(some, refusals, strict=True):
-                    resolve(write.future, refusal)
+                    _resolve(write.future, refusal)
 
 
-def resolve(future: asyncio.Future[None], refusal: Refusal | None) -> None:
+def _resolve(future: asyncio.Future[None], refusal: Refusal | None) -> None:
     """Pass the result to the caller, unless it has stopped waiting."""
     if future.done():
         return
@@ -86,10 +86,10 @@ def resolve(future: asyncio.Future[None], refusal: Refusal | None) -> None:
 def write_together(writes: list[Write]) -> list[Refusal | None]:
     """Carry out all writes in one transaction. Returns for each why it was refused, or None."""
     if len(writes) == 1:  # it needs no savepoint
-        return [writes[0].context.run(write_one, writes[0])]
+        return [writes[0].context.run(_write_one, writes[0])]
     try:
         with transaction.atomic():
-            refusals = [write.context.run(write_one, write) for write in writes]
+            refusals = [write.context.run(_write_one, write) for write in writes]
             if transaction.get_rollback():  # Django would roll back the earlier writes without an error
                 raise OperationalError("the transaction was lost during one of its writes")
         return refusals
@@ -97,7 +97,7 @@ def write_together(writes: list[Write]) -> list[Refusal | None]:
         return [error for _write in writes]
 
 
-def write_one(write: Write) -> Refusal | None:
+def _write_one(write: Write) -> Refusal | None:
     """Carry out one write, completely or not at all. Returns why it was refused, or None."""
     try:
         with transaction.atomic():

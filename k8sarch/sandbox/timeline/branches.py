@@ -59,7 +59,7 @@ class Snapshots:
         self.kept = list(snapshots)
         self.taken = -1  # work up to the snapshot that was taken last, which may be deleted again
         self.spacing = SNAPSHOT_SPACING  # work to the next one; more if the last one was large
-        self.is_small = True  # the last one
+        self._is_small = True  # the last one
 
     def up_to(self, cluster: Cluster) -> "Snapshots":
         """Return the snapshots of a branch that forks at the position of `cluster`."""
@@ -81,7 +81,7 @@ class Snapshots:
         place = bisect_right(self.kept, work, key=lambda snapshot: snapshot.work)
         below = self.kept[place - 1].work if place else 0
         if place == len(self.kept):
-            return work - below >= self.spacing / (SNAPSHOTS_DENSER if is_dense and self.is_small else 1)
+            return work - below >= self.spacing / (SNAPSHOTS_DENSER if is_dense and self._is_small else 1)
         full = len(self.kept) >= SNAPSHOTS_MAX
         return not full and min(work - below, self.kept[place].work - work) >= self.spacing
 
@@ -95,7 +95,7 @@ class Snapshots:
         snapshot = Snapshot(cluster.now, cluster.world.journal.count, work_of(cluster), world)
         self.taken = snapshot.work
         self.spacing = SNAPSHOT_SPACING * max(1, snapshot.world.size // SNAPSHOT_USUAL_BYTES)
-        self.is_small = snapshot.world.size < SNAPSHOT_USUAL_BYTES
+        self._is_small = snapshot.world.size < SNAPSHOT_USUAL_BYTES
         self.kept.insert(bisect_right(self.kept, snapshot.position, key=lambda each: each.position), snapshot)
         if len(self.kept) > SNAPSHOTS_MAX:
             self.thin()

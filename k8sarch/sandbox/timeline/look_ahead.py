@@ -66,7 +66,7 @@ class LookAhead:
         while not self.is_done and not has_arrived and time.perf_counter() < ends:
             has_arrived = play(self.cluster, self.branch, until, EVENTS_A_CHECK)
             fold(self.cluster, self.projection)
-            self.found = self.first_new()
+            self.found = self._first_new()
             if self.keeps_way and self.snapshots.wants(self.cluster):
                 self.snapshots.take(self.cluster, self.projection)
         self.clear_until = max(self.begun, self.cluster.now - 1)  # more can happen at its last instant
@@ -97,7 +97,7 @@ class LookAhead:
             self.follower = None
         return None
 
-    def first_new(self) -> int | None:
+    def _first_new(self) -> int | None:
         """Return the instant of the first turning point since the last call, or None."""
         rows = self.projection.turning_points.rows
         new = [rows[number] for number in rows.keys() - self.known]

@@ -51,18 +51,18 @@ class Ring:
             if world.wire is None and play(self.past, self.branch, self.begins, EVENTS_A_SLICE):
                 world.wire = []
             elif world.wire is not None and play(self.past, self.branch, self.until, EVENTS_A_SLICE):
-                self.put_before(components.numbered(world.wire, {}))
+                self._put_before(components.numbered(world.wire, {}))
                 self.past.dispose()
                 self.past = None
             if self.past is not None:
                 self.past.take_changes()  # not needed
 
-    def put_before(self, earlier: list[Message]) -> None:
+    def _put_before(self, earlier: list[Message]) -> None:
         """Put the replayed messages before the recorded ones, without duplicates."""
         known = {message.id for message in earlier}
         self.kept = earlier + [message for message in self.kept if message.id not in known]
         self.since = self.begins
-        self.count_again()
+        self._count_again()
 
     def take(self, wire: Iterable[tuple[Any, ...]]) -> None:
         """Add the messages from the world's `wire`."""
@@ -70,9 +70,9 @@ class Ring:
         if len(self.kept) >= 2 * MESSAGES_KEPT:
             del self.kept[:-MESSAGES_KEPT]
             self.since = self.kept[0].arrives
-            self.count_again()
+            self._count_again()
 
-    def count_again(self) -> None:
+    def _count_again(self) -> None:
         """Count the messages for each sender, receiver and instant."""
         self.counts = {}
         for message in self.kept:

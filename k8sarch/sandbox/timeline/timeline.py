@@ -95,7 +95,7 @@ class Timeline:
         if branch is self.branch and not self.is_past and at >= self.cluster.now:
             self.seek = None
             return False
-        self.keep_end()
+        self._keep_end()
         at = min(at, branch.end)
         if at == branch.end and branch.head is not None:
             self.arrive(Seek(branch, at, *branch.head))
@@ -168,7 +168,7 @@ class Timeline:
         if head is not None:
             self.free(head[0])
 
-    def keep_end(self) -> None:
+    def _keep_end(self) -> None:
         """Keep the cluster at the end of the branch before another instant is shown."""
         if not self.is_past and self.branch.head is None:
             self.branch.ended(self.cluster, self.projection)

@@ -122,7 +122,7 @@ class SandboxConsumer(PromptConsumer):
                 host.leave(self.sandbox_id, self.connection, self.scope.get("shard", ""))
 
     async def connect(self) -> None:
-        self.connection = Connection(self.tell, self.close_for_now)
+        self.connection = Connection(self.tell, self._close_for_now)
         await self.accept()
         self.bucket = Bucket(COMMANDS_A_SECOND, COMMANDS_BURST)
         self.readings = Bucket(READS_A_SECOND, READS_BURST)
@@ -132,7 +132,7 @@ class SandboxConsumer(PromptConsumer):
             self.connection.network = await sync_to_async(visitor_network)(
                 self.scope["user"], self.scope["session"], network_in(self.scope)
             )
-            if not self.has_room_for_visitor():
+            if not self._has_room_for_visitor():
                 message = _("Too many visitors have a cluster open. Try again later, or join a class.")
                 await self.refuse(message, FULL)
                 return
@@ -161,7 +161,7 @@ class SandboxConsumer(PromptConsumer):
                 FULL,
             )
 
-    def has_room_for_visitor(self) -> bool:
+    def _has_room_for_visitor(self) -> bool:
         """Count the socket if it belongs to a visitor who is in no class. Returns False if there are too many
         of these."""
         network = self.connection.network
@@ -193,7 +193,7 @@ class SandboxConsumer(PromptConsumer):
         self.is_copy = await sync_to_async(store.is_copy)(sandbox_id)
         return sandbox_id, right
 
-    def signed(self, command: Command) -> Command:
+    def _signed(self, command: Command) -> Command:
         """Return the command for the tape. In a copy it is marked as an instructor's, so that the learner who
         gets the fork sees who gave it."""
         return ByInstructor(command) if self.is_copy else command
@@ -246,17 +246,17 @@ class SandboxConsumer(PromptConsumer):
             raise RequestError(_("Your instructor controls the clock."))
         match request:
             case Hello():
-                await self.greet(request)
+                await self._greet(request)
             case Seen(number):
                 if self.connection.acknowledge(number):
-                    await self.show_afresh()
+                    await self._show_afresh()
             case Attend(level):
                 await host.attend(self.sandbox_id, self.connection, level)
             case Act(command, request_id):
-                await host.act(self.sandbox_id, self.signed(command), request_id)
+                await host.act(self.sandbox_id, self._signed(command), request_id)
             case AddWorker(zone):
                 name = await host.new_worker_name(self.sandbox_id)
-                await host.act(self.sandbox_id, self.signed(AddMachine(name, zone)))
+                await host.act(self.sandbox_id, self._signed(AddMachine(name, zone)))
             case Pace(speed, paused):
                 await host.pace(self.sandbox_id, speed, is_paused=paused)
             case Go() | Step() | RunUntil() | Approach() | Live() | ToBranch() | DropBranch() | Compare():
@@ -272,18 +272,18 @@ class SandboxConsumer(PromptConsumer):
             case ComponentView():
                 await questions.open_component_view(host, self.sandbox_id, self.connection, request)
             case KeepMoment(of):
-                await self.keep_moment(of)
+                await self._keep_moment(of)
             case Read():
-                self.take_reading()
+                self._take_reading()
                 sandbox = await host.open(self.sandbox_id)
                 await self.send(text_data=protocol.encoded(answer_to(sandbox, request)))
             case Complete(line):
-                self.take_reading()
+                self._take_reading()
                 words = completions((await host.open(self.sandbox_id)).cluster, line)
                 answer = {"kind": "completions", "line": line, "words": words}
                 await self.send(text_data=protocol.encoded(answer))
             case Fields(text):
-                self.take_reading()
+                self._take_reading()
                 found = fields_at((await host.open(self.sandbox_id)).cluster, text)
                 await self.send(text_data=protocol.encoded({"kind": "fields", **found}))
             case StartOver():
@@ -293,12 +293,12 @@ class SandboxConsumer(PromptConsumer):
             case Other(do):
                 raise RequestError(_("This page cannot {do}. Nothing was changed.").format(do=repr(do)))
 
-    def take_reading(self) -> None:
+    def _take_reading(self) -> None:
         """Count a request that only reads. Raises RequestError if there were too many."""
         if not self.readings.takes(time.monotonic()):
             raise RequestError(_("This page asks faster than the server can answer. Wait a moment."))
 
-    async def keep_moment(self, of: str | None) -> None:
+    async def _keep_moment(self, of: str | None) -> None:
         """Save the instant that is shown as a moment, and send its link. Raises RequestError."""
         assert self.sandbox_id is not None, "no moment is kept without a sandbox"
         owner = known_owner(self.scope["session"]) or ""
@@ -316,7 +316,7 @@ class SandboxConsumer(PromptConsumer):
         }
         await self.send(text_data=protocol.encoded(answer))
 
-    async def greet(self, hello: Hello) -> None:
+    async def _greet(self, hello: Hello) -> None:
         """Send the whole projection, or what a page that reconnects has missed. On a full server the page
         waits for a place."""
         assert self.sandbox_id is not None, "nobody is greeted without a sandbox"
@@ -324,7 +324,7 @@ class SandboxConsumer(PromptConsumer):
         try:
             sandbox = await host.join(self.sandbox_id, self.connection, since)
         except ServerFull as error:
-            if not await host.wait_for_place(self.sandbox_id, self.connection, self.tell_place):
+            if not await host.wait_for_place(self.sandbox_id, self.connection, self._tell_place):
                 await self.refuse(str(error), TRY_AGAIN)
             return
         except RequestError as error:  # without a projection the page can only reconnect
@@ -349,13 +349,13 @@ class SandboxConsumer(PromptConsumer):
         self.connection.printed = streams.printed_last
         for notice in streams.printed_since(hello.printed):
             await self.send(text_data=protocol.encoded(notice))
-        await self.show_branches(sandbox)
+        await self._show_branches(sandbox)
 
-    async def tell_place(self, place: int) -> None:
+    async def _tell_place(self, place: int) -> None:
         """Send the page's place in the queue of a full server; 0 asks it to say hello again."""
         await self.send(text_data=protocol.encoded({"kind": "queue", "place": place}))
 
-    async def show_branches(self, sandbox: Sandbox) -> None:
+    async def _show_branches(self, sandbox: Sandbox) -> None:
         """Send the branches, and the compared one."""
         await self.send(text_data=protocol.encoded(branches_of(sandbox)))
         compared = sandbox.timeline.comparison
@@ -374,12 +374,12 @@ class SandboxConsumer(PromptConsumer):
         place = {"stream": streams.id, "print": streams.printed_last}
         await self.send(text_data=protocol.encoded({**projection, **more, **place}))
 
-    async def show_afresh(self) -> None:
+    async def _show_afresh(self) -> None:
         """Send the current projection to a page that was behind and has caught up."""
         assert self.sandbox_id is not None, "nobody is behind without a sandbox"
         sandbox = await host.open(self.sandbox_id)
         await self.show(sandbox, self.connection.shown)
-        await self.show_branches(sandbox)
+        await self._show_branches(sandbox)
         for notice in host.connections.streams[sandbox.id].printed_since(self.connection.printed):
             await self.send(text_data=protocol.encoded(notice))
 
@@ -402,7 +402,7 @@ class SandboxConsumer(PromptConsumer):
         self.connection.count_sent(len(text_data), time.monotonic())
         await super().send(text_data=text_data, close=close)
 
-    async def close_for_now(self, code: int) -> None:
+    async def _close_for_now(self, code: int) -> None:
         """Close the socket; the page reconnects."""
         await self.close(code=code)
 

@@ -31,7 +31,7 @@ from k8sarch.sandbox.web.rights import right_to
 SVG = "image/svg+xml; charset=utf-8"
 
 
-def record_or_404(request: HttpRequest, sandbox_id: UUID) -> SandboxRecord:
+def _record_or_404(request: HttpRequest, sandbox_id: UUID) -> SandboxRecord:
     """Return the record if the user may watch the sandbox."""
     if right_to(sandbox_id, known_owner(request.session), request.user) is None:
         raise Http404(_("This sandbox does not exist, or you do not have access to it."))
@@ -40,14 +40,14 @@ def record_or_404(request: HttpRequest, sandbox_id: UUID) -> SandboxRecord:
 
 async def opened(request: HttpRequest, sandbox_id: UUID) -> tuple[SandboxRecord, Sandbox]:
     """Return the record and its running cluster."""
-    record = await sync_to_async(record_or_404)(request, sandbox_id)
+    record = await sync_to_async(_record_or_404)(request, sandbox_id)
     try:
         return record, await host.open(sandbox_id)
     except RequestError as error:
         raise Http404(str(error)) from error
 
 
-def tables_of(sandbox: Sandbox) -> Tables:
+def _tables_of(sandbox: Sandbox) -> Tables:
     """Return what may be drawn."""
     return sandbox.projection.seen(sandbox.hides).tables
 
@@ -57,7 +57,7 @@ async def printed(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
     """Show the current instant as a page to print; with ?file=svg, as a file."""
     record, sandbox = await opened(request, sandbox_id)
     back = reverse("sandbox:show", args=[sandbox_id])
-    return await printed_answer(request, tables_of(sandbox), sandbox.cluster.now, record, back)
+    return await printed_answer(request, _tables_of(sandbox), sandbox.cluster.now, record, back)
 
 
 async def printed_answer(
@@ -89,7 +89,7 @@ async def graph(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
             content_type="text/plain; charset=utf-8",
         )
     try:
-        drawing = ownership(ClusterView(sandbox.cluster), tables_of(sandbox), reference)
+        drawing = ownership(ClusterView(sandbox.cluster), _tables_of(sandbox), reference)
     except NothingToDraw as error:
         return HttpResponse(str(error), status=404, content_type="text/plain; charset=utf-8")
     page = reverse("sandbox:show", args=[sandbox_id])

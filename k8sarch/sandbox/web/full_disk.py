@@ -14,7 +14,7 @@ log = logging.getLogger(__name__)
 REFUSALS = (sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_READONLY, sqlite3.SQLITE_CANTOPEN)
 
 
-def is_full(error: BaseException) -> bool:
+def _is_full(error: BaseException) -> bool:
     """Whether the database failed because the disk is full."""
     return getattr(error.__cause__, "sqlite_errorcode", 0) & 0xFF in REFUSALS
 
@@ -33,13 +33,13 @@ class Sessions(SessionMiddleware):
         try:
             return super().process_response(request, response)
         except DatabaseError as error:
-            if not is_full(error):
+            if not _is_full(error):
                 raise
             return self.refused(request, error)
 
     def process_exception(self, request: HttpRequest, error: Exception) -> HttpResponse | None:
         """Answer for a view that could not write. Other errors are handled as usual."""
-        if not isinstance(error, DatabaseError) or not is_full(error):
+        if not isinstance(error, DatabaseError) or not _is_full(error):
             return None
         return self.refused(request, error)
 

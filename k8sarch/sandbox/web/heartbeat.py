@@ -18,7 +18,7 @@ from k8sarch.site.limits import TRY_AGAIN
 BEAT = '{"kind":"beat"}'
 
 
-def wants_heartbeat(scope: Scope) -> bool:
+def _wants_heartbeat(scope: Scope) -> bool:
     return scope["type"] == "websocket" and b"beat=1" in scope["query_string"].split(b"&")
 
 
@@ -28,7 +28,7 @@ def with_early_heartbeat(application: Application) -> Application:
     also opens only one socket at a time."""
 
     async def waiting(scope: Scope, receive: Receive, send: Send) -> None:
-        if not wants_heartbeat(scope):
+        if not _wants_heartbeat(scope):
             await application(scope, receive, send)
             return
         pending = PendingSocket(await receive(), receive, send)
@@ -47,7 +47,7 @@ class PendingSocket:
     def __init__(self, opening: Message, receive: Receive, send: Send) -> None:
         self.received = deque([opening])  # messages that the application has not read yet
         self._receive, self._send = receive, send
-        self.has_accepted = False
+        self._has_accepted = False
         self.task = asyncio.get_running_loop().create_task(self.wait())
 
     async def receive(self) -> Message:
@@ -55,15 +55,15 @@ class PendingSocket:
 
     async def send(self, message: Message) -> None:
         self.task.cancel()
-        if self.has_accepted and message["type"] == "websocket.accept":
+        if self._has_accepted and message["type"] == "websocket.accept":
             return
-        if self.has_accepted and message["type"] == "websocket.close":
+        if self._has_accepted and message["type"] == "websocket.close":
             message = {"code": TRY_AGAIN, **message}  # the page tries again, as after a refused handshake
         await self._send(message)
 
     async def wait(self) -> None:
         await asyncio.sleep(BEAT_PERIOD)
-        self.has_accepted = True
+        self._has_accepted = True
         await self._send({"type": "websocket.accept"})
         size, ends = 0, time.monotonic() + ACCEPT_WAIT_MAX
         while size <= EARLY_BYTES_MAX and time.monotonic() < ends:
@@ -84,7 +84,7 @@ def with_heartbeat(application: Application) -> Application:
     """Wrap `application` so that its quiet sockets get a heartbeat."""
 
     async def beating(scope: Scope, receive: Receive, send: Send) -> None:
-        if not wants_heartbeat(scope):
+        if not _wants_heartbeat(scope):
             await application(scope, receive, send)
             return
         heartbeat = Heartbeat(send)

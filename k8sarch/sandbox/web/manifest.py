@@ -23,7 +23,7 @@ def command_line(text: Any) -> str:
             )
         )
     try:
-        written = orjson.dumps(objects_in(text))
+        written = orjson.dumps(_objects_in(text))
     except NotYaml as error:
         raise RequestError(
             f"error: error parsing STDIN: error converting YAML to JSON: yaml: {error}"
@@ -36,12 +36,12 @@ def with_documents(line: str, files: Mapping[str, str]) -> str:
     found: list[Any] = []
     for name in FILE.findall(line):
         try:
-            found += objects_in(files.get(name, ""))
+            found += _objects_in(files.get(name, ""))
         except NotYaml as error:
             raise RequestError(f"error: error parsing {name}: {error}") from error
     return f"{line} {orjson.dumps(found).decode()}" if found else line
 
 
-def objects_in(text: str) -> list[Any]:
+def _objects_in(text: str) -> list[Any]:
     """Return the documents of a manifest without the empty ones, as kubectl reads them. Raises NotYaml."""
     return [document for document in documents_in_yaml(text) if document is not None]

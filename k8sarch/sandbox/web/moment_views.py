@@ -38,14 +38,14 @@ from k8sarch.site.htmx import HtmxRequest
 from k8sarch.site.proxies import network_of
 
 
-def moment_or_404(token: str) -> Moment:
+def _moment_or_404(token: str) -> Moment:
     moment = moments.found(token)
     if moment is None:
         raise Http404(_("This moment does not exist. The link may be incomplete, or its owner deleted it."))
     return moment
 
 
-def context_of(moment: Moment, token: str) -> dict[str, Any]:
+def _context_of(moment: Moment, token: str) -> dict[str, Any]:
     """Return the context of both pages."""
     return {
         "moment": moment,
@@ -60,8 +60,8 @@ def context_of(moment: Moment, token: str) -> dict[str, Any]:
 @require_GET
 def show(request: HtmxRequest, token: str) -> HttpResponse:
     """Show a moment and what can be done with it."""
-    moment = moment_or_404(token)
-    return render(request, "sandbox/moment.html", context_of(moment, token))
+    moment = _moment_or_404(token)
+    return render(request, "sandbox/moment.html", _context_of(moment, token))
 
 
 @xframe_options_exempt
@@ -69,26 +69,26 @@ def show(request: HtmxRequest, token: str) -> HttpResponse:
 @require_GET
 def embed(request: HtmxRequest, token: str) -> HttpResponse:
     """Show only the moment, for a frame in any page. It has no forms and sets no cookie."""
-    moment = moment_or_404(token)
-    return render(request, "sandbox/moment_embed.html", context_of(moment, token))
+    moment = _moment_or_404(token)
+    return render(request, "sandbox/moment_embed.html", _context_of(moment, token))
 
 
 @require_GET
 def tape(request: HtmxRequest, token: str) -> HttpResponse:
     """Return the tape that leads to the moment, as a text file."""
-    moment = moment_or_404(token)
-    return tape_answer(moments.tape_of(moment).text(), f"moment-{moment.at / 1_000_000:.0f}s")
+    moment = _moment_or_404(token)
+    return _tape_answer(moments.tape_of(moment).text(), f"moment-{moment.at / 1_000_000:.0f}s")
 
 
 @require_GET
 async def printed(request: HtmxRequest, token: str) -> HttpResponse:
     """Show the moment as a page to print; with ?file=svg, as a file."""
-    moment = await sync_to_async(moment_or_404)(token)
+    moment = await sync_to_async(_moment_or_404)(token)
     tables = (await sync_to_async(moments.shown_of)(moment))["projection"]["tables"]
     return await printed_answer(request, tables, moment.at, moment, reverse("sandbox:moment", args=[token]))
 
 
-def tape_answer(text: str, name: str) -> HttpResponse:
+def _tape_answer(text: str, name: str) -> HttpResponse:
     """Return a tape as a download. `name` must not need quoting."""
     answer = HttpResponse(text, content_type="text/plain; charset=utf-8")
     answer["Content-Disposition"] = f'attachment; filename="{name}.tape.txt"'
@@ -104,7 +104,7 @@ async def network_of_visitor(request: HtmxRequest) -> str:
 @require_POST
 async def continue_from(request: HtmxRequest, token: str) -> HttpResponse:
     """Open a new sandbox of the visitor's own at the moment, with its tape."""
-    moment = await sync_to_async(moment_or_404)(token)
+    moment = await sync_to_async(_moment_or_404)(token)
     owner = await sync_to_async(owner_of)(request.session)
     if not await sync_to_async(store.has_room)(owner):
         return await sync_to_async(refused)(request, moment, token, store.sandbox_limit_text())
@@ -115,14 +115,14 @@ async def continue_from(request: HtmxRequest, token: str) -> HttpResponse:
         plays.begin(play, NewSandbox(owner, name, played).then)
     except (CannotPlay, SpecError) as error:
         return await sync_to_async(refused)(request, moment, token, str(error))
-    return await ended_or_waiting(request, play)
+    return await _ended_or_waiting(request, play)
 
 
 @require_POST
 async def play(request: HtmxRequest, token: str) -> HttpResponse:
     """Replay the tape with this release, unless that was already done, and show whether the result is the
     same."""
-    moment = await sync_to_async(moment_or_404)(token)
+    moment = await sync_to_async(_moment_or_404)(token)
     address = reverse("sandbox:moment", args=[token])
     if moment.played_under == release() and "refused" not in (moment.outcome or {}):
         return redirect(address)
@@ -134,17 +134,17 @@ async def play(request: HtmxRequest, token: str) -> HttpResponse:
         plays.begin(play, same.then)
     except (CannotPlay, SpecError) as error:
         return await sync_to_async(refused)(request, moment, token, str(error))
-    return await ended_or_waiting(request, play)
+    return await _ended_or_waiting(request, play)
 
 
 def refused(request: HtmxRequest, moment: Moment, token: str, message: str) -> HttpResponse:
     """Show the page of the moment with the reason why the request failed."""
     return render(
-        request, "sandbox/moment.html", {**context_of(moment, token), "refusal": message}, status=400
+        request, "sandbox/moment.html", {**_context_of(moment, token), "refusal": message}, status=400
     )
 
 
-async def ended_or_waiting(request: HtmxRequest, play: Play) -> HttpResponse:
+async def _ended_or_waiting(request: HtmxRequest, play: Play) -> HttpResponse:
     """Redirect to the result of a replay if it ends soon, else to the page with its progress."""
     await plays.wait(play)
     if play.ended:
@@ -189,7 +189,7 @@ async def sandbox_tape(request: HtmxRequest, sandbox_id: UUID) -> HttpResponse:
         tape = await engine_moments.tape_now(host, sandbox_id)
     except RequestError as error:  # the server is full, or the cluster is on its way to another instant
         return HttpResponse(str(error), status=503, content_type="text/plain; charset=utf-8")
-    return tape_answer(tape.text(), f"sandbox-{tape.end / 1_000_000:.0f}s")
+    return _tape_answer(tape.text(), f"sandbox-{tape.end / 1_000_000:.0f}s")
 
 
 @require_POST
@@ -208,7 +208,7 @@ async def upload_tape(request: HtmxRequest) -> HttpResponse:
         plays.begin(play, NewSandbox(owner, form.cleaned_data["title"], tape).then)
     except CannotPlay as error:
         return await sync_to_async(mine_page)(request, brought=form, refusal=str(error))
-    return await ended_or_waiting(request, play)
+    return await _ended_or_waiting(request, play)
 
 
 @require_POST

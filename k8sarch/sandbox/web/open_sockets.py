@@ -94,7 +94,7 @@ def register(scope: Scope, name: str) -> None:
         open_under[name].add(socket)
 
 
-def forget(socket: OpenSocket) -> None:
+def _forget(socket: OpenSocket) -> None:
     """Remove the socket from all names."""
     socket.is_forgotten = True
     names, socket.names = socket.names, set()
@@ -104,7 +104,7 @@ def forget(socket: OpenSocket) -> None:
             del open_under[name]
 
 
-def replace_earlier(scope: Scope) -> None:
+def _replace_earlier(scope: Scope) -> None:
     """Close the earlier socket of the same page. The page reconnects when it notices that its connection
     broke. The server may not have noticed yet, and would count both sockets."""
     asked = parse_qs(scope["query_string"].decode("latin1"))
@@ -114,7 +114,7 @@ def replace_earlier(scope: Scope) -> None:
     name = f"page/{session_name(scope['session'])}/{page}{scope['path']}"
     for earlier in list(open_under.get(name, ())):
         earlier.end()
-        forget(earlier)
+        _forget(earlier)
     register(scope, name)
 
 
@@ -126,17 +126,17 @@ def count(name: str) -> int:
 def end(names: Iterable[str]) -> None:
     """Close every socket that is registered under one of `names`, in all processes."""
     names = list(names)
-    end_here(names)
+    _end_here(names)
     broadcast.send("end_sockets", names)
 
 
-def end_here(names: list[str]) -> None:
+def _end_here(names: list[str]) -> None:
     for name in names:
         for socket in list(open_under.get(name, ())):
             socket.end()
 
 
-broadcast.on("end_sockets", end_here)
+broadcast.on("end_sockets", _end_here)
 
 
 def track_sockets(application: Application) -> Application:
@@ -148,11 +148,11 @@ def track_sockets(application: Application) -> Application:
         register(scope, session_name(scope["session"]))
         if scope["user"].is_authenticated:
             register(scope, account_name(scope["user"].pk))
-        replace_earlier(scope)
+        _replace_earlier(scope)
         try:
             await application(scope, receive, send)
         finally:
             socket.is_closed = True
-            forget(socket)
+            _forget(socket)
 
     return known

@@ -58,7 +58,7 @@ class Trial:
         view = ClusterView(cluster)
 
         def word(match: re.Match[str]) -> str:
-            return self.right_cause() if match[1] == "cause" else view.word(match[1])
+            return self._right_cause() if match[1] == "cause" else view.word(match[1])
 
         for line in lines:
             if line.startswith(RUN):
@@ -67,7 +67,7 @@ class Trial:
                 filled = PLACEHOLDER.sub(word, line)
                 self._worker.give(self.sandbox, command_from(with_documents(filled, self._files)))
 
-    def right_cause(self) -> str:
+    def _right_cause(self) -> str:
         """The value of the placeholder {cause}: what a part of the task wants to hear now."""
         task = self.sandbox.task
         parts = task.asked.parts if task is not None else ()

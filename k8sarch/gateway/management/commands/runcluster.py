@@ -59,10 +59,10 @@ class Command(BaseCommand):
             raise CommandError(str(error)) from error
         cluster = Cluster(spec, max(spec.workers, QUOTA_WORKERS_MIN))
         cluster.run(WARM_UP)
-        serve(cluster, speed, options["port"], options["kubeconfig"])
+        _serve(cluster, speed, options["port"], options["kubeconfig"])
 
 
-def serve(cluster: Cluster, speed: str, port: int, kubeconfig: str | None) -> None:
+def _serve(cluster: Cluster, speed: str, port: int, kubeconfig: str | None) -> None:
     """Serve until the process ends. Prints `Ready` and the address once the server listens."""
     from k8sarch.gateway.kubernetes_api import Gateway
     from k8sarch.site.limits import OPEN_FILES

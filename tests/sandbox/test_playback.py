@@ -36,8 +36,9 @@ class Clock(RuleBasedStateMachine):
         if approach is not None and is_watched:
             assert approach.to is None or self.now <= approach.to, "it never passes its turning point"
             if self.now == approach.to:
+                is_last = approach.passes == 0
                 playback.arrive(self.now)
-                assert playback.is_paused is (approach.passes == 0)
+                assert playback.is_paused is is_last
         elif playback.search is None:
             assert self.now - before <= (max(BEHIND_MAX, real_seconds) + 0.001) * SECOND * playback.speed
         elif self.now >= playback.search.last:

@@ -41,7 +41,7 @@ def simplification_lines() -> Iterator[str]:
 def glossary_lines() -> Iterator[str]:
     words = glossary.read(ROOT / "courses/content/glossary.yaml")
     for word in sorted(words.terms + words.everyday, key=lambda word: word.term.lower()):
-        yield f"\n{word.term}\n: {escape(word.message)}"
+        yield f"\n**{word.term}**\n: {escape(word.message)}"
 
 
 GENERATED = {"reference/not-simulated": simplification_lines, "reference/glossary": glossary_lines}

@@ -7,10 +7,11 @@ import pytest
 from django.test import Client
 
 from k8sarch.site.socket_language import language_of
+from tests.support.markup import compact
 from tests.support.servers import ROOT
 
 CATALOGUE = '<script src="/catalogue/"></script>'
-NO_LITERAL = re.compile(r"""(?<![\w.$])t\(\s*(?!['"])[^\n]*""")
+NO_LITERAL = re.compile(r"""(?<![\w.$])t\(\s*+(?!['"])[^\n]*""")
 
 
 def test_modules_call_t_with_a_literal():
@@ -29,8 +30,8 @@ def test_translated_page_loads_the_javascript_catalogue(german):
     in_english = Client(headers={"accept-language": "fr,en"}).get("/").content.decode()
     in_german = Client(headers={"accept-language": "de-AT,de;q=0.9,en;q=0.5"}).get("/").content.decode()
 
-    assert '<html lang="en" dir="ltr">' in in_english and CATALOGUE not in in_english
-    assert '<html lang="de" dir="ltr">' in in_german and CATALOGUE in in_german
+    assert '<html lang="en" dir="ltr">' in compact(in_english) and CATALOGUE not in in_english
+    assert '<html lang="de" dir="ltr">' in compact(in_german) and CATALOGUE in in_german
     assert b"django.gettext" in Client(headers={"accept-language": "de"}).get("/catalogue/").content
 
 

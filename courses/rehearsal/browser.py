@@ -16,7 +16,7 @@ from websockets.typing import Origin
 
 TOKEN = re.compile(rb'name="csrfmiddlewaretoken" value="([^"]+)"')
 ASSET = re.compile(
-    rb'<(?:link rel="(?:stylesheet|icon|modulepreload)" href|script[^>]* src)="(/static/[^"]+)"'
+    rb'<(?:link\s+rel="(?:stylesheet|icon|modulepreload)"\s+href|script[^>]*\ssrc)="(/static/[^"]+)"'
 )
 IMPORTED = re.compile(rb"""\b(?:from|import) ?["'](\.[^"']+\.js)["']""")
 HEADER_BYTES_MAX = 64 * 1024

@@ -18,11 +18,11 @@ from courses.rehearsal.browser import Browser, Refused
 from courses.rehearsal.htmx_sockets import HtmxSocket, open_htmx_sockets
 from courses.rehearsal.stage import SocketClosed, Stage
 
-OFFER = re.compile(r'class="class-bar-offer is-(\w+)" action="(/class/offers/\d+/)"')
+OFFER = re.compile(r'class="class-bar-offer is-(\w+)"\s+action="(/class/offers/\d+/)"')
 PLACEHOLDER = re.compile(r"\{([^}]+)\}")
 QUESTION = re.compile(r'name="question" value="(\d+)"')
 CARD = re.compile(r'name="card" value="(\d+)">.*?<span>(.*?)</span>', re.DOTALL)
-STEP = re.compile(r"<li><span>(.*?)</span>")
+STEP = re.compile(r"<li>\s*<span>(.*?)</span>")
 OPENING_MAX = 60.0  # real seconds
 
 Failures = (OSError, EOFError, TimeoutError, Refused, SocketClosed, WebSocketException)

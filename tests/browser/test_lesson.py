@@ -236,7 +236,7 @@ def test_overdue_prediction_can_be_changed_and_keeps_its_first_value(at):
     assert change.count() == 0
     stage.run_to("is now Unknown")
     expect(change).to_contain_text(
-        re.compile(r"You said 30 s\. It is \d\d s now, and nothing is replaced yet\.")
+        re.compile(r"You said 30 s\.\s+It is \d\d s now, and nothing is replaced yet\.")
     )
     change.get_by_text("Change it").click()
     change.locator("input[type=range]").fill("320")

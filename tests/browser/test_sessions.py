@@ -100,7 +100,7 @@ def test_predictions_are_shown_and_revealed_on_all_screens(session):
     expect(shown.locator(".projector-foot")).to_contain_text("1 of 1")
     expect(shown.locator(".projector-misconceptions")).to_contain_text("Pods move")
     assert "Amara" not in shown.inner_html()
-    expect(bar).to_contain_text(re.compile(r"The clusters showed: 3\d\d\.\d s\. 1 of 1 within 10 %\."))
+    expect(bar).to_contain_text(re.compile(r"The clusters showed: 3\d\d\.\d s\.\s+1 of 1 within 10 %\."))
     expect(bar).to_contain_text("The clusters showed: New pods replace them. 0 of 1 predicted this.")
     bar.get_by_text("Show all answers").tap()
     expect(bar.locator(".histogram")).to_be_visible()

@@ -14,6 +14,7 @@ from courses import urls
 from courses.catalogue import warming
 from courses.learning import progress
 from courses.models import ChainAttempt, Learner, Prediction
+from tests.support.markup import compact
 
 pytestmark = pytest.mark.django_db
 
@@ -79,12 +80,12 @@ def test_continue_leads_to_the_first_lesson_that_is_not_finished(choice_lesson, 
     last = "/lessons/second/a-number/"
 
     finish(owner, number_lesson)
-    home, strip = (client.get(page).content.decode() for page in ("/", f"{last}strip/"))
+    home, strip = (compact(client.get(page).text) for page in ("/", f"{last}strip/"))
     assert f"{first}Continue with {choice_lesson.number}" in home
     assert f"{first}Start {choice_lesson.number}" in strip
 
     finish(owner, choice_lesson)
-    home, strip = (client.get(page).content.decode() for page in ("/", f"{last}strip/"))
+    home, strip = (compact(client.get(page).text) for page in ("/", f"{last}strip/"))
     assert first not in home + strip
     assert "You have finished all lessons." in home and "You have finished all lessons." in strip
 
@@ -95,12 +96,12 @@ def test_continue_follows_chosen_path(choice_lesson, number_lesson):
     page = client.get("/lessons/?path=backwards").content.decode()
 
     assert re.findall(r"lesson-number\">([\d.]+)<", page) == [number_lesson.number, choice_lesson.number]
-    assert f"Start lesson {number_lesson.number}<" in client.get("/").content.decode()
-    last = client.get(f"/lessons/{choice_lesson.module_slug}/{choice_lesson.slug}/").content.decode()
+    assert f"Start lesson {number_lesson.number}<" in compact(client.get("/").text)
+    last = compact(client.get(f"/lessons/{choice_lesson.module_slug}/{choice_lesson.slug}/").text)
     before = f'href="/lessons/{number_lesson.module_slug}/{number_lesson.slug}/"><span>Previous</span>'
     assert before in last and "<span>Next</span>" in last, "after the path, the course goes on"
     client.get("/lessons/?path=")
-    assert f"Start lesson {choice_lesson.number}<" in client.get("/").content.decode()
+    assert f"Start lesson {choice_lesson.number}<" in compact(client.get("/").text)
 
 
 def test_after_a_path_the_course_goes_on(choice_lesson, number_lesson):
@@ -218,7 +219,7 @@ def test_the_page_does_not_tell_the_order_of_the_cards(choice_lesson):
 
     assert all(card["message"] in before for card in (wrong, *steps))
     assert "secret" not in before and "data-go" not in before
-    assert "secret" in after and 'data-go="777">0:07<' in after and after.count("data-go") == 1
+    assert "secret" in after and 'data-go="777">0:07<' in compact(after) and after.count("data-go") == 1
 
 
 def test_hints_open_one_at_a_time_by_plain_forms():
@@ -260,7 +261,7 @@ def test_empty_strip_is_cached_with_csrf_token_of_each_page(language):
     for _ in range(2):
         client = Client(headers={"accept-language": language})
         page = client.get(url).content.decode()
-        strip = page[page.index('<section class="strip"') : page.index('<footer class="lesson-end"')]
+        strip = page[page.index('id="strip"') : page.index('<footer class="lesson-end"')]
         sent = set(re.findall(r'name="csrfmiddlewaretoken" value="([^"]+)"', strip))
         fresh = client.get(f"{url}strip/").content.decode()
         its_own = re.findall(r'name="csrfmiddlewaretoken" value="([^"]+)"', fresh)

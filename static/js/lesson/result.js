@@ -33,5 +33,5 @@ export function paintResult(root, place, isInStory) {
   const source = place?.closest('.score')?.querySelector('.headline');
   if (!isOnStage || !source) return;
   headline.replaceChildren(source.cloneNode(true));
-  headline.classList.toggle('is-long', (source.textContent ?? '').length > LONG);
+  headline.classList.toggle('is-long', (source.textContent ?? '').trim().replace(/\s+/g, ' ').length > LONG);
 }

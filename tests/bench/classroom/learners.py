@@ -22,7 +22,7 @@ CLICKED = "worker-4"
 CLICK_EACH = 5.0  # real seconds between two clicks of one learner
 CLICK_PATIENCE = 10.0  # a click that shows nothing for so long counts as that long
 
-REFUSAL = re.compile(r'class="notice error">([^<]+)<')
+REFUSAL = re.compile(r'class="notice error">\s*([^<]+?)\s*<')
 Failures = (OSError, EOFError, TimeoutError, Refused, SocketClosed, WebSocketException)
 
 

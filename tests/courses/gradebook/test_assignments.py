@@ -10,6 +10,7 @@ from courses.errors import Refused
 from courses.gradebook import assignments
 from courses.learning import progress
 from courses.models import Assignment, LessonProgress
+from tests.support.markup import compact
 
 pytestmark = pytest.mark.django_db
 
@@ -111,5 +112,5 @@ def test_due_time_uses_time_zone_of_its_own_day(room, signed_in, settings, month
 
     page = signed_in.get(f"/teach/classes/{room.pk}/assignments/").content.decode()
 
-    assert f"{year}, 23:59 {zone}<" in page
+    assert f"{year}, 23:59 {zone}<" in compact(page)
     assert "Europe/Berlin" in page

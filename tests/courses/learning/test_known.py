@@ -6,6 +6,7 @@ from django.test import Client
 from courses.accounts import merging
 from courses.learning import known
 from courses.models import KnownModule, Learner, LessonProgress, Mark
+from tests.support.markup import compact
 
 pytestmark = pytest.mark.django_db
 
@@ -28,7 +29,7 @@ def test_right_answers_skip_module_without_marks(choice_lesson):
 
     assert "All answers are right." in page and "<b>known</b>" in page
     assert 'href="/skip/first/"' not in page
-    assert 'class="button primary" href="/lessons/second/a-number/"' in client.get("/").content.decode()
+    assert 'class="button primary" href="/lessons/second/a-number/"' in compact(client.get("/").text)
     assert not Mark.objects.exists() and not LessonProgress.objects.exists()
 
 

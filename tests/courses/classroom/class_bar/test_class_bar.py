@@ -20,6 +20,7 @@ from courses.notices import refresh_class
 from k8sarch.sandbox.api import Sent
 from k8sarch.sandbox.web.consumers import FULL
 from tests.courses.sockets import close_code, count_notices, open_socket
+from tests.support.markup import compact
 from tests.support.patience import PATIENCE
 
 pytestmark = pytest.mark.django_db(transaction=True)
@@ -157,7 +158,7 @@ def test_header_shows_class_instead_of_join_link(room, join, url):
     amara = join(room, "Amara")
 
     page = amara.get(url).content.decode()
-    assert page.count(f'title="Your class">{room.name}</a>') == 2  # in the bar, and in the menu of a phone
+    assert compact(page).count(f'title="Your class">{room.name}</a>') == 2  # header and menu
     assert "Join a class" not in page
     assert 'title="Your class"' not in Client().get(url).content.decode()
 
@@ -176,6 +177,5 @@ def test_joining_without_progress_does_not_mention_progress(room):
 
 def test_htmx_is_loaded_in_its_own_block_so_that_no_page_loads_it_twice():
     for path in TEMPLATES.rglob("*.html"):
-        for bar in path.read_text().splitlines():
-            if "htmx_script" in bar:
-                assert "{% block htmx %}" in bar, path
+        other_blocks = re.sub(r"(?s){% block htmx %}.*?{% endblock %}", "", path.read_text())
+        assert "htmx_script" not in other_blocks, path

@@ -214,7 +214,7 @@ def test_a_tile_shows_the_cluster_that_its_learner_used_last():
 
 @pytest.mark.parametrize(("step", "drawn"), [(None, "....."), (Step.WATCH, "ddh.."), (Step.DONE, "ddddd")])
 def test_the_bar_of_a_tile_shows_what_is_done_and_where_the_learner_is(step, drawn):
-    marks = {"d": ' class="done"', "h": ' class="here"', ".": ""}
+    marks = {"d": ' class="done"', "h": ' class="here"', ".": ' class="later"'}
 
     assert steps_bar(step) == "".join(f"<i{marks[each]}></i>" for each in drawn)
 

@@ -91,7 +91,7 @@ def seconds(text: str) -> float:
 
 
 def test_comparison_shows_both_branches_and_their_difference(branches, take_pictures):
-    branches.press_on_stage("c")
+    branches.page.get_by_role("button", name="Compare", exact=True).click()
     a, b = branches.half("A"), branches.half("B")
     expect(b.locator("svg.picture")).to_be_visible()
     expect(a.locator("[data-ready]")).to_have_text("5 of 7 ready")

@@ -9,7 +9,7 @@ from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
 ACTIONS = ("depth:map", "depth:inside", "depth:messages", "depth:bytes", "recent", "keys")
-TOOLS = ("add", "break", "terminal", "history", "futures", "moment")
+TOOLS = ("add", "break", "terminal", "history", "compare", "moment")
 
 
 def test_header_names_the_cluster_and_shows_each_action_once(site, page):

@@ -85,7 +85,7 @@ def test_axis_labels_do_not_overlap_or_overflow():
     )
     spans: dict[float, list[tuple[float, float]]] = {}
     for mark in marks:
-        width = curves.LETTER * len(mark.text)
+        width = curves.LETTER_WIDTH * len(mark.text)
         first = mark.text_x - width if mark.anchor == "end" else mark.text_x
         spans.setdefault(mark.y, []).append((min(first, mark.x), max(first + width, mark.x)))
 

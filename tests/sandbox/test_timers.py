@@ -85,7 +85,7 @@ def test_only_unaffected_routine_timers_are_omitted(line):
         run(sandbox, at)
         if at == 60 and line.startswith("fault"):
             sandbox.cluster.execute(command_from(line.replace("fault ", "heal ")))
-        timers, count = watcher.look()
+        timers, count = watcher.collect()
         running = timers_of(sandbox.cluster)
 
         assert timers == [timer for timer in running if timer.kind != "routine" or timer.is_touched]

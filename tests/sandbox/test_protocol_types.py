@@ -6,6 +6,8 @@ import orjson
 
 from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
 from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.sandbox.projection.timers import Timers
+from k8sarch.sandbox.projection.why import because, caused
 from k8sarch.sandbox.web.messages import ANSWERS, LESSON_REQUESTS, REQUESTS
 from tests.sandbox.protocol_types import (
     DECLARED,
@@ -22,6 +24,10 @@ HEADER = """\
 // Generated from tests/sandbox/protocol_types.py by `pytest tests/sandbox/test_protocol_types.py --rewrite`.
 // docs/reference/protocol.md describes the messages. Instants and durations are microseconds.
 """
+
+
+def as_sent(value: Any) -> Any:
+    return orjson.loads(orjson.dumps(value))
 
 
 def members(declared: Any) -> list[str]:
@@ -64,8 +70,8 @@ def test_documented_requests_match_their_types():
     assert [line for each in examples for line in mismatches(each, PAGE_REQUESTS[each["do"]])] == []
 
 
-def test_rows_match_their_types():
-    cluster, projection = Cluster(ClusterSpec(seed=7)), Projection()
+def test_rows_and_causes_match_their_types():
+    cluster, projection, timers = Cluster(ClusterSpec(seed=7)), Projection(), Timers()
     found = set()
     for line in (
         "kubectl delete pod -l app=web -n shop",
@@ -78,9 +84,14 @@ def test_rows_match_their_types():
         cluster.run(cluster.now + seconds(2))
         for change in cluster.take_changes():
             projection.fold(change)
-        found.update(mismatches(orjson.loads(orjson.dumps(projection.tables)), Tables))
+        timers.look(cluster, projection)
+        tables = projection.tables | {"timers": timers.rows, "turning_points": projection.turning_points.rows}
+        found.update(mismatches(as_sent(tables), Tables))
+    causes = because(cluster, projection, "machines/worker-2")
+    for message in (causes, caused(cluster, projection, f"change/{causes['command']}")):
+        found.update(mismatches(as_sent(message), SERVER_MESSAGES[message["kind"]]))
 
-    assert all(projection.tables.values())
+    assert all(tables.values()) and causes["links"]
     assert found == set()
 
 

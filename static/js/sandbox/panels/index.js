@@ -259,7 +259,7 @@ function drawDrawer(page, isPhone, wall, now) {
       // While output grows, do not scroll away from somebody who reads further up.
       grows = page.terminal.entries.some(({ text, isDone }) => text !== null && !isDone),
       isAtEnd = !grows || body.scrollHeight - body.scrollTop - body.clientHeight < LINE_HEIGHT;
-    const answer = page.terminal.entries.find(({ id }) => id === page.terminal.editor?.id)?.text;
+    const answer = page.terminal.find(page.terminal.editor?.id)?.text;
     render(body, [
       page.mayAct && page.terminal.editor && manifest.trees(page.terminal.editor, answer),
       ...terminal.trees(

@@ -43,7 +43,7 @@ def test_tile_keeps_its_slot_when_another_appears(bare: Page, static_address):
     draw(bare, static_address, picture, width=1120, height=590, face=FONTS[1])
     before, after = places(
         """async (picture) => {
-          const [{ podsOrTiles }, { assignSlots }] = await Promise.all(['pod_tiles', 'slots'].map((name) => import(`/static/js/sandbox/${name}.js`)));
+          const [{ podsOrTiles }, { assignSlots }] = await Promise.all(['pod_tiles', 'slots'].map((name) => import(`/static/js/sandbox/stage/${name}.js`)));
           const first = assignSlots(podsOrTiles(picture, picture.at), {});
           const pods = { ...picture.tables.pods };
           const key = Object.keys(pods)[1];
@@ -83,7 +83,7 @@ def test_at_most_twelve_animations_run_at_once(new_page, static_address):
     page = new_page(reduced_motion="no-preference")
     draw(page, static_address, recorded("healthy"), width=1120, height=590, face=FONTS[1])
     moving = page.evaluate("""async () => {
-      const [{ render }, { tag }] = await Promise.all(['svg', 'tag'].map((name) => import(`/static/js/sandbox/${name}.js`)));
+      const [{ render }, { tag }] = await Promise.all(['svg', 'tag'].map((name) => import(`/static/js/sandbox/stage/${name}.js`)));
       await Promise.all(document.getAnimations().map((each) => each.finished));
       render(document.querySelector('.picture').appendChild(document.createElementNS('http://www.w3.org/2000/svg', 'g')), Array.from({ length: 50 }, (_, place) =>
         tag('circle', { key: String(place), at: [place * 9, 40], r: 4, motion: 'grow' })));

@@ -83,7 +83,7 @@ def test_check_detects_overflowing_text(bare: Page, static_address):
 TIMELINE_PROBLEMS = """
 async ([picture, width, height, isPhone]) => {
   const at = (name) => import(`/static/js/sandbox/${name}.js`);
-  const [{ trees }, { render }] = await Promise.all(['panels/timeline', 'svg'].map(at));
+  const [{ trees }, { render }] = await Promise.all(['panels/timeline', 'stage/svg'].map(at));
   const place = document.querySelector('.sandbox').appendChild(document.createElement('div'));
   place.style.cssText = `position: relative; width: ${width}px; height: ${height}px`;
   const acts = picture.tables.bands.acts.segments, found = new Set();

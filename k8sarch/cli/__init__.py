@@ -39,7 +39,7 @@ SITE_COMMANDS = {
 }
 DEVELOPMENT_COMMANDS = {
     "test": Command("k8sarch.cli.test", WITH_TESTS, "run lint and all tests; --fast, or the tests of a PATH"),
-    "lint": Command("k8sarch.cli.lint", WITH_TESTS, "style, imports, templates, types"),
+    "lint": Command("k8sarch.cli.lint", WITH_TESTS, "check style, imports, types and documentation; --fix"),
     "bench": Command("tests.bench.command", WITH_BUILD, "measure this installation; class, failover"),
     "runsite": Command("tests.support.runsite", WITH_BUILD, "run several servers with PostgreSQL and Valkey"),
     "fresh": Command("k8sarch.cli.fresh", (), "clone HEAD elsewhere and run `up` and `test` there"),

@@ -1,39 +1,79 @@
-"""`lint`: checks the style (ruff), the import rules (import-linter), the templates (djlint) and the types
-(mypy)."""
+"""`lint`: checks the style and the types of Python and JavaScript, the import rules, the format of CSS and
+templates, and the documentation.
 
+    python3 manage.py lint             all checks, at the same time
+    python3 manage.py lint mypy tsc    only these
+    python3 manage.py lint --fix       format the files first, and apply ruff's safe fixes
+"""
+
+import argparse
 import subprocess
 import sys
+from tempfile import TemporaryDirectory
 
-from k8sarch.paths import ROOT
+from k8sarch import frontend
+from k8sarch.paths import PROGRAM, ROOT
 
-CHECKS = {
-    "ruff": ["-m", "ruff", "check", "."],
-    "format": ["-m", "ruff", "format", "--check", "."],
-    "import-linter": [
-        "-c",
-        "import sys; from importlinter.cli import lint_imports_command; "
-        "sys.argv[0] = 'lint-imports'; lint_imports_command()",
-    ],
-    "djlint": ["-m", "djlint", "--quiet", "--lint", "templates"],
-    "mypy": ["-m", "mypy"],
-}
+RUFF, DJLINT, MYPY, SPHINX = ([sys.executable, "-m", name] for name in ("ruff", "djlint", "mypy", "sphinx"))
+IMPORT_LINTER = (
+    "from importlinter.cli import lint_imports_command; lint_imports_command(prog_name='lint-imports')"
+)
+PRETTIER = frontend.node(
+    "node_modules/prettier/bin/prettier.cjs", "--log-level=warn", "{static,tests}/**/*.{css,js,ts}", "*.js"
+)
+FIXES = (
+    [*RUFF, "check", "--quiet", "--fix-only", "."],
+    [*RUFF, "format", "--quiet", "."],
+    [*PRETTIER, "--write"],
+    [*DJLINT, "--quiet", "--reformat", "templates"],
+)
+
+
+def checks(docs_output: str) -> dict[str, list[str]]:
+    """Return the command line of each check. Sphinx writes into the folder `docs_output`."""
+    return {
+        "ruff": [*RUFF, "check", "."],
+        "format": [*RUFF, "format", "--check", "."],
+        "import-linter": [sys.executable, "-c", IMPORT_LINTER],
+        "mypy": MYPY,
+        "prettier": [*PRETTIER, "--check"],
+        "tsc": frontend.npm("run", "--silent", "typecheck"),
+        "djlint": [*DJLINT, "--lint", "--check", "templates"],
+        "sphinx": [*SPHINX, "--quiet", "--fail-on-warning", "docs", docs_output],
+    }
 
 
 def run(arguments: list[str]) -> int:
-    """Run all checks at once, or those named in `arguments`. Returns 0 if they pass."""
-    running = {
-        name: subprocess.Popen(
-            [sys.executable, *CHECKS[name]], cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT
-        )
-        for name in arguments or CHECKS
-    }
-    failed = []
-    for name, check in running.items():
-        print(f"── {name}", flush=True)
-        said, _ = check.communicate()
-        sys.stdout.buffer.write(said)
-        sys.stdout.flush()
-        if check.returncode:
-            failed.append(name)
+    """Return 0 if the checks pass."""
+    parser = argparse.ArgumentParser(prog=f"{PROGRAM} lint", description="Check the project.")
+    parser.add_argument("names", nargs="*", metavar="CHECK", help=f"{', '.join(checks(''))} (default: all)")
+    parser.add_argument("--fix", action="store_true", help="format the files first")
+    options = parser.parse_args(arguments)
+    if unknown := [name for name in options.names if name not in checks("")]:
+        parser.error(f"there is no check {unknown[0]!r}")
+    frontend.install_packages()
+    if options.fix:
+        for command in FIXES:
+            subprocess.run(command, cwd=ROOT)
+    with TemporaryDirectory(prefix="k8sarch-docs-") as folder:
+        commands = checks(folder)
+        failed = _run_all({name: commands[name] for name in options.names or commands})
     print(f"Not clean: {', '.join(failed)}" if failed else "Clean.")
     return 1 if failed else 0
+
+
+def _run_all(commands: dict[str, list[str]]) -> list[str]:
+    """Run the commands at the same time, print their output in order, and return the names of those that
+    failed."""
+    processes = {
+        name: subprocess.Popen(
+            command, cwd=ROOT, env=frontend.environment(), stdout=subprocess.PIPE, stderr=subprocess.STDOUT
+        )
+        for name, command in commands.items()
+    }
+    for name, process in processes.items():
+        print(f"── {name}", flush=True)
+        output, _ = process.communicate()
+        sys.stdout.buffer.write(output)
+        sys.stdout.flush()
+    return [name for name, process in processes.items() if process.returncode]

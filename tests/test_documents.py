@@ -17,6 +17,7 @@ FOLDERS = (
     "courses/content/",
     "courses/content/kubernetes-architecture/",
     "k8sarch/",
+    "tests/",
     "k8sarch/cluster/",
     "k8sarch/sandbox/",
     "k8sarch/sharding/",

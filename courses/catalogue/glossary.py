@@ -71,7 +71,7 @@ def _mark_first(token: Token, word: Word, *, bold: bool) -> bool:
         if match is None:
             continue
         assert token.children is not None, "this child is one of them"
-        opening = f'<button type="button" class="gloss" popovertarget="{word.place}">'
+        opening = f'<button type="button" class="gloss" popovertarget="{word.element_id}">'
         token.children[index : index + 1] = [
             Token("text", "", 0, content=child.content[: match.start()]),
             Token("html_inline", "", 0, content=f"{opening}{escape(match[0])}</button>"),

@@ -37,7 +37,7 @@ class Word:
     message: str
 
     @property
-    def place(self) -> str:
+    def element_id(self) -> str:
         """The id of the term's pop-up on a lesson page."""
         return "word-" + self.term.lower().replace(" ", "-")
 

@@ -65,7 +65,7 @@ def join(*, owner: str, code: str, nickname: str) -> Membership:
     """
     with transaction.atomic():
         classroom = Classroom.objects.select_for_update().filter(join_code=normalize_code(code)).first()
-        if classroom is None or not classroom.takes_in:
+        if classroom is None or not classroom.is_joinable:
             raise NoSuchClass
         others = classroom.memberships.exclude(learner_id=owner)
         if others.count() >= LEARNERS_MAX:

@@ -26,8 +26,8 @@ class Pace(models.TextChoices):
 class Classroom(models.Model):
     """A class that learns together.
 
-    Learners can join with the code while `is_open` is true and `open_until` has not passed; `takes_in` checks
-    both.
+    Learners can join with the code while `is_open` is true and `open_until` has not passed; `is_joinable`
+    checks both.
 
     All `instructors` teach the class. Only its `lead` can add and remove instructors or delete the class.
 
@@ -69,7 +69,7 @@ class Classroom(models.Model):
         return self.lead_id in (None, user.pk)
 
     @property
-    def takes_in(self) -> bool:
+    def is_joinable(self) -> bool:
         """Whether learners with the code can join now."""
         return self.is_open and (self.open_until is None or timezone.now() < self.open_until)
 

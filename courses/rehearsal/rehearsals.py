@@ -188,7 +188,7 @@ def begin(*, classroom: Classroom, target: Target, counts: Mapping[str, int]) ->
             raise Refused(
                 _("A rehearsal can have 1 to %(count)d learners.") % {"count": REHEARSAL_LEARNERS_MAX}
             )
-        if not classroom.takes_in:
+        if not classroom.is_joinable:
             raise Refused(_("The class is closed. Open it first, so that the simulated learners can join."))
         if classroom.memberships.count() + count > LEARNERS_MAX:
             raise Refused(

@@ -9,6 +9,6 @@ register = template.Library()
 
 
 @register.simple_tag(takes_context=True)
-def line_parts(context: template.Context, bar: ClassBarState) -> SafeString:
+def class_bar_parts(context: template.Context, bar: ClassBarState) -> SafeString:
     """Render all parts of the class bar. Their templates escape user text."""
     return mark_safe("".join(parts_of(bar, context["request"]).values()))

@@ -135,7 +135,7 @@ class Mark:
 class Tick:
     """A position on an axis with its label."""
 
-    place: float
+    position: float
     text: str
 
 

@@ -33,7 +33,7 @@ class Bar:
 @dataclass(frozen=True, slots=True)
 class Column:
     """One column of a histogram, for numbers from `first` up to the next column's. Coordinates are in drawing
-    units; the axis is at `ground`.
+    units; the axis is at `axis_y`.
     """
 
     first: int
@@ -41,7 +41,7 @@ class Column:
     x: float
     width: float
     height: float
-    ground: float
+    axis_y: float
     is_true: bool
 
     @property
@@ -50,7 +50,7 @@ class Column:
 
     @property
     def y(self) -> float:
-        return self.ground - self.height
+        return self.axis_y - self.height
 
     @property
     def word_y(self) -> float:
@@ -79,26 +79,26 @@ class Distribution:
     near: tuple[float, float] | None = None
 
     @property
-    def ground(self) -> int:
+    def axis_y(self) -> int:
         """The position of the axis."""
         return self.height - FOOT
 
     @property
     def words_y(self) -> int:
         """The baseline of the numbers under the axis."""
-        return self.ground + 18
+        return self.axis_y + 18
 
     @property
     def near_height(self) -> int:
         """The height of the band that counts as correct."""
-        return self.ground - TOP
+        return self.axis_y - TOP
 
     @property
     def tall(self) -> "Distribution":
         """The same distribution for a slide: higher, with the same width."""
         scale = (TALL - FOOT - TOP) / (HEIGHT - FOOT - TOP)
         columns = tuple(
-            replace(column, height=round(column.height * scale, 1), ground=TALL - FOOT)
+            replace(column, height=round(column.height * scale, 1), axis_y=TALL - FOOT)
             for column in self.columns
         )
         return replace(self, height=TALL, columns=columns)
@@ -153,7 +153,7 @@ def histogram(
             x=round(SIDE + index * pitch + pitch * 0.08, 1),
             width=round(pitch * 0.84, 1),
             height=round(plot_height * counts[index] / most, 1) if most else 0.0,
-            ground=HEIGHT - FOOT,
+            axis_y=HEIGHT - FOOT,
             is_true=index == true_column,
         )
         for index in range(column_count)

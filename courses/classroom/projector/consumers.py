@@ -66,7 +66,7 @@ def render_content(
     context = {
         **content.context_of(classroom, shown, since),
         "join_shown": short_url(join_url),
-        "qr": qr_svg(f"{join_url}?code={classroom.join_code_shown}") if classroom.takes_in else "",
+        "qr": qr_svg(f"{join_url}?code={classroom.join_code_shown}") if classroom.is_joinable else "",
         "is_here_only": not settings.CLASSROOM_HOSTS,
         "oob": oob,
     }

@@ -68,6 +68,6 @@ def test_lesson_page_explains_terms_without_javascript(client, db, settings):
 
     assert {"Lease", "taint", "ReplicaSet"} <= {word.term for word in lesson.words}
     for word in lesson.words:
-        assert html.count(f'popovertarget="{word.place}"') == 1
-        assert html.count(f'id="{word.place}" popover') == 1
+        assert html.count(f'popovertarget="{word.element_id}"') == 1
+        assert " ".join(html.split()).count(f'id="{word.element_id}" popover') == 1
         assert f"<dt>{word.term}</dt>" in html

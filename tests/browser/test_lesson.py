@@ -131,7 +131,7 @@ def test_lesson_can_be_completed_by_mouse(at):
         happened.append(lesson.stage.go_on())
     assert strip.locator("[data-happened] button:not(.you) span").all_inner_texts() == happened
 
-    both = re.compile(r"(5|6) min( \d+ s)?\.\s+You said 5 min 50 s")
+    both = re.compile(r"(5|6) min( \d+ s)?\.\s+You said\s+5 min 50 s")
     result = lesson.stage.root.locator("[data-part^=result]")
     expect(result.first).to_contain_text(both)
     expect(result.last).to_contain_text("5 min in case worker-2 comes back")

@@ -100,8 +100,8 @@ def iterated(module: ast.Module) -> Iterator[ast.expr]:
 # ── cluster/: no wall clock, no randomness of its own, no I/O ──
 
 
-def test_package_init_is_empty_so_that_the_cluster_needs_no_django():
-    assert (ROOT / "k8sarch" / "__init__.py").read_text() == ""
+def test_package_init_imports_nothing_so_that_the_cluster_needs_no_django():
+    assert not list(imported(tree(ROOT / "k8sarch" / "__init__.py")))
 
 
 def test_cluster_imports_no_clock_randomness_or_io():

@@ -51,7 +51,8 @@ LOCK = (
     "SET is_wanted = held.is_wanted OR held.process_id <> excluded.process_id RETURNING process_id"
 )
 # Classes are placed one at a time. Otherwise several routers could choose the same process for all of them.
-LOCK_CLASS_PLACEMENT = "SELECT pg_advisory_xact_lock(hashtext('k8sarch.sharding'))"
+# The name of the lock must be the same in all releases.
+LOCK_CLASS_PLACEMENT = "SELECT pg_advisory_xact_lock(hashtext('k8sarch.homes'))"
 OWNER = Prepared(lambda key: Process.objects.filter(shards__key=key))
 RELEASES = Prepared(lambda: Process.objects.values_list("id", "release"))
 SHARDS = Prepared(lambda me: Shard.objects.filter(process=me).values_list("key"))

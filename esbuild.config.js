@@ -3,14 +3,45 @@
  * this through k8sarch/frontend.py. With K8SARCH_DEBUG=1 the site serves the sources, and nothing is built.
  */
 import { globSync, readFileSync } from 'node:fs';
+import { relative, resolve, sep } from 'node:path';
 import { build } from 'esbuild';
 
 const [outdir] = process.argv.slice(2);
+const exit = () => process.exit(1); // esbuild has printed the errors
 
 // A script is an entry point if a template names it.
 const scripts = globSync('templates/**/*.html')
   .flatMap((template) => [...readFileSync(template, 'utf8').matchAll(/{% static ['"](js\/[^'"]+)['"]/g)])
   .map((match) => `static/${match[1]}`);
+
+const MAP = 'static/js/sandbox/main.js';
+const { metafile } = await build({
+  entryPoints: [MAP, ...scripts],
+  outdir,
+  bundle: true,
+  format: 'esm',
+  metafile: true,
+  write: false,
+}).catch(exit);
+const importsOf = (file) =>
+  metafile.inputs[file].imports.filter(({ kind }) => kind === 'import-statement').map(({ path }) => path);
+const mapModules = new Set([MAP]);
+for (const file of mapModules) for (const imported of importsOf(file)) mapModules.add(imported);
+
+/**
+ * Makes a module that uses a part of the map import all of it. The map then stays in one chunk. Otherwise
+ * esbuild makes a chunk for each combination of importers, and a page needs twenty more requests.
+ */
+const oneChunkForTheMap = {
+  name: 'one-chunk-for-the-map',
+  setup(plugin) {
+    plugin.onLoad({ filter: /\.js$/ }, ({ path }) => {
+      const file = relative('.', path).replaceAll(sep, '/');
+      if (mapModules.has(file) || !importsOf(file).some((each) => mapModules.has(each))) return null;
+      return { contents: `import ${JSON.stringify(resolve(MAP))}; ${readFileSync(path, 'utf8')}` };
+    });
+  },
+};
 
 await build({
   entryPoints: [...new Set(scripts.sort()), 'static/css/*.css', 'static/img/*'],
@@ -25,4 +56,5 @@ await build({
   chunkNames: 'js/chunks/[name]-[hash]', // see WHITENOISE_IMMUTABLE_FILE_TEST
   loader: { '.svg': 'copy' },
   logLevel: 'warning',
-}).catch(() => process.exit(1)); // esbuild has printed the errors
+  plugins: [oneChunkForTheMap],
+}).catch(exit);

@@ -108,6 +108,10 @@ def test_scripts_and_styles_of_a_sandbox_page_are_light(loaded):
     assert sum(parts.values()) <= SCRIPTS_AND_STYLES_MAX, heaviest(parts)
 
 
+def test_sandbox_page_loads_the_map_in_one_chunk(loaded):
+    assert len([path for path in loaded if "/chunks/" in path]) <= 2, "the map, and the helpers of esbuild"
+
+
 def test_the_whole_sandbox_page_is_light(loaded):
     assert sum(loaded.values()) <= ALL_MAX, heaviest(loaded)
 

@@ -686,7 +686,7 @@ async def test_owner_sees_the_real_client_address(site):
         await client.get("/sign-in/")
         cookies = {cookie.key: cookie.value for cookie in client.cookie_jar}
         site.place(f"person/{cookies['k8sarch_session'].partition(':')[0]}", owner)
-        headers = {"X-CSRFToken": cookies["k8sarch_csrf"], "X-K8sarch-Proxy": "1 10.1.1.1:forged"}
+        headers = {"X-CSRFToken": cookies["k8sarch_csrf"], "X-K8sarch-Pipe": "1 10.1.1.1:forged"}
         answer = await client.post("/sign-in/", data={"username": "eve", "password": "x"}, headers=headers)
 
         assert f"Served by {owner.name}" in await answer.text()

@@ -27,7 +27,7 @@ def bad_request(request: HttpRequest, exception: Exception) -> HttpResponse:
 
 
 handler400 = bad_request
-admin.site.login = limit_password_checks(admin.site.login)  # type: ignore[method-assign]
+admin.site.login = limit_password_checks(admin.site.login)  # type: ignore[method-assign, assignment]
 
 urlpatterns = [
     path("catalogue/", JavaScriptCatalog.as_view(), name="javascript-catalog"),

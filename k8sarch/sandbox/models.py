@@ -60,7 +60,7 @@ class BranchRecord(models.Model):
     shared = models.PositiveIntegerField(default=0)
     end = models.BigIntegerField(default=0)
     digest = models.CharField(max_length=32, blank=True)  # of the history up to `end`, if known
-    bands = models.JSONField(default=dict)  # of the timeline up to `end`, as far as known
+    bands = RenamedKeysJSONField(default=dict)  # of the timeline up to `end`, as far as known
     dropped = models.BooleanField(default=False)
     is_sent = models.BooleanField(default=False)  # an instructor made it in a copy of the sandbox
 

@@ -12,6 +12,7 @@ class Migration(migrations.Migration):
         migrations.SeparateDatabaseAndState(
             state_operations=[
                 migrations.AlterField("Moment", "outcome", RenamedKeysJSONField(null=True)),
+                migrations.AlterField("BranchRecord", "bands", RenamedKeysJSONField(default=dict)),
             ]
         )
     ]

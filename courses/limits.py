@@ -267,7 +267,7 @@ REHEARSAL_LESSON = "6.1"
 """The lesson of a rehearsal in a class that has not chosen one yet."""
 
 VISITOR_IDLE_SECONDS = 3600
-"""How long a visitor's cluster without commands is kept after its last use: a coffee break."""
+"""How long a visitor's cluster without commands is kept after its last use."""
 
 VISITOR_CHECK_SECONDS = 600
 """Seconds between two searches for such clusters."""

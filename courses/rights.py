@@ -14,7 +14,7 @@ def taught_by(user: User | AnonymousUser) -> QuerySet[Classroom]:
 
 
 def classrooms_of(user: User | AnonymousUser) -> QuerySet[Classroom]:
-    """The same classes for a list: the newest first, with the number of learners."""
+    """The classes that this user teaches, newest first, annotated with `learner_count`."""
     return taught_by(user).annotate(learner_count=Count("memberships", distinct=True)).order_by("-created")
 
 

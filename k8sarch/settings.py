@@ -59,7 +59,7 @@ def kept_secret(path: Path) -> str:
     return path.read_text()
 
 
-# `up` writes its address here, for commands that visit the running site.
+# `up` writes its URL here, for commands that visit the running site.
 ADDRESS_FILE = DATA_DIR / "address.txt"
 
 # With PostgreSQL, any number of processes serve the site. Each owns some shards (k8sarch/sharding/).
@@ -88,7 +88,7 @@ IS_TLS = env.is_on("K8SARCH_TLS")
 TRUSTED_PROXIES = env.networks("K8SARCH_PROXIES")
 if IS_TLS and not TRUSTED_PROXIES:  # every https request would be redirected to https forever
     env.refuse("K8SARCH_PROXIES", "", "the address of the proxy that speaks https: K8SARCH_TLS is on")
-# The public address behind that proxy; "" without one.
+# The public URL behind that proxy; "" without one.
 PUBLIC_ADDRESS = f"https://{CLASSROOM_HOSTS[0]}" if IS_TLS and CLASSROOM_HOSTS else ""
 
 INSTALLED_APPS = [

@@ -1,4 +1,4 @@
-"""The addresses of the site: pages of the school and pages of the sandboxes."""
+"""The URLs of the site: pages of the courses and pages of the sandboxes."""
 
 import logging
 

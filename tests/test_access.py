@@ -210,7 +210,7 @@ def outcome(response: Any) -> str:
 
 
 def filled(route: str, page: Page, world: World) -> str:
-    """The address with Amara's things in its gaps. Raises KeyError with the gap that nothing fills."""
+    """The URL with Amara's things in its gaps. Raises KeyError with the gap that nothing fills."""
     parts = []
     for part in route.split("<"):
         gap, closes, rest = part.partition(">")
@@ -276,7 +276,7 @@ def test_admin_requires_staff():
 
 
 def plain(route: str) -> str:
-    """An address of the admin with something in its gaps."""
+    """A URL of the admin with something in its gaps."""
     for gap in ("<path:object_id>", "<int:content_type_id>", "<id>"):
         route = route.replace(gap, "1")
     return route.split("^")[0].split("(")[0]

@@ -37,7 +37,7 @@ LISTS = (
     "k8sarch/sandbox/checks",
 )
 
-# In cluster/ time is virtual, chance is seeded, and nothing is read or written.
+# In cluster/ time is virtual, randomness is seeded, and nothing is read or written.
 FORBIDDEN_MODULES = {
     "time", "random", "uuid", "secrets", "asyncio", "threading", "multiprocessing", "socket", "subprocess",
     "os", "pathlib", "io", "tempfile", "logging", "django", "channels",

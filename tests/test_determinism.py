@@ -85,8 +85,8 @@ def busy():
 def before_each_command() -> list[bytes]:
     """The cluster of the busy tape at the instant of each command, before it is given."""
     cluster, checkpoints = None, []
-    for place, (at, _line) in enumerate(BUSY.lines):
-        cluster = Tape(SPEC, BUSY.lines[:place]).play(at, cluster)
+    for index, (at, _line) in enumerate(BUSY.lines):
+        cluster = Tape(SPEC, BUSY.lines[:index]).play(at, cluster)
         checkpoints.append(cluster.checkpoint())
     return checkpoints
 

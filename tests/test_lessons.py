@@ -147,7 +147,7 @@ def test_incident_answer_earns_every_mark(lesson):
 
 
 def test_answer_without_its_last_command_fails(lesson):
-    acts = [place for place, line in enumerate(lesson.task.answer) if not line.startswith("run ")]
+    acts = [index for index, line in enumerate(lesson.task.answer) if not line.startswith("run ")]
 
     assert not played(lesson, lesson.task.answer[: acts[-1]])["passed"]
 
@@ -203,7 +203,7 @@ def test_replaced_pod_is_paired_with_its_own_replacement():
 @pytest.mark.parametrize("number", ["3.1", "4.1", "5.7"])
 def test_outage_is_measured_only_after_it_ends(number):
     lesson = next(lesson for lesson in LESSONS if lesson.number == number)
-    heal = next(place for place, line in enumerate(lesson.task.answer) if line.startswith("heal "))
+    heal = next(index for index, line in enumerate(lesson.task.answer) if line.startswith("heal "))
     outage = (*lesson.task.answer[:heal], "run 60s")
 
     assert "choice" not in played(lesson, outage)["measured"]
@@ -213,7 +213,7 @@ def test_outage_is_measured_only_after_it_ends(number):
 def test_predicted_number_counts_from_the_event_of_its_question():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "7.1")
     crash = next(
-        place for place, line in enumerate(lesson.task.answer) if line.endswith("process=controller-manager")
+        index for index, line in enumerate(lesson.task.answer) if line.endswith("process=controller-manager")
     )
 
     assert played(lesson, lesson.task.answer[:crash])["begun"] is None
@@ -308,8 +308,8 @@ def test_recorded_card_order_is_right_and_wrong_cards_are_detected(lesson):
             )
         for card in wrong:
             assert sum(len(piece.split()) for piece in card["because"] if isinstance(piece, str)) >= 8
-            for place in range(len(right)):
-                mistaken = [*right[:place], cards.index(card), *right[place + 1 :]]
+            for index in range(len(right)):
+                mistaken = [*right[:index], cards.index(card), *right[index + 1 :]]
                 assert first_mistake(cards, mistaken) == cards.index(card)
 
 

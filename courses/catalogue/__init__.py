@@ -2,7 +2,7 @@
 
     content/COURSE/course.yaml          title, modules: folder, title; paths: slug, title, lessons
     content/COURSE/what-next.yaml       topics of exams, and projects; can be missing
-    content/COURSE/plans.yaml           plans for teachers; can be missing
+    content/COURSE/plans.yaml           plans for instructors; can be missing
     content/COURSE/chains.yaml          the causal chains, for handouts; can be missing
     content/COURSE/NN-module/NN-lesson.md
     content/clusters/NAME.yaml          cluster specs

@@ -1,4 +1,4 @@
-"""Plans for teachers: which lessons to teach in a class, with minutes, and what to do and to ask.
+"""Plans for instructors: which lessons to teach in a class, with minutes, and what to do and to ask.
 
 They are in the file `plans.yaml` of the course.
 """
@@ -17,7 +17,7 @@ STEP_KEYS = {"title", "lesson", "minutes", "live", "ask", "skip"}
 @dataclass(frozen=True, slots=True)
 class PlanStep:
     """`begins` is in minutes after the start of the class. `lesson` is None for a break. `live` says what to
-    do at the front, and `skip` what to leave out if time is short.
+    demonstrate, and `skip` what to leave out if time is short.
     """
 
     begins: int
@@ -36,7 +36,7 @@ class PlanStep:
 
 @dataclass(frozen=True, slots=True)
 class Plan:
-    """`before` is what the teacher prepares."""
+    """`before` is what the instructor prepares."""
 
     slug: str
     title: str

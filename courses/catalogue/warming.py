@@ -14,7 +14,7 @@ from k8sarch.sandbox import api as sandboxes
 
 
 def warming_up() -> Iterator[None]:
-    """Each step takes some milliseconds. They can run at any time, or not at all.
+    """Fill the caches, yielding after each step of a few milliseconds. Running the steps is optional.
 
     A sharded server prepares no clusters: it needs only a few of them, and it often starts during a
     failover.

@@ -1,4 +1,4 @@
-"""Judge how a learner has put the cards of a causal chain in order.
+"""Grade the order in which a learner has put the cards of a causal chain.
 
 The cards are plain data, described in `k8sarch.sandbox.checks.question`.
 """

@@ -73,7 +73,7 @@ def find_need(actions: Sequence[Action]) -> Need:
 
 
 def repeats_kubectl_line(actions: Sequence[Action]) -> Need | None:
-    """The same kubectl line again and again, and what the learner did not look at."""
+    """Detect a repeated kubectl line, and report what the learner did not look at."""
     lines = Counter(action.of for action in actions if action.kind == "kubectl")
     line, times = lines.most_common(1)[0] if lines else ("", 0)
     if times < REPEATS:
@@ -82,7 +82,7 @@ def repeats_kubectl_line(actions: Sequence[Action]) -> Need | None:
 
 
 def repeats_command(actions: Sequence[Action]) -> Need | None:
-    """The same command again and again."""
+    """Detect a repeated command."""
     acts = Counter(action.of for action in actions if action.kind == "act")
     act, times = acts.most_common(1)[0] if acts else ("", 0)
     return {"rule": "again", "act": act, "times": times} if times >= COMMAND_REPEATS else None
@@ -99,7 +99,7 @@ def acts_without_looking(actions: Sequence[Action]) -> Need | None:
 
 
 def repeats_why(actions: Sequence[Action]) -> Need | None:
-    """The same question "why?" again and again."""
+    """Detect a repeated "why?" about one thing."""
     whys = Counter(action.of for action in actions if action.kind == "why")
     of, times = whys.most_common(1)[0] if whys else ("", 0)
     return {"rule": "asks_again", "of": of, "times": times} if times >= REPEATS else None

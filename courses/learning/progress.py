@@ -116,7 +116,7 @@ def open_lesson(*, owner: str, lesson: Lesson) -> LessonProgress:
 def commit_prediction(
     *, owner: str, lesson: Lesson, choice: str = "", number: int | None = None, shape: str = ""
 ) -> Recorded:
-    """Save the learner's prediction. Only the first one counts. Later answers are kept beside it.
+    """Save the learner's prediction. Only the first one counts. Later answers are saved in `changed`.
 
     Raises PredictionClosed if the learner has already changed this lesson's cluster, in any way and before
     any restart, according to its tapes. A fault for the whole class does not close the prediction. In an
@@ -146,7 +146,7 @@ def commit_prediction(
 
 
 def _change_prediction(prediction: Prediction, answers: Mapping[str, Any]) -> bool:
-    """Keep other answers to the questions that nothing has decided yet. Returns whether any was new."""
+    """Save changed answers to the questions that have no result yet. Returns whether any was new."""
     changed = dict(prediction.changed)
     for kind, answer in answers.items():
         if answer in ("", None) or kind in prediction.measured:
@@ -266,8 +266,8 @@ def add_active_seconds(*, owner: str, lesson: Lesson, seconds: int) -> None:
 def check_cards(*, owner: str, lesson: Lesson, question: int, order: Sequence[int]) -> Recorded | None:
     """Check the order in which the learner has put the cards. After a wrong one, the learner can try again.
 
-    `question` is the id of the attempt that the page showed. Returns None if the learner has another one now,
-    or if `order` does not have each of its cards once.
+    `question` is the id of the attempt that the page showed. Returns None if that attempt was replaced, or if
+    `order` is not a permutation of the indexes of its cards.
     """
     attempt = ChainAttempt.objects.filter(pk=question, learner_id=owner, lesson=lesson.number).first()
     if attempt is None or sorted(order) != list(range(len(attempt.cards))):
@@ -390,7 +390,9 @@ def grade(question: Question, predicted: Any, value: Any) -> tuple[bool, str]:
     if _is_near(predicted, value, question.within_percent):
         return True, ""
     near = (
-        tag for number, tag in question.misconceptions if _is_near(predicted, number, question.within_percent)
+        misconception
+        for number, misconception in question.misconceptions
+        if _is_near(predicted, number, question.within_percent)
     )
     return False, next(near, question.less if predicted < value else question.more)
 
@@ -401,9 +403,9 @@ def expected_misconception(predict: Predict, answers: Mapping[str, Any]) -> str:
         value = answers[question.kind]
         if question.kind == "shape" or value in ("", None):
             continue
-        tag = grade(question, value, question.nominal if question.kind == "number" else True)[1]
-        if tag:
-            return tag
+        misconception = grade(question, value, question.nominal if question.kind == "number" else True)[1]
+        if misconception:
+            return misconception
     return ""
 
 
@@ -450,7 +452,7 @@ def facts_of(progress: LessonProgress | None, lesson: Lesson) -> Facts:
     right = set(QuizAnswer.objects.filter(**of_lesson, is_right=True).values_list("quiz", flat=True))
     attempt = ChainAttempt.objects.filter(**of_lesson).first()
     # With a cluster, the learner has to order the cards. Without JavaScript there are only quizzes.
-    is_owed = (
+    cards_are_pending = (
         lesson.explain is not None
         and not passed
         and (progress.acted or sandboxes.exists_for_lesson(progress.learner_id, lesson.number))
@@ -458,7 +460,7 @@ def facts_of(progress: LessonProgress | None, lesson: Lesson) -> Facts:
     answered = all(quiz.name in right for quiz in lesson.quizzes)
     explained = Mark.objects.filter(**of_lesson, kind=MarkKind.EXPLAINED).exists() or (
         answered
-        and (attempt.is_right if attempt is not None else not is_owed)
+        and (attempt.is_right if attempt is not None else not cards_are_pending)
         and bool(lesson.quizzes or attempt)
     )
     return _facts(

@@ -86,7 +86,7 @@ class TaskPass(models.Model):
 
 
 class QuizAnswer(models.Model):
-    """A learner's latest answer to a quiz. `misconception` names the belief behind a wrong answer."""
+    """A learner's latest answer to a quiz. `misconception` names the error behind a wrong answer."""
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="quiz_answers")
     lesson = models.CharField(max_length=8)

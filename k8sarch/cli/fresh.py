@@ -42,7 +42,7 @@ def run(arguments: list[str]) -> int:
 
 
 def seconds_until_ready(command: list[str], environ: dict[str, str]) -> float:
-    """Start `command`, request a page from the address that it prints, and stop it. Returns the seconds until
+    """Start `command`, request a page from the URL that it prints, and stop it. Returns the seconds until
     the page arrived."""
     started = time.monotonic()
     server = subprocess.Popen(command, env=environ, stdout=subprocess.PIPE, text=True)

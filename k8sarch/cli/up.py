@@ -1,7 +1,7 @@
 """`up`: prepares Graphviz, the database, the demo class and the static files, then starts Daphne. With
 PostgreSQL it changes nothing in the database, because other processes are using it (`shared_site.py`).
 
-Steps that are already done are skipped, so that a warm start takes about a second. `Ready` and the addresses
+Steps that are already done are skipped, so that a warm start takes about a second. `Ready` and the URLs
 are printed only when the server listens.
 """
 
@@ -273,7 +273,7 @@ def seed_demo_class() -> dict[str, str | None]:
 
 
 def welcome(port: int, others: list[str], demo: dict[str, str | None], public: str) -> str:
-    """Return the message for a started server. `others`: names for the local network. `public`: the address
+    """Return the message for a started server. `others`: names for the local network. `public`: the URL
     of a proxy in front, or ""."""
     own = f"http://{LOOPBACK}:{port}/"
     here = f"{public}/" if public else own

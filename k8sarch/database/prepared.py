@@ -68,9 +68,9 @@ class Prepared:
         return [self.instance(list(row)) for row in self.rows(**arguments)]
 
     def instance(self, values: list[Any]) -> Any:
-        for place, (column, converters) in enumerate(self.columns):
+        for index, (column, converters) in enumerate(self.columns):
             for convert in converters:
-                values[place] = convert(values[place], column, connection)
+                values[index] = convert(values[index], column, connection)
         model, annotations = self.queryset.model, self.queryset.query.annotation_select
         names = [field.attname for field in model._meta.concrete_fields]
         made = model.from_db(connection.alias, names, values[: len(names)])

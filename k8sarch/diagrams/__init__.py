@@ -3,7 +3,7 @@ out.
 
 Other packages use only `figure_svg` (a figure by its name), `drawing_svg` (any drawing) and `as_file` (the
 SVG as a separate file). This package does not know lessons, sandboxes or Django; `links` contains the
-addresses for boxes.
+URLs for boxes.
 """
 
 from collections.abc import Mapping
@@ -32,7 +32,7 @@ def figure_svg(
     """Return the figure as one `<svg>` element for a page.
 
     `data` comes from the figure's block in the lesson; every value is text. `links` maps lesson numbers
-    ("5.1") to addresses. A box whose lesson is not in it has no link.
+    ("5.1") to URLs. A box whose lesson is not in it has no link.
 
     Raises UnknownFigure, or ValueError if the figure cannot read its data.
     """

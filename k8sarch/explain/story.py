@@ -80,17 +80,17 @@ def story_from(text: str) -> Story:
     head: list[str] = []
     shows: tuple[str, ...] = ()
     lines: list[Line] = []
-    for place, raw in enumerate(text.splitlines(), start=1):
+    for number, raw in enumerate(text.splitlines(), start=1):
         if raw.startswith("#"):
             head.append(raw)
             if raw.startswith("# shows:"):
                 shows = tuple(raw.removeprefix("# shows:").split())
         elif raw.startswith((" ", "\t")) and raw.strip():
             if not lines:
-                raise StoryError(f"line {place}: nothing was done yet that this could follow")
+                raise StoryError(f"line {number}: nothing was done yet that this could follow")
             lines[-1].seen.append(raw.strip())
         elif raw.strip():
-            lines.append(Line(place, raw.strip()))
+            lines.append(Line(number, raw.strip()))
     if not lines or not lines[0].text.startswith("cluster"):
         raise StoryError("a story must begin with its cluster: cluster control_planes=3 workers=4 …")
     return Story(head, shows, lines)

@@ -111,12 +111,12 @@ class TimerWatcher:
             self.counted = TURNS - AWAITING if anything_down(world) else TURNS
         found, count, counted = [], 0, self.counted
         down: dict[str, bool] = {}
-        for place, armed in enumerate(self.armed):
+        for index, armed in enumerate(self.armed):
             count += len(armed)
             for name in armed:
                 if name in counted:
                     continue
-                component = self.components[place]
+                component = self.components[index]
                 if not is_touched(component, name, down) if name in TURNS else is_routine(component, name):
                     continue
                 found.append(timer_from(component, name, armed[name]))

@@ -1,6 +1,6 @@
 """The Kubernetes API over HTTP for real clients: an ASGI application in front of one cluster.
 
-Each HTTP request becomes an ApiCall command. Its answer leaves the cluster as a change, and every error is a
+Each HTTP request becomes an ApiCall command. Its response leaves the cluster as a change. Every error is a
 Kubernetes Status. The clock runs at `speed`. With "max" it runs as fast as possible while a request or watch
 is open, and is paused otherwise.
 
@@ -102,7 +102,7 @@ NO_SCRIPTS = ((b"content-security-policy", b"sandbox"), (b"x-content-type-option
 # These clients get indented JSON, because people read it.
 # Source: apiserver `pkg/endpoints/handlers/negotiation/negotiate.go` (isPrettyPrint).
 READERS = (b"curl", b"Wget", b"Mozilla/5.0")
-is_indented: ContextVar[bool] = ContextVar("is_indented", default=False)  # the answer to this request
+is_indented: ContextVar[bool] = ContextVar("is_indented", default=False)  # the response to this request
 
 
 class Gateway:
@@ -115,12 +115,12 @@ class Gateway:
         self.cluster = cluster
         self.speed = speed
         self._last_call = 0
-        self.answers: dict[int, asyncio.Future[Response]] = {}  # number of a call → its answer
+        self.answers: dict[int, asyncio.Future[Response]] = {}  # number of a call → its response
         self.streams: dict[
             int, asyncio.Queue[Document | None]
         ] = {}  # number of a call → the events of its watch
         self.watches = 0  # how many are open
-        self.sockets = 0  # the same for WebSockets
+        self.sockets = 0  # how many WebSockets are open
         self.task: asyncio.Task[None] | None = None
         self._wake = asyncio.Event()
         # The real clock minus the cluster's at the start, in seconds: clients compute ages by the real one.
@@ -272,7 +272,7 @@ class Gateway:
     async def _pass_on(
         self, scope: Scope, target: str, path: str, query: str, receive: Receive, send: Send
     ) -> None:
-        """Send a request for `path` to a program in the cluster, and its answer back. Raises StatusError."""
+        """Proxy a request for `path` to a program in the cluster. Raises StatusError."""
         body = (await _whole_body(receive)).decode("latin-1")
         line = f"{scope['method']} {path}{f'?{query}' if query else ''} HTTP/1.1"
         target = f"{target}?{'&'.join(_identity(scope['headers']))}"
@@ -323,7 +323,7 @@ class Gateway:
             self.streams.pop(call, None)
 
     def check_waiting(self) -> None:
-        """Raise ServiceUnavailable if too many calls are waiting for their answers."""
+        """Raise ServiceUnavailable if too many calls are waiting for their responses."""
         if sum(not answer.done() for answer in self.answers.values()) >= self.calls_max:
             raise ServiceUnavailable(
                 f"{self.calls_max} calls are waiting for answers, the maximum; try again"
@@ -449,7 +449,7 @@ class Gateway:
 
 
 def _log_bytes(document: Document, seconds: int) -> bytes:
-    """The body of an answer in plain text. The timestamps of a log are moved by `seconds`."""
+    """The body of a response in plain text. The timestamps of a log are moved by `seconds`."""
     text = STAMP.sub(lambda found: moved_time(found[0] + "Z", seconds)[:-1], document["text"])
     return text.encode()
 
@@ -514,7 +514,7 @@ def _default_manager(headers: dict[bytes, bytes]) -> str:
 
 
 def _wants_indents(scope: Scope) -> bool:
-    """Whether the answer to a request is indented."""
+    """Whether the response to a request is indented."""
     asked = parse_qs(scope["query_string"].decode("ascii", "replace"), keep_blank_values=True).get("pretty")
     if asked:
         return asked[-1].lower() not in ("0", "false")

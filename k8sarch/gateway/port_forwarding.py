@@ -2,7 +2,7 @@
 
 kubectl sends SPDY inside a WebSocket. For each connection it opens two streams: one for an error, and one for
 the data. Client libraries open a WebSocket for each connection instead, with two channels for each port. The
-data must be HTTP: a complete request goes to the program in the pod, and its answer ends the connection.
+data must be HTTP: a complete request goes to the program in the pod, and its response ends the connection.
 Source: client-go `tools/portforward/portforward.go`, `tunneling_connection.go`; kubelet
 `pkg/cri/streaming/portforward/websocket.go`.
 """
@@ -93,7 +93,7 @@ class Forwarding:
         await self.write(self.writer.accept(frame.stream))
 
     async def answer(self, stream: int, channel: Channel) -> None:
-        """Send a request to the pod, and its answer to the client."""
+        """Send a request to the pod, and its response to the client."""
         text, why = await _request_from_pod(self.ask, self.path, channel.port, channel.request)
         await self.write(self.writer.data(stream, text, is_last=True))
         await self.write(self.writer.data(channel.error, why, is_last=True))
@@ -139,7 +139,7 @@ def asked_ports(query: bytes) -> list[int]:
 
 
 async def _request_from_pod(ask: Ask, path: str, port: str, request: bytes) -> tuple[bytes, bytes]:
-    """Send a request to the pod. Returns its answer, and what went wrong."""
+    """Send a request to the pod. Returns its response, and what went wrong."""
     if not request:
         return b"", b""
     try:

@@ -4,7 +4,7 @@ A request that only reads is answered by a copy of the cluster (sandbox/engine/r
 followed logs and `exec` are commands on the tape, like those of the page, with the same limits.
 
 The sandbox is served while somebody has its page open: the page shows what happens, and runs the clock. A
-paused clock runs just until the answer to a command.
+paused clock runs just until the response to a command.
 """
 
 import asyncio
@@ -118,7 +118,7 @@ class SandboxGateway(Gateway):
     async def call(
         self, method: str, target: str, kind: str, document: Any
     ) -> AsyncIterator[tuple[int, asyncio.Future[Response]]]:
-        """Send a request to the cluster, and yield its number and its answer. Raises StatusError."""
+        """Send a request to the cluster, and yield its number and its response. Raises StatusError."""
         self.check_waiting()
         call = ApiCall(next(NUMBERS), method, target, document, kind)
         begun = time.thread_time()
@@ -157,7 +157,7 @@ class SandboxGateway(Gateway):
         self.take(answer)
 
     async def command(self, call: ApiCall, answer: asyncio.Future[Response]) -> None:
-        """Write the call on the tape, carry it out, and wait for its answer. Raises RequestError and
+        """Write the call on the tape, carry it out, and wait for its response. Raises RequestError and
         ServiceUnavailable."""
         while not self.commands.takes(time.monotonic()):
             await asyncio.sleep(FRAME_PERIOD)

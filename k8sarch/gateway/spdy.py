@@ -114,7 +114,7 @@ class Writer:
         return bytes((0x80, VERSION, 0, type_, 0)) + len(content).to_bytes(3, "big") + content
 
     def accept(self, stream: int) -> bytes:
-        """The answer to a new stream, without headers."""
+        """The response to a new stream, without headers."""
         none = self._deflater.compress(bytes(4)) + self._deflater.flush(zlib.Z_SYNC_FLUSH)
         return self.control(SYN_REPLY, stream.to_bytes(4, "big") + none)
 

@@ -1,4 +1,4 @@
-"""The addresses of "Connect kubectl"."""
+"""The URLs of "Connect kubectl"."""
 
 from django.urls import path
 

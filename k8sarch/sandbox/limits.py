@@ -36,7 +36,7 @@ QUIET_AFTER = 1.0  # real seconds after its last command until a cluster counts 
 WAITS_AFTER_COMMAND = 1 / 2
 QUIET_LOOKS = 4  # in a crowd, the timers and the task of a quiet cluster are checked every fourth turn
 SOON_PERIOD = 1.0  # real seconds that minor changes may wait for others on the map
-ROUTINE_PERIOD = 2.0  # the same for rates and lease renewals; between them the page runs the clock by itself
+ROUTINE_PERIOD = 2.0  # real seconds that rates and lease renewals may wait; the page runs its own clock
 # Real seconds after a frame in which served visitors wait. The shop has two a second, so they come in pairs.
 VISITORS_PERIOD = 0.8
 HIDDEN_PERIOD = 5.0  # real seconds between two frames for a hidden tab
@@ -82,11 +82,11 @@ SNAPSHOTS_PACKED = 2
 OLDER_PERIOD = 2.0  # real seconds between two replays of older history in a sandbox
 HISTORY_MAX = 20_000  # changes that are replayed at once for a question about older history
 ARRIVAL_MAX = 20.0  # real seconds that a command waits for a seek to end
-UNDO_ARRIVAL_MAX = 300.0  # the same for undoing a fault in a whole class, where nobody waits for an answer
+UNDO_ARRIVAL_MAX = 300.0  # real seconds that undoing a class fault waits for a seek; no user is waiting
 # Turning points: the cluster runs to the next one in this many real seconds, and shows the last microseconds
 # before it at less than normal speed. With 0 it jumps there, for people who want to see little motion.
 APPROACH_SECONDS = (4, 2, 0)
-APPROACH_UNWATCHED = 0.1  # the same for a cluster that follows its class while nobody watches it
+APPROACH_UNWATCHED = 0.1  # real seconds, for a cluster that follows its class while nobody watches it
 # Clusters of a class jump to the last second if the server needs this many times as long for the way.
 APPROACH_LATE = 1.5
 SHOWN_SLOWLY = 1_000_000
@@ -113,7 +113,7 @@ CLOSED_MAX = 50  # sandboxes closed before a full collection, even if somebody w
 DISPOSED_AFTER = 5.0
 START_OVER_PERIOD = 1.0  # real seconds between two restarts of one sandbox: each leaves a cluster to free
 COLLECTIONS_WHEN_IDLE = 200  # collections of new objects before a full one while nobody watches a sandbox
-COLLECTIONS_MAX = 30_000  # the same while somebody does: an hour of a class of a hundred
+COLLECTIONS_MAX = 30_000  # the limit while a sandbox is watched: an hour of a class of a hundred
 
 TEMPLATES_KEPT = 24  # warmed-up clusters kept for cloning, one for each spec; the course has about twenty
 # Recorded changes in all of them together: about 100 MB. Most have a few hundred, but the cluster of an
@@ -171,7 +171,7 @@ CATCH_UP_MAX = 600_000_000
 CATCH_UP_SPENT = 0.25  # CPU seconds that catching up may take; not real seconds, as the machine may be busy
 VISITOR_COMMANDS_MAX = 5_000  # in all clusters of a visitor who is in no class: 10 MB at most
 VISITOR_ATTEMPTS_MAX = 10  # earlier attempts that are kept for each cluster of such a visitor
-# The same for members of a class and people with an account: a hundred times what the whole course takes. A
+# Limits for members of a class and people with an account: a hundred times what the whole course takes. A
 # script would fill the disk otherwise.
 MEMBER_COMMANDS_MAX = 20_000
 MEMBER_ATTEMPTS_MAX = 200
@@ -185,7 +185,7 @@ GRAPH_BOXES_MAX = 60  # of one ownership graph; the rest is counted in a sentenc
 MOMENTS_A_PERSON = 100  # a moment takes 10 to 100 kB of the database
 MOMENTS_A_DAY = 40  # for one person, in 24 hours
 MOMENTS_MAX = 20_000  # for all people, so that many new browsers cannot fill the disk
-MOMENTS_BYTES_MAX = 2 * 1024 * 1024 * 1024  # the same in bytes: 20,000 ordinary ones
+MOMENTS_BYTES_MAX = 2 * 1024 * 1024 * 1024  # for all people: 20,000 ordinary moments
 VISITORS_MOMENTS = 0.5  # visitors who are in no class can use this part of the two limits above
 MOMENT_BYTES_MAX = 512 * 1024  # the content of one moment, compressed; and its tape
 MOMENT_ANSWERS_MAX = 1_500  # questions whose answers are saved with a moment
@@ -211,7 +211,7 @@ PLAY_PATIENCE = 5.0  # real seconds that a request waits for the end of a replay
 API_BODY_BYTES_MAX = 3 * 1024 * 1024  # upstream's own limit for a request
 API_DEPTH_MAX = 64  # deeper than any Kubernetes object; deeply nested values can crash parsers
 API_NODES_MAX = 100_000  # values in one body
-API_CALLS_MAX = 200  # calls that wait for their answers
+API_CALLS_MAX = 200  # calls that wait for their responses
 API_WATCHES_MAX = 200  # counted apart, so that open watches do not keep out other calls
 API_SOCKETS_MAX = 50  # WebSockets of `kubectl exec`
 
@@ -221,7 +221,7 @@ CLIENT_KEY_HOURS = 8  # a working day; after that, people connect again
 CLIENT_BODY_BYTES_MAX = 1024 * 1024  # one request; the largest definition of Argo CD has a third of it
 CLIENT_LINE_MAX = 2 * CLIENT_BODY_BYTES_MAX  # the same as a command, in which JSON escapes some characters
 CLIENT_NODES_MAX = 30_000  # values in one request: a definition with so many takes 0.7 s of computing
-CLIENT_CALLS_MAX = 20  # calls that wait for their answers
+CLIENT_CALLS_MAX = 20  # calls that wait for their responses
 CLIENT_WATCHES_MAX = 20  # a dashboard in a terminal opens ten
 CLIENT_SOCKETS_MAX = 5
 # Frames in the WebSocket of one `kubectl port-forward`. A connection takes about six. One message can have

@@ -1,4 +1,4 @@
-"""The WebSocket addresses of the sandboxes."""
+"""The WebSocket URLs of the sandboxes."""
 
 from django.urls import path
 

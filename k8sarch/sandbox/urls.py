@@ -1,4 +1,4 @@
-"""The page addresses of the sandboxes."""
+"""The page URLs of the sandboxes."""
 
 from django.urls import path
 

@@ -43,7 +43,7 @@ UNSENT_BYTES_MAX = 256 * 1024 * 1024
 CONNECTIONS_QUEUED_MAX = 1_024
 OPEN_FILES = 8_192  # connections and files; many systems allow 1,024 unless a process asks for more
 
-LOG_LINES_BURST = 20  # lines from one place in the code, each up to some kilobytes with a traceback
+LOG_LINES_BURST = 20  # lines from one logging call, each up to some kilobytes with a traceback
 LOG_LINES_A_SECOND = 0.1  # and after these
 
 

@@ -12,7 +12,7 @@ from k8sarch.site.limits import LOG_LINES_A_SECOND, LOG_LINES_BURST, Bucket
 
 
 class LimitRepeats(logging.Filter):
-    """Limit how many lines each place in the code may write."""
+    """Limit how many lines each logging call (file and line) may write."""
 
     def __init__(self) -> None:
         super().__init__()

@@ -213,7 +213,7 @@ class Connection(HTTPChannel):
         """Answer before the whole body has arrived, and close.
 
         The rest of the body is read and dropped for a moment: if the connection were closed at once, a
-        browser would report a broken connection instead of the answer.
+        browser would report a broken connection instead of the response.
         """
         head = (
             f"HTTP/1.1 {status}\r\n"
@@ -329,7 +329,7 @@ WebSocketFactory.protocol = Socket
 
 
 class Server(daphne.server.Server):
-    """Daphne's server with limits. `body_refusal`: content type and text of the answer to a body over the
+    """Daphne's server with limits. `body_refusal`: content type and text of the response to a body over the
     limit."""
 
     def __init__(self, *, body_bytes_max: int, body_refusal: tuple[str, bytes], **options: Any) -> None:

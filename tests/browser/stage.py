@@ -28,8 +28,8 @@ IS_OVER = "document.querySelector('[data-live=over]') !== null"  # nothing more 
 
 def put_in_order(strip: Locator, words: tuple[str, ...]) -> None:
     """Exchange cards by clicks until the first ones have these words."""
-    for place, text in enumerate(words):
-        there = strip.locator(".card").nth(place)
+    for index, text in enumerate(words):
+        there = strip.locator(".card").nth(index)
         if text not in there.inner_text():
             strip.locator(".card", has_text=text).click()
             there.click()

@@ -77,7 +77,7 @@ class Lesson:
         self.stage.go_on_until(f"document.querySelector('#strip').dataset.step === '{step}'")
 
     def marks(self) -> set[str]:
-        """The marks that the head shows as earned."""
+        """The marks that the header shows as earned."""
         return set(self.page.locator("#marks .is-earned").all_inner_texts())
 
     def cards(self) -> list[str]:
@@ -331,10 +331,10 @@ def test_lesson_can_be_completed_by_keyboard(at):
         re.compile("You said: cp-2|So you said")
     )
 
-    for place, words in enumerate(VOTES):
+    for index, words in enumerate(VOTES):
         card = strip.locator(".card", has_text=words)
         card.focus()
-        while lesson.cards().index(card.inner_text()) > place:
+        while lesson.cards().index(card.inner_text()) > index:
             press("ArrowUp")
     strip.get_by_role("button", name="Check", exact=True).focus()
     press("Enter")
@@ -559,10 +559,10 @@ def test_cards_can_be_ordered_by_touch(new_page, site):
         strip.get_by_role("button", name="Move up").tap()
     strip.get_by_role("button", name="Check", exact=True).tap()
     expect(strip.locator(".cards .misread")).to_be_in_viewport(ratio=1)
-    for place, words in enumerate(CAUSES):
-        if words not in lesson.cards()[place]:
+    for index, words in enumerate(CAUSES):
+        if words not in lesson.cards()[index]:
             strip.locator(".card", has_text=words).tap()
-            strip.locator(".card").nth(place).tap()
+            strip.locator(".card").nth(index).tap()
     strip.get_by_role("button", name="Check again").tap()
     expect(strip.locator(".chain-form .holds")).to_be_in_viewport(ratio=1)
     strip.get_by_text(RIGHT_ANSWERS[LESSON][0]).tap()

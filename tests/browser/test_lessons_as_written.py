@@ -361,15 +361,15 @@ def follow(reader: Reader, lesson: Written) -> None:
     written = " ".join(part.how for part in lesson.task.parts)
     # Play the answer without a browser too, to learn how many parts each line completes.
     trial = Trial(catalogue.current().clusters[lesson.cluster], questions_of(lesson), (), lesson.files)
-    for place, command in enumerate(answer):
+    for index, command in enumerate(answer):
         trial.play([command])
         line = re.sub(r"\{node-of:(\w+)\}", lambda found: reader.node_of(found[1]), command)
         if line.startswith("run "):
             until = reader.stage.now + parse_duration(line.removeprefix("run ")) / 1e6
-            if place == 0:  # no command has started the way to the next turning point
+            if index == 0:  # no command has started the way to the next turning point
                 reader.stage.press("next")
             reader.wait_for_parts(sum(part["state"] == "done" for part in trial.verdict["parts"]))
-            if place + 1 < len(answer) and reader.stage.now < until:  # the next command may need more
+            if index + 1 < len(answer) and reader.stage.now < until:  # the next command may need more
                 reader.stage.stand_at(until)
         elif not line.startswith(("fault ", "heal ")):
             line = typed_in(line) or line

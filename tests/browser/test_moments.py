@@ -51,7 +51,7 @@ def link_of(page: Page) -> str:
 
 @pytest.fixture
 def other_site() -> Iterator[list]:
-    """A page of another site: [its address, the HTML that it serves]."""
+    """A page of another site: [its URL, the HTML that it serves]."""
     page = ["", ""]
 
     class Handler(BaseHTTPRequestHandler):

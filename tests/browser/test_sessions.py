@@ -38,7 +38,7 @@ class Session:
         self.projector.goto(f"{self.address}projector/")
 
     def predict(self) -> Stage:
-        """The learner submits 350 s, and the wrong belief; the learner's cluster is there then."""
+        """The learner submits 350 s, and the misconception; the learner's cluster is there then."""
         self.learner.goto(f"{self.site.address}{LESSON}")
         stage = Stage(self.learner).wait_until_live()
         strip = self.learner.locator("#strip")

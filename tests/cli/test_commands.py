@@ -280,7 +280,7 @@ def header_of(server: Server, path: str, name: str) -> str:
 
 
 def printed_hosts(server: Server) -> list[str]:
-    """The hosts of the join addresses that `up --classroom` printed."""
+    """The hosts of the join URLs that `up --classroom` printed."""
     return [match[1] for line in server.output if (match := re.search(r"http://([^:/]+):\d+/join/", line))]
 
 

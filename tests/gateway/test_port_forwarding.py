@@ -11,7 +11,7 @@ from k8sarch.sandbox.limits import TUNNEL_FRAMES_A_SECOND, TUNNEL_FRAMES_BURST
 
 
 class Client:
-    """Makes the frames of kubectl, and reads the answers."""
+    """Makes the frames of kubectl, and reads the responses."""
 
     def __init__(self) -> None:
         self.deflater = zlib.compressobj(zdict=spdy.DICTIONARY)

@@ -59,7 +59,7 @@ async def call(*request_of) -> tuple[int, dict]:
 
 @asynccontextmanager
 async def open_page(owner: str):
-    """An open page of a new sandbox: its record, and the address for clients."""
+    """An open page of a new sandbox: its record, and the URL for clients."""
     record, cookie = await sandbox_of(owner), await cookie_of(owner)
     async with Viewer(f"/ws/sandboxes/{record.id}/", cookie) as viewer:
         await viewer.send({"do": "hello"})
@@ -77,7 +77,7 @@ async def test_only_writes_go_on_the_tape_and_without_the_key():
         assert not await lines()
 
         await host.pace(record.id, None, is_paused=True)
-        code, document = await call("POST", server, NAMESPACES, NEW)  # the paused clock runs for the answer
+        code, document = await call("POST", server, NAMESPACES, NEW)  # the paused clock runs for the response
         assert code == 201 and document["metadata"]["name"] == "mine"
         assert host.worker.sandboxes[record.id].playback.is_paused
         assert (await call("GET", server, f"{NAMESPACES}/mine"))[0] == 200

@@ -293,4 +293,4 @@ def test_concurrently_claimed_classes_go_to_different_processes():
 
     for first in range(0, 30, 3):
         Shard.objects.all().delete()
-        assert set(elsewhere(*(partial(claim, first + place) for place in range(3)))) == set(routers)
+        assert set(elsewhere(*(partial(claim, first + index) for index in range(3)))) == set(routers)

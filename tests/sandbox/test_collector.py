@@ -67,7 +67,7 @@ async def test_opened_sandbox_is_frozen_until_the_host_is_idle(monkeypatch):
     )
     gc.unfreeze()
     sandbox = await host.open(record.id)
-    young = {id(each) for place in range(3) for each in gc.get_objects(generation=place)}
+    young = {id(each) for index in range(3) for each in gc.get_objects(generation=index)}
     assert id(sandbox.cluster.world) not in young
     gone = frozen_cycle()
     monkeypatch.setattr(collector, "COLLECTIONS_WHEN_IDLE", 0)

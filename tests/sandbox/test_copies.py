@@ -209,7 +209,7 @@ async def test_sent_fork_includes_commands_given_while_paused(started_over):
     copy.viewers = 1
     for line in ("kubectl get nodes", "ssh worker-1 systemctl status kubelet", HEAL):
         await host.act(copy.id, command_from(line), "asked")
-        while copy.playback.search is not None:  # the clock moves until kubectl has its answer
+        while copy.playback.search is not None:  # the clock moves until kubectl has its response
             host.worker.tick(0.05)
     if started_over:
         await host.start_over(record.id)

@@ -394,7 +394,7 @@ async def test_moment_forms_require_a_csrf_token():
 
 
 async def test_replay_of_many_commands_yields_to_other_tasks():
-    lines = tuple((20_000_000 + place * 40_000, "kubectl get pods") for place in range(1_000))
+    lines = tuple((20_000_000 + index * 40_000, "kubectl get pods") for index in range(1_000))
     play = Play(Tape(ClusterSpec(seed=7, app="none"), lines), 61_000_000, "a")
     turns = set()
 

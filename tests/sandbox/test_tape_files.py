@@ -213,7 +213,7 @@ async def test_markup_in_a_tape_is_escaped():
 
 async def test_tape_with_the_maximum_number_of_commands_is_replayed():
     lines = b"".join(
-        b"@%ds kubectl get pods\n" % (31 + place // 100) for place in range(limits.TAPE_LINES_MAX)
+        b"@%ds kubectl get pods\n" % (31 + index // 100) for index in range(limits.TAPE_LINES_MAX)
     )
     client = await client_of("a")
     response = await post_and_wait(client, "/sandboxes/bring/", upload(HEADER + lines))

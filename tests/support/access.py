@@ -58,8 +58,8 @@ NOBODY = who("")
 
 @dataclass(frozen=True)
 class Page:
-    """What each gets at an address. `sends` is the form that a POST carries; `fills` fills gaps of this
-    address otherwise than FILLINGS does. `replays`: another thread writes the answer into the database."""
+    """What each gets at a URL. `sends` is the form that a POST carries; `fills` fills gaps of this
+    URL otherwise than FILLINGS does. `replays`: another thread writes the answer into the database."""
 
     get: Who | None = None
     post: Who | None = None
@@ -270,7 +270,7 @@ PAGES: dict[str, Page] = {
     # the operators' page
     "courses:operators": Page(get=OPERATES),
     "courses:operators_state": Page(get=OPERATES),
-    # the operator's admin: every other address of it gives nothing to whoever is not staff
+    # the operator's admin: every other URL of it gives nothing to whoever is not staff
     "admin:login": Page(get=EVERYBODY, post=EVERYBODY),
     "admin:logout": Page(get={**EVERYBODY, "staff": NO_VERB}, post=EVERYBODY),  # others are led to the index
 }

@@ -91,7 +91,7 @@ def append_without_log_match(monkeypatch):
         if previous >= state.log.commit:
             message = replace(message, previous_index=previous, previous_term=state.log.term_at(previous))
             entries = tuple(
-                replace(entry, index=previous + place) for place, entry in enumerate(message.entries, 1)
+                replace(entry, index=previous + number) for number, entry in enumerate(message.entries, 1)
             )
             message = replace(message, entries=entries)
         return on_append(state, message, leader, now)
@@ -181,7 +181,7 @@ def pod_counted_twice(monkeypatch):
 
 
 def deletes_one_too_many(monkeypatch):
-    """The ReplicaSet controller sees one pod too many, and replaces what it deleted, for ever."""
+    """The ReplicaSet controller sees one pod too many, and replaces what it deleted, forever."""
     begin = replicaset.Counts.__init__
 
     def generous(self, replica_set, cache):

@@ -128,10 +128,10 @@ def played_without(tape: Tape, line: int, until: int) -> list[tuple[str, str, in
     A command that cannot be given any more is left out too.
     """
     cluster, changes = Cluster(tape.spec), {}
-    for place, (at, text) in enumerate(tape.lines):
+    for index, (at, text) in enumerate(tape.lines):
         if at > until:
             break
-        if place != line:
+        if index != line:
             run_collecting(cluster, changes, at)
             try:
                 cluster.execute(command_from(text))
@@ -159,5 +159,5 @@ def draw_sample(events: list[PodEvent], count: int, seed: int = 1) -> list[PodEv
 
 def another_line(event: PodEvent, tape: Tape) -> int | None:
     """A line before the event that its chain does not name, for comparison; None when there is none."""
-    others = [place for place, (at, _) in enumerate(tape.lines) if at < event.at and place != event.line]
+    others = [index for index, (at, _) in enumerate(tape.lines) if at < event.at and index != event.line]
     return Rng(event.number, "another line").pick(others) if others else None

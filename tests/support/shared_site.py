@@ -120,7 +120,7 @@ class SharedSite:
         await asyncio.gather(*(asyncio.to_thread(server.start) for server in ended))
 
     async def keep_running(self, back_off: float = 0.0) -> None:
-        """Restart each server that ends, for ever, after `back_off` real seconds."""
+        """Restart each server that ends, forever, after `back_off` real seconds."""
 
         async def keep(server: SiteServer) -> None:
             while True:

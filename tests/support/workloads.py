@@ -257,25 +257,25 @@ def disks(rng: Rng, name: str) -> Workload:
         {
             "apiVersion": "v1",
             "kind": "PersistentVolume",
-            "metadata": {"name": f"{name}-{place}"},
+            "metadata": {"name": f"{name}-{index}"},
             "spec": disk,
         }
-        for place in range(2)
+        for index in range(2)
     ]
     claims = [
         {
             "apiVersion": "v1",
             "kind": "PersistentVolumeClaim",
-            "metadata": {"name": f"{name}-{place}"},
+            "metadata": {"name": f"{name}-{index}"},
             "spec": claim,
         }
-        for place in range(3)
+        for index in range(3)
     ]
     return Workload(
         name,
         [*volumes, *claims],
         [
-            *(f"kubectl delete pvc {name}-{place}" for place in range(3)),
+            *(f"kubectl delete pvc {name}-{index}" for index in range(3)),
             apply_command(*claims),
             apply_command(*volumes),
         ],

@@ -232,7 +232,7 @@ def digest_of(data, letter: str, at: int) -> str:
 
 
 def test_stuck_command_is_undone_after_a_kill(tmp_path):
-    """The last command computed for ever until the operator killed the server. Only its sandbox is set
+    """The last command computed forever until the operator killed the server. Only its sandbox is set
     back."""
     server = Server(tmp_path / "data").start()
     page, neighbour = Page(server), Page(server)

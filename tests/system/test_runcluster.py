@@ -28,7 +28,7 @@ STARTED = datetime.now(UTC).replace(microsecond=0) - timedelta(minutes=1)
 
 @pytest.fixture(scope="module")
 def cluster(tmp_path_factory):
-    """The address of a running cluster and the path of its kubeconfig."""
+    """The URL of a running cluster and the path of its kubeconfig."""
     kubeconfig = tmp_path_factory.mktemp("kube") / "config"
     process = subprocess.Popen(
         [

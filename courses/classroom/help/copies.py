@@ -1,7 +1,7 @@
 """Let an instructor help without taking over: copy a learner's cluster at one moment, and send a solution
 back.
 
-Only this module writes `Help` and the offers of forks. A copy belongs to the account that opened it, for as
+Only this module writes `Help` rows and fork offers. A copy belongs to the account that opened it, for as
 long as the account teaches the learner. It is read-only until it becomes a fork. The learner's own cluster
 does not change.
 """
@@ -81,7 +81,7 @@ def check_sandbox(membership: Membership, sandbox_id: UUID) -> None:
 
 
 def check_attempt(content: dict[str, Any]) -> None:
-    """Raise Refused if the learner has started over since then. The letter now means another branch."""
+    """Raise Refused if the learner has started over since then. Branch letters are then reused."""
     record = sandboxes.record_of(UUID(content["sandbox"]))
     if record is not None and record.attempt != content.get("attempt", record.attempt):
         raise Refused(

@@ -95,7 +95,7 @@ class Distribution:
 
     @property
     def tall(self) -> "Distribution":
-        """The same distribution for a slide: higher, with the same width."""
+        """This distribution resized for a slide: taller, with the same width."""
         scale = (TALL - FOOT - TOP) / (HEIGHT - FOOT - TOP)
         columns = tuple(
             replace(column, height=round(column.height * scale, 1), axis_y=TALL - FOOT)

@@ -28,7 +28,7 @@ class ProjectorConsumer(LiveClassConsumer):
     """Sends the content of the projector.
 
     The page passes the URL of the join page, signed, in the URL of this socket. Only the request for the page
-    shows which host name the room can use.
+    shows which host name the learners can reach.
     """
 
     async def connect(self) -> None:

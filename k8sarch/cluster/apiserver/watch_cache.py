@@ -167,7 +167,7 @@ class WatchCache:
         self.watchers: dict[str, dict[tuple[str, int], Watcher]] = {}
         self.history: dict[str, list[CachedEvent]] = {}
         self.filled_at = 0  # the revision at which the history begins
-        self.horizon: dict[str, int] = {}  # the same for kinds whose history begins later
+        self.horizon: dict[str, int] = {}  # first revision, for kinds whose history begins later
         self.is_filled = False
 
     # Objects

@@ -23,7 +23,7 @@ class Links:
         # pairs of machines that refuse each other's certificates, in both orders
         self.refusals: dict[tuple[str, str], bool] = {}
         self.slowness: dict[str, Duration] = {}  # machine → extra latency
-        # pair of machines → last arrival, to keep messages in order while delayed ones are under way
+        # pair of machines → last arrival, to keep messages in order while delayed ones are in flight
         self.latest: dict[tuple[str, str], Instant] = {}
         self.is_parted = False  # whether some machines cannot reach each other
         self.is_troubled = False  # see `update_trouble`
@@ -40,7 +40,7 @@ class Links:
         return 0 if source == target else self.slowness.get(source, 0) + self.slowness.get(target, 0)
 
     def update_trouble(self) -> None:
-        """Update `is_troubled`: whether any machine is cut off or slow, or delayed messages are under way.
+        """Update `is_troubled`: whether any machine is cut off or slow, or delayed messages are in flight.
         If not, messages take the fast path."""
         self.is_parted = bool(self.cuts or self.refusals)
         self.is_troubled = bool(self.is_parted or self.slowness or self.latest)

@@ -35,7 +35,7 @@ class Disks:
         self.errors: dict[str, dict[str, str]] = {}  # pod uid → claim → why it has no volume
         self.asked: dict[str, int] = {}  # pod uid → how many of its claims are being read
         self.because: Causes = ()  # why the volumes in use changed last
-        self.attached_because: Causes = ()  # the same for the attached volumes
+        self.attached_because: Causes = ()  # why the attached volumes changed last
 
     # Finding the volumes
 

@@ -21,7 +21,7 @@ from .facts import ApiAnswered, ApiStreamed, ApiStreamEnded
 USER = "kubernetes-admin"
 PROGRAM_ENDED_AFTER = seconds(1)  # without a request; the next one comes from another kubectl
 PATIENCE = seconds(70)  # slightly longer than the API server's own request time-out
-COMMAND_PATIENCE = seconds(3_670)  # the same for commands, which can run for an hour
+COMMAND_PATIENCE = seconds(3_670)  # time-out for commands, which can run for an hour
 OK = 200
 
 

@@ -170,7 +170,7 @@ def total_scores(columns: list[Column]) -> list[int]:
 def score_table(
     nodes: list[NodeInfo], totals: list[int], columns: list[Column], best: list[int]
 ) -> tuple[tuple[str, int, tuple[tuple[str, int, int], ...]], ...]:
-    """Return the `table` of a Choice. `best`: the places of the nodes in it."""
+    """Return the `table` of a Choice. `best`: the indexes of the nodes in it."""
     table = [
         (
             nodes[place].name,
@@ -228,7 +228,7 @@ class Framework:
     def filter_nodes(
         self, pod: PodInfo, cycle: Cycle, filters: list[Plugin], results: Results
     ) -> tuple[list[int], list[Verdict]]:
-        """Return the places of the nodes that fit, up to the number needed, and the refusals of the other
+        """Return the indexes of the nodes that fit, up to the number needed, and the refusals of the other
         nodes that were checked."""
         nodes, known = cycle.nodes, results.verdicts
         wanted = nodes_to_find(len(nodes))

@@ -76,7 +76,7 @@ def scores(fact: PodScheduledTo) -> list[Table]:
         cells = {plugin: f"{score} × {weight}" for plugin, score, weight in parts}
         rows.append([name, *[cells.get(plugin, "") for plugin, _ in plugins], str(total)])
     if rows:
-        mark = next((place for place, row in enumerate(rows) if row[0] == fact.node), None)
+        mark = next((index for index, row in enumerate(rows) if row[0] == fact.node), None)
         notes = (
             ["The only node that passed is not scored."]
             if len(rows) == 1
@@ -117,7 +117,7 @@ def comparison(change: Change) -> Table:
         for count, verb, resource, name in fact.steps
     ]
     notes = [f"Decided at {seconds_of(change.at)} by {program(fact.by)}: {fact.sentence}."]
-    notes += [f"Step {place}: {step}" for place, step in enumerate(steps, start=1)]
+    notes += [f"Step {number}: {step}" for number, step in enumerate(steps, start=1)]
     return table(
         "plan",
         f"The plan of {CONTROLLERS.get(fact.controller, fact.controller)}",

@@ -40,10 +40,10 @@ def in_columns(table: dict[str, Any], margin: str) -> list[str]:
     """Return a table as lines with aligned columns, below its title."""
     rows = [table["head"], *table["rows"]] if table["rows"] else []
     cells = [[clipped(cell) for cell in row] for row in rows]
-    widths = [max(len(row[place]) for row in cells) for place in range(len(table["head"]))] if cells else []
+    widths = [max(len(row[index]) for row in cells) for index in range(len(table["head"]))] if cells else []
     lines = [f"{margin}{table['title']}"]
-    for place, row in enumerate(cells):
-        mark = ">" if table["mark"] is not None and place == table["mark"] + 1 else " "
+    for index, row in enumerate(cells):
+        mark = ">" if table["mark"] is not None and index == table["mark"] + 1 else " "
         line = "  ".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)).rstrip()
         lines.append(f"{margin}{mark} {line}")
     return lines + [f"{margin}  {note}" for note in table["notes"]]

@@ -54,12 +54,12 @@ def names(wait: dict[str, Any], word: str) -> bool:
     """Whether a timer concerns the thing with that name: it is about it, or its text contains the name as a
     whole word."""
     text = f"{wait['about']} {wait['timer']} {wait['then']}"
-    place = text.find(word)
-    while place >= 0:
-        end = place + len(word)
-        if (place == 0 or not is_part(text[place - 1])) and (end == len(text) or not is_part(text[end])):
+    index = text.find(word)
+    while index >= 0:
+        end = index + len(word)
+        if (index == 0 or not is_part(text[index - 1])) and (end == len(text) or not is_part(text[end])):
             return True
-        place = text.find(word, place + 1)
+        index = text.find(word, index + 1)
     return False
 
 

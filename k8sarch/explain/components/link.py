@@ -61,7 +61,7 @@ def view(cluster: Cluster, of: str) -> dict[str, Any]:
         "believes": beliefs(connections),
         "ways": [way(links, world.held, one, other) for one, other in pairs],
         "held": [
-            held_row(parcel, because, place) for place, (parcel, because) in enumerate(held[:HELD_SHOWN])
+            held_row(parcel, because, index) for index, (parcel, because) in enumerate(held[:HELD_SHOWN])
         ],
         "connections": connections[:CONNECTIONS_SHOWN],
     }

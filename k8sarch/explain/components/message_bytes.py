@@ -106,10 +106,10 @@ def beside(message: Message, messages: list[Message]) -> dict[str, str]:
     none."""
     ends = {message.sender, message.to}
     same = [each.id for each in messages if {each.sender, each.to} == ends]
-    place = same.index(message.id)
+    index = same.index(message.id)
     return {
-        "previous": same[place - 1] if place else "",
-        "next": same[place + 1] if place + 1 < len(same) else "",
+        "previous": same[index - 1] if index else "",
+        "next": same[index + 1] if index + 1 < len(same) else "",
     }
 
 

@@ -105,10 +105,10 @@ def pulls_of(runtime: Runtime) -> list[dict[str, Any]]:
             "image": message.image,
             "container": message.container,
             "asked": asked,
-            "under_way": place == 0 and images.is_pulling,
-            "gives_up": runtime.due("image pull") if place == 0 else None,
+            "under_way": index == 0 and images.is_pulling,
+            "gives_up": runtime.due("image pull") if index == 0 else None,
         }
-        for place, (message, _, asked, _) in enumerate(images.waiting)
+        for index, (message, _, asked, _) in enumerate(images.waiting)
     ]
 
 

@@ -143,8 +143,8 @@ def sequence(
     recent = [each for each in messages if each.sent >= since]
     rows = [wire.row(each) for each in recent[-ROWS_MAX:]]
     happened = marks(cluster, since, lines)
-    timed = [(row["sent"], 1, place, row) for place, row in enumerate(rows)]
-    timed += [(mark["at"], 0, place, mark) for place, mark in enumerate(happened)]
+    timed = [(row["sent"], 1, index, row) for index, row in enumerate(rows)]
+    timed += [(mark["at"], 0, index, mark) for index, mark in enumerate(happened)]
     return {
         "lifelines": [
             {

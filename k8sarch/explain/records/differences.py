@@ -43,4 +43,4 @@ def named(items: Any) -> dict[str, Any]:
             found = {item[key]: item for item in items}
             if len(found) == len(items):
                 return found
-    return {str(place): item for place, item in enumerate(items)}
+    return {str(index): item for index, item in enumerate(items)}

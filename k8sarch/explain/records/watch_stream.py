@@ -53,16 +53,16 @@ def view(cluster: Cluster, of: str, before: int = 0) -> dict[str, Any]:
     if server is None:
         return {**shown, "absent": "No API server runs whose watch cache could be read."}
     version = int(informer.version or 0)
-    told = events_for(server, informer)
-    told = [each for each in told if not before or each["revision"] < before]
-    recorded = stored_at(cluster, {each["revision"] for each in told[-WINDOW:]})
+    sent_events = events_for(server, informer)
+    sent_events = [each for each in sent_events if not before or each["revision"] < before]
+    recorded = stored_at(cluster, {each["revision"] for each in sent_events[-WINDOW:]})
     events = [
         {
             **each,
             **recorded.get(each["revision"], {"at": None, "change": None}),
             "seen": each["revision"] <= version,
         }
-        for each in reversed(told[-WINDOW:])
+        for each in reversed(sent_events[-WINDOW:])
     ]
     return {
         **shown,
@@ -70,7 +70,7 @@ def view(cluster: Cluster, of: str, before: int = 0) -> dict[str, Any]:
         "version": version,
         "newest": server.cache.revision,
         "server": informer.client.server,
-        "more": len(told) > WINDOW,
+        "more": len(sent_events) > WINDOW,
         "behind": sum(not each["seen"] for each in events),
     }
 

@@ -1,4 +1,4 @@
-"""Makes the cards of the Explain step: the causal chain from the learner's command to an effect, in pieces.
+"""Makes the cards of the Explain step: one for each link from the learner's command to an effect.
 
 `question` returns plain data, or None if the record has no chain with every link that the lesson names.
 """
@@ -24,7 +24,7 @@ EFFECTS_TRIED_MAX = 2_000
 PLACEHOLDERS = ("pod", "node")
 PLACEHOLDER = re.compile(r"\{([^}]*)\}")
 
-Called = Callable[[str], str]
+Called = Callable[[str], str]  # replaces the names of pods in a text by their nicknames
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,11 +64,14 @@ def question(
     chain = next(filter(None, chains(find, evidence, asked, after)), None)
     if chain is None:
         return None
-    begun = [each.at for each in commands(evidence) if not each.fact.line.startswith("open ")]
+    command_times = [each.at for each in commands(evidence) if not each.fact.line.startswith("open ")]
     first = min(link.at for link in chain.values())
 
     def moment(link: Link) -> dict[str, int]:
-        return {"at": link.at, "after": link.at - max((at for at in begun if at <= link.at), default=first)}
+        return {
+            "at": link.at,
+            "after": link.at - max((at for at in command_times if at <= link.at), default=first),
+        }
 
     words = _words_of(chain[asked.effect].change, called)
     words |= {name: moment(link) for name, link in chain.items()}
@@ -128,7 +131,7 @@ def _in_recorded_order(chain: dict[str, Link]) -> list[tuple[str, Link]]:
 def _needs(
     find: Find, evidence: Evidence, asked: Explained, links: list[tuple[str, Link]], place: int
 ) -> list[int]:
-    """Return the places of the links that must come before the one at `place`: its causes, and all earlier
+    """Return the indexes of the links that must come before the one at `place`: its causes, and all earlier
     ones if either is fixed."""
     _, link = links[place]
     causes = Causes(find, evidence, link.change)
@@ -161,6 +164,6 @@ def _words_of(effect: Change, called: Called) -> dict[str, Any]:
 
 
 def _filled(text: str, words: dict[str, Any]) -> list[Any]:
-    """Return the text in pieces, with a word or a moment for each placeholder."""
+    """Split the text at its placeholders and replace each by its value: a name or a moment."""
     pieces = PLACEHOLDER.split(text)
-    return [words[piece] if place % 2 else piece for place, piece in enumerate(pieces) if piece]
+    return [words[piece] if index % 2 else piece for index, piece in enumerate(pieces) if piece]

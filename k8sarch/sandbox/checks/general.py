@@ -106,8 +106,8 @@ def _writes(evidence: Evidence, resource: str, name: str) -> Iterator[Change]:
 def _lasting(history: list[tuple[int, bool]], span: int, now: int) -> Iterator[tuple[int, bool]]:
     """Yield the same states, but let the condition hold only once it has held for `span`."""
     begun: int | None = None
-    for place, (at, holds) in enumerate(history):
-        end = history[place + 1][0] if place + 1 < len(history) else now
+    for index, (at, holds) in enumerate(history):
+        end = history[index + 1][0] if index + 1 < len(history) else now
         begun = (at if begun is None else begun) if holds else None
         if begun is None:
             yield at, False

@@ -54,7 +54,7 @@ class Capacity:
 
 @dataclass(slots=True)
 class Ticket:
-    """A sandbox in the queue. `left_at` and `called_at` are real instants."""
+    """A sandbox in the queue. `left_at` and `called_at` are real times."""
 
     network: str
     pages: dict[object, Notify] = field(default_factory=dict)

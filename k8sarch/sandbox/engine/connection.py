@@ -34,7 +34,7 @@ class Connection:
     printed: int | None = None  # number of the last kubectl output that was sent
     seen: int = 0  # count of messages that the page has acknowledged
     is_behind: bool = False
-    # (bytes, real instant) of each unacknowledged message, oldest first
+    # (bytes, real time) of each unacknowledged message, oldest first
     unseen: deque[tuple[int, float]] = field(default_factory=deque)
     unseen_bytes: int = 0
     # The page's acknowledgements wait behind a request that is being answered.

@@ -35,7 +35,7 @@ class CannotSend(Exception):
 @dataclass(slots=True)
 class Copy:
     """What to do with a replay that becomes a copy for `owner`. `opened` is called with the ID of the copy,
-    in a database thread, and returns the address of its page."""
+    in a database thread, and returns the URL of its page."""
 
     host: Host
     owner: str
@@ -54,7 +54,7 @@ class Copy:
 
     def keep(self, play: Play) -> tuple[list[UUID], str]:
         """Save the copy, with the replayed cluster as its checkpoint. Returns the IDs of copies that were
-        deleted to make room, and the address of the copy."""
+        deleted to make room, and the URL of the copy."""
         with transaction.atomic():
             others = SandboxRecord.objects.filter(owner=self.owner, kind=SandboxRecord.HELP).order_by("-used")
             gone = [record.id for record in others[HELPS_A_PERSON - 1 :]]

@@ -103,7 +103,7 @@ class NewSandbox:
         play.notice = self.notice(play)
 
     def opened(self, play: Play) -> str:
-        """Create the sandbox and return its address. Raises TooMany."""
+        """Create the sandbox and return its URL. Raises TooMany."""
         record = store.create_played(owner=self.owner, name=self.name, tape=self.tape, position=play.until)
         play.projection.take_patch()
         checkpoints.write(record.id, checkpoints.take(play.running_cluster, play.projection, self.tape))

@@ -150,7 +150,7 @@ class Sandbox:
         return self.timeline.cluster.now < self.playback.target
 
     def is_quiet(self, now: float) -> bool:
-        """Whether it is steady and has had no command shortly before the real instant `now`."""
+        """Whether it is steady and has had no command shortly before the real time `now`."""
         return now - self.acted_at > QUIET_AFTER and self.is_steady
 
     async def wait_for_arrival(self, seconds_max: float = ARRIVAL_MAX) -> None:

@@ -60,7 +60,7 @@ class Pending:
 
     frame: Frame | None = None
     rows: dict[tuple[str, str], RowPatch] = field(default_factory=dict)
-    # the same for the compared branch
+    # row patches of the compared branch
     beside: dict[tuple[str, str], RowPatch] = field(default_factory=dict)
     wait: float = 0.0  # real seconds after the last frame until it is due
     sent_at: float = float("-inf")

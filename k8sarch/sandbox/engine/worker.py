@@ -73,7 +73,7 @@ class Worker:
         self._busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes rest
         self.replayed: dict[UUID, float] = {}  # real clock at which older history was last replayed
         self.templates: dict[bytes, Template] = {}  # by the spec as text; the one used last is the last
-        # those under way, by what they depend on: see `_look_ahead_of`
+        # those in progress, by what they depend on: see `_look_ahead_of`
         self.futures: WeakValueDictionary[tuple[object, ...], LookAhead] = WeakValueDictionary()
 
     # Opening and closing
@@ -391,11 +391,11 @@ class Worker:
         if self.is_failing_over:
             self.shares = QUIET_TURN_MAX
         turns = []
-        for place, sandbox in enumerate(self.sandboxes.values()):
+        for index, sandbox in enumerate(self.sandboxes.values()):
             sandbox.waited += real_seconds
             age = now - sandbox.acted_at
             is_in_use = age <= QUIET_AFTER and sandbox.waited >= WAITS_AFTER_COMMAND * age
-            is_due = (place + self.ticks) % self.shares == 0
+            is_due = (index + self.ticks) % self.shares == 0
             if (
                 is_due
                 or is_in_use
@@ -521,7 +521,7 @@ class Worker:
         return sandbox.rests_until > 0 and time.perf_counter() - sandbox.rests_until < BUSY_KEPT
 
     def run_slice(self, sandbox: Sandbox, ends: float) -> None:
-        """Run one sandbox until the real instant `ends`. Taking a snapshot uses a slice of its own, because
+        """Run one sandbox until the deadline `ends`. Taking a snapshot uses a slice of its own, because
         it is as much work."""
         timeline = sandbox.timeline
         if timeline.seek is not None:
@@ -558,7 +558,7 @@ class Worker:
             self.arrived(sandbox)
 
     def look_ahead(self, sandbox: Sandbox, ends: float) -> None:
-        """Look for the next turning point until the real instant `ends`. The first call only takes a
+        """Look for the next turning point until the deadline `ends`. The first call only takes a
         snapshot, which takes a whole slice."""
         playback, approach = sandbox.playback, sandbox.playback.approach
         assert approach is not None, "no turning point is approached"

@@ -69,7 +69,7 @@ def _quiet(projection: Projection, change: Change) -> bool:
 
 
 def has_printed(projection: Projection, change: Change) -> bool:
-    """kubectl printed its output, or a client outside got its answer. Only for a paused clock, so it has no
+    """kubectl printed its output, or a client outside got its response. Only for a paused clock, so it has no
     name below."""
     return type(change.fact).__name__ in ("TerminalPrinted", "TerminalWrote", "ApiAnswered")
 

@@ -43,8 +43,8 @@ def moment_drawing(tables: Tables, now: int, name: str) -> Drawing:
         row = workers[start : start + WORKERS_A_ROW]
         height = max(_worker_height(tables, each) for each in row)
         width = (WIDTH - GAP * (WORKERS_A_ROW - 1)) // WORKERS_A_ROW
-        for place, each in enumerate(row):
-            boxes += _worker(tables, now, each, place * (width + GAP), top, width, height)
+        for index, each in enumerate(row):
+            boxes += _worker(tables, now, each, index * (width + GAP), top, width, height)
         top += height + GAP
     waiting = [pod for _key, pod in _in_order(tables["pods"]) if not pod["node"]]
     if waiting:
@@ -97,8 +97,8 @@ def _control_plane(tables: Tables, now: int, names: list[str]) -> Iterator[Box]:
     """Draw the control plane machines side by side, each with its four components."""
     width = (WIDTH - GAP * (len(names) - 1)) // max(len(names), 1)
     each = (width - 3 * GAP) // 2
-    for place, name in enumerate(names):
-        left = place * (width + GAP)
+    for index, name in enumerate(names):
+        left = index * (width + GAP)
         yield from _machine(tables, name, left, 0, width, CONTROL_HEIGHT)
         for number, (program, called) in enumerate(PROGRAMS.items()):
             across, down = left + GAP + number % 2 * (each + GAP), HEAD + number // 2 * (COMPONENT_HEIGHT + 8)
@@ -124,11 +124,11 @@ def _worker(
             f"belief-{name}", believes, message, "unknown", left + 6, down, width - 12, STRIP_HEIGHT - 12
         )
     down += STRIP_HEIGHT
-    for place, box in enumerate(_pod_boxes(tables, name)):
-        across = left + width // 2 + (place % PODS_A_ROW - 1) * (POD[0] + 2)
-        middle = down + POD[1] // 2 + place // PODS_A_ROW * POD_PITCH
+    for index, box in enumerate(_pod_boxes(tables, name)):
+        across = left + width // 2 + (index % PODS_A_ROW - 1) * (POD[0] + 2)
+        middle = down + POD[1] // 2 + index // PODS_A_ROW * POD_PITCH
         yield Box(
-            f"pod-{name}-{place}",
+            f"pod-{name}-{index}",
             box.name,
             box.fact,
             "",

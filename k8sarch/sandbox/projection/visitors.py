@@ -1,4 +1,4 @@
-"""Keeps how the visitors of the shop fared, for their marks on the timeline.
+"""Records which visitors of the shop were served, for their marks on the timeline.
 
 Visitors in a row with the same outcome are one run, a row of the table `visitors`:
 

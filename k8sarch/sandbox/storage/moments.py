@@ -87,8 +87,8 @@ def prints_of(moment: Moment) -> dict[int, bytes]:
     content = zlib.decompress(moment.prints)
     size = 4 + PRINT_BYTES
     return {
-        int.from_bytes(content[place : place + 4]): content[place + 4 : place + size]
-        for place in range(0, len(content), size)
+        int.from_bytes(content[index : index + 4]): content[index + 4 : index + size]
+        for index in range(0, len(content), size)
     }
 
 

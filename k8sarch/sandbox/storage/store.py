@@ -200,8 +200,8 @@ def create_played(
         branch.end = max(position, end)
         branch.save(update_fields=["end"])
         TapeLine.objects.bulk_create(
-            TapeLine(branch=branch, place=place, at=at, line=line)
-            for place, (at, line) in enumerate(tape.lines)
+            TapeLine(branch=branch, place=index, at=at, line=line)
+            for index, (at, line) in enumerate(tape.lines)
         )
         return record
 

@@ -44,7 +44,7 @@ def tape_of(content: bytes) -> Tape:
         )
     if not content.strip():
         raise TapeError(_("The file is empty."))
-    lines = [_text_of(place, line) for place, line in enumerate(content.split(b"\n"), start=1)]
+    lines = [_text_of(number, line) for number, line in enumerate(content.split(b"\n"), start=1)]
     _check_heads(lines)
     tape = tape_from("\n".join(lines))
     check(lines, tape)
@@ -80,22 +80,22 @@ def _text_of(place: int, line: bytes) -> str:
 def _check_heads(lines: list[str]) -> None:
     """Check that the file starts with the cluster and has each header once. Raises TapeError."""
     seen: dict[str, int] = {}
-    for place, line in enumerate(lines, start=1):
+    for number, line in enumerate(lines, start=1):
         word, _blank, rest = line.partition(" ")
         if not line.strip() or line.startswith("#"):
             continue
         if not seen and word != "cluster":
-            raise TapeError(_("line %(place)d: a tape must begin with a cluster line") % {"place": place})
+            raise TapeError(_("line %(place)d: a tape must begin with a cluster line") % {"place": number})
         if word in HEADS and word in seen:
             raise TapeError(
                 _("line %(place)d repeats %(word)s, which is already in line %(first)d")
-                % {"place": place, "word": word, "first": seen[word]}
+                % {"place": number, "word": word, "first": seen[word]}
             )
-        seen.setdefault(word if word in HEADS else "@", place)
+        seen.setdefault(word if word in HEADS else "@", number)
         pattern = {"release": RELEASE, "digest": DIGEST}.get(word)
         if pattern is not None and not pattern.fullmatch(rest.strip()):
             raise TapeError(
-                _("line %(place)d: this is not a valid %(word)s") % {"place": place, "word": word}
+                _("line %(place)d: this is not a valid %(word)s") % {"place": number, "word": word}
             )
 
 

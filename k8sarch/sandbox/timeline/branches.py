@@ -105,8 +105,8 @@ class Snapshots:
         """Delete the snapshot whose neighbours are closest together; the oldest of several."""
         snapshots = self.kept
         ways = [
-            (snapshots[place + 1].work - snapshots[place - 1].work, place)
-            for place in range(1, len(snapshots) - 1)
+            (snapshots[index + 1].work - snapshots[index - 1].work, index)
+            for index in range(1, len(snapshots) - 1)
         ]
         del snapshots[min(ways)[1] if ways else 0]
 

@@ -53,7 +53,7 @@ class LookAhead:
         return self.found is not None or self.is_over
 
     def run(self, ends: float) -> None:
-        """Continue until the turning point is found, at most up to the real instant `ends`. The first call
+        """Continue until the turning point is found, at most up to the deadline `ends`. The first call
         only restores the copy, which takes a whole slice."""
         if self.start is not None:
             self.cluster, self.projection = self.start.restore()
@@ -78,7 +78,7 @@ class LookAhead:
 
     def state_at(self, at: int, ends: float) -> Snapshot | None:
         """Return the cluster at the instant `at` before the turning point, or None if that takes longer than
-        the real instant `ends`: then call it again."""
+        the deadline `ends`: then call it again."""
         snapshot = self.snapshots.best(at)
         assert snapshot is not None, "the way is kept from its beginning"
         if snapshot.at == at:

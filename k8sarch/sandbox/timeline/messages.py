@@ -20,7 +20,7 @@ EVENTS_A_SLICE = 256  # events of the cluster between two checks of the real clo
 
 
 class Ring:
-    """Messages in the order in which they arrived or were lost."""
+    """A bounded buffer of messages, in the order in which they arrived or were lost."""
 
     __slots__ = ("cluster", "since", "kept", "counts", "branch", "snapshot", "begins", "until", "past")
 
@@ -42,7 +42,7 @@ class Ring:
         return self.snapshot is not None or self.past is not None
 
     def fill(self, ends: float) -> None:
-        """Continue the replay until the real instant `ends`."""
+        """Continue the replay until the deadline `ends`, a value of `time.perf_counter()`."""
         if self.snapshot is not None:
             self.past, _ = self.snapshot.world.restore()
             self.snapshot = None
@@ -80,13 +80,13 @@ class Ring:
             self.counts[key] = max(self.counts.get(key, 0), message.number + 1)
 
     def messages(self) -> list[Message]:
-        """Return the last MESSAGES_SHOWN messages by the instant at which they were sent; those under way
+        """Return the last MESSAGES_SHOWN messages by the instant at which they were sent; those in flight
         come last."""
-        now = self.cluster.now  # etcd's idle heartbeats are recorded with their answers when they are sent
-        here = [
+        now = self.cluster.now  # etcd's idle heartbeats are recorded with their responses when they are sent
+        recorded = [
             message if message.arrives <= now else message._replace(outcome="way")
             for message in sorted(self.kept[-MESSAGES_SHOWN:], key=lambda message: message.sent)
             if message.sent <= now
         ]
-        under_way = components.numbered(self.cluster.world.under_way(), dict(self.counts))
-        return sorted(here + under_way, key=lambda message: message.sent)
+        in_flight = components.numbered(self.cluster.world.under_way(), dict(self.counts))
+        return sorted(recorded + in_flight, key=lambda message: message.sent)

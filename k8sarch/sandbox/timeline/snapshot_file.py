@@ -1,6 +1,6 @@
 """Keeps old snapshots in a temporary file instead of memory. There are many, and few are ever read.
 
-The system deletes the file when the process ends, however it ends. If there is no room in the file, a
+The system deletes the file when the process ends, however it ends. If the file or the disk is full, a
 snapshot stays in memory.
 """
 
@@ -39,12 +39,12 @@ class SnapshotFile:
                 return packed
 
     def write(self, content: bytes) -> "StoredSnapshot | None":
-        """Write the content of a snapshot. Returns None if there is no room."""
+        """Write the content of a snapshot. Returns None if the file or the disk is full."""
         starts = range(0, len(content), BLOCK)
         missing = (len(starts) - len(self.free)) * BLOCK
         if missing > 0:
-            room = shutil.disk_usage(self.folder).free - DISK_RESERVE
-            if missing > min(room, SNAPSHOT_FILE_BYTES_MAX - self.size):
+            free_bytes = shutil.disk_usage(self.folder).free - DISK_RESERVE
+            if missing > min(free_bytes, SNAPSHOT_FILE_BYTES_MAX - self.size):
                 return None
             self.free.extend(range(self.size, self.size + missing, BLOCK))
             self.size += missing

@@ -91,7 +91,7 @@ class Timeline:
 
     def depart(self, branch: Branch, at: int) -> bool:
         """Start a seek to the instant `at` of `branch`, or to its end if that is earlier. Replaces a
-        seek that is under way. Returns whether it has already arrived."""
+        seek that is in progress. Returns whether it has already arrived."""
         if branch is self.branch and not self.is_past and at >= self.cluster.now:
             self.seek = None
             return False
@@ -118,7 +118,7 @@ class Timeline:
         return False
 
     def travel(self, ends: float, beginning: Beginning) -> bool:
-        """Continue the seek until the real instant `ends`. Restoring or taking a snapshot uses up a whole
+        """Continue the seek until the deadline `ends`. Restoring or taking a snapshot uses up a whole
         call. Returns whether the seek has arrived."""
         seek = self.seek
         assert seek is not None, "there is no seek"
@@ -266,7 +266,7 @@ class Timeline:
         return self.comparison is not None and self.comparison.cluster.now != self.cluster.now
 
     def follow(self, ends: float, beginning: Beginning) -> None:
-        """Bring the compared branch nearer to the instant that is shown, until the real instant `ends`.
+        """Bring the compared branch nearer to the instant that is shown, until the deadline `ends`.
         Raises OtherHistory."""
         assert self.comparison is not None, "no branch is compared"
         branch, now = self.comparison.branch, self.cluster.now

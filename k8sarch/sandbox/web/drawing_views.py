@@ -64,7 +64,7 @@ async def printed_answer(
     request: HttpRequest, tables: Tables, at: int, shown: SandboxRecord | Moment, back: str
 ) -> HttpResponse:
     """Show the drawing of a sandbox or of a moment at the instant `at` for printing, or return it as a
-    file. `back` is the address of the normal page."""
+    file. `back` is the URL of the normal page."""
     drawing = moment_drawing(tables, at, shown.name)
     svg = await asyncio.to_thread(drawing_svg, drawing, "moment")
     if request.GET.get("file") == "svg":

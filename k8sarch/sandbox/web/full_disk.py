@@ -20,7 +20,7 @@ def _is_full(error: BaseException) -> bool:
 
 
 class Sessions(SessionMiddleware):
-    """Django's session middleware, with an answer for a full disk."""
+    """Django's session middleware, with a response for a full disk."""
 
     def process_request(self, request: HttpRequest) -> None:
         from k8sarch.sandbox.engine.host import host  # needs the models

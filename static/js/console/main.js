@@ -28,7 +28,7 @@ document.body.addEventListener('htmx:wsOpen', (event) => {
   const { detail } = /** @type {CustomEvent} */ (event);
   socket = detail.socketWrapper;
   late = { line: detail.event.target, messages: [] };
-  sendSelectedLearner(); // the socket's address names the learner selected when the page was rendered
+  sendSelectedLearner(); // the socket's URL names the learner selected when the page was rendered
 });
 document.body.addEventListener('htmx:wsClose', () => (socket = null));
 document.body.addEventListener('htmx:wsBeforeMessage', (event) => {
@@ -108,7 +108,7 @@ function sendSelectedLearner() {
 
 /**
  * @param {string} learner The learner's id, or an empty string.
- * @param {boolean} [again] Whether the address is already up to date.
+ * @param {boolean} [again] Whether the URL is already up to date.
  */
 function selectLearner(learner, again = false) {
   const url = address();
@@ -184,8 +184,8 @@ function escape() {
 /** The tile after the selected one, wrapping around at the end. */
 function nextInNeed() {
   const all = links();
-  const place = all.findIndex((link) => link.dataset.learner === address().searchParams.get('learner'));
-  const next = all[(place + 1) % all.length];
+  const index = all.findIndex((link) => link.dataset.learner === address().searchParams.get('learner'));
+  const next = all[(index + 1) % all.length];
   if (!next) return;
   next.focus();
   selectLearner(/** @type {string} */ (next.dataset.learner));
@@ -199,13 +199,13 @@ function nextInNeed() {
  */
 function moveFocus(event, from) {
   const all = links();
-  const place = all.indexOf(/** @type {HTMLAnchorElement} */ (from.closest('[data-learner]')));
-  if (place < 0) return;
+  const index = all.indexOf(/** @type {HTMLAnchorElement} */ (from.closest('[data-learner]')));
+  if (index < 0) return;
   const top = all[0].getBoundingClientRect().top;
   const columns = all.findIndex((link) => link.getBoundingClientRect().top > top + 4);
   const across = columns < 1 ? all.length : columns;
   const steps = { ArrowRight: 1, ArrowLeft: -1, ArrowDown: across, ArrowUp: -across };
-  const next = all[place + (steps[/** @type {keyof typeof steps} */ (event.key)] ?? 0)];
+  const next = all[index + (steps[/** @type {keyof typeof steps} */ (event.key)] ?? 0)];
   if (!next) return;
   event.preventDefault();
   next.focus();

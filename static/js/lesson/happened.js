@@ -57,7 +57,7 @@ function entry({ at, after, event, message }) {
     sentence.append(
       ...message
         .split(/(?<!\S)((?=\S*-)\S{2,24}(?!\S)|-[^\s=]{1,22})/)
-        .map((text, place) => (place % 2 ? whole(text) : text)),
+        .map((text, index) => (index % 2 ? whole(text) : text)),
     );
   else sentence.textContent = message;
   button.append(time, sentence);

@@ -11,7 +11,7 @@ import { remember } from './memory.js';
 
 const PERIOD = 1000; // ms between two requests
 const WAIT_MAX = 2000; // ms; a server that hangs never answers, and the next request may reach another one
-const STALE = 3000; // ms without an answer until the page says so
+const STALE = 3000; // ms without a response until the page says so
 
 const root = /** @type {HTMLElement} */ (document.querySelector('[data-operators]'));
 const part = (name) => /** @type {Element} */ (root.querySelector(`[data-${name}]`));

@@ -1,5 +1,5 @@
 /**
- * Replays a session. The slider holds the current second; the track, the list, the forms and the address
+ * Replays a session. The slider holds the current second; the track, the list, the forms and the URL
  * follow it, and htmx loads the tiles. Without this file the slider is a form and every event a link.
  */
 

@@ -253,7 +253,7 @@ class ClassRun:
     async def arrive(self, count: int, within: float, code: str) -> int:
         """So many learners come, evenly; returns how many are in."""
         fresh = [
-            Learner(self.served.address, len(self.people) + place + 1, self.seen) for place in range(count)
+            Learner(self.served.address, len(self.people) + index + 1, self.seen) for index in range(count)
         ]
 
         async def arrive(learner: Learner, wait: float) -> bool:
@@ -261,7 +261,7 @@ class ClassRun:
             return await learner.arrive(code)
 
         came = await asyncio.gather(
-            *(arrive(learner, within * place / count) for place, learner in enumerate(fresh))
+            *(arrive(learner, within * index / count) for index, learner in enumerate(fresh))
         )
         self.people += [learner for learner, is_in in zip(fresh, came, strict=True) if is_in]
         return sum(came)
@@ -343,7 +343,7 @@ class ClassRun:
         return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
 
     def span(self, name: str, since: float) -> "Span":
-        """A span of the server's meter, over all whole seconds since the real instant `since`."""
+        """A span of the server's meter, over all whole seconds since the real time `since`."""
         clock = time.time() - time.monotonic()
         spans = [
             line["spans"][name]

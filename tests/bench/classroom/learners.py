@@ -28,7 +28,7 @@ Failures = (OSError, EOFError, TimeoutError, Refused, SocketClosed, WebSocketExc
 
 @dataclass(slots=True)
 class Seen:
-    """The measurements of one run. Each list holds (real instant, real seconds).
+    """The measurements of one run. Each list holds (real time, real seconds).
 
     `joins` times the join page, `join_posts` from pressing Join to the lesson's page, and `projections` from
     pressing Join to the first projection.
@@ -52,7 +52,7 @@ class Learner:
         self.stage = Stage(self.on_message)
         self.lines: list[HtmxSocket] = []
         self.is_in = False
-        self.affected_at: float | None = None  # real instant at which the class's fault was seen here
+        self.affected_at: float | None = None  # real time at which the class's fault was seen here
         self.awaited = ""  # a machine whose power is going to be cut for all
 
     async def arrive(self, code: str) -> bool:

@@ -72,9 +72,9 @@ class ProcessesRun:
         await self.site.revive()
         await self.rest()
         allowed = sorted(os.sched_getaffinity(0))
-        for place, server in enumerate(self.site.servers):
+        for index, server in enumerate(self.site.servers):
             for thread in Path(f"/proc/{server.process.pid}/task").iterdir():
-                os.sched_setaffinity(int(thread.name), [allowed[place % len(allowed)]])
+                os.sched_setaffinity(int(thread.name), [allowed[index % len(allowed)]])
         self.report(
             f"{self.processes} servers on {len(allowed)} cores; load of this machine before: {load()}"
         )
@@ -85,7 +85,7 @@ class ProcessesRun:
             await self.open_class(instructor, range(count - STEP, count))
             if await self.holds(count):
                 held, has_failed = count, False
-            elif has_failed:  # one slow step can be chance
+            elif has_failed:  # one slow step can be noise
                 break
             else:
                 has_failed = True

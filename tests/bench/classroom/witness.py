@@ -78,7 +78,7 @@ class Witness(Person):
         return self.clicks
 
     async def click(self) -> bool:
-        """Send a command, and wait for the answer. Returns whether it was carried out. Raises
+        """Send a command, and wait for the response. Returns whether it was carried out. Raises
         SocketClosed."""
         stage, stage.error = self.stage, ""
         number = await self.send_click()

@@ -44,7 +44,7 @@ class Client:
         self.connection = http.client.HTTPConnection("127.0.0.1", port, timeout=PATIENCE)
 
     def ask(self, method: str, path: str, body: str | None = None) -> bytes:
-        """Send a request and return the answer's body."""
+        """Send a request and return the response's body."""
         self.connection.request(method, path, body, {"Content-Type": "application/json"})
         answer = self.connection.getresponse()
         content = answer.read()

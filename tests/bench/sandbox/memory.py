@@ -63,8 +63,8 @@ def print_hours(count: int) -> None:
     sizes = [resident()]
     sandboxes = [worker.open(UUID(int=number), Tape(ClusterSpec()), 0) for number in range(count)]
     for second in range(HOURS * 3600):
-        for place, sandbox in enumerate(sandboxes):
-            number, since = divmod(second - place, ACT_PERIOD)  # one sandbox a second
+        for index, sandbox in enumerate(sandboxes):
+            number, since = divmod(second - index, ACT_PERIOD)  # one sandbox a second
             if since == 0 and number >= 0:
                 line = COMMANDS[number % len(COMMANDS)]
                 worker.give(sandbox, command_from(line))

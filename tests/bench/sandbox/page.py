@@ -285,8 +285,8 @@ def projection_tables(pods_count: int, workers_count: int) -> dict[str, dict[str
     workers = [f"worker-{number}" for number in range(1, workers_count + 1)]
     machines = {name: {**machine, "role": "control-plane", "zone": "a"} for name in names}
     machines |= {
-        name: {**machine, "role": "worker", "zone": "abc"[place * 3 // workers_count]}
-        for place, name in enumerate(workers)
+        name: {**machine, "role": "worker", "zone": "abc"[index * 3 // workers_count]}
+        for index, name in enumerate(workers)
     }
     control_plane_programs, worker_programs = (
         ("etcd", "api-server", "scheduler", "controller-manager"),
@@ -311,22 +311,22 @@ def projection_tables(pods_count: int, workers_count: int) -> dict[str, dict[str
     }
     apps = list(SHAPES)
     pods = {
-        f"shop/{apps[place % len(apps)]}-{place:03}": {
-            "nickname": f"pod{place}",
-            "app": apps[place % len(apps)],
-            "shape": SHAPES[apps[place % len(apps)]],
-            "node": workers[place % workers_count],
+        f"shop/{apps[index % len(apps)]}-{index:03}": {
+            "nickname": f"pod{index}",
+            "app": apps[index % len(apps)],
+            "shape": SHAPES[apps[index % len(apps)]],
+            "node": workers[index % workers_count],
             "phase": "Running",
             "ready": True,
             "word": "Running",
             "deleting": None,
             "created": 0,
-            "bound": place,
+            "bound": index,
             "replaces": None,
             "stopped": False,
             "change": 1,
         }
-        for place in range(pods_count)
+        for index in range(pods_count)
     }
     return {
         "machines": machines,

@@ -94,7 +94,7 @@ def figures(heap: float) -> Iterator[Figure]:
         f"{stored / 2**20:.0f} MiB more on disk",
     )
     step = (HOUR - seconds(31)) // INSTANTS
-    spent = [seek(worker, sandbox, seconds(30) + place * step) for place in range(INSTANTS, -1, -1)]
+    spent = [seek(worker, sandbox, seconds(30) + index * step) for index in range(INSTANTS, -1, -1)]
     for name, cost in (
         (f"going back into an hour, worst of {INSTANTS + 1} instants", max(spent)),
         ("the same, the middle one", sorted(spent)[len(spent) // 2]),

@@ -306,7 +306,7 @@ async def connected(port: int) -> tuple[asyncio.StreamReader, asyncio.StreamWrit
 
 
 async def read_forever(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
-    """Read for ever, and say every few messages how many have come."""
+    """Read forever, and say every few messages how many have come."""
     number = 1
     while True:
         await frame(reader)

@@ -87,7 +87,7 @@ def changed(document, turns, value):
     key = keys[turns[0] % len(keys)]
     if isinstance(document, dict):
         return {**document, key: changed(document[key], turns[1:], value)}
-    return [changed(each, turns[1:], value) if place == key else each for place, each in enumerate(document)]
+    return [changed(each, turns[1:], value) if index == key else each for index, each in enumerate(document)]
 
 
 @settings(max_examples=100, deadline=None)

@@ -33,7 +33,7 @@ def lone_write() -> Cluster:
 
 
 def seen(cluster: Cluster) -> list[messages.Message]:
-    """The messages of the wire, those under way last."""
+    """The messages of the wire, those in flight last."""
     counts: dict[tuple, int] = {}
     arrived = messages.numbered(cluster.world.wire, counts)
     return arrived + messages.numbered(cluster.world.under_way(), counts)

@@ -272,8 +272,8 @@ def test_sign_in_merges_browser_progress_into_account(room, kim, join, choice_le
 
 def test_merge_keeps_better_result(room, kim, join, choice_lesson):
     quiz = choice_lesson.quizzes[0]
-    right = next(place for place, choice in enumerate(quiz.choices) if choice.is_right)
-    wrong = next(place for place, choice in enumerate(quiz.choices) if not choice.is_right)
+    right = next(index for index, choice in enumerate(quiz.choices) if choice.is_right)
+    wrong = next(index for index, choice in enumerate(quiz.choices) if not choice.is_right)
     account, browser = "a" * 32, "b" * 32
     Learner.objects.create(id=account, user=kim)
     progress.answer_quiz(owner=account, lesson=choice_lesson, quiz=quiz, choice=wrong)

@@ -108,11 +108,11 @@ def test_each_rule_deletes_only_its_own_tables(settings):
         for model in rule.tables:
             old_row(model, made)
 
-    for place, rule in enumerate(RULES):
+    for index, rule in enumerate(RULES):
         remove_old("--only", rule.name)
 
         assert [model for model in rule.tables if model._default_manager.exists()] == [], rule.name
-        others = [model for later in RULES[place + 1 :] for model in later.tables]
+        others = [model for later in RULES[index + 1 :] for model in later.tables]
         assert [model for model in others if not model._default_manager.exists()] == [], rule.name
 
 
@@ -336,11 +336,11 @@ def test_surplus_visitors_are_deleted_from_all_tables(monkeypatch):
 def test_longest_absent_visitors_are_deleted_first(limit, value, kept, monkeypatch):
     """Each gave one command of 20 letters, except "quiet"."""
     members = ["member", "account"]
-    for place, owner in enumerate([*members, "early", "late", "quiet"]):
+    for index, owner in enumerate([*members, "early", "late", "quiet"]):
         record = sandboxes.get_or_create_for_lesson(owner, "1.1", "x", {})
         if owner != "quiet":
             store.append(record.id, store.load(record.id).branches["A"], 1, "kubectl get services")
-        SandboxRecord.objects.filter(pk=record.pk).update(used=LONG_AGO + timedelta(days=place))
+        SandboxRecord.objects.filter(pk=record.pk).update(used=LONG_AGO + timedelta(days=index))
     room = Classroom.objects.create(name="Networks", join_code="REU2MHD8")
     Membership.objects.create(classroom=room, learner=Learner.objects.create(pk="member"), nickname="Amara")
     Learner.objects.create(pk="account", user=User.objects.create(username="nora"))

@@ -96,8 +96,8 @@ def test_evidence_mentions_instructor_commands(room, amara, choice_lesson):
     TaskPass.objects.update(sandbox=str(record.id))
     branch = BranchRecord.objects.create(sandbox=record, attempt=2, letter="B")
     lines = ("instructor kubectl get pods", "instructor fault power_off machine=worker-1")
-    for place, line in enumerate(lines):
-        TapeLine.objects.create(branch=branch, place=place, at=(39 + place) * 1_000_000, line=line)
+    for index, line in enumerate(lines):
+        TapeLine.objects.create(branch=branch, place=index, at=(39 + index) * 1_000_000, line=line)
 
     def page_text() -> str:
         book = gradebook_of(room)

@@ -1,4 +1,4 @@
-"""A plan tells a teacher what to do when, and assigns its lessons."""
+"""A plan tells an instructor what to do when, and assigns its lessons."""
 
 from datetime import timedelta
 

@@ -45,10 +45,10 @@ def nicknames(client: Client) -> list[str]:
 def test_the_code_is_shown_when_joining_and_again_on_two_pages(room, join):
     client = join(room, "Amara")
 
-    at_the_door = code_on(client, "/lessons/")
+    first_code = code_on(client, "/lessons/")
 
-    assert at_the_door == code_on(client, "/join/") == code_on(client, "/me/")
-    assert at_the_door == personal_codes.code_of(owner(client))
+    assert first_code == code_on(client, "/join/") == code_on(client, "/me/")
+    assert first_code == personal_codes.code_of(owner(client))
 
 
 def test_code_restores_learner_after_lost_cookie(room, join, choice_lesson):
@@ -229,7 +229,7 @@ def test_merging_keeps_every_mark_answer_and_prediction_and_both_browsers(
     """Amara lost her cookie, came back under another nickname, and worked on."""
     before, after = join(room, "Amara"), join(room, "Amara 2")
     quiz = choice_lesson.quizzes[0]
-    right = next(place for place, choice in enumerate(quiz.choices) if choice.is_right)
+    right = next(index for index, choice in enumerate(quiz.choices) if choice.is_right)
     before.post(PREDICT, {"choice": "The pods move."})
     after.get("/lessons/first/one-choice/")
     after.post(f"/lessons/first/one-choice/answer/{quiz.name}/", {"choice": right})

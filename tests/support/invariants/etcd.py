@@ -21,7 +21,7 @@ Memory = dict[Any, Any]
 
 
 class Operation(NamedTuple):
-    """A write or linearizable read that was answered, and the store's revision in the answer."""
+    """A write or linearizable read that was answered, and the store's revision in the response."""
 
     asked: Instant
     answered: Instant
@@ -217,7 +217,7 @@ def operations_are_linearizable(members: Members, memory: Memory) -> list[str]:
 
 
 def revisions_are_never_reused(members: Members, memory: Memory) -> list[str]:
-    """A revision stands for the same events on every member, for ever, and none is left out (W3)."""
+    """A revision stands for the same events on every member, forever, and none is left out (W3)."""
     known = memory.setdefault("revisions", {})
     checked = memory.setdefault("revisions heard", {})
     broken = []
@@ -227,13 +227,13 @@ def revisions_are_never_reused(members: Members, memory: Memory) -> list[str]:
         if boot == member.boot and checked_up_to == store.revision:
             continue
         first = store.revision - len(store.history) + 1
-        for place in range(
+        for index in range(
             max(checked_up_to + 1 if boot == member.boot else 0, first) - first, len(store.history)
         ):
-            revision = store.history[place]
-            if revision.number != first + place:
+            revision = store.history[index]
+            if revision.number != first + index:
                 broken.append(
-                    f"{member.address} has revision {revision.number} where {first + place} belongs"
+                    f"{member.address} has revision {revision.number} where {first + index} belongs"
                 )
             if known.setdefault(revision.number, revision.events) != revision.events:
                 broken.append(f"revision {revision.number} differs on {member.address}")

@@ -63,7 +63,7 @@ class Command(BaseCommand):
 
 
 def _serve(cluster: Cluster, speed: str, port: int, kubeconfig: str | None) -> None:
-    """Serve until the process ends. Prints `Ready` and the address once the server listens."""
+    """Serve until the process ends. Prints `Ready` and the URL once the server listens."""
     from k8sarch.gateway.kubernetes_api import Gateway
     from k8sarch.site.limits import OPEN_FILES
     from k8sarch.site.open_files import allow_open_files

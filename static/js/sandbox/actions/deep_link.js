@@ -8,7 +8,7 @@
 /** @typedef {{at: number, of: string, branch: string}} DeepLink */
 
 /**
- * The target in an address, or null.
+ * The target in a URL, or null.
  *
  * @param {string} search
  * @returns {DeepLink | null}
@@ -25,7 +25,7 @@ export function parseDeepLink(search) {
 
 /**
  * Go to the target when the first projection arrives. Selects the thing at once and again after the jump, and
- * removes the query from the address, so that a reload does not jump again.
+ * removes the query from the URL, so that a reload does not jump again.
  *
  * @param {Page} page
  * @param {DeepLink} link

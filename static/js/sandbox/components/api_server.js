@@ -33,8 +33,8 @@ const heads = (view) =>
     'div',
     { key: 'heads', class: 'pipe heads' },
     tag('h3', null, t('The pipeline'), tag('small', null, t('newest request first'))),
-    ...view.stages.map((name, place) =>
-      tag('span', { key: name, class: 'stage-name' }, `${place + 1} ${name}`),
+    ...view.stages.map((name, index) =>
+      tag('span', { key: name, class: 'stage-name' }, `${index + 1} ${name}`),
     ),
     tag('span', { key: 'out', class: 'stage-name' }, t('answer')),
   );
@@ -69,11 +69,11 @@ function rowOf(request, view) {
       tag('span', { class: 'when', 'data-act': `go:${request.asked}` }, inSeconds(request.asked, 2)),
       tag('b', null, short(request)),
     ),
-    ...view.stages.map((name, place) =>
+    ...view.stages.map((name, index) =>
       tag(
         'span',
-        { key: name, class: classes('step-mark', stateAt(request, place)) },
-        tag('i', null, signAt(request, place)),
+        { key: name, class: classes('step-mark', stateAt(request, index)) },
+        tag('i', null, signAt(request, index)),
       ),
     ),
     tag('span', { key: 'out', class: 'answer' }, answer),
@@ -81,14 +81,14 @@ function rowOf(request, view) {
 }
 
 /** The state of a request at a stage of the pipeline. */
-function stateAt(request, place) {
-  if (place > request.reached) return 'never';
-  if (request.skips.includes(place)) return 'skipped';
-  if (place < request.reached) return 'passed';
+function stateAt(request, index) {
+  if (index > request.reached) return 'never';
+  if (request.skips.includes(index)) return 'skipped';
+  if (index < request.reached) return 'passed';
   return request.refused ? 'stopped' : request.code === 0 ? 'waiting' : 'passed';
 }
 
-const signAt = (request, place) => ({ stopped: '▬', skipped: '–', never: '' })[stateAt(request, place)] ?? '';
+const signAt = (request, index) => ({ stopped: '▬', skipped: '–', never: '' })[stateAt(request, index)] ?? '';
 
 const card = (key, title, children) =>
   tag('section', { key, class: `facet ${key}` }, tag('h3', null, title), tag('ul', null, children));

@@ -116,7 +116,7 @@ function memberOf(member, view) {
       tag('span', { key: 'standing' }, memberState(member)),
       tag('span', { key: 'how' }, member.runs ? t('commit {commit}, applied {applied}', member) : member.why),
     ),
-    ...cells.map((cell, place) => cellOf(cell, view.indexes[place])),
+    ...cells.map((cell, index) => cellOf(cell, view.indexes[index])),
     member.runs && tag('div', { key: 'under', class: 'under' }, ...commitBar(member, view)),
     dropped.length > 0 &&
       tag('div', { key: 'dropped', class: 'under drops' }, ...droppedEntries(member, view)),
@@ -213,17 +213,17 @@ function droppedEntries(member, { indexes }) {
     column = Math.max(indexes.indexOf(first.index), 0) + 1;
   const many = member.dropped.length > 1;
   const going = first.state === 'going';
-  const shown = member.dropped.filter((_, place) => column + place <= indexes.length),
+  const shown = member.dropped.filter((_, index) => column + index <= indexes.length),
     after = column + shown.length,
     isLeft = indexes.length - after < NOTE_CELLS; // no room to the right
   return [
-    ...shown.map((entry, place) =>
+    ...shown.map((entry, index) =>
       tag(
         'span',
         {
           key: `drop${entry.index}`,
           class: 'entry dropped',
-          style: { 'grid-column': `${column + place}` },
+          style: { 'grid-column': `${column + index}` },
           'data-see': entry.change ? `change/${entry.change}` : null,
           'data-walk': '',
           tabindex: -1,

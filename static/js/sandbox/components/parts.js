@@ -1,4 +1,4 @@
-/** Parts that all depths share: the line of facts, and the differences between belief and fact. Pure. */
+/** Parts that all component views share: the line of facts, and the differences between belief and fact. Pure. */
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 

@@ -48,7 +48,7 @@ export function trees(page, tab) {
   ];
 }
 
-/** Select another watcher or etcd member. */
+/** A drop-down list of the watchers or etcd members. */
 const chooser = (tab, view) =>
   tag(
     'label',
@@ -64,7 +64,7 @@ const chooser = (tab, view) =>
   );
 
 /**
- * "watchers/worker-2/kubelet/pods" as "kubelet of worker-2: pods".
+ * Format "watchers/worker-2/kubelet/pods" as "kubelet of worker-2: pods".
  *
  * @param {string} choice
  */

@@ -1,6 +1,6 @@
 /** Measures the letters of the page's font. Widths differ by up to a fifth between machines. */
 
-const LETTERS = Array.from({ length: 95 }, (_, place) => String.fromCharCode(32 + place)).join('') + '–…×';
+const LETTERS = Array.from({ length: 95 }, (_, index) => String.fromCharCode(32 + index)).join('') + '–…×';
 const SIZE = 100; // px; large, so that rounding does not matter
 
 /**

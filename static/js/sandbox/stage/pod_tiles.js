@@ -88,11 +88,11 @@ export function layOutOpenTile(tile, strip, from) {
     tile,
     box: { x, y, width, height },
     rest: tile.count - shown.length,
-    pods: shown.map(([key, row], place) => ({
+    pods: shown.map(([key, row], index) => ({
       key,
       row,
-      x: x + 15 + (place % across) * OPEN_POD_PITCH,
-      y: y + 34 + Math.floor(place / across) * OPEN_POD_PITCH,
+      x: x + 15 + (index % across) * OPEN_POD_PITCH,
+      y: y + 34 + Math.floor(index / across) * OPEN_POD_PITCH,
     })),
   };
 }

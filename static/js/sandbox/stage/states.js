@@ -31,7 +31,7 @@ export function machineState(projection, name, row) {
   return { word, lost };
 }
 
-/** The current fact about a component, and whether it works with outdated rules. */
+/** A component's status text, whether it runs (`on`), and whether its proxy rules are outdated (`behind`). */
 export function componentState(projection, now, row) {
   const machine = rowOf(projection, 'machines', row.machine) ?? { power: true };
   const on = row.running && machine.power;
@@ -84,16 +84,16 @@ export function beliefAndTaints(projection, name, row) {
   const node = rowOf(projection, 'nodes', name);
   if (!node) return { belief: null, chips: [] };
   const kubelet = rowOf(projection, 'components', `${name}/kubelet`);
-  const well = row.power && row.cable && (!kubelet || (kubelet.running && !kubelet.frozen));
-  const heard = node.renewed
+  const isHealthy = row.power && row.cable && (!kubelet || (kubelet.running && !kubelet.frozen));
+  const heartbeat = node.renewed
     ? t('last heartbeat at {instant}', { instant: inSeconds(node.renewed) })
     : t('no heartbeat yet');
   const { word } = machineState(projection, name, row);
   const believed = `Ready=${node.ready}`;
   const brief = t('changed at {instant}', { instant: inSeconds(node.since) });
-  const since = [`${brief}; ${heard}`, heard, brief];
+  const since = [`${brief}; ${heartbeat}`, heartbeat, brief];
   const belief =
-    well && node.ready === 'True'
+    isHealthy && node.ready === 'True'
       ? null
       : {
           of: believed,
@@ -105,9 +105,9 @@ export function beliefAndTaints(projection, name, row) {
           ],
           since:
             node.ready === 'True'
-              ? [heard, t('heartbeat at {instant}', { instant: inSeconds(node.renewed ?? 0) })]
+              ? [heartbeat, t('heartbeat at {instant}', { instant: inSeconds(node.renewed ?? 0) })]
               : since,
-          so: well ? '' : word, // for headers without room for the state
+          so: isHealthy ? '' : word, // for headers without room for the state
         };
   const effects = {};
   for (const taint of node.taints ?? []) {
@@ -143,33 +143,34 @@ const WORDS = {
  * to draw.
  */
 export function podState(projection, now, row) {
-  const said = row.word || row.phase;
+  const status = row.word || row.phase;
   const machine = row.node ? rowOf(projection, 'machines', row.node) : null;
   if (row.deleting !== null && row.deleting !== undefined) {
     const grace = row.grace ?? GRACE;
     const rest = row.deleting + grace - now;
-    const hopeful = rest > 0 && !row.stopped;
+    const isInGracePeriod = rest > 0 && !row.stopped;
     return {
       state: 'ending',
-      word: hopeful ? t('ends in {seconds} s', { seconds: Math.ceil(rest / 1e6) }) : 'Terminating',
-      left: hopeful ? rest / grace : 0,
+      word: isInGracePeriod ? t('ends in {seconds} s', { seconds: Math.ceil(rest / 1e6) }) : 'Terminating',
+      left: isInGracePeriod ? rest / grace : 0,
       believed: row.stopped ? 'Terminating' : '',
     };
   }
-  if (/succeeded|completed/i.test(`${row.phase} ${said}`))
+  if (/succeeded|completed/i.test(`${row.phase} ${status}`))
     return { state: 'completed', word: WORDS.completed, left: 0, believed: '' };
   if (row.stopped)
     return {
       state: 'stopped',
       word: WORDS.stopped,
       left: 0,
-      believed: row.ready ? 'Running' : said === 'stopped' ? 'Unknown' : said,
+      believed: row.ready ? 'Running' : status === 'stopped' ? 'Unknown' : status,
     };
-  if (/back-?off|error|failed/i.test(said)) return { state: 'backoff', word: said, left: 0, believed: '' };
+  if (/back-?off|error|failed/i.test(status))
+    return { state: 'backoff', word: status, left: 0, believed: '' };
   if (row.phase === 'Unknown') return { state: 'unknown', word: WORDS.unknown, left: 0, believed: '' };
   if (row.ready)
-    return { state: 'ready', word: said, left: 1, believed: machine && !machine.cable ? 'Running' : '' };
-  if (row.phase === 'Running' && !/start/i.test(said))
+    return { state: 'ready', word: status, left: 1, believed: machine && !machine.cable ? 'Running' : '' };
+  if (row.phase === 'Running' && !/start/i.test(status))
     return {
       state: 'notready',
       word: machine && !machine.cable ? t('running, cut off') : WORDS.notready,

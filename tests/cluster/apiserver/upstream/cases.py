@@ -48,11 +48,11 @@ def replacements(value: Any) -> Iterator[tuple[str, Any]]:
 def variants(value: Any, path: str) -> Iterator[tuple[str, Any]]:
     """Yield (label, copy of `value`) for each change of one field in `value`."""
     if isinstance(value, list):
-        for place, item in enumerate(value):
-            here = f"{path}[{place}]"
+        for index, item in enumerate(value):
+            here = f"{path}[{index}]"
             own = [(f"{here} {label}", new) for label, new in replacements(item) if new is not MISSING]
             for label, new in [*own, *variants(item, here)]:
-                yield label, [*value[:place], new, *value[place + 1 :]]
+                yield label, [*value[:index], new, *value[index + 1 :]]
     elif isinstance(value, dict):
         for key, item in value.items():
             here = f"{path}.{key}" if path else key

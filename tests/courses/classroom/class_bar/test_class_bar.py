@@ -72,16 +72,16 @@ async def test_removal_notice_appears_on_open_and_later_pages(room, join, signed
     socket = await open_socket("/ws/class/", amara)
     await socket.receive_from(PATIENCE)
     member = await Membership.objects.aget(nickname="Amara")
-    told = f"removed you from the class <b>{room.name}</b>"
+    notice = f"removed you from the class <b>{room.name}</b>"
 
     url = f"/teach/classes/{room.pk}/members/{member.pk}/remove/"
     await sync_to_async(signed_in.post)(url, {"is_sure": "on"})
 
-    said = await socket.receive_from(PATIENCE)
-    assert told in said and 'href="/join/"' in said
+    received = await socket.receive_from(PATIENCE)
+    assert notice in received and 'href="/join/"' in received
     assert await close_code(socket) == 4404
     for url in ("/lessons/", "/lessons/first/one-choice/"):
-        assert told in (await sync_to_async(amara.get)(url)).content.decode()
+        assert notice in (await sync_to_async(amara.get)(url)).content.decode()
 
 
 @pytest.mark.parametrize("end", ["close", "join again", "leave by oneself"])

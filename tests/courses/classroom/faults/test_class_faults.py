@@ -638,9 +638,9 @@ async def test_next_event_advances_class_and_projector(class_of_three, signed_in
 
     class_fault = await next_event(signed_in, room)
     console, projector = await page_of(signed_in, room), await page_of(signed_in, room, "projector/")
-    said = (await FaultOutcome.objects.afirst()).events[1][1]
+    message = (await FaultOutcome.objects.afirst()).events[1][1]
 
-    assert class_fault.event == 2 and said in console and said in projector
+    assert class_fault.event == 2 and message in console and message in projector
     assert "3 of 3 clusters have arrived." in console and "Next event" in console
     assert "after worker-2 lost its power" in projector
 

@@ -28,11 +28,11 @@ def add_predictions(room, lesson, answers: list[dict]) -> list[str]:
 
 def measured(owner: str, lesson, **values: object) -> None:
     """Save a measured result for this learner's prediction."""
-    said = {"begun": 0, "at": 1, "message": "so it was"}
+    result = {"begun": 0, "at": 1, "message": "so it was"}
     progress.score_prediction(
         owner=owner,
         lesson=lesson,
-        measured={kind: {"value": value, **said} for kind, value in values.items()},
+        measured={kind: {"value": value, **result} for kind, value in values.items()},
     )
 
 

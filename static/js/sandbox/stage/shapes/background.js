@@ -11,7 +11,7 @@ const NOTE_ROOM = 86; // px available for margin notes
 /**
  * @param {any} geometry
  * @param {boolean} mayBuild Whether workers may be added.
- * @param {{stubs: any[], zones: any[], notes: any[], tray: number}} ground
+ * @param {{stubs: any[], zones: any[], notes: any[], tray: number}} background
  */
 export function draw(geometry, mayBuild, { stubs, zones, notes, tray }) {
   const { rail, bus } = geometry;

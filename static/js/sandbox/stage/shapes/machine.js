@@ -34,9 +34,11 @@ export function draw({ name, row, place, word, lost, selected, lit, pick, invite
   const end = width - (hasKnob && !lost ? 2 * KNOB : compact ? 8 : 10);
   const room = end - (place.nameX ?? 10) - textWidth(name, size, true) - (lost && hasKnob ? 24 : 6);
   const large = !lost || textWidth(word, 12, true) <= room;
-  const said = firstThatFits([word, SHORTER[word] ?? word], room, lost && large ? 12 : 11, lost);
-  const isSaid = place.stateX !== null && (said === word || said === SHORTER[word]);
-  const knobX = lost ? end - (isSaid ? textWidth(said, large ? 12 : 11, true) + 13 : 8) : width - KNOB - 1;
+  const stateText = firstThatFits([word, SHORTER[word] ?? word], room, lost && large ? 12 : 11, lost);
+  const showsState = place.stateX !== null && (stateText === word || stateText === SHORTER[word]);
+  const knobX = lost
+    ? end - (showsState ? textWidth(stateText, large ? 12 : 11, true) + 13 : 8)
+    : width - KNOB - 1;
   return [
     tag(
       'g',
@@ -67,8 +69,12 @@ export function draw({ name, row, place, word, lost, selected, lit, pick, invite
       tag('rect', { class: 'ring', x: -3, y: -3, width: width + 6, height: height + 6, rx: 8 }),
       tag('rect', { class: 'frame', width, height, rx: 6 }),
       textLine(place.nameX ?? 10, headY, name, size < 14 ? 'name less' : 'name'),
-      isSaid &&
-        tag('text', { x: end, y: headY, class: large ? 'state' : 'state less', 'text-anchor': 'end' }, said),
+      showsState &&
+        tag(
+          'text',
+          { x: end, y: headY, class: large ? 'state' : 'state less', 'text-anchor': 'end' },
+          stateText,
+        ),
     ),
     hasKnob &&
       tag(

@@ -15,7 +15,7 @@ from django.views.decorators.http import require_safe
 from courses import catalogue
 from courses.catalogue.lesson import LessonError
 
-LOOKS_EVERY = 0.3  # real seconds
+POLL_PERIOD = 0.3  # real seconds
 
 
 class Preview:

@@ -122,7 +122,7 @@ def run(arguments: list[str]) -> int:
             address = f"http://{LOOPBACK}:{port}{preview.address()}"
             print(f"Ready. Preview: {address}  Press Ctrl-C to stop.", flush=True)
             LoopingCall(server.http_factory.reactor.callInThread, preview.preview.look).start(
-                preview.LOOKS_EVERY
+                preview.POLL_PERIOD
             )
         server.http_factory.reactor.callInThread(release)  # now, so that the first learners do not wait
         if options.warm_up:

@@ -17,7 +17,7 @@ from k8sarch.cluster.kubectl.parser import EVERYWHERE, SHORT, SWITCHES, WITHOUT_
 from k8sarch.cluster.kubectl.typed import PROGRAMS
 from k8sarch.cluster.kubectl.verbs import VERBS
 from k8sarch.cluster.kubectl.verbs.rollout import ACTIONS
-from k8sarch.cluster.kubectl.verbs.set import SAID
+from k8sarch.cluster.kubectl.verbs.set import RESULT_MESSAGES
 
 from .view import ClusterView
 
@@ -26,7 +26,7 @@ BEGINS = re.compile(r"[|;&\n]|\$\(")  # after these, another command begins
 PODS, NODES = ("logs", "exec", "attach", "port-forward", "debug", "cp"), ("cordon", "uncordon", "drain")
 FIRST: dict[str, Iterable[str]] = {  # verb → the words that can follow it
     "rollout": ACTIONS,
-    "set": SAID,
+    "set": RESULT_MESSAGES,
     "create": dict.fromkeys(name.partition(" ")[0] for name in GENERATORS),
     "top": ("nodes", "pods"),
     "taint": ("nodes",),

@@ -34,7 +34,7 @@ FAST_FRAME_MAX = 4  # in a crowd, a fast cluster gets a frame at least every fou
 QUIET_AFTER = 1.0  # real seconds after its last command until a cluster counts as quiet
 # In a crowd, turns get rarer after a command: the wait is this fraction of the time since the command.
 WAITS_AFTER_COMMAND = 1 / 2
-QUIET_LOOKS = 4  # in a crowd, the timers and the task of a quiet cluster are checked every fourth turn
+QUIET_CHECK_TURNS = 4  # in a crowd, the timers and the task of a quiet cluster are checked every fourth turn
 SOON_PERIOD = 1.0  # real seconds that minor changes may wait for others on the map
 ROUTINE_PERIOD = 2.0  # real seconds that rates and lease renewals may wait; the page runs its own clock
 # Real seconds after a frame in which served visitors wait. The shop has two a second, so they come in pairs.

@@ -20,7 +20,7 @@ from uuid import UUID
 # at the start of the file: when the step began (monotonic clock), and whether it is stuck
 BEGUN = struct.Struct(">d?")
 MARK = struct.Struct(f"{BEGUN.format}16s1sIq")  # followed by the fields of `watchdog.Place`
-LOOK_PERIOD = 0.5  # real seconds
+POLL_PERIOD = 0.5  # real seconds
 # CPU seconds, so that a frozen process blames no command. The longest good step takes half as long, and the
 # lease of a process that hangs lasts at least twice as long.
 SAVE_AFTER = 2.0
@@ -53,7 +53,7 @@ def watch(file: Path, seconds_max: float, database_url: str) -> None:
                         sandbox_id, seen = UUID(bytes=name), time.time()
                         if execute(database_url, SAVE, (branch.decode(), commands, at, seen, sandbox_id)):
                             saved = sandbox_id, seen
-            other_process.join(LOOK_PERIOD)
+            other_process.join(POLL_PERIOD)
 
 
 def _computed(pid: int) -> float:

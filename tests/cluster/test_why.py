@@ -494,7 +494,7 @@ def test_what_is_not_there_gets_a_sentence_and_no_chain_that_is_made_up(of):
     assert all(lost_worker().cluster.world.journal.find(link["number"]) for link in answer["links"])
 
 
-def test_what_the_journal_no_longer_keeps_is_said_with_the_instant_from_which_it_is_kept():
+def test_trimmed_journal_names_its_first_instant():
     player = played("run 60s", CUT, "run 100s")
     journal = player.cluster.world.journal
     unknown = because(player.cluster, "nodes/worker-2")["links"][0]["number"]

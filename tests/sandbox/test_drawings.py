@@ -147,7 +147,7 @@ def test_drawings_and_stylesheets_use_only_colour_tokens():
     } - {"none"}
 
     assert names <= set(tokens())
-    for pattern in ("sandbox/*.css", "frame/*.css", "depths/*.css", "graph.css", "drawer.css"):
+    for pattern in ("sandbox/*.css", "frame/*.css", "components/*.css", "graph.css", "drawer.css"):
         for sheet in TOKENS.parent.glob(pattern):
             assert not re.findall(r"#[0-9a-fA-F]{3,8}\b", sheet.read_text()), sheet
 

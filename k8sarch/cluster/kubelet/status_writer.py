@@ -28,7 +28,7 @@ if TYPE_CHECKING:
 
 
 RETRY_PERIOD = seconds(10)
-NOTHING_SAID = {"reason": None, "message": None}
+NO_REASON = {"reason": None, "message": None}
 
 
 class StatusWriter:
@@ -130,7 +130,7 @@ def mergeable(status: Document, written: Document | None) -> Document:
     """
     conditions = status["conditions"]
     known = (written or {}).get("conditions") or ()
-    changed = [{**NOTHING_SAID, **condition} for condition in conditions if condition not in known]
+    changed = [{**NO_REASON, **condition} for condition in conditions if condition not in known]
     types = [condition["type"] for condition in conditions]
     removed = [{"type": each["type"], "$patch": "delete"} for each in known if each["type"] not in types]
     patch = {**status, "conditions": changed + removed}

@@ -33,7 +33,7 @@ from k8sarch.sandbox.limits import (
     LONG_SLICE,
     OLDER_PERIOD,
     QUIET_AFTER,
-    QUIET_LOOKS,
+    QUIET_CHECK_TURNS,
     QUIET_TURN_MAX,
     RESTS,
     SLICE,
@@ -417,7 +417,7 @@ class Worker:
         """Return its frame. If even that fails, the sandbox stops, and its viewers get one last frame."""
         if sandbox.is_mute:
             return None
-        patience = QUIET_LOOKS * self.shares * FRAME_PERIOD if sandbox.is_quiet(now) else 0.0
+        patience = QUIET_CHECK_TURNS * self.shares * FRAME_PERIOD if sandbox.is_quiet(now) else 0.0
         try:
             return self._compute(sandbox, frames.frame_of, sandbox, now, patience)
         except TooMuchWork as error:

@@ -105,7 +105,7 @@ function leaseBar(machine, lease) {
     { key: 'lease', class: 'lease' },
     textLine(PAD, 67, name),
     textLine(WIDTH - PAD, 67, left, 'strong end'),
-    tag('rect', { class: 'ground', x: PAD, y: 73, width: INNER, height: 6 }),
+    tag('rect', { class: 'bar-track', x: PAD, y: 73, width: INNER, height: 6 }),
     tag('rect', { class: 'part', x: PAD, y: 73, width: part * INNER, height: 6 }),
   );
 }

@@ -296,7 +296,7 @@ const DRAWERS = {
         320,
         112,
         '-160 -64 320 112',
-        shapes.lineage.draw({ key: 'ash', from, to, said: true }),
+        shapes.lineage.draw({ key: 'ash', from, to, isLabelled: true }),
         shapes.pod.draw({
           ...plain('elm'),
           row: { ...old, nickname: 'elm' },

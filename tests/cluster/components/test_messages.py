@@ -133,7 +133,7 @@ def test_the_fields_of_a_message_are_its_bytes(name):
         (ConnectionClosed("cp-1/api-server"), "connection"),
     ],
 )
-def test_what_upstream_sends_instead_is_said_of_the_right_protocol(content, family):
+def test_what_upstream_sends_instead_names_the_right_protocol(content, family):
     message = messages.Message(0, 0, "worker-1/kubelet", "worker-1/containers", content, "done", (), 0)
 
     assert message_bytes.family(message) == family

@@ -132,7 +132,7 @@ def test_get_of_several_kinds_prints_a_table_each(cluster):
     assert [table.split("\n")[1].split()[0] for table in tables] == ["deployment.apps/api", "service/api"]
 
 
-def test_nothing_is_said_to_be_nothing(cluster):
+def test_empty_result_is_reported(cluster):
     assert typed(cluster, "kubectl get pods") == "No resources found in default namespace."
     assert typed(cluster, "kubectl get secrets -A") == "No resources found"
 

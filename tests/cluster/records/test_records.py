@@ -152,7 +152,7 @@ def test_hostile_references_are_refused_with_a_sentence(cut_off, what, of):
         records.read(cut_off[0], what, of)
 
 
-def test_what_is_not_stored_is_said_in_a_sentence(cut_off):
+def test_what_is_not_stored_is_explained(cut_off):
     assert (
         records.read(cut_off[0], "document", "pods/shop/none")["absent"]
         == "Pod shop/none is not stored at this instant."

@@ -15,7 +15,7 @@ from ..parser import UsageError, target_of
 from ..verb import Verb
 
 RESOURCES_NEEDED = "error: one or more resources must be specified as <resource> <name> or <resource>/<name>"
-SAID = {
+RESULT_MESSAGES = {
     "image": "image updated",
     "env": "env updated",
     "resources": "resource requirements updated",
@@ -43,7 +43,7 @@ class Set(Verb):
     def check(self) -> None:
         self.what, *words = self.arguments.words or [""]
         self.what = "serviceaccount" if self.what == "sa" else self.what
-        if self.what not in SAID:
+        if self.what not in RESULT_MESSAGES:
             raise UsageError(
                 f"error: unknown command \"{self.what}\"\nSee 'kubectl set -h' for help and examples"
             )
@@ -110,7 +110,12 @@ class Set(Verb):
             return
         if self.what == "serviceaccount":
             account = {"spec": {"serviceAccountName": self.value}}
-            self.change(kind, name, {"spec": {"template": account}} if template else account, SAID[self.what])
+            self.change(
+                kind,
+                name,
+                {"spec": {"template": account}} if template else account,
+                RESULT_MESSAGES[self.what],
+            )
             return
         pod = template["spec"] if template else spec
         fields = ("containers", "initContainers") if self.what == "image" else ("containers",)
@@ -135,7 +140,9 @@ class Set(Verb):
                 changes |= {f"$setElementOrder/{field}": order, field: changed}
         if changes:
             patch = {"spec": changes}
-            self.change(kind, name, {"spec": {"template": patch}} if template else patch, SAID[self.what])
+            self.change(
+                kind, name, {"spec": {"template": patch}} if template else patch, RESULT_MESSAGES[self.what]
+            )
 
     def select(self, kind: type[Resource], name: str, old: Document) -> None:
         """Replace the selector of a Service."""
@@ -143,7 +150,9 @@ class Set(Verb):
             self.print_error("error: setting a selector is only supported for Services")
             return
         labels = dict(pair.partition("=")[::2] for pair in self.value.split(","))
-        self.change(kind, name, {"spec": {"selector": dict.fromkeys(old) | labels}}, SAID[self.what])
+        self.change(
+            kind, name, {"spec": {"selector": dict.fromkeys(old) | labels}}, RESULT_MESSAGES[self.what]
+        )
 
     def knows_all(self, containers: list[Document]) -> bool:
         """Whether the object has all containers that the line names."""

@@ -30,8 +30,10 @@ let drawing = /** @type {typeof import('./index.js') | null} */ (null);
  * @param {Page} page
  */
 async function load(page) {
-  const styled = [page.root.dataset.depthsSheet, page.root.dataset.componentsSheet].map(loadStylesheet);
-  const [module] = await Promise.all([import('./index.js'), ...styled]);
+  const [module] = await Promise.all([
+    import('./index.js'),
+    loadStylesheet(page.root.dataset.componentsSheet),
+  ]);
   drawing = module;
   page.redraw();
   module.listen(page);

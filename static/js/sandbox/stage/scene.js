@@ -213,5 +213,10 @@ function lineages(projection, now, places, eye) {
           eye.selected === `pods/${key}` ||
           eye.selected === `pods/${row.replaces}`),
     )
-    .map(([key, row], index) => ({ key, from: places[row.replaces], to: places[key], said: index === 0 }));
+    .map(([key, row], index) => ({
+      key,
+      from: places[row.replaces],
+      to: places[key],
+      isLabelled: index === 0,
+    }));
 }

@@ -7,10 +7,10 @@ import { t } from '../../i18n.js';
  *   key: string,
  *   from: {x: number, y: number, r: number},
  *   to: {x: number, y: number, r: number},
- *   said: boolean,
+ *   isLabelled: boolean,
  * }} lineage
  */
-export function draw({ key, from, to, said }) {
+export function draw({ key, from, to, isLabelled }) {
   const top = Math.min(from.y - from.r, to.y - to.r) - 20;
   const start = [from.x, from.y - from.r - 5],
     end = [to.x, to.y - to.r - 6];
@@ -19,7 +19,7 @@ export function draw({ key, from, to, said }) {
     { key: `lineage/${key}`, class: 'lineage', motion: 'fade', 'data-lineage': key },
     tag('path', { class: 'arc', d: `M${start}C${start[0]} ${top} ${end[0]} ${top} ${end}` }),
     tag('path', { class: 'tip', d: `M${end[0]} ${end[1] + 3}l-4-7h8z` }),
-    said && // between two rows, the label would cover other things
+    isLabelled && // between two rows, the label would cover other things
       Math.abs(from.y - to.y) < 2 * to.r &&
       tag('text', { x: (start[0] + end[0]) / 2, y: top - 1, 'text-anchor': 'middle' }, t('replaced by')),
   );

@@ -263,10 +263,12 @@ def address_given_twice(monkeypatch):
 
 def replaced_too_early(monkeypatch):
     """The StatefulSet controller does not wait until a pod has stopped."""
-    deleted = statefulset.Delete
-    monkeypatch.setattr(
-        statefulset, "Delete", lambda resource, pod: deleted(resource, pod, {"gracePeriodSeconds": 0})
-    )
+
+    class ForceDelete(statefulset.Delete):
+        def __new__(cls, resource, pod, options=None):
+            return super().__new__(cls, resource, pod, {"gracePeriodSeconds": 0})
+
+    monkeypatch.setattr(statefulset, "Delete", ForceDelete)
 
 
 def one_pod_more_than_parallelism(monkeypatch):

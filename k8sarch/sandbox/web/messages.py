@@ -85,7 +85,7 @@ REQUESTS: dict[str, tuple[Request, ...]] = {
         Request(
             {"do": "go", "at": 41200000},
             "Shows that instant of the branch, or its end if it is shorter. A newer request replaces one "
-            "that is under way.",
+            "that is in progress.",
         ),
         Request(
             {"do": "undo", "at": 41200000},

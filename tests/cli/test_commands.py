@@ -16,7 +16,7 @@ from websockets.exceptions import ConnectionClosed, InvalidStatus
 from websockets.sync.client import ClientConnection, connect
 
 from k8sarch import settings as site_settings
-from k8sarch.asgi import NOBODY_HERE, application
+from k8sarch.asgi import NOT_FOUND, application
 from k8sarch.cli import COMMANDS, addresses, environment
 from tests.support.patience import PATIENCE
 from tests.support.servers import ROOT, Server
@@ -220,7 +220,7 @@ async def test_unknown_websocket_path_is_accepted_and_closed():
     accepted, _ = await socket_.connect(timeout=PATIENCE)
 
     assert accepted
-    assert await socket_.receive_output(10) == {"type": "websocket.close", "code": NOBODY_HERE}
+    assert await socket_.receive_output(10) == {"type": "websocket.close", "code": NOT_FOUND}
 
 
 @pytest.mark.django_db(transaction=True)
@@ -329,7 +329,7 @@ def test_classroom_accepts_only_same_origin_websockets(classroom):
     own = f"http://school.example:{classroom.port}"
     with opened_by(own) as admitted, pytest.raises(ConnectionClosed) as closed:
         admitted.recv(timeout=PATIENCE)
-    assert closed.value.rcvd.code == NOBODY_HERE
+    assert closed.value.rcvd.code == NOT_FOUND
 
     other_name = f"http://other.example:{classroom.port}"
     for page, host in (

@@ -1,4 +1,4 @@
-"""What the sandbox app needs to know about people and pages. Another app registers the implementation."""
+"""The access rules that the sandbox app delegates to another app, which registers a `SandboxPolicy`."""
 
 from typing import Protocol
 from uuid import UUID

@@ -289,7 +289,7 @@ def test_zero_days_keeps_forever(settings):
 
 
 def test_idle_visitors_are_deleted(choice_lesson):
-    """Five visitors opened the lesson's cluster. All but the first have a reason to be kept."""
+    """Five visitors opened the lesson's cluster. Only the first one may be deleted."""
     owners = ["looked", "acted", "member", "answered", "just now"]
     records = {
         owner: sandboxes.get_or_create_for_lesson(owner, choice_lesson.number, "x", {}) for owner in owners

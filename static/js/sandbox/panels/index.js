@@ -256,7 +256,7 @@ function drawDrawer(page, isPhone, wall, now) {
   if (trees) return render(body, trees);
   if (open === 'kubectl') {
     const before = body.textContent,
-      // While output grows, do not scroll away from somebody who reads further up.
+      // Keep the scroll position if the user has scrolled up.
       grows = page.terminal.entries.some(({ text, isDone }) => text !== null && !isDone),
       isAtEnd = !grows || body.scrollHeight - body.scrollTop - body.clientHeight < LINE_HEIGHT;
     const answer = page.terminal.find(page.terminal.editor?.id)?.text;

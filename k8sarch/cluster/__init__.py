@@ -59,6 +59,7 @@ from .etcd.facts import (
 )
 from .faults import FAULTS
 from .fingerprint import release
+from .kernel import cost
 from .kernel.clock import format_instant, minutes, ms, parse_duration, seconds
 from .kernel.facts import (
     INTERRUPTED,
@@ -192,6 +193,7 @@ __all__ = [
     "command_from",
     "command_typed",
     "condition_status",
+    "cost",
     "discovered",
     "documents_in_yaml",
     "find_condition",

@@ -226,7 +226,7 @@ def test_class_runs_from_joining_to_the_gradebook(
     for name in GUESSES.keys() - {"Birk"}:  # his lesson asks for an experiment with nothing prepared
         strip = learners[name].page.locator("#strip")
         expect(strip.locator("[data-outcome]")).to_be_attached()
-        expect(strip.locator("[data-parts]")).to_contain_text("This was done for the whole class.")
+        expect(strip.locator("[data-parts]")).to_contain_text("Restore the power of worker-2")
     console.page.get_by_role("button", name="Pause all").click()
     for learner in learners.values():
         expect(learner.class_bar).to_contain_text("paused all clusters")

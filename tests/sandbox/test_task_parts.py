@@ -96,12 +96,12 @@ def test_wrong_command_misses_the_part_until_the_right_one():
     assert task.states[0] == "done"
 
 
-def test_instructor_fault_completes_no_part():
+def test_fault_for_the_whole_class_completes_the_part():
     task = Task(*LONG_WAIT)
     cut = task.act(f"instructor {CUT}", 400)
 
-    [first] = task.parts
-    assert (first["state"], first["at"]) == ("todo", cut)
+    assert task.states == ["done", "done", "todo"]
+    assert task.parts[0]["at"] == cut
 
 
 def test_seeking_into_the_past_keeps_part_states():

@@ -49,11 +49,6 @@ def missed(at: int, message: str) -> PartState:
     return PartState(MISSED, message, at)
 
 
-def done_for_all(at: int) -> PartState:
-    """An instructor did at that instant what the learner is asked to do."""
-    return PartState(TO_DO, "This was done for the whole class. Go back to do it yourself.", at)
-
-
 @dataclass(frozen=True, slots=True)
 class Measured:
     """The measured result for a prediction.

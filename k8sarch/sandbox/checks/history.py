@@ -162,9 +162,10 @@ def is_colleagues(change: Change) -> bool:
 
 
 def is_learners(evidence: Evidence, at: int) -> bool:
-    """Whether the learner did what happened at that instant: the last command until then is theirs."""
+    """Whether what happened at that instant counts as the learner's: the last command until then is theirs,
+    or a fault for their whole class. A branch with other commands of an instructor is never judged."""
     given = [change for change in commands(evidence) if change.at <= at]
-    return bool(given) and is_own(given[-1])
+    return bool(given) and not is_colleagues(given[-1])
 
 
 def first_instant(states: Iterable[tuple[int, bool]], since: int) -> int | None:

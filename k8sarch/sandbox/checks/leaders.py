@@ -1,8 +1,7 @@
 """Checks about leaders: etcd's by election, those of the scheduler and the controller-manager by Lease."""
 
 from k8sarch.cluster import Change, machine_of
-from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, done_for_all, missed, todo, working
-from k8sarch.sandbox.checks.history import is_learners
+from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, missed, todo, working
 
 LEASES = {"scheduler": "kube-scheduler", "controller-manager": "kube-controller-manager"}
 
@@ -10,8 +9,6 @@ LEASES = {"scheduler": "kube-scheduler", "controller-manager": "kube-controller-
 def etcd_leader_replaced(evidence: Evidence, since: int) -> PartState:
     """The learner cut the power of the machine whose etcd led, and another member leads."""
     cut, won = election_after_cut(evidence, since)
-    if cut is not None and not is_learners(evidence, cut.at):
-        return done_for_all(cut.at)
     if won is not None:
         return done(won.at, f"etcd on {machine_of(won.fact.member)} leads term {won.fact.term}.")
     if cut is not None:
@@ -29,8 +26,6 @@ def etcd_leader_replaced(evidence: Evidence, since: int) -> PartState:
 def leader_replaced(evidence: Evidence, since: int, program: str) -> PartState:
     """The learner stopped the leading copy of the program, and another one holds its Lease."""
     crashed, taken = takeover(evidence, program, since)
-    if crashed is not None and not is_learners(evidence, crashed[1]):
-        return done_for_all(crashed[1])
     if taken is not None:
         return done(taken.at, f"The {program} on {taken.fact.leader.partition('/')[0]} leads.")
     if crashed is not None:

@@ -1,7 +1,7 @@
 """Checks about machines and their programs: what was stopped, what the cluster believes, and what follows."""
 
 from k8sarch.cluster import INTERRUPTED, Change, condition_status, typed_in
-from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, done_for_all, missed, todo, working
+from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, missed, todo, working
 from k8sarch.sandbox.checks.history import (
     first_instant,
     is_learners,
@@ -34,9 +34,7 @@ def process_down(evidence: Evidence, since: int, process: str, machine: str = ""
             continue
         if (place, begun) in cuts:
             problem = problem or missed(begun, f"{place} has no power. Only one of its programs was to stop.")
-        elif not is_learners(evidence, begun):
-            problem = problem or done_for_all(begun)
-        else:
+        elif is_learners(evidence, begun):
             return done(max(begun, since), f"{program(process)} of {place} does not run.")
     return problem or todo(f"{name} runs.")
 
@@ -90,15 +88,12 @@ def power_cut(evidence: Evidence, since: int, machine: str) -> PartState:
     """The learner cut the power of the machine while pods ran there."""
     problem = None
     for cut in evidence.of("MachineWentDown"):
-        if cut.fact.machine != machine or cut.at <= since:
+        if cut.fact.machine != machine or cut.at <= since or not is_learners(evidence, cut.at):
             continue
-        if not is_learners(evidence, cut.at):
-            problem = done_for_all(cut.at)
-        elif _victims(evidence, machine, cut.at):
+        if _victims(evidence, machine, cut.at):
             return done(cut.at, f"{machine} has no power.")
-        else:
-            first = next(change.at for change in learners_commands(evidence) if change.at > since)
-            problem = missed(first, f"When you cut the power of {machine}, no pod was left there.")
+        first = next((change.at for change in learners_commands(evidence) if change.at > since), cut.at)
+        problem = missed(first, f"When {machine} lost its power, no pod was left there.")
     return problem or todo(f"{machine} has power.")
 
 

@@ -1,7 +1,7 @@
 """Judges the parts of a task, one after the other.
 
 A part is done when the history shows it, at an instant after the part before it. What happens later does not
-change that. What an instructor does completes no part.
+change that. A fault for the whole class counts as the learner's own.
 """
 
 from collections.abc import Callable

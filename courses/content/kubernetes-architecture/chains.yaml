@@ -1,10 +1,10 @@
 # The causal chain of each lesson, for its handout. Written by: python3 manage.py lesson chain FILE...
 '0.1':
-- '0:00 You typed: kubectl delete pod web-5cc768c749-2ds7d -n shop.'
-- 0:00 The API server marked swan for deletion.
+- '0:00 You typed: kubectl delete pod web-5cc768c749-hx9mk -n shop.'
+- 0:00 The API server marked ibis for deletion.
 - 0:00 The ReplicaSet controller counted 4 of 5 pods and created dove.
-- 0:00 The scheduler bound dove to worker-2.
-- 0:00 The runtime of worker-2 started the container of dove.
+- 0:00 The scheduler bound dove to worker-1.
+- 0:00 The runtime of worker-1 started the container of dove.
 '0.2':
 - '0:00 You typed: kubectl create deployment hello --image=shop/web --replicas=2.'
 - 0:00 The Deployment controller created a ReplicaSet for hello, which asks for 2 pods.
@@ -18,7 +18,7 @@
 - 0:00 The ReplicaSet controller counted 0 of 1 pods and created kite.
 - 0:05 The kubelet reported that the new pod, kite, is ready.
 - 0:05 The Deployment controller scaled the old ReplicaSet down from 3 pods to 2.
-- 0:05 The ReplicaSet controller deleted one old pod, lark.
+- 0:05 The ReplicaSet controller deleted one old pod, ibis.
 '0.4':
 - '0:00 You typed: kubectl set image deployment/web web=shop/wbe:2.1 -n shop.'
 - 0:00 The Deployment controller created a ReplicaSet for web, which asks for 1 pod.
@@ -80,17 +80,17 @@
 '3.1':
 - 0:00 You crashed the scheduler on cp-1.
 - '0:00 You typed: kubectl scale deployment web --replicas=5 -n shop.'
-- 0:00 The ReplicaSet controller counted 3 of 5 pods and created swan.
-- 0:29 No scheduler chose a node for swan.
+- 0:00 The ReplicaSet controller counted 3 of 5 pods and created kite.
+- 0:29 No scheduler chose a node for kite.
 - 0:00 You started the scheduler on cp-1 again.
-- 0:16 The scheduler bound swan to worker-1.
-- 0:16 The runtime of worker-1 started the container of swan.
+- 0:16 The scheduler bound kite to worker-1.
+- 0:16 The runtime of worker-1 started the container of kite.
 '3.2':
 - '0:00 You typed: kubectl scale deployment api --replicas=1 -n shop.'
 - 0:00 The Deployment controller scaled the ReplicaSet of api from 3 to 1.
-- 0:00 The API server marked elm for deletion.
-- 0:02 The runtime of worker-2 stopped the container of elm.
-- 0:02 The kubelet reported that elm has ended, so its CPU was free again.
+- 0:00 The API server marked fir for deletion.
+- 0:02 The runtime of worker-2 stopped the container of fir.
+- 0:02 The kubelet reported that fir has ended, so its CPU was free again.
 - 0:02 The scheduler tried the waiting pod again, and it was bound to worker-2.
 '3.3':
 - 0:00 You applied Deployment orders.
@@ -106,11 +106,11 @@
 - 0:00 The scheduler wrote the name of a worker in zone B into the pod.
 '4.1':
 - 0:00 You crashed the controller-manager on cp-1.
-- '0:00 You typed: kubectl delete pod web-5cc768c749-97vqb -n shop.'
-- 0:02 The kubelet of worker-3 stopped lark, and its address was gone.
-- 0:02 No EndpointSlice controller took lark out of the list of addresses.
-- 0:02 kube-proxy on worker-3 saw no change in the list and kept its rule for lark.
-- 0:02 A request followed the rules of worker-3 to lark and failed.
+- '0:00 You typed: kubectl delete pod web-5cc768c749-d5mbd -n shop.'
+- 0:02 The kubelet of worker-3 stopped ibis, and its address was gone.
+- 0:02 No EndpointSlice controller took ibis out of the list of addresses.
+- 0:02 kube-proxy on worker-3 saw no change in the list and kept its rule for ibis.
+- 0:02 A request followed the rules of worker-3 to ibis and failed.
 '4.2':
 - 0:00 You applied Job report.
 - 0:00 The program ended with code 1.
@@ -121,7 +121,7 @@
 - 0:00 You restored the power of worker-5.
 - 0:00 The kubelet of worker-5 registered its node.
 - 0:00 The DaemonSet controller found a node without its pod and created one.
-- 0:00 The scheduler bound shop/collector-jvshv to worker-5.
+- 0:00 The scheduler bound shop/collector-xvjdq to worker-5.
 - 0:01 The runtime of worker-5 started the collector.
 '4.4':
 - '0:00 You typed: kubectl delete pod postgres-1 -n shop.'
@@ -152,34 +152,34 @@
 - 0:01 The runtime of worker-2 started the container of kite.
 '5.3':
 - 0:00 You applied Deployment search.
-- 0:00 The ReplicaSet controller counted 0 of 1 pods and created shop/search-6d7cbd4bc7-vmn5m.
-- 0:00 The scheduler bound shop/search-6d7cbd4bc7-vmn5m to worker-3.
-- 0:01 The runtime of worker-3 started the container of shop/search-6d7cbd4bc7-vmn5m.
+- 0:00 The ReplicaSet controller counted 0 of 1 pods and created shop/search-6d7cbd4bc7-nzw2m.
+- 0:00 The scheduler bound shop/search-6d7cbd4bc7-nzw2m to worker-3.
+- 0:01 The runtime of worker-3 started the container of shop/search-6d7cbd4bc7-nzw2m.
 - 0:30 The kubelet asked for the third time, and the program was still starting.
 - 0:30 Three failures in a row were too many, so the kubelet stopped the container.
 '5.4':
 - 0:00 You applied Deployment cache.
 - 0:00 The Deployment controller created a ReplicaSet for cache, which asks for 1 pod.
-- 0:00 The ReplicaSet controller counted 0 of 1 pods and created shop/cache-5cdb7f8d77-vmn5m.
-- 0:00 The scheduler bound shop/cache-5cdb7f8d77-vmn5m to worker-3.
-- 0:01 The runtime of worker-3 started the container of shop/cache-5cdb7f8d77-vmn5m.
+- 0:00 The ReplicaSet controller counted 0 of 1 pods and created shop/cache-5cdb7f8d77-lpv9n.
+- 0:00 The scheduler bound shop/cache-5cdb7f8d77-lpv9n to worker-3.
+- 0:01 The runtime of worker-3 started the container of shop/cache-5cdb7f8d77-lpv9n.
 - 0:26 The program wanted more memory than its limit, and the kernel killed it.
 '5.5':
 - '0:00 You typed: kubectl rollout restart deployment/greeter -n shop.'
 - 0:00 The Deployment controller created a ReplicaSet for greeter, which asks for 1 pod.
-- 0:00 The ReplicaSet controller counted 0 of 1 pods and created shop/greeter-58bc57d8f7-v9gpc.
-- 0:00 The scheduler bound shop/greeter-58bc57d8f7-v9gpc to worker-2.
+- 0:00 The ReplicaSet controller counted 0 of 1 pods and created shop/greeter-58bc57d8f7-dgxw6.
+- 0:00 The scheduler bound shop/greeter-58bc57d8f7-dgxw6 to worker-2.
 - 0:00 The kubelet read the ConfigMap and started the container with its new value.
 '5.6':
 - '0:00 You typed: kubectl rollout restart deployment/web -n shop.'
-- 0:05 kube-proxy on worker-2 wrote new rules, which lead to 4 web pods.
+- 0:05 kube-proxy on worker-1 wrote new rules, which lead to 4 web pods.
 - 0:05 The Deployment controller scaled the ReplicaSet of web from 3 to 2.
 - 0:05 The API server marked dove for deletion.
 - 0:05 The kubelet of worker-1 stopped dove, and its address was gone.
-- 0:05 A request followed the rules of worker-2 to dove and failed.
+- 0:05 A request followed the rules of worker-1 to dove and failed.
 '5.7':
 - 0:00 You froze kube-proxy on worker-1.
-- '0:00 You typed: kubectl delete pod web-5cc768c749-dklz8 -n shop.'
+- '0:00 You typed: kubectl delete pod web-5cc768c749-hx9mk -n shop.'
 - 0:00 The EndpointSlice controller no longer listed ibis as ready.
 - 0:00 kube-proxy on worker-1 did not read the new list and kept its rule for ibis.
 - 0:02 The kubelet of worker-1 stopped ibis, and its address was gone.
@@ -187,7 +187,7 @@
 '5.8':
 - '0:00 You typed: kubectl scale deployment coredns --replicas=0 -n kube-system.'
 - 0:00 The Deployment controller scaled the ReplicaSet of coredns from 2 to 0.
-- 0:00 The API server marked kube-system/coredns-54f54986bf-kkls4 for deletion.
+- 0:00 The API server marked kube-system/coredns-54f54986bf-96mxn for deletion.
 - 0:01 The rules of worker-1 no longer lead to any DNS server.
 - 0:39 A program of the shop looked up a name and got no answer, so its request failed.
 '6.1':
@@ -233,7 +233,7 @@
 - 0:00 You froze the controller-manager on cp-3.
 - 0:16 The controller-manager on cp-3 did not renew its Lease for 15 s.
 - 0:16 The controller-manager on cp-1 took the Lease.
-- '0:00 You typed: kubectl delete pod web-5cc768c749-dklz8 -n shop.'
+- '0:00 You typed: kubectl delete pod web-5cc768c749-hx9mk -n shop.'
 - 0:00 The ReplicaSet controller counted 2 of 3 pods and created kite.
 - 0:00 The scheduler bound kite to worker-1.
 '7.4':

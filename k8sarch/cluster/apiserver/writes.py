@@ -27,6 +27,7 @@ from .authentication import APISERVER
 from .creation import creation_outcome, decode_body
 from .deletion import deletion_outcome
 from .messages import Request, Response
+from .names import series_of
 from .operation import Operation
 from .outcome import Context, Keep, Outcome, Remove, Write, response_of
 from .reads import list_document, selection_of
@@ -92,8 +93,10 @@ class Writes(Part):
     def attempt(self, operation: Operation, answers: dict[str, str] | None = None) -> None:
         """Compute the outcome and send the transaction. If it fails because the cached object may be old,
         read the newest one and try again. `answers`: those of the webhooks."""
-        request = operation.request
-        context = Context(self.server.now, self.server.rng, self.objects, operation.user, operation.taken)
+        request, world = operation.request, self.server.world
+        series = series_of(request)
+        rng = self.server.rng if series is None else world.series.current(series)
+        context = Context(self.server.now, rng, self.objects, operation.user, operation.taken)
         objects = self.objects
         objects.answers, objects.waited = answers or {}, 0
         try:
@@ -112,6 +115,8 @@ class Writes(Part):
             return
         if operation.current is None and not request.subresource:
             self.check_quota(operation, outcome.document)
+        if series is not None and not request.options.get("dryRun"):
+            world.series.advance(series)
         operation.outcome = outcome
         self.carry_out(operation, outcome)
 

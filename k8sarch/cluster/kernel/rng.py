@@ -10,6 +10,7 @@ from hashlib import blake2b
 from typing import TypeVar
 
 MASK = (1 << 64) - 1
+SERIES_MAX = 2_000
 
 T = TypeVar("T")
 
@@ -45,3 +46,26 @@ class Rng:
     def pick(self, choices: Sequence[T]) -> T:
         """One of `choices`, a sequence that is not empty."""
         return choices[self.below(len(choices))]
+
+
+class Series:
+    """Numbered streams: the first, second, … of each name. What one of them yields does not depend on how
+    many numbers anybody else has drawn, or when."""
+
+    __slots__ = ("seed", "counts", "resets")
+
+    def __init__(self, seed: int) -> None:
+        self.seed = seed
+        self.counts: dict[str, int] = {}
+        self.resets = 0  # how often `counts` was full; part of each stream's name, so that none repeats
+
+    def current(self, name: str) -> Rng:
+        """The stream that is next for `name`, from its start."""
+        return Rng(self.seed, f"{name}#{self.resets}.{self.counts.get(name, 0)}")
+
+    def advance(self, name: str) -> None:
+        """Go on to the next stream of `name`."""
+        if len(self.counts) >= SERIES_MAX and name not in self.counts:
+            self.counts.clear()
+            self.resets += 1
+        self.counts[name] = self.counts.get(name, 0) + 1

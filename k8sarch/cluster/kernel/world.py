@@ -16,6 +16,7 @@ from .facts import MachineAdded, MachineRemoved, MachineWentDown, ProcessStopped
 from .journal import Causes, Fact, Journal
 from .links import Links
 from .machine import C, Machine
+from .rng import Series
 from .structs import struct
 
 HELD_MAX = 1_000  # messages of one connection that wait for a cable; about what a socket buffer holds
@@ -69,6 +70,7 @@ class World:
 
     __slots__ = (
         "seed",
+        "series",
         "now",
         "because",
         "event_queue",
@@ -93,6 +95,7 @@ class World:
 
     def __init__(self, seed: int) -> None:
         self.seed = seed
+        self.series = Series(seed)  # for generated names, which saved commands refer to
         self.now: Instant = 0
         self.because: Causes = ()  # the causes of the event that is being processed
         self.event_queue = EventQueue()

@@ -60,6 +60,20 @@ def test_generated_names_differ(context):
     assert all(name.startswith("web-") and len(name) == 9 for name in names)
 
 
+def test_generated_names_do_not_depend_on_other_requests(context):
+    body = {"metadata": {"generateName": "web-"}, "spec": pod()["spec"]}
+    busy = Context(control_planes=3).open_shop()
+    busy.ask("create", "pods", "shop", body=pod())
+    busy.ask("create", "pods", "shop", body={**body, "metadata": {"generateName": "api-"}})
+    busy.ask("create", "pods", "shop", body={**body, "spec": {}})
+    busy.ask("create", "pods", "shop", body=body, dryRun="All")
+
+    quiet_pod, busy_pod = (each.ask("create", "pods", "shop", body=body)[1] for each in (context, busy))
+
+    assert quiet_pod["metadata"]["name"] == busy_pod["metadata"]["name"]
+    assert quiet_pod["metadata"]["uid"] == busy_pod["metadata"]["uid"]
+
+
 def test_a_write_from_an_older_version_is_a_conflict(context):
     _, first = context.ask(
         "create", "configmaps", "shop", body={"metadata": {"name": "a"}, "data": {"k": "1"}}

@@ -19,7 +19,7 @@ kubectl delete job report-29453761
 run 5s
     CronJob default/report is due: its controller creates report-29453762
     Job default/report-29453761 is gone: its controller releases 1 pod
-    The owner of Pod default/report-29453761-54tsp is gone, so the garbage collector deletes it
+    The owner of Pod default/report-29453761-ng7wj is gone, so the garbage collector deletes it
     Job default/report-29453762 has 0 of 1 active pod: its controller creates 1
 must 1 times CronJob default/report is due: its controller creates report-29453762
 

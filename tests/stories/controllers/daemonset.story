@@ -33,6 +33,6 @@ must 3 times DaemonSet default/agent replaces 1 pod: its controller deletes it
 kubectl taint nodes worker-1 heat=high:NoExecute
 run 5s
     DaemonSet default/agent no longer wants 1 pod: its controller deletes it
-    worker-1 is tainted heat; default/agent-hvrm9 does not tolerate it: the taint eviction controller deletes it
+    worker-1 is tainted heat; default/agent-99xmp does not tolerate it: the taint eviction controller deletes it
 must 1 times DaemonSet default/agent no longer wants 1 pod: its controller deletes it
 must not *its controller creates*

@@ -35,15 +35,15 @@ run 20s
     ReplicaSet default/shop-654d8b8cd6 has 1 of 2 pods: its controller creates 1
     PodDisruptionBudget default/shop allows 0 evictions now
     node/worker-2 cordoned
-    evicting pod default/shop-654d8b8cd6-6vfm4
-    evicting pod default/shop-654d8b8cd6-z9kbv
-    error when evicting pods/"shop-654d8b8cd6-z9kbv" -n "default" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.
-    pod/shop-654d8b8cd6-6vfm4 evicted
-    evicting pod default/shop-654d8b8cd6-z9kbv
-    error when evicting pods/"shop-654d8b8cd6-z9kbv" -n "default" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.
-    evicting pod default/shop-654d8b8cd6-z9kbv
-    error: unable to drain node "worker-2" due to error: error when evicting pods/"shop-654d8b8cd6-z9kbv" -n "default": Cannot evict pod as it would violate the pod's disruption budget., continuing command...
+    evicting pod default/shop-654d8b8cd6-cr79g
+    evicting pod default/shop-654d8b8cd6-dktk2
+    error when evicting pods/"shop-654d8b8cd6-dktk2" -n "default" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.
+    pod/shop-654d8b8cd6-cr79g evicted
+    evicting pod default/shop-654d8b8cd6-dktk2
+    error when evicting pods/"shop-654d8b8cd6-dktk2" -n "default" (will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.
+    evicting pod default/shop-654d8b8cd6-dktk2
+    error: unable to drain node "worker-2" due to error: error when evicting pods/"shop-654d8b8cd6-dktk2" -n "default": Cannot evict pod as it would violate the pod's disruption budget., continuing command...
     There are pending nodes to be drained:
      worker-2
-    error when evicting pods/"shop-654d8b8cd6-z9kbv" -n "default": Cannot evict pod as it would violate the pod's disruption budget.
+    error when evicting pods/"shop-654d8b8cd6-dktk2" -n "default": Cannot evict pod as it would violate the pod's disruption budget.
 must *(will retry after 5s): Cannot evict pod as it would violate the pod's disruption budget.

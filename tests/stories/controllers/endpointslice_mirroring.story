@@ -31,6 +31,6 @@ must The rules of worker-1 now lead default/old-db to 1 endpoint (192.0.2.42)
 kubectl delete endpoints old-db
 run 3s
     Endpoints default/old-db have 0 addresses: their controller updates the EndpointSlices
-    The owner of EndpointSlice default/old-db-pz4ng is gone, so the garbage collector deletes it
+    The owner of EndpointSlice default/old-db-zgfms is gone, so the garbage collector deletes it
     The rules of worker-1 now lead default/old-db to nowhere: it is refused
 must The rules of worker-1 now lead default/old-db to nowhere: it is refused

@@ -14,8 +14,8 @@ run 10s
 kubectl delete deployment front
 run 20s
     The owner of ReplicaSet default/front-7ddf9d546f is gone, so the garbage collector deletes it
-    The owner of Pod default/front-7ddf9d546f-65cg6 is gone, so the garbage collector deletes it
-    The owner of Pod default/front-7ddf9d546f-cwtls is gone, so the garbage collector deletes it
+    The owner of Pod default/front-7ddf9d546f-7knjp is gone, so the garbage collector deletes it
+    The owner of Pod default/front-7ddf9d546f-89c7g is gone, so the garbage collector deletes it
 must The owner of ReplicaSet default/front-* is gone, so the garbage collector deletes it
 must 2 times The owner of Pod default/front-* is gone, so the garbage collector deletes it
 must 2 times The API server removed pod default/front-*

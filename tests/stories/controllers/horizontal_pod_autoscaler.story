@@ -44,13 +44,13 @@ must 1 times HorizontalPodAutoscaler default/shop sets Deployment shop from 1 to
 why deployment/shop
     118.0 s The Deployment controller changed Deployment default/shop: 2 of 2 ready
     118.0 s The ReplicaSet controller changed ReplicaSet default/shop-56cfc5bc78: 2 of 2 ready
-    118.0 s The kubelet of worker-1 reported default/shop-56cfc5bc78-62hxw: Running, ready
-    beside: 117.4 s The scheduler bound default/shop-56cfc5bc78-62hxw to worker-1
-    beside: 117.7 s The runtime of worker-1 made the sandbox of pod default/shop-56cfc5bc78-62hxw, with the address 10.244.1.11
-    118.0 s The runtime of worker-1 started container nginx of pod default/shop-56cfc5bc78-62hxw
-    beside: 117.7 s The runtime of worker-1 made the sandbox of pod default/shop-56cfc5bc78-62hxw, with the address 10.244.1.11
-    117.4 s The scheduler bound default/shop-56cfc5bc78-62hxw to worker-1
-    117.4 s The ReplicaSet controller created default/shop-56cfc5bc78-62hxw, because it had 1 of 2
+    118.0 s The kubelet of worker-1 reported default/shop-56cfc5bc78-578k4: Running, ready
+    beside: 117.4 s The scheduler bound default/shop-56cfc5bc78-578k4 to worker-1
+    beside: 117.7 s The runtime of worker-1 made the sandbox of pod default/shop-56cfc5bc78-578k4, with the address 10.244.1.11
+    118.0 s The runtime of worker-1 started container nginx of pod default/shop-56cfc5bc78-578k4
+    beside: 117.7 s The runtime of worker-1 made the sandbox of pod default/shop-56cfc5bc78-578k4, with the address 10.244.1.11
+    117.4 s The scheduler bound default/shop-56cfc5bc78-578k4 to worker-1
+    117.4 s The ReplicaSet controller created default/shop-56cfc5bc78-578k4, because it had 1 of 2
     117.4 s The Deployment controller scaled ReplicaSet default/shop-56cfc5bc78 from 1 to 2
     117.4 s The HorizontalPodAutoscaler controller scaled Deployment default/shop from 1 to 2
     beside: 110.0 s The Deployment controller changed Deployment default/shop: 1 of 1 ready

@@ -24,23 +24,23 @@ must sum *Failed*
 why job/sum
     24.6 s The Job controller changed Job default/sum: failed
     beside: 24.6 s The Job controller changed Job default/sum
-    24.6 s The Job controller changed Pod default/sum-wfbch: status changed
-    24.6 s The kubelet of worker-1 reported default/sum-wfbch: Failed
-    beside: 22.0 s The scheduler bound default/sum-wfbch to worker-1
-    24.6 s Container sum of pod default/sum-wfbch on worker-1 ended with code 1: it ended by itself
-    22.6 s The runtime of worker-1 started container sum of pod default/sum-wfbch
-    beside: 22.3 s The runtime of worker-1 made the sandbox of pod default/sum-wfbch, with the address 10.244.1.3
-    22.0 s The scheduler bound default/sum-wfbch to worker-1
-    22.0 s The Job controller created default/sum-wfbch
-    12.7 s The kubelet of worker-1 reported default/sum-4b8p5: Failed
-    beside: 10.0 s The scheduler bound default/sum-4b8p5 to worker-1
-    12.7 s Container sum of pod default/sum-4b8p5 on worker-1 ended with code 1: it ended by itself
-    10.7 s The runtime of worker-1 started container sum of pod default/sum-4b8p5
-    beside: 10.0 s The scheduler bound default/sum-4b8p5 to worker-1
-    beside: 10.3 s The runtime of worker-1 made the sandbox of pod default/sum-4b8p5, with the address 10.244.1.2
+    24.6 s The Job controller changed Pod default/sum-6hj6l: status changed
+    24.6 s The kubelet of worker-1 reported default/sum-6hj6l: Failed
+    beside: 22.0 s The scheduler bound default/sum-6hj6l to worker-1
+    24.6 s Container sum of pod default/sum-6hj6l on worker-1 ended with code 1: it ended by itself
+    22.6 s The runtime of worker-1 started container sum of pod default/sum-6hj6l
+    beside: 22.3 s The runtime of worker-1 made the sandbox of pod default/sum-6hj6l, with the address 10.244.1.3
+    22.0 s The scheduler bound default/sum-6hj6l to worker-1
+    22.0 s The Job controller created default/sum-6hj6l
+    12.7 s The kubelet of worker-1 reported default/sum-gltk7: Failed
+    beside: 10.0 s The scheduler bound default/sum-gltk7 to worker-1
+    12.7 s Container sum of pod default/sum-gltk7 on worker-1 ended with code 1: it ended by itself
+    10.7 s The runtime of worker-1 started container sum of pod default/sum-gltk7
+    beside: 10.0 s The scheduler bound default/sum-gltk7 to worker-1
+    beside: 10.3 s The runtime of worker-1 made the sandbox of pod default/sum-gltk7, with the address 10.244.1.2
     10.6 s worker-1 pulled the image crasher in 0.3 s
-    10.0 s The scheduler bound default/sum-4b8p5 to worker-1
-    10.0 s The Job controller created default/sum-4b8p5
+    10.0 s The scheduler bound default/sum-gltk7 to worker-1
+    10.0 s The Job controller created default/sum-gltk7
     10.0 s kubectl created Job default/sum
     10.0 s You applied Job sum
 must why * The Job controller created default/sum-*

@@ -14,7 +14,7 @@ run 5s
 
 kubectl delete pods -l job-name=work --wait=false
 run 60s
-    default/work-kmbhq was deleted before it had a node, so it is removed
+    default/work-vp844 was deleted before it had a node, so it is removed
     Job default/work counts 1 finished pod
     Job default/work has 0 of 1 active pod: its controller creates 1
 must default/work-* was deleted before it had a node, so it is removed

@@ -37,7 +37,7 @@ kubectl apply -f - {"apiVersion": "apps/v1", "kind": "DaemonSet", "metadata": {"
 run 2s
     daemonset.apps/agent created
     default/agent-6bcdf4f4fc has no controller and matches agent, which adopts it
-    default/agent-v8g7l has no controller and matches agent, which adopts it
+    default/agent-zklw5 has no controller and matches agent, which adopts it
 must 2 times default/agent-* has no controller and matches agent, which adopts it
 
 kubectl get statefulsets,daemonsets,pods
@@ -47,7 +47,7 @@ run 1s
     NAME                   DESIRED   CURRENT   READY   UP-TO-DATE   AVAILABLE   NODE SELECTOR   AGE
     daemonset.apps/agent   1         1         1       1            1           <none>          2s
     NAME              READY   STATUS    RESTARTS   AGE
-    pod/agent-v8g7l   1/1     Running   0          14s
+    pod/agent-zklw5   1/1     Running   0          14s
     pod/db-0          1/1     Running   0          15s
 must statefulset.apps/db * 1/1 *
 must 1 times pod/agent-*

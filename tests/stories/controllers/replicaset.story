@@ -11,14 +11,14 @@ kubectl create deployment front --image=shop/web --replicas=3
 run 15s
     Deployment default/front has no ReplicaSet of its template: its controller creates front-7dc7d48db8 with 3 replicas
     ReplicaSet default/front-7dc7d48db8 has 0 of 3 pods: its controller creates 3
-    The scheduler chose worker-1 for default/front-7dc7d48db8-xf6lf: it has the highest score of 2 nodes that fit
-    The scheduler chose worker-2 for default/front-7dc7d48db8-wv2zz: it has the highest score of 2 nodes that fit
-    The scheduler chose worker-2 for default/front-7dc7d48db8-9l8md: it has the highest score of 2 nodes that fit
+    The scheduler chose worker-1 for default/front-7dc7d48db8-j7db2: it has the highest score of 2 nodes that fit
+    The scheduler chose worker-2 for default/front-7dc7d48db8-4lqjt: it has the highest score of 2 nodes that fit
+    The scheduler chose worker-2 for default/front-7dc7d48db8-xphdr: it has the highest score of 2 nodes that fit
 
 kubectl delete pod {pod:front}
 run 1s
     ReplicaSet default/front-7dc7d48db8 has 2 of 3 pods: its controller creates 1
-    The scheduler chose worker-1 for default/front-7dc7d48db8-86wp5: it has the highest score of 2 nodes that fit
+    The scheduler chose worker-1 for default/front-7dc7d48db8-ltbtk: it has the highest score of 2 nodes that fit
 must 1 times ReplicaSet default/front-* has 2 of 3 pods: its controller creates 1 within 1s
 must not The API server removed pod *
 

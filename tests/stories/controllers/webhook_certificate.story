@@ -9,7 +9,7 @@ run 10s
 kubectl apply -f - {"apiVersion": "batch/v1", "kind": "Job", "metadata": {"name": "create"}, "spec": {"template": {"spec": {"restartPolicy": "OnFailure", "containers": [{"name": "create", "image": "registry.k8s.io/ingress-nginx/kube-webhook-certgen:v1.6.9", "args": ["create", "--secret-name=admission"]}]}}}}
 run 10s
     Job default/create has 0 of 1 active pod: its controller creates 1
-    Pod default/create-4b8p5 makes a certificate for a webhook, and keeps it in Secret admission
+    Pod default/create-cz855 makes a certificate for a webhook, and keeps it in Secret admission
     Job default/create counts 1 finished pod
 
 kubectl get job/create secret/admission

@@ -34,8 +34,8 @@ heal switch_off process=scheduler
 
 run 30s
     cp-2/scheduler now leads: it holds the lease kube-scheduler
-    The scheduler chose worker-1 for default/front-7ddf9d546f-dqhjb: it has the highest score of 2 nodes that fit
-    The scheduler chose worker-2 for default/front-7ddf9d546f-lm54r: it has the highest score of 2 nodes that fit
+    The scheduler chose worker-1 for default/front-7ddf9d546f-t4k94: it has the highest score of 2 nodes that fit
+    The scheduler chose worker-2 for default/front-7ddf9d546f-z7hpp: it has the highest score of 2 nodes that fit
     cp-3/controller-manager now leads: it holds the lease kube-controller-manager
 must scheduler started on cp-1
 must * now leads: it holds the lease kube-scheduler within 20s

@@ -6,15 +6,15 @@ cluster control_planes=1 workers=3 zones=1 seed=32 app=none
 run 10s
 kubectl create deployment front --image=nginx --replicas=3
 run 20s
-    The scheduler chose worker-3 for default/front-7ddf9d546f-tlsn7: it has the highest score of 3 nodes that fit
-    The scheduler chose worker-2 for default/front-7ddf9d546f-g2vrq: it has the highest score of 3 nodes that fit
-    The scheduler chose worker-1 for default/front-7ddf9d546f-bzc46: it has the highest score of 3 nodes that fit
+    The scheduler chose worker-3 for default/front-7ddf9d546f-9v9bg: it has the highest score of 3 nodes that fit
+    The scheduler chose worker-2 for default/front-7ddf9d546f-vc6w8: it has the highest score of 3 nodes that fit
+    The scheduler chose worker-1 for default/front-7ddf9d546f-g6th9: it has the highest score of 3 nodes that fit
 
 fault isolate machine=worker-2
     worker-2 is cut off from the network; its processes keep running
 
 run 380s
-    The scheduler chose worker-3 for default/front-7ddf9d546f-5m5kl: it has the highest score of 2 nodes that fit
+    The scheduler chose worker-3 for default/front-7ddf9d546f-nrss2: it has the highest score of 2 nodes that fit
 must The API server stored pod default/front-*: marked for deletion* within 370s
 must The scheduler chose worker-[13] for default/front-*
 must not Container * ended *
@@ -24,7 +24,7 @@ heal isolate machine=worker-2
     worker-2 is on the network again
 
 run 60s
-    The kubelet of worker-2 stops pod default/front-7ddf9d546f-g2vrq: its deletion was asked for
+    The kubelet of worker-2 stops pod default/front-7ddf9d546f-vc6w8: its deletion was asked for
 must The kubelet of worker-2 stops pod default/front-*
 must Container nginx of pod default/front-* on worker-2 ended *
 must The API server removed pod default/front-*

@@ -4,23 +4,23 @@
 
 cluster control_planes=3 workers=4 zones=2 seed=7 app=shop
 run 60s
-    The scheduler chose worker-3 for shop/db-7c74f4ff66-dtbhz: it has the highest score of 4 nodes that fit
-    The scheduler chose worker-2 for shop/api-8685bf58ff-g554x: it has the highest score of 4 nodes that fit
-    The scheduler chose worker-4 for shop/api-8685bf58ff-wq2j4: it has the highest score of 4 nodes that fit
-    The scheduler chose worker-1 for shop/api-8685bf58ff-q6mlv: it has the highest score of 4 nodes that fit
-    The scheduler chose worker-1 for shop/web-5cc768c749-c85tp: it has the highest score of 4 nodes that fit
-    The scheduler chose worker-4 for shop/web-5cc768c749-fnscg: it has the highest score of 4 nodes that fit
-    The scheduler chose worker-2 for shop/web-5cc768c749-kmkrt: it has the highest score of 4 nodes that fit
+    The scheduler chose worker-3 for shop/db-7c74f4ff66-xztqh: it has the highest score of 4 nodes that fit
+    The scheduler chose worker-2 for shop/api-8685bf58ff-zfh7v: it has the highest score of 4 nodes that fit
+    The scheduler chose worker-4 for shop/api-8685bf58ff-ng75q: it has the highest score of 4 nodes that fit
+    The scheduler chose worker-1 for shop/api-8685bf58ff-fgxwm: it has the highest score of 4 nodes that fit
+    The scheduler chose worker-1 for shop/web-5cc768c749-hws6h: it has the highest score of 4 nodes that fit
+    The scheduler chose worker-4 for shop/web-5cc768c749-tz44d: it has the highest score of 4 nodes that fit
+    The scheduler chose worker-2 for shop/web-5cc768c749-t5zc2: it has the highest score of 4 nodes that fit
 
 fault power_off machine=worker-2
     worker-2 lost its power; its processes are gone
 
 run 380s
     worker-2 has been silent for 50 s: the node controller no longer knows whether it runs
-    shop/api-8685bf58ff-g554x tolerates the taint of worker-2 for 300 s, then the taint eviction controller deletes it
-    shop/web-5cc768c749-kmkrt tolerates the taint of worker-2 for 300 s, then the taint eviction controller deletes it
-    The scheduler chose worker-3 for shop/api-8685bf58ff-tfphc: it has the highest score of 3 nodes that fit
-    The scheduler chose worker-3 for shop/web-5cc768c749-sgj7t: it has the highest score of 3 nodes that fit
+    shop/api-8685bf58ff-zfh7v tolerates the taint of worker-2 for 300 s, then the taint eviction controller deletes it
+    shop/web-5cc768c749-t5zc2 tolerates the taint of worker-2 for 300 s, then the taint eviction controller deletes it
+    The scheduler chose worker-3 for shop/api-8685bf58ff-bds5c: it has the highest score of 3 nodes that fit
+    The scheduler chose worker-3 for shop/web-5cc768c749-zfpsw: it has the highest score of 3 nodes that fit
 must not The API server stored node worker-2: Ready is Unknown* within 40s
 must The API server stored node worker-2: Ready is Unknown* within 60s
 must The API server stored node worker-2: *tainted node.kubernetes.io/unreachable:NoSchedule* within 60s

@@ -10,7 +10,7 @@ run 10s
 
 kubectl describe pod front
 run 1s
-    Name:             front-7ddf9d546f-llxd9
+    Name:             front-7ddf9d546f-w4jhc
     Namespace:        default
     Priority:         0
     Service Account:  default
@@ -26,7 +26,7 @@ run 1s
     Controlled By:  ReplicaSet/front-7ddf9d546f
     Containers:
       nginx:
-        Container ID:   containerd://c0dbd24e37a198dc529b69153e437e5011ed0badb9e8db306af6ca697ae5a8e3
+        Container ID:   containerd://0f8274ffb51c0741bc4e6ceb070fce337aff3c92b65fcf850a3098ae08ab6df7
         Image:          nginx
         Image ID:       docker.io/library/nginx@sha256:86cee2c10898a48ff47a0626f8202a2408b5893aff5df58ae10d83166e6d7b0e
         Port:           <none>
@@ -59,7 +59,7 @@ run 1s
     Events:
       Type    Reason     Age   From               Message
       ----    ------     ----  ----               -------
-      Normal  Scheduled  10s   default-scheduler  Successfully assigned default/front-7ddf9d546f-llxd9 to worker-1
+      Normal  Scheduled  10s   default-scheduler  Successfully assigned default/front-7ddf9d546f-w4jhc to worker-1
       Normal  Pulling    10s   kubelet            Pulling image "nginx"
       Normal  Pulled     9s    kubelet            Successfully pulled image "nginx" in 1.561s (1.561s including waiting). Image size: 72000000 bytes.
       Normal  Created    9s    kubelet            Container created

@@ -16,8 +16,8 @@ run 20s
 kubectl top pods
 run 2s
     NAME                   CPU(cores)   MEMORY(bytes)
-    web-6dc5cd68db-g77jc   1m           8Mi
-    web-6dc5cd68db-s6rbc   1m           8Mi
+    web-6dc5cd68db-97dwv   1m           8Mi
+    web-6dc5cd68db-ddl8z   1m           8Mi
 must *web-*1m *
 
 fault power_off machine=worker-2

@@ -6,7 +6,7 @@ cluster control_planes=1 workers=2 zones=1 seed=43 app=none
 run 10s
 kubectl create deployment front --image=nosuch
 run 50s
-    The scheduler chose worker-1 for default/front-66965448cc-v8zsv: it has the highest score of 2 nodes that fit
+    The scheduler chose worker-1 for default/front-66965448cc-f547l: it has the highest score of 2 nodes that fit
     worker-1 could not pull the image nosuch: failed to resolve reference "docker.io/library/nosuch:latest": pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed
     worker-1 could not pull the image nosuch: failed to resolve reference "docker.io/library/nosuch:latest": pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed
     worker-1 could not pull the image nosuch: failed to resolve reference "docker.io/library/nosuch:latest": pull access denied, repository does not exist or may require authorization: server message: insufficient_scope: authorization failed

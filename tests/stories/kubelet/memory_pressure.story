@@ -8,8 +8,8 @@ kubectl apply -f - {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "lar
 kubectl create deployment cache --image=cache:1
 run 200s
     worker-1 has only 99 MiB of free memory, so its kubelet evicts pods
-    The kubelet of worker-1 stops pod default/cache-7f49796d85-cwzmf: its node has too little free memory
-    Container cache of pod default/cache-7f49796d85-cwzmf on worker-1 ended with code 143: its pod was evicted
+    The kubelet of worker-1 stops pod default/cache-7f49796d85-b52wj: its node has too little free memory
+    Container cache of pod default/cache-7f49796d85-b52wj on worker-1 ended with code 143: its pod was evicted
 must worker-1 has only * MiB of free memory* within 150s
 must The kubelet of worker-1 stops pod default/cache-*: its node has too little free memory
 must Container cache of pod default/cache-* ended with code 143* within 151s

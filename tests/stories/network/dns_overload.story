@@ -10,20 +10,20 @@ run 1s
 kubectl set resources deployment coredns -n kube-system --limits=memory=100Mi
 kubectl set env deployment/api -n shop LOOKS_UP=pay.example.com
 run 40s
-    Container coredns of pod kube-system/coredns-6c66bc4c99-mp85x on worker-1 ended with code 0: its pod was deleted
-    Container api of pod shop/api-8685bf58ff-bxjvn on worker-2 ended with code 0: its pod was deleted
-    Container api of pod shop/api-8685bf58ff-9rn6q on worker-1 ended with code 0: its pod was deleted
-    Container api of pod shop/api-8685bf58ff-mxbzh on worker-1 ended with code 0: its pod was deleted
-    Container coredns of pod kube-system/coredns-78bf847f5-fcz9q on worker-2 ended with code 137: the kernel killed it, because it used more memory than its limit
-    Container coredns of pod kube-system/coredns-78bf847f5-fcz9q on worker-2 ended with code 137: the kernel killed it, because it used more memory than its limit
-    Container coredns of pod kube-system/coredns-78bf847f5-fcz9q on worker-2 ended with code 137: the kernel killed it, because it used more memory than its limit
+    Container coredns of pod kube-system/coredns-6c66bc4c99-ct5qc on worker-1 ended with code 0: its pod was deleted
+    Container api of pod shop/api-8685bf58ff-xfrl7 on worker-1 ended with code 0: its pod was deleted
+    Container api of pod shop/api-8685bf58ff-v6kp5 on worker-2 ended with code 0: its pod was deleted
+    Container api of pod shop/api-8685bf58ff-sj996 on worker-1 ended with code 0: its pod was deleted
+    Container coredns of pod kube-system/coredns-78bf847f5-2kgkz on worker-2 ended with code 137: the kernel killed it, because it used more memory than its limit
+    Container coredns of pod kube-system/coredns-78bf847f5-2kgkz on worker-2 ended with code 137: the kernel killed it, because it used more memory than its limit
 must Container coredns of pod * ended with code 137: the kernel killed it, because it used more memory than its limit
 
 kubectl patch deployment api -n shop -p '{"spec":{"template":{"spec":{"dnsConfig":{"options":[{"name":"ndots","value":"2"}]}}}}}'
 run 90s
-    Container api of pod shop/api-5f8658b679-9m7bl on worker-2 ended with code 0: its pod was deleted
-    Container api of pod shop/api-5f8658b679-m6tpb on worker-1 ended with code 0: its pod was deleted
-    Container api of pod shop/api-5f8658b679-wckzh on worker-2 ended with code 0: its pod was deleted
+    Container coredns of pod kube-system/coredns-78bf847f5-2kgkz on worker-2 ended with code 137: the kernel killed it, because it used more memory than its limit
+    Container api of pod shop/api-5f8658b679-hh9j2 on worker-1 ended with code 0: its pod was deleted
+    Container api of pod shop/api-5f8658b679-sn8pv on worker-2 ended with code 0: its pod was deleted
+    Container api of pod shop/api-5f8658b679-pft2b on worker-1 ended with code 0: its pod was deleted
 
 kubectl top pods -n kube-system
 run 20s

@@ -25,29 +25,29 @@ run 4s
 must *Could not resolve host: web.shop*
 
 run 30s
-    Request 1048618 failed between web and api (pod shop/api-8685bf58ff-9r5bb): api cannot look up the name db: no DNS server answers
-    Request 1048619 failed between users and web (pod shop/web-5cc768c749-n28dt): web cannot look up the name api: no DNS server answers
-    Request 1048620 failed between users and web (pod shop/web-5cc768c749-n28dt): web cannot look up the name api: no DNS server answers
-    Request 1048621 failed between users and web (pod shop/web-5cc768c749-n28dt): web cannot look up the name api: no DNS server answers
-    Request 1048622 failed between users and web (pod shop/web-5cc768c749-n28dt): web cannot look up the name api: no DNS server answers
-    Request 1048623 failed between users and web (pod shop/web-5cc768c749-kbbpv): web cannot look up the name api: no DNS server answers
-    Request 1048624 failed between users and web (pod shop/web-5cc768c749-kbbpv): web cannot look up the name api: no DNS server answers
-    Request 1048625 failed between users and web (pod shop/web-5cc768c749-99k7v): web cannot look up the name api: no DNS server answers
+    Request 1048618 failed between web and api (pod shop/api-8685bf58ff-dzg88): api cannot look up the name db: no DNS server answers
+    Request 1048619 failed between users and web (pod shop/web-5cc768c749-zgdch): web cannot look up the name api: no DNS server answers
+    Request 1048620 failed between users and web (pod shop/web-5cc768c749-zgdch): web cannot look up the name api: no DNS server answers
+    Request 1048621 failed between users and web (pod shop/web-5cc768c749-zgdch): web cannot look up the name api: no DNS server answers
+    Request 1048622 failed between users and web (pod shop/web-5cc768c749-zgdch): web cannot look up the name api: no DNS server answers
+    Request 1048623 failed between users and web (pod shop/web-5cc768c749-42759): web cannot look up the name api: no DNS server answers
+    Request 1048624 failed between users and web (pod shop/web-5cc768c749-42759): web cannot look up the name api: no DNS server answers
+    Request 1048625 failed between users and web (pod shop/web-5cc768c749-dw2jf): web cannot look up the name api: no DNS server answers
 must *cannot look up the name api: no DNS server answers*
 
 kubectl logs deployment/web -n shop --tail=1
 run 1s
-    Request 1048626 failed between users and web (pod shop/web-5cc768c749-99k7v): web cannot look up the name api: no DNS server answers
+    Request 1048626 failed between users and web (pod shop/web-5cc768c749-dw2jf): web cannot look up the name api: no DNS server answers
 must *error: could not resolve host: api*
 
 kubectl scale deployment coredns -n kube-system --replicas=1
 run 15s
-    Request 1048627 failed between users and web (pod shop/web-5cc768c749-kbbpv): web cannot look up the name api: no DNS server answers
-    Request 1048628 failed between users and web (pod shop/web-5cc768c749-99k7v): web cannot look up the name api: no DNS server answers
-    Request 1048629 failed between users and web (pod shop/web-5cc768c749-n28dt): web cannot look up the name api: no DNS server answers
-    Request 1048630 failed between users and web (pod shop/web-5cc768c749-kbbpv): web cannot look up the name api: no DNS server answers
-    Request 1048631 failed between users and web (pod shop/web-5cc768c749-kbbpv): web cannot look up the name api: no DNS server answers
-    Request 1048632 failed between users and web (pod shop/web-5cc768c749-kbbpv): web cannot look up the name api: no DNS server answers
+    Request 1048627 failed between users and web (pod shop/web-5cc768c749-42759): web cannot look up the name api: no DNS server answers
+    Request 1048628 failed between users and web (pod shop/web-5cc768c749-dw2jf): web cannot look up the name api: no DNS server answers
+    Request 1048629 failed between users and web (pod shop/web-5cc768c749-zgdch): web cannot look up the name api: no DNS server answers
+    Request 1048630 failed between users and web (pod shop/web-5cc768c749-42759): web cannot look up the name api: no DNS server answers
+    Request 1048631 failed between users and web (pod shop/web-5cc768c749-42759): web cannot look up the name api: no DNS server answers
+    Request 1048632 failed between users and web (pod shop/web-5cc768c749-42759): web cannot look up the name api: no DNS server answers
 must Request * was answered in 50??.? ms by *
 
 kubectl exec box -- curl -s web.shop

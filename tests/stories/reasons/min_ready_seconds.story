@@ -26,27 +26,27 @@ run 30s
 why deployment/shop
     32.6 s The Deployment controller changed Deployment default/shop: 2 of 2 ready
     32.6 s The ReplicaSet controller changed ReplicaSet default/shop-7bf958cc77: 2 of 2 ready
-    32.6 s The kubelet of worker-1 reported default/shop-7bf958cc77-q7c29: Running, ready
-    beside: 32.0 s The scheduler bound default/shop-7bf958cc77-q7c29 to worker-1
-    beside: 32.3 s The runtime of worker-1 made the sandbox of pod default/shop-7bf958cc77-q7c29, with the address 10.244.1.5
-    32.6 s The runtime of worker-1 started container main of pod default/shop-7bf958cc77-q7c29
-    beside: 32.3 s The runtime of worker-1 made the sandbox of pod default/shop-7bf958cc77-q7c29, with the address 10.244.1.5
-    32.0 s The scheduler bound default/shop-7bf958cc77-q7c29 to worker-1
-    32.0 s The ReplicaSet controller created default/shop-7bf958cc77-q7c29, because it had 1 of 2
+    32.6 s The kubelet of worker-1 reported default/shop-7bf958cc77-l99kk: Running, ready
+    beside: 32.0 s The scheduler bound default/shop-7bf958cc77-l99kk to worker-1
+    beside: 32.3 s The runtime of worker-1 made the sandbox of pod default/shop-7bf958cc77-l99kk, with the address 10.244.1.5
+    32.6 s The runtime of worker-1 started container main of pod default/shop-7bf958cc77-l99kk
+    beside: 32.3 s The runtime of worker-1 made the sandbox of pod default/shop-7bf958cc77-l99kk, with the address 10.244.1.5
+    32.0 s The scheduler bound default/shop-7bf958cc77-l99kk to worker-1
+    32.0 s The ReplicaSet controller created default/shop-7bf958cc77-l99kk, because it had 1 of 2
     32.0 s The Deployment controller scaled ReplicaSet default/shop-7bf958cc77 from 1 to 2
     beside: 32.0 s The Deployment controller scaled ReplicaSet default/shop-65df8448c from 1 to 0
     32.0 s The Deployment controller changed Deployment default/shop
     32.0 s The ReplicaSet controller changed ReplicaSet default/shop-7bf958cc77
     27.0 s The ReplicaSet controller changed ReplicaSet default/shop-7bf958cc77: 1 of 1 ready
-    27.0 s The kubelet of worker-1 reported default/shop-7bf958cc77-dvbkl: Running, ready
-    beside: 25.0 s The scheduler bound default/shop-7bf958cc77-dvbkl to worker-1
-    beside: 25.3 s The runtime of worker-1 made the sandbox of pod default/shop-7bf958cc77-dvbkl, with the address 10.244.1.4
-    27.0 s The runtime of worker-1 started container main of pod default/shop-7bf958cc77-dvbkl
-    beside: 25.0 s The scheduler bound default/shop-7bf958cc77-dvbkl to worker-1
-    beside: 25.3 s The runtime of worker-1 made the sandbox of pod default/shop-7bf958cc77-dvbkl, with the address 10.244.1.4
+    27.0 s The kubelet of worker-1 reported default/shop-7bf958cc77-slgxb: Running, ready
+    beside: 25.0 s The scheduler bound default/shop-7bf958cc77-slgxb to worker-1
+    beside: 25.3 s The runtime of worker-1 made the sandbox of pod default/shop-7bf958cc77-slgxb, with the address 10.244.1.4
+    27.0 s The runtime of worker-1 started container main of pod default/shop-7bf958cc77-slgxb
+    beside: 25.0 s The scheduler bound default/shop-7bf958cc77-slgxb to worker-1
+    beside: 25.3 s The runtime of worker-1 made the sandbox of pod default/shop-7bf958cc77-slgxb, with the address 10.244.1.4
     26.9 s worker-1 pulled the image nginx:1.27 in 1.6 s
-    25.0 s The scheduler bound default/shop-7bf958cc77-dvbkl to worker-1
-    25.0 s The ReplicaSet controller created default/shop-7bf958cc77-dvbkl, because it had 0 of 1
+    25.0 s The scheduler bound default/shop-7bf958cc77-slgxb to worker-1
+    25.0 s The ReplicaSet controller created default/shop-7bf958cc77-slgxb, because it had 0 of 1
     25.0 s The Deployment controller scaled ReplicaSet default/shop-7bf958cc77 from 0 to 1
     beside: 25.0 s The Deployment controller scaled ReplicaSet default/shop-65df8448c from 2 to 1
     25.0 s The Deployment controller changed Deployment default/shop

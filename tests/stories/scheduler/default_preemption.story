@@ -9,13 +9,13 @@ kubectl apply -f - {"apiVersion":"apps/v1","kind":"Deployment","metadata":{"name
 run 5s
     priorityclass.scheduling.k8s.io/urgent created
     deployment.apps/batch created
-    The scheduler chose worker-1 for default/batch-5b9d8df7cc-q62zt: no other node fits
-    The scheduler chose worker-1 for default/batch-5b9d8df7cc-99qkh: no other node fits
+    The scheduler chose worker-1 for default/batch-5b9d8df7cc-9tfcv: no other node fits
+    The scheduler chose worker-1 for default/batch-5b9d8df7cc-s67km: no other node fits
 
 kubectl apply -f - {"apiVersion":"v1","kind":"Pod","metadata":{"name":"shop"},"spec":{"priorityClassName":"urgent","containers":[{"name":"pause","image":"pause","resources":{"requests":{"cpu":"2"}}}]}}
 run 10s
     pod/shop created
-    The scheduler makes room for default/shop on worker-1: it deletes default/batch-5b9d8df7cc-q62zt
+    The scheduler makes room for default/shop on worker-1: it deletes default/batch-5b9d8df7cc-s67km
     The scheduler chose worker-1 for default/shop: no other node fits
 must 1 times The scheduler makes room for default/shop on worker-1: it deletes default/batch-*
 must The scheduler chose worker-1 for default/shop: *
@@ -23,19 +23,19 @@ must The scheduler chose worker-1 for default/shop: *
 kubectl get events
 run 1s
     LAST SEEN   TYPE      REASON              OBJECT                       MESSAGE
-    15s         Normal    Scheduled           pod/batch-5b9d8df7cc-99qkh   Successfully assigned default/batch-5b9d8df7cc-99qkh to worker-1
-    15s         Normal    Pulling             pod/batch-5b9d8df7cc-99qkh   Pulling image "pause"
-    15s         Normal    Pulled              pod/batch-5b9d8df7cc-99qkh   Successfully pulled image "pause" in 245ms (245ms including waiting). Image size: 320000 bytes.
-    15s         Normal    Created             pod/batch-5b9d8df7cc-99qkh   Container created
-    15s         Normal    Started             pod/batch-5b9d8df7cc-99qkh   Container started
-    15s         Normal    Scheduled           pod/batch-5b9d8df7cc-q62zt   Successfully assigned default/batch-5b9d8df7cc-q62zt to worker-1
-    15s         Normal    Pulling             pod/batch-5b9d8df7cc-q62zt   Pulling image "pause"
-    15s         Normal    Pulled              pod/batch-5b9d8df7cc-q62zt   Successfully pulled image "pause" in 127ms (127ms including waiting). Image size: 320000 bytes.
-    15s         Normal    Created             pod/batch-5b9d8df7cc-q62zt   Container created
-    15s         Normal    Started             pod/batch-5b9d8df7cc-q62zt   Container started
-    10s         Normal    Preempted           pod/batch-5b9d8df7cc-q62zt   Preempted by pod c1ea9f83-3c3d-4b95-9abf-d6e544d90511 on node worker-1
-    10s         Normal    Killing             pod/batch-5b9d8df7cc-q62zt   Stopping container pause
-    10s         Warning   FailedScheduling    pod/batch-5b9d8df7cc-wq9gk   0/1 nodes are available: 1 Insufficient cpu. preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod.
+    10s         Warning   FailedScheduling    pod/batch-5b9d8df7cc-6fjlf   0/1 nodes are available: 1 Insufficient cpu. preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod.
+    15s         Normal    Scheduled           pod/batch-5b9d8df7cc-9tfcv   Successfully assigned default/batch-5b9d8df7cc-9tfcv to worker-1
+    15s         Normal    Pulling             pod/batch-5b9d8df7cc-9tfcv   Pulling image "pause"
+    15s         Normal    Pulled              pod/batch-5b9d8df7cc-9tfcv   Successfully pulled image "pause" in 127ms (127ms including waiting). Image size: 320000 bytes.
+    15s         Normal    Created             pod/batch-5b9d8df7cc-9tfcv   Container created
+    15s         Normal    Started             pod/batch-5b9d8df7cc-9tfcv   Container started
+    15s         Normal    Scheduled           pod/batch-5b9d8df7cc-s67km   Successfully assigned default/batch-5b9d8df7cc-s67km to worker-1
+    15s         Normal    Pulling             pod/batch-5b9d8df7cc-s67km   Pulling image "pause"
+    15s         Normal    Pulled              pod/batch-5b9d8df7cc-s67km   Successfully pulled image "pause" in 245ms (245ms including waiting). Image size: 320000 bytes.
+    15s         Normal    Created             pod/batch-5b9d8df7cc-s67km   Container created
+    15s         Normal    Started             pod/batch-5b9d8df7cc-s67km   Container started
+    10s         Normal    Preempted           pod/batch-5b9d8df7cc-s67km   Preempted by pod 95e89f76-7de7-429c-abf9-7d0681af40b7 on node worker-1
+    10s         Normal    Killing             pod/batch-5b9d8df7cc-s67km   Stopping container pause
     15s         Normal    ScalingReplicaSet   deployment/batch             Scaled up replica set batch-5b9d8df7cc from 0 to 2
     10s         Warning   FailedScheduling    pod/shop                     0/1 nodes are available: 1 Insufficient cpu.
     10s         Normal    Scheduled           pod/shop                     Successfully assigned default/shop to worker-1

@@ -10,11 +10,14 @@ from collections.abc import Callable
 
 from ..kernel.clock import Duration, Instant, ms, seconds
 from ..kernel.component import Component
+from ..kernel.cost import charge, meter
 from ..kernel.journal import Causes, merge
 
 BACK_OFF_FIRST = ms(5)
 BACK_OFF_MAX = seconds(1000)
 WORKERS = 5
+KEY_COST = 100
+HAND_OUT_COST_MAX = 20_000  # after this much work in one event, the remaining keys get an event of their own
 
 
 class WorkQueue:
@@ -145,14 +148,18 @@ class WorkQueue:
     def hand_out(self, _: None) -> None:
         """Give each free worker the next key that is not being processed."""
         self.is_woken = False
-        world = self.component.world
+        world, begun = self.component.world, meter.spent
         for key in list(self.pending):
             if self.work is None or len(self.working) >= self.workers:
+                return
+            if meter.spent - begun > HAND_OUT_COST_MAX:
+                self.wake()
                 return
             if key not in self.working and key in self.pending:
                 sources = self.pending.pop(key)
                 self.working[key] = True
                 world.because = causes_of(sources)
+                charge(KEY_COST)
                 self.work(key)
 
 

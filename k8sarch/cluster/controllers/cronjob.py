@@ -16,12 +16,14 @@ from ..api.resources import CronJob, Job
 from ..api.times import EPOCH, MICROSECOND, timestamp
 from ..client.informer import Event
 from ..kernel.clock import Instant, ms
+from ..kernel.cost import charge
 from .controller import Cache, Controller, Watch, controller_of, itself
 from .facts import counted_in_words
 from .plan import Create, Delete, InParallel, Patch, Requeue, Step, Why, WriteEvent
 
 SCHEDULED = "batch.kubernetes.io/cronjob-scheduled-timestamp"
 MISSED_MAX = 100
+SEARCH_COST = 100  # of one call of `Schedule.next`
 DELAY = ms(100)  # nextScheduleDelta: a margin, so that the key is not handled too early
 
 
@@ -49,6 +51,7 @@ def latest_time(schedule: Schedule, since: datetime, now: datetime, zone: str) -
     missed = (now - first) // (second - first) + 1
     found, following = first, schedule.next(max(first, now - 2 * (second - first)), zone)
     while following is not None and following <= now:
+        charge(SEARCH_COST)
         found, following = following, schedule.next(following, zone)
     return found, missed
 

@@ -31,7 +31,7 @@ from .ownership import (
     release_pods,
 )
 from .plan import Create, Delete, InParallel, Requeue, Step, Update, Why, WriteEvent
-from .replicaset import ready_since
+from .replicaset import is_available
 from .revisions import REVISION_HASH, adopt_revisions, delete_old_revisions, keep_revision
 
 BURST_MAX = 250
@@ -149,8 +149,7 @@ class Daemons:
 
     def is_available(self, pod: Document) -> bool:
         """Return whether the pod has been ready for long enough."""
-        since = ready_since(pod)
-        return since is not None and since + seconds(self.view.min_ready_seconds) <= self.now
+        return is_available(pod, seconds(self.view.min_ready_seconds), self.now)
 
     def limits(self) -> tuple[int, int]:
         """Return how many nodes may have an additional pod during an update, and how many may have none."""

@@ -22,6 +22,7 @@ from ..api.resources.deployment import RECREATE, REVISION
 from ..api.times import instant_of, timestamp
 from ..client.informer import Event
 from ..kernel.clock import Instant, seconds
+from .annotations import annotated_number
 from .controller import Cache, Controller, Watch, controller_of, itself
 from .facts import counted_in_words
 from .ownership import is_selected
@@ -85,20 +86,18 @@ def is_of_template(replica_set: Document, template: Document) -> bool:
 
 def revision_of(document: Document) -> int:
     """Return the revision number, or 0 if there is none."""
-    text = (document["metadata"].get("annotations") or {}).get(REVISION, "0")
-    return int(text) if text.isdigit() else 0
+    return annotated_number(document, REVISION, 0)
 
 
 def size_of(replica_set: Document) -> Size:
     """Return the numbers of a ReplicaSet that `rolling_update` needs."""
     view = ReplicaSet(replica_set)
-    most = view.annotations.get(MAX, "")
     return Size(
         view.name,
         view.replicas,
         view.available_replicas,
         view.created,
-        int(most) if most.isdigit() else None,
+        annotated_number(replica_set, MAX, None),
     )
 
 

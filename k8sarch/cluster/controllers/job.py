@@ -9,6 +9,7 @@ Simplified: finished pods are counted at once, not after a second. A Job neither
 """
 
 from collections.abc import Iterable, Iterator
+from itertools import islice
 
 from ..api.conditions import find_condition
 from ..api.document import Document, get
@@ -18,9 +19,10 @@ from ..api.resources.job import JOB_NAME
 from ..api.times import instant_of, timestamp
 from ..client.informer import Event
 from ..kernel.clock import Duration, Instant, minutes, seconds
+from .annotations import annotated_number
 from .controller import Cache, Controller, Watch, controller_of, itself
 from .facts import counted_in_words
-from .job_indexes import indexes_from, indexes_text
+from .job_indexes import Indexes
 from .job_policies import failure_action, met_success_rule
 from .ownership import new_pod, pod_event, refused_pod_event
 from .plan import Create, Delete, InParallel, Patch, Requeue, Step, Update, VerifyGone, Why, WriteEvent
@@ -64,14 +66,12 @@ def without_tracking(pod: Document) -> Patch:
 
 def index_of(pod: Document) -> int:
     """Return the completion index of a pod, or -1."""
-    text = (pod["metadata"].get("annotations") or {}).get(INDEX, "")
-    return int(text) if text.isdigit() else -1
+    return annotated_number(pod, INDEX, -1)
 
 
 def failures_before(pod: Document) -> int:
     """Return how often earlier pods of this index have failed."""
-    text = (pod["metadata"].get("annotations") or {}).get(FAILURES, "")
-    return int(text) if text.isdigit() else 0
+    return max(annotated_number(pod, FAILURES, 0), 0)
 
 
 def ended_at(pod: Document) -> Instant:
@@ -140,8 +140,7 @@ class Run:
         self.new_succeeded = [pod for pod in new if Pod.phase.of(pod) == "Succeeded"]
         failed = [pod for pod in new if self.has_failed(pod)]
         self.new_failed = [pod for pod in failed if failure_action(job.failure_rules, pod)[0] != "Ignore"]
-        self.succeeded_indexes: dict[int, bool] = {}
-        self.failed_indexes: dict[int, bool] = {}
+        self.succeeded_indexes = self.failed_indexes = Indexes()
         self.failures: dict[int, tuple[int, Instant]] = {}  # index → failures, and when the last one was
         self.in_a_row = self.failures_in_a_row(failed, failures)
         if job.is_indexed:
@@ -158,11 +157,12 @@ class Run:
         """Determine which indexes have succeeded, and which have failed permanently."""
         job, limit = self.job, self.job.backoff_limit_per_index
         completions = job.completions or 0
-        self.succeeded_indexes = indexes_from(job.completed_indexes, completions)
-        self.succeeded_indexes.update((index_of(pod), True) for pod in self.new_succeeded)
+        self.succeeded_indexes = Indexes.parse(job.completed_indexes, completions).plus(
+            map(index_of, self.new_succeeded)
+        )
         if limit is None:
             return
-        self.failed_indexes = indexes_from(job.failed_indexes, completions)
+        failed = []
         for pod in self.pods:
             index = index_of(pod)
             if self.has_failed(pod) and 0 <= index < completions and index not in self.succeeded_indexes:
@@ -171,7 +171,8 @@ class Run:
                 known = self.failures.get(index, (0, 0))
                 self.failures[index] = max(count, known[0]), max(ended_at(pod), known[1])
                 if count > limit or action == "FailIndex":
-                    self.failed_indexes[index] = True
+                    failed.append(index)
+        self.failed_indexes = Indexes.parse(job.failed_indexes, completions).plus(failed)
 
     @property
     def succeeded(self) -> int:
@@ -275,15 +276,10 @@ class Run:
     def next_indexes(self, count: int) -> tuple[list[int], Duration]:
         """Return up to `count` indexes that need a pod now. If all are in back-off, also return how long the
         first one still has to wait."""
-        taken = {index_of(pod): True for pod in self.active} | self.succeeded_indexes | self.failed_indexes
+        taken = (self.succeeded_indexes | self.failed_indexes).plus(map(index_of, self.active))
         if self.job.pod_replacement_policy == "Failed":
-            taken |= {index_of(pod): True for pod in self.pods if not is_finished(pod)}
-        free: list[int] = []
-        for index in range(self.job.completions or 0):
-            if len(free) == count:
-                break
-            if index not in taken:
-                free.append(index)
+            taken = taken.plus(index_of(pod) for pod in self.pods if not is_finished(pod))
+        free = list(islice(taken.missing(self.job.completions or 0), count))
         waits = dict.fromkeys(free, 0)
         for index in free:
             if index in self.failures:
@@ -441,16 +437,16 @@ class JobController(Controller):
         if job.start_time is None and not job.suspend:
             status["startTime"] = timestamp(run.now)
         yield from suspension(run, status) if verdict is None and not job.is_being_deleted else ()
-        ready = sum(is_ready(pod) for pod in run.active if pod not in deleted)
+        ready = sum(map(is_ready, run.active)) - sum(map(is_ready, deleted))
         status["active"] = len(run.active) - len(deleted) + created
         status["ready"] = ready
         status["terminating"] = run.terminating + len(deleted)
         status["failed"] = job.failed + len(run.counted["failed"])
         if job.is_indexed:
             status["succeeded"] = run.succeeded
-            status["completedIndexes"] = indexes_text(run.succeeded_indexes)
+            status["completedIndexes"] = str(run.succeeded_indexes)
             if job.backoff_limit_per_index is not None:
-                status["failedIndexes"] = indexes_text(run.failed_indexes)
+                status["failedIndexes"] = str(run.failed_indexes)
         else:
             status["succeeded"] = job.succeeded + len(run.counted["succeeded"])
         new = {

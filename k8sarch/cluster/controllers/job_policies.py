@@ -7,7 +7,7 @@ from collections.abc import Iterable
 
 from ..api.document import Document, get, key_of
 from ..api.resources import Job
-from .job_indexes import indexes_from
+from .job_indexes import Indexes
 
 
 def failure_action(rules: Iterable[Document], pod: Document) -> tuple[str, str]:
@@ -40,16 +40,16 @@ def condition_match(rule: Document, pod: Document) -> str:
     return ""
 
 
-def met_success_rule(job: Job, succeeded: dict[int, bool]) -> str:
+def met_success_rule(job: Job, succeeded: Indexes) -> str:
     """Return the message for the first rule of the success policy that is met, or an empty text."""
     for number, rule in enumerate(job.success_rules):
         wanted = rule.get("succeededIndexes")
-        chosen = succeeded
+        count = len(succeeded)
         if wanted is not None:
-            needed = indexes_from(wanted, job.completions or 0)
-            chosen = {index: True for index in needed if index in succeeded}
-            if needed and len(chosen) == len(needed):
+            needed = Indexes.parse(wanted, job.completions or 0)
+            count += len(needed) - len(needed | succeeded)  # those that are in both
+            if needed and count == len(needed):
                 return f"Matched rules at index {number}"
-        if succeeded and rule.get("succeededCount") is not None and len(chosen) >= rule["succeededCount"]:
+        if succeeded and rule.get("succeededCount") is not None and count >= rule["succeededCount"]:
             return f"Matched rules at index {number}"
     return ""

@@ -19,6 +19,7 @@ from ..api.selectors import selector_of, selects
 from ..api.times import instant_of, timestamp
 from ..client.informer import Event
 from ..kernel.clock import Duration, Instant, seconds
+from .annotations import annotated_number
 from .controller import Cache, Controller, Watch, itself
 from .facts import counted_in_words
 from .ownership import (
@@ -50,6 +51,12 @@ def ready_since(pod: Document) -> Instant | None:
     return instant_of(ready.get("lastTransitionTime")) or 0
 
 
+def is_available(pod: Document, min_ready: Duration, now: Instant) -> bool:
+    """Return whether the pod has been ready for `min_ready`. Source: pkg/api/v1/pod (IsPodAvailable)."""
+    since = ready_since(pod)
+    return since is not None and (not min_ready or since + min_ready <= now)
+
+
 def whole_log2(age: int) -> int:
     """Return the age, in powers of two of nanoseconds. As upstream, small differences do not count."""
     return max(age * 1000, 0).bit_length()
@@ -59,12 +66,11 @@ def deletion_rank(pod: Document, now: Instant) -> tuple[bool, int, bool, int, in
     """Sort key: the first pod is deleted first."""
     view = Pod(pod)
     since = ready_since(pod)
-    cost = view.annotations.get(DELETION_COST, "0")
     return (
         bool(view.node_name),
         PHASE_RANK.get(view.phase, 1),
         since is not None,
-        int(cost) if cost.lstrip("-").isdigit() else 0,
+        annotated_number(pod, DELETION_COST, 0),
         0 if since is None else whole_log2(now - since),
         -max((status.get("restartCount", 0) for status in view.container_statuses), default=0),
         whole_log2(now - view.created),

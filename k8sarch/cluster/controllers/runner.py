@@ -8,7 +8,8 @@ the rest of its plan is dropped and the key is retried after a back-off that dou
 Source: pkg/controller/controller_utils.go (ControllerExpectations, slowStartBatch).
 
 Simplified: instead of counting creations and deletions, an expectation stores the resourceVersion of what was
-written, and is fulfilled when the informer has reached it.
+written, and is fulfilled when the informer has reached it. A controller gives up on an object that needs more
+than about 0.1 s of computing at once, writes an event, and retries with back-off.
 """
 
 from collections.abc import Callable, Iterable
@@ -22,6 +23,7 @@ from ..client.informer import Event
 from ..client.work_queue import WorkQueue
 from ..kernel.clock import Instant, minutes, seconds
 from ..kernel.component import Component
+from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget, charge
 from ..kernel.journal import Causes, merge
 from .controller import Cache, Controller, Watch
 from .facts import PlanMade, PlanRefused
@@ -47,6 +49,7 @@ from .plan import (
 EXPECTATIONS_TIMEOUT = minutes(5)
 EMPTY_TIMEOUT = minutes(1)
 KEPT_PAUSE = seconds(8)  # upstream: half of the estimated 15 s, plus 1 s
+STEP_COST = 10
 STEPS_SHOWN = 12  # maximum number of steps that are recorded in PlanMade
 
 
@@ -166,12 +169,26 @@ class Runner:
         held = self.deferred.pop(key, ())
         if held:
             because = merge(held, because)
-        steps = tuple(self.controller.reconcile(key, self.cache))
+        try:
+            with budget(EVENT_COST_MAX):
+                steps = tuple(map(charged, self.controller.reconcile(key, self.cache)))
+        except TooExpensive:
+            self.give_up(Plan(key, (), because, because, refusal="TooExpensive"))
+            return
         if not steps:
             self.queue.forget(key)
             self.queue.done(key)
             return
         self.advance(Plan(key, steps, because, because))
+
+    def give_up(self, plan: Plan) -> None:
+        """Report that a key needs more work than one event may cost, and retry it later."""
+        resource = self.controller.watches[0].resource if self.controller.watches else ""
+        document = self.cache.find(resource, plan.key)
+        if document is not None:
+            message = f"The {self.controller.name} controller gave up: this object is too large to simulate"
+            self.events.record(document, "Warning", "FailedSync", message, plan.because)
+        self.retry_later(plan)
 
     def has_synced(self) -> bool:
         """Return whether no informer of this controller waits for its first list."""
@@ -426,6 +443,12 @@ class Runner:
         self.component.record(PlanRefused(self.controller.name, plan.key, plan.refusal), plan.because)
         self.queue.retry(plan.key, merge(plan.because, plan.base))
         self.queue.done(plan.key)
+
+
+def charged(step: Step) -> Step:
+    """Pay for a step, and return it. Raises TooExpensive."""
+    charge(STEP_COST * (len(step.steps) if isinstance(step, InParallel) else 1))
+    return step
 
 
 def requested_steps(plan: Plan) -> tuple[tuple[int, str, str, str], ...]:

@@ -9,6 +9,7 @@ v1.34; for updates and events v1.37.
 """
 
 from collections.abc import Iterator
+from itertools import islice
 
 from ..api.document import Document, get, without
 from ..api.pod_state import is_finished, is_ready
@@ -17,11 +18,13 @@ from ..api.resources import Pod, StatefulSet
 from ..api.resources.deployment import resolve_int_or_percent
 from ..api.resources.statefulset import DELETE, ON_DELETE, PARALLEL, ROLLING
 from ..kernel.clock import Instant, seconds
+from ..kernel.cost import charge
+from .annotations import whole_number
 from .controller import Cache, Controller, Watch, itself
 from .facts import counted_in_words
 from .ownership import OwnerOf, adopt_pods, is_selected, new_pod, owner_of_step, release_pods
 from .plan import Create, Delete, InParallel, Patch, Requeue, Step, Update, Why, WriteEvent
-from .replicaset import ready_since
+from .replicaset import is_available
 from .revisions import (
     REVISION_HASH,
     adopt_revisions,
@@ -33,12 +36,13 @@ from .revisions import (
 
 POD_NAME, POD_INDEX = "statefulset.kubernetes.io/pod-name", "apps.kubernetes.io/pod-index"
 BURST_MAX = 500
+CLAIM_COST = 5
 
 
 def ordinal_of(view: StatefulSet, pod: Document) -> int:
     """Return the number at the end of a pod's name, or -1 if it is not a name of this set."""
     parent, _, number = pod["metadata"]["name"].rpartition("-")
-    return int(number) if parent == view.name and number.isdigit() else -1
+    return whole_number(number, -1) if parent == view.name else -1
 
 
 def is_running(pod: Document) -> bool:
@@ -84,10 +88,7 @@ class Members:
 
     def is_available(self, pod: Document) -> bool:
         """Return whether the pod runs, and has been ready for long enough."""
-        since = ready_since(pod)
-        return (
-            is_running(pod) and since is not None and since + seconds(self.view.min_ready_seconds) <= self.now
-        )
+        return is_running(pod) and is_available(pod, seconds(self.view.min_ready_seconds), self.now)
 
     def is_healthy(self, pod: Document) -> bool:
         return self.is_available(pod) and not is_terminating(pod)
@@ -101,6 +102,7 @@ class Members:
     def claims_of(self, ordinal: int) -> dict[str, Document]:
         """Return the claims of a pod by the names of its volumes."""
         view, found = self.view, {}
+        charge(CLAIM_COST * len(view.claim_templates))
         for template in view.claim_templates:
             metadata = template["metadata"]
             labels = {**(metadata.get("labels") or {}), **((view.selector or {}).get("matchLabels") or {})}
@@ -209,7 +211,7 @@ class StatefulSetController(Controller):
 
     def change_all(self, members: Members) -> Iterator[Step]:
         """Create all missing pods and delete all surplus ones."""
-        missing = [ordinal for ordinal in members.ordinals if ordinal not in members.pods][:BURST_MAX]
+        missing = list(islice((each for each in members.ordinals if each not in members.pods), BURST_MAX))
         if missing:
             yield from self.create(members, missing)
         alive = {ordinal: pod for ordinal, pod in members.pods.items() if not is_terminating(pod)}

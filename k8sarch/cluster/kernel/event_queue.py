@@ -7,6 +7,9 @@ instant. The second heap keeps messages from passing a hundred long timers on th
 
 An entry is the tuple (instant, order, owner, function, argument, because). `function(argument)` is called if
 `owner` is still running. `order` is unique, so comparing two entries never looks at the later elements.
+
+Time always moves on. The events that are due now form a round, and those that they enter for the same instant
+form the next one. After ROUNDS_MAX rounds at one instant, something is looping, and is put off for a second.
 """
 
 from collections import deque
@@ -14,10 +17,12 @@ from collections.abc import Callable
 from heapq import heappush
 from typing import Any, Protocol
 
-from .clock import Instant, ms
+from .clock import Instant, ms, seconds
 from .journal import Causes
 
 SOON = ms(100)  # includes disk syncs and etcd's heartbeat; the value does not change the order of events
+ROUNDS_MAX = 1_000
+LOOP_DELAY = seconds(1)
 
 # What an event calls, with one argument. It must pickle: a bound method or a module-level function.
 Callback = Callable[[Any], object]
@@ -35,13 +40,26 @@ class Owner(Protocol):
 class EventQueue:
     """Events that have not happened yet. `World.run` takes them out."""
 
-    __slots__ = ("at_once", "soon", "later", "order")
+    __slots__ = ("at_once", "soon", "later", "order", "round_end", "rounds", "rounds_at")
 
     def __init__(self) -> None:
         self.at_once: deque[QueuedEvent] = deque()
         self.soon: list[QueuedEvent] = []  # also holds all messages, however slow their link is
         self.later: list[QueuedEvent] = []
         self.order = 0
+        self.round_end = 0  # the order of the last event of the current round
+        self.rounds = 0  # how many have begun at the instant `rounds_at`
+        self.rounds_at: Instant = 0
+
+    def begin_round(self, now: Instant) -> bool:
+        """Begin the next round. If there were too many, put off its events instead, and return False."""
+        self.rounds = self.rounds + 1 if now == self.rounds_at else 1
+        self.rounds_at, self.round_end = now, self.order
+        if self.rounds <= ROUNDS_MAX:
+            return True
+        while self.at_once:
+            heappush(self.later, (now + LOOP_DELAY, *self.at_once.popleft()[1:]))
+        return False
 
     def enter(
         self, now: Instant, at: Instant, owner: Owner, function: Callback, argument: object, because: Causes

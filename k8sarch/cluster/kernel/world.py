@@ -11,6 +11,7 @@ from typing import Any, Protocol
 
 from .clock import Duration, Instant
 from .component import DEAD, FROZEN, RUNNING, Component, ConnectionClosed, ConnectionRefused, attributes_of
+from .cost import meter
 from .event_queue import Callback, EventQueue, Owner
 from .facts import MachineAdded, MachineRemoved, MachineWentDown, ProcessStopped
 from .journal import Causes, Fact, Journal
@@ -19,6 +20,7 @@ from .machine import C, Machine
 from .rng import Series
 from .structs import struct
 
+EVENT_COST = 20  # what an ordinary event costs; `run` counts metered work as events at this rate
 HELD_MAX = 1_000  # messages of one connection that wait for a cable; about what a socket buffer holds
 
 
@@ -133,18 +135,25 @@ class World:
 
     def run(self, until: Instant, events_max: int = maxsize) -> int:
         """Process the events that are due up to `until`, or the first `events_max` of them. Returns how many
-        there were.
+        there were. If they cost more than `events_max` ordinary ones, it stops early and returns that number.
 
-        `now` is `until` afterwards, unless the limit on events was reached first.
+        `now` is `until` afterwards, unless it returns `events_max`.
         """
-        at_once, soon, later = self.event_queue.at_once, self.event_queue.soon, self.event_queue.later
+        queue = self.event_queue
+        at_once, soon, later = queue.at_once, queue.soon, queue.later
+        affordable = meter.spent + events_max * EVENT_COST
         if self.quiescence is not None:
             self.quiescence.schedule_recording()
         happened = 0
         while happened < events_max:
             heap = soon if soon and (not later or soon[0] < later[0]) else later
             if at_once:
-                entry = heappop(heap) if heap and heap[0][0] <= self.now else at_once.popleft()
+                if heap and heap[0][0] <= self.now:
+                    entry = heappop(heap)
+                elif at_once[0][1] <= queue.round_end or queue.begin_round(self.now):
+                    entry = at_once.popleft()
+                else:
+                    continue
             elif heap and heap[0][0] <= until:
                 entry = heappop(heap)
             else:
@@ -155,7 +164,7 @@ class World:
                 function(argument)
             elif owner.alive == FROZEN:
                 owner.backlog.append((function, argument, self.because))
-            happened += 1
+            happened = happened + 1 if meter.spent <= affordable else events_max
         if self.quiescence is not None:
             self.quiescence.catch_up()
         return happened

@@ -7,7 +7,9 @@ import pytest
 
 from k8sarch.cluster.kernel.clock import format_instant, minutes, ms, parse_duration, seconds
 from k8sarch.cluster.kernel.component import Component, ConnectionClosed, ConnectionRefused, Part
+from k8sarch.cluster.kernel.cost import charge
 from k8sarch.cluster.kernel.disk import SYNC_LATENCY
+from k8sarch.cluster.kernel.event_queue import LOOP_DELAY, ROUNDS_MAX
 from k8sarch.cluster.kernel.journal import (
     BECAUSE_MAX,
     CITED_SIZE_MAX,
@@ -502,3 +504,39 @@ def test_a_restarted_process_resets_the_connections_of_the_one_before():
 
     assert [message for _, message, _ in left.told] == [ConnectionClosed("right/talker")]
     assert world.process("right/talker").told == []
+
+
+def test_an_endless_chain_of_events_at_one_instant_lets_time_pass():
+    world, left, _ = two_machines()
+    instants = []
+
+    def again(_):
+        instants.append(world.now)
+        left.after(0, again)
+
+    left.after(0, again)
+
+    assert world.run(LOOP_DELAY, events_max=10 * ROUNDS_MAX) < 10 * ROUNDS_MAX
+    assert world.now == LOOP_DELAY
+    assert instants.count(0) == ROUNDS_MAX
+    assert LOOP_DELAY in instants
+
+
+def test_many_events_at_one_instant_are_not_a_loop():
+    world, left, _ = two_machines()
+    instants = []
+    for _ in range(5 * ROUNDS_MAX):
+        left.after(0, lambda _: left.after(0, lambda _: instants.append(world.now)))
+
+    world.run(0)
+
+    assert instants == [0] * 5 * ROUNDS_MAX
+
+
+def test_a_run_stops_early_after_an_expensive_event():
+    world, left, _ = two_machines()
+    left.after(ms(1), charge, 50_000)
+    left.after(ms(2), charge, 50_000)
+
+    assert world.run(seconds(1), events_max=100) == 100
+    assert world.now == ms(1)

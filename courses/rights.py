@@ -13,6 +13,12 @@ def taught_by(user: User | AnonymousUser) -> QuerySet[Classroom]:
     return Classroom.objects.filter(instructors=user.pk, instructors__is_active=True)
 
 
+def may_see_answers(user: User | AnonymousUser) -> bool:
+    """Whether this user may read the answers of lessons without doing them: whoever may create classes, or
+    teaches one. An account alone is not enough, because learners have accounts, too."""
+    return user.has_perm("courses.add_classroom") or taught_by(user).exists()
+
+
 def classrooms_of(user: User | AnonymousUser) -> QuerySet[Classroom]:
     """The classes that this user teaches, newest first, annotated with `learner_count`."""
     return taught_by(user).annotate(learner_count=Count("memberships", distinct=True)).order_by("-created")

@@ -1,13 +1,14 @@
 """Public pages: home, all lessons, what is not simulated."""
 
 from django.contrib.auth.decorators import login_required
+from django.core.exceptions import PermissionDenied
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import render
 from django.utils import timezone
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_safe
 
-from courses import catalogue
+from courses import catalogue, rights
 from courses.catalogue import search, simplifications
 from courses.classroom.faults.forms import fault_buttons
 from courses.gradebook import assignments
@@ -74,8 +75,13 @@ def search_lessons(request: HttpRequest) -> HttpResponse:
 
 @require_safe
 def sources(request: HttpRequest) -> HttpResponse:
-    """The sources of all lessons."""
-    return render(request, "courses/catalogue/sources.html", {"modules": catalogue.current().course.modules})
+    """The sources of all lessons. Those of an incident tell its cause, so learners solve it first."""
+    course, steps = catalogue.current().course, reports.steps_of(owner_of(request.session))
+    lessons = () if rights.may_see_answers(request.user) else course.lessons
+    hidden = [
+        lesson for lesson in lessons if lesson.hides_cause(is_passed=steps.get(lesson.number, 0) > Step.WATCH)
+    ]
+    return render(request, "courses/catalogue/sources.html", {"modules": course.modules, "hidden": hidden})
 
 
 @require_safe
@@ -91,6 +97,8 @@ def what_next(request: HttpRequest) -> HttpResponse:
 @require_safe
 def notes(request: HttpRequest, module: str, slug: str) -> HttpResponse:
     """Notes for instructors: the lesson with all its answers."""
+    if not rights.may_see_answers(request.user):
+        raise PermissionDenied
     _course, lesson = catalogue.lesson_or_404(module, slug)
     return render(
         request, "courses/catalogue/notes.html", {"lesson": lesson, "faults": fault_buttons(lesson)}
@@ -103,7 +111,7 @@ def handout(request: HttpRequest, module: str, slug: str = "") -> HttpResponse:
     """A lesson or a module on paper. It has answers, so learners see only what they have finished."""
     course_module = catalogue.module_or_404(module)
     single_lesson = catalogue.lesson_or_404(module, slug)[1] if slug else None
-    steps = reports.steps_of(owner_of(request.session))
+    steps, sees_all = reports.steps_of(owner_of(request.session)), rights.may_see_answers(request.user)
     context = {
         "title": f"{single_lesson.number} {single_lesson.title}"
         if single_lesson
@@ -112,7 +120,7 @@ def handout(request: HttpRequest, module: str, slug: str = "") -> HttpResponse:
         "lessons": [
             lesson
             for lesson in ([single_lesson] if single_lesson else course_module.lessons)
-            if request.user.is_authenticated or steps.get(lesson.number) == Step.DONE
+            if sees_all or steps.get(lesson.number) == Step.DONE
         ],
     }
     return render(request, "courses/catalogue/handout.html", context)

@@ -282,6 +282,11 @@ class Lesson:
         """How the incident is judged, if the lesson is one."""
         return self.task.incident if self.task else None
 
+    def hides_cause(self, *, is_passed: bool) -> bool:
+        """Whether pages must leave out the texts that tell the cause of an incident: explanation, glossary
+        and sources. `is_passed`: the learner has passed the task."""
+        return self.incident is not None and not is_passed
+
     @property
     def files(self) -> dict[str, str]:
         """The texts of the files by name."""

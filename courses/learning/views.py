@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
-from courses import catalogue
+from courses import catalogue, rights
 from courses.catalogue.lesson import Lesson
 from courses.errors import Refused
 from courses.learning import incidents, known, mastery, progress, reports, reviews
@@ -39,6 +39,7 @@ def lesson(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
         "position": course.position_of(lesson),
         "socket": f"/ws/lessons/{module}/{slug}/",
         "preview": preview,
+        "may_see_notes": rights.may_see_answers(request.user),
     }
     return render(request, "courses/lesson/page.html", context)
 
@@ -121,6 +122,7 @@ def strip_context(request: HtmxRequest, lesson: Lesson) -> dict[str, object]:
     return {
         "lesson": lesson,
         "strip": strip,
+        "hides_cause": lesson.hides_cause(is_passed=strip.is_passed),
         "before": before,
         "after": after,
         "continue_with": following,

@@ -11,7 +11,9 @@ from k8sarch.database.fields import RenamedKeysJSONField
 class SandboxRecord(models.Model):
     """A learner's cluster. `spec`: plain data of a ClusterSpec. `position`: the instant reached
     (microseconds). `held`: an instructor controls the clock. `halted`: and has paused it. `undone`: the last
-    command, if this server could not finish it; empty again when somebody continues."""
+    command, if this server could not finish it; empty again when somebody continues. `is_revealed`: the task
+    was done in this attempt, so nothing is hidden any more. `release`: the one that last computed its
+    history. `differs`: how that differs from what the release before had computed, until the next command."""
 
     HOME, LESSON, OWN = "home", "lesson", "own"
     AGAIN, HELP = "again", "help"  # a lesson's task with another seed; a helper's copy of a learner's cluster
@@ -32,6 +34,8 @@ class SandboxRecord(models.Model):
     attempt = models.PositiveIntegerField(default=1)  # counts the restarts; older branches are history
     branch = models.CharField(max_length=1, default="A")  # the letter of the branch that is shown
     undone = models.TextField(blank=True, default="")
+    differs = models.JSONField(null=True)
+    is_revealed = models.BooleanField(default=False, db_default=False)
     created = models.DateTimeField(auto_now_add=True)
     used = models.DateTimeField(auto_now=True)  # no index: it would make each save of a position costly
 
@@ -60,6 +64,7 @@ class BranchRecord(models.Model):
     shared = models.PositiveIntegerField(default=0)
     end = models.BigIntegerField(default=0)
     digest = models.CharField(max_length=32, blank=True)  # of the history up to `end`, if known
+    digests = models.BinaryField(default=b"", db_default=b"")  # see timeline/digests.py
     bands = RenamedKeysJSONField(default=dict)  # of the timeline up to `end`, as far as known
     dropped = models.BooleanField(default=False)
     is_sent = models.BooleanField(default=False)  # an instructor made it in a copy of the sandbox

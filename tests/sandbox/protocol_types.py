@@ -281,6 +281,12 @@ class ManifestField(TypedDict):
     needed: bool
 
 
+class Difference(TypedDict):
+    branch: str
+    after: int
+    by: int | None
+
+
 class ClockState(TypedDict, total=False):
     speed: float
     paused: bool
@@ -305,6 +311,7 @@ class ProjectionMessage(ClockState):
     faults: list[Fault]
     reading: list[str]
     digest: str
+    differs: Difference | None
     verdict: Verdict | None
     end: int
     branch: str

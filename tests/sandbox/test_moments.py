@@ -19,6 +19,7 @@ from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.replays import Play
 from k8sarch.sandbox.models import Moment, SandboxRecord
 from k8sarch.sandbox.policy import get_policy
+from k8sarch.sandbox.projection.disclosure import Hidden
 from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import moments, store
 from tests.sandbox.test_host import Viewer, cookie_of, everybody, sandbox_of
@@ -78,10 +79,10 @@ async def test_hidden_cluster_cannot_be_shared_until_revealed():
         name="Mine",
         spec=ClusterSpec(workers=2, zones=1, hidden="machines"),
     )
-    with pytest.raises(moments.NoMoment, match="what the lesson hides"):
+    with pytest.raises(Hidden, match="what the lesson hides"):
         await engine_moments.keep(host, record.id, "a", None)
     tape = await (await client_of("a")).get(f"/sandboxes/{record.id}/tape/")
-    assert tape.status_code == 503 and b"what the lesson hides" in tape.content
+    assert tape.status_code == 403 and b"what the lesson hides" in tape.content
 
     (await host.open(record.id)).reveal()
     assert await engine_moments.keep(host, record.id, "a", None)

@@ -11,7 +11,7 @@ pytestmark = pytest.mark.django_db
 @pytest.mark.parametrize(("saved_end", "expected"), [(40, 41), (50, 40)], ids=["live", "in the past"])
 def test_stale_position_does_not_load_before_the_last_command(saved_end, expected):
     record = store.create(owner="a", kind="own", name="a", spec=ClusterSpec())
-    place = store.Place(record.attempt, "A", seconds(40), 1, False, {"A": (seconds(saved_end), "", None)})
+    place = store.Place(record.attempt, "A", seconds(40), 1, False, {"A": store.End(seconds(saved_end))})
     store.append(record.id, store.load(record.id).branches["A"], seconds(41), "kubectl get pods")
     store.remember_places({record.id: place})
 

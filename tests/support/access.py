@@ -163,7 +163,7 @@ PAGES: dict[str, Page] = {
     "courses:skip": Page(get=EVERYBODY, post=EVERYBODY),
     "courses:sources": Page(get=EVERYBODY),
     "courses:what_next": Page(get=EVERYBODY),
-    "courses:notes": Page(get=SIGNED_IN),
+    "courses:notes": Page(get={**MAKES_CLASSES, "assistant": YES}),
     "courses:handout": Page(get=EVERYBODY),
     "courses:module_handout": Page(get=EVERYBODY),
     "courses:lesson": Page(get=EVERYBODY),

@@ -174,7 +174,14 @@ def _own_sandbox(source: UUID, fork: Fork, name: str) -> Sent:
     at = received_branches.shown_first(fork, min(fork.at, fork.end))
     tape = Tape(spec_from(record.spec), fork.lines, release())
     try:
-        made = store.create_played(owner=record.owner, name=name, tape=tape, position=at, end=fork.end)
+        made = store.create_played(
+            owner=record.owner,
+            name=name,
+            tape=tape,
+            position=at,
+            end=fork.end,
+            is_revealed=record.is_revealed,
+        )
     except store.TooMany as error:
         raise CannotSend(
             _(

@@ -26,16 +26,17 @@ def projection_of(sandbox: Sandbox) -> Message:
     return {
         "kind": "projection",
         "tables": {
-            **timeline.projection.seen(hides).tables,
+            **sandbox.shown.tables,
             "timers": output.timers.rows,
             "turning_points": _turning_points_of(sandbox),
         },
         "at": timeline.cluster.now,
         "number": timeline.cluster.world.journal.count,
-        "spec": timeline.tape.spec.plain() | ({"past": [], "accidents": []} if hides else {}),
+        "spec": sandbox.disclosure.spec(timeline.tape.spec.plain()),
         "faults": fault_menu(hides=hides),
         "reading": READING,
-        "digest": timeline.cluster.digest,
+        "digest": sandbox.disclosure.digest(timeline.cluster.digest),
+        "differs": sandbox.differs,
         "verdict": verdict_of(sandbox, always=True),
         "end": timeline.end,
         "branch": timeline.branch.letter,
@@ -202,7 +203,7 @@ def comparison_of(sandbox: Sandbox) -> Message:
     return {
         "kind": "beside",
         "branch": other.branch.letter,
-        "tables": other.projection.seen(sandbox.hides).tables,
+        "tables": sandbox.disclosure.projection(other.projection).tables,
         "at": other.cluster.now,
         "number": other.cluster.world.journal.count,
     }
@@ -229,7 +230,7 @@ def _comparison_patch(sandbox: Sandbox) -> Message | None:
 
 def summary_of(sandbox: Sandbox) -> Message:
     """Summarize a sandbox for the console of a class."""
-    tables = sandbox.projection.tables
+    tables = sandbox.shown.tables
     machines = dict(tables["machines"])  # the console reads it in another thread
     metrics = tables["metrics"].get("shop", {})
 

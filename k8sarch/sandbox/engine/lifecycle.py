@@ -8,18 +8,19 @@ import asyncio
 import logging
 import time
 from collections.abc import AsyncIterator
-from contextlib import ExitStack, asynccontextmanager
+from contextlib import ExitStack, asynccontextmanager, suppress
 from uuid import UUID
 from weakref import WeakValueDictionary
 
 from asgiref.sync import sync_to_async
 from django.conf import settings
-from django.db import IntegrityError
+from django.db import DatabaseError, IntegrityError
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
+from k8sarch.cluster import release
 from k8sarch.database.transactions import CommitInDoubt
-from k8sarch.sandbox.engine import collector
+from k8sarch.sandbox.engine import collector, upgrades
 from k8sarch.sandbox.engine.connections import Connections
 from k8sarch.sandbox.engine.guard import STOPPED
 from k8sarch.sandbox.engine.sandbox import Sandbox
@@ -161,6 +162,12 @@ class Lifecycle:
         )
         sandbox = await self._slicer.run(steps)
         sandbox.attempt, sandbox.undone = saved.attempt, saved.undone
+        sandbox.is_revealed, sandbox.differs = saved.is_revealed, saved.differs
+        if saved.tape.release != release():
+            sandbox.differs = await self._slicer.run(upgrades.compare(sandbox)) or saved.differs
+            with suppress(DatabaseError):  # on a full disk it is compared again the next time
+                branches = list(sandbox.timeline.branches.values())
+                await sync_to_async(store.adopt_release)(sandbox_id, branches, sandbox.differs)
         return sandbox
 
     async def _start_watchdog(self) -> None:

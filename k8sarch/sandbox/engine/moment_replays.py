@@ -104,7 +104,10 @@ class NewSandbox:
 
     def opened(self, play: Play) -> str:
         """Create the sandbox and return its URL. Raises TooMany."""
-        record = store.create_played(owner=self.owner, name=self.name, tape=self.tape, position=play.until)
+        # Nothing is hidden from somebody who has the tape.
+        record = store.create_played(
+            owner=self.owner, name=self.name, tape=self.tape, position=play.until, is_revealed=True
+        )
         play.projection.take_patch()
         checkpoints.write(record.id, checkpoints.take(play.running_cluster, play.projection, self.tape))
         return f"/sandboxes/{record.id}/"

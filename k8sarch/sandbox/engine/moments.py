@@ -11,7 +11,6 @@ from uuid import UUID
 import orjson
 from asgiref.sync import sync_to_async
 from django.utils.translation import gettext as _
-from django.utils.translation import gettext_noop
 
 from k8sarch.cluster import Change, Tape, release
 from k8sarch.sandbox.engine import questions
@@ -21,12 +20,7 @@ from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import MOMENT_ACTS_MAX, MOMENT_ANSWERS_SECONDS, MOMENT_PATIENCE, SLICE
 from k8sarch.sandbox.models import Moment
-from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.storage import moments
-
-HIDDEN = gettext_noop(
-    "The history of this cluster tells what the lesson hides. You can share it when the task is done."
-)
 
 
 class SliceTimer:
@@ -45,16 +39,14 @@ async def keep(host: Host, sandbox_id: UUID, owner: str, of: str | None, network
     """Save the sandbox as a moment, as it is shown now with `of` selected. `network`: only of a visitor who
     is in no class.
 
-    Raises NoMoment if a limit is reached or the sandbox hides something, and RequestError if the sandbox does
-    not exist any more.
+    Raises NoMoment if a limit is reached, Hidden, and RequestError if the sandbox does not exist any more.
     """
     await sync_to_async(moments.check_room)(owner)
     await (await host.open(sandbox_id)).wait_for_arrival()
     async with _saving_slot(host, network), host.lifecycle.locked(sandbox_id) as sandbox:
         if sandbox.stopped:
             raise moments.NoMoment(sandbox.stopped)
-        if sandbox.hides:
-            raise moments.NoMoment(_(HIDDEN))
+        sandbox.disclosure.check_history()
         sandbox.is_saving = True
         try:
             await host.settle(sandbox)
@@ -80,12 +72,11 @@ async def _saving_slot(host: Host, network: str) -> AsyncIterator[None]:
 
 
 async def tape_now(host: Host, sandbox_id: UUID) -> Tape:
-    """Return the tape up to the instant that is shown, with its digest. Raises RequestError if the sandbox
-    does not exist any more, or hides something that the tape tells."""
+    """Return the tape up to the instant that is shown, with its digest. Raises Hidden, and RequestError if
+    the sandbox does not exist any more."""
     await (await host.open(sandbox_id)).wait_for_arrival()
     async with host.lifecycle.locked(sandbox_id) as sandbox:
-        if sandbox.hides:
-            raise RequestError(_(HIDDEN))
+        sandbox.disclosure.check_history()
         if sandbox.stopped:  # because of a bug, for which this tape is the report
             return replace(_tape_so_far(sandbox), end=sandbox.cluster.now)
         return _finished_tape(host.worker, sandbox)
@@ -110,6 +101,7 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
     tape = _finished_tape(worker, sandbox)
     projection = orjson.loads(orjson.dumps(projection_of(sandbox)))
     projection |= {"paused": True, "held": False, "faults": [], "verdict": None, "rights": "watch"}
+    projection["differs"] = None
     fields = {
         "branch": projection.get("branch") or "A",
         "spec": tape.spec.plain(),

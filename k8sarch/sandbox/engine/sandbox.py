@@ -23,12 +23,14 @@ from k8sarch.explain import is_known
 from k8sarch.sandbox.engine.playback import Playback
 from k8sarch.sandbox.engine.tasks import OpenTask
 from k8sarch.sandbox.limits import ARRIVAL_MAX, FRAME_PERIOD, QUIET_AFTER, Budget, reasons_budget
+from k8sarch.sandbox.projection.disclosure import Disclosure, disclosure_of
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.timers import Timers
 from k8sarch.sandbox.projection.turning_points import Named, Row
 from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
 from k8sarch.sandbox.timeline.branches import Branch
+from k8sarch.sandbox.timeline.digests import Difference
 from k8sarch.sandbox.timeline.look_ahead import LookAhead
 from k8sarch.sandbox.timeline.messages import Ring
 from k8sarch.sandbox.timeline.timeline import Timeline
@@ -91,6 +93,7 @@ class Sandbox:
     stopped: str = ""  # why it cannot run any more, as a sentence
     overworked: Place | None = None  # the step that was interrupted; the host undoes its command
     undone: str = ""  # the command that was undone, until the learner continues
+    differs: Difference | None = None  # from the history that another release saved, until the next command
     client_api: ClientApi | None = None  # once a program such as kubectl has connected
     is_revealed: bool = False  # its task was done: a cluster that hides its machines shows them from now on
     is_mute: bool = False  # it stopped, and its viewers know
@@ -121,9 +124,19 @@ class Sandbox:
         return self.timeline.is_past
 
     @property
+    def disclosure(self) -> Disclosure:
+        """What may leave the server."""
+        return disclosure_of(self.timeline.branch.tape.spec.hidden, is_revealed=self.is_revealed)
+
+    @property
     def hides(self) -> bool:
         """Whether pages may show only what the cluster can know."""
-        return self.projection.known is not None and not self.is_revealed
+        return self.disclosure.hides
+
+    @property
+    def shown(self) -> Projection:
+        """The projection whose tables may be shown."""
+        return self.disclosure.projection(self.projection)
 
     def reveal(self) -> None:
         """Show everything from now on."""
@@ -207,6 +220,8 @@ class Sandbox:
         """Send the output of a line in the terminal. Partial outputs within one frame are joined."""
         waiting, more = self.output.kubectl, isinstance(fact, TerminalWrote)
         asked = next((number for number in change.because if number in waiting), 0)
+        if not asked and not self.disclosure.shows_output(self.tape.spec, fact.line):
+            return
         request_id = waiting.get(asked, "") if more else waiting.pop(asked, "")
         notice = {"kind": "printed", "line": in_short(fact.line)[0], "id": request_id, "more": more}
         for earlier in self.output.notices if more else ():

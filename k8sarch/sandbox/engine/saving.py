@@ -7,7 +7,7 @@ import time
 from collections.abc import Awaitable, Callable
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
-from typing import Any, NamedTuple
+from typing import NamedTuple
 from uuid import UUID
 
 from asgiref.sync import sync_to_async
@@ -227,17 +227,22 @@ class Saver:
 def place_of(sandbox: Sandbox) -> store.Place:
     """Return the position of the sandbox and the unsaved ends of its branches."""
     timeline, playback = sandbox.timeline, sandbox.playback
-    ends: dict[str, tuple[int, str, dict[str, Any] | None]] = {}
+    ends: dict[str, store.End] = {}
     for branch in timeline.branches.values():
         if not branch.is_saved:
-            ends[branch.letter] = (branch.end, branch.digest, branch.bands)
+            ends[branch.letter] = store.End(branch.end, branch.digest, branch.digests, branch.bands)
             branch.is_saved = True
     if not timeline.is_past:
-        bands = ends.get(timeline.branch.letter, (0, "", None))[2]
-        ends[timeline.branch.letter] = (timeline.cluster.now, "", bands)
+        branch = timeline.branch
+        if not sandbox.stopped:  # perhaps in the middle of an event
+            branch.note_digest(timeline.cluster)
+        bands = branch.bands if branch.letter in ends else None
+        ends[branch.letter] = store.End(timeline.cluster.now, "", branch.digests, bands)
     other = timeline.comparison
     if other is not None and other.cluster.now > other.branch.end:
-        ends[other.branch.letter] = (other.cluster.now, "", other.projection.whole_bands())
+        ends[other.branch.letter] = store.End(
+            other.cluster.now, "", other.branch.digests, other.projection.whole_bands()
+        )
     return store.Place(
         sandbox.attempt,
         timeline.branch.letter,
@@ -245,4 +250,5 @@ def place_of(sandbox: Sandbox) -> store.Place:
         playback.speed,
         playback.is_paused or playback.approach is not None,  # which a restart forgets
         ends,
+        sandbox.is_revealed,
     )

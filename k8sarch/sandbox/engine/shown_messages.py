@@ -45,7 +45,7 @@ def messages_shown(sandbox: Sandbox) -> tuple[list[ShownMessage], list[ShownMess
     if is_fast:
         return [], []
     components = sandbox.projection.tables["components"]
-    failed = [found for each in failures if (found := _failed_request(each, sandbox.projection.tables))]
+    failed = [found for each in failures if (found := _failed_request(each, sandbox.shown.tables))]
     shown: list[ShownMessage] = []
     chatter: list[ShownMessage] = []
     raft, has_chatter = 0, sandbox.output.has_chatter

@@ -226,6 +226,8 @@ class Worker:
         TooMuchWork."""
         assert not sandbox.is_past, "the past does not change: fork a branch first"
         branch, cluster = sandbox.branch, sandbox.cluster
+        branch.note_digest(cluster)
+        sandbox.differs = None
         with (
             self.measured(sandbox),
             watchdog.step(sandbox.id, branch.letter, cluster.given + 1, cluster.now),

@@ -12,6 +12,7 @@ from django.db import transaction
 
 from k8sarch.cluster import SpecError, Tape, spec_from
 from k8sarch.sandbox.models import BranchRecord, Moment, SandboxRecord, TapeLine
+from k8sarch.sandbox.projection.disclosure import disclosure_of
 from k8sarch.sandbox.storage import moments, store
 
 
@@ -54,7 +55,7 @@ def change(record: SandboxRecord, **fields: str) -> None:
 
 def export_data(owner: str) -> dict[str, Any]:
     """Return all stored data about the owner's sandboxes and moments as plain data. A branch is exported as a
-    tape file, which `sandboxes/bring/` can import."""
+    tape file, which `sandboxes/bring/` can import. While a cause is hidden, it lacks what would tell that."""
     return {
         "sandboxes": [_sandbox_data(record) for record in SandboxRecord.objects.filter(owner=owner)],
         "moments": [
@@ -74,6 +75,8 @@ def export_data(owner: str) -> dict[str, Any]:
 def _sandbox_data(record: SandboxRecord) -> dict[str, Any]:
     """Return the data of one sandbox, with every branch of every attempt."""
     branches = BranchRecord.objects.filter(sandbox=record).select_related("parent")
+    disclosure = disclosure_of(record.spec.get("hidden", ""), is_revealed=record.is_revealed)
+    spec = disclosure.spec(record.spec)
     lines: dict[int, tuple[tuple[int, str], ...]] = {}
     exported = []
     for branch in branches:
@@ -84,7 +87,7 @@ def _sandbox_data(record: SandboxRecord) -> dict[str, Any]:
                 "attempt": branch.attempt,
                 "letter": branch.letter,
                 "dropped": branch.dropped,
-                "tape": _tape_text(record, lines[branch.id], branch.end),
+                "tape": _tape_text(spec, disclosure.commands(lines[branch.id]), record.release, branch.end),
             }
         )
     return {
@@ -92,7 +95,7 @@ def _sandbox_data(record: SandboxRecord) -> dict[str, Any]:
         "kind": record.kind,
         "lesson": record.lesson,
         "name": record.name,
-        "spec": record.spec,
+        "spec": spec,
         "position_microseconds": record.position,
         "created": record.created,
         "used": record.used,
@@ -100,10 +103,10 @@ def _sandbox_data(record: SandboxRecord) -> dict[str, Any]:
     }
 
 
-def _tape_text(record: SandboxRecord, lines: tuple[tuple[int, str], ...], end: int) -> str:
+def _tape_text(spec: dict[str, Any], lines: tuple[tuple[int, str], ...], release: str, end: int) -> str:
     """Return the tape as text, or only its commands if this release cannot build its machines."""
     try:
-        return Tape(spec_from(record.spec), lines, record.release, end).text()
+        return Tape(spec_from(spec), lines, release, end).text()
     except SpecError:
         return "\n".join(f"@{at} {line}" for at, line in lines)
 

@@ -1,11 +1,11 @@
 """Reads and writes the rows of sandboxes. All functions are synchronous; each writes in one transaction."""
 
 from dataclasses import dataclass
-from typing import Any
+from typing import Any, NamedTuple
 from uuid import UUID
 
 from django.db import connection, transaction
-from django.db.models import Count, Exists, Model, OuterRef, Sum
+from django.db.models import Count, Exists, F, Model, OuterRef, Sum
 from django.db.models.functions import Length
 from django.utils import timezone
 from django.utils.translation import gettext as _
@@ -25,7 +25,9 @@ from k8sarch.sandbox.limits import (
 from k8sarch.sandbox.models import BranchRecord, SandboxRecord, StuckStep, TapeLine
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.storage import checkpoints
+from k8sarch.sandbox.timeline import digests
 from k8sarch.sandbox.timeline.branches import Branch
+from k8sarch.sandbox.timeline.digests import ALL_CHANGES, Difference, Digest
 from k8sarch.sandbox.watchdog import Place as StepPlace
 from k8sarch.sharding.process import reload_elsewhere
 
@@ -94,6 +96,8 @@ class SavedSandbox:
     held: bool
     halted: bool
     undone: str
+    is_revealed: bool
+    differs: Difference | None
     checkpoint: checkpoints.Restored | None
 
     @property
@@ -122,8 +126,12 @@ def load(sandbox_id: UUID) -> SavedSandbox | None:
                 end=branch.end,
                 bands=branch.bands,
                 digest=branch.digest if record.release == release() else "",
+                digests=bytes(branch.digests) if record.release == release() else _digests_of(branch),
                 is_sent=branch.is_sent,
             )
+    if record.branch not in branches:  # it was dropped before the switch to another one was saved
+        record.branch = next(iter(branches))
+        record.position = branches[record.branch].end
     tape, position = branches[record.branch].tape, record.position
     # Positions and commands are saved in different threads. An older position may have been written last.
     if tape.lines and position == branches[record.branch].end < tape.lines[-1][0]:
@@ -138,8 +146,26 @@ def load(sandbox_id: UUID) -> SavedSandbox | None:
         record.held,
         record.halted,
         record.undone,
+        record.is_revealed,
+        record.differs,
         checkpoints.load(sandbox_id, tape, position),
     )
+
+
+def _digests_of(branch: BranchRecord) -> bytes:
+    """Return the digests that another release saved. Version 1.0.0 saved at most one, for its end."""
+    if branch.digests or not branch.digest:
+        return bytes(branch.digests)
+    return digests.pack([Digest(branch.end, ALL_CHANGES, bytes.fromhex(branch.digest)[:4])])
+
+
+def adopt_release(sandbox_id: UUID, branches: list[Branch], differs: Difference | None) -> None:
+    """Save that this release has computed the sandbox, with the digests that still hold."""
+    with transaction.atomic():
+        SandboxRecord.objects.filter(id=sandbox_id).update(release=release(), differs=differs)
+        rows = BranchRecord.objects.filter(sandbox=sandbox_id, attempt=F("sandbox__attempt"), dropped=False)
+        for branch in branches:
+            rows.filter(letter=branch.letter).update(digest="", digests=branch.digests)
 
 
 def _histories(record: SandboxRecord, attempt: int) -> list[tuple[BranchRecord, tuple[tuple[int, str], ...]]]:
@@ -189,13 +215,14 @@ def create_played(
     kind: str = SandboxRecord.OWN,
     lesson: str = "",
     end: int = 0,
+    is_revealed: bool = False,
 ) -> SandboxRecord:
     """Create a sandbox from a tape that was already replayed up to `end` (or up to `position`, if that is
     later). It shows the instant `position`. `kind` is one of MANY. Raises TooMany."""
     with transaction.atomic():
         record = create(owner=owner, kind=kind, lesson=lesson, name=name, spec=tape.spec)
-        record.position, record.paused = position, True
-        record.save(update_fields=["position", "paused"])
+        record.position, record.paused, record.is_revealed = position, True, is_revealed
+        record.save(update_fields=["position", "paused", "is_revealed"])
         branch = branch_of(record, record.branch)
         branch.end = max(position, end)
         branch.save(update_fields=["end"])
@@ -287,6 +314,9 @@ def append(sandbox_id: UUID, branch: Branch, at: int, line: str, *, is_new: bool
         if record.undone:  # the clock was stopped only because of that command
             record.undone, record.paused = "", False
             record.save(update_fields=["undone", "paused"])
+        if record.differs:
+            record.differs = None
+            record.save(update_fields=["differs"])
 
 
 def _check_limits(record: SandboxRecord, line: str, *, opens_branch: bool) -> None:
@@ -374,6 +404,7 @@ def add_branch(sandbox_id: UUID, attempt: int, branch: Branch, *, replaces_paren
             shared=branch.own_from,
             end=branch.end,
             digest=branch.digest,
+            digests=branch.digests,
             bands=branch.bands,
             is_sent=branch.is_sent,
         )
@@ -383,19 +414,26 @@ def add_branch(sandbox_id: UUID, attempt: int, branch: Branch, *, replaces_paren
         )
 
 
+class End(NamedTuple):
+    """The end of a branch. `digest` can be empty, and `bands` are None if they are unchanged."""
+
+    at: int
+    digest: str = ""
+    digests: bytes = b""
+    bands: dict[str, Any] | None = None
+
+
 @dataclass(frozen=True, slots=True)
 class Place:
-    """The position of a sandbox, its clock, and the ends of its branches.
-
-    `ends`: letter → (end, digest or "", bands or None if they are unchanged).
-    """
+    """The position of a sandbox, its clock, and the ends of its branches by letter."""
 
     attempt: int
     letter: str
     position: int
     speed: float
     is_paused: bool
-    ends: dict[str, tuple[int, str, dict[str, Any] | None]]
+    ends: dict[str, End]
+    is_revealed: bool = False
 
 
 def remember_places(places: dict[UUID, Place], *, are_used: bool = True) -> None:
@@ -405,15 +443,16 @@ def remember_places(places: dict[UUID, Place], *, are_used: bool = True) -> None
     now = timezone.now()
     ends = [
         {
-            "end": end,
-            "digest": digest,
+            "end": end.at,
+            "digest": end.digest,
+            "digests": end.digests,
             "sandbox": sandbox_id,
             "attempt": place.attempt,
             "letter": letter,
             "dropped": False,
         }
         for sandbox_id, place in places.items()
-        for letter, (end, digest, _bands) in place.ends.items()
+        for letter, end in place.ends.items()
     ]
     spots = [
         {
@@ -421,6 +460,7 @@ def remember_places(places: dict[UUID, Place], *, are_used: bool = True) -> None
             "speed": place.speed,
             "paused": place.is_paused,
             "branch": place.letter,
+            "is_revealed": place.is_revealed,
             "used": now,
             "id": sandbox_id,
             "attempt": place.attempt,
@@ -428,15 +468,17 @@ def remember_places(places: dict[UUID, Place], *, are_used: bool = True) -> None
         for sandbox_id, place in places.items()
     ]
     with transaction.atomic():
-        values = ("position", "speed", "paused", "branch", *(["used"] if are_used else []))
+        values = ("position", "speed", "paused", "branch", "is_revealed", *(["used"] if are_used else []))
         _update_each(SandboxRecord, values, ("id", "attempt"), spots, speed=SPEED_UNLESS_HELD)
-        _update_each(BranchRecord, ("end", "digest"), ("sandbox", "attempt", "letter", "dropped"), ends)
+        _update_each(
+            BranchRecord, ("end", "digest", "digests"), ("sandbox", "attempt", "letter", "dropped"), ends
+        )
         for sandbox_id, place in places.items():
-            for letter, (_end, _digest, bands) in place.ends.items():
-                if bands is not None:
+            for letter, end in place.ends.items():
+                if end.bands is not None:
                     BranchRecord.objects.filter(
                         sandbox=sandbox_id, attempt=place.attempt, letter=letter, dropped=False
-                    ).update(bands=bands)
+                    ).update(bands=end.bands)
 
 
 def _update_each(
@@ -510,8 +552,19 @@ def start_over(sandbox_id: UUID) -> int:
             kept = 0
         BranchRecord.objects.filter(sandbox=record, attempt__lte=record.attempt - kept).delete()
         record.attempt, record.position, record.release, record.branch = record.attempt + 1, 0, release(), "A"
-        record.undone = ""
-        record.save(update_fields=["attempt", "position", "release", "branch", "undone", "used"])
+        record.undone, record.is_revealed, record.differs = "", False, None
+        record.save(
+            update_fields=[
+                "attempt",
+                "position",
+                "release",
+                "branch",
+                "undone",
+                "is_revealed",
+                "differs",
+                "used",
+            ]
+        )
         BranchRecord.objects.create(sandbox=record, attempt=record.attempt, letter=record.branch)
     checkpoints.remove([sandbox_id])
     return record.attempt

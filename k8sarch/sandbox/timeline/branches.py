@@ -19,6 +19,7 @@ from k8sarch.sandbox.limits import (
     SNAPSHOTS_MAX,
 )
 from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.sandbox.timeline import digests
 from k8sarch.sandbox.timeline.snapshot_file import World
 
 FIRST = "A"
@@ -135,6 +136,7 @@ class Branch:
     bands: dict[str, Any] = field(default_factory=dict)  # of the timeline, when the sandbox last left the end
     is_saved: bool = True  # whether the digest and bands here are in the database
     digest: str = ""  # of the history up to the end, if known
+    digests: bytes = b""  # along its history; see digests.py
     is_sent: bool = False  # an instructor made it in a copy of the sandbox
     snapshots: Snapshots = field(default_factory=Snapshots, compare=False)
 
@@ -148,6 +150,7 @@ class Branch:
             forked_at=cluster.now,
             own_from=given,
             end=cluster.now,
+            digests=digests.up_to(self.digests, cluster),
             snapshots=self.snapshots.up_to(cluster),
         )
 
@@ -159,7 +162,12 @@ class Branch:
             projection.fold(change)
         self.head = (cluster, projection)
         self.end, self.digest, self.bands = cluster.now, cluster.digest, projection.whole_bands()
+        self.note_digest(cluster)
         self.is_saved = False
+
+    def note_digest(self, cluster: Cluster) -> None:
+        """Add the digest of `cluster`, which is at the end of this branch."""
+        self.digests = digests.extended(self.digests, cluster)
 
     def as_message(self) -> dict[str, Any]:
         """Return the branch as pages get it."""

@@ -47,17 +47,12 @@ async def opened(request: HttpRequest, sandbox_id: UUID) -> tuple[SandboxRecord,
         raise Http404(str(error)) from error
 
 
-def _tables_of(sandbox: Sandbox) -> Tables:
-    """Return what may be drawn."""
-    return sandbox.projection.seen(sandbox.hides).tables
-
-
 @require_GET
 async def printed(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
     """Show the current instant as a page to print; with ?file=svg, as a file."""
     record, sandbox = await opened(request, sandbox_id)
     back = reverse("sandbox:show", args=[sandbox_id])
-    return await printed_answer(request, _tables_of(sandbox), sandbox.cluster.now, record, back)
+    return await printed_answer(request, sandbox.shown.tables, sandbox.cluster.now, record, back)
 
 
 async def printed_answer(
@@ -89,7 +84,7 @@ async def graph(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
             content_type="text/plain; charset=utf-8",
         )
     try:
-        drawing = ownership(ClusterView(sandbox.cluster), _tables_of(sandbox), reference)
+        drawing = ownership(ClusterView(sandbox.cluster), sandbox.shown.tables, reference)
     except NothingToDraw as error:
         return HttpResponse(str(error), status=404, content_type="text/plain; charset=utf-8")
     page = reverse("sandbox:show", args=[sandbox_id])

@@ -178,7 +178,10 @@ ANSWERS: dict[str, Answer] = {
             "faults": "the faults for the menus: name, label, preview, the settings that each needs, and as "
             "`hidden` whether the menu must not tell if a machine has the fault",
             "reading": "how a line of kubectl that changes nothing begins",
-            "digest": "names the whole history; equal histories have equal digests",
+            "digest": "names the whole history; equal histories have equal digests; empty while "
+            "something is hidden",
+            "differs": "null, or after an upgrade: the history of `branch` is as before up to the instant "
+            "`after`, and differs at the instant `by`, which is null if that is not known",
             "verdict": "the state of the lesson's task, or null",
             "end": "the end of the branch",
             "branch": "the letter of the branch",

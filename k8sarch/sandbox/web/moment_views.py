@@ -25,6 +25,7 @@ from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.moment_replays import MomentReplay, NewSandbox, describe_outcome
 from k8sarch.sandbox.engine.replays import CannotPlay, Play, plays
 from k8sarch.sandbox.models import Moment
+from k8sarch.sandbox.projection.disclosure import Hidden
 from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.web.drawing_views import printed_answer
@@ -187,8 +188,9 @@ async def sandbox_tape(request: HtmxRequest, sandbox_id: UUID) -> HttpResponse:
         raise Http404(_("This sandbox does not exist, or you do not have access to it."))
     try:
         tape = await engine_moments.tape_now(host, sandbox_id)
-    except RequestError as error:  # the server is full, or the cluster is on its way to another instant
-        return HttpResponse(str(error), status=503, content_type="text/plain; charset=utf-8")
+    except RequestError as error:  # or the server is full, or the cluster is moving to another instant
+        status = 403 if isinstance(error, Hidden) else 503
+        return HttpResponse(str(error), status=status, content_type="text/plain; charset=utf-8")
     return _tape_answer(tape.text(), f"sandbox-{tape.end / 1_000_000:.0f}s")
 
 

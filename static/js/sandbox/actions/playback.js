@@ -43,6 +43,9 @@ export const playbackActions = {
   'hide-point'(page) {
     page.playback.hiddenPoint = page.part('turning').dataset.point ?? '';
   },
+  'hide-difference'(page) {
+    page.playback.isDifferenceSeen = true;
+  },
   story(page) {
     page.playback.isEndSeen = true;
     page.emit('sandbox:story');

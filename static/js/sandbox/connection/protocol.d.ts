@@ -267,6 +267,12 @@ export interface ManifestField {
   needed: boolean;
 }
 
+export interface Difference {
+  branch: string;
+  after: number;
+  by: number | null;
+}
+
 export interface ClockState {
   speed?: number;
   paused?: boolean;
@@ -297,6 +303,7 @@ export interface ProjectionMessage {
   faults: Fault[];
   reading: string[];
   digest: string;
+  differs: Difference | null;
   verdict: Verdict | null;
   end: number;
   branch: string;

@@ -91,11 +91,44 @@ export function drawConnection(page, wall) {
   banner.hidden = !text;
   banner.classList.toggle('good', isBack && !playback.stopped);
   if (banner.textContent !== text) banner.textContent = text;
+  drawDifference(page, Boolean(text));
   waiting.hidden = hasProjection || (connection.isOpen && connection.queuePosition > 0) || wall < QUIET_START;
   const reason = waitingText(connection);
   if (waiting.textContent !== reason) waiting.textContent = reason;
   if (wall > page.toastUntil) page.toastUntil = 0;
   page.part('toast').hidden = !page.toastUntil;
+}
+
+/**
+ * Say that an upgrade has changed the history of the cluster.
+ *
+ * @param {Page} page
+ * @param {boolean} isCovered Whether another notice has its place.
+ */
+function drawDifference(page, isCovered) {
+  const { differs, isDifferenceSeen } = page.playback,
+    notice = page.part('differs');
+  notice.hidden = !differs || isDifferenceSeen || isCovered;
+  if (!differs || !notice.firstElementChild) return;
+  const text = [
+    t('This site was upgraded, and your cluster was computed again.'),
+    differenceText(differs),
+    t('Pods may have other names. Your commands and your marks are kept.'),
+  ].join(' ');
+  if (notice.firstElementChild.textContent !== text) notice.firstElementChild.textContent = text;
+}
+
+/** @param {NonNullable<Page['playback']['differs']>} differs */
+function differenceText({ branch, after, by }) {
+  const words = { branch, after: inSeconds(after), by: inSeconds(by ?? 0) };
+  if (by === null)
+    return after
+      ? t('After {after}, branch {branch} may differ from what you saw.', words)
+      : t('Branch {branch} may differ from what you saw.', words);
+  if (words.after === words.by) return t('From {by} on, branch {branch} differs from what you saw.', words);
+  return after
+    ? t('Branch {branch} differs from what you saw. The first difference is between {after} and {by}.', words)
+    : t('Branch {branch} differs from what you saw. The first difference is at {by} or earlier.', words);
 }
 
 /**

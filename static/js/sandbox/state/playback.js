@@ -27,6 +27,14 @@ export class Playback {
   stopped = '';
   /** The last command, if the server could not finish it. */
   undone = '';
+  /**
+   * How the history differs from the one that an earlier release had computed.
+   *
+   * @type {ProjectionMessage['differs']}
+   */
+  differs = null;
+  /** Whether the user has closed the notice about that. */
+  isDifferenceSeen = false;
   /** The number of the turning point at which the clock is paused, or empty. */
   currentPoint = '';
   /** The number of the turning point whose sentence the user has hidden. */
@@ -45,6 +53,7 @@ export class Playback {
     this.end = message.end ?? message.at;
     this.isSearching = this.isApproaching = this.isOver = this.isPast = this.isHeld = false;
     this.stopped = this.undone = '';
+    this.differs = message.differs ?? null;
     this.#update(message);
   }
 

@@ -1,0 +1,66 @@
+"""Digests along the history of a branch. They are saved with it, so that another release can find out from
+which instant on it replays the tape differently (engine/upgrades.py).
+
+They are kept as bytes, because they are written with each position.
+"""
+
+from struct import Struct
+from typing import NamedTuple, TypedDict
+
+from k8sarch.cluster import Cluster
+
+DIGESTS_MAX = 32  # of one branch, spread evenly over its history
+ALL_CHANGES = 2**32 - 1  # as `number`: after everything that happens at that instant
+PACKED = Struct(">QI4s")
+
+
+class Digest(NamedTuple):
+    """The first four bytes of the digest of a history, after the change `number`, at the instant `at`."""
+
+    at: int
+    number: int
+    value: bytes
+
+    @classmethod
+    def of(cls, cluster: Cluster) -> "Digest":
+        journal = cluster.world.journal
+        return cls(cluster.now, journal.count, journal.digest[:4])
+
+
+class Difference(TypedDict):
+    """The history of `branch` is the same up to the instant `after` (0: not at any instant that is known),
+    and differs at the instant `by`. That is None if no later digest was saved, so that it may differ."""
+
+    branch: str
+    after: int
+    by: int | None
+
+
+def unpack(packed: bytes) -> list[Digest]:
+    """Return the digests, oldest first."""
+    return [Digest(*each) for each in PACKED.iter_unpack(packed)]
+
+
+def pack(digests: list[Digest]) -> bytes:
+    return b"".join(PACKED.pack(*each) for each in digests)
+
+
+def extended(packed: bytes, cluster: Cluster) -> bytes:
+    """Add the digest of a cluster that is at the end of the branch, between two events. Beyond DIGESTS_MAX,
+    the one whose neighbours are closest together is dropped."""
+    new = PACKED.pack(*Digest.of(cluster))
+    if packed.endswith(new):
+        return packed
+    packed += new
+    if len(packed) <= DIGESTS_MAX * PACKED.size:
+        return packed
+    instants = [each[0] for each in PACKED.iter_unpack(packed)]
+    gaps = [later - earlier for earlier, later in zip(instants, instants[2:], strict=False)]
+    start = (gaps.index(min(gaps)) + 1) * PACKED.size
+    return packed[:start] + packed[start + PACKED.size :]
+
+
+def up_to(packed: bytes, cluster: Cluster) -> bytes:
+    """Return the digests that a branch shares which forks at the position of `cluster`."""
+    here = Digest.of(cluster)
+    return pack([each for each in unpack(packed) if each.at < here.at or each == here])

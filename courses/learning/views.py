@@ -23,8 +23,7 @@ from courses.preview import preview
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import CannotPlay
 from k8sarch.sandbox.requests import RequestError
-from k8sarch.sandbox.web.identity import owner_of
-from k8sarch.sandbox.web.moment_views import network_of_visitor
+from k8sarch.sandbox.web.identity import network_of_visitor, owner_of
 from k8sarch.site.htmx import HtmxRequest
 
 

@@ -23,6 +23,7 @@ from k8sarch.cluster import (
     Command,
     CommandError,
     HangUp,
+    InternalError,
     RequestEntityTooLarge,
     ServiceUnavailable,
     StatusError,
@@ -60,6 +61,7 @@ NUMBERS = count(time.time_ns() // 1_000_000)
 NO_SERVER = "No server is available to handle this request"  # the words of HAProxy
 NO_PAGE = "this sandbox is not open: open its page, which runs its clock, and try again"
 PAUSED = "the clock of this sandbox is paused, and no API server answered at once; let the clock run"
+UNDONE = "the server could not finish the last command of this sandbox, so it was undone"
 MOVED = "the sandbox has moved to another history; try again"
 
 
@@ -162,10 +164,15 @@ class SandboxGateway(Gateway):
         while not self.commands.takes(time.monotonic()):
             await asyncio.sleep(FRAME_PERIOD)
         sandbox = self.sandbox
-        await sandboxes.execute(sandbox.id, call)
+        try:
+            await sandboxes.execute(sandbox.id, call)
+        except RequestError:
+            await self._check_not_undone()
+            raise
         branch, playback = sandbox.branch, sandbox.playback
         last = sandbox.cluster.now + ANSWERED_WITHIN
         while not answer.done():
+            await self._check_not_undone()
             if not sandboxes.is_open(sandbox) or sandbox.branch is not branch or sandbox.stopped:
                 raise ServiceUnavailable(MOVED)
             if not sandbox.viewers:
@@ -175,6 +182,12 @@ class SandboxGateway(Gateway):
                     raise ServiceUnavailable(PAUSED)
                 playback.let_answer(sandbox.cluster.now)
             await asyncio.wait((answer,), timeout=FRAME_PERIOD)
+
+    async def _check_not_undone(self) -> None:
+        """Raise InternalError if the last command has failed, as soon as the next request can be served."""
+        if self.sandbox.failed_at is not None:
+            await sandboxes.wait_for_undo(self.sandbox.id)
+            raise InternalError(UNDONE)
 
     async def _end_in_time(self, number: int) -> None:
         """End a watch when the sandbox starts over or continues in another branch, or after

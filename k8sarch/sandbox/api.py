@@ -1,14 +1,16 @@
 """The interface of the sandboxes for other apps."""
 
+import asyncio
 from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
 from datetime import datetime
+from functools import partial
 from typing import Any
 from uuid import UUID, uuid5
 
 from asgiref.sync import async_to_sync, sync_to_async
-from django.db import transaction
+from django.db import DatabaseError, transaction
 from django.db.models import Exists, OuterRef, Q, QuerySet
 from django.http import HttpRequest
 from django.utils.translation import gettext as _
@@ -314,7 +316,9 @@ def watch_task(
     if sandbox.task is None:
         host.worker.watch_task(sandbox, asked)
     host.verdicts.listen(sandbox_id, connection, listener)
-    return verdict_of(sandbox, always=True)
+    with suppress(RequestError):  # the sandbox has stopped, and its projection says so
+        return host.worker.change(sandbox, partial(verdict_of, always=True), sandbox)
+    return None
 
 
 def cards_of_chain(sandbox_id: UUID, seed: str) -> list[dict[str, Any]] | None:
@@ -493,6 +497,12 @@ def watched_sandbox(sandbox_id: UUID) -> Sandbox | None:
 def is_open(sandbox: Sandbox) -> bool:
     """Whether this object is still in use. It is replaced when the sandbox starts over or is loaded again."""
     return host.worker.has(sandbox)
+
+
+async def wait_for_undo(sandbox_id: UUID) -> None:
+    """If a command of the sandbox has failed, wait until it is undone."""
+    with suppress(RequestError, DatabaseError):
+        await asyncio.shield(host.undo_failed_command(sandbox_id))
 
 
 async def execute(sandbox_id: UUID, command: Command) -> None:

@@ -17,13 +17,22 @@ TICK_BUDGET = 0.035  # real seconds of computing in one frame period, for all sa
 TICK_BUDGET_IN_FAILOVER = 0.008
 LONG_SLICE = 0.05  # CPU seconds of a slice after which its sandbox rests: a single event can take that long
 RESTS = 4  # times the length of that slice: so one sandbox never takes more than a fifth of a core
-# A sandbox is busy for BUSY_KEPT real seconds after a long slice. All busy sandboxes also rest together, for
-# BUSY_RESTS times the length of the slice. So they never take more than a third of a core, however many there
-# are.
+# A sandbox is busy for BUSY_KEPT real seconds after a long slice. The busy sandboxes of members also rest
+# together, for BUSY_RESTS times the length of the slice. So they never take more than a third of a core,
+# however many there are.
 BUSY_RESTS = 2
 BUSY_KEPT = 60.0
-# CPU seconds of one step of a cluster. Usual steps take 5 ms, the longest good one 1 s
-STEP_SECONDS_MAX = 5.0
+# Real seconds after a long slice in which no cluster computes. A request needs several loop iterations.
+PAUSE = 0.02
+# The part of a core for the requests and long slices of one account (see engine/cpu_shares.py), and for those
+# of all visitors who are in no class. Each may use CPU_BURST seconds at once.
+CPU_SHARE = 0.25
+VISITORS_CPU_SHARE = 0.5
+CPU_BURST = 0.5
+VISITORS_TICK_SHARE = 0.25  # the part of TICK_BUDGET that visitors get if members need all of it
+# CPU seconds of one step, without snapshots and garbage collections. Usual steps take 5 ms, and the cost
+# meter ends an event after about 0.1 s. So this limit only catches work that the meter has missed.
+STEP_SECONDS_MAX = 1.0
 REPORT_AFTER = 10.0  # real seconds in one step after which the process counts as stuck, should it then die
 # Clusters that run in every tick; if there are more, the quiet ones take turns. A turn costs as much as a
 # third of a second of a quiet cluster, because the processor's caches have none of its data.
@@ -253,6 +262,10 @@ class Budget:
         self.spent = max(0.0, self.spent - (now - self.seen) * self.rate)
         self.seen = now
         return self.spent < self.burst
+
+    def delay(self, now: float) -> float:
+        """Return the seconds from the real time `now` until some of the budget is left."""
+        return 0.0 if self.has_room(now) else (self.spent - self.burst) / self.rate
 
     def spend(self, seconds: float) -> None:
         self.spent += seconds

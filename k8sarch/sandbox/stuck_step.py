@@ -21,8 +21,8 @@ from uuid import UUID
 BEGUN = struct.Struct(">d?")
 MARK = struct.Struct(f"{BEGUN.format}16s1sIq")  # followed by the fields of `watchdog.Place`
 POLL_PERIOD = 0.5  # real seconds
-# CPU seconds, so that a frozen process blames no command. The longest good step takes half as long, and the
-# lease of a process that hangs lasts at least twice as long.
+# CPU seconds, so that a frozen process blames no command. The watchdog interrupts a step in half that time,
+# and the lease of a process that hangs lasts at least twice as long.
 SAVE_AFTER = 2.0
 SAVE = """INSERT INTO sandbox_stuckstep (sandbox_id, branch, commands, at, seen)
     SELECT id, %s, %s, %s, to_timestamp(%s) FROM sandbox_sandboxrecord WHERE id = %s

@@ -1,5 +1,8 @@
 """Interrupts a step of a cluster that computes for too long, and remembers the step in which a process died.
 
+This is the last resort: the cost meter of the cluster ends too much work long before, and in the same way in
+every replay.
+
 While a cluster computes, a small file says which cluster it is, its last command, and since when. A step that
 takes longer than STEP_SECONDS_MAX raises TooMuchWork. A single long call into a C library cannot be
 interrupted; then another process marks the step as stuck (`stuck_step.py`), and `open` finds the mark after a
@@ -9,6 +12,7 @@ that.
 No Django, no asyncio.
 """
 
+import gc
 import mmap
 import os
 import signal
@@ -18,6 +22,7 @@ import threading
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
+from math import inf
 from pathlib import Path
 from types import FrameType
 from typing import ClassVar, NamedTuple
@@ -29,6 +34,7 @@ from k8sarch.sandbox.stuck_step import MARK
 
 NO_MARK = bytes(MARK.size)
 SAME_PLACE = 1_000_000  # two deaths within one second of cluster time (microseconds) have the same cause
+AGAIN_AFTER = 0.01  # CPU seconds until a step is interrupted again, should it go on
 HAS_TIMER = hasattr(signal, "setitimer")
 
 
@@ -42,16 +48,22 @@ class Place(NamedTuple):
     at: int
 
 
-class TooMuchWork(Exception):
-    """A step took longer than STEP_SECONDS_MAX; `place` says where."""
+class StepFailed(Exception):
+    """A step was not finished, so its cluster may be half changed. The last command at `place` is to blame;
+    with None, no command is."""
 
-    def __init__(self, place: Place) -> None:
+    def __init__(self, place: Place | None) -> None:
         super().__init__(str(place))
         self.place = place
 
 
+class TooMuchWork(StepFailed):
+    """A step took longer than STEP_SECONDS_MAX."""
+
+
 class Watchdog:
-    """Watches the step that this process computes in its main thread. There is one at a time."""
+    """Knows the step that this process computes. There is one at a time. It can be interrupted only in the
+    main thread, and after `open`."""
 
     awake: ClassVar["Watchdog | None"] = None  # the one that handles the timer's signal
 
@@ -59,6 +71,8 @@ class Watchdog:
         self.seconds_max = seconds_max
         self.report_after = report_after
         self.place: Place | None = None  # None between two steps
+        self._is_timed = False  # the step can be interrupted
+        self._before_collection = 0.0  # CPU seconds of the step when the garbage collector started
         self._wakes_after = 0.0  # the limit for which the timer was started; 0 if it is not running
         self.begun = 0.0  # CPU time of this thread
         self._begun_at = 0.0  # monotonic
@@ -92,6 +106,7 @@ class Watchdog:
             self.marks[:] = NO_MARK + self.marks[: MARK.size]
         program = [sys.executable, "-I", stuck_step.__file__, str(file), str(self.report_after)]
         self.marker = subprocess.Popen(program, stdin=subprocess.PIPE, start_new_session=True)
+        gc.callbacks.append(self._exempt_collection)
         return died if is_to_blame else None  # the mark stays until the next step
 
     @contextmanager
@@ -105,15 +120,18 @@ class Watchdog:
                 self.end()
 
     def begin(self, sandbox_id: UUID, branch: str, commands: int, at: int) -> bool:
-        """Begin a step, and return whether it is watched. If so, `end` must be called."""
-        if self.marks is None or threading.current_thread() is not threading.main_thread():
+        """Begin a step, unless this is part of another one. Returns whether `end` must be called."""
+        if self.place is not None:
             return False
+        self.place = Place(sandbox_id, branch, commands, at)
+        if self.marks is None or threading.current_thread() is not threading.main_thread():
+            return True
         if HAS_TIMER and Watchdog.awake is not self:
             signal.signal(signal.SIGPROF, self.interrupt)
             Watchdog.awake, self._wakes_after = self, 0.0
         self.begun, self._begun_at = time.thread_time(), time.monotonic()
-        self.place = Place(sandbox_id, branch, commands, at)
-        self.mark()
+        self._is_timed = True
+        self.mark(self.place)
         if self._wakes_after != self.seconds_max:
             self._wakes_after = self.seconds_max
             _wake_after(self.seconds_max)
@@ -121,36 +139,58 @@ class Watchdog:
 
     def end(self) -> None:
         """End the step."""
-        assert self.marks is not None, "only a step that is watched ends"
         self.place = None
-        self.marks[: MARK.size] = NO_MARK
+        if self._is_timed and self.marks is not None:
+            self._is_timed = False
+            self.marks[: MARK.size] = NO_MARK
+
+    @contextmanager
+    def exempt(self) -> Iterator[None]:
+        """Do not count the time of the block against the step. For work that no command is to blame for, and
+        that a limit on memory bounds."""
+        if not self._is_timed or threading.current_thread() is not threading.main_thread():
+            yield
+            return
+        spent, self.begun = time.thread_time() - self.begun, inf
+        try:
+            yield
+        finally:
+            self.begun = time.thread_time() - spent
+
+    def _exempt_collection(self, phase: str, _info: dict[str, int]) -> None:
+        """Called by Python when the garbage collector starts or ends."""
+        if self._is_timed and threading.current_thread() is threading.main_thread():
+            if phase == "start":
+                self._before_collection, self.begun = time.thread_time() - self.begun, inf
+            else:
+                self.begun = time.thread_time() - self._before_collection
 
     def moved(self, branch: str, commands: int, at: int) -> None:
         """Note how far the step has come. Does nothing outside of a step."""
         place = self.place
-        if place is None or self.marks is None:
+        if place is None:
             return
         if commands != place.commands or branch != place.branch or abs(at - place.at) > SAME_PLACE // 10:
-            self.place = Place(place.sandbox_id, branch, commands, at)
-            self.mark()
+            self.place = place = Place(place.sandbox_id, branch, commands, at)
+            if self._is_timed:
+                self.mark(place)
 
-    def mark(self) -> None:
+    def mark(self, place: Place) -> None:
         """Write the place of this step into the file."""
-        assert self.place is not None and self.marks is not None, "only a step that is watched has a place"
-        name, branch, commands, at = self.place
+        assert self.marks is not None, "the watchdog is open"
+        name, branch, commands, at = place
         MARK.pack_into(self.marks, 0, self._begun_at, False, name.bytes, branch.encode(), commands, at)
 
-    def interrupt(self, _signal: int, _frame: FrameType | None) -> None:
+    def interrupt(self, _signal: int, frame: FrameType | None) -> None:
         """Called when the process has computed for `seconds_max`, perhaps in several threads or steps."""
-        if self.place is None:
+        if not self._is_timed:
             self._wakes_after = 0.0
             return
         left = self.seconds_max - (time.thread_time() - self.begun)
-        if left > 0:
-            _wake_after(left)
-            return
-        self._wakes_after = 0.0
-        raise TooMuchWork(self.place)
+        _wake_after(min(max(left, AGAIN_AFTER), self.seconds_max))  # Python ignores errors in finalizers
+        if left <= 0 and (frame is None or frame.f_globals is not globals()):  # never while a step ends
+            self.begun += AGAIN_AFTER - left
+            raise TooMuchWork(self.place)
 
 
 def _wake_after(seconds: float) -> None:

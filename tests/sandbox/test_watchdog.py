@@ -1,23 +1,19 @@
 """A step that never ends is interrupted, or found again after the process was killed in it."""
 
-import asyncio
+import gc
 import subprocess
 import sys
 from uuid import UUID
 
-import orjson
 import pytest
-from asgiref.sync import sync_to_async
 from django.utils import timezone
 
-from k8sarch.cluster import ClusterSpec, command_from
-from k8sarch.sandbox.engine.host import host
+from k8sarch.cluster import ClusterSpec
 from k8sarch.sandbox.models import SandboxRecord, StuckStep
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.stuck_step import BEGUN
-from k8sarch.sandbox.watchdog import Place, TooMuchWork, Watchdog, watchdog
-from tests.sandbox.test_host import Viewer, cookie_of, sandbox_of
-from tests.support.patience import PATIENCE
+from k8sarch.sandbox.watchdog import Place, TooMuchWork, Watchdog
+from tests.support.faults import compute_for
 
 ID = UUID(int=7)
 IN_A_STEP = """
@@ -60,6 +56,24 @@ def test_long_step_is_interrupted(tmp_path):
     assert interrupted.value.place == Place(ID, "A", 3, 41)
 
 
+def test_snapshots_and_collections_do_not_count_against_a_step(tmp_path):
+    dog = Watchdog(seconds_max=0.05)
+    dog.open(tmp_path)
+
+    class Garbage:
+        def __del__(self) -> None:
+            compute_for(0.1)
+
+    with dog.step(ID, "A", 2, 0):
+        with dog.exempt():
+            compute_for(0.1)
+        cycle: list = [Garbage()]
+        cycle.append(cycle)
+        del cycle
+        gc.collect(0)
+        compute_for(0.02)
+
+
 def test_stuck_step_is_found_after_the_process_is_killed(tmp_path):
     die_in_a_step(tmp_path, ID, 3, NEVER_ENDS)
 
@@ -88,38 +102,3 @@ def test_step_reported_as_stuck_is_undone_unless_it_finished(is_saved_later):
     store.undo_stuck_command(record.id)
 
     assert len(store.load(record.id).tape.lines) == (1 if is_saved_later else 0)
-
-
-@pytest.mark.django_db(transaction=True)
-@pytest.mark.asyncio
-async def test_slow_command_is_undone_and_reported(monkeypatch):
-    record = await sandbox_of("a")
-    first = "kubectl scale deployment web --replicas=4 -n shop"
-    add = {"op": "add", "path": "/metadata/annotations", "value": {"a": "b"}}
-    copies = [
-        {"op": "copy", "from": "/metadata/annotations", "path": f"/metadata/annotations/{number}"}
-        for number in range(18)
-    ]
-    line = f"kubectl patch deploy web -n shop --type=json -p '{orjson.dumps([add, *copies]).decode()}'"
-    async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
-        await viewer.send({"do": "hello"})
-        await viewer.receive("projection")
-        await viewer.send({"do": "kubectl", "line": first.removeprefix("kubectl ")})
-        await viewer.receive("printed")
-        sandbox = host.worker.sandboxes[record.id]
-        monkeypatch.setattr(watchdog, "seconds_max", 0.02)  # the API server needs about 0.05 s for the patch
-        await host.act(record.id, command_from(line))
-        async with asyncio.timeout(PATIENCE):
-            while not sandbox.stopped:
-                await asyncio.sleep(0)
-        monkeypatch.undo()
-        projection = await viewer.receive("projection")
-
-        assert (projection["undone"], projection["paused"], projection["stopped"]) == (line, True, "")
-        assert [each for _, each in (await sync_to_async(store.load)(record.id)).tape.lines] == [first]
-        await host.act(record.id, command_from(first))
-        while (frame := await viewer.receive("frame"))["at"] <= projection["at"]:
-            assert "stopped" not in frame
-        while (kept := await sync_to_async(store.load)(record.id)).paused:
-            await viewer.receive("frame")  # the state of the clock is saved a little later than the command
-        assert kept.undone == ""

@@ -15,6 +15,7 @@ from k8sarch.sandbox.limits import LONG_SLICE, REASONS_BURST, WARM_UP, reasons_b
 from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.projection.conditions import CONDITIONS
 from k8sarch.sandbox.storage import checkpoints
+from tests.support.faults import compute_for
 
 ID = UUID(int=7)
 SPEC = ClusterSpec(control_planes=3, workers=4, zones=2, seed=7)
@@ -281,10 +282,7 @@ def test_run_from_a_checkpoint_equals_an_uninterrupted_run(settings, tmp_path):
 
 def compute_long(worker: Worker, sandbox: Sandbox) -> None:
     """Use more computing time for the sandbox than one slice may take."""
-    with worker.measured(sandbox):
-        begun = time.thread_time()
-        while time.thread_time() - begun < 2 * LONG_SLICE:
-            pass
+    worker.compute(sandbox, compute_for, 2 * LONG_SLICE)
 
 
 def test_resting_sandbox_does_not_delay_others():

@@ -12,14 +12,14 @@ from uuid import UUID
 
 from k8sarch.explain import UNTIL, components
 from k8sarch.sandbox.engine.connection import Connection
-from k8sarch.sandbox.engine.guard import Broken, guarded
 from k8sarch.sandbox.engine.sandbox import Sandbox
-from k8sarch.sandbox.limits import RING_SPEED_MAX, VIEW_PERIOD, VIEWS_BUDGET
+from k8sarch.sandbox.engine.worker import Worker
+from k8sarch.sandbox.limits import LONG_SLICE, RING_SPEED_MAX, VIEW_PERIOD, VIEWS_BUDGET
 from k8sarch.sandbox.requests import ComponentView, RequestError, encoded
 from k8sarch.sandbox.timeline.messages import Ring
 
 View = dict[str, Any]
-BROKE = "This view cannot be drawn because of a bug. The cluster is not affected."
+BROKE = "The server could not draw this view. The cluster is not affected."
 TOO_FAST = "The cluster is running too fast to show individual messages. Slow down or pause to see them."
 # texts in which pods appear with their nicknames
 SPOKEN = ("what", "message", "so", "believed", "title", "words")
@@ -40,7 +40,8 @@ class Shown:
 class ComponentViews:
     """The open views of all sandboxes. `requests` maps sandbox -> connection -> its view."""
 
-    def __init__(self) -> None:
+    def __init__(self, worker: Worker) -> None:
+        self._worker = worker
         self.requests: dict[UUID, dict[Connection, ComponentView]] = {}
         self.shown: dict[tuple[UUID, ComponentView], Shown] = {}
         self.spent = 0.0  # real seconds that the last round took; the next tick has that much less
@@ -77,15 +78,20 @@ class ComponentViews:
         if not requests:
             self.requests.pop(sandbox_id, None)
 
-    def due(self, sandboxes: dict[UUID, Sandbox]) -> list[tuple[UUID, str, list[Connection]]]:
+    def due(self) -> list[tuple[UUID, str, list[Connection]]]:
         """Return the new texts, each with its sandbox and connections. A round has a time budget; the next
         one starts with the views that did not fit."""
         began = time.perf_counter()
-        for sandbox_id in self.requests:
-            sandbox = sandboxes.get(sandbox_id)
-            messages = sandbox.output.messages if sandbox is not None else None
-            if messages is not None and messages.is_filling:
-                self.fill(messages, began + VIEWS_BUDGET / 2)
+        opened = filter(None, map(self._worker.sandboxes.get, self.requests))
+        sandboxes = {each.id: each for each in opened if not self._worker.rests(each)}
+        for each in sorted(sandboxes.values(), key=lambda each: bool(each.network)):
+            messages = each.output.messages
+            if (
+                messages is not None
+                and messages.is_filling
+                and time.perf_counter() - began < VIEWS_BUDGET / 2
+            ):
+                self._fill(each, messages, began + VIEWS_BUDGET / 2)
         waiting = [each for each in self.shown.items() if began - each[1].evaluated_at >= VIEW_PERIOD]
         waiting.sort(key=lambda each: each[1].evaluated_at)
         news = []
@@ -99,14 +105,13 @@ class ComponentViews:
         self.spent = time.perf_counter() - began
         return news
 
-    @staticmethod
-    def fill(messages: Ring, ends: float) -> None:
+    def _fill(self, sandbox: Sandbox, messages: Ring, ends: float) -> None:
         """Replay the messages from before the recording began. If that fails, only the recorded ones are
         shown."""
         try:
-            guarded(messages.fill, ends)
-        except Broken:
-            messages.past = None
+            self._worker.answer(sandbox, messages.fill, ends, charged_from=LONG_SLICE)
+        except RequestError:
+            messages.snapshot = messages.past = None
 
     def renew(self, sandbox: Sandbox, request: ComponentView, shown: Shown) -> bool:
         """Compute the view again unless nothing can have changed. Returns whether it is different."""
@@ -118,8 +123,8 @@ class ComponentViews:
             return False
         shown.stamp = stamp
         try:
-            view = guarded(view_of, sandbox, request)
-        except Broken:
+            view = self._worker.answer(sandbox, view_of, sandbox, request)
+        except RequestError:
             view = absent(request.of, BROKE)
         if view == shown.view:
             return False

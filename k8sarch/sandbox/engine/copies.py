@@ -128,7 +128,7 @@ async def fork_of(host: Host, sandbox_id: UUID, at: int) -> Fork:
         branch = sandbox.branch
         if sandbox.is_past:
             return Fork(branch.tape.lines, at, branch.end, branch.digest, branch.bands)
-        host.worker.run_folding(sandbox, sandbox.cluster.now)
+        await host.settle(sandbox)
         cluster = sandbox.cluster
         return Fork(branch.tape.lines, at, cluster.now, cluster.digest, sandbox.projection.whole_bands())
 

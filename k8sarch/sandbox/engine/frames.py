@@ -21,7 +21,7 @@ Message = dict[str, Any]
 def projection_of(sandbox: Sandbox) -> Message:
     """Everything that may be shown, for a connection that has nothing yet."""
     timeline, output, hides = sandbox.timeline, sandbox.output, sandbox.hides
-    if output.timers.cluster is not timeline.cluster:
+    if output.timers.cluster is not timeline.cluster and not sandbox.stopped:
         output.timers.look(timeline.cluster, timeline.projection, hides)
     return {
         "kind": "projection",
@@ -158,7 +158,7 @@ def verdict_of(sandbox: Sandbox, *, always: bool = False) -> Message | None:
     """Return the verdict of the open task if it is new (or `always`). In the past it stays as it was. An
     instructor's branch does not count."""
     task = sandbox.task
-    if task is None or is_instructors(sandbox.branch, sandbox.timeline.branches):
+    if task is None or sandbox.stopped or is_instructors(sandbox.branch, sandbox.timeline.branches):
         return None
     is_known = task.last is not None and task.branch == sandbox.branch.letter
     if sandbox.is_past and is_known:

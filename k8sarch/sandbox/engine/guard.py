@@ -7,7 +7,9 @@ from typing import TypeVar, TypeVarTuple
 from django.utils.translation import gettext_noop
 
 from k8sarch.cluster import CommandError
-from k8sarch.sandbox.watchdog import TooMuchWork
+from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.timeline.timeline import OtherHistory
+from k8sarch.sandbox.watchdog import StepFailed, watchdog
 
 log = logging.getLogger(__name__)
 Arguments = TypeVarTuple("Arguments")
@@ -16,18 +18,31 @@ STOPPED = gettext_noop(
     "This cluster stopped because of a bug in the simulation. Your commands are saved. Start over, or go "
     "back to your sandboxes."
 )
+TOO_LARGE = gettext_noop(
+    "This cluster stopped because it needs more computing time or memory than this server allows. Your "
+    "commands are saved. Start over, or go back to your sandboxes."
+)
+NOT_ANSWERED = gettext_noop("The server could not finish that request. The cluster is not affected.")
+UNDOING = gettext_noop("The server could not finish the last command, and undoes it.")
 
 
-class Broken(Exception):
+class Broken(StepFailed):
     """A bug in the simulation was caught and logged."""
 
 
 def guarded(function: Callable[[*Arguments], Result], *arguments: *Arguments) -> Result:
-    """Call `function`. Raises Broken for a bug, CommandError for a refused command, and TooMuchWork."""
+    """Call `function`, within a step of the watchdog. Raises CommandError and RequestError for refusals,
+    and StepFailed."""
     try:
         return function(*arguments)
-    except (CommandError, TooMuchWork):
+    except (CommandError, RequestError, StepFailed):
         raise
     except Exception as error:  # the only place that catches everything
-        log.exception("a cluster stopped")
-        raise Broken(type(error).__name__) from error
+        place = None if isinstance(error, OtherHistory) else watchdog.place
+        log.exception("a step failed at %s", watchdog.place)
+        raise Broken(place) from error
+
+
+def reason_of(error: Exception) -> str:
+    """Return why a cluster stops after this error, if no command can be undone. Not translated yet."""
+    return STOPPED if isinstance(error, Broken | CommandError) else TOO_LARGE

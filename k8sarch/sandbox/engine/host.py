@@ -19,7 +19,7 @@ from django.dispatch import Signal
 from django.utils.functional import SimpleLazyObject
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import ApiCall, ByInstructor, Command, CommandError, HangUp, Tape, release
+from k8sarch.cluster import ApiCall, ByInstructor, Command, HangUp, Tape, release
 from k8sarch.sandbox.engine import collector, travel_requests
 from k8sarch.sandbox.engine.admission import Admission, Notify
 from k8sarch.sandbox.engine.collector import Collector
@@ -27,7 +27,7 @@ from k8sarch.sandbox.engine.component_views import ComponentViews
 from k8sarch.sandbox.engine.connection import CLOSER, Connection
 from k8sarch.sandbox.engine.connections import Connections
 from k8sarch.sandbox.engine.failover import Failover
-from k8sarch.sandbox.engine.guard import STOPPED, Broken, guarded
+from k8sarch.sandbox.engine.guard import STOPPED, UNDOING, reason_of
 from k8sarch.sandbox.engine.lifecycle import TAPE_MAY_DIFFER, Lifecycle, ServerFull
 from k8sarch.sandbox.engine.publisher import Publisher
 from k8sarch.sandbox.engine.sandbox import Sandbox
@@ -45,10 +45,10 @@ from k8sarch.sandbox.limits import (
     TICK_BUDGET_IN_FAILOVER,
 )
 from k8sarch.sandbox.meter import COMMANDS, LATENESS, meter
-from k8sarch.sandbox.requests import DropBranch, Go, Live, RequestError, Travel, encoded
+from k8sarch.sandbox.requests import DropBranch, Go, Live, RequestError, Step, ToBranch, Travel, encoded
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.storage.writer import NOT_WRITTEN, writing
-from k8sarch.sandbox.watchdog import TooMuchWork
+from k8sarch.sandbox.watchdog import StepFailed
 from k8sarch.site.fair_queue import FairQueue
 
 log = logging.getLogger(__name__)
@@ -64,7 +64,7 @@ class Host:
         self.worker = Worker()
         self.connections = Connections(self.leave)
         self.verdicts = Verdicts(self.worker)
-        self.views = ComponentViews()
+        self.views = ComponentViews(self.worker)
         self._publisher = Publisher(self.worker, self.connections, self.verdicts, self.views)
         self.saver = Saver(self.worker)
         self.slicer = Slicer(self.worker)
@@ -75,13 +75,20 @@ class Host:
         self.fault_lock = asyncio.Lock()  # scheduled faults compute one at a time
         self.moment_queue = FairQueue(1)  # so do moments
         self.background_tasks: set[asyncio.Task[None]] = set()
+        self._undoing: dict[UUID, asyncio.Task[None]] = {}
         self.task: asyncio.Task[None] | None = None  # runs the clocks
 
-    async def open(self, sandbox_id: UUID, since: int | None = None) -> Sandbox:
+    async def open(self, sandbox_id: UUID, since: int | None = None, network: str = "") -> Sandbox:
         """Return the sandbox, opened if necessary and run up to the change `since` that a page has shown.
-        Raises RequestError."""
-        async with self.lifecycle.locked(sandbox_id, since) as sandbox:
+        `network`: only of a visitor who is in no class. Raises RequestError."""
+        async with self.lifecycle.locked(sandbox_id, since, network) as sandbox:
             return sandbox
+
+    async def turn(self, sandbox: Sandbox) -> None:
+        """Wait until a request may compute for this sandbox: after its rest, when its account has time."""
+        if (rest := sandbox.rests_until - time.perf_counter()) > 0:
+            await asyncio.sleep(rest)
+        await self.worker.cpu.turn(sandbox.account)
 
     # Connections
 
@@ -93,7 +100,8 @@ class Host:
             if not self.admission.has_place_for(sandbox_id, connection.network):
                 raise ServerFull
         with self.admission.admit(sandbox_id, connection):
-            sandbox = await self.open(sandbox_id, since)
+            sandbox = await self.open(sandbox_id, since, connection.network)
+        sandbox.network = connection.network
         self.connections.add(sandbox_id, connection)
         sandbox.viewers = len(self.connections.of(sandbox_id))
         self.lifecycle.unwatched_since.pop(sandbox_id, None)
@@ -146,7 +154,7 @@ class Host:
         """Save a command and carry it out. Called by act(), which protects it from cancellation."""
         async with self.lifecycle.locked(sandbox_id) as sandbox:
             await sandbox.wait_for_arrival()
-            await sandbox.wait_for_rest()
+            await self.turn(sandbox)
             if sandbox.stopped:
                 raise RequestError(_(sandbox.stopped))
             if isinstance(command, ApiCall | HangUp):
@@ -157,15 +165,13 @@ class Host:
                         "This sandbox has had {tape_lines} commands, the maximum. Start over to continue."
                     ).format(tape_lines=TAPE_LINES_MAX)
                 )
-            try:
-                command.check(sandbox.cluster)
-            except CommandError as error:
-                raise RequestError(str(error)) from error
+            self.worker.answer(sandbox, command.check, sandbox.cluster)
             fork = travel_requests.fork_of(sandbox) if sandbox.is_past else None
             sandbox.is_saving = True
             try:
                 await self.settle(sandbox)
-                guarded(self.worker.leave_output, sandbox)
+                self.worker.change(sandbox, self.worker.leave_output, sandbox)
+                await self.settle(sandbox)
                 async with self.saver.one_write if fork is not None else nullcontext():
                     await writing.written(
                         store.append,
@@ -181,7 +187,8 @@ class Host:
                 if sandbox.undone:  # the clock was stopped only because of that command
                     sandbox.undone = ""
                     sandbox.playback.play(sandbox.cluster.now)
-                number = guarded(self.worker.give, sandbox, command, request_id)
+                await self.worker.cpu.pause()
+                number = self.worker.change(sandbox, self.worker.give, sandbox, command, request_id)
             except store.TooMany as error:
                 raise RequestError(str(error)) from error
             except TAPE_MAY_DIFFER:
@@ -189,37 +196,50 @@ class Host:
             except DatabaseError as error:
                 log.warning("a command of sandbox %s was not saved", sandbox_id, exc_info=True)
                 raise RequestError(_(NOT_WRITTEN)) from error
-            except TooMuchWork as error:
-                sandbox.stopped, sandbox.overworked = STOPPED, error.place
-                raise RequestError(
-                    _("This server could not finish that command, so it was undone.")
-                ) from error
-            except Broken as error:
-                sandbox.stopped = STOPPED
-                raise RequestError(_(STOPPED)) from error
             finally:
                 sandbox.is_saving = False
             COMMANDS.inc()
             await self._publisher.send_result(sandbox)
             return number
 
-    async def _undo_command(self, sandbox_id: UUID) -> None:
-        """Undo the command in which a sandbox was interrupted, and show the instant before it."""
+    async def undo_failed_command(self, sandbox_id: UUID) -> None:
+        """If a step of the sandbox has failed, undo its last command and show the instant before it. Returns
+        when the sandbox can be used again."""
         async with self.lifecycle.lock(sandbox_id):
             sandbox = self.worker.sandboxes.get(sandbox_id)
-            if sandbox is None or sandbox.overworked is None:
+            if sandbox is None or sandbox.failed_at is None:
                 return
-            place, sandbox.overworked = sandbox.overworked, None
-            if not await sync_to_async(store.undo_command)(place):
+            try:
+                async with self.saver.one_write:  # an earlier position must not be written later
+                    is_undone = await sync_to_async(store.undo_command)(sandbox.failed_at)
+            except DatabaseError:
+                await asyncio.sleep(CLOCK_PERIOD)  # the next tick tries again
+                raise
+            if not is_undone:
+                sandbox.failed_at, sandbox.stopped, sandbox.is_mute = None, STOPPED, False
                 return
-            fresh = await self.lifecycle.reopen(sandbox_id)
-            fresh.rests_until = sandbox.rests_until
-            fresh.viewers = len(self.connections.of(sandbox_id))
+            for request_id in sandbox.output.kubectl.values():  # the terminal waits for their output
+                refusal = {"kind": "error", "message": _(UNDOING), "id": request_id}
+                await self.connections.send_all(sandbox_id, encoded(refusal))
+            try:
+                fresh = await self.lifecycle.reopen(sandbox)
+            except (RequestError, DatabaseError):
+                await self.connections.close_all(sandbox_id)  # the pages learn the reason when they reconnect
+                raise
+            fresh.rests_until, fresh.turning_points = sandbox.rests_until, sandbox.turning_points
+            fresh.viewers, fresh.is_revealed = len(self.connections.of(sandbox_id)), sandbox.is_revealed
             if fresh.viewers:
                 self.lifecycle.unwatched_since.pop(sandbox_id, None)
             if sandbox.task is not None:
                 self.worker.watch_task(fresh, sandbox.task.asked)
-        await self._publisher.send_everything(sandbox_id)
+            await self._publisher.send_everything(sandbox_id)
+
+    def _undo_failed_commands(self) -> None:
+        """Start a task for each sandbox whose step has failed, unless it has one."""
+        for sandbox in self.worker.sandboxes.values():
+            if sandbox.failed_at is not None and sandbox.id not in self._undoing:
+                self._undoing[sandbox.id] = self.run_in_background(self.undo_failed_command(sandbox.id))
+        self._undoing = {name: task for name, task in self._undoing.items() if not task.done()}
 
     async def new_worker_name(self, sandbox_id: UUID) -> str:
         """Return a name for a new worker. Its number is one higher than any on this branch's tape."""
@@ -254,11 +274,13 @@ class Host:
             await sandbox.wait_for_arrival()  # a step starts where the last seek ends
         async with self.lifecycle.locked(sandbox_id) as sandbox:
             if not isinstance(request, Go | Live):
-                await sandbox.wait_for_rest()
+                await self.turn(sandbox)
             if sandbox.stopped:
                 raise RequestError(_(sandbox.stopped))
+            if isinstance(request, Go | Step | ToBranch) and sandbox.timeline.is_live:
+                await self.settle(sandbox)  # the end of a branch is kept with all events of its instant
             was_paused, branch = sandbox.playback.is_paused, sandbox.branch
-            travel_requests.carry_out(self.worker, sandbox, request)
+            self.worker.change(sandbox, travel_requests.carry_out, self.worker, sandbox, request)
             sandbox.acted_at = time.perf_counter()
             if isinstance(request, DropBranch):
                 await sync_to_async(store.drop_branch)(sandbox_id, request.letter)
@@ -272,21 +294,32 @@ class Host:
 
     async def settle(self, sandbox: Sandbox) -> None:
         """Process all events that are due now, with pauses. Otherwise the next command would process them
-        without a pause, and a hundred answers of kubectl can be among them."""
-        while not guarded(self.worker.settle, sandbox):
-            sandbox.absorb()
-            await sandbox.wait_for_rest()
+        without a pause, and a hundred answers of kubectl can be among them. Raises RequestError."""
+        was_saving, sandbox.is_saving = sandbox.is_saving, True  # or the clock would bring more
+        try:
+            while not sandbox.stopped and not self.worker.change(sandbox, self.worker.settle, sandbox):
+                await asyncio.sleep(0)
+                await self.turn(sandbox)
+        finally:
+            sandbox.is_saving = was_saving
+        if sandbox.stopped:
+            raise RequestError(_(sandbox.stopped))
 
     async def start_over(self, sandbox_id: UUID) -> None:
         """Restart with the same machines and seed, and an empty tape."""
         async with self.lifecycle.locked(sandbox_id) as sandbox:
-            await sandbox.wait_for_rest()
+            await self.turn(sandbox)
             await asyncio.sleep(max(0.0, sandbox.opened_at + START_OVER_PERIOD - time.monotonic()))
-            attempt = await sync_to_async(store.start_over)(sandbox_id)
-            await self.slicer.run(self.worker.warming_up(sandbox_id, sandbox.tape.spec))
+            attempt, network = await sync_to_async(store.start_over)(sandbox_id), sandbox.network
+            try:
+                await self.slicer.run(self.worker.warming_up(sandbox_id, sandbox.tape.spec, network), network)
+            except StepFailed as error:
+                self.lifecycle.discard(sandbox_id)
+                await self.connections.close_all(sandbox_id)
+                raise RequestError(_(reason_of(error))) from error
             self.lifecycle.discard(sandbox_id)
             playback, tape = sandbox.playback, Tape(sandbox.tape.spec, (), release())
-            fresh = self.worker.open(sandbox_id, tape, 0, is_held=playback.is_held)
+            fresh = self.worker.open(sandbox_id, tape, 0, is_held=playback.is_held, network=network)
             fresh.attempt, fresh.viewers = attempt, len(self.connections.of(sandbox_id))
             if playback.is_held:  # the instructor keeps holding the clock
                 fresh.playback.hold(fresh.cluster.now, is_halted=playback.is_halted, speed=playback.speed)
@@ -318,12 +351,12 @@ class Host:
     @property
     def _is_needed(self) -> bool:
         """Whether the clocks have to run: somebody watches or waits, or a fault is scheduled."""
-        is_moving = any(sandbox.is_moving for sandbox in self.worker.sandboxes.values())
+        is_moving = any(sandbox.is_moving or sandbox.failed_at for sandbox in self.worker.sandboxes.values())
         return (
             is_moving or bool(self.connections) or self.admission.has_waiting or bool(self.background_tasks)
         )
 
-    def run_in_background(self, work: Coroutine[Any, Any, None]) -> None:
+    def run_in_background(self, work: Coroutine[Any, Any, None]) -> asyncio.Task[None]:
         """Run `work` in a separate task, so that the clocks continue. It may outlive the request that started
         it."""
         task = asyncio.get_running_loop().create_task(work, context=contextvars.Context())
@@ -331,6 +364,7 @@ class Host:
         task.add_done_callback(self.background_tasks.discard)
         task.add_done_callback(_log_failure)
         self.start()
+        return task
 
     async def run(self) -> None:
         """Run the clocks until nobody needs them: frames at each tick, and saves once a second."""
@@ -338,6 +372,7 @@ class Host:
         while self._is_needed:
             due = max(time.monotonic(), last + FRAME_PERIOD)
             await asyncio.sleep(due - time.monotonic())
+            await self.worker.cpu.pause()
             now = time.monotonic()
             meter.note("late", now - due)
             LATENESS.observe(now - due)
@@ -350,8 +385,8 @@ class Host:
                     await self._publisher.send_frame(*sent, now)
                 else:
                     await asyncio.sleep(0)
-            for sandbox_id in [each.id for each in self.worker.sandboxes.values() if each.overworked]:
-                self.run_in_background(self._undo_command(sandbox_id))
+                    await self.worker.cpu.pause()
+            self._undo_failed_commands()
             ticked.send(self)
             last = now
             meter.note("tick", time.monotonic() - now)
@@ -368,6 +403,7 @@ class Host:
 
     async def _each_second(self, now: float) -> None:
         meter.flush()
+        self.worker.cpu.forget_idle()
         if self.failover.postpones_collection:
             collector.freeze()
         else:

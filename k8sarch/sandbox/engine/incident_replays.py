@@ -41,13 +41,15 @@ class IncidentReplay(Play):
 
     async def run(self) -> None:
         """Replay everything. Raises CannotPlay."""
-        spec, own = self.tape.spec, await _collect(Play(self.tape, self.until, self.owner))
+        spec, own = self.tape.spec, await _collect(Play(self.tape, self.until, self.owner, self.network))
         by_others = tuple(each for each in self.tape.lines if each[1].startswith(f"{ByInstructor.verb} "))
         # twice the time that the learner has: whoever needs longer is not compared beyond that
         alone = Tape(spec, by_others, end=spec.arrival + 2_000_000 * self.incident.within)
-        baseline = await _once("baseline", Play(alone, alone.end, self.owner), Baseline.of)
+        baseline = await _once("baseline", Play(alone, alone.end, self.owner, self.network), Baseline.of)
         answer = await _once(
-            "answer", AnswerReplay(self.answer, self.answer.end, self.owner), partial(tell, self.incident)
+            "answer",
+            AnswerReplay(self.answer, self.answer.end, self.owner, self.network),
+            partial(tell, self.incident),
         )
         marks = [asdict(mark) for mark in judge(self.incident, own, baseline)]
         self.result = {"marks": marks, "own": tell(self.incident, own), "answer": answer}

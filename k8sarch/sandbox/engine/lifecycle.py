@@ -22,7 +22,7 @@ from k8sarch.cluster import release
 from k8sarch.database.transactions import CommitInDoubt
 from k8sarch.sandbox.engine import collector, upgrades
 from k8sarch.sandbox.engine.connections import Connections
-from k8sarch.sandbox.engine.guard import STOPPED
+from k8sarch.sandbox.engine.guard import reason_of
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.saving import Saver
 from k8sarch.sandbox.engine.slicer import Slicer
@@ -39,8 +39,9 @@ from k8sarch.sandbox.limits import (
 from k8sarch.sandbox.meter import meter
 from k8sarch.sandbox.requests import RequestError, encoded
 from k8sarch.sandbox.storage import fault_rows, store
-from k8sarch.sandbox.watchdog import TooMuchWork, watchdog
+from k8sarch.sandbox.watchdog import StepFailed, watchdog
 from k8sarch.sharding.process import process
+from k8sarch.site.fair_queue import FairQueue
 
 log = logging.getLogger(__name__)
 GONE_MESSAGE = gettext_noop("This sandbox no longer exists. Open one from My sandboxes.")
@@ -69,6 +70,7 @@ class Lifecycle:
         self._unloading: set[UUID] = set()  # sandboxes that are closed, but not saved yet
         self._locks: WeakValueDictionary[UUID, asyncio.Lock] = WeakValueDictionary()  # those in use
         self._watchdog_lock = asyncio.Lock()
+        self._loading = FairQueue(1)  # visitors; the commands of everybody wait for the same thread
 
     # Locks
 
@@ -86,13 +88,16 @@ class Lifecycle:
                 raise
 
     @asynccontextmanager
-    async def locked(self, sandbox_id: UUID, since: int | None = None) -> AsyncIterator[Sandbox]:
+    async def locked(
+        self, sandbox_id: UUID, since: int | None = None, network: str = ""
+    ) -> AsyncIterator[Sandbox]:
         """Take the lock and yield the sandbox. It is a new object if it started over while the caller waited.
 
-        If it has to be opened, it runs up to the change `since` that a page has shown. Raises RequestError.
+        If it has to be opened, it runs up to the change `since` that a page has shown, at the expense of
+        the `network` of a visitor. Raises RequestError.
         """
         async with self.lock(sandbox_id):
-            yield self._worker.sandboxes.get(sandbox_id) or await self._open(sandbox_id, since)
+            yield self._worker.sandboxes.get(sandbox_id) or await self._open(sandbox_id, since, network)
 
     async def wait_until_unlocked(self, sandbox_id: UUID) -> None:
         """Wait for the task that is opening or changing the sandbox, if there is one."""
@@ -101,14 +106,14 @@ class Lifecycle:
 
     # Opening
 
-    async def reopen(self, sandbox_id: UUID) -> Sandbox:
+    async def reopen(self, sandbox: Sandbox) -> Sandbox:
         """Discard the sandbox and load it again. The caller must hold its lock. Raises RequestError."""
-        self.discard(sandbox_id)
-        return await self._open(sandbox_id, None)
+        self.discard(sandbox.id)
+        return await self._open(sandbox.id, None, sandbox.network)
 
-    async def _open(self, sandbox_id: UUID, since: int | None) -> Sandbox:
+    async def _open(self, sandbox_id: UUID, since: int | None, network: str) -> Sandbox:
         """Open a sandbox that is not in memory. The caller must hold its lock."""
-        await self._start_watchdog()
+        await self.start_watchdog()
         await self._make_room()
         self.opening.add(sandbox_id)
         try:
@@ -116,7 +121,7 @@ class Lifecycle:
                 raise RequestError(_("Another server still has this cluster open. Try again in a moment."))
             sandbox = None
             while sandbox is None:
-                sandbox = await self._load(sandbox_id, since)
+                sandbox = await self._load(sandbox_id, since, network)
             with ExitStack() as undo:
                 undo.callback(self._worker.close, sandbox_id)  # it must not stay half open
                 fault = await sync_to_async(fault_rows.fault_of)(sandbox_id)
@@ -130,24 +135,28 @@ class Lifecycle:
         self.unwatched_since[sandbox_id] = time.monotonic() - PLACE_KEPT
         return sandbox
 
-    async def _load(self, sandbox_id: UUID, since: int | None) -> Sandbox | None:
-        """Load a sandbox from the database. Returns None if one of its commands took too long; that command
+    async def _load(self, sandbox_id: UUID, since: int | None, network: str) -> Sandbox | None:
+        """Load a sandbox from the database. Returns None if one of its commands failed; that command
         is now undone. Raises RequestError."""
         if settings.IS_SHARDED and await sync_to_async(store.undo_stuck_command)(sandbox_id):
             log.error("a process hung in a command of sandbox %s; it is undone", sandbox_id)
-        saved = await sync_to_async(_load_and_freeze)(sandbox_id)
+        async with self._worker.cpu.slot(self._loading, network):
+            saved, computed = await sync_to_async(_load_and_freeze)(sandbox_id)
+            self._worker.cpu.charge(network or sandbox_id, computed)
         if saved is None:
             raise RequestError(_(GONE_MESSAGE))
         try:
             with meter.span("open"):
-                return self._worker.add(await self._replay(sandbox_id, saved), since)
-        except TooMuchWork as error:
-            if not await sync_to_async(store.undo_command)(error.place):
-                raise RequestError(_(STOPPED)) from error
+                sandbox = await self._replay(sandbox_id, saved, network)
+                await self._worker.cpu.turn(sandbox.account)
+                return self._worker.add(sandbox, since)
+        except StepFailed as error:
+            if error.place is None or not await sync_to_async(store.undo_command)(error.place):
+                raise RequestError(_(reason_of(error))) from error
             return None
 
-    async def _replay(self, sandbox_id: UUID, saved: store.SavedSandbox) -> Sandbox:
-        """Play a saved sandbox up to its position. Raises TooMuchWork."""
+    async def _replay(self, sandbox_id: UUID, saved: store.SavedSandbox, network: str) -> Sandbox:
+        """Play a saved sandbox up to its position. Raises StepFailed."""
         steps = self._worker.opening(
             sandbox_id,
             saved.tape,
@@ -159,18 +168,19 @@ class Lifecycle:
             letter=saved.letter,
             is_held=saved.held,
             is_halted=saved.halted,
+            network=network,
         )
-        sandbox = await self._slicer.run(steps)
+        sandbox = await self._slicer.run(steps, network)
         sandbox.attempt, sandbox.undone = saved.attempt, saved.undone
         sandbox.is_revealed, sandbox.differs = saved.is_revealed, saved.differs
         if saved.tape.release != release():
-            sandbox.differs = await self._slicer.run(upgrades.compare(sandbox)) or saved.differs
+            sandbox.differs = await self._slicer.run(upgrades.compare(sandbox), network) or saved.differs
             with suppress(DatabaseError):  # on a full disk it is compared again the next time
                 branches = list(sandbox.timeline.branches.values())
                 await sync_to_async(store.adopt_release)(sandbox_id, branches, sandbox.differs)
         return sandbox
 
-    async def _start_watchdog(self) -> None:
+    async def start_watchdog(self) -> None:
         """Start the watchdog before the first sandbox is opened. If the last process died while it carried
         out a command, undo that command, because it would end this process, too."""
         async with self._watchdog_lock:
@@ -245,6 +255,8 @@ class Lifecycle:
         self._drop_state(sandbox_id)
         if sandbox is None or sandbox.stopped:
             yield None
+            if sandbox is not None:
+                self._dispose_later(sandbox)
             return
         self._unloading.add(sandbox_id)
         try:
@@ -273,7 +285,10 @@ class Lifecycle:
     def discard(self, sandbox_id: UUID) -> None:
         """Close a sandbox without saving it. Its memory is freed later, because requests may still use it."""
         if (sandbox := self._worker.close(sandbox_id)) is not None:
-            asyncio.get_running_loop().call_later(DISPOSED_AFTER, self._dispose, sandbox)
+            self._dispose_later(sandbox)
+
+    def _dispose_later(self, sandbox: Sandbox) -> None:
+        asyncio.get_running_loop().call_later(DISPOSED_AFTER, self._dispose, sandbox)
 
     def _dispose(self, sandbox: Sandbox) -> None:
         """Free the memory of a closed sandbox now, so that no full collection has to."""
@@ -286,9 +301,11 @@ class Lifecycle:
         self._connections.streams.pop(sandbox_id, None)
 
 
-def _load_and_freeze(sandbox_id: UUID) -> store.SavedSandbox | None:
-    """Load a sandbox, and hide its objects from Python's garbage collector. They contain no garbage."""
+def _load_and_freeze(sandbox_id: UUID) -> tuple[store.SavedSandbox | None, float]:
+    """Load a sandbox, and hide its objects from Python's garbage collector. They contain no garbage. Also
+    returns the CPU seconds that this took."""
+    begun = time.thread_time()
     with collector.disabled():
         saved = store.load(sandbox_id)
         collector.freeze()
-    return saved
+    return saved, time.thread_time() - begun

@@ -14,24 +14,25 @@ from django.utils.translation import gettext as _
 
 from k8sarch.cluster import Change, Tape, release
 from k8sarch.sandbox.engine import questions
-from k8sarch.sandbox.engine.frames import projection_of
 from k8sarch.sandbox.engine.host import Host
 from k8sarch.sandbox.engine.sandbox import Sandbox
-from k8sarch.sandbox.engine.worker import Worker
-from k8sarch.sandbox.limits import MOMENT_ACTS_MAX, MOMENT_ANSWERS_SECONDS, MOMENT_PATIENCE, SLICE
+from k8sarch.sandbox.limits import LONG_SLICE, MOMENT_ACTS_MAX, MOMENT_ANSWERS_SECONDS, MOMENT_PATIENCE, SLICE
 from k8sarch.sandbox.models import Moment
+from k8sarch.sandbox.requests import encoded
 from k8sarch.sandbox.storage import moments
 
 
 class SliceTimer:
     """Pauses for other work whenever a slice of time is used up."""
 
-    def __init__(self) -> None:
+    def __init__(self, host: Host, sandbox: Sandbox) -> None:
+        self._host, self._sandbox = host, sandbox
         self.ends = time.perf_counter() + SLICE
 
     async def pause_if_over(self) -> None:
         if time.perf_counter() >= self.ends:
             await asyncio.sleep(SLICE)
+            await self._host.turn(self._sandbox)
             self.ends = time.perf_counter() + SLICE
 
 
@@ -79,7 +80,9 @@ async def tape_now(host: Host, sandbox_id: UUID) -> Tape:
         sandbox.disclosure.check_history()
         if sandbox.stopped:  # because of a bug, for which this tape is the report
             return replace(_tape_so_far(sandbox), end=sandbox.cluster.now)
-        return _finished_tape(host.worker, sandbox)
+        await host.turn(sandbox)
+        await host.settle(sandbox)
+        return _finished_tape(sandbox)
 
 
 def _tape_so_far(sandbox: Sandbox) -> Tape:
@@ -88,18 +91,17 @@ def _tape_so_far(sandbox: Sandbox) -> Tape:
     return replace(tape, lines=tape.lines[: sandbox.cluster.given], release=release())
 
 
-def _finished_tape(worker: Worker, sandbox: Sandbox) -> Tape:
-    """Return the tape up to this instant, after everything that is due at it has happened."""
+def _finished_tape(sandbox: Sandbox) -> Tape:
+    """Return the tape up to this instant. Everything that is due at it must have happened."""
     cluster = sandbox.cluster
-    worker.run_folding(sandbox, cluster.now)
     return replace(_tape_so_far(sandbox), end=cluster.now, digest=cluster.digest)
 
 
 async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[str, Any]:
     """Collect the arguments of `moments.create`. Only the answer about `of` may need a replay."""
-    worker, cluster, pauses = host.worker, sandbox.cluster, SliceTimer()
-    tape = _finished_tape(worker, sandbox)
-    projection = orjson.loads(orjson.dumps(projection_of(sandbox)))
+    worker, cluster, pauses = host.worker, sandbox.cluster, SliceTimer(host, sandbox)
+    tape = _finished_tape(sandbox)
+    projection = orjson.loads(encoded(worker.projection(sandbox)))
     projection |= {"paused": True, "held": False, "faults": [], "verdict": None, "rights": "watch"}
     projection["differs"] = None
     fields = {
@@ -119,7 +121,9 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
         if selected is not None and reference == of:
             return selected
         begun = time.thread_time()
-        answer = worker.because(sandbox, reference, _no_history)
+        answer = worker.answer(
+            sandbox, worker.because, sandbox, reference, _no_history, charged_from=LONG_SLICE
+        )
         spent += time.thread_time() - begun
         return answer
 
@@ -135,7 +139,7 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
     acts = sorted({answer["command"] for answer in answered.values() if answer.get("command")})
     caused = {}
     for number in acts[-MOMENT_ACTS_MAX:]:
-        caused[f"change/{number}"] = worker.caused(sandbox, f"change/{number}")
+        caused[f"change/{number}"] = worker.answer(sandbox, worker.caused, sandbox, f"change/{number}")
         await pauses.pause_if_over()
     shown = {"projection": projection, "of": of, "because": answered, "caused": caused}
     return {**fields, "shown": shown, "prints": prints}

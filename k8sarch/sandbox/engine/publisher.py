@@ -7,7 +7,7 @@ from uuid import UUID
 from k8sarch.sandbox.engine.component_views import ComponentViews
 from k8sarch.sandbox.engine.connection import CLOSER
 from k8sarch.sandbox.engine.connections import Connections
-from k8sarch.sandbox.engine.frames import branches_of, comparison_of, projection_of
+from k8sarch.sandbox.engine.frames import branches_of, comparison_of
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.verdicts import Verdicts
 from k8sarch.sandbox.engine.worker import Worker
@@ -25,8 +25,8 @@ class Publisher:
     async def send_everything(self, sandbox_id: UUID) -> None:
         """Send the whole projection and all branches to every connection."""
         sandbox, connections = self._worker.sandboxes[sandbox_id], self._connections
-        await connections.send_projection(sandbox_id, projection_of(sandbox))
-        await connections.send_all(sandbox_id, encoded(branches_of(sandbox)))
+        await connections.send_projection(sandbox_id, self._worker.projection(sandbox))
+        await connections.send_all(sandbox_id, encoded(self._worker.answer(sandbox, branches_of, sandbox)))
         await connections.send_all(sandbox_id, encoded(comparison_of(sandbox)))
 
     async def send_frame(self, sandbox_id: UUID, frame: dict[str, Any], now: float) -> None:
@@ -64,6 +64,6 @@ class Publisher:
         """Send the frames that are due at `now` (monotonic), and what is new in the component views."""
         for sandbox_id in self._connections.with_due_frames(now):
             await self._connections.send_frames(sandbox_id, now)
-        for sandbox_id, text, connections in self._views.due(self._worker.sandboxes):
+        for sandbox_id, text, connections in self._views.due():
             for connection in connections:
                 await self._connections.send(sandbox_id, connection, text)

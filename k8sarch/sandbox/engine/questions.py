@@ -1,7 +1,6 @@
 """Answers the questions of a page: why something is so, what a change has caused, and what a component does
 inside. Each sandbox has a budget of computing time for them."""
 
-import asyncio
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -14,7 +13,6 @@ from k8sarch.cluster import Change
 from k8sarch.sandbox.engine.connection import Connection
 from k8sarch.sandbox.engine.host import Host
 from k8sarch.sandbox.engine.sandbox import Sandbox
-from k8sarch.sandbox.limits import SLICE
 from k8sarch.sandbox.requests import ComponentView, RequestError
 
 
@@ -49,26 +47,27 @@ async def explain(host: Host, sandbox: Sandbox, of: str) -> dict[str, Any]:
         return []
 
     with _reasoning(sandbox):
-        answer = host.worker.because(sandbox, of, none)
+        answer = host.worker.answer(sandbox, host.worker.because, sandbox, of, none)
     if not asked or not host.worker.may_replay(sandbox):
         return answer
     older: list[Change] = []
-    ends = time.perf_counter() + SLICE
-    for changes in host.worker.replay(sandbox, *asked[0]):
-        older += changes
-        if time.perf_counter() >= ends:
-            await asyncio.sleep(SLICE)
-            ends = time.perf_counter() + SLICE
+    steps = (older.extend(changes) for changes in host.worker.replay(sandbox, *asked[0]))
+    await host.slicer.run(steps, sandbox.network)
+    await host.turn(sandbox)
     # During the replay, the sandbox may have been closed, or moved to another instant or branch.
     is_shown = sandbox.cluster is cluster and host.worker.has(sandbox)
-    return host.worker.because(sandbox, of, lambda *_: older) if is_shown else answer
+    return (
+        host.worker.answer(sandbox, host.worker.because, sandbox, of, lambda *_: older)
+        if is_shown
+        else answer
+    )
 
 
 async def caused(host: Host, sandbox_id: UUID, of: str) -> dict[str, Any]:
     """Return what a change has caused so far. Raises RequestError."""
     sandbox = await host.open(sandbox_id)
     with _reasoning(sandbox):
-        return host.worker.caused(sandbox, of)
+        return host.worker.answer(sandbox, host.worker.caused, sandbox, of)
 
 
 @contextmanager

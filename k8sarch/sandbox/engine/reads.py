@@ -7,34 +7,30 @@ usually some milliseconds.
 """
 
 import time
-from collections.abc import Generator, Iterator
-from contextlib import contextmanager
+from collections.abc import Callable, Generator
+from typing import Any
 
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import ApiCall, Cluster, CommandError, Fact, WorldSnapshot
+from k8sarch.cluster import ApiCall, Cluster, Fact
 from k8sarch.sandbox.engine import collector
-from k8sarch.sandbox.engine.guard import STOPPED, Broken, guarded
 from k8sarch.sandbox.engine.host import Host
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.shown_messages import is_of_person
-from k8sarch.sandbox.limits import CLIENT_READ_WITHIN, Budget
+from k8sarch.sandbox.limits import CLIENT_READ_WITHIN, LONG_SLICE, Budget
 from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK
-from k8sarch.sandbox.watchdog import TooMuchWork
+from k8sarch.sandbox.timeline.snapshot_file import restore, take_snapshot
 
 
 async def read(host: Host, sandbox: Sandbox, call: ApiCall, budget: Budget) -> Fact | None:
     """Return the fact ApiAnswered for this call, or None if no API server answers within CLIENT_READ_WITHIN.
     The computing time is taken from `budget`. Raises RequestError."""
     await sandbox.wait_for_arrival()
-    await sandbox.wait_for_rest()
+    await host.turn(sandbox)
     if sandbox.stopped:
         raise RequestError(_(sandbox.stopped))
-    try:
-        return await host.slicer.run(reading(host, sandbox, call, budget))
-    except (Broken, CommandError, TooMuchWork) as error:
-        raise RequestError(_(STOPPED)) from error
+    return await host.slicer.run(reading(host, sandbox, call, budget), sandbox.network)
 
 
 def reading(
@@ -42,19 +38,21 @@ def reading(
 ) -> Generator[None, None, Fact | None]:
     """Let a copy of the cluster answer, in steps of some milliseconds."""
 
-    @contextmanager
-    def step() -> Iterator[None]:
+    def step(function: Callable[..., Any], *arguments: Any) -> Any:
         begun = time.thread_time()
         try:
-            with host.worker.measured(sandbox), sandbox.step(), collector.disabled():
-                yield
+            with collector.disabled():
+                return host.worker.answer(sandbox, function, *arguments, charged_from=LONG_SLICE)
         finally:
             budget.spend(time.thread_time() - begun)
 
-    with step():
-        (cluster,) = guarded(WorldSnapshot((sandbox.cluster,)).restore)
-        cluster.world.wire = []
-        guarded(cluster.execute, call)
+    snapshot = step(take_snapshot, sandbox.cluster)
+    yield
+    (cluster,) = step(restore, snapshot)
+    cluster.world.wire = []
+    while step(cluster.run, cluster.now, EVENTS_A_CHECK):  # `execute` would process them without a pause
+        yield
+    step(cluster.execute, call)
     last, has_time = cluster.now + CLIENT_READ_WITHIN, True
     while True:
         facts = (change.fact for change in cluster.take_changes())
@@ -64,8 +62,7 @@ def reading(
             cluster.dispose()
             return answer
         yield
-        with step():
-            has_time = guarded(cluster.run, last, 4 * EVENTS_A_CHECK) == 4 * EVENTS_A_CHECK
+        has_time = step(cluster.run, last, 4 * EVENTS_A_CHECK) == 4 * EVENTS_A_CHECK
 
 
 def show(sandbox: Sandbox, copy: Cluster) -> None:

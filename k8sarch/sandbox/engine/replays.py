@@ -16,7 +16,8 @@ from django.utils.translation import activate, get_language
 from django.utils.translation import gettext as _
 
 from k8sarch.cluster import Change, Cluster, Command, CommandError, Tape, command_from
-from k8sarch.sandbox.engine.guard import Broken, guarded
+from k8sarch.sandbox.engine.guard import Broken
+from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.limits import (
     LONG_SLICE,
     PLAY_KEPT,
@@ -33,7 +34,8 @@ from k8sarch.sandbox.projection.known import projection_for
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.storage.writer import NOT_WRITTEN
 from k8sarch.sandbox.timeline.branches import FIRST
-from k8sarch.sandbox.watchdog import TooMuchWork, watchdog
+from k8sarch.sandbox.timeline.snapshot_file import self_disposing
+from k8sarch.sandbox.watchdog import Place, StepFailed
 from k8sarch.site.fair_queue import FairQueue
 
 
@@ -81,19 +83,18 @@ class Play:
 
     async def run(self) -> None:
         """Replay to the end. Raises CannotPlay."""
-        self.begun, self.computed = time.perf_counter(), time.thread_time()
+        await host.lifecycle.start_watchdog()
+        await self._wait_for_turn()
         try:
             if self.cluster is None:
-                self.cluster = guarded(Cluster, self.tape.spec)
+                self.cluster = self_disposing(self.step(Cluster, self.tape.spec))
                 self.projection = projection_for(self.tape.spec)
             for at, line in self.tape.lines[self.running_cluster.given :]:
                 await self.run_to(at)
-                command = self.read(line)
-                command.check(self.running_cluster)
-                self.step(self.running_cluster.execute, command)
+                self.step(self.running_cluster.execute, self.step(self.read, line))
                 await self._pause_if_due()
             await self.run_to(self.until)
-            self.absorb()
+            self.step(self.absorb)
             self.changes, self.digest = self.running_cluster.world.journal.count, self.running_cluster.digest
         except CommandError as error:
             raise CannotPlay(
@@ -101,15 +102,15 @@ class Play:
                     value=self.reached / 1_000_000, value2=repr(line[:80]), error=error
                 )
             ) from error
-        except TooMuchWork as error:
+        except Broken as error:
+            raise CannotPlay(
+                _("At {value:.1f} s a bug stopped the simulation.").format(value=self.reached / 1_000_000)
+            ) from error
+        except StepFailed as error:
             raise CannotPlay(
                 _(
                     "At {value:.1f} s the cluster needs more computing than this server allows for one tape."
                 ).format(value=self.reached / 1_000_000)
-            ) from error
-        except Broken as error:
-            raise CannotPlay(
-                _("At {value:.1f} s a bug stopped the simulation.").format(value=self.reached / 1_000_000)
             ) from error
 
     def read(self, line: str) -> Command:
@@ -131,16 +132,17 @@ class Play:
         return True
 
     def step(self, act: Callable[..., Any], *arguments: Any) -> Any:
-        """Call `act` under the watchdog. Raises TooMuchWork, Broken, CommandError."""
-        with watchdog.step(self.id, FIRST, self.running_cluster.given, self.running_cluster.now):
-            return guarded(act, *arguments)
+        """Call `act` as a step. Raises StepFailed, CommandError."""
+        return host.worker.step(
+            self.network or self.id, Place(self.id, FIRST, 0, self.reached), act, *arguments
+        )
 
     async def _pause_if_due(self) -> None:
         """Pause for other work if the slice is used up. Raises CannotPlay if the computing time of the whole
         replay is used up."""
         if time.perf_counter() - self.begun < SLICE:
             return
-        self.absorb()
+        self.step(self.absorb)
         computed = time.thread_time() - self.computed
         self.spent += computed
         if self.spent > PLAY_SECONDS_MAX:
@@ -152,12 +154,17 @@ class Play:
                 ).format(play_seconds=PLAY_SECONDS_MAX, value=self.reached / 1_000_000)
             )
         await asyncio.sleep(RESTS * computed if computed > LONG_SLICE else SLICE)
+        await self._wait_for_turn()
+
+    async def _wait_for_turn(self) -> None:
+        """Wait until the next slice may begin."""
+        await host.worker.cpu.turn(self.network or self.id)
         self.begun, self.computed = time.perf_counter(), time.thread_time()
 
     def absorb(self) -> None:
         """Apply the new changes to the projection, and pass them to `see`."""
         for change in self.running_cluster.take_changes():
-            guarded(self.projection.fold, change)
+            self.projection.fold(change)
             self.see(change)
 
 

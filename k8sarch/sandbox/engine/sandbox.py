@@ -2,7 +2,6 @@
 
 import asyncio
 import time
-from contextlib import AbstractContextManager
 from dataclasses import dataclass, field
 from typing import Any, Protocol
 from uuid import UUID
@@ -20,6 +19,7 @@ from k8sarch.cluster import (
     in_short,
 )
 from k8sarch.explain import is_known
+from k8sarch.sandbox.engine.cpu_shares import Account
 from k8sarch.sandbox.engine.playback import Playback
 from k8sarch.sandbox.engine.tasks import OpenTask
 from k8sarch.sandbox.limits import ARRIVAL_MAX, FRAME_PERIOD, QUIET_AFTER, Budget, reasons_budget
@@ -34,7 +34,7 @@ from k8sarch.sandbox.timeline.digests import Difference
 from k8sarch.sandbox.timeline.look_ahead import LookAhead
 from k8sarch.sandbox.timeline.messages import Ring
 from k8sarch.sandbox.timeline.timeline import Timeline
-from k8sarch.sandbox.watchdog import Place, watchdog
+from k8sarch.sandbox.watchdog import Place
 from k8sarch.site.asgi_types import Receive, Scope, Send
 
 FAILURES_SHOWN = 4  # failed requests of one frame
@@ -85,23 +85,30 @@ class Sandbox:
     turning_points: tuple[Named, ...] = ()  # where the clock stops; empty: at the usual ones
     look_ahead: LookAhead | None = None  # of the current approach
     viewers: int = 0
+    network: str = ""  # only of a visitor who is in no class
     attempt: int = 1  # counts the restarts; results of an earlier attempt are dropped
     task: OpenTask | None = None
     fault: ScheduledFault | None = None
     is_fault_running: bool = False  # the scheduled fault is being saved and carried out
     is_saving: bool = False  # a command is being saved: the clock does not run
     stopped: str = ""  # why it cannot run any more, as a sentence
-    overworked: Place | None = None  # the step that was interrupted; the host undoes its command
+    failed_at: Place | None = None  # the step that failed, until the host has undone its command
     undone: str = ""  # the command that was undone, until the learner continues
     differs: Difference | None = None  # from the history that another release saved, until the next command
     client_api: ClientApi | None = None  # once a program such as kubectl has connected
     is_revealed: bool = False  # its task was done: a cluster that hides its machines shows them from now on
     is_mute: bool = False  # it stopped, and its viewers know
     reasons: Budget = field(default_factory=reasons_budget)  # for questions and component views
+    last_turn: int = 0  # the number of its last slice, among those of all sandboxes
     waited: float = 0.0  # real seconds since its last turn
     acted_at: float = float("-inf")  # real clock of the last command, or change of its clock
     opened_at: float = field(default_factory=time.monotonic)
     rests_until: float = 0.0  # real clock; after a long slice other sandboxes come first
+
+    @property
+    def account(self) -> Account:
+        """Who pays for its computing time."""
+        return self.network or self.id
 
     @property
     def cluster(self) -> Cluster:
@@ -177,19 +184,11 @@ class Sandbox:
                 )
             await asyncio.sleep(FRAME_PERIOD)
 
-    async def wait_for_rest(self) -> None:
-        """Let other work run, for longer if the last computation for this sandbox took long."""
-        await asyncio.sleep(max(0.0, self.rests_until - time.perf_counter()))
-
     def schedule(self, fault: ScheduledFault | None) -> None:
         """Carry out `fault` at its instant; see scheduled_faults.py. None changes nothing."""
         if fault is not None:
             self.fault = fault
             self.playback.reserve(fault.at)
-
-    def step(self) -> AbstractContextManager[None]:
-        """Watch a computation for this sandbox. Raises TooMuchWork."""
-        return watchdog.step(self.id, self.branch.letter, self.cluster.given, self.cluster.now)
 
     def absorb(self) -> bool:
         """Apply the new changes to the projection and the evidence. Returns whether the condition of a search

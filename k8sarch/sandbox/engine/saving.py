@@ -14,6 +14,7 @@ from asgiref.sync import sync_to_async
 from django.conf import settings
 from django.db import DatabaseError
 
+from k8sarch.sandbox.engine import collector
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import (
@@ -23,9 +24,11 @@ from k8sarch.sandbox.limits import (
     CHECKPOINTS_SOONER_FROM,
     CLOCKS_SAVED,
     CLOCKS_WAIT_MAX,
+    LONG_SLICE,
     SNAPSHOTS_PACKED,
 )
 from k8sarch.sandbox.meter import meter
+from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.storage import checkpoints, store
 from k8sarch.sandbox.storage.writer import writing
 from k8sarch.sandbox.timeline.branches import work_of
@@ -196,11 +199,17 @@ class Saver:
     async def write_checkpoint(self, sandbox: Sandbox) -> None:
         """Save a checkpoint and the position. The checkpoint is also a snapshot of the branch, because
         packing it is most of the work for both."""
-        self.worker.run_guarded(sandbox, sandbox.absorb)
+        await self.worker.cpu.pause()
+        if not sandbox.stopped:
+            self.worker.run_guarded(sandbox, sandbox.absorb)
         if sandbox.stopped:  # perhaps in the middle of an event
             return
-        with meter.span("checkpoint"), self.worker.measured(sandbox):
-            taken = checkpoints.take(sandbox.cluster, sandbox.projection, sandbox.tape)
+        state = sandbox.cluster, sandbox.projection, sandbox.tape
+        try:
+            with meter.span("checkpoint"), collector.disabled():
+                taken = self.worker.answer(sandbox, checkpoints.take, *state, charged_from=LONG_SLICE)
+        except RequestError:  # the tape is enough
+            return
         snapshot = sandbox.branch.snapshots.add(sandbox.cluster, taken.world)
         self.worker.bound_snapshots()
         # A checkpoint beyond the saved position could not be opened.

@@ -11,7 +11,7 @@ import asyncio
 import logging
 from collections import deque
 from collections.abc import AsyncIterator, Callable, Iterable
-from contextlib import asynccontextmanager
+from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
 from typing import Any
 from uuid import UUID
@@ -170,9 +170,7 @@ def on_tick(sender: Host, **kwargs: object) -> None:
     """Called after each tick: move the sandboxes towards their faults, and carry out those that are due."""
     host, due = sender, []
     for sandbox in host.worker.sandboxes.values():
-        if not sandbox.viewers and sandbox.is_moving:
-            sandbox.absorb()  # no frame does it
-        if sandbox.fault is None or sandbox.is_fault_running or sandbox.is_saving:
+        if sandbox.fault is None or sandbox.is_fault_running or sandbox.is_saving or sandbox.failed_at:
             continue
         if _is_due(sandbox, sandbox.fault):
             sandbox.is_fault_running = True
@@ -242,14 +240,17 @@ async def _carry_out(host: Host, sandbox_id: UUID) -> Outcome | None:
                     return None  # the learner went elsewhere in the meantime
                 if not sandbox.stopped:  # finish everything else that is due here
                     worker.run_guarded(sandbox, worker.run_folding, sandbox, sandbox.cluster.now)
+                if sandbox.failed_at:
+                    return None  # it comes here again after the undo
                 lines, message = _possible(sandbox, fault)
                 sandbox.is_saving = True
                 prepared = prepared_of(sandbox.projection, sandbox.cluster, lines)
                 given = [instructor_line(line) for line in lines]
             await writing.written(fault_rows.finish, sandbox_id, sandbox.branch, sandbox.cluster.now, given)
             async with _turn(host.fault_lock):
-                for line in given:
-                    worker.run_guarded(sandbox, worker.give, sandbox, command_from(line))
+                with suppress(RequestError):  # the sandbox has stopped
+                    for line in given:
+                        worker.change(sandbox, worker.give, sandbox, command_from(line))
         finally:
             sandbox.is_saving = sandbox.is_fault_running = False
         end(sandbox, fault, is_done=bool(lines))

@@ -10,6 +10,7 @@ from k8sarch.cluster import Change, Cluster, ClusterSpec, Tape
 from k8sarch.sandbox.projection.known import projection_for
 from k8sarch.sandbox.timeline.branches import FIRST, Branch, Snapshots
 from k8sarch.sandbox.timeline.playing import playing_through
+from k8sarch.sandbox.timeline.snapshot_file import self_disposing
 
 
 class Template:
@@ -39,7 +40,7 @@ class Template:
             self.warm_up()
 
     def warming_up(self) -> Iterator[None]:
-        branch, cluster = Branch(FIRST, Tape(self.spec)), Cluster(self.spec)
+        branch, cluster = Branch(FIRST, Tape(self.spec)), self_disposing(Cluster(self.spec))
         projection = projection_for(self.spec)
         yield from playing_through(cluster, projection, branch, self.spec.arrival)
         projection.take_patch()

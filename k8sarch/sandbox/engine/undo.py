@@ -81,8 +81,12 @@ async def _continue_from_before(host: Host, sandbox: Sandbox, at: int, *, gives_
     """Open a branch just before the instant `at`. The caller holds the sandbox's lock. `gives_up`: the
     learner no longer needs what came after it."""
     timeline, playback = sandbox.timeline, sandbox.playback
+    if timeline.is_live:
+        await host.settle(sandbox)
     travel_requests.visit(host.worker, sandbox, at - 1)
     await sandbox.wait_for_arrival(UNDO_ARRIVAL_MAX)
+    if sandbox.stopped:
+        raise RequestError(_(sandbox.stopped))
     old = timeline.branch
     is_full = free_letter(timeline.branches) is None
     # otherwise only if nothing came after the instructor's commands

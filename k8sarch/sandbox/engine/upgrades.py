@@ -13,6 +13,7 @@ from k8sarch.sandbox.timeline import digests
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.timeline.digests import ALL_CHANGES, Difference, Digest
 from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play
+from k8sarch.sandbox.timeline.snapshot_file import restore
 from k8sarch.sandbox.watchdog import watchdog
 
 
@@ -39,7 +40,7 @@ def compare(sandbox: Sandbox) -> Generator[None, None, Difference | None]:
 def _count_same(sandbox: Sandbox, branch: Branch, saved: list[Digest]) -> Generator[None, None, int]:
     """Replay a branch up to the first of its digests that differs. Returns how many came before that."""
     earlier = [each for each in branch.snapshots.kept if each.position <= saved[0][:2]]
-    cluster = earlier[-1].world.restore()[0] if earlier else Cluster(branch.tape.spec)
+    cluster = restore(earlier[-1].world)[0] if earlier else Cluster(branch.tape.spec)
     same = 0
     try:
         while same < len(saved):

@@ -1,22 +1,25 @@
-"""Owns the sandboxes in memory and runs their clocks in fair slices. No Django, no asyncio."""
+"""Owns the sandboxes in memory and runs their clocks in fair slices. No database, no event loop."""
 
 import gc
 import logging
 import time
+from collections import deque
 from collections.abc import Callable, Generator, Iterable, Iterator
-from contextlib import contextmanager
+from contextlib import suppress
 from functools import partial
 from itertools import takewhile
-from typing import Any
+from typing import Any, TypeVar
 from uuid import UUID
 from weakref import WeakValueDictionary
 
 import orjson
+from django.utils.translation import gettext as _
 
 from k8sarch.cluster import Change, Cluster, ClusterSpec, Command, CommandError, Tape
 from k8sarch.sandbox.checks import Evidence
 from k8sarch.sandbox.engine import collector, frames
-from k8sarch.sandbox.engine.guard import STOPPED, Broken, guarded
+from k8sarch.sandbox.engine.cpu_shares import Account, CpuShares
+from k8sarch.sandbox.engine.guard import NOT_ANSWERED, UNDOING, guarded, reason_of
 from k8sarch.sandbox.engine.playback import Playback
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.tasks import Asked, OpenTask
@@ -42,6 +45,7 @@ from k8sarch.sandbox.limits import (
     TEMPLATES_CHANGES,
     TEMPLATES_KEPT,
     TICK_BUDGET,
+    VISITORS_TICK_SHARE,
     WAITS_AFTER_COMMAND,
 )
 from k8sarch.sandbox.meter import meter
@@ -49,14 +53,17 @@ from k8sarch.sandbox.projection import why
 from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.projection.known import projection_for
 from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.timeline.branches import FIRST, Branch, Snapshot
 from k8sarch.sandbox.timeline.look_ahead import LookAhead
 from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play, play_through, playing_through
-from k8sarch.sandbox.timeline.snapshot_file import World
+from k8sarch.sandbox.timeline.snapshot_file import World, restore, self_disposing
 from k8sarch.sandbox.timeline.timeline import Timeline
-from k8sarch.sandbox.watchdog import TooMuchWork, watchdog
+from k8sarch.sandbox.watchdog import Place, StepFailed, watchdog
 
 log = logging.getLogger(__name__)
+Result = TypeVar("Result")
+UNFOLDED_MAX = 100  # changes that wait for the next frame; each takes up to a millisecond there
 
 
 class Worker:
@@ -65,12 +72,13 @@ class Worker:
     def __init__(self) -> None:
         gc.set_threshold(*GC_THRESHOLDS)
         self.sandboxes: dict[UUID, Sandbox] = {}
+        self.cpu = CpuShares()
         self.turn = self.ticks = 0
         self.closed = 0  # closed sandboxes that are still in memory
         self.moving = 0  # sandboxes whose clocks may run
         self.is_failing_over = False  # see `Failover.is_under_way`
         self.shares = 1  # every quiet sandbox has a turn once in so many ticks
-        self._busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes rest
+        self._busy_rest_until = 0.0  # real clock; after a long slice all busy sandboxes of members rest
         self.replayed: dict[UUID, float] = {}  # real clock at which older history was last replayed
         self.templates: dict[bytes, Template] = {}  # by the spec as text; the one used last is the last
         # those in progress, by what they depend on: see `_look_ahead_of`
@@ -100,43 +108,44 @@ class Worker:
         letter: str = FIRST,
         is_held: bool = False,
         is_halted: bool = False,
+        network: str = "",
     ) -> Generator[None, None, Sandbox]:
         """Replay a sandbox in steps of some milliseconds, and return it. It starts from the checkpoint, or
         from the beginning of its tape, and is played up to `position`. `branches` are all its branches, and
-        `letter` the one that is shown; without them `tape` is the only one."""
+        `letter` the one that is shown; without them `tape` is the only one. Raises StepFailed."""
         branches = branches or {FIRST: Branch(FIRST, tape)}
         branch = branches[letter]
-        spec = branch.tape.spec
+        spec, account = branch.tape.spec, network or sandbox_id
         branch.end = max(branch.end, position, *(at for at, _ in branch.tape.lines[-1:]))
         is_past = position < branch.end
         if not is_past:
             branch.end = position = max(position, spec.arrival)
-        template = yield from self.warming_up(sandbox_id, spec)
+        template = yield from self.warming_up(sandbox_id, spec, network)
         for each in branches.values():
             each.snapshots = template.snapshots_for(each)
         if checkpoint is None:
-            cluster, projection = self._beginning(branch, position, template)
+            start = Place(sandbox_id, letter, 0, 0)
+            cluster, projection = self.step(account, start, self._beginning, branch, position, template)
         else:
             cluster, projection, world = checkpoint
-            branch.snapshots.add(cluster, world)
+            branch.snapshots.add(self_disposing(cluster), world)
         timeline = Timeline(branch, cluster, projection, branches, is_past)
         has_just_arrived = not is_past and position == spec.arrival
         is_paused = is_paused or (spec.waits_for_learner and has_just_arrived and not is_held)
         playback = Playback(position, speed, is_paused, is_held=is_held, is_halted=is_halted)
-        sandbox = Sandbox(sandbox_id, timeline, playback)
+        sandbox = Sandbox(sandbox_id, timeline, playback, network=network)
         steps = playing_through(cluster, projection, branch, position)
         is_there: bool | None = False
         while not is_there:
-            with watchdog.step(sandbox_id, branch.letter, cluster.given, cluster.now):
-                is_there = next(steps, True)
+            is_there = self.compute(sandbox, next, steps, True)
             yield
         return sandbox
 
     def add(self, sandbox: Sandbox, since: int | None = None) -> Sandbox:
         """Let a sandbox from `opening` run. It is first played up to the change `since`, which a page has
-        shown already."""
+        shown already. Raises StepFailed."""
         if since is not None and not sandbox.is_past:
-            self._catch_up(sandbox, since)
+            self.compute(sandbox, self._catch_up, sandbox, since)
         sandbox.playback.jump(sandbox.cluster.now)
         sandbox.projection.take_patch()
         self.sandboxes[sandbox.id] = sandbox
@@ -149,7 +158,7 @@ class Worker:
         last = cluster.now + CATCH_UP_MAX
         while cluster.world.journal.count < since and cluster.now < last and time.thread_time() < ends:
             cluster.run(last, events_max=1)
-        sandbox.absorb()
+            sandbox.absorb()
 
     def template(self, spec: ClusterSpec) -> Template:
         """Return the template of that spec. It may not be ready yet; see `warming_up`."""
@@ -163,12 +172,13 @@ class Worker:
             changes -= len(self.templates.pop(oldest).changes)
         return template
 
-    def warming_up(self, sandbox_id: UUID, spec: ClusterSpec) -> Generator[None, None, Template]:
+    def warming_up(
+        self, sandbox_id: UUID, spec: ClusterSpec, network: str
+    ) -> Generator[None, None, Template]:
         """Prepare the template of that spec for a sandbox, in steps of some milliseconds, and return it."""
         template = self.template(spec)
         while not template.is_ready:
-            with watchdog.step(sandbox_id, FIRST, 0, 0):
-                template.warm_up()
+            self.step(network or sandbox_id, Place(sandbox_id, FIRST, 0, 0), template.warm_up)
             yield
         return template
 
@@ -179,11 +189,11 @@ class Worker:
         clone of its template, or a new one."""
         snapshot = template.snapshots_for(branch).best(at) if template is not None else None
         if template is None or snapshot is None:
-            cluster, projection = Cluster(branch.tape.spec), projection_for(branch.tape.spec)
+            cluster, projection = self_disposing(Cluster(branch.tape.spec)), projection_for(branch.tape.spec)
             play_through(cluster, projection, Branch(FIRST, Tape(branch.tape.spec)), 0)
             return cluster, projection
         with collector.disabled():
-            cluster, projection = snapshot.world.restore()
+            cluster, projection = restore(snapshot.world)
             collector.freeze()
         cluster.world.journal.recall(template.changes)
         return cluster, projection
@@ -202,7 +212,7 @@ class Worker:
         snapshot = branch.snapshots.best(at) if branch is not None else None
         if sandbox is None or branch is None or snapshot is None:
             return None
-        cluster, projection = snapshot.world.restore()
+        cluster, projection = restore(snapshot.world)
         sandbox.timeline.recall(branch, cluster)
         return cluster, projection
 
@@ -222,17 +232,13 @@ class Worker:
     # Commands and questions
 
     def give(self, sandbox: Sandbox, command: Command, request_id: str = "") -> int:
-        """Carry out a command that is already saved, and return the number of its change. Raises
-        TooMuchWork."""
+        """Carry out a command that is already saved, and return the number of its change."""
         assert not sandbox.is_past, "the past does not change: fork a branch first"
         branch, cluster = sandbox.branch, sandbox.cluster
         branch.note_digest(cluster)
         sandbox.differs = None
-        with (
-            self.measured(sandbox),
-            watchdog.step(sandbox.id, branch.letter, cluster.given + 1, cluster.now),
-        ):
-            number = cluster.execute(command)
+        watchdog.moved(branch.letter, cluster.given + 1, cluster.now)
+        number = cluster.execute(command)
         if request_id:
             sandbox.output.kubectl[number] = request_id
         branch.tape = branch.tape.with_line(cluster.now, command.line())
@@ -248,10 +254,11 @@ class Worker:
     def settle(self, sandbox: Sandbox) -> bool:
         """Process events that are due now, for one slice. Returns whether all of them are processed."""
         cluster, ends = sandbox.cluster, time.perf_counter() + SLICE
-        with self.measured(sandbox), sandbox.step():
-            while cluster.run(cluster.now, events_max=1):
-                if time.perf_counter() >= ends:
-                    return False
+        while cluster.run(cluster.now, events_max=1):
+            if time.perf_counter() >= ends:
+                sandbox.absorb()
+                return False
+        sandbox.absorb()
         return True
 
     def leave_output(self, sandbox: Sandbox) -> None:
@@ -262,8 +269,7 @@ class Worker:
             return
         changes = takewhile(lambda change: change.at == cluster.now, cluster.world.journal.backwards())
         if any(type(change.fact).__name__ in ("TerminalPrinted", "TerminalWrote") for change in changes):
-            with self.measured(sandbox), sandbox.step():
-                cluster.run(cluster.now + 1)
+            cluster.run(cluster.now + 1, events_max=1)
 
     def watch_task(self, sandbox: Sandbox, asked: Asked) -> None:
         """Judge a task from now on. The whole tape so far is evidence."""
@@ -275,7 +281,9 @@ class Worker:
         sandbox = self.sandboxes.get(sandbox_id)
         if sandbox is None or sandbox.task is None:
             return None
-        return sandbox.task.cards(sandbox.cluster, sandbox.projection, seed)
+        with suppress(RequestError):
+            return self.answer(sandbox, sandbox.task.cards, sandbox.cluster, sandbox.projection, seed)
+        return None
 
     def because(self, sandbox: Sandbox, of: str, history: why.History | None = None) -> dict[str, Any]:
         """Explain the state of something at the instant that is shown. Changes that the journal no longer
@@ -300,11 +308,10 @@ class Worker:
 
     def replay(self, sandbox: Sandbox, first: int, last: int) -> Iterator[list[Change]]:
         """Replay the changes `first` to `last` in steps of about a millisecond. This takes some tenths of a
-        second."""
+        second. Raises RequestError."""
         steps = sandbox.timeline.history(first, last, lambda: self._beginning(sandbox.branch, 0))
         while True:
-            with self.measured(sandbox):
-                changes = next(steps, None)
+            changes = self.answer(sandbox, next, steps, None, charged_from=LONG_SLICE)
             if changes is None:
                 return
             yield changes
@@ -364,17 +371,17 @@ class Worker:
             sandbox.playback.grant(
                 sandbox.cluster.now, waited, is_moving=sandbox.is_moving, is_past=sandbox.is_past
             )
+        # Decided now, or a neighbour in the network could use up the budget before each frame.
+        turns = sorted((each for each in turns if each.stopped or not self.rests(each)), key=_is_of_visitor)
         yield from self.share_out(turns, budget)
         piece = 0.0
         for sandbox in turns:
             if not self.has(sandbox) or (self.shares > 1 and not self._is_framed(sandbox, now)):
                 continue
-            if self.rests(sandbox) and not sandbox.stopped:
-                continue
             begun, frame = time.perf_counter(), None
-            if sandbox.timeline.has_jumped:
-                frame = frames.projection_after_jump(sandbox)
-            elif sandbox.viewers and sandbox.timeline.seek is None:
+            if begun < sandbox.rests_until and not sandbox.stopped:
+                continue
+            if sandbox.timeline.has_jumped or (sandbox.viewers and sandbox.timeline.seek is None):
                 frame = self.framed(sandbox, now)
                 meter.note("frame", time.perf_counter() - begun)
             piece += time.perf_counter() - begun
@@ -415,47 +422,69 @@ class Worker:
         is_due = (sandbox.id.int + self.ticks) % min(self.shares, FAST_FRAME_MAX) == 0
         return is_own or is_due or (sandbox.is_steady and not sandbox.is_behind)
 
+    def projection(self, sandbox: Sandbox) -> dict[str, Any]:
+        """Return the whole projection. If that fails, the sandbox stops, and the projection says so."""
+        with suppress(RequestError):
+            return self.change(sandbox, frames.projection_of, sandbox)
+        return self.answer(sandbox, frames.projection_of, sandbox)
+
     def framed(self, sandbox: Sandbox, now: float) -> dict[str, Any] | None:
-        """Return its frame. If even that fails, the sandbox stops, and its viewers get one last frame."""
-        if sandbox.is_mute:
-            return None
-        patience = QUIET_CHECK_TURNS * self.shares * FRAME_PERIOD if sandbox.is_quiet(now) else 0.0
-        try:
-            return self._compute(sandbox, frames.frame_of, sandbox, now, patience)
-        except TooMuchWork as error:
-            sandbox.is_mute, sandbox.stopped, sandbox.overworked = True, STOPPED, error.place
-        except (Broken, CommandError):
-            sandbox.is_mute, sandbox.stopped = True, STOPPED
-        return frames.last_frame_of(sandbox)
+        """Return its frame, or its projection after a jump. If the sandbox has stopped, its viewers get one
+        last frame."""
+        if not sandbox.stopped:
+            patience = QUIET_CHECK_TURNS * self.shares * FRAME_PERIOD if sandbox.is_quiet(now) else 0.0
+            with suppress(RequestError):
+                if sandbox.timeline.has_jumped:
+                    return self.change(sandbox, frames.projection_after_jump, sandbox)
+                return self.change(sandbox, frames.frame_of, sandbox, now, patience, charged_from=SLICE)
+        was_mute, sandbox.is_mute = sandbox.is_mute, True
+        return None if was_mute else frames.last_frame_of(sandbox)
 
     def share_out(self, sandboxes: Iterable[Sandbox], budget: float) -> Iterator[None]:
         """Run sandboxes in turn, slice by slice, until all are done or `budget` real seconds are used up,
-        with pauses in between. The next tick starts with the next sandbox."""
-        piece = 0.0
+        with pauses in between. Visitors get VISITORS_TICK_SHARE of the time while members need the rest."""
         waiting = [sandbox for sandbox in sandboxes if self.lags(sandbox)]
-        if waiting:
-            first = self.turn % len(waiting)
-            waiting = waiting[first:] + waiting[:first]
-        while waiting:
-            for sandbox in waiting:
-                if not self.lags(sandbox):  # it was changed in a pause
-                    continue
-                self.turn += 1
-                with collector.disabled():  # the collector runs between two slices
-                    begun, computed = time.perf_counter(), time.thread_time() if meter.is_on else 0.0
-                    self.run_slice(sandbox, begun + min(budget, SLICE))
-                    took = time.perf_counter() - begun
-                if meter.is_on:
-                    meter.note("slice", took)
-                    meter.note("slice computing", time.thread_time() - computed)
-                budget -= took
-                if budget <= 0:
-                    return
-                piece += took
-                if piece >= SLICE:
-                    yield
-                    piece = 0.0
-            waiting = [sandbox for sandbox in waiting if self.lags(sandbox)]
+        members = self._in_turn(each for each in waiting if not each.network)
+        visitors = self._in_turn(each for each in waiting if each.network)
+        piece = spent = of_visitors = 0.0
+        while True:
+            is_owed = of_visitors < VISITORS_TICK_SHARE * spent
+            sandbox = (
+                (next(visitors, None) if is_owed else None) or next(members, None) or next(visitors, None)
+            )
+            if sandbox is None:
+                return
+            sandbox.last_turn = self.turn = self.turn + 1
+            with collector.disabled():  # the collector runs between two slices
+                begun, computed = time.perf_counter(), time.thread_time() if meter.is_on else 0.0
+                self.run_slice(sandbox, begun + min(budget - spent, SLICE))
+                took = time.perf_counter() - begun
+            if meter.is_on:
+                meter.note("slice", took)
+                meter.note("slice computing", time.thread_time() - computed)
+            spent, piece = spent + took, piece + took
+            of_visitors += took if sandbox.network else 0.0
+            if piece >= SLICE:
+                yield
+                piece = 0.0
+            if spent >= budget:
+                return
+
+    def _in_turn(self, sandboxes: Iterable[Sandbox]) -> Iterator[Sandbox]:
+        """Yield the sandboxes again and again, until they have nothing to do. Accounts take turns, and so do
+        the sandboxes of one account. Those that have waited longest come first."""
+        by_account: dict[Account, deque[Sandbox]] = {}
+        for sandbox in sorted(sandboxes, key=lambda each: each.last_turn):
+            by_account.setdefault(sandbox.account, deque()).append(sandbox)
+        queues = deque(sorted(by_account.values(), key=lambda queue: queue[-1].last_turn))
+        while queues:
+            queue = queues.popleft()
+            sandbox = queue.popleft()
+            if self.lags(sandbox):  # it may have been changed in a pause
+                yield sandbox
+                queue.append(sandbox)
+            if queue:
+                queues.append(queue)
 
     def has(self, sandbox: Sandbox) -> bool:
         """Whether it is still open."""
@@ -477,45 +506,99 @@ class Worker:
         approach = sandbox.playback.approach
         return approach is not None and approach.to is None and sandbox.is_moving
 
-    @contextmanager
-    def measured(self, sandbox: Sandbox) -> Iterator[None]:
-        """Measure a computation for this sandbox, by its clock or a request. It rests after a long one."""
-        begun_at, begun = time.perf_counter(), time.thread_time()
-        try:
-            yield
-        finally:
-            self._rest_after(sandbox, begun_at, begun)
+    # Steps. Whatever reads a user's text or cluster in the event loop runs in one.
 
-    def _rest_after(self, sandbox: Sandbox, begun_at: float, begun: float) -> None:
-        """Let the sandbox rest if its computation was long. `begun_at` is real time, and `begun` CPU time."""
-        now = time.perf_counter()
-        if now - begun_at <= LONG_SLICE:  # CPU time is never longer than real time, and slow to read
-            return
-        computed = time.thread_time() - begun
-        if computed > LONG_SLICE:
-            sandbox.rests_until = now + RESTS * computed
-            self._busy_rest_until = now + BUSY_RESTS * computed
+    def step(
+        self,
+        account: Account,
+        place: Place,
+        function: Callable[..., Result],
+        *arguments: Any,
+        charged_from: float = LONG_SLICE,
+        sandbox: Sandbox | None = None,
+    ) -> Result:
+        """Call `function`, watched and guarded. Its CPU time is charged to `account` if it is more than
+        `charged_from` seconds, and `sandbox` rests after a long step. Raises StepFailed, and the refusals of
+        `function`: CommandError, RequestError.
 
-    def _compute(self, sandbox: Sandbox, function: Callable[..., Any], *arguments: Any) -> Any:
-        """Call `function` as a step of this sandbox: watched, measured and guarded. This runs forty times a
-        second for each sandbox, so it avoids context managers, which take twice as long. Raises Broken,
-        CommandError, TooMuchWork."""
+        This runs forty times a second for each sandbox, so it avoids context managers, which take twice as
+        long.
+        """
         begun_at, begun = time.perf_counter(), time.thread_time()
-        is_watched = watchdog.begin(
-            sandbox.id, sandbox.branch.letter, sandbox.cluster.given, sandbox.cluster.now
-        )
+        if not watchdog.begin(*place):
+            return guarded(function, *arguments)
         try:
             return guarded(function, *arguments)
         finally:
-            if is_watched:
-                watchdog.end()
-            self._rest_after(sandbox, begun_at, begun)
+            watchdog.end()
+            now = time.perf_counter()
+            self.cpu.note_step(now - begun_at)
+            # CPU time is never longer than real time, and slow to read.
+            if now - begun_at > charged_from and (computed := time.thread_time() - begun) > charged_from:
+                self.cpu.charge(account, computed)
+                if sandbox is not None and computed > LONG_SLICE:
+                    sandbox.rests_until = now + RESTS * computed
+                    if not sandbox.network:
+                        self._busy_rest_until = now + BUSY_RESTS * computed
+
+    def compute(
+        self,
+        sandbox: Sandbox,
+        function: Callable[..., Result],
+        *arguments: Any,
+        charged_from: float = LONG_SLICE,
+    ) -> Result:
+        """Call `function` as a `step` of this sandbox."""
+        cluster = sandbox.cluster
+        place = Place(sandbox.id, sandbox.branch.letter, cluster.given, cluster.now)
+        return self.step(
+            sandbox.account, place, function, *arguments, charged_from=charged_from, sandbox=sandbox
+        )
+
+    def answer(
+        self, sandbox: Sandbox, function: Callable[..., Result], *arguments: Any, charged_from: float = 0.0
+    ) -> Result:
+        """Call `function`, which only reads the sandbox, as a step. Raises RequestError; the sandbox goes
+        on."""
+        try:
+            return self.compute(sandbox, function, *arguments, charged_from=charged_from)
+        except CommandError as error:
+            raise RequestError(str(error)) from error
+        except StepFailed as error:
+            raise RequestError(_(NOT_ANSWERED)) from error
+
+    def change(
+        self, sandbox: Sandbox, function: Callable[..., Result], *arguments: Any, charged_from: float = 0.0
+    ) -> Result:
+        """Call `function`, which changes the sandbox, as a step. If that fails, the sandbox stops until the
+        host has undone the command that is to blame, and this raises RequestError."""
+        try:
+            return self.compute(sandbox, function, *arguments, charged_from=charged_from)
+        except (StepFailed, CommandError) as error:
+            log.error("sandbox %s stopped at %s: %r", sandbox.id, sandbox.cluster.now, error)
+            place = error.place if isinstance(error, StepFailed) else None
+            if place is not None and place.commands:
+                # If the cluster fails right where an undo has left it, its commands are not the cause.
+                has_moved = max(place.at, sandbox.cluster.now) > sandbox.branch.forked_at
+                sandbox.failed_at = place if has_moved or not sandbox.undone else None
+            sandbox.stopped = UNDOING if sandbox.failed_at else reason_of(error)
+            sandbox.timeline.seek = None
+            raise RequestError(_(sandbox.stopped)) from error
+
+    def run_guarded(self, sandbox: Sandbox, function: Callable[..., Any], *arguments: Any) -> None:
+        """Like `change`, for work that no request waits for."""
+        try:  # noqa: SIM105 - see `step`
+            self.change(sandbox, function, *arguments, charged_from=LONG_SLICE)
+        except RequestError:
+            pass
 
     def rests(self, sandbox: Sandbox) -> bool:
-        """Whether the sandbox has to wait, because it had a long slice or shares its rest with other busy
-        sandboxes."""
+        """Whether the sandbox has to wait: it had a long slice, shares its rest with other busy sandboxes, or
+        its account has no time left."""
         now = time.perf_counter()
-        return now < sandbox.rests_until or (now < self._busy_rest_until and self.is_busy(sandbox))
+        if now < sandbox.rests_until or (now < self._busy_rest_until and self.is_busy(sandbox)):
+            return True
+        return self.cpu.delay(sandbox.account) > 0
 
     @staticmethod
     def is_busy(sandbox: Sandbox) -> bool:
@@ -611,7 +694,7 @@ class Worker:
         sandbox.absorb()
         journal = timeline.cluster.world.journal
         skipped = [change for change in ahead.changes if journal.count < change.number <= state.number]
-        cluster, projection = state.world.restore()
+        cluster, projection = restore(state.world)
         cluster.world.journal.recall((*journal.recent(), *skipped))
         timeline.skip_to(cluster, projection)
         for change in skipped:
@@ -659,25 +742,18 @@ class Worker:
                 return
             if time.perf_counter() >= ends:
                 break
+        if not sandbox.viewers or len(cluster.world.journal.fresh) > UNFOLDED_MAX:
+            sandbox.absorb()
         if has_arrived and timeline.is_past and cluster.now >= branch.end:
             timeline.reach_end()
             sandbox.output.notices.append(frames.branches_of(sandbox))
         elif has_arrived and playback.search is not None:
             playback.finish(cluster.now)
         elif has_arrived and playback.approach is not None and cluster.now == playback.approach.to:
-            sandbox.absorb()  # no frame does it if nobody watches
+            sandbox.absorb()
             sandbox.look_ahead = None
             playback.arrive(cluster.now)
 
-    def run_guarded(self, sandbox: Sandbox, function: Callable[..., Any], *arguments: Any) -> None:
-        """Call `function` for this sandbox. A bug, or a step that takes too long, stops only this sandbox."""
-        try:
-            self._compute(sandbox, function, *arguments)
-        except TooMuchWork as error:
-            log.error("sandbox %s was interrupted at %s", sandbox.id, error.place)
-            sandbox.timeline.seek = None
-            sandbox.stopped, sandbox.overworked = STOPPED, error.place
-        except (Broken, CommandError):
-            log.error("sandbox %s stopped at %s", sandbox.id, sandbox.cluster.now)
-            sandbox.timeline.seek = None
-            sandbox.stopped = STOPPED
+
+def _is_of_visitor(sandbox: Sandbox) -> bool:
+    return bool(sandbox.network)

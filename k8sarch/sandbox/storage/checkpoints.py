@@ -21,6 +21,7 @@ from k8sarch.cluster import Change, Cluster, PackedSnapshot, Tape, WorldSnapshot
 from k8sarch.sandbox.limits import CHECKPOINT_ROUTINE_KEPT, CHECKPOINTS_BYTES_MAX
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.storage import checkpoint_files, checkpoint_rows
+from k8sarch.sandbox.timeline.snapshot_file import take_snapshot
 
 SIGNATURE = 32
 LAYOUT = b"2"  # of the pickled tuple
@@ -96,7 +97,7 @@ def worth_keeping(changes: Sequence[Change]) -> list[Change]:
 
 def take(cluster: Cluster, projection: Projection, tape: Tape) -> Checkpoint:
     """Take a checkpoint of a cluster that plays `tape`. The projection must have all its changes."""
-    world = WorldSnapshot((cluster, projection))
+    world = take_snapshot(cluster, projection)
     return Checkpoint(world, cluster.world.journal.recent(), _name_of(tape, cluster.given))
 
 

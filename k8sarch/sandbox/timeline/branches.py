@@ -20,7 +20,7 @@ from k8sarch.sandbox.limits import (
 )
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.timeline import digests
-from k8sarch.sandbox.timeline.snapshot_file import World
+from k8sarch.sandbox.timeline.snapshot_file import World, take_snapshot
 
 FIRST = "A"
 LETTERS = ascii_uppercase[:BRANCHES_MAX]
@@ -88,7 +88,7 @@ class Snapshots:
 
     def take(self, cluster: Cluster, projection: Projection) -> None:
         """Take a snapshot here."""
-        self.add(cluster, WorldSnapshot((cluster, projection)))
+        self.add(cluster, take_snapshot(cluster, projection))
 
     def add(self, cluster: Cluster, world: World) -> Snapshot:
         """Add `world`, which is a snapshot of `cluster` as it is now. If there are more than SNAPSHOTS_MAX,

@@ -13,6 +13,7 @@ from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.turning_points import COMMAND, Named, stop_at, timed
 from k8sarch.sandbox.timeline.branches import Snapshot, Snapshots
 from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play
+from k8sarch.sandbox.timeline.snapshot_file import restore, take_snapshot
 from k8sarch.sandbox.timeline.timeline import Timeline, fold
 
 
@@ -34,7 +35,7 @@ class LookAhead:
         self.branch = copy(timeline.branch)  # without the commands that somebody gives from now on
         self.named = named
         self.begun = self.clear_until = timeline.cluster.now
-        self.start: WorldSnapshot | None = WorldSnapshot((timeline.cluster, timeline.projection))
+        self.start: WorldSnapshot | None = take_snapshot(timeline.cluster, timeline.projection)
         rows = timeline.projection.turning_points.rows
         self.known = set(rows)
         coming = (row["at"] for row in timed(rows, named).values() if row["at"] > self.begun)
@@ -56,7 +57,7 @@ class LookAhead:
         """Continue until the turning point is found, at most up to the deadline `ends`. The first call
         only restores the copy, which takes a whole slice."""
         if self.start is not None:
-            self.cluster, self.projection = self.start.restore()
+            self.cluster, self.projection = restore(self.start)
             self.start = None
             return
         if self.is_done:
@@ -84,7 +85,7 @@ class LookAhead:
         if snapshot.at == at:
             return snapshot
         if self.follower is None:
-            self.follower = snapshot.world.restore()
+            self.follower = restore(snapshot.world)
             return None
         cluster, projection = self.follower
         has_arrived = False

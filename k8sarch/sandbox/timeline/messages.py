@@ -13,10 +13,10 @@ from k8sarch.cluster import Cluster
 from k8sarch.explain import components
 from k8sarch.sandbox.limits import MESSAGES_KEPT, MESSAGES_SHOWN, RING_WINDOW
 from k8sarch.sandbox.timeline.branches import Branch, Snapshot
-from k8sarch.sandbox.timeline.playing import play
+from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play
+from k8sarch.sandbox.timeline.snapshot_file import restore
 
 Message = components.Message
-EVENTS_A_SLICE = 256  # events of the cluster between two checks of the real clock
 
 
 class Ring:
@@ -44,13 +44,13 @@ class Ring:
     def fill(self, ends: float) -> None:
         """Continue the replay until the deadline `ends`, a value of `time.perf_counter()`."""
         if self.snapshot is not None:
-            self.past, _ = self.snapshot.world.restore()
+            self.past, _ = restore(self.snapshot.world)
             self.snapshot = None
         while self.past is not None and time.perf_counter() < ends:
             world = self.past.world
-            if world.wire is None and play(self.past, self.branch, self.begins, EVENTS_A_SLICE):
+            if world.wire is None and play(self.past, self.branch, self.begins, EVENTS_A_CHECK):
                 world.wire = []
-            elif world.wire is not None and play(self.past, self.branch, self.until, EVENTS_A_SLICE):
+            elif world.wire is not None and play(self.past, self.branch, self.until, EVENTS_A_CHECK):
                 self._put_before(components.numbered(world.wire, {}))
                 self.past.dispose()
                 self.past = None

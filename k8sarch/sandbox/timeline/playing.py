@@ -33,9 +33,9 @@ def play_through(cluster: Cluster, projection: Projection, branch: Branch, until
 
 
 def playing_through(
-    cluster: Cluster, projection: Projection, branch: Branch, until: int, events: int = 16 * EVENTS_A_CHECK
+    cluster: Cluster, projection: Projection, branch: Branch, until: int, events: int = 4 * EVENTS_A_CHECK
 ) -> Iterator[None]:
-    """Play up to `until` and yield after every `events` events, which usually take a millisecond."""
+    """Play up to `until` and yield after every `events` events, usually within a millisecond."""
     has_arrived = False
     while not has_arrived:
         has_arrived = play(cluster, branch, until, events)

@@ -10,12 +10,13 @@ import time
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
 
-from k8sarch.cluster import Change, Cluster, Tape, WorldSnapshot
+from k8sarch.cluster import Change, Cluster, Tape
 from k8sarch.explain import is_known
 from k8sarch.sandbox.limits import HISTORY_MAX
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.timeline.branches import Branch, free_letter
 from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play
+from k8sarch.sandbox.timeline.snapshot_file import restore, take_snapshot
 
 Beginning = Callable[[], tuple[Cluster, Projection]]  # returns where to start if no snapshot is near
 
@@ -125,7 +126,7 @@ class Timeline:
         branch, cluster = seek.branch, seek.cluster
         if cluster is None:
             snapshot = branch.snapshots.best(seek.at)
-            cluster, seek.projection = snapshot.world.restore() if snapshot is not None else beginning()
+            cluster, seek.projection = restore(snapshot.world) if snapshot is not None else beginning()
             self.recall(branch, cluster)
             seek.cluster = cluster
             return False
@@ -244,9 +245,9 @@ class Timeline:
         now = self.cluster.now
         snapshot = branch.snapshots.best(now)
         if branch.head is not None and branch.end <= now:
-            cluster, projection = WorldSnapshot(branch.head).restore()
+            cluster, projection = restore(take_snapshot(*branch.head))
         else:
-            cluster, projection = snapshot.world.restore() if snapshot is not None else beginning()
+            cluster, projection = restore(snapshot.world) if snapshot is not None else beginning()
         self.recall(branch, cluster)
         self.comparison = Comparison(branch, cluster, projection)
 
@@ -276,6 +277,7 @@ class Timeline:
             if is_ahead:
                 self.end_comparison()
             self.compare(branch, beginning)
+            return  # restoring takes a whole slice
         other = self.comparison
         has_arrived = False
         while not has_arrived and time.perf_counter() < ends:
@@ -307,7 +309,7 @@ class Timeline:
         last = min(last, self.cluster.world.journal.count, first + HISTORY_MAX - 1)
         snapshots = [snapshot for snapshot in self.branch.snapshots.kept if snapshot.number < first]
         branch, until = self.branch, self.cluster.now
-        cluster, _ = snapshots[-1].world.restore() if snapshots else beginning()
+        cluster, _ = restore(snapshots[-1].world) if snapshots else beginning()
         is_over = False
         while cluster.world.journal.count < last and not is_over:
             is_over = play(cluster, branch, until, EVENTS_A_CHECK)

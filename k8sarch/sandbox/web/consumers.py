@@ -3,6 +3,7 @@
 import logging
 import time
 from collections.abc import Mapping
+from contextlib import nullcontext
 from typing import Any
 from uuid import UUID
 
@@ -18,7 +19,9 @@ from k8sarch.explain.manifest_fields import fields_at
 from k8sarch.sandbox.engine import moments as engine_moments
 from k8sarch.sandbox.engine import questions, undo
 from k8sarch.sandbox.engine.connection import Connection
-from k8sarch.sandbox.engine.frames import branches_of, comparison_of, projection_of
+from k8sarch.sandbox.engine.cpu_shares import Account
+from k8sarch.sandbox.engine.frames import branches_of, comparison_of
+from k8sarch.sandbox.engine.guard import NOT_ANSWERED
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.lifecycle import ServerFull
 from k8sarch.sandbox.engine.sandbox import Sandbox
@@ -67,6 +70,8 @@ from k8sarch.sandbox.requests import (
     Why,
 )
 from k8sarch.sandbox.storage import moments, store
+from k8sarch.sandbox.timeline.branches import FIRST
+from k8sarch.sandbox.watchdog import Place, StepFailed
 from k8sarch.sandbox.web import open_sockets, protocol
 from k8sarch.sandbox.web.base_consumer import PromptConsumer
 from k8sarch.sandbox.web.identity import known_owner, owner_of, visitor_network
@@ -85,6 +90,7 @@ HOME_TURNING_POINTS = (
     Named("pod_evicted", message="5 minutes later, new pods start elsewhere.", wait="in case it comes back"),
     Named("shop_complete", message="The new pods are ready: the shop is complete.", wait="to start"),
 )
+LONG_MESSAGE = 32 * 1024  # characters; compressing them takes about a millisecond
 GONE = 4404
 FULL = 4429
 WATCHES = (
@@ -100,6 +106,16 @@ def is_seen(text: str | None) -> bool:
     """Whether a message looks like an acknowledgement, which has a limit of its own because it costs next to
     nothing."""
     return text is not None and len(text) < 50 and text.startswith('{"do":"seen"')
+
+
+def _read(sandbox: Sandbox, request: Read | Complete | Fields) -> dict[str, Any]:
+    """Answer a request that only reads. Raises RequestError."""
+    match request:
+        case Complete(line):
+            return {"kind": "completions", "line": line, "words": completions(sandbox.cluster, line)}
+        case Fields(text):
+            return {"kind": "fields", **fields_at(sandbox.cluster, text)}
+    return answer_to(sandbox, request)
 
 
 class SandboxConsumer(PromptConsumer):
@@ -215,13 +231,17 @@ class SandboxConsumer(PromptConsumer):
                         "dropped; wait a moment."
                     ).format(commands_a_second=COMMANDS_A_SECOND)
                 )
-            content = protocol.content_of(text_data, bytes_data)
-            has_manifest = content["do"] == "apply" or "\n" in str(content.get("line"))
-            if has_manifest and not self.readings.takes(time.monotonic()):
-                raise RequestError(_("These are more manifests than the server can read. Wait a moment."))
-            request = protocol.request_from(content, self.files)
             with self.connection.answering():
+                request = self._parse(text_data, bytes_data) if is_seen(text_data) else None
+                if not isinstance(request, Seen):
+                    await host.worker.cpu.turn(self._account)
+                    place = Place(self.sandbox_id, FIRST, 0, 0)  # no command is to blame
+                    request = host.worker.step(
+                        self._account, place, self._parse, text_data, bytes_data, charged_from=0.0
+                    )
                 await self.carry_out(request)
+        except StepFailed:
+            await self.send(text_data=protocol.refused(_(NOT_ANSWERED), text_data))
         except RequestError as error:
             await self.send(text_data=protocol.refused(str(error), text_data))
         except DatabaseError as error:
@@ -231,6 +251,20 @@ class SandboxConsumer(PromptConsumer):
             else:  # it could not connect again while the database is down
                 message = _("The server could not save that. Try again in a moment.")
                 await self.send(text_data=protocol.refused(message, text_data))
+
+    @property
+    def _account(self) -> Account:
+        """Who pays for the computing time of this page."""
+        assert self.sandbox_id is not None, "nothing is computed for a socket without a sandbox"
+        return self.connection.network or self.sandbox_id
+
+    def _parse(self, text_data: str | None, bytes_data: bytes | None) -> Request:
+        """Return the request in a message. Raises RequestError."""
+        content = protocol.content_of(text_data, bytes_data)
+        has_manifest = content["do"] == "apply" or "\n" in str(content.get("line"))
+        if has_manifest and not self.readings.takes(time.monotonic()):
+            raise RequestError(_("These are more manifests than the server can read. Wait a moment."))
+        return protocol.request_from(content, self.files)
 
     async def carry_out(self, request: Request) -> None:
         """Carry out a request within the viewer's rights. Raises RequestError."""
@@ -273,30 +307,19 @@ class SandboxConsumer(PromptConsumer):
                 await questions.open_component_view(host, self.sandbox_id, self.connection, request)
             case KeepMoment(of):
                 await self._keep_moment(of)
-            case Read():
-                self._take_reading()
+            case Read() | Complete() | Fields():
+                if not self.readings.takes(time.monotonic()):
+                    raise RequestError(_("This page asks faster than the server can answer. Wait a moment."))
                 sandbox = await host.open(self.sandbox_id)
-                await self.send(text_data=protocol.encoded(answer_to(sandbox, request)))
-            case Complete(line):
-                self._take_reading()
-                words = completions((await host.open(self.sandbox_id)).cluster, line)
-                answer = {"kind": "completions", "line": line, "words": words}
-                await self.send(text_data=protocol.encoded(answer))
-            case Fields(text):
-                self._take_reading()
-                found = fields_at((await host.open(self.sandbox_id)).cluster, text)
-                await self.send(text_data=protocol.encoded({"kind": "fields", **found}))
+                await self.send(
+                    text_data=protocol.encoded(host.worker.answer(sandbox, _read, sandbox, request))
+                )
             case StartOver():
                 await host.start_over(self.sandbox_id)
             case Other(do, content) if do in self.more:
                 await self.act(do, content)
             case Other(do):
                 raise RequestError(_("This page cannot {do}. Nothing was changed.").format(do=repr(do)))
-
-    def _take_reading(self) -> None:
-        """Count a request that only reads. Raises RequestError if there were too many."""
-        if not self.readings.takes(time.monotonic()):
-            raise RequestError(_("This page asks faster than the server can answer. Wait a moment."))
 
     async def _keep_moment(self, of: str | None) -> None:
         """Save the instant that is shown as a moment, and send its link. Raises RequestError."""
@@ -357,14 +380,14 @@ class SandboxConsumer(PromptConsumer):
 
     async def _show_branches(self, sandbox: Sandbox) -> None:
         """Send the branches, and the compared one."""
-        await self.send(text_data=protocol.encoded(branches_of(sandbox)))
+        await self.send(text_data=protocol.encoded(host.worker.answer(sandbox, branches_of, sandbox)))
         compared = sandbox.timeline.comparison
         if compared is None or compared.is_sent:
             await self.send(text_data=protocol.encoded(comparison_of(sandbox)))
 
     async def show(self, sandbox: Sandbox, since: int | None = None) -> None:
         """Send the whole projection."""
-        projection: dict[str, Any] = projection_of(sandbox)
+        projection: dict[str, Any] = host.worker.projection(sandbox)
         count = sandbox.cluster.world.journal.count
         self.connection.shown = count
         resumed = None if since is None or since > count else {"changes": count - since, "from": since}
@@ -377,6 +400,7 @@ class SandboxConsumer(PromptConsumer):
     async def _show_afresh(self) -> None:
         """Send the current projection to a page that was behind and has caught up."""
         assert self.sandbox_id is not None, "nobody is behind without a sandbox"
+        await host.worker.cpu.turn(self._account)
         sandbox = await host.open(self.sandbox_id)
         await self.show(sandbox, self.connection.shown)
         await self._show_branches(sandbox)
@@ -400,7 +424,9 @@ class SandboxConsumer(PromptConsumer):
         if self.connection.is_behind or text_data is None:
             return
         self.connection.count_sent(len(text_data), time.monotonic())
-        await super().send(text_data=text_data, close=close)
+        is_long = len(text_data) > LONG_MESSAGE and self.sandbox_id is not None
+        with host.worker.cpu.charging(self._account) if is_long else nullcontext():  # Daphne does not wait
+            await super().send(text_data=text_data, close=close)
 
     async def _close_for_now(self, code: int) -> None:
         """Close the socket; the page reconnects."""

@@ -25,7 +25,7 @@ from k8sarch.sandbox.models import Moment, SandboxRecord
 from k8sarch.sandbox.projection.ownership import NothingToDraw, ownership
 from k8sarch.sandbox.projection.printed import Tables, moment_drawing
 from k8sarch.sandbox.requests import RequestError
-from k8sarch.sandbox.web.identity import known_owner
+from k8sarch.sandbox.web.identity import known_owner, network_of_visitor
 from k8sarch.sandbox.web.rights import right_to
 
 SVG = "image/svg+xml; charset=utf-8"
@@ -42,7 +42,7 @@ async def opened(request: HttpRequest, sandbox_id: UUID) -> tuple[SandboxRecord,
     """Return the record and its running cluster."""
     record = await sync_to_async(_record_or_404)(request, sandbox_id)
     try:
-        return record, await host.open(sandbox_id)
+        return record, await host.open(sandbox_id, network=await network_of_visitor(request))
     except RequestError as error:
         raise Http404(str(error)) from error
 

@@ -30,13 +30,12 @@ from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.web.drawing_views import printed_answer
 from k8sarch.sandbox.web.forms import TapeFileForm
-from k8sarch.sandbox.web.identity import known_owner, owner_of, visitor_network
+from k8sarch.sandbox.web.identity import known_owner, network_of_visitor, owner_of
 from k8sarch.sandbox.web.rights import right_to
 from k8sarch.sandbox.web.views import mine_page
 from k8sarch.sharding.models import PERSON
 from k8sarch.sharding.process import process
 from k8sarch.site.htmx import HtmxRequest
-from k8sarch.site.proxies import network_of
 
 
 def _moment_or_404(token: str) -> Moment:
@@ -94,12 +93,6 @@ def _tape_answer(text: str, name: str) -> HttpResponse:
     answer = HttpResponse(text, content_type="text/plain; charset=utf-8")
     answer["Content-Disposition"] = f'attachment; filename="{name}.tape.txt"'
     return answer
-
-
-async def network_of_visitor(request: HtmxRequest) -> str:
-    """Return the network of a visitor who is in no class; "" for everybody else."""
-    network = network_of(request.META.get("REMOTE_ADDR", ""))
-    return await sync_to_async(visitor_network)(request.user, request.session, network)
 
 
 @require_POST
@@ -187,6 +180,7 @@ async def sandbox_tape(request: HtmxRequest, sandbox_id: UUID) -> HttpResponse:
     if right is None:
         raise Http404(_("This sandbox does not exist, or you do not have access to it."))
     try:
+        await host.open(sandbox_id, network=await network_of_visitor(request))
         tape = await engine_moments.tape_now(host, sandbox_id)
     except RequestError as error:  # or the server is full, or the cluster is moving to another instant
         status = 403 if isinstance(error, Hidden) else 503

@@ -22,8 +22,8 @@ Value = str | int | float | bool | datetime | None
 FORMULA = "=+-@\t\r\n|%＝＋－＠﹢﹣−"
 """Characters that start a formula, also in full width, or a command in old programs."""
 
-AFTER_SEPARATOR = re.compile(rf'([;,\t\r\n|]\s*"?\s*)(?=[{re.escape(FORMULA)}])')
-NUMBER_OR_DATE = re.compile(r"[\d\s.,:/-]*\d[\d\s.,:/-]*(e\d+)?|true|false", re.IGNORECASE)
+AFTER_SEPARATOR = re.compile(rf'([;,\t\r\n|]\s*(?:"\s*)?)(?=[{re.escape(FORMULA)}])')
+NUMBER_OR_DATE = re.compile(r"[\s.,:/-]*\d[\d\s.,:/-]*(e\d+)?|true|false", re.IGNORECASE)
 BREAKS = "\t\r\n"
 BLANKS = " \u00a0\u3000"
 INVISIBLE = {"Cc", "Cf", "Zl", "Zp"}

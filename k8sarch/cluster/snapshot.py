@@ -130,6 +130,21 @@ class Reader(pickle.Unpickler):
         return NAMED[module, name]
 
 
+class Compressing:
+    """A file that compresses what is written. Other threads run between two parts, whereas `pickle.dumps`
+    would hold the interpreter's lock to the end: 0.4 s for a cluster with 880 pods."""
+
+    def __init__(self) -> None:
+        self.compressor = brotli.Compressor(quality=2)
+        self.parts: list[bytes] = []
+
+    def write(self, part: bytes) -> None:
+        self.parts.append(self.compressor.process(part))
+
+    def finish(self) -> bytes:
+        return b"".join([*self.parts, self.compressor.finish()])
+
+
 class WorldSnapshot:
     """A snapshot of some objects at one instant."""
 
@@ -155,7 +170,9 @@ class WorldSnapshot:
     def packed(self) -> "PackedSnapshot":
         """A compressed copy that shares nothing. It takes about 50 ms of computing and can run in any
         thread."""
-        return PackedSnapshot(brotli.compress(pickle.dumps(self, pickle.HIGHEST_PROTOCOL), quality=2))
+        file = Compressing()
+        pickle.dump(self, file, pickle.HIGHEST_PROTOCOL)
+        return PackedSnapshot(file.finish())
 
 
 class PackedSnapshot:

@@ -62,7 +62,9 @@ class ClusterView:
         prefix = FOLDERS[resource]
         if namespace is not None:
             prefix += f"{namespace}/"
-        return [document for key, document in self.stored().items() if key.startswith(prefix)]
+        store = self.store()
+        live = {} if store is None else store.live
+        return [live[key].value for key in sorted([key for key in live if key.startswith(prefix)])]
 
     def holder(self, lease: str) -> str | None:
         """Return the machine whose process holds that lease in kube-system, or None."""

@@ -62,6 +62,9 @@ SEEN_BURST = 60
 KEPT_ROWS_MAX = 2_000  # changes of rows kept for a page that lost its connection
 KEPT_SECONDS = 120.0  # and for how long
 PRINTED_KEPT = 40  # outputs of kubectl kept for such a page; a page shows no more
+PRINTED_LETTERS_MAX = 1_000_000  # of one such output, and of all that are kept
+ROW_LETTERS_MAX = 600  # of a text in a row of the projection; a name has up to 253
+ANSWER_COST_MAX = 150_000  # units of the cost meter for one question, record or component view
 VIEW_PERIOD = 0.25  # real seconds between two updates of a component view
 MESSAGES_KEPT = 4_000  # of one cluster, while a view shows messages: 20 to 40 s of a quiet one
 MESSAGES_SHOWN = 1_500  # of those kept; a view is made from them
@@ -122,6 +125,7 @@ CLOSED_MAX = 50  # sandboxes closed before a full collection, even if somebody w
 DISPOSED_AFTER = 5.0
 START_OVER_PERIOD = 1.0  # real seconds between two restarts of one sandbox: each leaves a cluster to free
 COLLECTIONS_WHEN_IDLE = 200  # collections of new objects before a full one while nobody watches a sandbox
+IDLE_COLLECTION_MEMORY_MAX = 32 * 1024 * 1024  # in clusters; with more, it would delay pages for too long
 COLLECTIONS_MAX = 30_000  # the limit while a sandbox is watched: an hour of a class of a hundred
 
 TEMPLATES_KEPT = 24  # warmed-up clusters kept for cloning, one for each spec; the course has about twenty
@@ -150,6 +154,10 @@ SANDBOXES_ALIVE_MAX = CLUSTERS_MAX
 # quarter. So a visitor who opens page after page cannot lock out a class or other visitors.
 VISITORS_ALIVE_MAX = max(1, SANDBOXES_ALIVE_MAX // 2)
 NETWORK_ALIVE_MAX = max(1, SANDBOXES_ALIVE_MAX // 4)
+# Bytes as engine/memory.py estimates them. A new cluster has 3 MiB, and one with 880 pods 50 MiB.
+CLUSTER_MEMORY_MAX = 128 * 1024 * 1024
+NETWORK_MEMORY_MAX = max(200, 4 * NETWORK_ALIVE_MAX) * 1024 * 1024  # all sandboxes of its visitors
+VISITORS_MEMORY_MAX = 2 * NETWORK_MEMORY_MAX
 # real seconds that a full server keeps the place of a page that left, because it may be reloading
 PLACE_KEPT = 5.0
 QUEUE_MAX = 2_000  # visitors' sandboxes that wait for a place, and as many others; 500 bytes each
@@ -191,12 +199,14 @@ BRANCHES_PER_ATTEMPT = 100  # branches between two restarts, including dropped o
 
 REFERENCE_LETTERS_MAX = 600  # a kind, a namespace and a name of 253 letters at most each
 GRAPH_BOXES_MAX = 60  # of one ownership graph; the rest is counted in a sentence
+GRAPH_MORE_LINES_MAX = 10  # arrows from further owners; Graphviz needs minutes for thousands
 MOMENTS_A_PERSON = 100  # a moment takes 10 to 100 kB of the database
 MOMENTS_A_DAY = 40  # for one person, in 24 hours
 MOMENTS_MAX = 20_000  # for all people, so that many new browsers cannot fill the disk
 MOMENTS_BYTES_MAX = 2 * 1024 * 1024 * 1024  # for all people: 20,000 ordinary moments
 VISITORS_MOMENTS = 0.5  # visitors who are in no class can use this part of the two limits above
 MOMENT_BYTES_MAX = 512 * 1024  # the content of one moment, compressed; and its tape
+MOMENT_JSON_BYTES_MAX = 8 * 1024 * 1024  # the same content as JSON, which each visit of its link parses
 MOMENT_ANSWERS_MAX = 1_500  # questions whose answers are saved with a moment
 MOMENT_ANSWERS_SECONDS = 3.0  # CPU seconds for these answers; an ordinary cluster takes less than one
 MOMENT_PATIENCE = 20.0  # real seconds that a moment waits for others, which are saved one by one

@@ -1,5 +1,6 @@
 """The requests of a page as typed values. `web/protocol.py` creates them from messages."""
 
+import json
 from dataclasses import dataclass
 from typing import Any
 
@@ -222,4 +223,7 @@ Request = (
 
 
 def encoded(answer: dict[str, Any]) -> str:
-    return orjson.dumps(answer).decode()
+    try:
+        return orjson.dumps(answer).decode()
+    except orjson.JSONEncodeError:  # a number beyond 64 bits, such as a user's seconds in microseconds
+        return json.dumps(answer, separators=(",", ":"))

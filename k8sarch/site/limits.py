@@ -7,6 +7,7 @@ from k8sarch.site import env
 # The code that closes a WebSocket whose page should connect again. It means 1013, but the server's WebSocket
 # library accepts only 1000 and 3000 to 4999.
 TRY_AGAIN = 4013
+FULL = 4429  # a limit is reached; the page shows the reason, and does not connect again
 MOVED = 4012  # means 1012: another process serves the page from now on, with the same rights
 # Longer messages end their connection before they have arrived, because each socket can use that much memory.
 MESSAGE_BYTES_READ_MAX = 128 * 1024

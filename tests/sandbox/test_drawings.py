@@ -7,10 +7,11 @@ from xml.etree import ElementTree
 import pytest
 from django.test import Client
 
-from k8sarch.cluster import Cluster, ClusterSpec, command_from
+from k8sarch.cluster import ApiCall, Cluster, ClusterSpec, command_from
 from k8sarch.diagrams import as_file, drawing_svg
 from k8sarch.diagrams.theme import STYLES, TOKENS, tokens
 from k8sarch.explain import ClusterView
+from k8sarch.sandbox.limits import GRAPH_BOXES_MAX, GRAPH_MORE_LINES_MAX
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.projection.ownership import NothingToDraw, ownership
 from k8sarch.sandbox.projection.pod_states import WORDS, style_of
@@ -230,3 +231,42 @@ def test_terminating_pods_are_hatched(shop):
 
     assert len(svg.findall(f".//{SVG}pattern[@id='moment-hatch']")) == 1
     assert len([each for each in svg.iter() if each.get("fill") == "url(#moment-hatch)"]) == len(pods)
+
+
+def test_graph_of_objects_that_all_own_each_other_is_small():
+    cluster, projection = at(31)
+    names = [f"s{number}" for number in range(12)]
+    services = "/api/v1/namespaces/default/services"
+    for name in names:
+        body = {"metadata": {"name": name}, "spec": {"type": "ExternalName", "externalName": "a.example"}}
+        cluster.execute(ApiCall(1, "POST", services, {"apiVersion": "v1", "kind": "Service", **body}))
+    cluster.run(32_000_000)
+    owners = [
+        {
+            "apiVersion": "v1",
+            "kind": "Service",
+            "name": each["metadata"]["name"],
+            "uid": each["metadata"]["uid"],
+        }
+        for each in ClusterView(cluster).objects("services", "default")
+        if each["metadata"]["name"] in names
+    ]
+    for name in names:
+        patch = {"metadata": {"ownerReferences": owners}}
+        cluster.execute(ApiCall(2, "PATCH", f"{services}/{name}", patch, "application/merge-patch+json"))
+    cluster.run(33_000_000)
+
+    drawing = ownership(ClusterView(cluster), projection.tables, "services/default/s0")
+
+    assert len(drawing.boxes) == len(names) <= GRAPH_BOXES_MAX
+    assert len(drawing.lines) == len(names) + GRAPH_MORE_LINES_MAX
+
+
+def test_printed_worker_with_many_applications_fits_on_the_page(shop):
+    tables = shop[1].tables
+    pod = next(iter(tables["pods"].values())) | {"node": "worker-1"}
+    pods = {f"a/{number}": pod | {"app": f"app{number}"} for number in range(100)}
+
+    drawing = moment_drawing({**tables, "pods": pods}, 0, "x")
+
+    assert [box.name for box in drawing.boxes if box.key.startswith("pod-")][11:] == ["89 more"]

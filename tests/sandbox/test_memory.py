@@ -1,15 +1,19 @@
-"""Limits on the memory and disk space of sandboxes without viewers."""
+"""Limits on the memory and disk space of sandboxes."""
 
 import os
 from uuid import UUID
 
 import pytest
 
-from k8sarch.sandbox.engine import lifecycle
-from k8sarch.sandbox.engine.host import Host
+from k8sarch.cluster import command_from, seconds
+from k8sarch.sandbox.engine import lifecycle, memory
+from k8sarch.sandbox.engine.host import Host, host
 from k8sarch.sandbox.limits import UNUSED_KEPT
 from k8sarch.sandbox.storage import checkpoint_files
-from tests.sandbox.test_host import sandbox_of
+from k8sarch.sandbox.timeline.look_ahead import LookAhead
+from k8sarch.site.limits import FULL
+from tests.sandbox.test_host import Viewer, cookie_of, sandbox_of
+from tests.support.patience import PATIENCE
 
 
 @pytest.mark.django_db(transaction=True)
@@ -42,3 +46,59 @@ def test_oldest_checkpoint_files_are_removed_above_the_size_limit(settings, tmp_
     checkpoint_files.remove_surplus(250)
 
     assert [checkpoint_files.path_of(name).exists() for name in names] == [True, True, False, False]
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_command_that_makes_a_cluster_too_large_is_undone(monkeypatch):
+    record, line = await sandbox_of("a"), "kubectl scale deployment web --replicas=30 -n shop"
+    async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
+        sandbox = host.worker.sandboxes[record.id]
+        monkeypatch.setattr(memory, "CLUSTER_MEMORY_MAX", memory.of_sandbox(sandbox) + 100_000)
+        await host.act(record.id, command_from(line))
+
+        assert (await viewer.receive("projection"))["undone"] == line
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_sandboxes_beyond_the_memory_of_their_network_are_closed(monkeypatch):
+    member, elsewhere, unwatched, small, large = [
+        await host.open((await sandbox_of(owner)).id, network=network)
+        for owner, network in zip("abcde", ("", "10.0.1.0", "10.0.0.0", "10.0.0.0", "10.0.0.0"), strict=True)
+    ]
+    host.worker.run_folding(large, seconds(60))
+    small.viewers = large.viewers = 1
+    sandboxes = host.worker.sandboxes.values()
+
+    monkeypatch.setattr(memory, "NETWORK_MEMORY_MAX", memory.of_sandbox(small) + memory.of_sandbox(large))
+    assert memory.surplus(sandboxes) == [unwatched]
+    monkeypatch.setattr(memory, "NETWORK_MEMORY_MAX", memory.of_sandbox(large))
+    await host.lifecycle.unload_surplus()
+
+    assert list(sandboxes) == [member, elsewhere, small]
+    assert (await host.open(large.id)).cluster.now == seconds(60), "its position was saved"
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_page_is_told_why_its_sandbox_was_closed(monkeypatch):
+    async with Viewer("/ws/home/") as viewer:
+        await viewer.send({"do": "hello"})
+        await viewer.receive("projection")
+        monkeypatch.setattr(memory, "VISITORS_MEMORY_MAX", 0)
+
+        assert "too much memory" in (await viewer.receive("error"))["message"]
+        assert (await viewer.socket.receive_output(timeout=PATIENCE))["code"] == FULL
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_copy_that_is_given_up_is_freed_without_a_collection():
+    """A page can ask for the next turning point twenty times a second."""
+    sandbox = await host.open((await sandbox_of("a")).id)
+    ahead = LookAhead(sandbox.timeline, ())
+    ahead.run(0.0)
+    world = ahead.cluster.world
+
+    del ahead
+
+    assert not world.machines

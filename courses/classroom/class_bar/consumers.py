@@ -26,10 +26,10 @@ from courses.models import Membership
 from courses.notices import latest_number, learners_group_of, listen, member_group_of, stop_listening
 from k8sarch.sandbox.web import open_sockets
 from k8sarch.sandbox.web.base_consumer import PromptConsumer
-from k8sarch.sandbox.web.consumers import FULL, GONE
+from k8sarch.sandbox.web.consumers import GONE
 from k8sarch.sandbox.web.identity import known_owner
 from k8sarch.sharding.models import CLASS
-from k8sarch.site.limits import TRY_AGAIN
+from k8sarch.site.limits import FULL, TRY_AGAIN
 
 NO_HAND = '<details id="raise-hand" hx-swap-oob="delete"></details>'
 """Removes the button for raising a hand from the page of a browser that left the class."""

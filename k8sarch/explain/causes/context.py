@@ -1,11 +1,13 @@
 """The data behind an answer: the record and the current state. Also the answer itself."""
 
+from bisect import bisect_left
 from dataclasses import dataclass, field
 from functools import cached_property
 from typing import Any
 
 from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.api.resources import BY_PLURAL
+from k8sarch.cluster.apiserver.storage import FOLDERS
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.journal import Change, Journal
 
@@ -60,15 +62,17 @@ class Context:
     @cached_property
     def stored(self) -> dict[str, dict[str, Document]]:
         """Map plural → key → document, from the etcd member that has applied the most."""
-        return {
-            plural: {
-                f"{document['metadata']['namespace']}/{document['metadata']['name']}"
-                if BY_PLURAL[plural].namespaced
-                else document["metadata"]["name"]: document
-                for document in self.view.objects(plural)
-            }
-            for plural in BY_PLURAL
-        }
+        stored = self.view.stored()
+        keys = list(stored)  # sorted, so those of one kind follow each other
+        found: dict[str, dict[str, Document]] = {}
+        for plural, kind in BY_PLURAL.items():
+            folder = FOLDERS[plural]
+            found[plural] = documents = {}
+            for key in keys[bisect_left(keys, folder) : bisect_left(keys, f"{folder}\U0010ffff")]:
+                metadata = stored[key]["metadata"]
+                name = f"{metadata['namespace']}/{metadata['name']}" if kind.namespaced else metadata["name"]
+                documents[name] = stored[key]
+        return found
 
     def object(self, resource: str, key: str) -> Document | None:
         return self.stored.get(resource, {}).get(key)

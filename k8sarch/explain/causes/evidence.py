@@ -13,6 +13,7 @@ from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused
 from k8sarch.cluster.apiserver.stages import STAGES, is_read_first
 from k8sarch.cluster.controllers.facts import PlanMade
 from k8sarch.cluster.etcd.facts import LeaderElected
+from k8sarch.cluster.kernel.cost import TooExpensive
 from k8sarch.cluster.kernel.journal import Change
 from k8sarch.cluster.scheduler.facts import PodScheduledTo
 
@@ -251,7 +252,10 @@ def diff(records: Records, change: Change) -> Table | None:
     before = records.version_before(change)
     if before is None:
         return None
-    found = list(differences(before.fact.document, fact.document))
+    try:
+        found = list(differences(before.fact.document, fact.document))
+    except TooExpensive:  # the chain matters more
+        return None
     found.sort(key=lambda entry: (entry[0].endswith("Time"), "[Ready]" not in entry[0]))
     rows = [[path, shown(old), shown(new)] for path, old, new in found[:DIFFERENCES_MAX]]
     more = len(found) - len(rows)

@@ -17,6 +17,7 @@ from k8sarch.cluster.api.resources import BY_PLURAL
 from k8sarch.cluster.apiserver import messages as api
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.component import ConnectionClosed, ConnectionRefused
+from k8sarch.cluster.kernel.cost import charge
 from k8sarch.cluster.runtime import messages as runtime
 
 from . import messages as wire
@@ -28,6 +29,7 @@ REFERENCE = "message/"
 BYTES_MAX = 4_096
 FIELDS_MAX = 160
 VALUE_LETTERS_MAX = 60
+VALUE_COST = 3  # units of the cost meter
 
 UPSTREAM = {
     "raft": "Upstream sends this as protobuf (raftpb.Message) on a stream between the members; an entry's "
@@ -167,6 +169,7 @@ def lines_of(content: Any) -> list[Any]:
 def plain(value: Any) -> Any:
     """Convert a message to JSON values. Named fields become an object with the name of the message as `kind`.
     Causes are left out, because only the simulation knows them."""
+    charge(VALUE_COST)
     if hasattr(value, "__match_args__"):  # a dataclass or a named tuple
         fields = {name: plain(getattr(value, name)) for name in value.__match_args__ if name != "because"}
         return {"kind": type(value).__name__, **fields}
@@ -200,6 +203,7 @@ def written(lines: list[Any]) -> tuple[str, list[dict[str, Any]]]:
         length += len(text.encode())
 
     def write(value: Any, name: str, depth: int, at: int) -> None:
+        charge(VALUE_COST)
         field = {"name": name, "value": "", "at": at, "from": length, "to": 0, "depth": depth}
         if depth >= 0:
             fields.append(field)

@@ -19,7 +19,6 @@ from k8sarch.sandbox.requests import ComponentView, RequestError, encoded
 from k8sarch.sandbox.timeline.messages import Ring
 
 View = dict[str, Any]
-BROKE = "The server could not draw this view. The cluster is not affected."
 TOO_FAST = "The cluster is running too fast to show individual messages. Slow down or pause to see them."
 # texts in which pods appear with their nicknames
 SPOKEN = ("what", "message", "so", "believed", "title", "words")
@@ -123,9 +122,9 @@ class ComponentViews:
             return False
         shown.stamp = stamp
         try:
-            view = self._worker.answer(sandbox, view_of, sandbox, request)
-        except RequestError:
-            view = absent(request.of, BROKE)
+            view = self._worker.explain(sandbox, view_of, sandbox, request)
+        except RequestError as error:
+            view = absent(request.of, str(error))
         if view == shown.view:
             return False
         shown.view = view

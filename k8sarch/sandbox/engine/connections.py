@@ -42,14 +42,14 @@ class Connections:
         if not connections:
             self.by_sandbox.pop(sandbox_id, None)
 
-    async def close_all(self, sandbox_id: UUID) -> None:
-        """Close the sockets of a sandbox. Its pages reconnect."""
+    async def close_all(self, sandbox_id: UUID, code: int = TRY_AGAIN) -> None:
+        """Close the sockets of a sandbox. With TRY_AGAIN, its pages reconnect."""
         connections = list(self.of(sandbox_id))
         for connection in connections:
             self._on_lost(sandbox_id, connection)
         for connection in connections:
             with suppress(RuntimeError):  # it closed in the meantime
-                await connection.close(TRY_AGAIN)
+                await connection.close(code)
 
     # Sending
 

@@ -20,7 +20,7 @@ from django.utils.functional import SimpleLazyObject
 from django.utils.translation import gettext as _
 
 from k8sarch.cluster import ApiCall, ByInstructor, Command, HangUp, Tape, release
-from k8sarch.sandbox.engine import collector, travel_requests
+from k8sarch.sandbox.engine import collector, memory, travel_requests
 from k8sarch.sandbox.engine.admission import Admission, Notify
 from k8sarch.sandbox.engine.collector import Collector
 from k8sarch.sandbox.engine.component_views import ComponentViews
@@ -38,6 +38,7 @@ from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import (
     CLOCK_PERIOD,
     FRAME_PERIOD,
+    IDLE_COLLECTION_MEMORY_MAX,
     RESTART_DELAY,
     START_OVER_PERIOD,
     TAPE_LINES_MAX,
@@ -74,13 +75,17 @@ class Host:
         self.collector = Collector()
         self.fault_lock = asyncio.Lock()  # scheduled faults compute one at a time
         self.moment_queue = FairQueue(1)  # so do moments
+        self.drawing_queue = FairQueue(1)  # and the drawings of visitors
         self.background_tasks: set[asyncio.Task[None]] = set()
+        self._unloading: asyncio.Task[None] | None = None
         self._undoing: dict[UUID, asyncio.Task[None]] = {}
         self.task: asyncio.Task[None] | None = None  # runs the clocks
 
     async def open(self, sandbox_id: UUID, since: int | None = None, network: str = "") -> Sandbox:
         """Return the sandbox, opened if necessary and run up to the change `since` that a page has shown.
         `network`: only of a visitor who is in no class. Raises RequestError."""
+        if network and sandbox_id not in self.worker.sandboxes and not self._is_running:
+            await self.lifecycle.unload_surplus()  # nothing else checks the memory while the clocks stand
         async with self.lifecycle.locked(sandbox_id, since, network) as sandbox:
             return sandbox
 
@@ -334,9 +339,13 @@ class Host:
 
     def start(self) -> None:
         """Start the task that runs the clocks, unless it runs."""
-        if self.task is None or self.task.done():
+        if not self._is_running:
             self.task = asyncio.get_running_loop().create_task(self.run(), context=contextvars.Context())
             self.task.add_done_callback(self._restart_if_needed)
+
+    @property
+    def _is_running(self) -> bool:
+        return self.task is not None and not self.task.done()
 
     def _restart_if_needed(self, task: asyncio.Task[None]) -> None:
         """Restart the task after a bug or a database error, or if a page joined during the last save."""
@@ -398,8 +407,12 @@ class Host:
         await self.saver.finish()
         await self.saver.save_clocks()
         await self.lifecycle.unload_idle()
+        await self.lifecycle.unload_surplus()
         if not self.failover.postpones_collection:
-            self.collector.collect(self.worker.closed, is_idle=True)
+            is_small = (
+                sum(map(memory.of_sandbox, self.worker.sandboxes.values())) <= IDLE_COLLECTION_MEMORY_MAX
+            )
+            self.collector.collect(self.worker.closed, is_idle=is_small)
 
     async def _each_second(self, now: float) -> None:
         meter.flush()
@@ -408,9 +421,20 @@ class Host:
             collector.freeze()
         else:
             self.collector.collect(self.worker.closed, is_idle=False)
+        self._bound_memory()
         await self.connections.close_silent(now)
         await self.admission.call_waiting()
         await self.saver.begin(self.lifecycle.unload_idle)
+
+    def _bound_memory(self) -> None:
+        """Stop the clusters that are too large, and start to close the sandboxes that do not fit."""
+        for sandbox in self.worker.sandboxes.values():
+            if sandbox.is_moving and sandbox.timeline.is_live and not sandbox.is_saving:
+                self.worker.run_guarded(sandbox, memory.check, sandbox)
+        if (self._unloading is None or self._unloading.done()) and memory.surplus(
+            self.worker.sandboxes.values()
+        ):
+            self._unloading = self.run_in_background(self.lifecycle.unload_surplus())
 
 
 def _check_client(sandbox: Sandbox) -> None:

@@ -20,7 +20,7 @@ from django.utils.translation import gettext_noop
 
 from k8sarch.cluster import release
 from k8sarch.database.transactions import CommitInDoubt
-from k8sarch.sandbox.engine import collector, upgrades
+from k8sarch.sandbox.engine import collector, memory, upgrades
 from k8sarch.sandbox.engine.connections import Connections
 from k8sarch.sandbox.engine.guard import reason_of
 from k8sarch.sandbox.engine.sandbox import Sandbox
@@ -42,9 +42,14 @@ from k8sarch.sandbox.storage import fault_rows, store
 from k8sarch.sandbox.watchdog import StepFailed, watchdog
 from k8sarch.sharding.process import process
 from k8sarch.site.fair_queue import FairQueue
+from k8sarch.site.limits import FULL
 
 log = logging.getLogger(__name__)
 GONE_MESSAGE = gettext_noop("This sandbox no longer exists. Open one from My sandboxes.")
+NO_MEMORY = gettext_noop(
+    "This cluster was closed, because the clusters of visitors need too much memory. Your work is saved. "
+    "Close other sandboxes or join a class, then reload this page."
+)
 # After these errors, the tape may have a command that the cluster in memory has not run.
 TAPE_MAY_DIFFER = (CommitInDoubt, IntegrityError)
 
@@ -232,6 +237,20 @@ class Lifecycle:
         for sandbox_id in dict.fromkeys(idle + surplus):
             if sandbox_id in self.unwatched_since:  # nobody joined while another one was being saved
                 await self.unload(sandbox_id)
+
+    async def unload_surplus(self) -> None:
+        """Close the sandboxes of visitors that are beyond the limits on memory, and tell their pages."""
+        for sandbox in memory.surplus(self._worker.sandboxes.values()):
+            async with self.lock(sandbox.id):
+                if not self._worker.has(sandbox):
+                    continue
+                await self._connections.send_all(
+                    sandbox.id, encoded({"kind": "error", "message": _(NO_MEMORY)})
+                )
+                await self._connections.close_all(sandbox.id, FULL)
+                async with self._closing(sandbox.id) as closed:
+                    if closed is not None:
+                        await self._saver.save_places([closed])
 
     async def unload(self, sandbox_id: UUID) -> None:
         """Save the position of the sandbox and a checkpoint, and free its memory."""

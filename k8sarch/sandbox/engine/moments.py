@@ -121,7 +121,7 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
         if selected is not None and reference == of:
             return selected
         begun = time.thread_time()
-        answer = worker.answer(
+        answer = worker.explain(
             sandbox, worker.because, sandbox, reference, _no_history, charged_from=LONG_SLICE
         )
         spent += time.thread_time() - begun
@@ -139,7 +139,7 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
     acts = sorted({answer["command"] for answer in answered.values() if answer.get("command")})
     caused = {}
     for number in acts[-MOMENT_ACTS_MAX:]:
-        caused[f"change/{number}"] = worker.answer(sandbox, worker.caused, sandbox, f"change/{number}")
+        caused[f"change/{number}"] = worker.explain(sandbox, worker.caused, sandbox, f"change/{number}")
         await pauses.pause_if_over()
     shown = {"projection": projection, "of": of, "because": answered, "caused": caused}
     return {**fields, "shown": shown, "prints": prints}

@@ -47,7 +47,7 @@ async def explain(host: Host, sandbox: Sandbox, of: str) -> dict[str, Any]:
         return []
 
     with _reasoning(sandbox):
-        answer = host.worker.answer(sandbox, host.worker.because, sandbox, of, none)
+        answer = host.worker.explain(sandbox, host.worker.because, sandbox, of, none)
     if not asked or not host.worker.may_replay(sandbox):
         return answer
     older: list[Change] = []
@@ -57,7 +57,7 @@ async def explain(host: Host, sandbox: Sandbox, of: str) -> dict[str, Any]:
     # During the replay, the sandbox may have been closed, or moved to another instant or branch.
     is_shown = sandbox.cluster is cluster and host.worker.has(sandbox)
     return (
-        host.worker.answer(sandbox, host.worker.because, sandbox, of, lambda *_: older)
+        host.worker.explain(sandbox, host.worker.because, sandbox, of, lambda *_: older)
         if is_shown
         else answer
     )
@@ -67,7 +67,7 @@ async def caused(host: Host, sandbox_id: UUID, of: str) -> dict[str, Any]:
     """Return what a change has caused so far. Raises RequestError."""
     sandbox = await host.open(sandbox_id)
     with _reasoning(sandbox):
-        return host.worker.answer(sandbox, host.worker.caused, sandbox, of)
+        return host.worker.explain(sandbox, host.worker.caused, sandbox, of)
 
 
 @contextmanager

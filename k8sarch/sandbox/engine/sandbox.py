@@ -22,9 +22,17 @@ from k8sarch.explain import is_known
 from k8sarch.sandbox.engine.cpu_shares import Account
 from k8sarch.sandbox.engine.playback import Playback
 from k8sarch.sandbox.engine.tasks import OpenTask
-from k8sarch.sandbox.limits import ARRIVAL_MAX, FRAME_PERIOD, QUIET_AFTER, Budget, reasons_budget
+from k8sarch.sandbox.limits import (
+    ARRIVAL_MAX,
+    FRAME_PERIOD,
+    PRINTED_LETTERS_MAX,
+    QUIET_AFTER,
+    Budget,
+    reasons_budget,
+)
 from k8sarch.sandbox.projection.disclosure import Disclosure, disclosure_of
 from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.sandbox.projection.rows import shortened
 from k8sarch.sandbox.projection.timers import Timers
 from k8sarch.sandbox.projection.turning_points import Named, Row
 from k8sarch.sandbox.requests import RequestError
@@ -225,8 +233,8 @@ class Sandbox:
         notice = {"kind": "printed", "line": in_short(fact.line)[0], "id": request_id, "more": more}
         for earlier in self.output.notices if more else ():
             if {**earlier, "text": ""} == {**notice, "text": ""}:
-                earlier["text"] += fact.text
+                earlier["text"] = shortened(earlier["text"] + fact.text, PRINTED_LETTERS_MAX)
                 return
         if isinstance(fact, TerminalPrinted):
             notice["failed"] = fact.exit_code != 0 and str(asked) not in self.projection.turning_points.rows
-        self.output.notices.append({**notice, "text": fact.text})
+        self.output.notices.append({**notice, "text": shortened(fact.text, PRINTED_LETTERS_MAX)})

@@ -23,6 +23,7 @@ from k8sarch.sandbox.limits import (
     KEPT_ROWS_MAX,
     KEPT_SECONDS,
     PRINTED_KEPT,
+    PRINTED_LETTERS_MAX,
     ROUTINE_PERIOD,
     SOON_PERIOD,
     STILL_PERIOD,
@@ -150,6 +151,11 @@ class Streams:
         kept = {**notice, "print": self.printed_last}
         if not notice.get("more"):
             self.printed.append(kept)
+            while (
+                len(self.printed) > 1
+                and sum(len(each["text"]) for each in self.printed) > PRINTED_LETTERS_MAX
+            ):
+                self.printed.popleft()
         return kept
 
     def printed_since(self, last: int | None) -> list[Frame]:

@@ -15,7 +15,7 @@ from weakref import WeakValueDictionary
 import orjson
 from django.utils.translation import gettext as _
 
-from k8sarch.cluster import Change, Cluster, ClusterSpec, Command, CommandError, Tape
+from k8sarch.cluster import Change, Cluster, ClusterSpec, Command, CommandError, Tape, cost
 from k8sarch.sandbox.checks import Evidence
 from k8sarch.sandbox.engine import collector, frames
 from k8sarch.sandbox.engine.cpu_shares import Account, CpuShares
@@ -25,6 +25,7 @@ from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.tasks import Asked, OpenTask
 from k8sarch.sandbox.engine.template import Template
 from k8sarch.sandbox.limits import (
+    ANSWER_COST_MAX,
     BUSY_KEPT,
     BUSY_RESTS,
     CATCH_UP_MAX,
@@ -566,6 +567,21 @@ class Worker:
             raise RequestError(str(error)) from error
         except StepFailed as error:
             raise RequestError(_(NOT_ANSWERED)) from error
+
+    def explain(
+        self, sandbox: Sandbox, function: Callable[..., Result], *arguments: Any, charged_from: float = 0.0
+    ) -> Result:
+        """Like `answer`, and within ANSWER_COST_MAX. `function` must not run a cluster: a budget would change
+        its history."""
+
+        def within_budget() -> Result:
+            try:
+                with cost.budget(ANSWER_COST_MAX):
+                    return function(*arguments)
+            except cost.TooExpensive:
+                raise RequestError(_("This is too large to be shown here.")) from None
+
+        return self.answer(sandbox, within_budget, charged_from=charged_from)
 
     def change(
         self, sandbox: Sandbox, function: Callable[..., Result], *arguments: Any, charged_from: float = 0.0

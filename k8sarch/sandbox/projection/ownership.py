@@ -13,8 +13,10 @@ from django.utils.translation import gettext as _
 from k8sarch.cluster import Document
 from k8sarch.diagrams import Box, Drawing, Line
 from k8sarch.explain import ClusterView
-from k8sarch.sandbox.limits import GRAPH_BOXES_MAX
+from k8sarch.sandbox.limits import GRAPH_BOXES_MAX, GRAPH_MORE_LINES_MAX
 from k8sarch.sandbox.projection.pod_states import WORDS, state_of, style_of
+from k8sarch.sandbox.projection.rows import shortened
+from k8sarch.sandbox.requests import RequestError
 
 RESOURCES = (
     "deployments",
@@ -28,10 +30,11 @@ RESOURCES = (
     "endpointslices",
     "nodes",
 )
+CONTAINERS_SHOWN = 10  # even if the drawing is full
 SERVICE_NAME = "kubernetes.io/service-name"
 
 
-class NothingToDraw(LookupError):
+class NothingToDraw(RequestError):
     """No API object belongs to the reference. The message is for the user."""
 
 
@@ -42,7 +45,9 @@ class Graph:
     tables: Mapping[str, Mapping[str, Any]]
     boxes: dict[str, Box] = field(default_factory=dict)
     lines: dict[tuple[str, str], Line] = field(default_factory=dict)
-    left_out: int = 0
+    left_out: set[str] = field(default_factory=set)
+    grown: set[str] = field(default_factory=set)  # the objects whose dependents were added
+    more_lines: int = 0  # arrows to boxes that had one already
 
     def put(self, resource: str, document: Document) -> bool:
         """Add a box for an object. Returns False if there was no room for it."""
@@ -50,7 +55,7 @@ class Graph:
         if reference in self.boxes:
             return True
         if len(self.boxes) >= GRAPH_BOXES_MAX:
-            self.left_out += 1
+            self.left_out.add(reference)
             return False
         self.boxes[reference] = self._box(resource, document, reference)
         return True
@@ -72,8 +77,17 @@ class Graph:
         return Box(_key_of(reference), metadata["name"], fact, reference, "object", side="centre")
 
     def join(self, above: str, below: str, kind: str = "asks", message: str = "") -> None:
-        """Add an arrow if both boxes are drawn."""
-        if above in self.boxes and below in self.boxes and above != below:
+        """Add an arrow if both boxes are drawn, and there is room for it."""
+        if (
+            above not in self.boxes
+            or below not in self.boxes
+            or above == below
+            or (above, below) in self.lines
+        ):
+            return
+        is_further = any(head == below for _tail, head in self.lines)
+        if not is_further or self.more_lines < GRAPH_MORE_LINES_MAX:
+            self.more_lines += is_further
             self.lines[above, below] = Line(_key_of(above), _key_of(below), message, kind)
 
 
@@ -122,7 +136,7 @@ def ownership(view: ClusterView, tables: Mapping[str, Mapping[str, Any]], refere
     message = _("{count} objects; solid arrows mean “owns”, dashed “refers to”.").format(
         count=len(graph.boxes)
     )
-    more = _(" {count} more are not drawn.").format(count=graph.left_out) if graph.left_out else ""
+    more = _(" {count} more are not drawn.").format(count=len(graph.left_out)) if graph.left_out else ""
     title = _("What owns {name}, and what it owns").format(name=name)
     return Drawing(
         title,
@@ -137,15 +151,19 @@ def ownership(view: ClusterView, tables: Mapping[str, Mapping[str, Any]], refere
 def _roots(
     asked: tuple[str, Document], by_uid: Mapping[str, tuple[str, Document]]
 ) -> Iterable[tuple[str, Document]]:
-    """Return the topmost owners, or the object itself if it has no owner."""
-    owners = [
-        by_uid[each["uid"]]
-        for each in asked[1]["metadata"].get("ownerReferences", ())
-        if each["uid"] in by_uid
-    ]
-    if not owners or asked[0] == "endpointslices":
-        return [asked]
-    return [root for owner in owners for root in _roots(owner, by_uid)]
+    """Return the topmost owners, or the object itself if it has no owner. Owners may form a cycle."""
+    roots, waiting, seen = [], [asked], {asked[1]["metadata"]["uid"]}
+    while waiting:
+        resource, document = here = waiting.pop()
+        owners = [
+            each["uid"] for each in document["metadata"].get("ownerReferences", ()) if each["uid"] in by_uid
+        ]
+        if not owners or resource == "endpointslices":
+            roots.append(here)
+            continue
+        waiting += [by_uid[uid] for uid in reversed(dict.fromkeys(owners)) if uid not in seen]
+        seen.update(owners)
+    return roots or [asked]
 
 
 def _grow(graph: Graph, top: tuple[str, Document], below: Mapping[str, list[tuple[str, Document]]]) -> None:
@@ -154,6 +172,9 @@ def _grow(graph: Graph, top: tuple[str, Document], below: Mapping[str, list[tupl
     while level:
         following = []
         for resource, document in level:
+            if document["metadata"]["uid"] in graph.grown:
+                continue
+            graph.grown.add(document["metadata"]["uid"])
             for owned in sorted(
                 below.get(document["metadata"]["uid"], ()), key=lambda pair: pair[1]["metadata"]["name"]
             ):
@@ -204,7 +225,10 @@ def _contain(graph: Graph, pod: Document) -> None:
     above = _reference_of("pods", pod)
     for container in pod["spec"].get("containers", ()):
         name = f"{above}/{container['name']}"
+        if len(graph.boxes) >= GRAPH_BOXES_MAX + CONTAINERS_SHOWN:
+            graph.left_out.add(name)
+            continue
         graph.boxes[name] = Box(
-            _key_of(name), container["name"], container["image"], "", "component", side="centre"
+            _key_of(name), container["name"], shortened(container["image"]), "", "component", side="centre"
         )
         graph.join(above, name)

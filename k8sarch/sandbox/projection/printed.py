@@ -150,10 +150,14 @@ def _pod_boxes(tables: Tables, node: str) -> list[Box]:
             for kind, shape in [style_of(pod)]
         ]
     counted = Counter((pod["app"], state_of(pod), *style_of(pod)) for pod in pods)
-    return [
+    room = PODS_A_ROW * POD_ROWS_MAX
+    shown = counted.most_common(room if len(counted) <= room else room - 1)
+    boxes = [
         Box("", f"{count} {app}", WORDS[state], kind=kind, shape=shape)
-        for (app, state, kind, shape), count in sorted(counted.items())
+        for (app, state, kind, shape), count in sorted(shown)
     ]
+    more = len(pods) - sum(count for _group, count in shown)
+    return boxes + ([Box("", _("{count} more").format(count=more))] if more else [])
 
 
 def _worker_height(tables: Tables, name: str) -> int:

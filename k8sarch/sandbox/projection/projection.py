@@ -12,7 +12,7 @@ from typing import Any
 from k8sarch.cluster import Change
 from k8sarch.sandbox.projection.folds import FOLDS
 from k8sarch.sandbox.projection.recovery import Recovery
-from k8sarch.sandbox.projection.rows import Patch, Row, Segment, Tables
+from k8sarch.sandbox.projection.rows import Patch, Row, Segment, Tables, shortened
 from k8sarch.sandbox.projection.tally import Tally
 from k8sarch.sandbox.projection.turning_points import TurningPoints
 
@@ -21,7 +21,8 @@ EVENTS_SHOWN = 200
 SEGMENTS_SHOWN = 60
 SEGMENTS_KEPT = 1_000  # of one track, for the whole past
 TYPED = re.compile(r"(You|The instructor|A colleague) typed: ")
-POD_KEY = re.compile(r"\b[a-z0-9-]+/[a-z0-9][a-z0-9.-]*[a-z0-9]\b")
+# It begins only where a word does. Trying after each hyphen would take quadratic time.
+POD_KEY = re.compile(r"(?<![\w-])[a-z0-9-]++/[a-z0-9][a-z0-9.-]*[a-z0-9]\b")
 
 
 class Projection:
@@ -68,11 +69,14 @@ class Projection:
     # Rows
 
     def set(self, table: str, key: str, **fields: Any) -> None:
-        """Set fields of a row. Unchanged values are not sent again."""
+        """Set fields of a row. Unchanged values are not sent again, and long texts are cut."""
         row = self.tables[table].setdefault(key, {})
         news = {name: value for name, value in fields.items() if name not in row or row[name] != value}
         if not news:
             return
+        for name, value in news.items():
+            if type(value) is str:
+                news[name] = shortened(value)
         row.update(news)
         waiting = self.dirty.get((table, key))
         if waiting is None:
@@ -123,7 +127,7 @@ class Projection:
             str(change.number),
             number=change.number,
             at=change.at,
-            text=text or self.called(change.fact.describe()),
+            text=text or self.called(shortened(change.fact.describe())),
             kind=kind,
             subject=subject,
             type="Warning" if warning else "Normal",
@@ -162,7 +166,7 @@ class Projection:
     def add_mark(self, at: int, text: str, state: str) -> None:
         """Add a point to the track of commands and events."""
         segments = self.tables["bands"].get("acts", {}).get("segments", [])
-        self._set_segments("acts", [*segments, [at, at, state, text]])
+        self._set_segments("acts", [*segments, [at, at, state, shortened(text)]])
 
     def _set_segments(self, track: str, segments: list[Segment]) -> None:
         """Set the segments of a track. The last SEGMENTS_SHOWN are in its row; older ones are kept apart."""

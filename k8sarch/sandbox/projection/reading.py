@@ -3,7 +3,7 @@ request."""
 
 from typing import Any, Protocol
 
-from k8sarch.cluster import Cluster
+from k8sarch.cluster import Cluster, cost
 from k8sarch.explain import UNTIL, records
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.timers import routine_rows
@@ -36,6 +36,8 @@ def answer_to(sandbox: Readable, request: Read) -> dict[str, Any]:
             view = records.read(cluster, request.what, request.of, request.before)
         except records.UnknownPlace as error:
             raise RequestError(str(error)) from error
+        except cost.TooExpensive:
+            view = {"title": request.of, "absent": "This is too large to be shown here. Use kubectl."}
     return {
         "kind": "read",
         "what": request.what,

@@ -52,8 +52,9 @@ from k8sarch.cluster import (
     seconds,
     typed_in,
 )
+from k8sarch.sandbox.limits import LINE_LETTERS_MAX
 from k8sarch.sandbox.projection.commands import is_read_only
-from k8sarch.sandbox.projection.rows import Row
+from k8sarch.sandbox.projection.rows import Row, shortened
 
 COMMAND = "command"
 TIME = "time"
@@ -181,7 +182,7 @@ class TurningPoints:
                 self.command, self.is_refused = change.number, False
                 self.before = {name: getattr(self, name) for name in ("seen", "begun", "is_failing", "line")}
                 self.seen, self.begun, self.is_failing = set(), change.at, False
-                self.line = in_short(typed_in(fact.line) or fact.line)[0]
+                self.line = shortened(in_short(typed_in(fact.line) or fact.line)[0], LINE_LETTERS_MAX)
                 self.add(change, Found(COMMAND, "", f"{fact.describes}."))
             return
         self.now = change.at
@@ -223,7 +224,7 @@ class TurningPoints:
             "event": found.event,
             "of": found.of,
             "after": change.at - self.begun,
-            "message": found.message,
+            "message": shortened(found.message),
             "line": self.line,
         }
         if len(self.rows) > KEPT:
@@ -304,7 +305,9 @@ class TurningPoints:
     def _node_stored(self, fact: ObjectStored) -> Found | None:
         node, what = fact.name, fact.what
         if "Ready is Unknown" in what:
-            message = f"Last sign of life {self.silences[node] // 1_000_000} s ago: {node} is now Unknown."
+            message = f"{node} is now Unknown."
+            if node in self.silences:  # otherwise a user has written that status
+                message = f"Last sign of life {self.silences[node] // 1_000_000} s ago: {message}"
             return Found("node_unknown", f"machines/{node}", message, node)
         if "Ready is True" in what:
             return Found("node_ready", f"machines/{node}", f"{node} is Ready again.", node)

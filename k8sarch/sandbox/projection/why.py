@@ -8,7 +8,9 @@ from k8sarch.explain import Records as Recorded
 from k8sarch.explain import because as because_of
 from k8sarch.explain import caused as caused_by
 from k8sarch.explain import records_of
+from k8sarch.sandbox.limits import LINE_LETTERS_MAX
 from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.sandbox.projection.rows import shortened
 
 OLDER = 2_000  # changes before the first recorded one that are replayed at once
 History = Callable[[int, int], list[Change]]
@@ -38,9 +40,9 @@ def caused(cluster: Cluster, projection: Projection, of: str, hides: bool = Fals
 
 
 def _named(content: Any, projection: Projection) -> Any:
-    """Add the nickname of each pod to its name in all texts."""
+    """Add the nickname of each pod to its name in all texts, and cut those that are very long."""
     if isinstance(content, str):
-        return projection.called(content)
+        return projection.called(shortened(content, 2 * LINE_LETTERS_MAX))
     if isinstance(content, list):
         return [_named(each, projection) for each in content]
     if isinstance(content, dict):

@@ -28,6 +28,7 @@ from k8sarch.database.fields import LOADED_KEYS, rename_keys
 from k8sarch.sandbox.limits import (
     MOMENT_ANSWERS_MAX,
     MOMENT_BYTES_MAX,
+    MOMENT_JSON_BYTES_MAX,
     MOMENTS_A_DAY,
     MOMENTS_A_PERSON,
     MOMENTS_BYTES_MAX,
@@ -37,6 +38,7 @@ from k8sarch.sandbox.limits import (
 from k8sarch.sandbox.models import Moment, SandboxRecord
 from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.projection.rows import Tables
+from k8sarch.sandbox.requests import encoded
 
 ASKABLE = ("pods", "nodes", "machines", "components", "services", "workloads")
 PRINT_BYTES = 4
@@ -114,11 +116,11 @@ def answers(ask: Callable[[str], Answer], tables: Tables, of: str | None) -> Ite
 def shared(answered: dict[str, Answer]) -> dict[str, Any]:
     """Return answers as plain data in which each step of a chain is stored once: {links, answers}. The links
     of an answer are indexes into `links`."""
-    places: dict[bytes, int] = {}
+    places: dict[str, int] = {}
     short = {
         of: {
             **answer,
-            "links": [places.setdefault(orjson.dumps(link), len(places)) for link in answer["links"]],
+            "links": [places.setdefault(encoded(link), len(places)) for link in answer["links"]],
         }
         for of, answer in answered.items()
     }
@@ -130,9 +132,11 @@ def packed(shown: dict[str, Any]) -> bytes:
     left out."""
     answered = shown["because"]
     while True:
-        content = zlib.compress(orjson.dumps({**shown, "because": shared(answered)}), 6)
-        if len(content) <= MOMENT_BYTES_MAX or not answered:
-            return content
+        text = encoded({**shown, "because": shared(answered)}).encode()
+        if len(text) <= MOMENT_JSON_BYTES_MAX or not answered:
+            content = zlib.compress(text, 6)
+            if len(content) <= MOMENT_BYTES_MAX or not answered:
+                return content
         answered = dict(list(answered.items())[: len(answered) // 2])
 
 

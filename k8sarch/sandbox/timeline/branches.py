@@ -19,9 +19,11 @@ from k8sarch.sandbox.limits import (
     SNAPSHOTS_MAX,
 )
 from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.sandbox.projection.rows import shortened
 from k8sarch.sandbox.timeline import digests
 from k8sarch.sandbox.timeline.snapshot_file import World, take_snapshot
 
+PACKED_SMALLER = 4  # a packed snapshot has about a quarter of the size
 FIRST = "A"
 LETTERS = ascii_uppercase[:BRANCHES_MAX]
 
@@ -46,6 +48,7 @@ class Snapshot:
     number: int
     work: int
     world: World
+    pickled: int = 0  # bytes of `world` before it was compressed, without what it shares
 
     @property
     def position(self) -> tuple[int, int]:
@@ -93,7 +96,8 @@ class Snapshots:
     def add(self, cluster: Cluster, world: World) -> Snapshot:
         """Add `world`, which is a snapshot of `cluster` as it is now. If there are more than SNAPSHOTS_MAX,
         delete the least useful one. Older snapshots are therefore further apart than new ones."""
-        snapshot = Snapshot(cluster.now, cluster.world.journal.count, work_of(cluster), world)
+        pickled = world.size * (1 if isinstance(world, WorldSnapshot) else PACKED_SMALLER)
+        snapshot = Snapshot(cluster.now, cluster.world.journal.count, work_of(cluster), world, pickled)
         self.taken = snapshot.work
         self.spacing = SNAPSHOT_SPACING * max(1, snapshot.world.size // SNAPSHOT_USUAL_BYTES)
         self._is_small = snapshot.world.size < SNAPSHOT_USUAL_BYTES
@@ -177,7 +181,7 @@ class Branch:
             "parent": self.parent,
             "forked_at": self.forked_at,
             "end": self.end,
-            "first": command_from(first[1]).describe() if first else "",
+            "first": shortened(command_from(first[1]).describe()) if first else "",
             "bands": self.bands,
         }
 

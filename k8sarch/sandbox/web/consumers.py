@@ -76,7 +76,7 @@ from k8sarch.sandbox.web import open_sockets, protocol
 from k8sarch.sandbox.web.base_consumer import PromptConsumer
 from k8sarch.sandbox.web.identity import known_owner, owner_of, visitor_network
 from k8sarch.sandbox.web.rights import DRIVE, TRAVEL, WATCH, right_to
-from k8sarch.site.limits import TRY_AGAIN, Bucket
+from k8sarch.site.limits import FULL, TRY_AGAIN, Bucket
 from k8sarch.site.proxies import network_in
 
 log = logging.getLogger(__name__)
@@ -92,7 +92,6 @@ HOME_TURNING_POINTS = (
 )
 LONG_MESSAGE = 32 * 1024  # characters; compressing them takes about a millisecond
 GONE = 4404
-FULL = 4429
 WATCHES = (
     Hello | Seen | Attend | Why | Caused | ComponentView | Read
 )  # the requests of a viewer who only watches
@@ -312,7 +311,7 @@ class SandboxConsumer(PromptConsumer):
                     raise RequestError(_("This page asks faster than the server can answer. Wait a moment."))
                 sandbox = await host.open(self.sandbox_id)
                 await self.send(
-                    text_data=protocol.encoded(host.worker.answer(sandbox, _read, sandbox, request))
+                    text_data=protocol.encoded(host.worker.explain(sandbox, _read, sandbox, request))
                 )
             case StartOver():
                 await host.start_over(self.sandbox_id)

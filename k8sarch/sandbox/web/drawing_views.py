@@ -5,6 +5,8 @@ nothing.
 """
 
 import asyncio
+import time
+from collections.abc import Mapping
 from uuid import UUID
 
 from asgiref.sync import sync_to_async
@@ -16,13 +18,14 @@ from django.utils.text import slugify
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_GET
 
-from k8sarch.diagrams import as_file, drawing_svg
+from k8sarch.diagrams import Drawing, as_file, drawing_svg
 from k8sarch.explain import ClusterView
+from k8sarch.sandbox.engine.cpu_shares import Account
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.limits import REFERENCE_LETTERS_MAX
 from k8sarch.sandbox.models import Moment, SandboxRecord
-from k8sarch.sandbox.projection.ownership import NothingToDraw, ownership
+from k8sarch.sandbox.projection.ownership import ownership
 from k8sarch.sandbox.projection.printed import Tables, moment_drawing
 from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.web.identity import known_owner, network_of_visitor
@@ -47,6 +50,19 @@ async def opened(request: HttpRequest, sandbox_id: UUID) -> tuple[SandboxRecord,
         raise Http404(str(error)) from error
 
 
+async def _laid_out(account: Account, drawing: Drawing, name: str, links: Mapping[str, str]) -> str:
+    """Return a drawing as SVG. Graphviz holds the interpreter's lock, so its time is charged to `account`."""
+
+    def timed() -> tuple[str, float]:
+        begun = time.thread_time()
+        return drawing_svg(drawing, name, links), time.thread_time() - begun
+
+    async with host.worker.cpu.slot(host.drawing_queue, account if isinstance(account, str) else ""):
+        svg, computed = await asyncio.to_thread(timed)
+        host.worker.cpu.charge(account, computed)
+    return svg
+
+
 @require_GET
 async def printed(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
     """Show the current instant as a page to print; with ?file=svg, as a file."""
@@ -60,8 +76,11 @@ async def printed_answer(
 ) -> HttpResponse:
     """Show the drawing of a sandbox or of a moment at the instant `at` for printing, or return it as a
     file. `back` is the URL of the normal page."""
-    drawing = moment_drawing(tables, at, shown.name)
-    svg = await asyncio.to_thread(drawing_svg, drawing, "moment")
+    account = await network_of_visitor(request) or shown.id
+    await host.worker.cpu.turn(account)
+    with host.worker.cpu.charging(account):
+        drawing = moment_drawing(tables, at, shown.name)
+    svg = await _laid_out(account, drawing, "moment", {})
     if request.GET.get("file") == "svg":
         answer = HttpResponse(as_file(svg), content_type=SVG)
         name = f"{slugify(shown.name) or 'sandbox'}-{at / 1e6:.1f}s.svg"
@@ -84,10 +103,12 @@ async def graph(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
             content_type="text/plain; charset=utf-8",
         )
     try:
-        drawing = ownership(ClusterView(sandbox.cluster), sandbox.shown.tables, reference)
-    except NothingToDraw as error:
+        await host.turn(sandbox)
+        view, tables = ClusterView(sandbox.cluster), sandbox.shown.tables
+        drawing = host.worker.answer(sandbox, ownership, view, tables, reference)
+    except RequestError as error:
         return HttpResponse(str(error), status=404, content_type="text/plain; charset=utf-8")
     page = reverse("sandbox:show", args=[sandbox_id])
     links = {box.lesson: f"{page}#see={box.lesson}" for box in drawing.boxes if box.lesson}
-    svg = await asyncio.to_thread(drawing_svg, drawing, "owners", links)
+    svg = await _laid_out(sandbox.account, drawing, "owners", links)
     return HttpResponse(as_file(svg) if request.GET.get("file") == "svg" else svg, content_type=SVG)

@@ -34,7 +34,7 @@ def command_line(text: Any) -> str:
 def with_documents(line: str, files: Mapping[str, str]) -> str:
     """Return a kubectl command with the objects of the files that it names. Raises RequestError."""
     found: list[Any] = []
-    for name in FILE.findall(line):
+    for name in dict.fromkeys(FILE.findall(line)):
         try:
             found += _objects_in(files.get(name, ""))
         except NotYaml as error:

@@ -8,11 +8,12 @@ from typing import TYPE_CHECKING
 from k8sarch.cluster import Change, Document, ObjectStored, find_condition
 from k8sarch.sandbox.projection.nicknames import nickname
 from k8sarch.sandbox.projection.recovery import EVICTED, SILENT
-from k8sarch.sandbox.projection.rows import Fold, Row
+from k8sarch.sandbox.projection.rows import Fold, Row, shortened
 
 if TYPE_CHECKING:
     from k8sarch.sandbox.projection.projection import Projection
 
+TAINTS_SHOWN = 20  # of one node
 SCHEDULED = re.compile(r"-\d{8,}$")  # the minute in the name of a CronJob's Job
 
 
@@ -38,7 +39,9 @@ def _node_stored(
     before = projection.tables["nodes"].get(key, {})
     condition = find_condition(document, "Ready")
     ready = condition.get("status", "Unknown") if condition else "False"
-    taints = [f"{taint['key']}:{taint['effect']}" for taint in document["spec"].get("taints", [])]
+    taints = [
+        f"{taint['key']}:{taint['effect']}" for taint in document["spec"].get("taints", [])[:TAINTS_SHOWN]
+    ]
     unschedulable = bool(document["spec"].get("unschedulable"))
     if (
         before.get("ready") != ready
@@ -144,7 +147,7 @@ def _pod_stored(
 def _add_pod(projection: Projection, change: Change, fact: ObjectStored, key: str, metadata: Document) -> Row:
     """Add a new pod. It may replace a pod that is being deleted. One that runs an image of
     the shop gets a nickname."""
-    app = app_of(metadata)
+    app = shortened(app_of(metadata))
     group = f"{metadata['namespace']}/{app}"
     shape = projection.shapes.setdefault(group, len(projection.shapes) % 8 + 1)
     called = fact.name
@@ -244,7 +247,7 @@ def _slice_stored(
     for endpoint in (document.get("endpoints") or []) if fact.verb != "deleted" else []:
         target = endpoint.get("targetRef", {})
         (ready if endpoint.get("conditions", {}).get("ready") else not_ready).append(
-            f"{target.get('namespace')}/{target.get('name')}"
+            shortened(f"{target.get('namespace')}/{target.get('name')}")
         )
     row = projection.tables["services"][service]
     if row["ready"] != ready or row["not_ready"] != not_ready:

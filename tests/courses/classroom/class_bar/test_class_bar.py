@@ -18,7 +18,7 @@ from courses.limits import CLASS_BARS_PER_BROWSER
 from courses.models import Help, Membership, Offer, OfferKind, Spotlight
 from courses.notices import refresh_class
 from k8sarch.sandbox.api import Sent
-from k8sarch.sandbox.web.consumers import FULL
+from k8sarch.site.limits import FULL
 from tests.courses.sockets import close_code, count_notices, open_socket
 from tests.support.markup import compact
 from tests.support.patience import PATIENCE

@@ -18,6 +18,11 @@ JOIN_FAILURES_PER_HOUR = 100_000
 network alone stays far below, so it cannot lock out the others.
 """
 
+UNLOCKED_HOURS = 2
+"""For how long an instructor lifts these limits for the codes of one class. A thousand guesses a second find
+its join code in that time with a chance of one in 150,000.
+"""
+
 JOINING_HOURS = (2, 8, 24, 7 * 24)
 """For how many hours joining can be opened: a lesson, a day at school, a day and night, a week."""
 

@@ -3,7 +3,7 @@
 from django.urls import path
 
 from courses import views
-from courses.accounts.views import join, members, my_data, passwords, sign_in, team
+from courses.accounts.views import admission, join, members, my_data, passwords, sign_in, team
 from courses.classroom import views as classroom
 from courses.classroom.class_bar import views as class_bar
 from courses.classroom.console import views as console
@@ -150,6 +150,9 @@ people = [
     path(f"{CLASS}people/add/", team.add, name="people_add"),
     path(f"{CLASS}people/remove/", team.remove, name="remove_instructor"),
     path(f"{CLASS}people/hand-over/", team.hand_over, name="people_hand_over"),
+    path(f"{CLASS}people/admit/", admission.admit, name="people_admit"),
+    path(f"{CLASS}people/unlock/", admission.unlock, name="people_unlock"),
+    path(f"{CLASS}people/remove-members/", admission.remove_members, name="people_remove_members"),
     path(f"{CLASS}end/", team.end, name="class_end"),
     path(f"{CLASS}members/<int:member_id>/", members.member, name="member"),
     path(f"{CLASS}members/<int:member_id>/rename/", members.rename, name="member_rename"),

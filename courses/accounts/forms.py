@@ -13,7 +13,7 @@ from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from courses.form_fields import printable_text
-from courses.models import Membership
+from courses.models import Classroom, Membership
 
 # Keep browsers from completing or correcting a code.
 CODE_ATTRIBUTES = {
@@ -111,6 +111,27 @@ class MergeForm(ConfirmForm):
         field = self.fields["into"]
         assert isinstance(field, LearnerChoiceField), "declared above"
         field.queryset = others
+
+
+class RemoveMembersForm(forms.Form):
+    """Some members of a class."""
+
+    members = forms.ModelMultipleChoiceField(
+        queryset=Membership.objects.none(),
+        error_messages={
+            "required": _("Nobody was removed. Select at least one learner."),
+            "invalid_choice": _("Nobody was removed, because the list has changed. Select them again."),
+        },
+    )
+    closes = forms.BooleanField(
+        label=_("Also close the class, so that they cannot join again."), required=False, initial=True
+    )
+
+    def __init__(self, *args: Any, classroom: Classroom, **kwargs: Any) -> None:
+        super().__init__(*args, **kwargs)
+        field = self.fields["members"]
+        assert isinstance(field, forms.ModelMultipleChoiceField), "declared above"
+        field.queryset = classroom.memberships.filter(is_rehearsal=False)
 
 
 class ForgotPasswordForm(PasswordResetForm):

@@ -109,7 +109,7 @@ def merge(*, source: str, target: str) -> None:
         new.save(update_fields=["nickname"])
     if new.user_id is None:
         old.merged.update(into=new)
-        kept = {"into": new, "code_number": old.code_number}
+        kept = {"into": new, "code_number": old.code_number, "own_access": old.own_access}
         MergedLearner.objects.update_or_create(id=source, defaults=kept)
     old.delete()
     classrooms = list(new.memberships.values_list("classroom_id", flat=True))
@@ -184,6 +184,10 @@ def merge_on_sign_in(*, browser: str, user: User) -> str:
         browser = uuid4().hex
     if of_account is None:
         Learner.objects.update_or_create(id=browser, defaults={"user": user})
+        if (
+            of_browser is not None and of_browser.user_id is None
+        ):  # from now on only the password gives access
+            personal_codes.end_other_access(browser)
         return browser
     if of_account.id != browser:
         merge(source=browser, target=of_account.id)

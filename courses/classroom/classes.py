@@ -16,10 +16,11 @@ from django.utils.translation import gettext as _
 from courses import notices
 from courses.classroom import pace
 from courses.errors import Refused
-from courses.limits import CLASSES_MAX, LEARNERS_MAX
+from courses.limits import CLASSES_MAX, LEARNERS_MAX, UNLOCKED_HOURS
 from courses.models import Certificate, Classroom, Help, Learner, Membership
 from courses.people.codes import ALPHABET, normalize_code
 from k8sarch.sandbox import api as sandboxes
+from k8sarch.sandbox.web.identity import new_owner
 
 
 class NoSuchClass(Refused):
@@ -67,27 +68,54 @@ def join(*, owner: str, code: str, nickname: str) -> Membership:
         classroom = Classroom.objects.select_for_update().filter(join_code=normalize_code(code)).first()
         if classroom is None or not classroom.is_joinable:
             raise NoSuchClass
-        others = classroom.memberships.exclude(learner_id=owner)
-        if others.count() >= LEARNERS_MAX:
-            raise Refused(
-                _("This class is full: %(count)d learners. Ask your instructor.") % {"count": LEARNERS_MAX}
-            )
-        if others.filter(nickname__iexact=nickname).exists():
-            raise Refused(
-                _(
-                    "Somebody in this class is already called %(nickname)s. If that is you, continue "
-                    "with your personal code. If not, choose another nickname."
-                )
-                % {"nickname": nickname}
-            )
-        learner, is_new = Learner.objects.update_or_create(
-            id=owner, defaults={"nickname": nickname, "removed_from": ""}
-        )
-        membership, is_new = Membership.objects.update_or_create(
-            classroom=classroom, learner=learner, defaults={"nickname": nickname}
-        )
+        membership = _add_member(classroom, owner, nickname)
     notices.refresh_consoles([classroom.id])
     return membership
+
+
+def admit(*, classroom: Classroom, nickname: str) -> Membership:
+    """Add a new learner to the class, even if it is closed, and unlock it so that their personal code works.
+    Raises Refused if it is full, or the nickname is taken.
+    """
+    with transaction.atomic():
+        membership = _add_member(
+            Classroom.objects.select_for_update().get(pk=classroom.pk), new_owner(), nickname
+        )
+        unlock(classroom=classroom)
+    notices.refresh_consoles([classroom.id])
+    return membership
+
+
+def _add_member(classroom: Classroom, owner: str, nickname: str) -> Membership:
+    """The caller has locked the row of the class. Raises Refused."""
+    others = classroom.memberships.exclude(learner_id=owner)
+    if others.count() >= LEARNERS_MAX:
+        raise Refused(
+            _("This class is full: %(count)d learners. Ask your instructor.") % {"count": LEARNERS_MAX}
+        )
+    if others.filter(nickname__iexact=nickname).exists():
+        raise Refused(
+            _(
+                "Somebody in this class is already called %(nickname)s. If that is you, continue "
+                "with your personal code. If not, choose another nickname."
+            )
+            % {"nickname": nickname}
+        )
+    learner, is_new = Learner.objects.update_or_create(
+        id=owner, defaults={"nickname": nickname, "removed_from": ""}
+    )
+    membership, is_new = Membership.objects.update_or_create(
+        classroom=classroom, learner=learner, defaults={"nickname": nickname}
+    )
+    return membership
+
+
+def unlock(*, classroom: Classroom) -> None:
+    """Accept the codes of this class for UNLOCKED_HOURS, however many wrong ones are sent. Resetting the
+    counts would not help: a script fills them again within seconds.
+    """
+    classroom.unlocked_until = timezone.now() + timedelta(hours=UNLOCKED_HOURS)
+    classroom.save(update_fields=["unlocked_until"])
 
 
 def rename(*, membership: Membership, nickname: str) -> None:

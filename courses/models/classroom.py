@@ -29,6 +29,8 @@ class Classroom(models.Model):
     Learners can join with the code while `is_open` is true and `open_until` has not passed; `is_joinable`
     checks both.
 
+    Until `unlocked_until`, its codes are accepted although too many wrong ones were sent.
+
     All `instructors` teach the class. Only its `lead` can add and remove instructors or delete the class.
 
     `lesson` is the number of the class's lesson, or "".
@@ -52,6 +54,7 @@ class Classroom(models.Model):
     )
     is_open = models.BooleanField(default=True)
     open_until = models.DateTimeField(null=True, blank=True)
+    unlocked_until = models.DateTimeField(null=True, blank=True)
     lesson = models.CharField(max_length=8, blank=True)
     pace = models.CharField(max_length=8, choices=Pace, default=Pace.FREE)
     is_paused = models.BooleanField(default=False)
@@ -72,6 +75,11 @@ class Classroom(models.Model):
     def is_joinable(self) -> bool:
         """Whether learners with the code can join now."""
         return self.is_open and (self.open_until is None or timezone.now() < self.open_until)
+
+    @property
+    def is_unlocked(self) -> bool:
+        """Whether an instructor has lifted the limits on wrong codes for this class."""
+        return self.unlocked_until is not None and timezone.now() < self.unlocked_until
 
     @property
     def join_code_shown(self) -> str:

@@ -7,7 +7,8 @@ from django.db import models
 class Learner(models.Model):
     """A browser that learns. Its key is the owner id of the browser's sandboxes.
 
-    `code_number` counts how often its personal code was replaced. `removed_from` names the class from which
+    `code_number` counts how often its personal code was replaced. `own_access` is in the session of the one
+    browser that needs no code; see `people/personal_codes.py`. `removed_from` names the class from which
     an instructor removed the learner, until the learner closes that notice or joins a class.
     """
 
@@ -17,6 +18,7 @@ class Learner(models.Model):
     removed_from = models.CharField(max_length=60, blank=True)
     created = models.DateTimeField(auto_now_add=True)
     code_number = models.PositiveIntegerField(default=0)
+    own_access = models.CharField(max_length=32, blank=True, default="", db_default="")
 
     class Meta:
         constraints = [
@@ -38,6 +40,7 @@ class MergedLearner(models.Model):
     into = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="merged")
     merged = models.DateTimeField(auto_now_add=True)
     code_number = models.PositiveIntegerField(null=True, default=0)
+    own_access = models.CharField(max_length=32, blank=True, default="", db_default="")
 
     def __str__(self) -> str:
         return f"browser {self.id[:6]}, now {self.into}"

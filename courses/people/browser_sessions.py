@@ -5,19 +5,21 @@ Otherwise each request of a client that keeps no cookies would leave a row for 2
 signing in creates a row. A signed cookie whose owner is a member is refused, because somebody else may have
 planted it in the browser.
 
-If a learner was merged into another one, its browsers belong to that one.
+If a learner was merged into another one, its browsers belong to that one. A session whose access has ended
+(`personal_codes.py`) is empty.
 """
 
 from typing import Any, TypeGuard
 
 from asgiref.sync import sync_to_async
 from django.conf import settings
+from django.contrib.auth import SESSION_KEY as USER
 from django.contrib.sessions.backends import db
 from django.contrib.sessions.models import Session
 from django.core.signing import BadSignature, TimestampSigner
 from django.utils import timezone
 
-from courses.people.personal_codes import current_owner
+from courses.people.personal_codes import ACCESS, current_access, current_owner
 from courses.people.users import is_member
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.web.identity import OWNER
@@ -30,19 +32,22 @@ SESSION_DATA = Prepared(
 
 class SessionStore(db.SessionStore):
     def load(self) -> dict[str, Any]:
-        if not is_signed(self.session_key):
-            for (data,) in SESSION_DATA.rows(key=self.session_key, now=timezone.now()):
-                return follow_merge(self.decode(data))
+        data = self._load_signed(self.session_key) if is_signed(self.session_key) else self._load_row()
+        if data is None:
             self._session_key = None
-            return {}
+        return data or {}
+
+    def _load_row(self) -> dict[str, Any] | None:
+        rows = SESSION_DATA.rows(key=self.session_key, now=timezone.now())
+        return up_to_date(self.decode(rows[0][0])) if rows else None
+
+    @staticmethod
+    def _load_signed(key: str) -> dict[str, Any] | None:
         try:
-            owner = current_owner(SIGNER.unsign(self.session_key, max_age=settings.SESSION_COOKIE_AGE))
+            data = up_to_date({OWNER: SIGNER.unsign(key, max_age=settings.SESSION_COOKIE_AGE)})
         except BadSignature:
-            owner = ""
-        if not owner or is_member(owner=owner):
-            self._session_key = None
-            return {}
-        return {OWNER: owner}
+            return None
+        return None if data is None or is_member(owner=data[OWNER]) else data
 
     async def aload(self) -> dict[str, Any]:
         return await sync_to_async(self.load)()
@@ -73,6 +78,14 @@ def is_signed(key: str | None) -> TypeGuard[str]:
     return key is not None and SIGNER.sep in key
 
 
-def follow_merge(data: dict[str, Any]) -> dict[str, Any]:
-    """Session data with the current owner id."""
-    return {**data, OWNER: current_owner(data[OWNER])} if OWNER in data else data
+def up_to_date(data: dict[str, Any]) -> dict[str, Any] | None:
+    """Return session data with the current owner id, or None if its access has ended."""
+    if OWNER not in data:
+        return data
+    if USER in data:  # its password gives access
+        return {**data, OWNER: current_owner(data[OWNER])}
+    current = current_access(data[OWNER], data.get(ACCESS, ""))
+    if current is None:
+        return None
+    owner, access = current
+    return {**data, OWNER: owner} | ({ACCESS: access} if access or ACCESS in data else {})

@@ -1,9 +1,11 @@
 """Limits on wrong join codes and personal codes: for each browser, for each network, and for all together.
 
-Only wrong codes count, so a whole class behind one router can join.
+Only wrong codes count, so a whole class behind one router can join. An instructor can lift the limits for the
+codes of one class.
 """
 
 from django.http import HttpRequest
+from django.utils import timezone
 
 from courses.limits import (
     JOIN_FAILURES_PER_HOUR,
@@ -11,7 +13,9 @@ from courses.limits import (
     JOIN_TRIES_MAX,
     JOIN_WINDOW_SECONDS,
 )
-from courses.people import rate_limits
+from courses.models import Classroom
+from courses.people import personal_codes, rate_limits
+from courses.people.codes import normalize_code
 
 
 def limits_of(request: HttpRequest) -> tuple[tuple[str, int, int], ...]:
@@ -38,6 +42,17 @@ def seconds_to_wait(request: HttpRequest) -> int:
         ),
         default=0,
     )
+
+
+def is_unlocked(code: str) -> bool:
+    """Whether this is the join code of a class for which the limits are lifted, or the personal code of one
+    of its members."""
+    unlocked = Classroom.objects.filter(unlocked_until__gt=timezone.now())
+    if not unlocked.exists():
+        return False
+    learner = personal_codes.find_learner(code)
+    of_class = {"memberships__learner": learner} if learner else {"join_code": normalize_code(code)}
+    return unlocked.filter(**of_class).exists()
 
 
 def record_failure(request: HttpRequest) -> None:

@@ -4,7 +4,12 @@ A code is never stored. Its first four symbols narrow down the learner. The othe
 learner's id and of how often the code was replaced, with the site's secret key. These are 40 bits that only
 this server can compute, and `join_limits.py` limits the tries. An account has no code, and no code gives
 access to one.
+
+A session says under ACCESS why it may act as the learner: it has entered the code with a certain number, or
+it has the learner's `own_access`. That is the browser in which the learner began, or last replaced the code.
 """
+
+from uuid import uuid4
 
 from django.db import transaction
 from django.db.models import F
@@ -13,7 +18,10 @@ from django.utils.crypto import constant_time_compare, salted_hmac
 from courses.models import Learner, MergedLearner
 from courses.people.codes import ALPHABET, normalize_code
 from k8sarch.database.prepared import Prepared
+from k8sarch.gateway.authentication import revoke_keys_of
+from k8sarch.sandbox.web import open_sockets
 
+ACCESS = "access"
 DIGITS = str.maketrans(ALPHABET, "0123456789abcdefghijklmnopqrstuv")
 """Maps the symbols of a code to the digits that `int(text, 32)` expects."""
 
@@ -40,10 +48,60 @@ def personal_code(owner: str) -> str:
 @transaction.atomic
 def replace_code(learner_id: str) -> None:
     """Give the learner a new code. The old one stops working, and so do those of learners merged into this
-    one. Browsers that already have access keep it.
+    one. Browsers that entered one of them lose their access, with their open pages and the keys for kubectl.
     """
+    merged = MergedLearner.objects.filter(into=learner_id)
     Learner.objects.filter(pk=learner_id).update(code_number=F("code_number") + 1)
-    MergedLearner.objects.filter(into=learner_id).update(code_number=None)
+    merged.update(code_number=None)
+    names = [open_sockets.browser_name(each) for each in (learner_id, *merged.values_list("pk", flat=True))]
+    transaction.on_commit(lambda: open_sockets.end(names))
+    revoke_keys_of(learner_id)
+
+
+@transaction.atomic
+def end_other_access(learner_id: str) -> str:
+    """Replace the code, and end the access of all browsers. Returns the ACCESS for the one that keeps it."""
+    replace_code(learner_id)
+    MergedLearner.objects.filter(into=learner_id).delete()
+    access = uuid4().hex
+    Learner.objects.filter(pk=learner_id).update(own_access=access)
+    return access
+
+
+def access_by_code(learner_id: str) -> str:
+    """The ACCESS for a browser that has entered the learner's code."""
+    return _by_code(Learner.objects.get(pk=learner_id).code_number)
+
+
+def _by_code(number: int | None) -> str:
+    return f"code {number}"
+
+
+ACCESS_OF = Prepared(
+    lambda owner: (
+        Learner.objects.filter(pk=owner)
+        .values_list("pk", "code_number", "own_access")
+        .union(
+            MergedLearner.objects.filter(pk=owner).values_list("into", "code_number", "own_access"), all=True
+        )
+    )
+)
+
+
+def current_access(owner: str, access: str) -> tuple[str, str] | None:
+    """Return the owner id and the ACCESS that a session with these has now, or None if its access has ended.
+    They change when its learner is merged into another one."""
+    rows = ACCESS_OF.rows(owner=owner)
+    if not rows:
+        return owner, access
+    # A page that was open during a merge may have created the old learner again.
+    learner_id, number, own = min(rows, key=lambda row: row[0] == owner)
+    if access not in (own, _by_code(number)):
+        return None
+    if learner_id == owner:
+        return owner, access
+    learner = Learner.objects.get(pk=learner_id)
+    return learner_id, learner.own_access if access == own else _by_code(learner.code_number)
 
 
 def find_learner(code: str) -> Learner | None:

@@ -11,7 +11,7 @@ from datetime import timedelta
 from hashlib import sha256
 from uuid import UUID
 
-from asgiref.sync import sync_to_async
+from asgiref.sync import async_to_sync, sync_to_async
 from django.db import transaction
 from django.utils import timezone
 
@@ -42,6 +42,15 @@ async def revoke_keys(sandbox_id: UUID) -> None:
     """Delete all keys of the sandbox, and close the connections that they opened."""
     await ClientKey.objects.filter(sandbox=sandbox_id).adelete()
     await sandboxes.disconnect_clients([sandbox_id])
+
+
+def revoke_keys_of(owner: str) -> None:
+    """Delete the keys of all sandboxes of an owner, and close the connections that they opened."""
+    keys = ClientKey.objects.filter(sandbox__owner=owner)
+    sandbox_ids = set(keys.values_list("sandbox", flat=True))
+    if sandbox_ids:
+        keys.delete()
+        transaction.on_commit(lambda: async_to_sync(sandboxes.disconnect_clients)(sandbox_ids))
 
 
 async def authenticate(scope: Scope) -> tuple[UUID, Scope]:

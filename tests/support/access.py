@@ -243,6 +243,9 @@ PAGES: dict[str, Page] = {
     "courses:people_hand_over": Page(post=LEADS),
     "courses:class_end": Page(post=LEADS),
     # its learners, one by one
+    "courses:people_admit": Page(post=TEACHES, sends={"nickname": "Yaw"}),
+    "courses:people_unlock": Page(post=TEACHES),
+    "courses:people_remove_members": Page(post=TEACHES),
     "courses:member": Page(get=TEACHES),
     "courses:member_rename": Page(post=TEACHES, sends={"nickname": "Amara B"}),
     "courses:member_merge": Page(post=TEACHES),

@@ -3,6 +3,7 @@
 import math
 
 from django.contrib import messages
+from django.db import transaction
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
@@ -27,7 +28,7 @@ def restore(request: HttpRequest) -> HttpResponse:
     if request.method != "POST":
         return restore_page(request, PersonalCodeForm())
     form = PersonalCodeForm(request.POST)
-    if seconds := join_limits.seconds_to_wait(request):
+    if seconds := seconds_to_wait(request, form):
         response = restore_page(request, form, status=429, minutes_to_wait=math.ceil(seconds / 60))
         response.headers["Retry-After"] = str(seconds)
         return response
@@ -42,6 +43,8 @@ def restore(request: HttpRequest) -> HttpResponse:
         form.add_error("code", str(refusal))
         return restore_page(request, form, status=400)
     request.session[OWNER] = owner
+    if owner != browser:
+        request.session[personal_codes.ACCESS] = personal_codes.access_by_code(owner)
     request.session.cycle_key()
     open_sockets.end([before])  # other pages of this browser reconnect as the learner
     pace.apply_to_learner(owner)
@@ -49,14 +52,26 @@ def restore(request: HttpRequest) -> HttpResponse:
     return redirect("courses:join")
 
 
+def seconds_to_wait(request: HttpRequest, form: JoinForm | PersonalCodeForm) -> int:
+    """Seconds until the code in a form is accepted; 0 for now."""
+    seconds = join_limits.seconds_to_wait(request)
+    is_unlocked = seconds and form.is_valid() and join_limits.is_unlocked(form.cleaned_data["code"])
+    return 0 if is_unlocked else seconds
+
+
 @require_POST
 def replace_code(request: HttpRequest) -> HttpResponse:
     owner = known_owner(request.session)
     if owner is not None and personal_codes.personal_code(owner):
-        personal_codes.replace_code(owner)
+        with transaction.atomic():  # its pages connect again after the commit, and need the new session
+            request.session[personal_codes.ACCESS] = personal_codes.end_other_access(owner)
+            request.session.cycle_key()
         messages.success(
             request,
-            _("Your new personal code is %(code)s. Write it down: the old one no longer works.")
+            _(
+                "Your new personal code is %(code)s. Write it down: the old one no longer works, and every "
+                "other browser needs the new one."
+            )
             % {"code": personal_codes.personal_code(owner)},
         )
     return redirect("courses:join")
@@ -89,12 +104,12 @@ def join(request: HttpRequest) -> HttpResponse:
         }
         return render(request, "courses/accounts/join.html", context)
     owner = known_owner(request.session) or new_owner()  # a refused learner must not get a session
-    if seconds := join_limits.seconds_to_wait(request):
-        context = {"form": JoinForm(request.POST), "minutes_to_wait": math.ceil(seconds / 60)}
+    form = JoinForm(request.POST)
+    if seconds := seconds_to_wait(request, form):
+        context = {"form": form, "minutes_to_wait": math.ceil(seconds / 60)}
         response = render(request, "courses/accounts/join.html", context, status=429)
         response.headers["Retry-After"] = str(seconds)
         return response
-    form = JoinForm(request.POST)
     status = 400
     if form.is_valid():
         try:

@@ -4,18 +4,26 @@ from collections.abc import Callable
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
+from django.db.models import BooleanField, Exists, ExpressionWrapper, OuterRef, Q, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
-from courses.accounts.forms import AddInstructorForm, ConfirmForm, InstructorForm
+from courses.accounts.forms import (
+    AddInstructorForm,
+    ConfirmForm,
+    InstructorForm,
+    NicknameForm,
+    RemoveMembersForm,
+)
 from courses.classroom import team
 from courses.classroom.access import led_class_or_403, own_class_or_404
 from courses.classroom.forms import JoiningForm
 from courses.errors import Refused
-from courses.models import Classroom
+from courses.models import Classroom, LessonProgress, Membership
+from courses.people import join_limits
 from courses.rehearsal import rehearsals
 
 
@@ -35,9 +43,26 @@ def page(request: HttpRequest, classroom: Classroom, **extra: object) -> HttpRes
         "form": AddInstructorForm(),
         "confirm": ConfirmForm(),
         "joining": JoiningForm(),
+        "is_locked": bool(join_limits.seconds_to_wait(request)),
+        "admit": NicknameForm(),
+        "removal": RemoveMembersForm(classroom=classroom),
+        "members": members_of(classroom, request.GET.get("select", "")),
         **extra,
     }
     return render(request, "courses/classroom/team.html", context, status=400 if extra else 200)
+
+
+def members_of(classroom: Classroom, select: str) -> QuerySet[Membership]:
+    """The real members in the order in which they joined, annotated with `is_selected`. `select` is "idle"
+    for those who have opened no lesson, or the id of the first member to select.
+    """
+    selected = Q(pk__isnull=True)
+    if select == "idle":
+        selected = ~Q(Exists(LessonProgress.objects.filter(learner=OuterRef("learner"))))
+    elif select.isascii() and select.isdigit() and len(select) < 10:
+        selected = Q(pk__gte=int(select))
+    members = classroom.memberships.filter(is_rehearsal=False).order_by("pk")
+    return members.annotate(is_selected=ExpressionWrapper(selected, output_field=BooleanField()))
 
 
 @login_required

@@ -13,6 +13,9 @@ from courses import rights
 from courses.accounts import own_data
 from courses.classroom import classes, team
 from courses.models import Membership
+from courses.people import personal_codes
+from k8sarch.gateway.authentication import new_key
+from k8sarch.gateway.models import ClientKey
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.limits import SOCKETS_A_PERSON
 from k8sarch.sandbox.policy import get_policy
@@ -170,3 +173,21 @@ async def test_closed_sockets_are_unregistered():
     async with asyncio.timeout(PATIENCE):
         while open_sockets.open_under:
             await asyncio.sleep(0)
+
+
+async def test_a_new_personal_code_closes_the_sockets_and_keys_of_others(room, join, choice_lesson):
+    amara, owner, sandbox_id = await amara_with_a_cluster(room, join, choice_lesson)
+    thief, code = Client(), await sync_to_async(personal_codes.personal_code)(owner)
+    await sync_to_async(thief.post)("/join/personal-code/", {"code": code})
+    await sync_to_async(new_key)(sandbox_id)
+    socket = await open_socket(f"/ws/sandboxes/{sandbox_id}/", thief)
+    await projection(socket)
+
+    await sync_to_async(amara.post)("/join/personal-code/new/")
+
+    assert await close_code(socket) == TRY_AGAIN
+    await socket.disconnect()
+    again = await open_socket(f"/ws/sandboxes/{sandbox_id}/", thief)
+    assert await close_code(again) == 4404
+    await again.disconnect()
+    assert not await ClientKey.objects.aexists()

@@ -13,6 +13,7 @@ from courses.models import Hand, Learner, Mark, Membership, MergedLearner, Predi
 from courses.people import personal_codes
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.models import SandboxRecord
+from tests.courses.conftest import PASSWORD
 
 pytestmark = pytest.mark.django_db
 CODE = re.compile(r"\b[A-Z2-9]{4}-[A-Z2-9]{4}-[A-Z2-9]{4}\b")
@@ -90,6 +91,37 @@ def test_a_learner_replaces_a_code_that_leaked(room, join):
     phone = Client()
     restore(phone, new)
     assert nicknames(phone) == nicknames(client) == ["Amara"]
+
+
+@pytest.mark.parametrize("keeper", ["first", "phone"])
+def test_replacing_a_code_ends_the_access_of_all_other_browsers(room, join, keeper):
+    browsers = {"first": join(room, "Amara"), "phone": Client(), "thief": Client()}
+    for name in ("phone", "thief"):
+        restore(browsers[name], code_on(browsers["first"], "/join/"))
+
+    browsers[keeper].post("/join/personal-code/new/")
+
+    assert [name for name, client in browsers.items() if nicknames(client)] == [keeper]
+
+
+def test_replacing_a_code_ends_the_signed_cookie_of_a_visitor():
+    first, phone = Client(), Client()
+    first.post(PREDICT, {"choice": "The pods move."})
+    restore(phone, code_on(first, "/me/"))
+
+    phone.post("/join/personal-code/new/")
+
+    assert [bool(CODE.search(each.get("/me/").content.decode())) for each in (first, phone)] == [False, True]
+
+
+def test_the_first_sign_in_ends_the_access_of_browsers_without_the_password(room, join):
+    amara, thief = join(room, "Amara"), Client()
+    restore(thief, code_on(amara, "/join/"))
+    User.objects.create_user("amara", password=PASSWORD)
+
+    amara.post("/sign-in/", {"username": "amara", "password": PASSWORD})
+
+    assert (nicknames(amara), nicknames(thief)) == (["Amara"], [])
 
 
 def test_browser_without_learner_has_no_code(client):
@@ -203,6 +235,17 @@ def test_an_instructor_replaces_a_code_without_seeing_the_new_one(room, other_ro
     assert code_on(stranger, "/join/") == other
 
 
+def test_an_instructor_ends_the_access_of_browsers_that_entered_the_code(room, signed_in, join):
+    before, after, thief = join(room, "Amara"), join(room, "Amara 2"), Client()
+    restore(thief, code_on(after, "/join/"))
+    merge(signed_in, room, "Amara 2", "Amara")
+    assert nicknames(thief) == ["Amara"]
+
+    signed_in.post(url(room, "Amara", "code/"))
+
+    assert [nicknames(each) for each in (before, after, thief)] == [["Amara"], ["Amara"], []]
+
+
 def test_replaced_codes_stay_invalid_after_merge(room, signed_in, join):
     first, second = join(room, "One"), join(room, "Two")
     leaked = code_on(first, "/join/")
@@ -216,7 +259,7 @@ def test_replaced_codes_stay_invalid_after_merge(room, signed_in, join):
     second.post("/join/personal-code/new/")
 
     assert [restore(Client(), code).status_code for code in (leaked, of_first, of_second)] == [400] * 3
-    assert nicknames(first) == ["Two"]
+    assert (nicknames(first), nicknames(second)) == ([], ["Two"])
 
 
 def merge(signed_in, room, gone: str, kept: str):

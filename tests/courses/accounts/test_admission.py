@@ -1,0 +1,78 @@
+"""A script in the room cannot close a class: the instructor lifts the lock, admits by hand, and removes."""
+
+from datetime import timedelta
+
+import pytest
+from django.test import Client
+from django.utils import timezone
+
+from courses.classroom import classes
+from courses.learning import progress
+from courses.models import Classroom
+from tests.courses.accounts.test_join import try_code
+from tests.courses.people.test_personal_codes import CODE, code_on, nicknames, restore
+
+pytestmark = pytest.mark.django_db
+
+
+@pytest.fixture
+def lock(monkeypatch):
+    """lock() sends so many wrong codes that the network of the tests is locked."""
+    monkeypatch.setattr("courses.people.join_limits.JOIN_NETWORK_TRIES_MAX", 3)
+    return lambda: [try_code(Client(), "ABCD-EFGH") for _try in range(3)]
+
+
+def people(room, verb: str = "") -> str:
+    return f"/teach/classes/{room.pk}/people/{verb}"
+
+
+def test_the_lock_is_lifted_for_one_class_and_a_while(room, other_room, signed_in, join, lock):
+    ours, theirs = (code_on(join(each, "Birk"), "/join/") for each in (room, other_room))
+    lock()
+    assert try_code(Client(), room.join_code).status_code == 429
+    assert "Your network is locked now" in signed_in.get(people(room)).content.decode()
+
+    signed_in.post(people(room, "unlock/"))
+    lock()  # the script goes on
+
+    assert try_code(Client(), room.join_code).status_code == restore(Client(), ours).status_code == 302
+    assert (
+        try_code(Client(), other_room.join_code).status_code == restore(Client(), theirs).status_code == 429
+    )
+    Classroom.objects.update(unlocked_until=timezone.now() - timedelta(seconds=1))
+    assert restore(Client(), ours).status_code == 429
+
+
+def test_a_learner_is_admitted_to_a_closed_and_locked_class(room, signed_in, lock):
+    classes.set_open(classroom=room, is_open=False)
+    lock()
+
+    page = signed_in.post(people(room, "admit/"), {"nickname": "Amara"}, follow=True).content.decode()
+    amara = Client()
+    restore(amara, CODE.search(page)[0])
+
+    assert nicknames(amara) == ["Amara"]
+    assert signed_in.post(people(room, "admit/"), {"nickname": "AMARA"}).status_code == 400
+
+
+def selected(signed_in, room, select: object) -> list:
+    members = signed_in.get(people(room), {"select": select}).context["members"]
+    return [member for member in members if member.is_selected]
+
+
+def test_made_up_members_are_removed_at_once(room, other_room, signed_in, join, choice_lesson):
+    for nickname in ("Early", "bot 1", "Amara", "bot 2"):
+        join(room, nickname)
+    members = {member.nickname: member for member in room.memberships.all()}
+    for nickname in ("Early", "Amara"):
+        progress.open_lesson(owner=members[nickname].learner_id, lesson=choice_lesson)
+    join(other_room, "Birk")
+
+    later, idle = selected(signed_in, room, members["Amara"].pk), selected(signed_in, room, "idle")
+    foreign = signed_in.post(people(room, "remove-members/"), {"members": [other_room.memberships.get().pk]})
+    signed_in.post(people(room, "remove-members/"), {"members": [each.pk for each in idle], "closes": "on"})
+
+    assert [each.nickname for each in later] == ["Amara", "bot 2"]
+    assert foreign.status_code == 400 and other_room.memberships.exists()
+    assert {each.nickname for each in room.memberships.all()} == {"Early", "Amara"}
+    assert try_code(Client(), room.join_code).status_code == 400

@@ -13,7 +13,7 @@ docs/reference/settings.md explains all of them:
 - K8SARCH_LESSONS: a folder with courses instead of `courses/content`
 - K8SARCH_TIME_ZONE: the time zone of the pages
 - K8SARCH_KEEP_…: for how many days data are kept
-- K8SARCH_LOGS, K8SARCH_METRICS_TOKEN, K8SARCH_NAME: for monitoring
+- K8SARCH_LOGS, K8SARCH_METRICS_TOKEN, K8SARCH_NAME, K8SARCH_EXITS_IF_BLOCKED: for monitoring
 - DATABASE_URL: PostgreSQL, for several processes. These also need K8SARCH_CHANNELS, K8SARCH_SECRET_KEY and
   K8SARCH_ADDRESS, and read K8SARCH_LEAVES_WITHIN
 
@@ -69,6 +69,7 @@ PROCESS_NAME = env.text("K8SARCH_NAME", socket.gethostname())[:253]
 
 SECRET_KEY = env.secret("K8SARCH_SECRET_KEY") if IS_SHARDED else kept_secret(DATA_DIR / "secret-key")
 METRICS_TOKEN = env.text("K8SARCH_METRICS_TOKEN")
+EXITS_IF_BLOCKED = env.number("K8SARCH_EXITS_IF_BLOCKED", 0)  # real seconds; 0: never
 DEBUG = env.is_on("K8SARCH_DEBUG")
 if env.text("K8SARCH_LESSONS"):
     LESSON_CONTENT = env.text("K8SARCH_LESSONS")  # see courses/catalogue

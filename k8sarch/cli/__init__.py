@@ -36,6 +36,9 @@ SITE_COMMANDS = {
     "restore": Command(
         "k8sarch.cli.restore", RUNTIME_ONLY, "FILE: restore such a backup while the site is stopped"
     ),
+    "move_to_postgresql": Command(
+        "k8sarch.cli.move_to_postgresql", RUNTIME_ONLY, "copy all data from SQLite to DATABASE_URL"
+    ),
 }
 DEVELOPMENT_COMMANDS = {
     "test": Command("k8sarch.cli.test", WITH_TESTS, "run lint and all tests; --fast, or the tests of a PATH"),

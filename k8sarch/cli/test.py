@@ -44,6 +44,7 @@ POSTGRESQL_TESTS = [
     "--ignore=tests/sandbox/test_copies.py",
     "--ignore=tests/sandbox/test_moments.py",
     "--ignore=tests/sandbox/test_scheduled_faults.py",
+    "--ignore=tests/sandbox/test_saving.py",  # fills the disk of this process
 ]
 STORY = "tests/test_stories.py::test_story_output_matches"
 

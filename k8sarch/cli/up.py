@@ -7,12 +7,15 @@ are printed only when the server listens.
 
 import argparse
 import asyncio
+import errno
+import faulthandler
 import gc
 import io
 import json
 import os
 import sqlite3
 import sys
+import tempfile
 import time
 from hashlib import sha256
 from ipaddress import IPv4Address
@@ -31,6 +34,8 @@ GIVES_WAY_AFTER = 0.0005
 CONNECTS_WITHIN = 60
 
 WARMS_EVERY, WARMS_FOR = 0.05, 0.01  # real seconds; shared data is prepared in short steps after the start
+
+ROOM_TO_START = 1024 * 1024  # bytes
 
 LOOPBACK = "127.0.0.1"
 EVERYWHERE = "0.0.0.0"
@@ -57,6 +62,7 @@ def run(arguments: list[str]) -> int:
 
     from k8sarch.cli import shared_site
 
+    check_room(settings.DATA_DIR)
     lock = running.hold(settings.DATA_DIR)
     if lock is None:
         sys.exit(
@@ -88,6 +94,7 @@ def run(arguments: list[str]) -> int:
     from k8sarch.cluster import release
     from k8sarch.sandbox.engine.host import host
     from k8sarch.site.limits import CONNECTIONS_QUEUED_MAX, OPEN_FILES, WEB_BODY_BYTES_MAX
+    from k8sarch.site.monitoring import exit_if_blocked
     from k8sarch.site.open_files import allow_open_files
     from k8sarch.site.web_server import Server
 
@@ -112,6 +119,8 @@ def run(arguments: list[str]) -> int:
         server.http_factory.logFile = None
         port = server.listening_addresses[0][1]
         settings.ADDRESS_FILE.write_text(f"http://{LOOPBACK}:{port}")
+        if settings.EXITS_IF_BLOCKED:
+            exit_if_blocked(asyncio.get_event_loop(), settings.EXITS_IF_BLOCKED)
         if router is not None:
             shared_site.join(router, asyncio.get_event_loop(), server.stop)
         if demo is None:
@@ -147,6 +156,7 @@ def run(arguments: list[str]) -> int:
         websocket_handshake_timeout=CONNECTS_WITHIN,
     )
     server.run()
+    faulthandler.cancel_dump_traceback_later()
     settings.ADDRESS_FILE.unlink(missing_ok=True)
     lock.close()
     if router is not None and server.listening_addresses:
@@ -196,6 +206,17 @@ def check_port(interface: str, port: int) -> None:
     except PermissionError:
         sys.exit(f"Port {port} is reserved by the system; type: {paths.PROGRAM} up --port 8000")
     sys.exit(f"Port {port} is in use; type: {paths.PROGRAM} up --port {port + 1}")
+
+
+def check_room(data: Path) -> None:
+    """Exit if the disk is full. SQLite would report that like a damaged or a locked database."""
+    try:
+        with tempfile.TemporaryFile(dir=data) as probe:
+            probe.write(bytes(ROOM_TO_START))
+    except OSError as error:
+        if error.errno not in (errno.ENOSPC, errno.EDQUOT, errno.EFBIG):
+            raise
+        sys.exit(f"The disk of {data} is full. Nothing was lost; free some space and start the server again.")
 
 
 def check_database(data: Path) -> None:

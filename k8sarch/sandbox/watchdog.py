@@ -89,10 +89,11 @@ class Watchdog:
         """Start watching, with a file in `folder`. Returns the step in which the last process died, if a
         command is to blame."""
         file = folder / "running-step"
-        marks = os.open(file, os.O_RDWR | os.O_CREAT, 0o600)
-        os.ftruncate(marks, 2 * MARK.size)
-        self.marks = mmap.mmap(marks, 2 * MARK.size)
-        os.close(marks)
+        try:
+            self.marks = _mapped(file, 2 * MARK.size)
+        except OSError:  # the disk is full: steps are interrupted as usual, but a restart knows of none
+            self.marks = mmap.mmap(-1, 2 * MARK.size)
+            return None
         _begun, is_stuck = stuck_step.BEGUN.unpack_from(self.marks)
         died, died_before = (_place_of(self.marks[at : at + MARK.size]) for at in (0, MARK.size))
         is_again = (
@@ -191,6 +192,17 @@ class Watchdog:
         if left <= 0 and (frame is None or frame.f_globals is not globals()):  # never while a step ends
             self.begun += AGAIN_AFTER - left
             raise TooMuchWork(self.place)
+
+
+def _mapped(file: Path, size: int) -> mmap.mmap:
+    """Map a file of that size, which is created if necessary. Raises OSError."""
+    with open(os.open(file, os.O_RDWR | os.O_CREAT, 0o600), "r+b") as opened:
+        # Write all of it: on a full disk, the first store into a hole of the file would end the process.
+        content = opened.read(size).ljust(size, b"\0")
+        opened.seek(0)
+        opened.write(content)
+        opened.flush()
+        return mmap.mmap(opened.fileno(), size)
 
 
 def _wake_after(seconds: float) -> None:

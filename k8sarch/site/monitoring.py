@@ -4,6 +4,8 @@ The event loop serves them itself, for any host name, and never asks the databas
 database would make Kubernetes restart every server.
 """
 
+import asyncio
+import faulthandler
 import time
 from collections.abc import Callable
 
@@ -34,6 +36,14 @@ def with_monitoring(application: Application, is_ready: Callable[[], bool]) -> A
             await application(scope, receive, _with_metrics(send))
 
     return monitored
+
+
+def exit_if_blocked(loop: asyncio.AbstractEventLoop, seconds: float) -> None:
+    """End the process with status 1 and the stacks of its threads if the event loop stands still for up to
+    `seconds`. This is for supervisors that have no liveness probe. The timer of `faulthandler` needs no
+    interpreter lock, so it also ends a call into a C library."""
+    faulthandler.dump_traceback_later(seconds, exit=True)
+    loop.call_later(seconds / 10, exit_if_blocked, loop, seconds)
 
 
 def _with_metrics(send: Send) -> Send:

@@ -13,9 +13,10 @@ import yaml
 from kubernetes_validate import utils as schemas
 
 from courses import catalogue
-from k8sarch.cli.programs import find_kubectl
+from k8sarch.cli.programs import find_kubectl, find_postgresql
 from tests.support.patience import PATIENCE
 from tests.support.servers import ROOT
+from tests.support.services import PostgreSQL
 
 DEPLOY = ROOT / "deploy"
 BASE, DEMO = DEPLOY / "kubernetes" / "base", DEPLOY / "kubernetes" / "overlays" / "demo"
@@ -27,7 +28,7 @@ def loaded(path):
 
 
 def base_settings():
-    [generator] = loaded(BASE / "kustomization.yaml")["configMapGenerator"]
+    generator, _script = loaded(BASE / "kustomization.yaml")["configMapGenerator"]
     return dict(literal.split("=") for literal in generator["literals"])
 
 
@@ -81,7 +82,9 @@ def kubectl(tmp_path):
 def test_overlay_matches_the_published_schemas(overlay, tmp_path):
     documents = rendered(DEMO if overlay == "demo" else documented_overlay(tmp_path))
 
-    assert {"Namespace", "Secret", "Deployment", "Job"} <= {document["kind"] for document in documents}
+    assert {"Namespace", "Secret", "Deployment", "Job", "CronJob"} <= {
+        document["kind"] for document in documents
+    }
     for document in documents:
         schemas.validate(document, schemas.latest_version(), strict=True)
 
@@ -124,6 +127,74 @@ def test_grace_period_exceeds_the_drain_timeout():
     assert (base_settings()["K8SARCH_LEAVES_WITHIN"], pod["terminationGracePeriodSeconds"]) == ("7200", 7260)
     assert server["environment"]["K8SARCH_LEAVES_WITHIN"].endswith(":-7200}")
     assert server["stop_grace_period"] == "7260s"
+
+
+def test_compose_bounds_memory_logs_and_hangs():
+    services = loaded(DEPLOY / "compose.yaml")["services"]
+
+    for name, service in services.items():
+        assert service["mem_limit"] and service["logging"]["options"]["max-size"], name
+        assert all("size=" in each for each in service.get("tmpfs", ())), name
+        mounted = [each.partition(":")[0] for each in service.get("volumes", ()) if each.startswith("./")]
+        assert all((DEPLOY / each).is_file() for each in mounted), name
+    assert int(services["server-1"]["environment"]["K8SARCH_EXITS_IF_BLOCKED"]) > 0
+    assert {"backup", "remove-old"} <= services.keys()
+
+
+def test_a_process_whose_event_loop_hangs_in_c_exits():
+    script = """
+import asyncio
+from k8sarch.site.monitoring import exit_if_blocked
+loop = asyncio.new_event_loop()
+exit_if_blocked(loop, 1)
+loop.call_soon(sum, range(10**12))
+loop.run_forever()
+"""
+    done = subprocess.run(
+        [sys.executable, "-c", script], cwd=ROOT, capture_output=True, text=True, timeout=PATIENCE
+    )
+
+    assert done.returncode == 1 and "Timeout" in done.stderr and "run_forever" in done.stderr
+
+
+def test_daily_waits_for_its_hour_and_goes_on_after_a_failure(tmp_path):
+    """Other programs stand in for the clock: it is 04:00, and the third sleep ends the script."""
+    programs = {"date": "echo 1767240000", "sleep": "echo $1 >> slept; [ $(wc -l < slept) -lt 3 ]"}
+    for name, text in programs.items():
+        (tmp_path / name).write_text(f"#!/bin/sh\n{text}\n")
+        (tmp_path / name).chmod(0o700)
+    environment = {"PATH": f"{tmp_path}:{os.environ['PATH']}"}
+
+    command = [shutil.which("sh"), DEPLOY / "daily.sh", "3", "false"]
+    done = subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, text=True)
+
+    assert (tmp_path / "slept").read_text().split() == [str(23 * 3600)] * 3
+    assert done.stderr == "Failed with status 1: false\n" * 2
+
+
+@pytest.mark.needs("PostgreSQL")
+def test_backup_keeps_the_newest_dumps_and_removes_none_after_a_failure(tmp_path):
+    folder, server = tmp_path / "backups", PostgreSQL(tmp_path / "postgresql.log")
+    folder.mkdir()
+    for day in (1, 2, 3):
+        (folder / f"k8sarch-2020-01-0{day}.dump").touch()
+    path = f"{os.path.dirname(find_postgresql('pg_dump'))}:{os.environ['PATH']}"
+
+    def back_up() -> tuple[int, list]:
+        environment = {"PATH": path, "DATABASE_URL": server.url, "BACKUPS_KEPT": "2"}
+        done = subprocess.run([shutil.which("sh"), BASE / "backup.sh", folder], env=environment)
+        return done.returncode, sorted(folder.iterdir())
+
+    try:
+        failed, before = back_up()
+        server.start().rows("CREATE TABLE marks AS SELECT 1 AS id")
+        status, (old, new) = back_up()
+    finally:
+        server.remove()
+
+    assert failed and len(before) == 3
+    assert (status, old.name, new.stat().st_mode & 0o777) == (0, "k8sarch-2020-01-03.dump", 0o600)
+    assert b"CREATE TABLE public.marks" in new.read_bytes()
 
 
 def test_build_context_contains_exactly_what_the_image_copies():

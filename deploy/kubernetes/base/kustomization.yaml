@@ -9,8 +9,12 @@ resources:
   - autoscaler.yaml
   - budget.yaml
   - network-policy.yaml
+  - backup.yaml
+  - remove-old.yaml
 configMapGenerator:
   - name: k8sarch
     literals:
       - K8SARCH_LEAVES_WITHIN=7200
       - K8SARCH_LOGS=json
+  - name: k8sarch-backup
+    files: [backup.sh]

@@ -28,7 +28,7 @@ spec:
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
       volumes:
-        - {name: tmp, emptyDir: {}}
+        - {name: tmp, emptyDir: {sizeLimit: 64Mi}}
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001

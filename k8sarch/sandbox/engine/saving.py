@@ -166,8 +166,15 @@ class Saver:
     async def save_places(self, sandboxes: list[Sandbox], *, are_used: bool = True) -> None:
         if sandboxes:
             async with self.one_write:
+                branches = [each for sandbox in sandboxes for each in sandbox.timeline.branches.values()]
+                unsaved = [branch for branch in branches if not branch.is_saved]
                 places = {sandbox.id: place_of(sandbox) for sandbox in sandboxes}
-                await sync_to_async(store.remember_places)(places, are_used=are_used)
+                try:
+                    await sync_to_async(store.remember_places)(places, are_used=are_used)
+                except DatabaseError:
+                    for branch in unsaved:
+                        branch.is_saved = False
+                    raise
 
     def due_checkpoints(self) -> list[Sandbox]:
         """Return the sandboxes that need a checkpoint, starting with the one that takes longest to replay."""

@@ -24,11 +24,14 @@ def read(sandbox_id: UUID) -> bytes:
 
 
 def save(sandbox_id: UUID, content: bytes) -> None:
-    """Replace the sandbox's file at once, so that it is never incomplete."""
+    """Replace the sandbox's file at once, so that it is never incomplete. Raises OSError."""
     path = path_of(sandbox_id)
     temporary = path.with_suffix(".new")
-    temporary.write_bytes(content)
-    temporary.replace(path)
+    try:
+        temporary.write_bytes(content)
+        temporary.replace(path)
+    finally:
+        temporary.unlink(missing_ok=True)  # a part of it would keep a full disk full
 
 
 def remove(sandbox_ids: list[UUID]) -> None:

@@ -6,6 +6,7 @@ beginning.
 """
 
 import hmac
+import logging
 import pickle
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -23,6 +24,7 @@ from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.storage import checkpoint_files, checkpoint_rows
 from k8sarch.sandbox.timeline.snapshot_file import take_snapshot
 
+log = logging.getLogger(__name__)
 SIGNATURE = 32
 LAYOUT = b"2"  # of the pickled tuple
 
@@ -113,8 +115,11 @@ def shelf() -> ModuleType:
 
 def write(sandbox_id: UUID, checkpoint: Checkpoint) -> None:
     """Save a checkpoint, and remove the oldest ones if all together are too large. Their sandboxes are
-    replayed from their tapes."""
-    shelf().save(sandbox_id, checkpoint.packed())
+    replayed from their tapes. So is this one if its file cannot be written."""
+    try:
+        shelf().save(sandbox_id, checkpoint.packed())
+    except OSError as error:
+        log.warning("the checkpoint of sandbox %s was not written: %s", sandbox_id, error)
     shelf().remove_surplus(CHECKPOINTS_BYTES_MAX)
 
 

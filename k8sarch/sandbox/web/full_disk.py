@@ -12,11 +12,16 @@ from django.shortcuts import render
 log = logging.getLogger(__name__)
 # The low byte of SQLite's error codes. A limit on the size of files (ulimit -f) appears as SQLITE_IOERR.
 REFUSALS = (sqlite3.SQLITE_FULL, sqlite3.SQLITE_IOERR, sqlite3.SQLITE_READONLY, sqlite3.SQLITE_CANTOPEN)
+DISK_FULL = "53100"  # PostgreSQL's error code
 
 
 def _is_full(error: BaseException) -> bool:
     """Whether the database failed because the disk is full."""
-    return getattr(error.__cause__, "sqlite_errorcode", 0) & 0xFF in REFUSALS
+    cause = error.__cause__
+    return (
+        getattr(cause, "sqlite_errorcode", 0) & 0xFF in REFUSALS
+        or getattr(cause, "sqlstate", "") == DISK_FULL
+    )
 
 
 class Sessions(SessionMiddleware):

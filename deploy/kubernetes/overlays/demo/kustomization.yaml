@@ -1,4 +1,4 @@
-# The whole site in one namespace, to try it. Its secrets are public, and its database has no standby and no backup.
+# The whole site in one namespace, to try it. Its secrets are public, and its database has no standby.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: k8sarch-demo

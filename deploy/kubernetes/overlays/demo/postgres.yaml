@@ -70,6 +70,6 @@ spec:
     - from:
         - podSelector:
             matchExpressions:
-              - {key: app, operator: In, values: [k8sarch, k8sarch-migrate]}
+              - {key: app, operator: In, values: [k8sarch, k8sarch-migrate, k8sarch-backup, k8sarch-remove-old]}
       ports:
         - port: 5432

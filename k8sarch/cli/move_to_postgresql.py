@@ -1,0 +1,114 @@
+"""`move_to_postgresql [FOLDER]`: copies all rows of a site that used SQLite into PostgreSQL.
+
+Both have the same tables, and store JSON as text. So the rows pass as SQLite has them, one at a time, through
+COPY. Either all of them arrive or none. The SQLite database is only read.
+"""
+
+import argparse
+import os
+import sqlite3
+import sys
+from contextlib import closing
+from pathlib import Path
+from typing import Any
+
+from k8sarch.cli import backup, running
+from k8sarch.paths import PROGRAM
+
+# `migrate` fills these in a database that nobody has used.
+FILLED_BY_MIGRATE = ("django_migrations", "django_content_type", "auth_permission")
+NOTHING = "Nothing was copied."
+
+
+def run(arguments: list[str]) -> int:
+    parser = argparse.ArgumentParser(
+        prog=f"{PROGRAM} move_to_postgresql", description="Copy a site from SQLite to DATABASE_URL."
+    )
+    parser.add_argument("folder", type=Path, nargs="?", help="the old data folder (default: K8SARCH_DATA)")
+    folder = parser.parse_args(arguments).folder
+    os.environ["DJANGO_SETTINGS_MODULE"] = "k8sarch.settings"
+    import django
+    import psycopg
+
+    django.setup()
+    from django.conf import settings
+    from django.db import DatabaseError
+
+    data: Path = folder or settings.DATA_DIR
+    if not settings.IS_SHARDED:
+        sys.exit(f"Set DATABASE_URL to the PostgreSQL database. {NOTHING}")
+    if not (data / backup.DATABASE).exists() or not (data / backup.SECRET).exists():
+        sys.exit(f"There is no k8sarch database in {data}. {NOTHING}")
+    if (data / backup.SECRET).read_text() != settings.SECRET_KEY:
+        sys.exit(
+            f"Set K8SARCH_SECRET_KEY to the content of {data / backup.SECRET}: sessions, personal codes and "
+            f"links depend on it. {NOTHING}"
+        )
+    lock = running.hold(data)
+    if lock is None:
+        sys.exit(f"A server is using {data}. Stop it first. {NOTHING}")
+    try:
+        backup.check(data / backup.DATABASE)
+        with closing(lock), closing(sqlite3.connect(data / backup.DATABASE)) as source:
+            source.execute("BEGIN")  # all tables as of one instant
+            counts = move(source)
+    except sqlite3.DatabaseError as error:
+        sys.exit(f"{backup.damaged(data, error)} {NOTHING}")
+    except (DatabaseError, psycopg.Error) as error:
+        where = "".join(f"{note}\n" for note in getattr(error, "__notes__", ()))
+        sys.exit(f"PostgreSQL (DATABASE_URL) refused: {error}\n{where}{NOTHING}")
+    print(f"{sum(counts)} rows of {len(counts)} tables are in PostgreSQL. {data} was not changed.")
+    return 0
+
+
+def move(source: sqlite3.Connection) -> list[int]:
+    """Create the tables and fill them. Returns the number of rows of each. Exits if a database is not fit."""
+    from django.core.management import call_command
+    from django.db import connection, transaction
+    from django.db.migrations.loader import MigrationLoader
+
+    if set(source.execute("SELECT app, name FROM django_migrations")) != set(
+        MigrationLoader(None).graph.nodes
+    ):
+        sys.exit(f"The SQLite database is of another release. Upgrade that site first. {NOTHING}")
+    refuse_data(connection)
+    call_command("migrate", verbosity=0, interactive=False)
+    names = source.execute("SELECT name FROM sqlite_master WHERE type = 'table' AND name NOT LIKE 'sqlite_%'")
+    tables = [name for (name,) in names]
+    quoted = ", ".join(map(connection.ops.quote_name, tables))
+    with transaction.atomic(), connection.cursor() as cursor:  # foreign keys are checked at its end
+        cursor.execute(f"LOCK TABLE {quoted}")
+        refuse_data(connection)  # a server may have started meanwhile
+        cursor.execute(f"TRUNCATE {quoted}")
+        counts = [copy_table(source, cursor, table) for table in tables]
+        # Also IDs of deleted rows are not given again: links may still name them.
+        for table, last in source.execute("SELECT name, seq FROM sqlite_sequence WHERE seq > 0"):
+            cursor.execute("SELECT setval(pg_get_serial_sequence(%s, 'id'), %s)", [table, last])
+    return counts
+
+
+def refuse_data(connection: Any) -> None:
+    """Exit if any table of the PostgreSQL database has rows that `migrate` did not make."""
+    with connection.cursor() as cursor:
+        for table in connection.introspection.table_names(cursor):
+            cursor.execute(f"SELECT 1 FROM {connection.ops.quote_name(table)} LIMIT 1")  # noqa: S608
+            if cursor.fetchone() and table not in FILLED_BY_MIGRATE:
+                sys.exit(f"The PostgreSQL database has data in {table}. Use an empty one. {NOTHING}")
+
+
+def copy_table(source: sqlite3.Connection, cursor: Any, table: str) -> int:
+    """Copy the rows of a table, and return their number. Raises psycopg.Error."""
+    import psycopg
+
+    rows = source.execute(f'SELECT * FROM "{table}"')  # noqa: S608 - a name from the schema
+    columns = ", ".join(f'"{name}"' for name, *_rest in rows.description)
+    count = 0
+    with cursor.copy(f'COPY "{table}" ({columns}) FROM STDIN') as copy:
+        for row in rows:
+            try:
+                copy.write_row(row)
+            except psycopg.DataError as error:  # such as a zero byte in a text; the server names its own rows
+                error.add_note(f"It is the row of {table} with {rows.description[0][0]} {row[0]}.")
+                raise
+            count += 1
+    return count

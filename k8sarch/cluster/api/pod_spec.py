@@ -4,8 +4,8 @@ The rules for single fields are in `field_rules`.
 
 Source: `pkg/apis/core/v1/defaults.go`, `pkg/apis/core/validation/validation.go`.
 Simplified: upstream limits a pod only by etcd's 1.5 MiB; here a pod has at most 20 containers, 100
-tolerations, 10 terms of pod affinity, 10 of anti-affinity, and 32 KiB, because hundreds of pods can share one
-template.
+tolerations, 10 terms of pod affinity, 10 of anti-affinity, 200 values in its affinity and spread
+constraints, and 32 KiB, because hundreds of pods can share one template.
 """
 
 from collections.abc import Iterator, Sequence
@@ -23,6 +23,7 @@ CONTAINERS_MAX = 20
 BYTES_MAX = 32 * 1024
 TOLERATIONS_MAX = 100
 POD_TERMS_MAX = 10  # of pod affinity, and as many of pod anti-affinity
+PLACEMENT_VALUES_MAX = 200  # the scheduler compares each of them with every pod or every node
 
 POD_DEFAULTS: Document = {
     "restartPolicy": "Always",
@@ -231,6 +232,16 @@ def pod_spec_problems(spec: Document, path: str) -> Iterator[Problem]:
         terms = sum(map(len, get(spec, ("affinity", field), {}).values()))
         if terms > POD_TERMS_MAX:
             yield too_many(f"{path}.affinity.{field}", terms, POD_TERMS_MAX)
+    for field in ("affinity", "topologySpreadConstraints"):
+        if field in spec and (values := values_in(spec[field])) > PLACEMENT_VALUES_MAX:
+            yield too_many(f"{path}.{field}", values, PLACEMENT_VALUES_MAX)
+
+
+def values_in(value: Any) -> int:
+    """The number of strings and numbers in a part of a document."""
+    if isinstance(value, dict | list):
+        return sum(map(values_in, value.values() if isinstance(value, dict) else value))
+    return 1
 
 
 def host_port_problems(spec: Document, path: str) -> Iterator[Problem]:

@@ -144,9 +144,12 @@ class Definitions:
                 shape.is_atomic = definition.get("x-kubernetes-map-type") == "atomic"
                 for field, schema in definition["properties"].items():
                     shape.fields[field] = SECONDS if field.endswith("Seconds") else self.of(schema)
+                required = definition.get("required", ())
+                if name.endswith("Condition") and shape.fields.keys() >= {"type", "status"}:
+                    required = (*required, "type", "status")  # some are called optional, but Go writes them
                 shape.required = {
                     field: ZEROS[shape.fields[field].kind]
-                    for field in definition.get("required", ())
+                    for field in required
                     if shape.fields[field].kind in PLAIN
                 }
             else:

@@ -41,7 +41,7 @@ class Index:
 
     def remove(self, key: str) -> None:
         """Remove an object."""
-        for value in self.values.pop(key, ()):
+        for value in dict.fromkeys(self.values.pop(key, ())):  # an object can name the same value twice
             group = self.groups[value]
             del group[key]
             if not group:

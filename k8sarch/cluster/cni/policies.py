@@ -5,17 +5,20 @@ connections that a rule of such a policy allows. The packets of all others are d
 
 Source: kubernetes.io/docs/concepts/services-networking/network-policies; pkg/apis/networking/types.go.
 
-Simplified: both ends of a connection are checked on the node where it starts.
+Simplified: both ends of a connection are checked on the node where it starts. A connection is dropped if
+thousands of rules would have to be checked.
 """
 
 from ipaddress import IPv4Address, ip_network
 
 from ..api.document import Document
 from ..api.selectors import from_label_selector, selects
+from ..kernel.cost import TooExpensive, budget, charge, units_left
 from ..kernel.journal import Causes, merge
 from .address_plan import DNS_SERVER
 
 DECISIONS_MAX = 1000
+DECISION_COST_MAX = 30_000
 DNS_POD: Document = {
     "metadata": {"namespace": "kube-system", "name": "coredns", "labels": {"k8s-app": "kube-dns"}},
     "spec": {"containers": []},
@@ -40,7 +43,13 @@ class Policies:
         if asked not in self.decided:
             if len(self.decided) >= DECISIONS_MAX:
                 self.decided.clear()
-            self.decided[asked] = self.decide(source, target, port, protocol)
+            try:
+                with budget(DECISION_COST_MAX):
+                    self.decided[asked] = self.decide(source, target, port, protocol)
+            except TooExpensive:
+                if not units_left():  # it was the budget of the caller that ran out
+                    raise
+                self.decided[asked] = merge(*self.because.values())
         return self.decided[asked]
 
     def decide(self, source: str, target: str, port: int, protocol: str) -> Causes | None:
@@ -68,7 +77,7 @@ class Policies:
             for policy in self.policies.values()
             if policy["metadata"]["namespace"] == metadata["namespace"]
             and direction in policy["spec"].get("policyTypes", ())
-            and selects(from_label_selector(policy["spec"].get("podSelector") or {}), metadata.get("labels"))
+            and matches(policy["spec"].get("podSelector") or {}, metadata.get("labels"))
         ]
 
     def allows(
@@ -76,6 +85,7 @@ class Policies:
     ) -> bool:
         """Return whether a rule allows a connection with the address `peer`."""
         ports, peers = rule.get("ports") or (), rule.get("from") or rule.get("to") or ()
+        charge(1 + len(ports))
         if ports and not any(self.has_port(each, port, protocol, target) for each in ports):
             return False
         return not peers or any(self.is_peer(each, policy["metadata"]["namespace"], peer) for each in peers)
@@ -89,6 +99,7 @@ class Policies:
             return True
         if isinstance(number, str):
             pod = self.pods.get(target) or {"spec": {"containers": ()}}
+            charge(sum(1 + len(container.get("ports") or ()) // 5 for container in pod["spec"]["containers"]))
             return any(
                 each.get("name") == number and each["containerPort"] == port
                 for container in pod["spec"]["containers"]
@@ -100,6 +111,7 @@ class Policies:
         """Return whether a rule in `namespace` selects an address."""
         block = wanted.get("ipBlock")
         if block:
+            charge(10 * (1 + len(block.get("except") or ())))
             here = IPv4Address(address)
             return here in ip_network(block["cidr"], strict=False) and not any(
                 here in ip_network(each, strict=False) for each in block.get("except") or ()
@@ -112,7 +124,11 @@ class Policies:
             is_near = metadata["namespace"] == namespace
         else:
             labels = self.namespaces.get(metadata["namespace"])
-            is_near = selects(from_label_selector(wanted["namespaceSelector"]), labels)
-        return is_near and selects(
-            from_label_selector(wanted.get("podSelector") or {}), metadata.get("labels")
-        )
+            is_near = matches(wanted["namespaceSelector"], labels)
+        return is_near and matches(wanted.get("podSelector") or {}, metadata.get("labels"))
+
+
+def matches(selector: Document, labels: dict[str, str] | None) -> bool:
+    """Return whether a label selector matches. Raises TooExpensive."""
+    charge(3 + 2 * (len(selector.get("matchLabels") or ()) + len(selector.get("matchExpressions") or ())))
+    return selects(from_label_selector(selector), labels)

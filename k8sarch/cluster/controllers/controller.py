@@ -11,6 +11,7 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import Any, NamedTuple, Protocol
 
 from ..api.document import Document
+from ..api.times import timestamp
 from ..api.volumes import claim_names
 from ..client.cache import Index
 from ..client.client import Client
@@ -158,6 +159,12 @@ def service_of(document: Document) -> Iterable[str]:
     return (f"{document['metadata']['namespace']}/{name}",) if name else ()
 
 
+def transition_time(old: Document, status: str, now: Instant) -> str:
+    """Return the lastTransitionTime of a condition that was `old` (or empty) and has `status` now."""
+    known: str | None = old.get("lastTransitionTime") if old.get("status") == status else None
+    return known or timestamp(now)
+
+
 class Watch(NamedTuple):
     """Changes of `resource` enqueue the keys that `keys(event, cache)` returns. `keys` must be a
     module-level function or a picklable object."""
@@ -226,4 +233,5 @@ __all__ = [
     "orphan_namespace",
     "owner_uids",
     "service_of",
+    "transition_time",
 ]

@@ -6,7 +6,7 @@ Simplified: schedules follow the clock of the simulated cluster, which starts on
 """
 
 from collections.abc import Iterable, Iterator
-from datetime import datetime, timedelta
+from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from ..api.cron import Schedule, schedule_from
@@ -23,6 +23,7 @@ from .plan import Create, Delete, InParallel, Patch, Requeue, Step, Why, WriteEv
 
 SCHEDULED = "batch.kubernetes.io/cronjob-scheduled-timestamp"
 MISSED_MAX = 100
+EARLIEST = datetime(1900, 1, 1, tzinfo=UTC)  # keeps a date that somebody made up within range
 SEARCH_COST = 100  # of one call of `Schedule.next`
 DELAY = ms(100)  # nextScheduleDelta: a margin, so that the key is not handled too early
 
@@ -41,7 +42,7 @@ def time_of(instant: Instant) -> datetime:
 
 def latest_time(schedule: Schedule, since: datetime, now: datetime, zone: str) -> tuple[datetime | None, int]:
     """Return the latest scheduled time after `since` and up to `now`, and roughly how many there were."""
-    first = schedule.next(since, zone)
+    first = schedule.next(max(since, EARLIEST), zone) if since < now else None
     if first is None or first > now:
         return None, 0
     second = schedule.next(first, zone)
@@ -71,7 +72,7 @@ class CronJobController(Controller):
         owned = cache.group("jobs", "owners", cron_job.uid).values()
         jobs = sorted(map(Job, owned), key=lambda job: (job.created, job.name))
         status: Document = {"active": []}
-        known = {reference["uid"]: True for reference in cron_job.active}
+        known = {reference.get("uid"): True for reference in cron_job.active}
         for job in jobs:
             if job.is_finished:
                 if job.uid in known:

@@ -23,7 +23,7 @@ from ..api.times import instant_of, timestamp
 from ..client.informer import Event
 from ..kernel.clock import Instant, seconds
 from .annotations import annotated_number
-from .controller import Cache, Controller, Watch, controller_of, itself
+from .controller import Cache, Controller, Watch, controller_of, itself, transition_time
 from .facts import counted_in_words
 from .ownership import is_selected
 from .plan import Create, Delete, Patch, Requeue, Step, Update, Why, WriteEvent
@@ -394,7 +394,7 @@ class DeploymentController(Controller):
             if (
                 condition["type"] == "Progressing"
                 and condition["status"] == "True"
-                and (condition["reason"] != "NewReplicaSetAvailable" and not view.paused)
+                and (condition.get("reason") != "NewReplicaSetAvailable" and not view.paused)
             ):
                 since = instant_of(condition.get("lastUpdateTime")) or 0
                 left = max(since + seconds(view.progress_deadline_seconds) - now, 0)
@@ -496,15 +496,15 @@ def progress_of(rollout: Rollout, counts: dict[str, int], now: Instant) -> tuple
     view = rollout.view
     current = view.condition("Progressing")
     if view.paused:
-        if current is not None and current["reason"] == "DeploymentPaused":
+        if current is not None and current.get("reason") == "DeploymentPaused":
             return None
         return progressing_condition("Unknown", "DeploymentPaused", "Deployment is paused"), False
-    if current is not None and current["reason"] == "DeploymentPaused":
+    if current is not None and current.get("reason") == "DeploymentPaused":
         return progressing_condition("Unknown", "DeploymentResumed", "Deployment is resumed"), False
     if rollout.newest is None:
         return None
     name = rollout.newest["metadata"]["name"]
-    was_complete = current is not None and current["reason"] == "NewReplicaSetAvailable"
+    was_complete = current is not None and current.get("reason") == "NewReplicaSetAvailable"
     if was_complete and counts["replicas"] == counts["updatedReplicas"]:
         # The rollout has completed before. Pods that fail afterwards do not start a new one.
         return None
@@ -527,7 +527,7 @@ def progress_of(rollout: Rollout, counts: dict[str, int], now: Instant) -> tuple
     updated = instant_of(current.get("lastUpdateTime")) or 0
     if (
         current["status"] == "True"
-        and current["reason"] != "NewReplicaSetAvailable"
+        and current.get("reason") != "NewReplicaSetAvailable"
         and (updated + seconds(view.progress_deadline_seconds) < now)
     ):
         return progressing_condition(
@@ -561,8 +561,6 @@ def updated_conditions(
     )
     if is_same and not renew_times:
         return conditions
-    turned = timestamp(now)
-    if current is not None and current["status"] == condition["status"]:
-        turned = current.get("lastTransitionTime", turned)
+    turned = transition_time(current or {}, condition["status"], now)
     complete = {**condition, "lastUpdateTime": timestamp(now), "lastTransitionTime": turned}
     return [*(each for each in conditions if each["type"] != condition["type"]), complete]

@@ -15,9 +15,8 @@ from ..api.resource import Resource
 from ..api.resources import BY_KIND, PodDisruptionBudget
 from ..api.resources.deployment import resolve_int_or_percent
 from ..api.selectors import format_selector, from_label_selector, selects
-from ..api.times import timestamp
 from ..client.informer import Event
-from .controller import Cache, Controller, Watch, itself
+from .controller import Cache, Controller, Watch, itself, transition_time
 from .facts import counted_in_words
 from .plan import Patch, Step, Why, WriteEvent
 
@@ -133,7 +132,5 @@ def allowance(budget: Document, allowed: int, cache: Cache) -> Document:
         "reason": "SufficientPods" if allowed else "InsufficientPods",
         "message": "",
         "observedGeneration": budget["metadata"].get("generation", 1),
-        "lastTransitionTime": known["lastTransitionTime"]
-        if known.get("status") == status
-        else timestamp(cache.now),
+        "lastTransitionTime": transition_time(known, status, cache.now),
     }

@@ -14,6 +14,7 @@ from ..api.resource import Resource, owner_reference
 from ..api.resources import Pod, Service
 from ..api.selectors import from_map, selects
 from ..client.informer import Event
+from ..kernel.cost import charge
 from .controller import Cache, Controller, Watch, itself, service_of
 from .plan import Create, Delete, Step, Update, Why
 
@@ -92,7 +93,9 @@ def slice_ports(service: Document, pod: Document | None) -> list[Document]:
     ports = []
     for port in service["spec"].get("ports") or ():
         target = port.get("targetPort", port["port"])
+        charge(2)
         if isinstance(target, str):
+            charge(sum(len(each.get("ports") or ()) for each in get(pod or {}, "spec.containers", ())) // 5)
             target = next(
                 (
                     each["containerPort"]

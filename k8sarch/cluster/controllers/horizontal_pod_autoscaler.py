@@ -16,7 +16,7 @@ from ..api.selectors import format_selector, selector_of
 from ..api.times import timestamp
 from ..kernel.clock import Instant, seconds
 from ..kernel.journal import merge
-from .controller import Cache, Controller, Watch, itself
+from .controller import Cache, Controller, Watch, itself, transition_time
 from .ownership import is_selected
 from .plan import Patch, Read, Requeue, Step, Update, Why, WriteEvent
 from .replica_calculator import Proposal, Unknown, proposal_for
@@ -55,7 +55,7 @@ class Conditions:
         """Set a condition. Its transition time changes only with its status."""
         status = "True" if is_true else "False"
         old = find_condition(self.document, type_) or {}
-        turned = old["lastTransitionTime"] if old.get("status") == status else timestamp(self.now)
+        turned = transition_time(old, status, self.now)
         self.new[type_] = {
             "type": type_,
             "status": status,

@@ -193,7 +193,7 @@ class Run:
         for type_ in ("SuccessCriteriaMet", "FailureTarget"):
             known = job.condition(type_)
             if known is not None and known["status"] == "True":
-                return type_, known["reason"], known["message"]
+                return type_, known.get("reason", ""), known.get("message", "")
         for pod in self.pods if job.failure_rules else ():
             if self.has_failed(pod):
                 action, why = failure_action(job.failure_rules, pod)

@@ -94,7 +94,7 @@ class NamespaceController(Controller):
             for type_, status, reason, message in verdicts
         ]
         known = get(namespace, "status.conditions", [])
-        if [each["message"] for each in known] == [each["message"] for each in conditions]:
+        if [each.get("message") for each in known] == [each["message"] for each in conditions]:
             return None
         return Update("namespaces", replaced(namespace, "status.conditions", conditions), "status")
 

@@ -12,7 +12,9 @@ from ..api.resources import Pod
 from ..api.resources.horizontalpodautoscaler import source_of
 from ..api.times import instant_of
 from ..kernel.clock import Instant, minutes, seconds
+from ..kernel.cost import charge
 
+POD_COST = 20  # of one pod, for one metric
 START_OF_CPU = minutes(5)  # --horizontal-pod-autoscaler-cpu-initialization-period
 FIRST_READY = seconds(30)  # --horizontal-pod-autoscaler-initial-readiness-delay
 WINDOW = seconds(15)
@@ -39,6 +41,7 @@ def proposal_for(
     behavior: Document,
 ) -> Proposal:
     """Return the proposal of one metric. `measured`: pod name → its PodMetrics. Raises Unknown."""
+    charge(POD_COST * len(pods))
     source = source_of(metric)
     if metric["type"] not in ("Resource", "ContainerResource"):
         raise Unknown("unable to fetch metrics from custom metrics API: no custom metrics API is installed")

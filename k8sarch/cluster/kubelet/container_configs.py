@@ -4,7 +4,7 @@ Source: pkg/kubelet/kubelet_pods.go (GenerateRunContainerOptions, makeEnvironmen
 pkg/kubelet/envvars, third_party/forked/golang/expansion.
 
 Simplified: the values that replace the references `$(NAME)` of a container are limited to 256 KiB in total;
-Linux accepts more.
+Linux accepts more. A container has at most 2,500 variables and mounted files.
 """
 
 from __future__ import annotations
@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING
 from ..api.document import Document, get
 from ..api.pod_spec import quality_of_service
 from ..api.quantity import thousandths
+from ..kernel.cost import BYTES_PER_UNIT, charge
 from ..runtime.container_config import DEFAULT, ContainerConfig, User
 from ..runtime.containers import MACHINE_MEMORY
 from ..runtime.images import image_named
@@ -24,7 +25,7 @@ from .downward_api import field_value, resource_value
 from .pod_actions import ContainerWorker, PodWorker
 from .pod_status import display_name
 from .resolvers import resolver_of
-from .sources import CONFIG_MAPS, SECRETS, Sources, Unavailable
+from .sources import CONFIG_MAPS, SECRETS, Sources, Unavailable, bounded
 
 if TYPE_CHECKING:
     from .kubelet import Kubelet
@@ -68,6 +69,7 @@ class Expansion:
         return "".join((*parts, text[end:]))
 
 
+@bounded("argument list too long")
 def config_of(kubelet: Kubelet, worker: PodWorker, container: ContainerWorker) -> ContainerConfig:
     """Return how to run a container. Raises Unavailable."""
     spec, pod, expansion = container.spec, worker.pod["spec"], Expansion()
@@ -157,6 +159,7 @@ def environment_of(
         for field, resource in (("configMapRef", CONFIG_MAPS), ("secretRef", SECRETS)):
             if each.get(field):
                 data = sources.data(resource, namespace, each[field])
+                charge(len(data) * (1 + len(each.get("prefix", "")) // BYTES_PER_UNIT))
                 values.update({each.get("prefix", "") + key: value for key, value in data.items()})
     for each in container.spec.get("env") or ():
         chosen = each.get("valueFrom") or {}
@@ -203,6 +206,7 @@ def service_variables(services: list[Document], worker: PodWorker) -> dict[str, 
         ports = service["spec"].get("ports") or ()
         if not ports:
             continue
+        charge(3 + 5 * len(ports))
         values[f"{prefix}_SERVICE_HOST"] = ip
         values[f"{prefix}_SERVICE_PORT"] = str(ports[0]["port"])
         for port in ports:

@@ -15,6 +15,8 @@ it.
 from __future__ import annotations
 
 from base64 import b64decode
+from collections.abc import Iterator
+from contextlib import contextmanager
 from typing import TYPE_CHECKING, NamedTuple
 
 from ..api.document import Document
@@ -23,6 +25,7 @@ from ..api.resources.serviceaccount import CERTIFICATE, DEFAULT_ACCOUNT, ROOT_CE
 from ..client.client import Reply
 from ..client.informer import Event, Informer
 from ..kernel.clock import seconds
+from ..kernel.cost import TooExpensive, budget
 from .pod_actions import PodWorker
 
 if TYPE_CHECKING:
@@ -30,8 +33,20 @@ if TYPE_CHECKING:
 
 
 CONFIG_MAPS, SECRETS, SERVICES, ACCOUNTS = "configmaps", "secrets", "services", "serviceaccounts"
+VALUES_MAX = 2_500
 FOLLOWED_MAX = 1_000
 TOKEN_RETRY = seconds(10)
+
+
+@contextmanager
+def bounded(message: str) -> Iterator[None]:
+    """Limit the variables and files that the block makes, which cost one unit each. A small pod can name a
+    large ConfigMap many times. Raises Unavailable with `message`."""
+    try:
+        with budget(VALUES_MAX):
+            yield
+    except TooExpensive:
+        raise Unavailable(message) from None
 
 
 class Source(NamedTuple):

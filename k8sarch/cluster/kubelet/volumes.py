@@ -15,25 +15,28 @@ every 60 to 90 s).
 
 from __future__ import annotations
 
+from contextlib import suppress
 from typing import TYPE_CHECKING
 
 from ..api.document import Document
 from ..api.resources.serviceaccount import TOKEN_PATH
 from ..api.volumes import claims_by_volume
 from ..kernel.clock import ms, seconds
+from ..kernel.cost import budget, charge
 from ..kernel.journal import Causes
 from ..runtime.container_config import Mount
 from ..runtime.containers import containers_of
 from .container_configs import Expansion
 from .downward_api import field_value, resource_value
 from .pod_actions import READY, ContainerWorker, PodWorker
-from .sources import CONFIG_MAPS, SECRETS, Unavailable, account_of, is_sample
+from .sources import CONFIG_MAPS, SECRETS, VALUES_MAX, Unavailable, account_of, bounded, is_sample
 
 if TYPE_CHECKING:
     from .kubelet import Kubelet
 
 
 RETRY_FIRST = ms(500)
+FAILURES_REPORTED = 25  # the burst of events that upstream allows for one object
 RETRY_MAX = seconds(122)
 MADE = ("configMap", "secret", "projected", "downwardAPI")  # volumes whose files come from the API
 
@@ -60,13 +63,16 @@ class Volumes:
 
     def prepare(self, worker: PodWorker) -> None:
         """Prepare all volumes of a pod. If one fails, write an event and try again later."""
-        failures = 0
-        for volume in worker.pod["spec"].get("volumes") or ():
-            try:
-                self.files_of(worker, volume)
-            except Unavailable as error:
-                failures += 1
-                self.note_failure(worker, volume, str(error))
+        failures = []
+        with budget(VALUES_MAX):
+            for volume in worker.pod["spec"].get("volumes") or ():
+                try:
+                    with bounded("no space left on device"):
+                        self.files_of(worker, volume)
+                except Unavailable as error:
+                    failures.append((volume, str(error)))
+        for volume, why in failures[:FAILURES_REPORTED]:
+            self.note_failure(worker, volume, why)
         worker.are_volumes_ready = self.kubelet.disks.are_usable(worker) and not failures
         if not worker.are_volumes_ready:
             worker.volumes_delay = min(worker.volumes_delay * 2 or RETRY_FIRST, RETRY_MAX)
@@ -93,13 +99,14 @@ class Volumes:
 
     def update(self, worker: PodWorker) -> None:
         """Update the files that come from API objects. If an object is missing, keep its files."""
-        for volume in worker.pod["spec"].get("volumes") or ():
-            if any(kind in volume for kind in MADE):
-                try:
-                    files = self.files_of(worker, volume)
-                except Unavailable:
-                    continue
-                containers_of(self.kubelet).update_files(worker.uid, self.key_of(worker, volume), files)
+        made: list[tuple[str, Files]] = []
+        with suppress(Unavailable), bounded("no space left on device"):
+            for volume in worker.pod["spec"].get("volumes") or ():
+                if any(kind in volume for kind in MADE):
+                    with suppress(Unavailable):
+                        made.append((self.key_of(worker, volume), self.files_of(worker, volume)))
+        for key, files in made:
+            containers_of(self.kubelet).update_files(worker.uid, key, files)
 
     def mounts_of(
         self, worker: PodWorker, container: ContainerWorker, values: dict[str, str], expansion: Expansion
@@ -164,6 +171,7 @@ class Volumes:
             data = sources.data(SECRETS, namespace, chosen, secret_field)
             return chosen_files(chosen, data, "references non-existent secret key")
         if "downwardAPI" in part:
+            charge(len(part["downwardAPI"].get("items") or ()))
             return tuple(
                 (
                     item["path"],
@@ -202,6 +210,7 @@ def hosts_file(worker: PodWorker) -> str:
 def chosen_files(chosen: Document, data: dict[str, str], missing: str) -> Files:
     """Return a file for each key, or for each of `items`. Raises Unavailable with the text `missing`."""
     items = chosen.get("items")
+    charge(len(items or data))
     if not items:
         return tuple(data.items())
     for item in items:

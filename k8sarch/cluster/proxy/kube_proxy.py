@@ -17,6 +17,7 @@ from ..cni.dataplane import dataplane_of
 from ..cni.services import KnownService
 from ..kernel.clock import Instant, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
+from ..kernel.cost import meter
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
 from .facts import RulesRemoved, RulesSynced
@@ -25,6 +26,7 @@ from .policy_agent import PolicyAgent
 from .rules import endpoints_of, has_rules, policy_of, services_of
 
 SYNC_PERIOD_MIN = seconds(1)
+SYNC_COST_MAX = 20_000
 BY_SERVICE = "by service"
 
 
@@ -87,11 +89,15 @@ class KubeProxy(Component):
             )
 
     def sync(self, _: None) -> None:
-        """Update the rules of all Services that are due."""
+        """Update the rules of the Services that are due. If that is much work, some wait for the next
+        time."""
         self.synced_at = self.world.now
-        due, self.due_services = self.due_services, {}
-        dataplane, node = dataplane_of(self), self.machine.name
-        for key, because in due.items():
+        dataplane, node, begun = dataplane_of(self), self.machine.name, meter.spent
+        for key in list(self.due_services):
+            if meter.spent - begun > SYNC_COST_MAX:
+                self.plan_sync()
+                return
+            because = self.due_services.pop(key)
             service, rule = self.services.cache.get(key), dataplane.rules.get(key)
             slices = tuple(
                 each for each in self.by_service.get(key).values() if each["addressType"] == "IPv4"

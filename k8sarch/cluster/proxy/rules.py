@@ -5,7 +5,7 @@ These are the ready endpoints. If there are none, endpoints that are terminating
 Source: pkg/proxy/topology.go, CategorizeEndpoints.
 
 Simplified: topology hints are ignored. The Service `kubernetes` has no rules; pods reach the API servers
-without them.
+without them. Slices are ignored once a Service has 2,000 endpoints.
 """
 
 from collections.abc import Iterable
@@ -15,7 +15,9 @@ from ..api.resources.service import AFFINITY_TIMEOUT, API_ADDRESS
 from ..cni.dataplane import Policy
 from ..cni.packets import Endpoint
 from ..kernel.clock import seconds
+from ..kernel.cost import charge
 
+ENDPOINTS_MAX = 2_000
 SERVICE_LABEL = "kubernetes.io/service-name"
 
 
@@ -32,6 +34,8 @@ def endpoints_of(slices: Iterable[Document]) -> tuple[Endpoint, ...]:
     ready: dict[str, str] = {}
     terminating: dict[str, str] = {}
     for endpoint_slice in slices:
+        if len(ready) + len(terminating) >= ENDPOINTS_MAX:
+            break
         if endpoint_slice["addressType"] != "IPv4":  # the cluster has one IP family
             continue
         namespace = endpoint_slice["metadata"]["namespace"]
@@ -39,7 +43,8 @@ def endpoints_of(slices: Iterable[Document]) -> tuple[Endpoint, ...]:
             conditions = endpoint.get("conditions") or {}
             target = endpoint.get("targetRef") or {}
             pod = f"{target.get('namespace', namespace)}/{target['name']}" if "name" in target else ""
-            for address in endpoint.get("addresses") or ():
+            charge(3)
+            for address in (endpoint.get("addresses") or ())[:1]:  # kube-proxy uses only the first
                 if conditions.get("ready", True):
                     ready[address] = pod
                 elif conditions.get("terminating") and conditions.get("serving"):

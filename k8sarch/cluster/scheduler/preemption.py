@@ -7,7 +7,7 @@ the victims. The node whose victims matter least is chosen.
 Source: pkg/scheduler/framework/preemption, pkg/scheduler/framework/plugins/defaultpreemption (v1.34).
 
 Simplified: the search always starts at the first node, not at a random one, and the age of a pod is counted
-from its creation, not from its start.
+from its creation, not from its start. The search skips the remaining nodes after about 0.1 s of computing.
 """
 
 from typing import NamedTuple
@@ -15,14 +15,17 @@ from typing import NamedTuple
 from ..api.document import Document, get
 from ..api.selectors import from_label_selector, selects
 from ..api.times import instant_of
+from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget, charge, meter
 from .framework import Cycle, Framework, Verdict, no_fit_message
 from .snapshot import NodeInfo, PodInfo
 
 CANDIDATES_MAX = 100  # minCandidateNodesAbsolute
+TRIAL_COST = 20  # of putting one pod back, besides what the plugins charge
 PRIORITY_OFFSET = 2**31  # makes every priority positive, so that fewer victims have a smaller sum
 NEVER = "not eligible due to preemptionPolicy=Never."
 WAITING = "not eligible due to a terminating pod on the nominated node."
 NO_VICTIMS = ("No preemption victims found for incoming pod",)
+TOO_EXPENSIVE = ("Preemption takes too long to simulate",)
 NOT_HELPFUL = ("Preemption is not helpful for scheduling",)
 
 
@@ -43,12 +46,17 @@ def find_candidate(
     has_victims = any(priority < pod.priority for priority in cycle.snapshot.priorities)
     candidates: list[Candidate] = []
     refused: list[Verdict] = []
+    begun = meter.spent
     for verdict in verdicts:
         found: Candidate | tuple[str, ...] = NOT_HELPFUL
         if verdict.is_resolvable and not has_victims:
             found = NO_VICTIMS
         elif verdict.is_resolvable and len(candidates) < CANDIDATES_MAX:
-            found = select_victims(framework, pod, cycle.snapshot.nodes[verdict.node], cycle, budgets)
+            try:
+                with budget(EVENT_COST_MAX - (meter.spent - begun)):
+                    found = select_victims(framework, pod, cycle.snapshot.nodes[verdict.node], cycle, budgets)
+            except TooExpensive:
+                found = TOO_EXPENSIVE
         if isinstance(found, Candidate):
             candidates.append(found)
         else:
@@ -59,7 +67,8 @@ def find_candidate(
 def select_victims(
     framework: Framework, pod: PodInfo, node: NodeInfo, cycle: Cycle, budgets: list[Document]
 ) -> Candidate | tuple[str, ...]:
-    """Return the victims on one node, or the reasons why the pod would not fit without them."""
+    """Return the victims on one node, or the reasons why the pod would not fit without them. Raises
+    TooExpensive. The snapshot ends as it was."""
     snapshot, before = cycle.snapshot, dict(node.pods)
     assumed = {key: True for key in before if key in snapshot.assumed}
     lower = sorted((each for each in before.values() if each.priority < pod.priority), key=importance)
@@ -67,22 +76,24 @@ def select_victims(
         return NO_VICTIMS
     for each in lower:
         snapshot.remove(each.key)
-    reasons = framework.reasons_against(pod, node, cycle)
     victims: list[PodInfo] = []
     violations = 0
-    if not reasons:
-        is_protected = protected(lower, budgets)
-        for each in sorted(lower, key=lambda each: not is_protected[each.key]):
+    try:
+        reasons = framework.reasons_against(pod, node, cycle)
+        is_protected = {} if reasons else protected(lower, budgets)
+        for each in () if reasons else sorted(lower, key=lambda each: not is_protected[each.key]):
+            charge(TRIAL_COST)
             snapshot.place(each, node.name)
             if framework.reasons_against(pod, node, cycle):
                 snapshot.remove(each.key)
                 victims.append(each)
                 violations += is_protected[each.key]
-    for each in lower:
-        if each.key not in node.pods:
-            snapshot.place(each, node.name)
-    snapshot.assumed.update(assumed)
-    node.pods = before
+    finally:
+        for each in lower:
+            if each.key not in node.pods:
+                snapshot.place(each, node.name)
+        snapshot.assumed.update(assumed)
+        node.pods = before
     return reasons or Candidate(node.name, tuple(victims), violations)
 
 
@@ -99,13 +110,14 @@ def started(pod: PodInfo) -> int:
 def protected(pods: list[PodInfo], budgets: list[Document]) -> dict[str, bool]:
     """Return for each pod whether its deletion violates a disruption budget, if those before it are deleted
     too."""
-    left = [get(budget, "status.disruptionsAllowed") or 0 for budget in budgets]
+    left = [get(each, "status.disruptionsAllowed") or 0 for each in budgets]
     found = {}
+    charge(3 * len(pods) * len(budgets))
     for pod in pods:
         found[pod.key] = False
-        for place, budget in enumerate(budgets):
-            selector = from_label_selector(budget["spec"].get("selector"))
-            if budget["metadata"]["namespace"] == pod.namespace and selects(selector, pod.labels):
+        for place, each in enumerate(budgets):
+            selector = from_label_selector(each["spec"].get("selector"))
+            if each["metadata"]["namespace"] == pod.namespace and selects(selector, pod.labels):
                 left[place] -= 1
                 found[pod.key] = found[pod.key] or left[place] < 0
     return found

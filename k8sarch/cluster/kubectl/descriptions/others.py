@@ -80,7 +80,8 @@ def namespace(document: Document, related: Related, now: Instant) -> list[str]:
         ]
     for each in conditions:
         turned = time_text(each.get("lastTransitionTime"))
-        lines.append(f"  {each['type']}\t{each['status']}\t{turned}\t{each['reason']}\t{each['message']}")
+        why = f"{each.get('reason', '')}\t{each.get('message', '')}"
+        lines.append(f"  {each['type']}\t{each['status']}\t{turned}\t{why}")
     lines += ["", "Resource Quotas" if related["resourcequotas"] else "No resource quota."]
     for quota in related["resourcequotas"]:
         used, hard = get(quota, "status.used") or {}, get(quota, "status.hard") or {}

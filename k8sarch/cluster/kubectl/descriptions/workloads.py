@@ -186,7 +186,7 @@ def autoscaler(document: Document, related: Related, now: Instant) -> list[str]:
     if status.get("conditions"):
         lines += ["Conditions:", "  Type\tStatus\tReason\tMessage", "  ----\t------\t------\t-------"]
         lines += [
-            f"  {each['type']}\t{each['status']}\t{each['reason']}\t{each['message']}"
+            f"  {each['type']}\t{each['status']}\t{each.get('reason', '')}\t{each.get('message', '')}"
             for each in status["conditions"]
         ]
     return lines

@@ -7,6 +7,7 @@ Source: pkg/scheduler/framework/plugins/interpodaffinity (filtering.go, scoring.
 
 from collections.abc import Iterator
 
+from ...kernel.cost import charge
 from ..framework import SCORE_MAX, Cycle, Plugin, Refusal
 from ..pod_terms import Term
 from ..snapshot import NodeInfo, PodInfo
@@ -14,6 +15,7 @@ from ..snapshot import NodeInfo, PodInfo
 NOT_NEAR = Refusal(("node(s) didn't match pod affinity rules",))
 NOT_APART = Refusal(("node(s) didn't match pod anti-affinity rules",), is_resolvable=True)
 UNWANTED = Refusal(("node(s) didn't satisfy existing pods anti-affinity rules",), is_resolvable=True)
+TERM_COST = 2  # of comparing one term with one pod
 REQUIRED_WEIGHT = 1  # hardPodAffinityWeight: what a required affinity of another pod adds to the score
 
 Domains = dict[tuple[str, str], int]  # (node label, value) → number or weight of the pods there
@@ -52,9 +54,11 @@ class InterPodAffinity(Plugin):
         unwanted: Domains = {}
         for other, node in cycle.snapshot.pods_with_terms():
             for term in other.terms.apart if other.terms is not None else ():
+                charge(TERM_COST)
                 if term.takes(pod.namespace, pod.labels):
                     add(unwanted, term, node, 1)
         if terms is not None and (terms.near or terms.apart):
+            charge(TERM_COST * len(terms.near + terms.apart) * len(cycle.snapshot.placed))
             for other, node in placed_pods(cycle):
                 if terms.near and all(term.takes(other.namespace, other.labels) for term in terms.near):
                     for term in terms.near:

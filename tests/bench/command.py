@@ -1,6 +1,6 @@
 """`manage.py bench` measures this installation and prints each figure as a ratio to a baseline from the same
 run. `manage.py bench class` puts it under load with whole classes, and `manage.py bench failover` lets
-the servers of these classes fail.
+the servers of these classes fail. `manage.py bench hostile` searches for input that stalls the server.
 """
 
 import argparse
@@ -25,6 +25,10 @@ def run(arguments: list[str]) -> int:
     signal.signal(signal.SIGTERM, signal.default_int_handler)  # the servers end with this process
     if options.what == "all":
         print_figures(options)
+    elif options.what == "hostile":
+        from tests.bench.hostile import HostileRun
+
+        return min(HostileRun(print_line).run(options.minutes, options.entrance), 1)
     else:
         run_load_test(options)
     return 0
@@ -38,9 +42,9 @@ def parse_arguments(arguments: list[str]) -> argparse.Namespace:
     parser.add_argument(
         "what",
         nargs="?",
-        choices=("all", "class", "failover"),
+        choices=("all", "class", "failover", "hostile"),
         default="all",
-        help="class: a load test; failover: classes on three servers that fail",
+        help="class: a load test; failover: classes on three servers that fail; hostile: a fuzzer",
     )
     parser.add_argument("--small", action="store_true", help="leave out the Deployments above 100")
     parser.add_argument("--page", action="store_true", help="measure only the stage in a browser")
@@ -67,6 +71,10 @@ def parse_arguments(arguments: list[str]) -> argparse.Namespace:
     )
     parser.add_argument(
         "--only-class", action="store_true", help="in a load test: stop before more learners join"
+    )
+    parser.add_argument("--minutes", type=float, default=2, help="CPU time of the fuzzer (default: 2)")
+    parser.add_argument(
+        "--entrance", action="append", default=[], help="fuzz only this entrance of tests/fuzz/entrances.py"
     )
     return parser.parse_args(arguments)
 

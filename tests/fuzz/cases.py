@@ -1,0 +1,176 @@
+"""Inputs that once stalled the server, filled its memory or stopped a cluster."""
+
+from collections.abc import Callable
+from typing import Any
+
+from . import corpus
+from .entrances import path_of
+from .target import Target
+
+CASES: dict[str, Callable[[Target], None]] = {}
+
+
+def case(function: Callable[[Target], None]) -> Callable[[Target], None]:
+    CASES[function.__name__] = function
+    return function
+
+
+def create(target: Target, api_version: str, kind: str, spec: Any, name: str = "a") -> str:
+    """Create an object, and return its path."""
+    document = {"apiVersion": api_version, "kind": kind, "metadata": {"name": name}, "spec": spec}
+    target.call("POST", path_of(document), document)
+    target.run(1)
+    return f"{path_of(document)}/{name}"
+
+
+def set_status(target: Target, path: str, status: dict[str, Any]) -> None:
+    target.call("PATCH", f"{path}/status", {"status": status}, "application/merge-patch+json")
+    target.run(1)
+
+
+def workload(**pod_spec: Any) -> dict[str, Any]:
+    """The selector and the template of a workload."""
+    spec = {"containers": [{"name": "c", "image": "nginx"}], **pod_spec}
+    labels = {"app": "a"}
+    return {"selector": {"matchLabels": labels}, "template": {"metadata": {"labels": labels}, "spec": spec}}
+
+
+def create_lamp(target: Target, schema: dict[str, Any], spec: Any) -> None:
+    """Define a custom kind whose spec has this schema, and create an object."""
+    root = {"openAPIV3Schema": {"type": "object", "properties": {"spec": schema}}}
+    definition = {
+        "group": "example.com",
+        "scope": "Namespaced",
+        "names": {"kind": "Lamp", "plural": "lamps"},
+        "versions": [{"name": "v1", "served": True, "storage": True, "schema": root}],
+    }
+    create(target, "apiextensions.k8s.io/v1", "CustomResourceDefinition", definition, "lamps.example.com")
+    create(target, "example.com/v1", "Lamp", spec)
+
+
+@case
+def blanks_in_a_typed_line(target: Target) -> None:
+    target.type(f"kubectl get pods{' ' * 31_000}x\nx")
+
+
+@case
+def large_pattern_on_a_long_text(target: Target) -> None:
+    text = "".join("ab"[int(bit)] for number in range(60_000) for bit in f"{number:016b}")
+    create_lamp(target, {"type": "string", "pattern": f"a{'[ab]{1000}' * 20}c"}, text)
+
+
+@case
+def defaults_that_multiply(target: Target) -> None:
+    inner = {"type": "object", "properties": {"s": {"type": "string", "default": "x" * 25_000}}}
+    outer = {"type": "object", "properties": {"l": {"type": "array", "default": [{}] * 400, "items": inner}}}
+    create_lamp(target, {"type": "array", "items": outer}, [{}] * 400)
+
+
+@case
+def large_character_set(target: Target) -> None:
+    target.type(f"{corpus.LONG}echo $a | grep -E '[{'b' * 1_500}x]{{200}}y'")
+
+
+@case
+def expensive_steps_of_scripts(target: Target) -> None:
+    for name, loop in (("a", "y = str(x)"), ("b", "y = sum([x], y)")):
+        command = ["python", "-c", f"x = range(20000)\ny = []\nwhile True: {loop}"]
+        containers = [{"name": "c", "image": "python:3.12", "command": command}]
+        create(target, "v1", "Pod", {"containers": containers}, name)
+    target.run(20)
+    target.type(f"{corpus.LONG}while true; do echo $a | grep -E 'x{{999}}y'; done")
+
+
+@case
+def percentage_with_5000_digits(target: Target) -> None:
+    create(target, "policy/v1", "PodDisruptionBudget", {"maxUnavailable": f"{'9' * 5_000}%", "selector": {}})
+
+
+@case
+def statefulset_with_two_billion_replicas(target: Target) -> None:
+    spec = {"replicas": 2**31 - 1, "podManagementPolicy": "Parallel", "serviceName": "a", **workload()}
+    create(target, "apps/v1", "StatefulSet", spec)
+
+
+@case
+def statefulset_with_many_claims(target: Target) -> None:
+    claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    claims = [{"metadata": {"name": f"c{number}"}, "spec": claim} for number in range(1_000)]
+    spec = {"replicas": 500, "podManagementPolicy": "Parallel", "volumeClaimTemplates": claims, **workload()}
+    create(target, "apps/v1", "StatefulSet", spec)
+
+
+@case
+def job_with_many_completed_indexes(target: Target) -> None:
+    template = workload(restartPolicy="Never")["template"]
+    spec = {"completionMode": "Indexed", "completions": 2**31 - 1, "template": template}
+    path = create(target, "batch/v1", "Job", spec)
+    set_status(target, path, {"completedIndexes": ",".join(["0-49999"] * 20_000)})
+
+
+@case
+def pod_that_is_ready_in_the_future(target: Target) -> None:
+    create(target, "apps/v1", "StatefulSet", {"serviceName": "a", **workload(schedulerName="nobody")})
+    ready = {"type": "Ready", "status": "True", "lastTransitionTime": "2030-01-01T00:00:00Z"}
+    set_status(target, "/api/v1/namespaces/default/pods/a-0", {"phase": "Running", "conditions": [ready]})
+
+
+@case
+def revision_that_is_no_number(target: Target) -> None:
+    target.type("kubectl annotate -n shop replicasets --all --overwrite deployment.kubernetes.io/revision=²")
+    target.run(1)
+
+
+@case
+def status_with_missing_fields(target: Target) -> None:
+    deployment = "/apis/apps/v1/namespaces/shop/deployments/web"
+    for conditions in ([None], [{"type": "Available"}], [{"type": "Progressing", "status": "True"}]):
+        set_status(target, deployment, {"conditions": conditions})
+    set_status(target, "/api/v1/namespaces/shop", {"conditions": [{}]})
+    target.type("kubectl describe namespace shop")
+    budget = create(target, "policy/v1", "PodDisruptionBudget", {"maxUnavailable": 1, "selector": {}})
+    set_status(target, budget, {"conditions": [{"type": "DisruptionAllowed", "status": "False"}]})
+
+
+@case
+def cron_job_that_last_ran_in_the_year_9999(target: Target) -> None:
+    job = {"spec": {"template": workload(restartPolicy="Never")["template"]}}
+    path = create(target, "batch/v1", "CronJob", {"schedule": "* * 1 1 *", "jobTemplate": job})
+    for time in ("9999-12-31T23:59:59Z", "0001-01-01T00:00:00+23:59"):
+        set_status(target, path, {"lastScheduleTime": time, "active": [{}]})
+
+
+@case
+def same_owner_twice(target: Target) -> None:
+    owner = {"apiVersion": "v1", "kind": "Node", "name": "worker-1", "uid": "1"}
+    path = "/apis/apps/v1/namespaces/shop/deployments/web"
+    patch = {"metadata": {"ownerReferences": [owner, owner | {"blockOwnerDeletion": True}]}}
+    target.call("PATCH", path, patch, "application/merge-patch+json")
+    target.run(3)
+
+
+@case
+def large_config_map_named_many_times(target: Target) -> None:
+    data = {f"k{number}": "v" for number in range(1_000)}
+    target.call("POST", "/api/v1/namespaces/default/configmaps", {"metadata": {"name": "m"}, "data": data})
+    sources = [{"prefix": f"p{number}", "configMapRef": {"name": "m"}} for number in range(500)]
+    containers = [{"name": "c", "image": "nginx", "envFrom": sources}]
+    create(target, "apps/v1", "Deployment", {"replicas": 5, **workload(containers=containers)})
+    volumes = [{"name": f"v{number}", "configMap": {"name": "m"}} for number in range(300)]
+    create(target, "v1", "Pod", workload(volumes=volumes)["template"]["spec"])
+    target.run(10)
+
+
+@case
+def autoscaler_with_many_metrics(target: Target) -> None:
+    create(target, "apps/v1", "Deployment", {"replicas": 20, **workload()})
+    cpu = {"name": "cpu", "target": {"type": "AverageValue", "averageValue": "1m"}}
+    deployment = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "a"}
+    spec = {
+        "maxReplicas": 20,
+        "scaleTargetRef": deployment,
+        "metrics": [{"type": "Resource", "resource": cpu}] * 1_000,
+    }
+    create(target, "autoscaling/v2", "HorizontalPodAutoscaler", spec)
+    for _ in range(4):
+        target.run(8)

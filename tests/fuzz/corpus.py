@@ -1,0 +1,83 @@
+"""Valid input for the fuzzer to start from. Most of it is taken from the other tests."""
+
+from functools import cache
+from pathlib import Path
+from typing import Any
+
+import orjson
+
+from k8sarch.cluster import typed_in
+from k8sarch.explain.story import story_from
+
+STORIES = Path(__file__).parent.parent / "stories"
+APPLY = "kubectl apply -f - "
+# `$a` has 8,192 characters.
+LONG = "a=xxxxxxxxxxxxxxxx; for i in 1 2 3 4 5 6 7 8 9; do a=$a$a; done; "
+SHELL = (
+    "echo $a | grep -E '[bx]{20}y|(x+)*z'",
+    "echo $a | grep -o -i -c 'x*y'",
+    "echo $a | sed 's/x/&&/g; s/\\(x*\\)y/\\1/2'",
+    "echo $a b | awk '{ print $1 $2, NF }'",
+    "echo $a | tr a-z A-Z | base64 | base64 -d | wc -c",
+    "echo ${a%%*y} ${a##x*} ${a/x/yy} ${#a} ${a:1:5}",
+    "case $a in *x*x*y) echo 1;; *) echo 2;; esac",
+    "seq 1 100 | sort -rn | uniq -c | cut -d ' ' -f 1-3 | head -n 5 | tail -n 2",
+    "printf '%10s %5d %.2f\\n' $a 1 2",
+    "echo $((2 * 3 + (1 << 4) % 5)); expr 1 + 2",
+    "i=0; while [ $i -lt 10 ]; do i=$((i + 1)); echo $a >> /tmp/f; done; cat /tmp/f /tmp/f | md5sum",
+    "f() { echo $1 | cat; }; f 1 & f 2 & wait",
+    "mkdir -p /tmp/a/b; touch /tmp/a/b/c; cp -r /tmp/a /tmp/d; ls -l /tmp/*/*; find /tmp -name '*c'",
+    'for i in $(seq 3) {1..3}; do sh -c "eval echo $i"; done | xargs -n 1 echo',
+    "cat <<EOF | tee /tmp/f\n$a $(date +%s)\nEOF",
+    "dd if=/dev/zero of=/tmp/f bs=1024 count=10; head -c 100 /dev/urandom; yes | head -n 3",
+    "sleep 0.1; timeout 1 wget -qO- http://web.shop:80/; nslookup web.shop; date -d @1",
+    "trap 'echo 1' EXIT; set -- $a 1; shift 1; read b <<< $a; export b; env",
+)
+PYTHON = (
+    "x = range(200)\nfor i in range(10): y = str(x) + 'a' * 10\nprint(len(y))",
+    "x, y = [1] * 10, []\nwhile len(y) < 100: y = sum([x], y)\nprint(sorted(y), max(y))",
+    "print(2 ** 10, 1 << 3, round(1.5, 2), f'{1:10d} {2.5:.3f}', '%5d' % 1, int('12'))",
+    "import time, random\nfor i in range(3):\n    time.sleep(0.1)\n    print(random.randint(1, 9))",
+    "a = 'a,b' * 10\nprint(a.replace('a', 'bb').split(','), '-'.join([a, a]), a.ljust(50), a in a)",
+)
+READS = (
+    "kubectl get pods -A -o wide --show-labels --sort-by=.metadata.name -L app -l 'app in (web,api),!x'",
+    "kubectl get pods -A -o jsonpath='{range .items[*]}{..name}{.spec.containers[0:1]}{\"\\n\"}{end}'",
+    "kubectl get pods -A -o jsonpath='{.items[?(@.spec.priority>=0)].metadata.name}'",
+    "kubectl get pods -A -o custom-columns=A:.metadata.name,B:.spec.containers[*].image",
+    "kubectl get pods -A -o go-template='{{range .items}}{{.metadata.name}}{{end}}'",
+    "kubectl get events -A --field-selector=type=Normal,reason!=Pulled --chunk-size=5",
+    "kubectl logs -n shop deploy/web --tail=5 --since=10s --limit-bytes=100",
+    "kubectl explain pod.spec.containers --recursive",
+    "kubectl wait -n shop --for=jsonpath='{.status.phase}'=Running pod --all --timeout=5s",
+    "etcdctl get /registry/pods --prefix --keys-only --rev=1 --limit=5 | grep web",
+)
+PATHS = (
+    "/api/v1/pods?labelSelector=app%20in%20(web,api),a!=b&limit=2&continue=a",
+    "/api/v1/pods?fieldSelector=spec.nodeName=worker-1&resourceVersion=1&resourceVersionMatch=Exact",
+    "/api/v1/namespaces/shop/pods?watch=true&resourceVersion=10&timeoutSeconds=5",
+    "/apis/apps/v1/namespaces/shop/deployments/web/scale?timeout=5s",
+    "/api/v1/namespaces/shop/services/web:80/proxy/a?b=1",
+)
+
+
+@cache
+def stories() -> list[list[str]]:
+    """The commands and the `run` lines of each story that types something."""
+    found = (
+        [line.text for line in story_from(path.read_text()).lines[1:]]
+        for path in sorted(STORIES.rglob("*.story"))
+    )
+    commands = ([line for line in lines if not line.startswith(("must ", "why "))] for lines in found)
+    return [lines for lines in commands if any(map(typed_in, lines))]
+
+
+def documents_in(line: str) -> list[dict[str, Any]]:
+    """The objects that a line of a story applies."""
+    if not line.startswith(APPLY):
+        return []
+    try:
+        found = orjson.loads(line.removeprefix(APPLY))
+    except orjson.JSONDecodeError:
+        return []
+    return found if isinstance(found, list) else [found]

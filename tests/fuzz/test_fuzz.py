@@ -1,0 +1,54 @@
+"""No input raises an exception, costs too much in one step, or needs too much memory.
+
+This short run judges by the cost meter and by allocations. `manage.py bench hostile` also reads the clock,
+and can run for as long as you like.
+"""
+
+import tracemalloc
+from collections.abc import Callable
+from contextlib import closing
+from functools import partial
+
+import pytest
+from hypothesis import Phase, given, settings
+from hypothesis import strategies as st
+
+from k8sarch.cluster import cost
+
+from .cases import CASES
+from .entrances import ENTRANCES
+from .target import Target
+
+pytestmark = pytest.mark.slow
+
+STEP_COST_MAX = 5 * cost.EVENT_COST_MAX // 2  # about 0.25 s
+BYTES_MAX = 200_000_000
+
+
+def survives(attack: Callable[[Target], None]) -> None:
+    with closing(Target()) as target:
+        tracemalloc.start()
+        try:
+            attack(target)
+            target.show()
+            _, peak = tracemalloc.get_traced_memory()
+        except Exception as error:
+            error.add_note("\n".join(line[:300] for line in target.inputs))
+            raise
+        finally:
+            tracemalloc.stop()
+
+    assert target.costliest.cost <= STEP_COST_MAX, target.costliest.name
+    assert peak <= BYTES_MAX
+
+
+@pytest.mark.parametrize("name", CASES)
+def test_known_hostile_input_is_harmless(name):
+    survives(CASES[name])
+
+
+@pytest.mark.parametrize("name", ENTRANCES)
+@settings(max_examples=5, deadline=None, derandomize=True, phases=[Phase.generate])
+@given(random=st.randoms(use_true_random=True))
+def test_mutated_input_is_harmless(name, random):
+    survives(partial(ENTRANCES[name], random=random))

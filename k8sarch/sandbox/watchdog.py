@@ -89,6 +89,7 @@ class Watchdog:
         """Start watching, with a file in `folder`. Returns the step in which the last process died, if a
         command is to blame."""
         file = folder / "running-step"
+        gc.callbacks.append(self._exempt_collection)
         try:
             self.marks = _mapped(file, 2 * MARK.size)
         except OSError:  # the disk is full: steps are interrupted as usual, but a restart knows of none
@@ -107,7 +108,6 @@ class Watchdog:
             self.marks[:] = NO_MARK + self.marks[: MARK.size]
         program = [sys.executable, "-I", stuck_step.__file__, str(file), str(self.report_after)]
         self.marker = subprocess.Popen(program, stdin=subprocess.PIPE, start_new_session=True)
-        gc.callbacks.append(self._exempt_collection)
         return died if is_to_blame else None  # the mark stays until the next step
 
     @contextmanager

@@ -105,6 +105,16 @@ async def test_a_sandbox_of_version_1_0_0_is_told_as_exactly_as_its_digest_allow
     }
 
 
+async def test_a_command_that_this_release_refuses_is_undone():
+    record = await saved_sandbox()
+    await upgrade(record)
+    await TapeLine.objects.filter(line=SCALE).aupdate(line="fault of_the_past machine=worker-1")
+
+    projection = projection_of(await host.open(record.id))
+
+    assert (projection["undone"], projection["at"]) == ("fault of_the_past machine=worker-1", seconds(50))
+
+
 async def test_marks_stay_when_the_new_history_no_longer_passes_the_task():
     client, lesson = Client(), catalogue.current().numbered("6.1")
     await sync_to_async(client.get)(lesson.url)

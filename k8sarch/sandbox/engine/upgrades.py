@@ -6,21 +6,21 @@ until the next command. Marks are never judged again.
 
 from collections.abc import Generator
 
-from k8sarch.cluster import Cluster, CommandError
-from k8sarch.sandbox.engine.guard import Broken, guarded
+from k8sarch.cluster import Cluster
+from k8sarch.sandbox.engine.guard import guarded
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.timeline import digests
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.timeline.digests import ALL_CHANGES, Difference, Digest
 from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play
 from k8sarch.sandbox.timeline.snapshot_file import restore
-from k8sarch.sandbox.watchdog import watchdog
+from k8sarch.sandbox.watchdog import StepFailed, watchdog
 
 
 def compare(sandbox: Sandbox) -> Generator[None, None, Difference | None]:
     """Compare all branches in steps of some milliseconds, and drop the digests that no longer hold. Returns
     the difference to tell: rather a certain one, and rather that of the branch that is shown. A branch
-    without commands has none. Raises TooMuchWork."""
+    without commands has none."""
     found: list[Difference] = []
     for branch in sorted(sandbox.timeline.branches.values(), key=lambda each: each is not sandbox.branch):
         saved = digests.unpack(branch.digests)
@@ -50,7 +50,7 @@ def _count_same(sandbox: Sandbox, branch: Branch, saved: list[Digest]) -> Genera
                 break
             same += has_arrived
             yield
-    except (Broken, CommandError):  # this release cannot carry out a command that the other one could
+    except StepFailed:  # this release cannot compute what the other one could
         pass
     cluster.dispose()
     return same

@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator
 
-from k8sarch.cluster import Cluster, command_from
+from k8sarch.cluster import Cluster, CommandError, command_from
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.timeline.branches import Branch
-from k8sarch.sandbox.watchdog import watchdog
+from k8sarch.sandbox.watchdog import StepFailed, watchdog
 
 # Events of the cluster between two checks of the real clock. Most take less than 0.1 ms, but a long list that
 # kubectl prints takes 100 ms, and many can be due at the same instant.
@@ -14,14 +14,17 @@ EVENTS_A_CHECK = 4
 
 def play(cluster: Cluster, branch: Branch, until: int, events_max: int) -> bool:
     """Run towards the instant `until` for at most `events_max` events, or up to the next recorded command.
-    Returns whether everything up to `until` has happened."""
+    Returns whether everything up to `until` has happened. Raises StepFailed if a command is refused."""
     lines = branch.tape.lines
     watchdog.moved(branch.letter, cluster.given, cluster.now)
     if cluster.given < len(lines) and lines[cluster.given][0] <= until:
         at, line = lines[cluster.given]
         if cluster.run(at, events_max) < events_max:
             watchdog.moved(branch.letter, cluster.given + 1, cluster.now)
-            cluster.execute(command_from(line))
+            try:
+                cluster.execute(command_from(line))
+            except CommandError as error:  # another release has accepted it
+                raise StepFailed(watchdog.place) from error
         return False
     return cluster.run(until, events_max) < events_max
 

@@ -109,13 +109,13 @@ function drawDifference(page, isCovered) {
   const { differs, isDifferenceSeen } = page.playback,
     notice = page.part('differs');
   notice.hidden = !differs || isDifferenceSeen || isCovered;
-  if (!differs || !notice.firstElementChild) return;
+  if (!differs) return;
   const text = [
     t('This site was upgraded, and your cluster was computed again.'),
     differenceText(differs),
     t('Pods may have other names. Your commands and your marks are kept.'),
   ].join(' ');
-  if (notice.firstElementChild.textContent !== text) notice.firstElementChild.textContent = text;
+  if (page.part('difference').textContent !== text) page.part('difference').textContent = text;
 }
 
 /** @param {NonNullable<Page['playback']['differs']>} differs */

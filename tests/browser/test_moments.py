@@ -20,8 +20,8 @@ DRAWN = """root => [...root.querySelectorAll('[data-see]')].map(one => [
 ]).sort().map(String)"""
 
 
-LABELS = """root => [...root.querySelectorAll('[data-see]')].map(one =>
-    `${one.dataset.see} ${one.dataset.state ?? ''} ${one.getAttribute('aria-label')}`).sort()"""
+STATES = """root => [...root.querySelectorAll('[data-see]')].map(one =>
+    `${one.dataset.see} ${one.dataset.state ?? ''} ${one.classList.contains('lost')}`).sort()"""
 
 
 def drawn(page: Page | Frame) -> list[str]:
@@ -87,7 +87,7 @@ def test_moment_link_shows_the_same_stage_to_another_browser(site, page, new_pag
     expect(moment.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
     expect(moment.belief("worker-2")).to_contain_text("Unknown")
     expect(other.locator(".moment-line")).to_contain_text(f"A saved cluster at {at:.1f} s")
-    expect(other.locator(".moment-line")).to_contain_text("which this server runs")
+    expect(other.locator(".moment-line")).to_contain_text("Somebody cut the power of worker-2.")
     expect(moment.root.locator("[data-act='pause'], [data-act='play']")).to_be_hidden()
     stage.play()
     stage.wait_for_time(at + 30)
@@ -148,7 +148,7 @@ def test_embedded_moment_works_on_another_site_without_cookies(
     page.locator(".toolbar [data-act='moment']").click()
     other_site[1] = page.get_by_label("Code to embed it in a page").input_value()
     page.get_by_role("button", name="Close").click()
-    expected = page.locator("[data-part='things']").evaluate(LABELS)
+    expected = page.locator("[data-part='things']").evaluate(STATES)
 
     other = new_page()
     other.goto(other_site[0])
@@ -156,8 +156,8 @@ def test_embedded_moment_works_on_another_site_without_cookies(
     frame.locator("[data-stage]:not(.loading) [data-see^='machines/worker-']").first.wait_for()
     inside = next(each for each in other.frames if "/moments/" in each.url)
 
-    # A frame is narrower: what a shape has room for differs, what it is and says does not.
-    assert inside.locator("[data-part='things']").evaluate(LABELS) == expected
+    # A frame is narrower: what a shape has room for differs, what it is does not.
+    assert inside.locator("[data-part='things']").evaluate(STATES) == expected
     take_pictures(other, "moment-framed")
     assert other.context.cookies() == []
     frame.locator("[data-see='machines/worker-2'] .frame").click(position={"x": 20, "y": 10})

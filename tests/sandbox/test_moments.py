@@ -208,6 +208,18 @@ async def test_replay_of_a_refused_tape_reports_the_reason():
     assert "It cannot be replayed with release" in page and "worker-9" in page
 
 
+async def test_moment_says_what_happened_to_readers_and_to_previews():
+    moment = await create_moment()
+    url = f"/moments/{moments.token_of(moment)}/"
+    page, embedded = [(await AsyncClient().get(url + part)).content.decode() for part in ("", "embed/")]
+
+    assert 'property="og:description" content="Somebody cut the power of worker-2. ' in page
+    assert f'content="http://testserver{url}"' in page and 'property="og:title"' in page
+    for each in (page, embedded):
+        assert '<span lang="en">Somebody cut the power of worker-2. ' in each
+        assert moment.release not in each.partition('id="still"')[0]
+
+
 async def test_moment_of_another_release_shows_a_notice():
     moment = await create_moment()
     moment.release = "0123456789abcdef"

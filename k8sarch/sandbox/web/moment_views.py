@@ -26,6 +26,7 @@ from k8sarch.sandbox.engine.moment_replays import MomentReplay, NewSandbox, desc
 from k8sarch.sandbox.engine.replays import CannotPlay, Play, plays
 from k8sarch.sandbox.models import Moment
 from k8sarch.sandbox.projection.disclosure import Hidden
+from k8sarch.sandbox.projection.summary import summary_of
 from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.storage import moments, store
 from k8sarch.sandbox.web.drawing_views import printed_answer
@@ -47,10 +48,12 @@ def _moment_or_404(token: str) -> Moment:
 
 def _context_of(moment: Moment, token: str) -> dict[str, Any]:
     """Return the context of both pages."""
+    shown = moments.shown_of(moment)
     return {
         "moment": moment,
         "token": token,
-        "still": moments.shown_of(moment),
+        "still": shown,
+        "summary": summary_of(shown["projection"]["tables"]),
         "at": moment.seconds,
         "is_of_this_release": moment.release == release(),
         "outcome": describe_outcome(moment),

@@ -7,6 +7,7 @@ import pytest
 
 from k8sarch.cluster import Cluster, ClusterSpec, Tape, command_from, seconds
 from k8sarch.explain import ClusterView, TimerWatcher, timers_of
+from k8sarch.sandbox.engine.frames import frame_of
 from k8sarch.sandbox.engine.playback import Playback
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.projection.projection import Projection
@@ -152,6 +153,16 @@ def test_timer_patches_are_incremental_and_throttled():
     patch = timers.patch(sandbox.cluster, sandbox.projection, 9.0)
     known = {key for key, _ in timers.rows.items()}
     assert 0 < len(patch) < len(known) * 2
+
+
+def test_frame_of_a_clock_that_has_just_stopped_has_the_timers_of_that_instant():
+    sandbox = sandbox_at(45, (40, "fault power_off machine=worker-2"))
+    frame_of(sandbox, 100.0)
+    run(sandbox, 120)
+    sandbox.playback.pause(sandbox.cluster.now)
+    frame_of(sandbox, 100.01)
+
+    assert sandbox.output.timers.at == seconds(120)
 
 
 def test_clients_of_a_failed_api_server_share_one_row():

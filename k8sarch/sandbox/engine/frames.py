@@ -65,7 +65,8 @@ def frame_of(sandbox: Sandbox, now: float, patience: float = 0.0) -> Message | N
     sandbox.absorb()
     cluster, output, task = sandbox.cluster, sandbox.output, sandbox.task
     rows = sandbox.projection.take_patch(sandbox.hides) + turning_points_patch(sandbox)
-    period = max(TIMERS_PERIOD, patience)
+    # The frame that says that the clock stands must have the timers of that instant.
+    period = 0.0 if sandbox.playback.stands else max(TIMERS_PERIOD, patience)
     rows += output.timers.patch(cluster, sandbox.projection, now, period, sandbox.hides)
     messages, chatter = messages_shown(sandbox)
     judged = verdict = None

@@ -3,9 +3,11 @@
 import re
 from collections.abc import Mapping, Sequence
 from pathlib import Path
+from typing import Any
 
 from django.utils.html import escape
 from markdown_it import MarkdownIt
+from markdown_it.common.utils import escapeHtml
 from markdown_it.renderer import RendererHTML
 from markdown_it.token import Token
 from pygments import highlight
@@ -17,6 +19,7 @@ from courses.catalogue.lesson import LessonError
 
 SHAPE = re.compile(r"[a-zA-Z0-9*][a-zA-Z0-9./>*_-]*", re.ASCII)
 HYPHENATED = re.compile(r"(?<!\S)(?:(?=\S*-)\S{2,24}(?!\S)|-[^\s=]{1,22})")
+BEFORE_UNIT = re.compile(r"(?<=\d) (?=(?:ms|s|min|h|[kMG]i?B)\b|%)")
 SAFE_LINK = re.compile(r"(https://|/(?!/)|#)[^\s\"'<>\\]*", re.ASCII)
 
 
@@ -50,7 +53,21 @@ def _code(renderer: RendererHTML, tokens: Sequence[Token], index: int, options: 
     return f"<code>{words}</code>"
 
 
+def _text(renderer: RendererHTML, tokens: Sequence[Token], index: int, options: object, env: object) -> str:
+    """Render text in which no line breaks between a number and its unit."""
+    return BEFORE_UNIT.sub("\N{NO-BREAK SPACE}", escapeHtml(tokens[index].content))
+
+
+def _header_cell(renderer: RendererHTML, tokens: Sequence[Token], index: int, *more: Any) -> str:
+    """Render an empty header as an ordinary cell, because a screen reader would announce it in every row."""
+    if not tokens[index + 1].content:
+        tokens[index].tag = tokens[index + 2].tag = "td"
+    return renderer.renderToken(tokens, index, *more)
+
+
 MARKDOWN.add_render_rule("code_inline", _code)
+MARKDOWN.add_render_rule("text", _text)
+MARKDOWN.add_render_rule("th_open", _header_cell)
 
 
 def link_shapes(tokens: list[Token], words: Mapping[str, str]) -> None:

@@ -3,6 +3,7 @@
 from uuid import UUID
 
 from asgiref.sync import sync_to_async
+from django.contrib import messages
 from django.http import Http404, HttpRequest, HttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
@@ -30,6 +31,7 @@ async def disconnect(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
     """Revoke all keys of the sandbox."""
     await sync_to_async(_check_right)(request, sandbox_id)
     await revoke_keys(sandbox_id)
+    messages.success(request, _("Disconnected. The files that you downloaded no longer work."))
     return redirect("sandbox:show", sandbox_id=sandbox_id)
 
 

@@ -7,6 +7,8 @@ from playwright.sync_api import Page
 
 # Without these, axe also describes the thousands of elements that pass, and computes a selector for each.
 ONLY_VIOLATIONS = {"resultTypes": ["violations"], "selectors": False}
+# WCAG 2.5.3. axe calls the rule experimental, and leaves it out by default.
+LABEL_IN_NAME = {"rules": {"label-content-name-mismatch": {"enabled": True}}}
 
 
 def find_violations(page: Page, options: dict[str, Any] | None = None) -> list[dict[str, Any]]:
@@ -14,4 +16,4 @@ def find_violations(page: Page, options: dict[str, Any] | None = None) -> list[d
     if not page.evaluate("'axe' in window"):
         page.evaluate(Axe().axe_script)
     run = "async options => (await axe.run(options)).violations"
-    return page.evaluate(run, {**ONLY_VIOLATIONS, **(options or {})})
+    return page.evaluate(run, {**ONLY_VIOLATIONS, **(options or LABEL_IN_NAME)})

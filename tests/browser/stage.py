@@ -129,7 +129,7 @@ class Stage:
             return ""
         box = self.root.locator("[data-part='turning']")
         self.point = str(box.get_attribute("data-point"))
-        return str(box.locator(".message-text").text_content()).replace("\u2011", "-")
+        return str(box.locator(".message-text").text_content()).replace("\u2011", "-").replace("\xa0", " ")
 
     def go_on(self, or_until: str = "false") -> str:
         """Press Continue, and wait for the next turning point; see `arrive`."""
@@ -211,7 +211,7 @@ class Stage:
         """Look up the instant of an event in the Events tab, and close the tab again."""
         self.press("tab:events")
         event = self.root.locator("[data-part='drawer'] li", has_text=text).first
-        at = float(event.locator("time").inner_text().removesuffix(" s"))
+        at = float(event.locator("time").inner_text().split()[0])
         self.press("tab:events")
         return at
 

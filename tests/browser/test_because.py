@@ -42,7 +42,7 @@ def test_causal_chain_shows_evidence_and_leads_back_to_the_command(lost):
     ask(lost, sorted(lost.pods_on("worker-2"))[0])
     expect(lost.because.last).to_contain_text(COMMAND)
     sentences = lost.because.locator(".message-text").all_inner_texts()
-    assert "50 s of grace ended with no news of worker-2" in sentences
+    assert "50\xa0s of grace ended with no news of worker-2" in sentences
     assert "The kubelet of worker-2 stopped: the machine lost its power" in sentences
 
     # The evidence of a link opens and closes, with the keyboard as well.

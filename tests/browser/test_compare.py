@@ -63,7 +63,8 @@ class Branches:
 
     def row(self, key: str) -> list[str]:
         """A row of the table: A, B, difference."""
-        return self.stage.root.locator(f"[data-row='{key}'] td").all_inner_texts()
+        cells = self.stage.root.locator(f"[data-row='{key}'] td").all_inner_texts()
+        return [cell.replace("\xa0", " ") for cell in cells]
 
     def press_on_stage(self, key: str) -> None:
         """A key, while the stage has the focus."""

@@ -99,7 +99,7 @@ def test_keyboard_navigates_from_the_map_to_the_bytes_and_back(opened, take_pict
     page.keyboard.press("ArrowDown")
     assert "etcd on" in stage.focused
     page.keyboard.press("ArrowRight")
-    assert re.match(r"entry \d+ of term \d", stage.focused)
+    assert re.search(r"entry \d+ of term \d", stage.focused)
 
     page.keyboard.press("3")
     expect(depth.locator(".choice")).to_be_visible()
@@ -143,7 +143,7 @@ def test_focus_moves_on_when_its_entry_leaves_the_log(opened):
 
     stage.page.wait_for_function("entry => !entry.isConnected", arg=oldest)
 
-    assert re.match(r"entry \d+ of term \d", stage.focused)
+    assert re.search(r"entry \d+ of term \d", stage.focused)
 
 
 def test_mouse_navigates_the_levels_and_updates_the_breadcrumbs(opened):

@@ -48,11 +48,11 @@ def test_header_of_a_class_member_fits_every_width(site, page):
             expect(page.locator(part), f"{part} at {width} px").to_be_in_viewport(ratio=1)
 
 
-def test_read_aloud_fills_the_narration(site, page):
+def test_read_aloud_shows_an_alert(site, page):
     stage = open_new(page, site)
     stage.pause()
     page.get_by_role("button", name="Read aloud").click()
-    expect(stage.root.locator("[data-part='narration']")).not_to_be_empty()
+    expect(stage.root.get_by_role("alert")).to_contain_text("At ")
 
 
 def test_shortcuts_are_listed_and_letter_keys_can_be_disabled(site, static_address, page):

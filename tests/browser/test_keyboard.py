@@ -143,7 +143,7 @@ def test_narration_is_throttled_and_available_on_request(site: Server, page: Pag
     assert all("; and " in words or ";" not in words for _, words in announcements), announcements
     stage.thing("machines/worker-1").focus()
     page.keyboard.press("r")
-    expect(stage.root.locator("[data-part='narration']")).to_contain_text(" s")
+    expect(stage.root.get_by_role("alert")).to_contain_text(" s")
 
 
 def test_table_tab_matches_the_stage(site: Server, page: Page):

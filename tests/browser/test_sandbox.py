@@ -58,7 +58,7 @@ def test_home_page_takes_a_guess_and_shows_the_recovery(site, page, take_picture
     expect(stage.belief("worker-2")).to_contain_text("Unknown")
     expect(noticed).to_contain_text("now the cluster notices")
     stage.run_to("the shop is complete")
-    expect(page.locator("[data-answer]")).to_have_text(re.compile(r"[56] min \d+ s\. You said 1 min\."))
+    expect(page.locator("[data-answer]")).to_have_text(re.compile(r"[56]\smin \d+\ss\. You said 1\smin\."))
     expect(page.locator("[data-run]")).to_contain_text("s in case it comes back")
     take_pictures(page, "home-after")
 
@@ -79,9 +79,9 @@ def test_home_page_scrolls_to_the_cluster_on_a_phone(site, new_page):
     expect(stage.thing("machines/worker-2")).to_be_in_viewport()
     stage.run_to("the shop is complete")
     expect(page.locator("[data-answer]")).to_have_text(
-        re.compile(r"^[56] min \d+ s\.$")
+        re.compile(r"^[56]\smin \d+\ss\.$")
     )  # nothing was guessed
-    expect(page.get_by_role("link", name="Start lesson 0.1")).to_be_visible()
+    expect(page.get_by_role("link", name="Start lesson 0.1")).to_be_in_viewport()
 
 
 # Building
@@ -121,7 +121,7 @@ def test_worker_is_added_and_removed(opened):
     stage = opened(workers=2, zones=1)
     stage.press("add-worker:a")
     added = stage.thing("machines/worker-3")
-    expect(added).to_have_attribute("aria-label", "worker-3, worker machine, Ready")
+    expect(added).to_have_attribute("aria-label", "worker-3 Ready, worker machine")
 
     stage.menu("worker-3").locator("[data-act='remove-worker:worker-3']").click()
     expect(added).to_have_count(0)

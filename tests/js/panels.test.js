@@ -5,6 +5,7 @@ import { rows } from '../../static/js/sandbox/compare/numbers.js';
 import { commandsIn } from '../../static/js/sandbox/panels/command_line.js';
 import * as counter from '../../static/js/sandbox/panels/counter.js';
 import * as faultmenu from '../../static/js/sandbox/panels/faultmenu.js';
+import { lineOfError } from '../../static/js/sandbox/panels/manifest.js';
 import * as metrics from '../../static/js/sandbox/panels/metrics.js';
 import { keysOf, textsOf } from './support.js';
 
@@ -100,4 +101,32 @@ describe('pasted text is split into commands as by a shell', () => {
     ["echo it's", ["echo it's"]],
   ])
     test(JSON.stringify(text), () => assert.deepEqual(commandsIn(text), commands));
+});
+
+describe('the line of a refused manifest', () => {
+  const text = `kind: Service
+spec:
+  ports: [{port: 80}]
+---
+kind: Pod
+metadata:
+  name: web
+spec:
+  containers:
+  - name: one
+    ports:
+      - containerPort: 80
+  - name: two
+    imagee: nginx
+  priority: high`;
+  for (const [answer, line] of [
+    ['error: error parsing STDIN: error converting YAML to JSON: yaml: line 4: did not find expected key', 4],
+    ['The Service "web" is invalid: spec.ports[0].port: Invalid value: 80', 3],
+    ['The Pod "web" is invalid: spec.containers[1].name: Duplicate value: "two"', 13],
+    ['The Pod "web" is invalid: \n* spec.containers[0].image: Required value', 10],
+    ['Pod in version "v1" cannot be handled as a Pod: unknown field "spec.containers[1].imagee"', 14],
+    ['Pod in version "v1" cannot be handled: into Go struct field PodSpec.spec.priority of type int32', 15],
+    ['pod/web created', 0],
+  ])
+    test(answer, () => assert.equal(lineOfError(text, answer), line));
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
-import { computeLayout } from '../../static/js/sandbox/stage/layout.js';
+import { computeLayout, fitLayout } from '../../static/js/sandbox/stage/layout.js';
 import { route } from '../../static/js/sandbox/stage/routes.js';
 import { matchesReference, scene } from '../../static/js/sandbox/stage/scene.js';
 import { assignSlots } from '../../static/js/sandbox/stage/slots.js';
@@ -169,4 +169,19 @@ describe('pod state', () => {
 
     assert.deepEqual([word, left], ['ends in 90 s', 0.9]);
   });
+});
+
+test('a comparison reduces a cluster of up to eight workers until it fits', () => {
+  for (let count = 1; count <= 8; count += 1) {
+    const machines = [
+      ...[1, 2, 3].map((number) => ({ name: `cp-${number}`, role: 'control-plane', zone: 'a' })),
+      ...Array.from({ length: count }, (_, at) => ({
+        name: `worker-${at}`,
+        role: 'worker',
+        zone: 'ab'[at % 2],
+      })),
+    ];
+    const { height, scale } = fitLayout(machines, 700, 360);
+    assert.ok(height * scale <= 360, `${count} workers`);
+  }
 });

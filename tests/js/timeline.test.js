@@ -86,8 +86,8 @@ test('the recorded future and the branches are drawn and labelled', () => {
     { letter: 'B', parent: 'A', forked_at: 90e6, end: 120e6, first: 'You healed worker-2', bands: {} },
   ];
   const options = { branch: 'A', branches, past: true, end: 200e6, mayAct: true };
-  const [svg] = timeline.trees(NODE_LOST, 100e6, 1208, 140, false, options);
-  const elements = elementsOf([svg]);
+  const [svg, rows] = timeline.trees(NODE_LOST, 100e6, 1208, 140, false, options);
+  const elements = elementsOf([svg, rows]);
   const withClass = (name) => elements.filter(({ attributes }) => attributes.class === name);
 
   assert.equal(svg.attributes['aria-valuetext'], 'At 100.0 s, in the past; the record ends at 200.0 s');
@@ -100,7 +100,7 @@ test('the recorded future and the branches are drawn and labelled', () => {
     elements
       .filter(({ attributes }) => attributes['data-future'])
       .map(({ attributes }) => attributes['aria-label']),
-    ['branch A, shown', 'branch B, forked from A at 90.0 s: switch to it'],
+    ['branch A, shown', 'B You healed worker-2, branch B, forked from A at 90.0 s: switch to it'],
   );
 });
 

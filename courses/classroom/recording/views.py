@@ -131,6 +131,7 @@ def rename(request: HtmxRequest, class_id: int, session_id: int) -> HttpResponse
     form = SessionForm(request.POST)
     if form.is_valid():
         sessions.rename(session=session, name=form.cleaned_data["name"])
+        messages.success(request, _("The name is saved."))
     else:
         messages.error(request, _("This name cannot be shown. Nothing was changed."))
     return redirect_to_replay(session, 0)

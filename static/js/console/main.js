@@ -174,11 +174,9 @@ document.addEventListener('keydown', (event) => {
   else if (event.key.startsWith('Arrow') && target.closest('#wall')) moveFocus(event, target);
 });
 
-/** Close the open pop-up, or else the side panel. */
+/** Close the side panel. */
 function escape() {
-  const open = [...document.querySelectorAll('.pop[open]')];
-  for (const pop of open) pop.removeAttribute('open');
-  if (!open.length && address().searchParams.has('learner')) selectLearner('');
+  if (address().searchParams.has('learner')) selectLearner('');
 }
 
 /** The tile after the selected one, wrapping around at the end. */
@@ -210,9 +208,3 @@ function moveFocus(event, from) {
   event.preventDefault();
   next.focus();
 }
-
-document.addEventListener('click', (event) => {
-  for (const pop of document.querySelectorAll('.pop[open]')) {
-    if (!pop.contains(/** @type {Node} */ (event.target))) pop.removeAttribute('open');
-  }
-});

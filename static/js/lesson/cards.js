@@ -65,6 +65,7 @@ function move(card, place) {
   const others = cards().filter((each) => each !== card);
   if (place < 0 || place > others.length) return;
   lay([...others.slice(0, place), card, ...others.slice(place)]);
+  press(chosen());
   card.scrollIntoView({ block: 'nearest' });
   const needed = lists()[0].children.length;
   announce(place < needed ? t('Place {place} of {needed}.', { place: place + 1, needed }) : t('Not used.'));
@@ -93,7 +94,10 @@ function press(chosen) {
   for (const card of cards())
     card.querySelector('.card')?.setAttribute('aria-pressed', String(card === chosen));
   for (const button of root()?.querySelectorAll('[data-move]') ?? [])
-    button.toggleAttribute('disabled', !chosen);
+    button.toggleAttribute(
+      'disabled',
+      !chosen || !cards()[cards().indexOf(chosen) + Number(button.getAttribute('data-move'))],
+    );
 }
 
 /**

@@ -339,7 +339,9 @@ function openTerminal() {
   const from = Number(strip()?.dataset.terminal);
   if (isTerminalOpened || !from || step() < from || strip()?.dataset.passed) return;
   isTerminalOpened = true;
-  if (!isSmall.matches) dispatch('sandbox:act', 'terminal:unfocused'); // the learner may be using the stage
+  if (isSmall.matches) return;
+  dispatch('sandbox:act', 'terminal:unfocused'); // the learner may be using the stage
+  if (from === 1) dispatch('sandbox:act', 'drawer:large'); // an incident is investigated in the terminal
 }
 
 /**

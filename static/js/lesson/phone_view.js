@@ -54,6 +54,11 @@ export function setUpPhoneView(root, goToTask, goToResult) {
     else goToResult();
   });
   root.addEventListener('sandbox:story', () => section.classList.contains('is-whole') && show(false));
+  root.addEventListener('sandbox:depth', (event) => {
+    // The view of a component does not fit into the strip.
+    const isOpen = /** @type {CustomEvent} */ (event).detail.level !== 'map';
+    if (isOpen && button.checkVisibility() && !section.classList.contains('is-whole')) button.click();
+  });
   section.querySelector('[data-to-kubectl]')?.addEventListener('click', () => {
     stepBefore = stepNow();
     show(true);

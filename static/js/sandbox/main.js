@@ -109,7 +109,7 @@ function startStage(root, connect) {
   /** @type {Effects} */
   const effects = {
     animateMessages,
-    showToast: (text) => showToast(page, text),
+    showError: (text) => showToast(page, text, { isError: true }),
     toggleConsequences: () => toggleConsequences(page),
     showComponentView: (message) => receiveView(page, message),
     showMoment: (message) => import('./panels/moment.js').then((moment) => moment.open(message)),
@@ -168,12 +168,7 @@ function startStage(root, connect) {
   });
   root.addEventListener('toggle', () => page.redraw(), true);
   render(part('legend'), legend.trees());
-  new ResizeObserver(() => {
-    page.redraw();
-    const box = part('legend');
-    box.classList.remove('tight');
-    box.classList.toggle('tight', box.scrollWidth > box.clientWidth);
-  }).observe(root);
+  new ResizeObserver(() => page.redraw()).observe(root);
   // Reading a size while drawing would compute the layout once more.
   const sizes = Object.fromEntries(SIZED.map((name) => [name, sizeOf(part(name))]));
   const resized = new ResizeObserver((entries) => {
@@ -196,6 +191,8 @@ function startStage(root, connect) {
       part('messages').replaceChildren(); // their routes no longer match the layout
       part('picture').setAttribute('width', String(width));
       part('picture').setAttribute('height', String(Math.max(page.geometry.height, height)));
+      // Beside a large drawer there is room only for the workers.
+      if (root.classList.contains('raised')) part('scroller').scrollTop = page.geometry.bus.y;
     }
     const { geometry } = page;
     const mayAct = page.mayAct && page.hasProjection;
@@ -269,10 +266,10 @@ function startStage(root, connect) {
       if (until) drawAt(until + 1);
   }
 
-  page.redraw = () => {
+  page.redraw = (wall = 0) => {
     const isCrowded = Object.keys(page.projection.tables.pods ?? {}).length > SINGLE_MAX;
     // At most 25 drawings per second, 10 with many pods.
-    drawAt(drawnAt + (isCrowded ? REDRAW : REDRAW_LEAST));
+    drawAt(Math.max(wall, drawnAt + (isCrowded ? REDRAW : REDRAW_LEAST)));
   };
   page.redraw();
 }

@@ -146,7 +146,6 @@ hand?.addEventListener('htmx:afterRequest', (event) => {
 });
 document.addEventListener('keydown', (event) => {
   if (!hand || event.defaultPrevented) return;
-  if (event.key === 'Escape' && hand.open) close();
   const isTyping = /** @type {Element} */ (event.target).closest?.(
     'input, textarea, select, [contenteditable]',
   );
@@ -155,9 +154,6 @@ document.addEventListener('keydown', (event) => {
   event.preventDefault();
   hand.open = true;
   prepare(hand);
-});
-document.addEventListener('click', (event) => {
-  if (hand?.open && !hand.contains(/** @type {Node} */ (event.target))) hand.open = false;
 });
 
 function close() {

@@ -2,7 +2,7 @@
 import { readStored, store } from '../sandbox/state/storage.js';
 import { resultLine } from '../sandbox/panels/result.js';
 import { render } from '../sandbox/stage/svg.js';
-import { clock, inMinutes } from '../sandbox/stage/tag.js';
+import { clock, inMinutes, withWholeQuantities } from '../sandbox/stage/tag.js';
 import { t } from '../sandbox/i18n.js';
 
 /** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
@@ -22,7 +22,7 @@ place?.querySelector('[data-guess]')?.addEventListener('submit', (event) => {
   event.preventDefault();
   store(GUESS, String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get('guess') ?? ''));
   act(CUT);
-  root?.scrollIntoView({ block: 'nearest' }); // on a phone it is below the question
+  root?.scrollIntoView({ block: 'nearest' }); // on a phone it is above the question
 });
 place?.querySelector('[data-once-more]')?.addEventListener('click', () => {
   paint([]);
@@ -37,12 +37,14 @@ place?.querySelector('[data-once-more]')?.addEventListener('click', () => {
 function paint(points) {
   if (!place) return;
   const end = points.find(({ event }) => event === 'shop_complete');
+  const isNews = end && place.dataset.beat === '3';
   place.dataset.beat = end ? '4' : points.length ? '3' : '2';
   place.querySelector('[data-noticed]')?.replaceChildren(...points.map(entry));
   const answer = place.querySelector('[data-answer]');
-  if (answer) answer.textContent = end ? answerText(end.after / 1e6) : '';
+  if (answer) answer.textContent = end ? withWholeQuantities(answerText(end.after / 1e6)) : '';
   const run = place.querySelector('[data-run]');
   if (run) render(run, end ? [runLine(end, run.clientWidth)] : []);
+  if (isNews) answer?.parentElement?.scrollIntoView({ block: 'nearest' }); // on a phone it is below the picture
 }
 
 /**
@@ -67,7 +69,7 @@ function entry({ after, message }) {
   const item = document.createElement('li'),
     time = document.createElement('time');
   time.textContent = clock(after);
-  item.append(time, ` ${message}`);
+  item.append(time, ` ${withWholeQuantities(message)}`);
   return item;
 }
 

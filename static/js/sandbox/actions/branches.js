@@ -1,4 +1,5 @@
 /** Actions that switch, delete and compare branches. */
+import { openDepth } from '../components/depth.js';
 import { t } from '../i18n.js';
 import { showToast } from '../panels/notices.js';
 import { send } from './send.js';
@@ -12,23 +13,26 @@ export const branchActions = {
   'drop-branch': (page, branch) => send(page, { do: 'drop_branch', branch }),
   compare,
   only: showOnly,
-  'side-by-side'({ branches }) {
-    branches.isSideBySide = true;
-  },
+  'side-by-side': showBoth,
 };
+
+/** @param {Page} page */
+function showBoth(page) {
+  page.branches.isSideBySide = true;
+  openDepth(page, 'map', ''); // the view of a component would cover the comparison
+}
 
 /**
  * Start comparing, show both branches again, or stop.
  *
  * @param {Page} page
- * @param {string} [letter] By default the parent, or else the newest branch.
+ * @param {string} [letter] By default the parent, or else the newest branch. Empty to stop.
  */
 function compare(page, letter) {
   const { branches } = page;
   if (branches.compared && !letter) {
-    if (branches.isSideBySide) send(page, { do: 'compare', with: null });
-    branches.isSideBySide = true;
-    return;
+    const stops = letter === '' || (branches.isSideBySide && !page.depths.isOpen);
+    return stops ? send(page, { do: 'compare', with: null }) : showBoth(page);
   }
   const parent = branches.find(branches.current)?.parent;
   const others = branches.all.filter((branch) => branch.letter !== branches.current);
@@ -38,7 +42,7 @@ function compare(page, letter) {
       page,
       t('There is only one branch. Go back in time and do something there to create another one.'),
     );
-  branches.isSideBySide = true;
+  showBoth(page);
   send(page, { do: 'compare', with: chosen });
 }
 

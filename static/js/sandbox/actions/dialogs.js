@@ -3,7 +3,7 @@
  * opened.
  */
 import { recentEvents } from '../panels/narration.js';
-import { announce } from '../panels/notices.js';
+import { showToast } from '../panels/notices.js';
 import { instantAt } from '../state/playhead.js';
 import { select } from './selection.js';
 import { send } from './send.js';
@@ -19,7 +19,8 @@ export const dialogActions = {
     graph.open(page.sandboxUrl || location.pathname, words.join(':'), (reference) => select(page, reference));
   },
   recent(page) {
-    announce(page, recentEvents(page.projection, instantAt(page.playback.playhead, performance.now())));
+    // Screen readers read a toast at once.
+    showToast(page, recentEvents(page.projection, instantAt(page.playback.playhead, performance.now())));
   },
   'close-toast'(page) {
     page.toastUntil = 0;

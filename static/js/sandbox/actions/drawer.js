@@ -1,6 +1,6 @@
 /** Actions of the drawer and of the panel of timers. */
 import { t } from '../i18n.js';
-import { announce, showToast } from '../panels/notices.js';
+import { showToast } from '../panels/notices.js';
 import { focusTerminal, scrollToPrompt } from './terminal.js';
 
 /** @import { Page } from '../state/page.js' */
@@ -9,20 +9,24 @@ import { focusTerminal, scrollToPrompt } from './terminal.js';
 /** @type {Actions} */
 export const drawerActions = {
   tab: toggleTab,
+  drawer: ({ root }, size) => root.classList.toggle('raised', size === 'large'),
   details({ drawer }) {
     drawer.showsDetails = !drawer.showsDetails;
   },
   'unfold-timers'(page) {
-    page.timers = { isExpanded: !page.timers.isExpanded, routine: null, requestedAt: 0 };
+    page.timers = { isExpanded: !page.timers.isExpanded, routine: null, requestedAt: 0, at: -1 };
   },
   'read-before'({ drawer }, number) {
     drawer.record = { ...drawer.record, before: Number(number), answer: null, requestedAt: 0 };
   },
-  'copy-yaml': (page) =>
-    navigator.clipboard?.writeText(page.drawer.record.answer?.view.text ?? '').then(
-      () => announce(page, t('Copied.')),
-      () => showToast(page, t('This browser does not let the page copy. Select the text and copy it.')),
-    ),
+  async 'copy-yaml'(page) {
+    try {
+      await navigator.clipboard.writeText(page.drawer.record.answer?.view.text ?? ''); // missing on plain HTTP
+      showToast(page, t('Copied.'));
+    } catch {
+      showToast(page, t('This browser does not let the page copy. Select the text and copy it.'));
+    }
+  },
 };
 
 /**
@@ -36,6 +40,7 @@ export function toggleTab(page, name) {
   page.redraw();
   if (page.isPhone()) {
     if (root.dataset.sheet === name) root.classList.toggle('raised');
+    else if (name === 'kubectl') root.classList.add('raised');
     root.dataset.sheet = name;
     if (name === 'kubectl') requestAnimationFrame(() => scrollToPrompt(page));
     return;

@@ -32,6 +32,7 @@ export function openMenu(page, machine, origin = null) {
   render(box, faultmenu.trees(page.projection, page.faults, machine, page.variant === 'full'));
   box.hidden = false;
   placeMenu(box, page.geometry.machines[machine], page.part('scroller'));
+  box.scrollIntoView({ block: 'nearest' }); // on the home page, the stage may end below the window
   focus(box.querySelector('[role="menuitem"]'));
 }
 

@@ -30,7 +30,6 @@ export function listen(page) {
     const origin = /** @type {Element} */ (event.target);
     const actor = origin.closest('[data-act]'),
       thing = origin.closest('[data-see]');
-    if (!origin.closest('[data-more]')) closeMore(root);
     if (actor && root.contains(actor)) {
       if (!(/** @type {any} */ (actor).disabled)) act(page, actor.getAttribute('data-act') ?? '', actor);
     } else if (thing) {
@@ -104,18 +103,6 @@ function writeLine(event, editor) {
 }
 
 /**
- * Close the menu beside the playback buttons and restore the focus. Returns whether it was open.
- *
- * @param {HTMLElement} root
- */
-function closeMore(root) {
-  const more = root.querySelector('[data-more][open]');
-  if (more?.contains(document.activeElement)) focusOn(more.querySelector('summary'));
-  more?.removeAttribute('open');
-  return more !== null;
-}
-
-/**
  * Make this the only thing on the stage that Tab reaches. The arrow keys move from it.
  *
  * @param {HTMLElement} root
@@ -167,7 +154,7 @@ function onKey(page, event) {
   if (target.matches('[data-kubectl] textarea') && onCommandLineKey(page, event)) return;
   if (event.ctrlKey || event.metaKey) return;
   if (target.closest('.faultmenu')) return onMenuKey(page, event);
-  if (event.key === 'Escape') return closeMore(root) || runShortcut(page, 'escape');
+  if (event.key === 'Escape') return runShortcut(page, 'escape');
   if (target.matches('input, textarea, select')) return;
   const thing = target.closest('[data-see]'),
     onStage = target.closest('.stage, .depth, .dock');

@@ -2,7 +2,7 @@
  * Runs the actions that elements name in data-act. An action sends a request or changes the state of the
  * page, never the projection.
  */
-import { branchActions } from './branches.js';
+import { branchActions, showOnly } from './branches.js';
 import { causeActions } from './causes.js';
 import { dialogActions } from './dialogs.js';
 import { drawerActions } from './drawer.js';
@@ -40,6 +40,8 @@ const ACTIONS = {
 export function act(page, action, origin) {
   const [name, ...words] = action.split(':');
   if (!name.startsWith('start-over')) origin?.closest('[data-more]')?.removeAttribute('open');
+  const comparedBranch = origin?.closest('[data-branch]')?.getAttribute('data-branch');
+  if (comparedBranch) showOnly(page, comparedBranch); // the action is about that branch
   if (name === 'menu') openMenu(page, words[0], origin);
   else ACTIONS[name]?.(page, ...words);
   page.redraw();

@@ -17,7 +17,11 @@ export const playbackActions = {
   pause: (page) => send(page, { do: 'pause' }),
   live: (page) => send(page, { do: 'live' }),
   speed: (page, speed) => send(page, { do: 'pace', speed: Number(speed) }),
-  go: (page, at) => goTo(page, Number(at)),
+  go(page, at) {
+    const isThere = page.playback.playhead.paused && page.projection.at === Number(at);
+    if (isThere) showToast(page, t('The picture already shows this instant.'));
+    else goTo(page, Number(at));
+  },
   until: (page, what) => send(page, { do: 'run_until', what }),
   'timer-end': (page, due) => send(page, { do: 'run_until', what: 'instant', at: Number(due) }),
   step(page, what, direction) {

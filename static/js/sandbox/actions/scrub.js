@@ -34,7 +34,6 @@ export function listenForScrubbing(page) {
   page.root.addEventListener('pointerdown', (event) => {
     const timeline = /** @type {Element} */ (event.target).closest?.('[data-scrub]');
     if (!timeline || event.button !== 0 || !page.mayTravel || !page.hasProjection) return;
-    if (/** @type {Element} */ (event.target).closest('[data-future]')) return;
     const axis = axisOf(timeline);
     let isDragged = false;
     const at = (moved) => {

@@ -1,5 +1,7 @@
 /** Actions that select, highlight and open the things on the stage. */
 import { moveWindow, openDepth, toggleKind, toggleLine } from '../components/depth.js';
+import { t } from '../i18n.js';
+import { showToast } from '../panels/notices.js';
 import { matchesReference } from '../stage/scene.js';
 import { hasView } from '../state/depths.js';
 import { showOnly } from './branches.js';
@@ -14,7 +16,8 @@ export const selectionActions = {
   why(page, ...words) {
     select(page, words.join(':'), { extendsTrail: true });
     // An open tab takes the place of the causes.
-    if (page.variant === 'lesson' && !page.isPhone()) page.drawer.tab = '';
+    if (page.variant === 'lesson') page.drawer.tab = '';
+    page.root.dataset.sheet = 'because';
   },
   'because-turn'(page) {
     const focused = document.activeElement?.closest('[data-see]')?.getAttribute('data-see');
@@ -85,7 +88,8 @@ export function toggleTile(page, name) {
  * @param {...string} words
  */
 function selectDepth(page, level, ...words) {
-  if (page.isStill) return; // a moment does not keep what is inside components
+  if (page.isStill)
+    return showToast(page, t('A saved moment shows only the map. Continue from it to look inside.'));
   if (page.depths.returning) return void page.depths.returning.then(() => selectDepth(page, level, ...words));
   closeMenu(page);
   openDepth(page, level, words.join(':'));

@@ -32,6 +32,6 @@ export const unsentText = (page) =>
  */
 export function send(page, request) {
   const isSent = trySend(page, request);
-  if (!isSent) showToast(page, unsentText(page));
+  if (!isSent) showToast(page, unsentText(page), { isError: true });
   return isSent;
 }

@@ -52,9 +52,11 @@ export function runShortcut(page, name) {
  */
 function closeTopmost(page) {
   const { causes, drawer, selection } = page;
+  const isInDrawer = drawer.tab && document.activeElement?.closest('.drawer');
   if (selection.menu) closeMenu(page);
-  else if (areBothShown(page) && !drawer.tab) act(page, 'compare');
-  else if (page.depths.isOpen && !drawer.tab) leaveDepth(page);
+  else if (areBothShown(page)) act(page, 'compare');
+  else if (page.depths.isOpen && isInDrawer) toggleTab(page, drawer.tab);
+  else if (page.depths.isOpen) leaveDepth(page);
   else if (!page.part('turning').hidden) act(page, 'hide-point');
   else if (selection.openTile) toggleTile(page, selection.openTile);
   else if (causes.trail.length) act(page, 'back');

@@ -109,6 +109,7 @@ export function runCommand(page, typed, shown) {
 export function openEditor(page, text) {
   if (text !== page.terminal.editor?.text) page.terminal.editor = { text, id: '', key: `manifest ${text}` };
   openTerminal(page);
+  if (page.variant === 'lesson') page.root.classList.add('raised');
   focusTerminal(page, '[data-manifest] textarea');
   loadManifestHelp(page);
   page.redraw();

@@ -1,5 +1,5 @@
 /** Compares two branches: two small stages, a table of differences, a summary, and a shared time axis. */
-import { computeLayout } from '../stage/layout.js';
+import { computeLayout, fitLayout } from '../stage/layout.js';
 import { rowOf } from '../state/projection.js';
 import { scene } from '../stage/scene.js';
 import { assignSlots } from '../stage/slots.js';
@@ -118,7 +118,7 @@ function stage(page, half, now, width, height, index, fork) {
       'h3',
       { key: 'head' },
       tag('b', null, half.letter),
-      tag('span', { class: 'which' }, whichOf(half, fork)),
+      tag('span', { class: 'origin' }, whichOf(half, fork)),
       metrics?.desired
         ? tag(
             'strong',
@@ -147,7 +147,9 @@ function drawScene(page, half, now, width, height, index) {
   const machines = Object.entries(half.projection.tables.machines ?? {})
     .map(([name, row]) => ({ name, role: row.role, zone: row.zone }))
     .sort((one, other) => order.compare(one.name, other.name));
-  const geometry = computeLayout(machines, width, height);
+  // On a phone the two stages are below each other, and as high as they need.
+  const geometry = (page.isPhone() ? computeLayout : fitLayout)(machines, width, height),
+    { scale = 1 } = geometry;
   slots[half.letter] = assignSlots(
     Object.entries(half.projection.tables.pods ?? {}),
     slots[half.letter] ?? {},
@@ -169,11 +171,11 @@ function drawScene(page, half, now, width, height, index) {
       key: 'picture',
       class: 'picture',
       width,
-      height: Math.max(geometry.height, height),
+      height: Math.max(geometry.height * scale, height),
       role: 'group',
       'aria-label': t('Branch {branch}: machines, components and pods.', { branch: half.letter }),
     },
-    tag('g', { class: 'things' }, trees),
+    tag('g', { class: 'things', transform: `scale(${scale})` }, trees),
   );
 }
 

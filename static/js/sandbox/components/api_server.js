@@ -67,6 +67,7 @@ function rowOf(request, view) {
       'span',
       { class: 'who', title: `${request.user}, ${request.client}` },
       tag('span', { class: 'when', 'data-act': `go:${request.asked}` }, inSeconds(request.asked, 2)),
+      ' ',
       tag('b', null, short(request)),
     ),
     ...view.stages.map((name, index) =>

@@ -267,7 +267,7 @@ export function drawDepth(page, now) {
     box,
     drawing && page.depths.componentView
       ? drawing.trees(page, now, box.clientWidth - SCROLLBAR, box.clientHeight)
-      : [tag('p', { key: 'waiting', class: 'waiting' }, words)],
+      : [tag('p', { key: 'waiting', class: 'waiting', 'aria-busy': 'true' }, words)],
   );
   keepFocus?.();
   for (const part of box.querySelectorAll('[data-stick]'))

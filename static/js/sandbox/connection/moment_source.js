@@ -61,13 +61,11 @@ export const connect = (id, { onMessage, onStatus }) => {
   /** @param {ServerMessage & {selected?: string | null}} message */
   const respond = (message) => queueMicrotask(() => onMessage(message));
   queueMicrotask(() => onStatus(CONNECTED));
+  delete moment.projection.tables.timers?.routine; // these timers are not saved, so the panel cannot list them
   respond({ ...moment.projection, selected: moment.of });
   return (request) => {
     if (request.do === 'why') respond(savedCauses(moment, request.of));
     if (request.do === 'caused') respond(savedConsequences(moment, request.of));
-    // Routine timers are not saved.
-    if (request.do === 'read' && request.what === 'timers')
-      respond({ kind: 'read', what: 'timers', of: request.of, before: 0, at: 0, view: { timers: [] } });
     return true;
   };
 };

@@ -13,7 +13,7 @@ import { turningPointsOf } from '../state/turning_points.js';
  *
  * @typedef {object} Effects
  * @property {(messages: NonNullable<protocol.FrameMessage['messages']>) => void} animateMessages
- * @property {(text: string) => void} showToast
+ * @property {(text: string) => void} showError
  * @property {() => void} toggleConsequences
  * @property {(message: protocol.ComponentViewMessage) => void} showComponentView
  * @property {(message: protocol.MomentMessage) => void} showMoment
@@ -83,7 +83,7 @@ export function receive(page, message, effects) {
       if (!page.hasProjection) return;
       page.hasActed = false;
       page.playback.seekTarget = null;
-      return effects.showToast(message.message);
+      return effects.showError(message.message);
   }
 }
 
@@ -107,6 +107,8 @@ function receiveProjection(page, message) {
   }
   if (!page.hasProjection || isStartedOver || message.jumped)
     page.announced = { number: latestEvents(page.projection)[0]?.number ?? 0, wall };
+  page.timers.routine = null; // they belong to another instant
+  page.timers.at = -1;
   if (message.jumped) page.samples = page.samples.filter((sample) => sample.at <= message.at);
   if (message.selected) {
     selection.reference = page.causes.of = message.selected;

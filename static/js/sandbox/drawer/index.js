@@ -26,7 +26,7 @@ export function trees(page, tab) {
       ),
     ];
   const view = record.answer?.view;
-  if (!view) return [tag('p', { key: 'empty', class: 'empty' }, t('Loading.'))];
+  if (!view) return [tag('p', { key: 'empty', class: 'empty', 'aria-busy': 'true' }, t('Loading.'))];
   const { head = [], body = [] } = view.absent ? {} : DRAWN[tab].draw(view, page);
   return [
     tag(

@@ -52,8 +52,8 @@ function requestRecord(page, tab, wall) {
   if (what !== record.what || of !== record.of)
     Object.assign(record, { what, of, before: 0, answer: null, requestedAt: 0, number: -1 });
   if (!of || !page.hasProjection || !page.connection.isOpen) return;
-  const isNews = page.projection.number !== record.number && wall - record.requestedAt > AGAIN;
-  const isLost = !record.answer && wall - record.requestedAt > WAITING;
+  const isNews = page.projection.number !== record.number && page.isDue(record.requestedAt + AGAIN, wall);
+  const isLost = !record.answer && page.isDue(record.requestedAt + WAITING, wall);
   if (record.requestedAt && !isNews && !isLost) return;
   Object.assign(record, { requestedAt: wall, number: page.projection.number });
   page.send({ do: 'read', what, of, before: record.before });

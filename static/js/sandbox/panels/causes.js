@@ -68,7 +68,9 @@ function explanation(causes, projection, mayGo, isStill, drawing) {
     tag(
       'ol',
       { key: 'chain', class: 'chain', lang: 'en', 'data-because': because.of },
-      because.links.map((each) => chainLink(each, opened === each.number, mayGo, isStill, drawing)),
+      because.links.map((each) =>
+        chainLink(each, because.of, opened === each.number, mayGo, isStill, drawing),
+      ),
     ),
     because.missing && tag('p', { key: 'missing', class: 'empty', lang: 'en' }, because.missing),
     MAY_WAIT.test(because.of) &&
@@ -131,7 +133,7 @@ function question(because, projection) {
 }
 
 /** One link of the chain: symbol, sentence, time, and a button for its evidence. */
-function chainLink(each, isOpen, mayGo, isStill, drawing) {
+function chainLink(each, asked, isOpen, mayGo, isStill, drawing) {
   const tables = each.evidence ?? [],
     beside = each.beside ?? [];
   const more = tables.length + beside.length > 0 && drawing;
@@ -145,6 +147,7 @@ function chainLink(each, isOpen, mayGo, isStill, drawing) {
         class: 'sentence',
         'data-act': `why:change/${each.number}`,
         'data-link': each.number,
+        'aria-current': asked === `change/${each.number}` && 'true',
       },
       tag('svg', { viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, link(each.glyph)),
       tag('span', { class: 'message-text' }, each.message),

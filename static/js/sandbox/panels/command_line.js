@@ -207,6 +207,7 @@ export function createCommandLine(page, run) {
           class: 'key',
           'data-act': 'prompt:press:ArrowUp',
           'aria-label': t('Earlier command'),
+          disabled: history.length === 0,
         },
         '↑',
       ),
@@ -312,7 +313,8 @@ export function createCommandLine(page, run) {
    */
   function press(name) {
     field().focus();
-    key(new KeyboardEvent('keydown', { key: name }));
+    if (name === 'Tab' && !field().value.trim()) write('kubectl ');
+    else key(new KeyboardEvent('keydown', { key: name }));
   }
 
   choose([]);

@@ -42,7 +42,7 @@ export function drawPanels(page, wall, now, sizes) {
     isPhone = page.isPhone();
   const change = causes.of && rowByReference(projection, causes.of)?.change;
   // Request the causes again if the thing has changed since the answer.
-  if (change && change !== causes.change && wall - causes.requestedAt > WHY_AGAIN)
+  if (change && change !== causes.change && page.isDue(causes.requestedAt + WHY_AGAIN, wall))
     requestCauses(page, causes.of, { unasked: true });
   render(part('counter'), counter.trees(projection, now));
   page.root.classList.toggle('detailed', page.drawer.showsDetails);
@@ -51,21 +51,17 @@ export function drawPanels(page, wall, now, sizes) {
   part('ideas').hidden = !isNew;
   if (isNew) render(part('ideas'), ideas.trees(hasShop(projection)));
   render(part('metrics'), metrics.trees(projection, page.samples, isPhone ? 'phone' : variant));
-  const room = Math.max(Math.floor((sizes.timers.height - TIMERS_MARGIN) / TIMER_HEIGHT), 2);
-  if (page.timers.isExpanded && page.hasProjection && wall - page.timers.requestedAt > ROUTINE_AGAIN) {
-    page.timers.requestedAt = wall;
+  const room = isPhone
+    ? Infinity
+    : Math.max(Math.floor((sizes.timers.height - TIMERS_MARGIN) / TIMER_HEIGHT), 2);
+  const areOld = page.timers.isExpanded && page.hasProjection && page.timers.at !== now;
+  if (areOld && page.isDue(page.timers.requestedAt + ROUTINE_AGAIN, wall)) {
+    Object.assign(page.timers, { requestedAt: wall, at: now });
     page.send({ do: 'read', what: 'timers', of: 'all' });
   }
   render(
     part('timers'),
-    timers.trees(
-      projection,
-      now,
-      room,
-      page.timers.isExpanded || isPhone,
-      page.timers.routine,
-      page.mayTravel,
-    ),
+    timers.trees(projection, now, room, page.timers.isExpanded, page.timers.routine, page.mayTravel),
   );
   render(
     part('because'),
@@ -78,6 +74,7 @@ export function drawPanels(page, wall, now, sizes) {
     render(part('menu'), faultmenu.trees(projection, page.faults, page.selection.menu, variant === 'full'));
   drawConnection(page, wall);
   drawBranch(page);
+  drawMachineCount(page);
   for (const button of document.querySelectorAll('[data-stage-head] [data-depth]'))
     button.setAttribute(
       'aria-pressed',
@@ -168,7 +165,8 @@ function drawDock(page, wall, now, isPhone, { width, height }) {
 /** @param {Page} page */
 function drawTabs(page, now, isPhone, hasLegend) {
   const { part, projection, variant } = page,
-    open = isPhone ? page.root.dataset.sheet : page.drawer.tab;
+    open = isPhone ? page.root.dataset.sheet : page.drawer.tab,
+    isRaised = page.root.classList.contains('raised');
   const records =
     variant === 'full' && !page.isStill
       ? [
@@ -212,6 +210,19 @@ function drawTabs(page, now, isPhone, hasLegend) {
       ),
     ),
     variant === 'lesson' &&
+      !isPhone &&
+      open !== '' &&
+      tag(
+        'button',
+        {
+          key: 'resize',
+          type: 'button',
+          class: 'resize',
+          'data-act': isRaised ? 'drawer:small' : 'drawer:large',
+        },
+        isRaised ? t('Shrink') : t('Enlarge'),
+      ),
+    variant === 'lesson' &&
       page.sandboxUrl !== '' &&
       tag(
         'a',
@@ -241,7 +252,7 @@ function recordTrees(page, tab, wall, now) {
       page.redraw();
     });
   }
-  return [t('Loading.')];
+  return [tag('p', { class: 'empty', 'aria-busy': 'true' }, t('Loading.'))];
 }
 
 /** @param {Page} page */
@@ -259,7 +270,8 @@ function drawDrawer(page, isPhone, wall, now) {
       // Keep the scroll position if the user has scrolled up.
       grows = page.terminal.entries.some(({ text, isDone }) => text !== null && !isDone),
       isAtEnd = !grows || body.scrollHeight - body.scrollTop - body.clientHeight < LINE_HEIGHT;
-    const answer = page.terminal.find(page.terminal.editor?.id)?.text;
+    const answer = page.terminal.find(page.terminal.editor?.id)?.text,
+      marked = body.querySelector('.editor .wrong');
     render(body, [
       page.mayAct && page.terminal.editor && manifest.trees(page.terminal.editor, answer),
       ...terminal.trees(
@@ -276,6 +288,8 @@ function drawDrawer(page, isPhone, wall, now) {
     ]);
     // Keep the newest output and the prompt in view.
     if (isAtEnd && body.textContent !== before) body.scrollTop = body.scrollHeight;
+    const wrong = /** @type {HTMLElement | null} */ (body.querySelector('.editor .wrong'));
+    if (wrong && !marked) wrong.offsetParent?.scrollTo(0, wrong.offsetTop - 2 * LINE_HEIGHT);
   } else if (open === 'legend')
     render(body, [tag('div', { key: 'legend', class: 'legend folded' }, legend.trees())]);
   else render(body, events.trees(page.projection, page.drawer.eventFilter));
@@ -292,6 +306,25 @@ function drawBranch(page) {
   const note = branch.trees(page.branches, page.mayTravel);
   place.hidden = !note.length;
   render(place, note);
+}
+
+/**
+ * Say in the header how many machines the cluster has at the shown instant.
+ *
+ * @param {Page} page
+ */
+function drawMachineCount({ projection }) {
+  const place = document.querySelector('[data-machine-count]');
+  if (!place) return;
+  const [planes, workers] = ['control-plane', 'worker'].map(
+    (role) => Object.values(projection.tables.machines ?? {}).filter((row) => row.role === role).length,
+  );
+  render(place, [
+    [
+      planes === 1 ? t('1 control-plane machine') : t('{count} control-plane machines', { count: planes }),
+      workers === 1 ? t('1 worker') : t('{count} workers', { count: workers }),
+    ].join(', '),
+  ]);
 }
 
 /** @param {Page} page */

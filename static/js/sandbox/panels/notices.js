@@ -8,10 +8,13 @@ import { tag } from '../stage/tag.js';
 const TOAST_SHOWN = 9000; // milliseconds
 
 /**
+ * Show a tip or a confirmation; with `isError`, that something has failed.
+ *
  * @param {Page} page
  * @param {string} text
  */
-export function showToast(page, text) {
+export function showToast(page, text, { isError = false } = {}) {
+  page.part('toast').classList.toggle('failed', isError);
   page.toastUntil = performance.now() + TOAST_SHOWN;
   page.redraw();
   render(page.part('toast'), [

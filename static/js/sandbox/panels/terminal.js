@@ -4,7 +4,9 @@ import { t } from '../i18n.js';
 
 /** @import { Entry, Terminal } from '../state/terminal.js' */
 
-const COLUMNS = /^.*\S {3,}\S/; // in the first line: its columns must stay below each other
+// A table keeps its columns below each other, and scrolls. The fields of `describe` and a table that ends
+// with a message wrap like all other output, because the ends of their lines matter most.
+const COLUMNS = /^(?!\S+:|.*MESSAGE\s*\n).*\S {3,}\S/;
 
 const LONG = 1000; // milliseconds until a command can be stopped
 

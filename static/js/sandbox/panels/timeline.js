@@ -116,9 +116,6 @@ export function trees(projection, now, width, height, phone, about = {}) {
         }),
       tag('path', { key: 'rest', class: 'rest', d: `M${left} ${line}H${right}` }),
       tag('path', { key: 'line', class: 'line', d: `M${left} ${line}H${x(now)}` }),
-      branchRows.map((each, index) =>
-        branchOf(each, branch, about, line + BRANCH_PITCH * (index + 1), axis, now),
-      ),
       prediction
         .filter(({ at }) => at >= from && at <= to)
         .map(({ at }) =>
@@ -153,6 +150,15 @@ export function trees(projection, now, width, height, phone, about = {}) {
           ),
         ),
     ),
+    // They are buttons, which a slider must not contain.
+    branchRows.length > 0 &&
+      tag(
+        'svg',
+        { key: 'branches', class: 'branches', width, height, role: 'group', 'aria-label': t('Branches') },
+        branchRows.map((each, index) =>
+          branchOf(each, branch, about, line + BRANCH_PITCH * (index + 1), axis, now),
+        ),
+      ),
   ];
 }
 
@@ -202,6 +208,7 @@ const steadyLabel = (visitors, from) =>
  */
 function branchOf(branch, current, about, y, axis, now) {
   const isShown = branch.letter === current,
+    maySwitch = !isShown && about.mayAct !== false,
     end = isShown && !about.past ? now : branch.end;
   const from = placeOf(axis, branch.forked_at),
     to = Math.max(placeOf(axis, end), from + 2);
@@ -219,10 +226,14 @@ function branchOf(branch, current, about, y, axis, now) {
       key: `branch ${branch.letter}`,
       class: isShown ? 'branch shown' : 'branch',
       'data-future': branch.letter,
-      role: 'button',
-      tabindex: about.mayAct === false || isShown ? null : 0,
-      'aria-label': isShown ? t('{words}, shown', { words }) : t('{words}: switch to it', { words }),
-      'data-act': isShown ? null : `branch:${branch.letter}`,
+      role: maySwitch ? 'button' : 'img',
+      tabindex: maySwitch ? 0 : null,
+      'aria-label': isShown
+        ? t('{words}, shown', { words })
+        : maySwitch
+          ? t('{words}: switch to it', { words })
+          : words,
+      'data-act': maySwitch ? `branch:${branch.letter}` : null,
     },
     tag('rect', { class: 'hit', x: 0, y: y - BRANCH_PITCH / 2, width: axis.right, height: BRANCH_PITCH }),
     tag(

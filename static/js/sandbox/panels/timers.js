@@ -92,7 +92,14 @@ function draw(key, timer, now, mayAct) {
     { key, class: timer.tied ? 'tied' : '', 'data-timer': key },
     tag(
       'button',
-      { type: 'button', class: 'owner', lang: 'en', 'data-act': why, title: t('Why is it running?') },
+      {
+        type: 'button',
+        class: 'owner',
+        lang: 'en',
+        'data-act': why,
+        disabled: !why,
+        title: why && t('Why is it running?'),
+      },
       timer.text,
     ),
     left < 0

@@ -42,6 +42,7 @@ const LEAST = {
   foot: 8,
 };
 const WORKER_MAX = 300;
+const SCALES = [1, 0.92, 0.84, 0.76, 0.68, 0.6];
 // how a phone's row of components may be written
 const PHONE_ROW = [
   { size: 11.5, pad: 5, short: false },
@@ -78,6 +79,23 @@ export function computeLayout(machines, width, height) {
   if (width < 560) return phone(control, zones, width);
   if (width < 860 && control.length > 3) return phone(control, zones, width);
   return width < 860 ? small(control, zones, width, height) : wide(control, zones, width, height);
+}
+
+/**
+ * The layout for a drawing that is reduced until all machines are in view, and its `scale`. If that would make
+ * it illegible, it keeps its size and scrolls.
+ *
+ * @param {Machine[]} machines
+ * @param {number} width
+ * @param {number} height
+ * @returns {Geometry}
+ */
+export function fitLayout(machines, width, height) {
+  for (const scale of SCALES) {
+    const geometry = computeLayout(machines, width / scale, height / scale);
+    if (geometry.height * scale <= height) return { ...geometry, scale };
+  }
+  return { ...computeLayout(machines, width, height), scale: 1 };
 }
 
 function wide(control, zones, width, height) {

@@ -3,9 +3,11 @@
  * changes nothing.
  */
 import * as motion from './motion.js';
+import { withWholeQuantities } from './tag.js';
 
 /** @import { Tree } from './tag.js' */
 
+const VERBATIM = /^(pre|code|textarea|svg)$/; // their text is copied, or never wraps
 const SVG = 'http://www.w3.org/2000/svg';
 /**
  * The attributes last set on an element.
@@ -25,12 +27,18 @@ const shown = new WeakMap();
  *
  * @param {Element} parent
  * @param {(Tree | string | null | false)[]} list
+ * @param {boolean} [isVerbatim] Whether the text stays as it is.
  */
-export function render(parent, list) {
+export function render(parent, list, isVerbatim = parent.namespaceURI === SVG) {
   if (isEqual(shown.get(parent), list)) return;
   shown.set(parent, list);
+  const isButton = parent.getAttribute('role') === 'button';
   const trees = /** @type {(Tree | string)[]} */ (
-    list.filter((tree) => tree !== null && tree !== false && tree !== undefined)
+    list
+      .filter((tree) => tree !== null && tree !== false && tree !== undefined)
+      .map((tree) => (typeof tree === 'string' && !isVerbatim ? withWholeQuantities(tree) : tree))
+      // Without a space, the texts of a button would run together for a screen reader.
+      .flatMap((tree) => (isButton && typeof tree !== 'string' && tree.children.length ? [tree, ' '] : tree))
   );
   if (trees.length === 1 && typeof trees[0] === 'string') {
     if (parent.textContent !== trees[0] || parent.firstElementChild) parent.textContent = trees[0];
@@ -53,7 +61,7 @@ export function render(parent, list) {
     const element = old.get(keys[index]) ?? createElement(parent, tree.tag, keys[index]);
     const fresh = !old.has(keys[index]);
     setAttributes(element, tree.attributes);
-    render(element, tree.children);
+    render(element, tree.children, isVerbatim || VERBATIM.test(tree.tag));
     if (element === cursor) cursor = cursor.nextSibling;
     // Elements that stay in place are not moved, so they keep the focus.
     else parent.insertBefore(element, cursor);

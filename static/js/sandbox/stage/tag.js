@@ -16,15 +16,46 @@ import { decimal, t } from '../i18n.js';
  * @param {...any} children False, null and undefined are left out.
  * @returns {Tree}
  */
-export const tag = (name, attributes, ...children) => ({
-  tag: name,
-  key: attributes?.key,
-  attributes: attributes ?? {},
-  children: children
-    .flat(2)
-    .filter((child) => child !== null && child !== undefined && child !== false)
-    .map((child) => (typeof child === 'number' ? String(child) : child)),
-});
+export function tag(name, attributes, ...children) {
+  const tree = {
+    tag: name,
+    key: attributes?.key,
+    attributes: attributes ?? {},
+    children: children
+      .flat(2)
+      .filter((child) => child !== null && child !== undefined && child !== false)
+      .map((child) => (typeof child === 'number' ? String(child) : child)),
+  };
+  if (attributes?.role === 'button' && attributes['aria-label'])
+    tree.attributes = { ...attributes, 'aria-label': withVisibleText(attributes['aria-label'], tree) };
+  return tree;
+}
+
+/** @type {(tree: Tree | string) => string[]} */
+const textsOf = (tree) =>
+  typeof tree === 'string' ? [tree] : tree.tag === 'title' ? [] : tree.children.flatMap(textsOf);
+
+/**
+ * The name of a shape must contain what is written on it, so that people can choose it by voice (WCAG 2.5.3).
+ *
+ * @param {string} label Parts that are joined by commas.
+ * @param {Tree} tree
+ */
+function withVisibleText(label, tree) {
+  const texts = textsOf(tree).filter(Boolean);
+  const visible = texts.join(' ');
+  if (label.includes(visible)) return label;
+  const parts = texts.flatMap((text) => text.split(', '));
+  return joinLabel(visible, ...label.split(', ').filter((part) => !parts.includes(part)));
+}
+
+/**
+ * Join each number to its unit with a no-break space.
+ *
+ * @param {string} text
+ */
+export const withWholeQuantities = (text) =>
+  text.replace(/(?<=\d) (?=(?:ms|s|min|h|[kMG]i?B)\b|%)/g, '\u00a0');
 
 /**
  * A line of SVG text.

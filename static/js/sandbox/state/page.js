@@ -49,8 +49,8 @@ export class Page {
    * @type {any}
    */
   geometry = null;
-  /** The panel of timers. While it is expanded, it loads the routine ones. */
-  timers = { isExpanded: false, routine: /** @type {object[] | null} */ (null), requestedAt: 0 };
+  /** The panel of timers. While it is expanded, it loads the routine ones of the instant `at`. */
+  timers = { isExpanded: false, routine: /** @type {object[] | null} */ (null), requestedAt: 0, at: -1 };
   /** The last event that was announced to screen readers, and when. */
   announced = { number: 0, wall: 0 };
   /** When the toast disappears, or 0. */
@@ -62,7 +62,11 @@ export class Page {
    * @type {(request: Request) => boolean}
    */
   send = () => false;
-  /** Draw the page with the next frame. main.js sets this. */
+  /**
+   * Draw the page with the next frame, or at the time `wall` (`performance.now()`). main.js sets this.
+   *
+   * @type {(wall?: number) => void}
+   */
   redraw = () => {};
 
   /** @param {HTMLElement} root */
@@ -93,6 +97,18 @@ export class Page {
   /** Whether the user can move in time now: they have the right, and no instructor controls the clock. */
   get mayTravel() {
     return this.mayMove && !this.playback.isHeld;
+  }
+
+  /**
+   * Whether the time `due` has come. If not, the page is drawn again then: a paused cluster sends nothing
+   * that would cause a drawing, so a panel that waits for its turn to ask the server would stay out of date.
+   *
+   * @param {number} due
+   * @param {number} wall
+   */
+  isDue(due, wall) {
+    if (wall < due) this.redraw(due + 1);
+    return wall >= due;
   }
 
   /**

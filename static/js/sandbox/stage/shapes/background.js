@@ -39,7 +39,7 @@ export function draw(geometry, mayBuild, { stubs, zones, notes, tray }) {
           tag('rect', { x: zone.x, y: zone.y, width: zone.width, height: zone.height, rx: 8 }),
           tag(
             'text',
-            { x: zone.x + zone.width - 10, y: zone.y + 14, 'text-anchor': 'end' },
+            { x: labelEnd(zone, stubs), y: zone.y + 14, 'text-anchor': 'end' },
             t('Zone {zone}', { zone: zone.name.toUpperCase() }),
           ),
         ),
@@ -126,6 +126,15 @@ export function draw(geometry, mayBuild, { stubs, zones, notes, tray }) {
         tag('text', { x: geometry.tray.x + 8, y: geometry.tray.y + 14 }, t('no node yet')),
       ),
   ];
+}
+
+/** Where the name of a zone ends: at its right edge, or left of the cables that would cross it there. */
+function labelEnd(zone, stubs) {
+  const width = textWidth(t('Zone {zone}', { zone: zone.name.toUpperCase() }), 11);
+  const cables = stubs.filter(({ from, to }) => from < zone.y && to > zone.y).map(({ x }) => x);
+  return cables
+    .sort((one, other) => other - one)
+    .reduce((end, x) => (x > end - width - 4 && x < end + 4 ? x - 6 : end), zone.x + zone.width - 10);
 }
 
 /** Attributes that open a machine's cable. The arrow keys reach one connection per machine. */

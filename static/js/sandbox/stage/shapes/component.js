@@ -85,7 +85,7 @@ export function draw({ key, row, place, word, on, behind, selected, lit, pick })
             firstThatFits(waysOf(word), width - 2 * pad - taken, 11),
             'fact',
           )),
-    behind && place.fact && eye(x + width - 11, y + height - 11),
+    behind && place.fact && !beside && eye(x + width - 11, y + height - 11), // on one line it covers the word
     row.leads &&
       crown(
         x + width - 15 - Math.min(pad, 9),

@@ -19,8 +19,9 @@ export function draw({ key, from, to, isLabelled }) {
     { key: `lineage/${key}`, class: 'lineage', motion: 'fade', 'data-lineage': key },
     tag('path', { class: 'arc', d: `M${start}C${start[0]} ${top} ${end[0]} ${top} ${end}` }),
     tag('path', { class: 'tip', d: `M${end[0]} ${end[1] + 3}l-4-7h8z` }),
-    isLabelled && // between two rows, the label would cover other things
+    // Above the new pod: the machine of the old one has a taint there. Between two rows there is no room.
+    isLabelled &&
       Math.abs(from.y - to.y) < 2 * to.r &&
-      tag('text', { x: (start[0] + end[0]) / 2, y: top - 1, 'text-anchor': 'middle' }, t('replaced by')),
+      tag('text', { x: end[0], y: top - 1, 'text-anchor': 'middle' }, t('replaced by')),
   );
 }

@@ -1,0 +1,194 @@
+"""What is shown has room: component views, menus, the terminal, the editor, comparisons, and phones."""
+
+import pytest
+from playwright.sync_api import Locator, Page, expect
+
+from tests.browser.conftest import DESKTOP, PHONE
+from tests.browser.stage import LESSON, Stage
+from tests.browser.test_axe import axe_violations
+from tests.browser.test_compare import Branches
+from tests.browser.test_lesson import Lesson
+from tests.browser.test_sandbox import open_new
+
+pytestmark = pytest.mark.browser
+INCIDENT = "/lessons/on-call/the-names-are-gone/"
+SIZES = pytest.mark.parametrize("viewport", [DESKTOP, PHONE], ids=["desktop", "phone"])
+
+
+def height_of(element: Locator) -> float:
+    return element.bounding_box()["height"]
+
+
+def type_line(page: Page, line: str, answer: str) -> Locator:
+    """Run a command, and return its output as soon as that contains `answer`."""
+    page.get_by_label("kubectl command").fill(line)
+    page.keyboard.press("Enter")
+    output = page.locator(".printed pre", has_text=line).last
+    expect(output).to_contain_text(answer)
+    return output
+
+
+@SIZES
+@pytest.mark.parametrize("address", ["/", LESSON])
+def test_component_view_takes_the_place_of_the_picture(address, viewport, site, new_page, take_pictures):
+    page = new_page(viewport=viewport)
+    page.goto(site.address + address)
+    stage = Stage(page).wait_until_live()
+    if address == LESSON and viewport is DESKTOP:
+        stage.press("details")
+        stage.press("tab:kubectl")
+    etcd, view = stage.thing("components/cp-1/etcd"), stage.root.locator("[data-part='depth']")
+    etcd.dblclick()
+    back = view.get_by_role("button", name="Map")
+    expect(back).to_be_in_viewport(ratio=1)
+    take_pictures(page, f"inside-{address.count('/')}", at_own_size=True)
+
+    assert view.bounding_box()["y"] == stage.root.bounding_box()["y"] and height_of(view) > 300
+    if address == LESSON:
+        stage.root.locator("[data-act='next']").click(trial=True)  # nothing covers the clock
+    page.keyboard.press("Escape")
+    expect(etcd).to_be_visible()
+    etcd.dblclick()
+    back.click()
+    expect(etcd).to_be_visible()
+
+
+def test_menu_stays_inside_a_low_window_and_closes(site, new_page):
+    page = new_page(viewport={"width": 640, "height": 360})
+    open_new(page, site)
+    opener, menu = page.locator(".head-menu > summary"), page.locator(".head-menu > nav")
+    opener.click()
+    expect(menu).to_be_in_viewport(ratio=1)
+    page.keyboard.press("Escape")
+    expect(menu).to_be_hidden()
+    opener.click()
+    page.mouse.click(5, 200)
+    expect(menu).to_be_hidden()
+
+
+def test_terminal_of_a_lesson_wraps_messages_and_grows(site, page, take_pictures):
+    stage = Lesson(page, site, LESSON).wait_until_live().stage
+    stage.press("details")
+    stage.press("tab:kubectl")
+    terminal = stage.root.locator("[data-part='drawer']")
+    for line, answer in (
+        ("kubectl describe pods -n shop", "Events:"),
+        ("kubectl get events -n shop", "MESSAGE"),
+    ):
+        assert type_line(page, line, answer).evaluate("output => output.scrollWidth <= output.clientWidth")
+    small = height_of(terminal)
+    page.get_by_role("button", name="Enlarge").click()
+    expect(page.get_by_role("button", name="Shrink")).to_be_visible()
+    take_pictures(page, "terminal-large", at_own_size=True)
+
+    assert height_of(terminal) > 2 * small
+
+
+def test_terminal_of_an_incident_has_half_of_the_window(site, page):
+    stage = Lesson(page, site, INCIDENT).wait_until_live().stage
+    expect(page.get_by_label("kubectl command")).to_be_visible()
+
+    assert height_of(stage.root.locator("[data-part='drawer']")) > DESKTOP["height"] / 2
+
+
+@SIZES
+def test_editor_stays_in_view_and_marks_the_refused_field(viewport, site, new_page, take_pictures):
+    page = new_page(viewport=viewport)
+    open_new(page, site)
+    page.get_by_role("button", name="Terminal").click()
+    type_line(page, "kubectl describe pods -n shop", "Events:")
+    page.get_by_role("button", name="Apply manifest").click()
+    editor = page.get_by_label("Manifest", exact=True)
+    editor.fill(editor.input_value().replace("name: web", "name: Web"))
+    editor.press("Control+Enter")
+    expect(page.locator(".printed pre").last).to_contain_text("containers[0].name")
+    take_pictures(page, "editor", at_own_size=True)
+
+    expect(page.locator(".manifest")).to_be_in_viewport(ratio=0.99)
+    expect(page.locator(".editor .wrong")).to_have_text("15")
+    expect(page.locator(".editor .wrong")).to_be_in_viewport()
+
+
+def test_header_counts_added_workers_and_tips_do_not_look_like_errors(site, page):
+    stage = open_new(page, site)
+    page.get_by_role("button", name="Add machine").click()
+    expect(page.locator(".crumbs")).to_contain_text("5 workers")
+
+    toast, colour = stage.root.locator("[data-part='toast']"), "toast => getComputedStyle(toast).borderColor"
+    page.get_by_role("button", name="Break something").click()
+    expect(toast).to_be_visible()
+    tip = toast.evaluate(colour)
+    stage.send(do="branch", branch="D")
+    expect(toast).to_contain_text("There is no branch D")
+    assert toast.evaluate(colour) != tip
+
+
+def test_legend_is_whole_beside_the_terminal(site, page, take_pictures):
+    stage = open_new(page, site, workers=6)
+    stage.inject("isolate", "worker-2")
+    stage.stand_at(stage.now + 60)
+    page.get_by_role("button", name="Terminal").click()
+    expect(page.get_by_label("kubectl command")).to_be_visible()
+    take_pictures(page, "legend", at_own_size=True)
+
+    expect(stage.root.locator("[data-part='legend'] li").last).to_be_in_viewport(ratio=1)
+
+
+def test_comparison_replaces_a_component_view_and_shows_all_workers(site, page, take_pictures):
+    branches = Branches(open_new(page, site, workers=6))
+    at = round(branches.stage.pause()) + 20
+    branches.run_until(at)
+    branches.go(at - 10)
+    branches.send(do="inject", fault="power_off", machine="worker-2")
+    expect(page.locator("[data-future='B']")).to_be_visible()
+    found = axe_violations(page)  # the timeline is a slider, and its branches are buttons
+    assert not found, "\n".join(found)
+    page.get_by_role("button", name="Inside", exact=True).click()
+    page.get_by_role("button", name="Compare", exact=True).click()
+
+    for letter in "AB":
+        expect(branches.half(letter).locator("[data-see='machines/worker-6']")).to_be_in_viewport(ratio=1)
+    take_pictures(page, "compare-six", at_own_size=True)
+
+
+def test_routine_timers_follow_a_jump_in_time(site, page):
+    stage = open_new(page, site)
+    stage.pause()
+    stage.press("unfold-timers")
+    routine = stage.root.locator(".wheels .left")
+    expect(routine.first).to_be_visible()
+    stage.stand_at(stage.now + 40)
+
+    expect(routine.first).not_to_contain_text("ago")
+
+
+def test_home_page_begins_with_the_picture_on_a_phone(site, new_page, take_pictures):
+    page = new_page(viewport=PHONE)
+    page.goto(site.address)
+    stage = Stage(page).wait_until_live()
+    take_pictures(page, "home-first", at_own_size=True)
+
+    expect(stage.thing("machines/worker-2")).to_be_in_viewport(ratio=1)
+
+
+def test_phone_has_room_between_the_dock_and_its_caption_and_for_help_texts(site, new_page, take_pictures):
+    page = new_page(viewport=PHONE)
+    page.goto(f"{site.address}/sandboxes/")
+    take_pictures(page, "new-sandbox")
+    page.set_viewport_size(PHONE)
+    assert page.locator("#id_seed_helptext").bounding_box()["width"] > 300
+
+    stage = open_new(page, site)
+    caption = stage.root.get_by_text("Each mark is a visitor")
+    expect(caption).to_be_visible()
+    take_pictures(page, "dock", at_own_size=True)
+    buttons = stage.root.locator(".buttons").bounding_box()
+    assert caption.bounding_box()["y"] >= buttons["y"] + buttons["height"] + 4
+
+
+def test_number_and_unit_stay_on_one_line(site, page):
+    stage = open_new(page, site)
+    stage.inject("power_off", "worker-2")
+    stage.run_to("Unknown")
+
+    assert "50\N{NO-BREAK SPACE}s" in stage.root.locator("[data-part='turning']").text_content()

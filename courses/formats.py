@@ -22,9 +22,9 @@ def in_seconds(at: int) -> str:
 
 
 def in_clock(duration: int) -> str:
-    """Format microseconds as the pages count them since a command: "5:50"."""
-    minutes, seconds = divmod(duration // SECOND, MINUTE)
-    return f"{minutes}:{seconds:02d}"
+    """Format microseconds as the clock of a lesson shows them: "5:50", and "−0:12" before its start."""
+    minutes, seconds = divmod(abs(duration) // SECOND, MINUTE)
+    return f"{'−' if duration <= -SECOND else ''}{minutes}:{seconds:02d}"
 
 
 def format_time(when: datetime) -> str:

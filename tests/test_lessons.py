@@ -323,18 +323,6 @@ def test_effect_before_its_command_is_a_mistake(lesson):
     assert first_mistake(cards, [right[-1], *right[:-1]]) == right[-1]
 
 
-def test_slow_part_has_a_turning_point_ahead(lesson):
-    """Without one, the clock stops as soon as the server has found none, perhaps before the part is done."""
-    trial = trial_after(lesson, lesson.task.answer)
-    commands = {change.at for change in trial.evidence.of("CommandGiven")}
-    stops = {point["at"] for point in trial.turning_points()} - commands
-
-    for done in (part["at"] for part in trial.verdict["parts"]):
-        before = max(at for at in commands | stops if at <= done)
-        following = min((at for at in commands | stops if at > done), default=None)
-        assert done - before < seconds(0.1) or following in stops, f"the part that is done at {done}"
-
-
 def test_independent_links_may_be_swapped():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "5.7")
     cards = cards_of(lesson, lesson.task.answer)
@@ -453,3 +441,30 @@ def test_at_least_four_lessons_ask_to_pick_a_shape():
 
 def test_figures_are_registered():
     assert FIGURES
+
+
+def test_no_sentence_is_repeated_after_one_command(lesson):
+    trial = trial_after(lesson, lesson.task.answer)
+    nicknames = set(trial.sandbox.projection.nicknames.values())
+    told = []
+
+    for point in trial.turning_points():
+        words = [word for word in point["message"].split() if word.strip(".,:") not in nicknames]
+        assert words not in told, point["message"]
+        told = [] if point["event"] == "command" else [*told, words]
+
+
+def test_timed_stop_names_its_own_time(lesson):
+    for stop in lesson.task.turning_points:
+        named = re.match(r"(\d+) s (later|after)", stop.message)
+        assert not (stop.seconds and named) or int(named[1]) == stop.seconds, stop.message
+
+
+def test_times_of_a_chain_never_go_back(lesson):
+    times = [card["moment"]["after"] for card in solution(cards_of(lesson, lesson.task.answer))]
+
+    assert times == sorted(times)
+
+
+def test_no_table_has_an_empty_header(lesson):
+    assert not any("<th></th>" in part.html for part in lesson.parts if isinstance(part, Prose))

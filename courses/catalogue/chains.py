@@ -11,7 +11,7 @@ import yaml
 
 from courses.catalogue import keys
 
-Chain = tuple[tuple[str, str], ...]  # the time since the last command, and a sentence
+Chain = tuple[tuple[str, str], ...]  # the time since the first step, and a sentence
 HEADER = (
     "# The causal chain of each lesson, for its handout. Written by: python3 manage.py lesson chain FILE...\n"
 )

@@ -41,6 +41,8 @@ from k8sarch.sandbox.checks import (
     MEASURES,
     PLACEHOLDER,
     PLACEHOLDERS,
+    POD,
+    POD_EVENTS,
     STATES,
     TIME,
     WRONG_MAX,
@@ -306,6 +308,9 @@ def _turning_point(stop: Mapping, path: Path | str, line: int) -> Named:
         raise LessonError(
             path, line + stop.lines["say"], f"a turning point has at most {TURNING_POINT_WORDS_MAX} words"
         )
+    if POD in message and stop.get("on") not in POD_EVENTS:
+        events = ", ".join(sorted(POD_EVENTS))
+        raise LessonError(path, line + stop.lines["say"], f"only these events have a {POD}: {events}")
     of = keys.optional_text(stop, "of", path, line)
     if "after" in stop:
         seconds, command = keys.number(stop, "after", path, line), keys.text(stop, "command", path, line)

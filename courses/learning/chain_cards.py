@@ -17,8 +17,9 @@ def solution(cards: Sequence[Card]) -> list[Card]:
 
 
 def told(cards: Sequence[Card]) -> tuple[tuple[str, str], ...]:
-    """The answer for a handout: each sentence with the time since the last command."""
-    return tuple((formats.in_clock(card["moment"]["after"]), card["message"]) for card in solution(cards))
+    """The answer for a handout: each sentence with the time since the first."""
+    steps = [(card["moment"]["at"], card["message"]) for card in solution(cards)]
+    return tuple((formats.in_clock(at - steps[0][0]), message) for at, message in steps)
 
 
 def first_mistake(cards: Sequence[Card], order: Sequence[int]) -> int | None:

@@ -50,7 +50,7 @@ from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.api import Position
 
-TRIES_BEFORE_SOLUTION = 2  # checks of the cards before the learner may see their solution
+TRIES_BEFORE_SOLUTION = 2  # wrong answers to a quiz or to the cards before the solution can be seen
 
 
 class PredictionClosed(Exception):

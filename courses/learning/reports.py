@@ -48,6 +48,17 @@ class QuizState:
     chosen: int | None
     is_right: bool
     misconception: str
+    tries: int = 0
+
+    @property
+    def is_found(self) -> bool:
+        """Whether the learner gave the right answer before it was shown."""
+        return self.is_right and self.tries <= TRIES_BEFORE_SOLUTION
+
+    @property
+    def is_shown(self) -> bool:
+        """Whether the learner has used all tries, and sees the right answer."""
+        return not self.is_right and self.tries >= TRIES_BEFORE_SOLUTION
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,9 +116,9 @@ class ChainState:
         """Why that card is a mistake, as texts and moments."""
         assert self.mistake is not None, "there is a mistake to explain"
         card = self.cards[self.mistake]
-        before, after = _(
-            "This did happen, at {moment}, but something that led to it does not stand above it yet."
-        ).split("{moment}")
+        before, after = _("This happened at {moment}, but one of its causes must come first.").split(
+            "{moment}"
+        )
         return card.get("because") or [before, card["moment"], after]
 
     @property
@@ -161,6 +172,17 @@ class StripState:
     passed_at: int | None  # cluster time in microseconds
     marks: frozenset[str]
     incident: Report | None  # of a solved incident
+
+    @property
+    def current_tab(self) -> Step:
+        """The step that the bar names. The learner acts until the task is passed."""
+        return {Step.WATCH: Step.BREAK, Step.DONE: Step.CHECK}.get(self.step, self.step)
+
+    @property
+    def reached(self) -> frozenset[Step]:
+        """The steps that the page shows."""
+        shown = {step for step in STRIP if step <= self.step and step != Step.WATCH}
+        return frozenset(shown | {Step.WATCH} if self.has_outcome else shown)
 
     @property
     def open_quiz(self) -> str:
@@ -306,9 +328,9 @@ def memberships_of(owner: str) -> list[Membership]:
 
 
 def steps_of(owner: str) -> dict[str, Step]:
-    """The step of this browser's learner in each lesson, by number."""
-    rows = LessonProgress.objects.filter(learner_id=owner).values_list("lesson", "step")
-    return {lesson: Step(step) for lesson, step in rows}
+    """The step of this browser's learner in each lesson, by number, the latest lesson first."""
+    rows = LessonProgress.objects.filter(learner_id=owner).order_by("-progressed")
+    return {lesson: Step(step) for lesson, step in rows.values_list("lesson", "step")}
 
 
 def first_unfinished(lessons: Sequence[Lesson], steps: Mapping[str, Step], known: Set[str]) -> Lesson | None:
@@ -321,6 +343,16 @@ def first_unfinished(lessons: Sequence[Lesson], steps: Mapping[str, Step], known
         ),
         None,
     )
+
+
+def lesson_to_continue(
+    course: catalogue.Course, path: str, steps: Mapping[str, Step], known: Set[str]
+) -> Lesson | None:
+    """The lesson that the learner left half done most recently. Otherwise the first unfinished one of the
+    path with that slug, or else of the course, or None."""
+    on_path = {lesson.number: lesson for lesson in course.lessons_on(path)}
+    latest = [on_path[number] for number, step in steps.items() if step > Step.PREDICT and number in on_path]
+    return first_unfinished((*latest[:1], *on_path.values(), *course.lessons), steps, known)
 
 
 def next_unfinished(
@@ -421,7 +453,7 @@ def _quiz_state(quiz: Quiz, answer: QuizAnswer | None) -> QuizState:
         )
     if answer is None or chosen is None:
         return QuizState(quiz, chosen=None, is_right=False, misconception="")
-    return QuizState(quiz, chosen, answer.is_right, answer.misconception)
+    return QuizState(quiz, chosen, answer.is_right, answer.misconception, answer.tries)
 
 
 # For instructors

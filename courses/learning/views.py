@@ -128,7 +128,13 @@ def strip_context(request: HtmxRequest, lesson: Lesson) -> dict[str, object]:
         "finished_path": finished_path,
         "spec": catalogue.current().clusters[lesson.cluster],
         "mark_kinds": MarkKind.choices,
-        "step_names": [(1, _("Cause")), *Step.choices[1:-1]] if lesson.incident else Step.choices[:-1],
+        "step_names": [
+            (Step.PREDICT, _("Cause") if lesson.incident else _("Predict")),
+            (Step.BREAK, _("Act")),
+            (Step.WATCH, _("Result")),
+            (Step.EXPLAIN, _("Explain")),
+            (Step.CHECK, _("Complete")),
+        ],
     }
 
 
@@ -147,7 +153,7 @@ def strip_response(
             _("The next hint opens after a minute, or when you look at what the last hint mentions."),
         )
     elif forms:
-        messages.error(request, _("Choose one answer first. Nothing was lost."))
+        messages.error(request, _("Choose an answer first."))
     return redirect(f"{lesson.url}#answer-{just_answered}" if just_answered else f"{lesson.url}#strip")
 
 

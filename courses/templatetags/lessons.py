@@ -123,6 +123,12 @@ def describe_placeholder(match: re.Match[str]) -> str:
 
 
 @register.filter
+def with_any_pod(sentence: str) -> str:
+    """The sentence of a turning point for the notes, where the name of its pod is not known."""
+    return sentence.replace("{pod}", "`<pod>`")
+
+
+@register.filter
 def phrase(text: str) -> str:
     """An answer for use within a sentence: without its full stop."""
     return text.removesuffix(".")

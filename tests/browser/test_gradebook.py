@@ -58,7 +58,9 @@ def repeat_lesson(page: Page) -> None:
     stage.inject("power_off", "worker-2")
     expect(strip.locator("[data-parts] > li").nth(1)).to_contain_text("Requests still fail.")
     stage.power_on_after_the_long_wait()
-    stage.go_on_until("document.querySelector('#strip').textContent.includes('Passed again')")
+    stage.go_on_until(
+        "document.querySelector('#strip').textContent.includes('You passed in a different cluster')"
+    )
 
 
 def download_export(page: Page, name: str) -> bytes:

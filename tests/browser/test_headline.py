@@ -80,7 +80,7 @@ def test_worker_dies_and_its_pods_are_replaced(site, new_page, take_pictures):
     explain(learner.locator("#strip"))
     for quiz in ("do-pods-move", "why-wait"):
         answer(learner, quiz)
-    expect(learner.locator("#strip")).to_contain_text("You have 3 of the three marks")
+    expect(learner.locator("#strip")).to_contain_text("Lesson complete")
     expect(tile).to_contain_text("all 5 steps")
     take_pictures(learner, "lesson-done", phone_at="#strip")
     take_pictures(instructor, "class", phone_at="#wall")

@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Locator, Page, Route, expect
 from tests.support.servers import Server
 
 from .conftest import PHONE, DelayedResponses
-from .stage import CAUSES, LESSON, Stage, explain, put_in_order
+from .stage import CAUSES, IS_OVER, LESSON, Stage, explain, put_in_order
 from .test_page_accessibility import COLOURS_ONLY, serious_violations
 
 ELECTION = "/lessons/etcd/electing-a-leader/"
@@ -37,7 +37,7 @@ def answer_quizzes(strip: Locator) -> None:
     for answer in RIGHT_ANSWERS[LESSON]:
         strip.get_by_text(answer).click()
         strip.locator(".quiz[open] button[type=submit]").first.click()
-        expect(strip.locator(".quiz .holds", has_text="Yes.").last).to_be_visible()
+        expect(strip.locator(".quiz .holds", has_text="Right.").last).to_be_visible()
 
 
 class Lesson:
@@ -164,7 +164,7 @@ def test_lesson_can_be_completed_by_mouse(at):
     )
     expect(result.first).to_be_hidden()  # the timeline shows the way back
     assert lesson.marks() == {"predicted", "experiment checked", "explained"}
-    expect(strip).to_contain_text("You have 3 of the three marks")
+    expect(strip).to_contain_text("Lesson complete")
 
     page.goto(page.url.replace(LESSON, "/lessons/"))
     row = page.locator(".lesson-list li", has_text="The long wait")
@@ -183,23 +183,40 @@ def test_step_with_two_parts_stays_in_view_until_both_are_done(at):
     lesson.wait_for_step(2)
     line = stage.root.get_by_label("kubectl command")  # open already, because the task needs it
 
-    line.fill("kubectl scale deployment web --replicas=5 -n shop")
+    parts.first.get_by_role("button", name="kubectl scale").click()
+    expect(line).to_have_value("kubectl scale deployment web --replicas=5 -n shop")
+    expect(line).to_be_focused()
     line.press("Enter")
     lesson.wait_for_step(3)
+    expect(strip.locator(".step-tabs .is-current")).to_have_text("Act")
     expect(strip.locator("#step-2")).to_have_class(re.compile("is-current"))
     while stage.arrive() != "Five web pods are ready.":
         stage.root.locator("[data-continue]").click()
     expect(instruction).to_be_in_viewport()
-    expect(parts.first).to_contain_text(re.compile(r"done after \d+\.\d s"))
+    expect(parts.first).to_have_attribute("data-state", "done")
     expect(parts.last).to_have_attribute("aria-current", "step")
     expect(stage.metric("ready")).to_have_text("9 of 9")
 
     pod = next(pod for pod in stage.pods if pod.startswith("pods/shop/web-"))
-    line.fill(f"kubectl delete pod {pod.removeprefix('pods/shop/')} -n shop")
+    parts.last.get_by_role("button", name="kubectl delete").press("Enter")
+    expect(line).to_have_value("kubectl delete pod NAME -n shop")
+    lesson.page.keyboard.type(pod.removeprefix("pods/shop/"))  # NAME is selected
     line.press("Enter")
-    lesson.go_on_to(4)
-    expect(instruction).to_be_in_viewport()  # nothing scrolls away by itself
+    while stage.arrive() != "Five web pods are ready.":
+        line.press("Enter")
+    lesson.wait_for_step(4)
+    expect(instruction).to_be_in_viewport()  # nothing scrolls while there is a sentence to read
     expect(outcome).to_contain_text("Five pods, one of them new")
+    times = strip.locator("[data-happened] time").all_inner_texts()
+    assert times[0] == "0:00" and times == sorted(times) and times[-1] >= "0:10", "one clock for both parts"
+    stage.press("tab:events")
+    expect(stage.root.locator(".events li.act", has_text="kubectl scale").locator("time")).to_have_text(
+        "0:00.000"
+    )
+    stage.root.locator("[data-continue]").click()
+    expect(outcome.get_by_role("heading")).to_be_focused()
+    expect(outcome.locator(".yours.is-wrong").last).to_contain_text("You said: Four pods")
+    expect(stage.root.locator("[data-part=turning]")).to_be_hidden()
     # only the story scrolls
     assert lesson.page.evaluate("document.documentElement.scrollHeight <= innerHeight")
 
@@ -320,15 +337,16 @@ def test_lesson_can_be_completed_by_keyboard(at):
     press("f")
     expect(lesson.stage.root.locator("[data-part='menu']")).to_be_visible()
     press("Enter")
-    while lesson.stage.arrive() != "The new leader accepts writes.":
+    while "is the new leader" not in lesson.stage.arrive():
         press("Space")
     line.focus()
     page.keyboard.type("kubectl scale deployment web --replicas=4 -n shop")
     press("Enter")
     lesson.stage.arrive()
     lesson.wait_for_step(4)
-    expect(strip.locator("[data-score=shape] .yours")).to_contain_text(
-        re.compile("You said: cp-2|So you said")
+    verdict = strip.locator("[data-score=shape] .yours")
+    expect(verdict).to_have_text(
+        "You were right." if "is-right" in verdict.get_attribute("class") else "You said: cp-2."
     )
 
     for index, words in enumerate(VOTES):
@@ -391,7 +409,7 @@ def test_cards_can_be_dragged_survive_a_reload_and_are_checked(at):
     )
     put_in_order(strip, CAUSES[1::-1])
     strip.get_by_role("button", name="Check again").click()
-    expect(mistake).to_contain_text("something that led to it does not stand above it yet")
+    expect(mistake).to_contain_text("one of its causes must come first")
 
     strip.get_by_role("button", name="Show the answer").click()
     expect(strip.locator(".solution li")).to_have_count(len(CAUSES))
@@ -488,6 +506,9 @@ def test_lesson_works_without_javascript(new_page, site):
         quiz.locator("button[type=submit]").click()
     assert lesson.marks() == {"predicted", "explained"}
     assert not page.locator(".lesson-stage").is_visible()
+    page.set_viewport_size(PHONE)
+    story = page.locator("#story").bounding_box()
+    assert story["y"] + story["height"] == PHONE["height"]
 
 
 def test_lesson_fits_one_phone_screen(new_page, site):
@@ -518,29 +539,47 @@ def test_lesson_fits_one_phone_screen(new_page, site):
     page.get_by_role("button", name="Back to the task").tap()
     expect(lesson.strip.locator("[data-parts] > [aria-current]")).to_be_in_viewport(ratio=1)
     lesson.stage.root.locator("svg [data-invitation]").tap()
-    entry = lesson.strip.locator("[data-happened] [aria-current]")
-    expect(entry).to_contain_text(lesson.stage.arrive())
-    expect(entry).to_contain_text(lesson.stage.go_on())
-    expect(entry).to_be_in_viewport(ratio=1)
-    assert entry.bounding_box()["y"] + entry.bounding_box()["height"] <= tops[-1]
+    lesson.stage.arrive()
+    lesson.stage.run_to("gets a taint")
+    sentence, part = page.locator(".turning"), lesson.strip.locator("[data-parts] > [aria-current]")
+    expect(sentence).to_be_in_viewport(ratio=1)
+    expect(part).to_contain_text("Continue from event to event. You do not")
+    expect(part).to_be_in_viewport(ratio=1)
+    for upper, lower in ((".scroller", ".stage-place"), (".parts > [aria-current]", ".turning")):
+        above, below = page.locator(upper).bounding_box(), page.locator(lower).bounding_box()
+        assert above["y"] + above["height"] <= below["y"] + 1, f"{lower} covers {upper}"
+    assert page.locator(".counter [lang]").evaluate("words => words.scrollWidth <= words.clientWidth")
 
 
-def test_last_turning_point_links_to_the_open_part_on_a_phone(new_page, site):
-    lesson = Lesson(new_page(viewport=PHONE, has_touch=True), site, LESSON).wait_until_live()
-    page, stage = lesson.page, lesson.stage
-    lesson.strip.get_by_text("New pods replace them").tap()
+def test_open_part_gets_the_focus_after_the_last_turning_point(at):
+    lesson = at(LESSON)
+    stage, part = lesson.stage, lesson.strip.locator("[data-parts] > [aria-current]")
+    lesson.strip.get_by_text("New pods replace them").click()
     lesson.predict()
-    page.get_by_role("button", name="Whole cluster").tap()
     stage.inject("power_off", "worker-2")
-    stage.go_on_until("document.querySelector('[data-part=turning]').textContent.includes('Nothing more')")
 
-    stage.root.get_by_role("button", name="Back to the lesson").tap()
+    stage.go_on_until(IS_OVER)
 
-    expect(page.get_by_role("button", name="Whole cluster")).to_be_visible()
-    expect(lesson.strip.locator("[data-parts] > [aria-current]")).to_be_in_viewport(ratio=1)
-    expect(lesson.strip.locator("[data-parts] > [aria-current]")).to_contain_text(
-        "Restore the power of worker-2"
-    )
+    expect(part).to_contain_text("Restore the power of worker-2")
+    expect(part).to_be_focused()
+    expect(stage.root.locator("[data-part=turning]")).to_be_hidden()
+    lesson.page.reload()
+    expect(part).to_contain_text("Restore the power of worker-2")
+    expect(part).to_be_in_viewport(ratio=1)
+
+
+def test_command_can_be_copied(new_page, site):
+    page = new_page(permissions=["clipboard-read", "clipboard-write"])
+    lesson = Lesson(page, site, LOOP).wait_until_live()
+    lesson.strip.locator("select").select_option(index=1)
+    lesson.strip.get_by_text("Four pods, until").click()
+    lesson.predict()
+    button = lesson.strip.get_by_role("button", name="Copy the command")
+
+    button.click()
+
+    expect(button).to_have_class(re.compile("is-copied"))
+    assert page.evaluate("navigator.clipboard.readText()").startswith("kubectl scale deployment web")
 
 
 def test_cards_can_be_ordered_by_touch(new_page, site):

@@ -18,6 +18,7 @@ from k8sarch.cluster import parse_duration, typed_in
 from k8sarch.sandbox.web.trial import Trial
 from tests.support.servers import Server
 
+from .stage import IS_OVER
 from .stage import explain as explain_cards
 from .test_axe import axe_violations
 from .test_lesson import Lesson
@@ -156,7 +157,7 @@ def the_front_door(reader: Reader) -> None:
 
 def electing_a_leader(reader: Reader) -> None:
     reader.do_to(reader.machine_with_crown("etcd"), "Cut the power")
-    reader.go_on_until("The new leader accepts writes.")
+    reader.go_on_until("is the new leader of etcd")
     reader.type("kubectl scale deployment web --replicas=4 -n shop")
     reader.go_on_to(4)
     happened = reader.strip.locator("[data-happened]")
@@ -234,8 +235,7 @@ def three_of_everything(reader: Reader) -> None:
     reader.read("kubectl get pods -n shop")
     reader.do_to(reader.machine_with_crown("etcd"), "Cut the power")
     reader.go_on_until("One minute later")
-    assert reader.stage.go_on() == "Nothing more will happen by itself."
-    reader.stage.root.get_by_role("button", name="Back to the lesson").click()
+    assert reader.stage.go_on(IS_OVER) == ""
     reader.do_to(reader.machine_with_crown("controller-manager"), "Crash a process: controller-manager")
     reader.go_on_until("takes over")
     reader.type("kubectl scale deployment web --replicas=4 -n shop")
@@ -410,6 +410,6 @@ def test_lesson_can_be_completed_as_written(page: Page, site: Server, number: st
     )
     if lesson.incident:
         expect(reader.strip.locator(".incident-marks dd")).to_have_count(4)
-        reader.strip.get_by_role("link", name="Post-mortem to keep").click()
+        reader.strip.get_by_role("link", name="Open the post-mortem").click()
         expect(reader.page.locator(".post-mortem-chain li")).not_to_have_count(0)
         assert axe_violations(reader.page) == []

@@ -34,9 +34,9 @@ def test_status_of_a_part_can_contain_code(page: Page, static_address: str) -> N
         """async () => {
         const { paintParts } = await import('/static/js/lesson/parts.js');
         const list = document.createElement('ol');
-        list.innerHTML = '<li><span data-when></span><p data-stands></p></li>';
+        list.innerHTML = '<li><p data-stands></p></li>';
         const parts = [{ state: 'working', message: 'Use `kubectl <x>`.', at: null }];
-        paintParts(list, { parts }, [], { isPassed: false, hasActed: true });
+        paintParts(list, { parts }, { isPassed: false, hasActed: true });
         return list.querySelector('p').innerHTML;
     }"""
     )

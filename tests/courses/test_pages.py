@@ -82,7 +82,7 @@ def test_continue_leads_to_the_first_lesson_that_is_not_finished(choice_lesson, 
     finish(owner, number_lesson)
     home, strip = (compact(client.get(page).text) for page in ("/", f"{last}strip/"))
     assert f"{first}Continue with {choice_lesson.number}" in home
-    assert f"{first}Start {choice_lesson.number}" in strip
+    assert f"{first}Start lesson {choice_lesson.number}" in strip
 
     finish(owner, choice_lesson)
     home, strip = (compact(client.get(page).text) for page in ("/", f"{last}strip/"))
@@ -113,8 +113,19 @@ def test_after_a_path_the_course_goes_on(choice_lesson, number_lesson):
     strip = client.get("/lessons/first/one-choice/strip/").content.decode()
 
     assert "You have finished all lessons of the path “Half”." in strip
-    assert f"Start {number_lesson.number}" in strip
+    assert f"Start lesson {number_lesson.number}" in strip
     assert f"Continue with {number_lesson.number}" in client.get("/").content.decode()
+
+
+def test_the_prediction_is_printed_once(choice_lesson):
+    choice = choice_lesson.predict.questions[0].choices[0].text
+
+    page = (
+        Client().post("/lessons/first/one-choice/predict/", {"choice": choice}, follow=True).content.decode()
+    )
+
+    always_shown = re.sub(r'<form.*?</form>|<p class="because-text.*?</p>', "", page, flags=re.DOTALL)
+    assert always_shown.count(choice.removesuffix(".")) == 1
 
 
 def test_the_last_lesson_ends_with_what_was_learned_and_what_to_do_next(choice_lesson, number_lesson):
@@ -136,7 +147,7 @@ def test_lesson_is_readable_without_javascript():
     assert "Cut the power of worker-1." in page
     assert 'action="/lessons/first/one-choice/predict/"' in page
     assert 'action="/lessons/first/one-choice/hint/"' in page
-    assert "Hint 1 of 3" in page and "Look at the timers." not in page
+    assert "Show hint 1 of 3" in page and "Look at the timers." not in page
 
 
 def test_the_answers_are_not_in_the_page():
@@ -147,20 +158,27 @@ def test_the_answers_are_not_in_the_page():
     assert "fault power_off" not in page
 
 
-def test_an_answer_is_graded_by_the_server(choice_lesson):
+def test_the_right_answer_is_shown_only_after_the_last_try(choice_lesson):
     quiz = choice_lesson.quizzes[0]
     wrong = next(
         index for index, choice in enumerate(quiz.choices) if choice.misconception == "more-is-safer"
     )
 
-    response = Client().post(
-        "/lessons/first/one-choice/answer/why-odd/", {"choice": wrong}, headers={"HX-Request": "true"}
-    )
-    text = response.content.decode()
+    right = next(index for index, choice in enumerate(quiz.choices) if choice.is_right)
+    client, address = Client(), "/lessons/first/one-choice/answer/why-odd/"
 
-    assert text.lstrip().startswith("<section")
-    assert "Not quite." in text
-    assert "A majority of four is three." in text
+    first, last, accepted = (
+        compact(client.post(address, {"choice": choice}, headers={"HX-Request": "true"}).content.decode())
+        for choice in (wrong, wrong, right)
+    )
+
+    assert first.lstrip().startswith("<section")
+    assert (
+        "Not quite." in first and " checked" not in first.partition('class="quiz"')[2].partition("</form>")[0]
+    )
+    assert quiz.because not in first
+    assert "The right answer is selected now." in last and f'value="{right}" required checked' in last
+    assert quiz.because in accepted and "Right." not in accepted
 
 
 @pytest.mark.parametrize("choice", ["", "9", "-1", "x", "1e3"])
@@ -169,7 +187,7 @@ def test_a_choice_that_is_not_offered_is_refused(choice):
     response = client.post("/lessons/first/one-choice/answer/why-odd/", {"choice": choice}, follow=True)
 
     assert response.status_code == 200
-    assert "Choose one answer first." in response.content.decode()
+    assert "Choose an answer first." in response.content.decode()
 
 
 @pytest.mark.parametrize("number", ["", "-1", "481", "x"])

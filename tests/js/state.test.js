@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
+import { formatInstant, setClockStart } from '../../static/js/sandbox/stage/tag.js';
 import { Playback } from '../../static/js/sandbox/state/playback.js';
 import {
   AHEAD_MAX,
@@ -10,7 +11,7 @@ import {
 } from '../../static/js/sandbox/state/playhead.js';
 import { applyFrame, readProjection, rowsOf } from '../../static/js/sandbox/state/projection.js';
 import { Terminal } from '../../static/js/sandbox/state/terminal.js';
-import { endNow } from '../../static/js/sandbox/state/turning_points.js';
+import { pointNow } from '../../static/js/sandbox/state/turning_points.js';
 
 describe('projection', () => {
   test('a frame merges fields and removes rows without changing the old projection', () => {
@@ -102,12 +103,22 @@ test('the terminal appends partial output, and ignores output that is sent again
   );
 });
 
-test('the end is shown only if a turning point followed the command', () => {
-  const endAfter = (event) => {
-    const tables = { turning_points: { 1: { at: 5, after: 0, event, of: '', message: '' } } };
-    return endNow({ projection: { tables, at: 9 }, playback: { isOver: true }, variant: 'lesson' });
+test('no sentence is shown once the clock has found no further turning point', () => {
+  const tables = {
+    turning_points: { 1: { at: 5, after: 0, event: 'pod_ready', of: '', message: 'Ready.' } },
   };
+  const pointIf = (isOver) =>
+    pointNow({ projection: { tables, at: 5 }, playback: { isOver, playhead: { paused: true } } });
 
-  assert.equal(endAfter('pods_ready').message, 'Nothing more will happen by itself.');
-  assert.equal(endAfter('command'), null);
+  assert.equal(pointIf(false).message, 'Ready.');
+  assert.equal(pointIf(true), null);
+});
+
+test('instants are cluster time, except on the clock of a lesson', () => {
+  assert.equal(formatInstant(205_672_000, 3), '205.672 s');
+  setClockStart(140e6);
+  const shown = [formatInstant(205_672_000, 3), formatInstant(199_990_000), formatInstant(128e6, 0)];
+  setClockStart(null);
+
+  assert.deepEqual(shown, ['1:05.672', '0:59.9', '−0:12']);
 });

@@ -8,13 +8,13 @@ import pytest
 from k8sarch.cluster import Cluster, ClusterSpec, Tape, command_from, seconds
 from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine import travel_requests
-from k8sarch.sandbox.engine.frames import projection_of, turning_points_patch
+from k8sarch.sandbox.engine.frames import projection_of, turning_points_patch, verdict_of
 from k8sarch.sandbox.engine.scheduled_faults import lead
 from k8sarch.sandbox.engine.tasks import Asked
 from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import ANSWERED_WITHIN
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.projection.turning_points import EVENTS, TIME, USUAL, Named, stop_at
+from k8sarch.sandbox.projection.turning_points import EVENTS, KEPT, TIME, USUAL, Named, stops_in
 from k8sarch.sandbox.requests import Approach, Go
 
 pytestmark = pytest.mark.slow
@@ -47,9 +47,14 @@ def rows_after(*commands: tuple[str, int]) -> list[dict]:
     return list(projection.turning_points.rows.values())
 
 
+def usual_of(rows: list[dict]) -> list[dict]:
+    """The commands, and the rows at which the clock stops if a lesson names none."""
+    return [rows[int(index)] for index in stops_in({str(index): row for index, row in enumerate(rows)}, ())]
+
+
 def test_power_cut_has_the_expected_turning_points():
     rows = rows_after((CUT, 400))
-    usual = [row for row in rows if stop_at(row, ())]
+    usual = usual_of(rows)
 
     assert [row["event"] for row in usual] == ["command", *AFTER_A_CUT]
     after = {row["event"]: row["after"] / seconds(1) for row in usual}
@@ -81,7 +86,7 @@ def test_only_writing_commands_start_a_new_sequence():
         ("kubectl scale deployment web --replicas=5 -n shop", 10),
     )
 
-    assert [row["event"] for row in rows if stop_at(row, ())] == ["command", "shop_complete"] * 2
+    assert [row["event"] for row in usual_of(rows)] == ["command", "shop_complete"] * 2
 
 
 def test_failed_command_starts_no_sequence():
@@ -149,7 +154,7 @@ def test_memory_shortage_is_a_turning_point():
         ("kubectl run full --image=polinux/stress --command -- stress --vm 1 --vm-bytes 7530M", 20)
     )
 
-    assert [row["event"] for row in rows if stop_at(row, ())] == ["command", "memory_short"]
+    assert [row["event"] for row in usual_of(rows)] == ["command", "memory_short"]
 
 
 def test_lesson_defines_its_own_turning_points_and_messages():
@@ -162,6 +167,42 @@ def test_lesson_defines_its_own_turning_points_and_messages():
     assert clock.point["event"] == "pod_evicted"
     shown = projection_of(clock.sandbox)["tables"]["turning_points"].values()
     assert [row["event"] for row in shown] == ["command", "entry_left", "pod_evicted"]
+
+
+def test_own_sentence_is_told_once_after_a_command_and_names_its_pod():
+    clock = Clock(Named("pod_ready", message="{pod} is the first."))
+
+    for image in ("shop/web:2", "shop/web:3"):
+        clock.act(f"kubectl set image deployment/web web={image} -n shop")
+        clock.approach()
+        pod = clock.sandbox.projection.tables["pods"][clock.point["of"].removeprefix("pods/")]
+        assert clock.point["message"] == f"{pod['nickname']} is the first."
+        clock.approach()
+        assert clock.sandbox.playback.is_over
+        clock.worker.run_folding(clock.sandbox, clock.sandbox.cluster.now + seconds(20))
+
+
+@pytest.mark.parametrize("real_seconds", [4, 0])
+def test_clock_runs_until_the_open_part_is_done_if_no_turning_point_follows(real_seconds):
+    clock = Clock()
+    part = Part("pods_ready", {"workload": "shop/web", "count": "5"})
+    clock.worker.watch_task(clock.sandbox, Asked((part,), turning_points=(Named("node_unknown"),)))
+    clock.act("kubectl scale deployment web --replicas=5 -n shop")
+
+    clock.approach(real_seconds)
+
+    [state] = verdict_of(clock.sandbox, always=True)["parts"]
+    assert (state["state"], state["at"]) == ("done", clock.sandbox.cluster.now)
+    clock.approach(real_seconds)
+    assert clock.sandbox.playback.is_over
+
+
+def test_first_command_is_kept_as_the_start_of_the_clock():
+    labels = [(f"kubectl label node worker-1 a={number} --overwrite", 1) for number in range(KEPT + 1)]
+
+    rows = rows_after(*labels)
+
+    assert len(rows) == KEPT and "a=0 " in rows[0]["message"]
 
 
 @pytest.mark.parametrize(
@@ -204,6 +245,9 @@ def test_commands_of_the_warm_up_are_not_turning_points():
 
     assert projection.tables["nodes"]["worker-3"]["unschedulable"]
     assert not projection.turning_points.rows
+    assert "act" not in projection.tables["metrics"]["shop"], "the line above the stage would name it"
+    [setup] = [event for event in projection.tables["events"].values() if "A colleague" in event["text"]]
+    assert setup["kind"] != "act", "the list of events would label it as the learner's"
 
 
 def test_command_during_an_approach_changes_the_next_turning_point():

@@ -34,10 +34,10 @@
 - 0:39 The kubelet doubled the pause to 40 s and waits.
 '1.1':
 - 0:00 You crashed the API server on cp-1.
-- 0:07 The controller-manager could not renew its Lease for 10 s.
-- 0:07 The controller-manager gave up the Lease and stopped acting.
-- 0:00 You started the API server on cp-1 again.
-- 0:05 The controller-manager on cp-1 took the Lease.
+- 0:10 The controller-manager could not renew its Lease for 10 s.
+- 0:10 The controller-manager gave up the Lease and stopped acting.
+- 0:35 You started the API server on cp-1 again.
+- 1:00 The controller-manager on cp-1 took the Lease.
 '1.2':
 - '0:00 You typed: kubectl set image deployment/web web=shop/web:2 -n shop --as=system:serviceaccount:shop:deployer.'
 - 0:00 The Deployment controller created a ReplicaSet for web, which asks for 1 pod.
@@ -55,8 +55,8 @@
 - '0:00 You typed: kubectl scale deployment web --replicas=5 -n shop.'
 - 0:00 The Deployment controller scaled the ReplicaSet of web from 3 to 5.
 - 0:00 The ReplicaSet controller counted 3 of 5 pods and created rook.
-- 0:00 You resumed the scheduler on cp-1.
-- 0:00 The scheduler bound rook to worker-1.
+- 0:07 You resumed the scheduler on cp-1.
+- 0:07 The scheduler bound rook to worker-1.
 '2.2':
 - 0:00 You cut the power of cp-1.
 - 0:01 etcd on cp-2 heard nothing from its leader cp-1 for 1.3 s.
@@ -68,9 +68,9 @@
 - 0:00 You cut the power of cp-2.
 - 0:01 etcd on cp-3 heard nothing from its leader cp-2 for 1.7 s.
 - 0:01 etcd on cp-3 asked the others whether they would vote for it in term 3.
-- 0:00 You restored the power of cp-1.
-- 0:00 etcd on cp-3 stood for election in term 3 and voted for itself.
-- 0:00 etcd on cp-3 had 2 of 3 votes and became the leader.
+- 1:55 You restored the power of cp-1.
+- 1:55 etcd on cp-3 stood for election in term 3 and voted for itself.
+- 1:55 etcd on cp-3 had 2 of 3 votes and became the leader.
 '2.4':
 - '0:00 You typed: etcdutl snapshot restore backup.db.'
 - 0:00 The API servers were stopped, so that nobody would work with the outdated state.
@@ -79,12 +79,12 @@
 - 0:05 The runtime of worker-2 started the container of swan.
 '3.1':
 - 0:00 You crashed the scheduler on cp-1.
-- '0:00 You typed: kubectl scale deployment web --replicas=5 -n shop.'
-- 0:00 The ReplicaSet controller counted 3 of 5 pods and created kite.
-- 0:29 No scheduler chose a node for kite.
-- 0:00 You started the scheduler on cp-1 again.
-- 0:16 The scheduler bound kite to worker-1.
-- 0:16 The runtime of worker-1 started the container of kite.
+- '0:03 You typed: kubectl scale deployment web --replicas=5 -n shop.'
+- 0:03 The ReplicaSet controller counted 3 of 5 pods and created kite.
+- 0:32 No scheduler chose a node for kite.
+- 0:33 You started the scheduler on cp-1 again.
+- 0:49 The scheduler bound kite to worker-1.
+- 0:49 The runtime of worker-1 started the container of kite.
 '3.2':
 - '0:00 You typed: kubectl scale deployment api --replicas=1 -n shop.'
 - 0:00 The Deployment controller scaled the ReplicaSet of api from 3 to 1.
@@ -106,11 +106,11 @@
 - 0:00 The scheduler wrote the name of a worker in zone B into the pod.
 '4.1':
 - 0:00 You crashed the controller-manager on cp-1.
-- '0:00 You typed: kubectl delete pod web-5cc768c749-d5mbd -n shop.'
-- 0:02 The kubelet of worker-3 stopped ibis, and its address was gone.
-- 0:02 No EndpointSlice controller took ibis out of the list of addresses.
-- 0:02 kube-proxy on worker-3 saw no change in the list and kept its rule for ibis.
-- 0:02 A request followed the rules of worker-3 to ibis and failed.
+- '0:03 You typed: kubectl delete pod web-5cc768c749-d5mbd -n shop.'
+- 0:05 The kubelet of worker-3 stopped ibis, and its address was gone.
+- 0:05 No EndpointSlice controller took ibis out of the list of addresses.
+- 0:05 kube-proxy on worker-3 saw no change in the list and kept its rule for ibis.
+- 0:05 A request followed the rules of worker-3 to ibis and failed.
 '4.2':
 - 0:00 You applied Job report.
 - 0:00 The program ended with code 1.
@@ -144,12 +144,12 @@
 - 0:45 kube-proxy on worker-1 wrote new rules, which lead to 2 web pods.
 '5.2':
 - 0:00 You crashed the container runtime on worker-2.
-- '0:00 You typed: kubectl scale deployment web --replicas=5 -n shop.'
-- 0:00 The ReplicaSet controller counted 3 of 5 pods and created kite.
-- 0:00 The scheduler bound kite to worker-2.
-- 0:14 The kubelet of worker-2 asked the runtime to start kite and got no answer.
-- 0:00 You started the container runtime on worker-2 again.
-- 0:01 The runtime of worker-2 started the container of kite.
+- '0:02 You typed: kubectl scale deployment web --replicas=5 -n shop.'
+- 0:02 The ReplicaSet controller counted 3 of 5 pods and created kite.
+- 0:02 The scheduler bound kite to worker-2.
+- 0:16 The kubelet of worker-2 asked the runtime to start kite and got no answer.
+- 0:17 You started the container runtime on worker-2 again.
+- 0:18 The runtime of worker-2 started the container of kite.
 '5.3':
 - 0:00 You applied Deployment search.
 - 0:00 The ReplicaSet controller counted 0 of 1 pods and created shop/search-6d7cbd4bc7-nzw2m.
@@ -179,11 +179,11 @@
 - 0:05 A request followed the rules of worker-1 to dove and failed.
 '5.7':
 - 0:00 You froze kube-proxy on worker-1.
-- '0:00 You typed: kubectl delete pod web-5cc768c749-hx9mk -n shop.'
-- 0:00 The EndpointSlice controller no longer listed ibis as ready.
-- 0:00 kube-proxy on worker-1 did not read the new list and kept its rule for ibis.
-- 0:02 The kubelet of worker-1 stopped ibis, and its address was gone.
-- 0:05 A request followed the rules of worker-1 to ibis and failed.
+- '0:02 You typed: kubectl delete pod web-5cc768c749-hx9mk -n shop.'
+- 0:02 The EndpointSlice controller no longer listed ibis as ready.
+- 0:02 kube-proxy on worker-1 did not read the new list and kept its rule for ibis.
+- 0:04 The kubelet of worker-1 stopped ibis, and its address was gone.
+- 0:07 A request followed the rules of worker-1 to ibis and failed.
 '5.8':
 - '0:00 You typed: kubectl scale deployment coredns --replicas=0 -n kube-system.'
 - 0:00 The Deployment controller scaled the ReplicaSet of coredns from 2 to 0.
@@ -220,9 +220,9 @@
 - 0:00 You crashed the controller-manager on cp-3.
 - 0:16 The controller-manager on cp-3 did not renew its Lease for 15 s.
 - 0:16 The controller-manager on cp-2 took the Lease.
-- '0:00 You typed: kubectl scale deployment web --replicas=4 -n shop.'
-- 0:00 The ReplicaSet controller counted 3 of 4 pods and created kite.
-- 0:00 The scheduler bound kite to worker-4.
+- '0:40 You typed: kubectl scale deployment web --replicas=4 -n shop.'
+- 0:40 The ReplicaSet controller counted 3 of 4 pods and created kite.
+- 0:40 The scheduler bound kite to worker-4.
 '7.2':
 - 0:00 You cut the power of cp-2.
 - 0:00 cp-2 went down without closing its connections.
@@ -233,9 +233,9 @@
 - 0:00 You froze the controller-manager on cp-3.
 - 0:16 The controller-manager on cp-3 did not renew its Lease for 15 s.
 - 0:16 The controller-manager on cp-1 took the Lease.
-- '0:00 You typed: kubectl delete pod web-5cc768c749-hx9mk -n shop.'
-- 0:00 The ReplicaSet controller counted 2 of 3 pods and created kite.
-- 0:00 The scheduler bound kite to worker-1.
+- '0:25 You typed: kubectl delete pod web-5cc768c749-hx9mk -n shop.'
+- 0:25 The ReplicaSet controller counted 2 of 3 pods and created kite.
+- 0:25 The scheduler bound kite to worker-1.
 '7.4':
 - 0:00 You cut the power of cp-1.
 - 0:01 etcd on cp-2 heard nothing from its leader cp-1 for 1.7 s.
@@ -255,10 +255,10 @@
 - 0:27 The lookup got no answer, and the visitor's request failed.
 '8.2':
 - 0:00 A colleague gave api a readiness probe that also checks the database.
-- 0:12 The kubelet probed a pod of api, and the pod queried the database. The answer came too late.
-- 0:12 After three such probes, the kubelet reported the pod as not ready.
-- 0:12 The last ready address of api was taken out of its Service.
-- 0:13 The Service api had no pod for a visitor's request and refused it.
+- 0:30 The kubelet probed a pod of api, and the pod queried the database. The answer came too late.
+- 0:30 After three such probes, the kubelet reported the pod as not ready.
+- 0:30 The last ready address of api was taken out of its Service.
+- 0:31 The Service api had no pod for a visitor's request and refused it.
 '8.3':
 - '0:00 A colleague typed: kubectl set resources deployment/api --requests=cpu=100m --limits=cpu=200m -n shop.'
 - 0:00 The Deployment controller created a ReplicaSet for api, which asks for 3 pods.
@@ -288,8 +288,8 @@
 - 0:52 From then on etcd refused every write, and the API server could store nothing.
 '8.8':
 - '0:00 A colleague typed: kubectl set resources deployment/coredns --limits=memory=80Mi -n kube-system.'
-- '0:00 A colleague typed: kubectl set env deployment/api LOOKS_UP=pay.example.com -n shop.'
-- 0:00 New containers of api started, and sent eight DNS queries for each order.
-- 0:14 A DNS server needed more memory than its limit, and the kernel killed it.
-- 0:15 No DNS server was left, so name lookups got no answer.
-- 0:21 The resolver of api waited for 5 s before it asked again. The visitor had to wait, too.
+- '0:09 A colleague typed: kubectl set env deployment/api LOOKS_UP=pay.example.com -n shop.'
+- 0:09 New containers of api started, and sent eight DNS queries for each order.
+- 0:23 A DNS server needed more memory than its limit, and the kernel killed it.
+- 0:24 No DNS server was left, so name lookups got no answer.
+- 0:30 The resolver of api waited for 5 s before it asked again. The visitor had to wait, too.

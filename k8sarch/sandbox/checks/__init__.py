@@ -20,6 +20,8 @@ from k8sarch.sandbox.checks.links import LINKS, RecordedLink
 from k8sarch.sandbox.checks.measures import MEASURES
 from k8sarch.sandbox.checks.parts import CHECKS, Judge, Part
 from k8sarch.sandbox.projection.turning_points import EVENTS as EVENTS
+from k8sarch.sandbox.projection.turning_points import POD as POD
+from k8sarch.sandbox.projection.turning_points import POD_EVENTS as POD_EVENTS
 from k8sarch.sandbox.projection.turning_points import TIME as TIME
 from k8sarch.sandbox.projection.turning_points import Named as Named
 

@@ -13,7 +13,7 @@ from typing import Any
 from k8sarch.cluster import Change
 from k8sarch.sandbox.checks.effects import EFFECTS
 from k8sarch.sandbox.checks.evidence import Evidence
-from k8sarch.sandbox.checks.history import commands, key_of
+from k8sarch.sandbox.checks.history import key_of
 from k8sarch.sandbox.checks.links import LINKS, WRITES, Causes, Find, Link, RecordedLink
 
 LINKS_MIN, LINKS_MAX = 3, 7  # cards that form the answer
@@ -50,7 +50,7 @@ class Explained:
 
 
 def question(
-    find: Find, evidence: Evidence, asked: Explained, called: Called, seed: str, after: int = 0
+    find: Find, evidence: Evidence, asked: Explained, called: Called, seed: str, start: int, after: int = 0
 ) -> list[dict[str, Any]] | None:
     """Return the cards in random order, which depends only on `seed`.
 
@@ -58,20 +58,14 @@ def question(
       order. `needs` are the indexes of the cards that must come before it.
     - A wrong card: {"message", "because"}, with the reason as a list of texts and moments.
 
-    A moment is {"at", "after"}: its instant, and the time since the last command, in microseconds. Without a
-    command, the time is counted from the first link.
+    A moment is {"at", "after"}: its instant, and the time since `start`, in microseconds.
     """
     chain = next(filter(None, chains(find, evidence, asked, after)), None)
     if chain is None:
         return None
-    command_times = [each.at for each in commands(evidence) if not each.fact.line.startswith("open ")]
-    first = min(link.at for link in chain.values())
 
     def moment(link: Link) -> dict[str, int]:
-        return {
-            "at": link.at,
-            "after": link.at - max((at for at in command_times if at <= link.at), default=first),
-        }
+        return {"at": link.at, "after": link.at - start}
 
     words = _words_of(chain[asked.effect].change, called)
     words |= {name: moment(link) for name, link in chain.items()}

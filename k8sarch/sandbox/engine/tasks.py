@@ -2,15 +2,18 @@
 causes."""
 
 from collections.abc import Iterable
+from copy import copy
 from dataclasses import dataclass, field
 from typing import Any
 
 from k8sarch.cluster import Change, Cluster
 from k8sarch.sandbox.checks import MEASURES, Begun, Evidence, Explained, Judge, Part, question
 from k8sarch.sandbox.checks.chains import chains
+from k8sarch.sandbox.checks.evidence import DONE
 from k8sarch.sandbox.checks.links import Find
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.projection.turning_points import Named
+from k8sarch.sandbox.projection.turning_points import Named, clock_start
+from k8sarch.sandbox.timeline.look_ahead import Forecast
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,6 +78,19 @@ class OpenTask:
             "explained": self.has_chain,
         }
 
+    def forecast(self) -> Forecast:
+        """Return a function that judges a future of the present history. It does not change this task."""
+        asked, evidence, past = Asked(self.asked.parts), copy(self.evidence), list(self.evidence.changes)
+        done = len(self.judge.done)
+
+        def when_done(ahead: list[Change], cluster: Cluster, projection: Projection) -> int | None:
+            future = OpenTask(asked, evidence)
+            future.begin_again([*past, *ahead])
+            parts = future.look(cluster, projection)["parts"][done:]
+            return max((part["at"] for part in parts if part["state"] == DONE), default=None)
+
+        return when_done
+
     def find_chain(self, find: Find) -> bool:
         """Whether the whole chain is behind an effect that was not checked yet. All causes of an effect are
         recorded before it, so each effect is checked once."""
@@ -97,5 +113,6 @@ class OpenTask:
         """The cards of the question about causes; None if the record lacks a link of the chain."""
         if self.asked.explained is None:
             return None
-        find = cluster.world.journal.find
-        return question(find, self.evidence, self.asked.explained, projection.nicknamed, seed, self.tried)
+        find, asked = cluster.world.journal.find, self.asked.explained
+        start = clock_start(projection.turning_points.rows, cluster.spec)
+        return question(find, self.evidence, asked, projection.nicknamed, seed, start, self.tried)

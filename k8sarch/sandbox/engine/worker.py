@@ -670,7 +670,8 @@ class Worker:
         ahead = sandbox.look_ahead
         ahead.run(ends)
         approach.to, approach.clear_until = ahead.found, ahead.clear_until
-        if ahead.is_over:
+        # A forecast comes last, so the clock may have passed it.
+        if ahead.is_over or (ahead.found is not None and ahead.found < sandbox.cluster.now):
             playback.give_up(sandbox.cluster.now)
 
     def _look_ahead_of(self, sandbox: Sandbox) -> LookAhead:
@@ -683,7 +684,13 @@ class Worker:
         key = (sandbox.cluster.digest, sandbox.cluster.now, sandbox.turning_points, is_for_class)
         future = self.futures.get(key)
         if future is None:
-            future = LookAhead(sandbox.timeline, sandbox.turning_points, keeps_way=is_for_class)
+            task = None if is_for_class else sandbox.task  # a class goes from event to event together
+            future = LookAhead(
+                sandbox.timeline,
+                sandbox.turning_points,
+                keeps_way=is_for_class,
+                forecast=task.forecast() if task is not None and not task.judge.is_passed else None,
+            )
             self.futures[key] = future
         return future
 

@@ -58,7 +58,6 @@ class Projection:
             tuple[int, bool, int, tuple[str, ...]]
         ] = []  # (at, answered, latency, path) of the last 10 s
         self.totals = [0, 0]  # answered, failed
-        self.act_at = 0
         self.older: dict[str, list[Segment]] = {}  # track → the segments that are no longer in its row
         self.tally = Tally()
         self.recovery = Recovery()

@@ -8,6 +8,7 @@
     after   microseconds since the last command that changed the cluster
     message a sentence of at most 12 words
     line    that command, without its objects
+    pod     what the pod is called, if it happened to one
 
 An event counts once after each such command. The learner's commands have rows too, with the event COMMAND.
 Commands that a colleague gave earlier have none, nor do those that failed at once and changed nothing, for
@@ -24,6 +25,7 @@ from k8sarch.cluster import (
     BackendDown,
     BackendSilent,
     Change,
+    ClusterSpec,
     ContainerBackedOff,
     ContainerStarted,
     ContainerStopped,
@@ -59,12 +61,14 @@ from k8sarch.sandbox.projection.rows import Row, shortened
 COMMAND = "command"
 TIME = "time"
 KEPT = 100  # rows of one cluster; a command has about ten
+POD = "{pod}"  # in the sentence of a lesson, it stands for the pod of the event
 AT_ONCE = seconds(1)  # a command that fails later, for example after a time-out, is part of the story
 
 
 class Named(NamedTuple):
     """A turning point that a lesson names: an event, a pattern for the thing where it happens, and a sentence
-    that replaces the usual one, or "". If it ends a wait, `wait` says what was waited for: "to be sure".
+    that replaces the usual one, or "". That sentence is told once after a command. If the turning point ends
+    a wait, `wait` says what was waited for: "to be sure".
 
     It counts only after a command with the words of `command`. With the event TIME it is the instant
     `seconds` after such a command, for tasks in which something has to last. Then `of` is a reference.
@@ -78,19 +82,23 @@ class Named(NamedTuple):
     wait: str = ""
 
 
-def stop_at(point: Row, named: tuple[Named, ...]) -> Named | None:
-    """Return what is told of a row, or None if the clock does not stop there. It stops at the turning points
+def stops_in(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, Named]:
+    """Return what is told of each row at which the clock stops, by its number. It stops at the turning points
     in `named`, or at the usual ones if there are none. Commands are always told."""
-    if point["event"] == COMMAND or (not named and point["event"] in USUAL):
-        return Named(point["event"])
-    return next(
-        (
-            each
-            for each in named
-            if each.event == point["event"] and fnmatchcase(point["of"], each.of) and _is_after(point, each)
-        ),
-        None,
-    )
+    stops: dict[str, Named] = {}
+    unused = list(named)
+    for number, row in rows.items():
+        if row["event"] == COMMAND or (not named and row["event"] in USUAL):
+            stops[number], unused = Named(row["event"]), list(named)
+        elif stop := next((each for each in unused if _matches(row, each)), None):
+            stops[number] = stop
+            if stop.message:
+                unused.remove(stop)
+    return stops
+
+
+def _matches(point: Row, named: Named) -> bool:
+    return named.event == point["event"] and fnmatchcase(point["of"], named.of) and _is_after(point, named)
 
 
 def _is_after(point: Row, named: Named) -> bool:
@@ -101,14 +109,22 @@ def _is_after(point: Row, named: Named) -> bool:
 def told(rows: dict[str, Row], named: tuple[Named, ...], until: int) -> dict[str, Row]:
     """Return the rows as pages get them: the commands, and the turning points at which the clock stops, up to
     the instant `until`."""
-    stops = {number: stop_at(row, named) for number, row in rows.items()}
-    return {
-        number: rows[number]
-        | {"message": stop.message or rows[number]["message"]}
-        | ({"wait": stop.wait} if stop.wait else {})
-        for number, stop in stops.items()
-        if stop is not None
-    } | {number: row for number, row in timed(rows, named).items() if row["at"] <= until}
+    return {number: _as_told(rows[number], stop) for number, stop in stops_in(rows, named).items()} | {
+        number: row for number, row in timed(rows, named).items() if row["at"] <= until
+    }
+
+
+def _as_told(row: Row, stop: Named) -> Row:
+    shown = row | ({"wait": stop.wait} if stop.wait else {})
+    pod = shown.pop("pod", "")
+    return shown | {"message": stop.message.replace(POD, pod) or row["message"]}
+
+
+def clock_start(rows: dict[str, Row], spec: ClusterSpec) -> int:
+    """Return the instant from which a lesson counts all times: that of the first command. An incident has
+    begun earlier, so it counts from the learner's arrival. `clockStart` in `state/page.js` agrees."""
+    commands = (row["at"] for row in rows.values() if row["event"] == COMMAND)
+    return spec.arrival if spec.hidden else next(commands, spec.arrival)
 
 
 def timed(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, Row]:
@@ -144,12 +160,13 @@ def stops_after(since: int, shown: dict[str, Row]) -> list[Row]:
 
 class Found(NamedTuple):
     """An event, where it happened, and the sentence about it. An event counts once after a command, or with
-    `once` as often as that differs."""
+    `once` as often as that differs. `pod`: the key of its pod, unless `of` refers to it."""
 
     event: str
     of: str
     message: str
     once: str = ""
+    pod: str = ""
 
 
 class TurningPoints:
@@ -219,6 +236,7 @@ class TurningPoints:
 
     def add(self, change: Change, found: Found) -> None:
         assert self.begun is not None, "there are no turning points before the first command"
+        pod = found.of.removeprefix("pods/") if found.of.startswith("pods/") else found.pod
         self.rows[str(change.number)] = {
             "at": change.at,
             "event": found.event,
@@ -226,9 +244,10 @@ class TurningPoints:
             "after": change.at - self.begun,
             "message": shortened(found.message),
             "line": self.line,
-        }
+        } | ({"pod": self._called(pod)} if pod else {})
         if len(self.rows) > KEPT:
-            del self.rows[next(iter(self.rows))]
+            first = next((number for number, row in self.rows.items() if row["event"] == COMMAND), None)
+            del self.rows[next(number for number in self.rows if number != first)]  # see clock_start
 
     def _called(self, key: str) -> str:
         """Return the nickname of a pod, or its name."""
@@ -327,7 +346,8 @@ class TurningPoints:
         key = f"{fact.namespace}/{fact.name}"
         node, pod = fact.document.get("spec", {}).get("nodeName", ""), self._called(key)
         if fact.verb == "created":
-            return Found("pod_created", self._leading("controller-manager"), f"A new pod is created: {pod}.")
+            message = f"A new pod is created: {pod}."
+            return Found("pod_created", self._leading("controller-manager"), message, pod=key)
         if fact.verb == "deleted":
             return Found("pod_removed", f"machines/{node}" if node else "", "The old pod leaves the list.")
         if "marked for deletion" in fact.what:
@@ -514,6 +534,19 @@ USUAL = frozenset(
         "pod_unschedulable",
         "request_failed",
         "shop_complete",
+    }
+)
+# The events whose sentence can contain POD
+POD_EVENTS = frozenset(
+    {
+        "container_backed_off",
+        "container_started",
+        "container_stopped",
+        "pod_bound",
+        "pod_created",
+        "pod_marked",
+        "pod_not_ready",
+        "pod_ready",
     }
 )
 EVENTS = USUAL | {

@@ -5,16 +5,21 @@ somebody gives a command.
 """
 
 import time
+from collections.abc import Callable
 from copy import copy
 
 from k8sarch.cluster import Change, Cluster, WorldSnapshot
+from k8sarch.sandbox.checks import Evidence
 from k8sarch.sandbox.limits import LOOK_AHEAD_MAX
 from k8sarch.sandbox.projection.projection import Projection
-from k8sarch.sandbox.projection.turning_points import COMMAND, Named, stop_at, timed
+from k8sarch.sandbox.projection.turning_points import COMMAND, Named, stops_in, timed
 from k8sarch.sandbox.timeline.branches import Snapshot, Snapshots
 from k8sarch.sandbox.timeline.playing import EVENTS_A_CHECK, play
 from k8sarch.sandbox.timeline.snapshot_file import restore, take_snapshot
 from k8sarch.sandbox.timeline.timeline import Timeline, fold
+
+# From the changes that lie ahead and the cluster after them: when the open part of a task is done, or None
+Forecast = Callable[[list[Change], Cluster, Projection], int | None]
 
 
 class LookAhead:
@@ -22,7 +27,8 @@ class LookAhead:
     share it.
 
     `found` is the instant of the turning point once it is known. Until then, the cluster can run up to
-    `clear_until` without missing it. If nothing happens within LOOK_AHEAD_MAX, `is_over` is set.
+    `clear_until` without missing it. If there is none within LOOK_AHEAD_MAX, the instant that `forecast`
+    returns takes its place. Without either, `is_over` is set.
 
     With `keeps_way`, a cluster that is too slow can take a later state from here: see `state_at`. `changes`
     are those up to there.
@@ -31,9 +37,18 @@ class LookAhead:
     cluster: Cluster
     projection: Projection
 
-    def __init__(self, timeline: Timeline, named: tuple[Named, ...], *, keeps_way: bool = False) -> None:
+    def __init__(
+        self,
+        timeline: Timeline,
+        named: tuple[Named, ...],
+        *,
+        keeps_way: bool = False,
+        forecast: Forecast | None = None,
+    ) -> None:
         self.branch = copy(timeline.branch)  # without the commands that somebody gives from now on
         self.named = named
+        self.forecast = forecast
+        self.ahead = Evidence({}, 0)  # keeps the changes for the forecast, within its limits
         self.begun = self.clear_until = timeline.cluster.now
         self.start: WorldSnapshot | None = take_snapshot(timeline.cluster, timeline.projection)
         rows = timeline.projection.turning_points.rows
@@ -66,13 +81,19 @@ class LookAhead:
         until = self.last or self.begun + LOOK_AHEAD_MAX
         while not self.is_done and not has_arrived and time.perf_counter() < ends:
             has_arrived = play(self.cluster, self.branch, until, EVENTS_A_CHECK)
-            fold(self.cluster, self.projection)
+            for change in self.cluster.take_changes():
+                self.projection.fold(change)
+                if self.forecast is not None:
+                    self.ahead.take(change)
             self.found = self._first_new()
             if self.keeps_way and self.snapshots.wants(self.cluster):
                 self.snapshots.take(self.cluster, self.projection)
         self.clear_until = max(self.begun, self.cluster.now - 1)  # more can happen at its last instant
         if has_arrived and self.found is None:
-            self.found, self.is_over = self.last, self.last is None
+            self.found = self.last
+            if self.found is None and self.forecast is not None:
+                self.found = self.forecast(self.ahead.changes, self.cluster, self.projection)
+            self.is_over = self.found is None
         if self.is_done:
             self.changes = self.cluster.world.journal.recent() if self.keeps_way else ()
             self.cluster.dispose()
@@ -101,13 +122,11 @@ class LookAhead:
     def _first_new(self) -> int | None:
         """Return the instant of the first turning point since the last call, or None."""
         rows = self.projection.turning_points.rows
-        new = [rows[number] for number in rows.keys() - self.known]
+        new = rows.keys() - self.known
+        if not new:
+            return None
         self.known.update(rows)
+        stops = (rows[number] for number in new & stops_in(rows, self.named).keys())
         return min(
-            (
-                row["at"]
-                for row in new
-                if row["at"] > self.begun and row["event"] != COMMAND and stop_at(row, self.named) is not None
-            ),
-            default=None,
+            (row["at"] for row in stops if row["at"] > self.begun and row["event"] != COMMAND), default=None
         )

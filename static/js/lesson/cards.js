@@ -83,8 +83,8 @@ function choose(card) {
       [one, other] = [order.indexOf(first), order.indexOf(card)];
     [order[one], order[other]] = [card, first];
     lay(order);
-    announce(t('The two cards are exchanged.'));
-  } else if (!first) announce(t('Choose a second card to exchange the two, or move this one up or down.'));
+    announce(t('The two cards are swapped.'));
+  } else if (!first) announce(t('Choose a second card to swap the two, or move this one up or down.'));
   press(first ? null : card);
 }
 

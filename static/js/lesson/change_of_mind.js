@@ -55,7 +55,8 @@ export function keepAnswer(form) {
  */
 function speaksAgainst(form, point, { begun, measured, undecided }) {
   const { seconds, against } = form.dataset;
-  if (seconds === undefined) return !measured.choice && JSON.parse(against ?? '[]').includes(point.message);
+  const isSaid = (sentence) => sentence.split('{pod}').every((piece) => point.message.includes(piece));
+  if (seconds === undefined) return !measured.choice && JSON.parse(against ?? '[]').some(isSaid);
   return (
     begun !== null && !measured.number && undecided >= point.at && point.at - begun > Number(seconds) * 1e6
   );

@@ -11,14 +11,16 @@ import { isAt } from '../sandbox/state/turning_points.js';
  * Update the list. Returns whether it has an entry.
  *
  * @param {Element} list
- * @param {TurningPoint[]} points
+ * @param {TurningPoint[]} all
  * @param {number} now
+ * @param {number} start Of the lesson's clock. What happened before it is not listed.
  */
-export function listHappened(list, points, now) {
-  const wanted = points.map(({ number }) => number).join(' ');
+export function listHappened(list, all, now, start) {
+  const points = all.filter(({ at }) => at >= start),
+    wanted = points.map(({ number, at }) => `${number}@${at - start}`).join(' ');
   if (list.getAttribute('data-shown') !== wanted) {
     list.setAttribute('data-shown', wanted);
-    list.replaceChildren(...points.map(entry));
+    list.replaceChildren(...points.map((point) => entry(point, start)));
   }
   const current = points.findLastIndex((point) => isAt(point, now));
   for (const [index, button] of list.querySelectorAll('button').entries())
@@ -40,11 +42,10 @@ function whole(text) {
 }
 
 /**
- * An entry with the time since the last command, as on the cards.
- *
  * @param {TurningPoint} point
+ * @param {number} start
  */
-function entry({ at, after, event, message }) {
+function entry({ at, event, message }, start) {
   const item = document.createElement('li'),
     button = document.createElement('button'),
     time = document.createElement('time'),
@@ -52,7 +53,7 @@ function entry({ at, after, event, message }) {
   button.type = 'button';
   button.dataset.go = String(at);
   if (event === 'command') button.className = 'you';
-  time.textContent = clock(after);
+  time.textContent = clock(at - start);
   if (event === 'command')
     sentence.append(
       ...message

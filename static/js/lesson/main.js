@@ -1,10 +1,11 @@
 /**
  * The steps of a lesson: prediction, parts of the task, what has happened, hints, and refreshing after each
- * step. The server renders the steps; their forms also work without this file. Nothing scrolls or folds
- * unless the learner asks for it.
+ * step. The server renders the steps; their forms also work without this file. While the learner works in
+ * the cluster, the story shows the open step. Otherwise nothing scrolls or folds by itself.
  */
 import { timelinePrediction, paintScale, pick, picksOf } from './prediction.js';
 import { watchHintTarget } from './hint_target.js';
+import { listenForCommands, markCommands } from './commands.js';
 import { isHolding, restoreCards } from './cards.js';
 import { setUpPhoneView } from './phone_view.js';
 import { restoreAnswers, unsentAnswers } from './unsent_answers.js';
@@ -15,6 +16,7 @@ import { keepAnswer, offerChange } from './change_of_mind.js';
 import { t } from '../sandbox/i18n.js';
 
 /** @import { FrameMessage, Verdict } from '../sandbox/connection/protocol.js' */
+/** @import { Playback } from '../sandbox/state/playback.js' */
 /** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
 /** @import { SavedPrediction } from './prediction.js' */
 
@@ -34,24 +36,34 @@ let late = 0; // such refreshes since the last report
  */
 let before = { visible: { id: '', from: 0 }, open: /** @type {string[]} */ ([]), held: false, sent: '' };
 let now = 0; // cluster time in microseconds
-let isHeld = false; // an instructor controls the clock
+let wasOver = false; // no turning point followed, as of the last frame
 let drawn = '';
 let points = /** @type {TurningPoint[]} */ ([]);
 /** Answers that were selected but not sent when the strip was refreshed. */
 let chosen = /** @type {[string, string][]} */ ([]);
 let isTerminalOpened = false;
 let hintTimer = 0;
-let shown = ''; // instant of the entry that was scrolled to last
+let openPart = -1; // the index of the part that was open at the last painting
+let isResultShown = false;
+let isReading = false; // the learner's last input was in the story
+let hasContinued = false; // it was on Continue or Next event
 /** Read aloud by screen readers. It is not in the strip, which may be replaced at any time. */
 const liveRegion = document.createElement('p');
 const isSmall = matchMedia('(max-width: 1023px)');
-let followTask = /** @type {(() => void) | undefined} */ (undefined);
+let phoneView = /** @type {ReturnType<typeof setUpPhoneView>} */ (undefined);
 
 const strip = () => /** @type {HTMLElement | null} */ (document.getElementById('strip'));
 const story = () => /** @type {HTMLElement | null} */ (document.getElementById('story'));
 const step = () => Number(strip()?.dataset.step);
 const root = /** @type {HTMLElement | null} */ (document.querySelector('[data-stage]'));
 const dispatch = (name, detail) => root?.dispatchEvent(new CustomEvent(name, { detail }));
+
+/** The state of the stage; see "sandbox:where". It is empty until the stage has started. */
+function stageState() {
+  const state = /** @type {{playback?: Playback, point?: TurningPoint | null, clockStart?: number}} */ ({});
+  dispatch('sandbox:where', state);
+  return state;
+}
 
 document.addEventListener('sandbox:verdict', (event) => {
   const earlier = verdict;
@@ -67,7 +79,7 @@ document.addEventListener('sandbox:verdict', (event) => {
   if ((verdict.passed && !passed) || isScored || isAsked) refresh();
 });
 document.addEventListener('sandbox:projection', (event) => {
-  now = /** @type {CustomEvent} */ (event).detail.at;
+  ({ at: now, over: wasOver = false } = /** @type {CustomEvent} */ (event).detail);
   paint();
 });
 document.addEventListener('sandbox:turning-points', (event) => {
@@ -78,9 +90,10 @@ document.addEventListener('sandbox:frame', (event) => {
   /** @type {FrameMessage} */
   const frame = /** @type {CustomEvent} */ (event).detail;
   now = frame.at;
-  isHeld = frame.held;
   paintHappened();
   paintChange();
+  if (frame.over && !wasOver) showNextStep();
+  wasOver = frame.over ?? wasOver;
   const act = frame.rows.find(([table, , fields]) => table === 'events' && fields?.kind === 'act');
   if (act && step() <= 2) refresh();
 });
@@ -96,7 +109,22 @@ document.addEventListener('sandbox:see', (event) => {
   event.preventDefault(); // it was a pick, not a question
   dispatch('sandbox:picks', picksOf(strip()));
 });
-document.addEventListener('sandbox:story', goToResult);
+for (const name of ['pointerdown', 'keydown', 'wheel'])
+  document.addEventListener(
+    name,
+    ({ target }) => {
+      isReading = Boolean(/** @type {Element} */ (target).closest('#story'));
+      hasContinued = Boolean(/** @type {Element} */ (target).closest('[data-act="next"]'));
+    },
+    { capture: true, passive: true },
+  );
+listenForCommands(
+  (command) => {
+    if (isSmall.matches) phoneView?.showCluster();
+    dispatch('sandbox:type', command);
+  },
+  (text) => (liveRegion.textContent = text),
+);
 document.addEventListener('click', (event) => {
   const link = /** @type {Element} */ (event.target).closest('.story a[href^="#"]:not([data-shape])');
   const step = link && document.getElementById(link.getAttribute('href')?.slice(1) ?? '');
@@ -155,6 +183,7 @@ document.body.addEventListener('htmx:afterSettle', ({ target }) => {
   paint();
   keepInPlace();
   if (before.sent) showAnswer();
+  else if (step() === 4 && isClockWaiting()) showNextStep();
   if (verdict?.passed && !strip()?.dataset.passed && (late += 1) <= LATE_MAX) refresh();
   // If the old steps had the focus and the learner has not moved on, the current one gets it.
   if (before.held && document.activeElement === document.body)
@@ -186,7 +215,7 @@ if (root) {
   const main = document.querySelector('main');
   root.dataset.invitation = main?.dataset.invitation ?? '';
   root.dataset.invitationMessage = main?.dataset.invitationMessage ?? '';
-  followTask = setUpPhoneView(root, goToTask, goToResult);
+  phoneView = setUpPhoneView(root, goToTask, goToResult);
 }
 liveRegion.className = 'visually-hidden';
 liveRegion.setAttribute('role', 'status');
@@ -244,7 +273,7 @@ function keepInPlace() {
  */
 function focusOn(step) {
   const heading = /** @type {HTMLElement | null} */ (step?.querySelector('h2, summary') ?? step);
-  if (heading?.matches('h2, p')) heading.tabIndex = -1;
+  if (heading?.matches('h2, p, li')) heading.tabIndex = -1;
   heading?.focus({ preventScroll: true });
 }
 
@@ -262,12 +291,53 @@ const currentPart = () => strip()?.querySelector('.step.is-current [data-parts] 
  *
  * @param {Element | null} step
  */
-function goTo(step) {
+function goTo(step, { takesFocus = true } = {}) {
   const place = story();
   if (!place || !step) return;
   place.scrollBy(0, step.getBoundingClientRect().top - place.getBoundingClientRect().top - spaceAbove());
-  focusOn(step);
+  if (takesFocus) focusOn(step);
 }
+
+/**
+ * Scroll as far as needed to show something.
+ *
+ * @param {Element | null | undefined} element
+ */
+function reveal(element) {
+  const place = story();
+  if (!place || !element) return;
+  const [room, box] = [place.getBoundingClientRect(), element.getBoundingClientRect()];
+  const above = box.top - room.top - spaceAbove(),
+    under = Math.min(box.bottom - room.bottom + BARS, above);
+  if (under > 0 || above < 0) place.scrollBy(0, under > 0 ? under : above);
+}
+
+/** Whether the clock is paused without a sentence to read. */
+function isClockWaiting() {
+  const { playback, point } = stageState();
+  return Boolean(playback?.playhead.paused && !point);
+}
+
+/**
+ * Show the open part, or once the result. The focus follows if the learner has pressed Continue, and so is
+ * not typing.
+ */
+function showNextStep() {
+  if (isReading) return;
+  const part = currentPart(),
+    takesFocus = hasContinued || document.activeElement === document.body;
+  if (part) {
+    reveal(part);
+    if (takesFocus && isClockWaiting()) focusOn(part);
+  } else if (step() === 4 && !isResultShown) {
+    isResultShown = true;
+    if (hasContinued) phoneView?.showStory();
+    goTo(resultStep(), { takesFocus });
+  }
+}
+
+const resultStep = () =>
+  document.getElementById('step-3') ?? strip()?.querySelector('.step.is-current') ?? null;
 
 /** Show what is to be done now. */
 function goToTask() {
@@ -276,9 +346,7 @@ function goToTask() {
 
 /** Show the result of the experiment, or the part that is missing for it. */
 function goToResult() {
-  goTo(
-    currentPart() ?? document.getElementById('step-3') ?? strip()?.querySelector('.step.is-current') ?? null,
-  );
+  goTo(currentPart() ?? resultStep());
 }
 
 /** What the page says to the answer that was just sent; null if the next step says it. */
@@ -290,17 +358,10 @@ function answerShown() {
 }
 
 /** After an answer of the learner, scroll as far as needed to show what it led to. */
-function showAnswer() {
-  const place = story(),
-    answer = answerShown() ?? strip()?.querySelector('.step.is-current');
-  if (!place || !answer) return;
-  const [room, box] = [place.getBoundingClientRect(), answer.getBoundingClientRect()];
-  const above = box.top - room.top - spaceAbove(),
-    under = Math.min(box.bottom - room.bottom + BARS, above);
-  if (under > 0 || above < 0) place.scrollBy(0, under > 0 ? under : above);
-}
+const showAnswer = () => reveal(answerShown() ?? strip()?.querySelector('.step.is-current'));
 
 function paint() {
+  markCommands(story() ?? document.body);
   for (const scale of document.querySelectorAll('[data-scale] input'))
     paintScale(/** @type {HTMLInputElement} */ (scale));
   if (root) root.dataset.step = strip()?.dataset.step ?? '';
@@ -344,26 +405,23 @@ function openTerminal() {
   if (from === 1) dispatch('sandbox:act', 'drawer:large'); // an incident is investigated in the terminal
 }
 
-/**
- * The list of turning points in the step "Act". Where the stage is only a strip, it has no room for the
- * sentence, so the list shows it.
- */
+/** The list of turning points in the step "Act". */
 function paintHappened() {
   const list = strip()?.querySelector('[data-happened]'),
     box = /** @type {HTMLElement | null} */ (strip()?.querySelector('[data-happened-box]') ?? null);
   if (!list || !box) return;
-  box.hidden = !listHappened(list, points, now);
-  const entry = list.querySelector('[aria-current]'),
-    at = entry?.getAttribute('data-go') ?? '';
-  if (at && at !== shown && isSmall.matches && step() < 4) entry?.scrollIntoView({ block: 'nearest' });
-  shown = at;
+  box.hidden = !listHappened(list, points, now, stageState().clockStart ?? 0);
 }
 
 function paintTask() {
   const list = /** @type {HTMLElement | null} */ (strip()?.querySelector('[data-parts]') ?? null);
   if (list && verdict)
-    paintParts(list, verdict, points, { isPassed: Boolean(strip()?.dataset.passed), hasActed: step() > 2 });
-  followTask?.();
+    paintParts(list, verdict, { isPassed: Boolean(strip()?.dataset.passed), hasActed: step() > 2 });
+  phoneView?.followTask();
+  const [part, earlier] = [currentPart(), openPart];
+  if (!list || !part) return;
+  openPart = [...list.children].indexOf(part);
+  if (openPart !== earlier) showNextStep();
 }
 
 /**
@@ -377,7 +435,8 @@ function announceProgress(earlier, verdict) {
   const list = /** @type {HTMLElement | null} */ (strip()?.querySelector('[data-parts]') ?? null),
     news = list ? newsOf(list, earlier, verdict) : '';
   if (news) liveRegion.textContent = news;
-  if (news && !isHeld && verdict.parts.at(-1)?.state === 'missed') dispatch('sandbox:send', { do: 'pause' });
+  if (news && !stageState().playback?.isHeld && verdict.parts.at(-1)?.state === 'missed')
+    dispatch('sandbox:send', { do: 'pause' });
 }
 
 function paintChange() {
@@ -408,3 +467,8 @@ function showError(text) {
 
 restoreCards();
 paint();
+// After a reload, the learner goes on where they were.
+if (step() > 1 && !location.hash) {
+  isResultShown = step() >= 4;
+  goTo(strip()?.querySelector('.step.is-current') ?? null, { takesFocus: false });
+}

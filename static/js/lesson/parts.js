@@ -2,22 +2,18 @@
  * The parts of a task: which are done, where the next one stands, and the way back if it has become
  * impossible.
  */
-import { decimal, t } from '../sandbox/i18n.js';
+import { t } from '../sandbox/i18n.js';
 
 /** @import { Verdict } from '../sandbox/connection/protocol.js' */
-/** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
-
-const AT_ONCE = 0.05; // seconds
 
 /**
  * Show the state of each part.
  *
  * @param {HTMLElement} list
  * @param {Verdict} verdict
- * @param {TurningPoint[]} points
  * @param {{isPassed: boolean, hasActed: boolean}} learner
  */
-export function paintParts(list, verdict, points, { isPassed, hasActed }) {
+export function paintParts(list, verdict, { isPassed, hasActed }) {
   for (const [index, part] of [...list.children].entries()) {
     const { state = 'later', message = '', at = null } = verdict.parts[index] ?? {},
       shown = isPassed ? 'done' : state,
@@ -26,10 +22,6 @@ export function paintParts(list, verdict, points, { isPassed, hasActed }) {
     if (shown === 'todo' || shown === 'working' || shown === 'missed')
       part.setAttribute('aria-current', 'step');
     else part.removeAttribute('aria-current');
-    write(
-      part.querySelector('[data-when]'),
-      shown === 'done' ? whenDone(state === 'done' ? at : null, points) : '',
-    );
     write(part.querySelector('[data-stands]'), isOpen ? message : '');
     part.querySelector('[data-undo]')?.remove();
     if (isOpen && at !== null) part.append(wayBack(at, shown === 'missed'));
@@ -51,22 +43,6 @@ export function newsOf(list, before, verdict) {
   if (!before || count(verdict) <= count(before)) return '';
   const done = verdict.parts[count(verdict) - 1];
   return [t('Done.'), plain(done.message), instructionOf(count(verdict))].filter(Boolean).join(' ');
-}
-
-/**
- * "done after 12.4 s", counted from the last command. A fault works at once.
- *
- * @param {number | null} at
- * @param {TurningPoint[]} points
- */
-function whenDone(at, points) {
-  // A command at the same instant may have come later.
-  const event = points.findIndex((point) => point.at === at && point.event !== 'command'),
-    known = event < 0 ? points : points.slice(0, event),
-    command =
-      at === null ? undefined : known.findLast((point) => point.event === 'command' && point.at <= at);
-  const after = command && at !== null ? (at - command.at) / 1e6 : 0;
-  return after < AT_ONCE ? t('done') : t('done after {seconds} s', { seconds: decimal(after, 1) });
 }
 
 /**

@@ -1,7 +1,6 @@
 /**
  * On a phone, shows the part of the cluster that the lesson's text is about. One button shows the whole
- * cluster, another opens kubectl. The part of the task that is due stands there too, and a tap on its command
- * types it.
+ * cluster, another opens kubectl. The part of the task that is due stands there too.
  */
 import { matchesReference } from '../sandbox/stage/scene.js';
 import { t } from '../sandbox/i18n.js';
@@ -12,7 +11,8 @@ const AFTER_POINT = 300; // milliseconds; a new turning point scrolls the stage 
  * @param {HTMLElement} root The stage.
  * @param {() => void} goToTask Scrolls the story to what is to be done.
  * @param {() => void} goToResult Or to the result.
- * @returns {(() => void) | undefined} To be called whenever the task has been painted.
+ * @returns {{followTask: () => void, showCluster: () => void, showStory: () => void} | undefined} Call
+ *   `followTask` whenever the task has been painted.
  */
 export function setUpPhoneView(root, goToTask, goToResult) {
   const section = root.closest('.lesson-stage'),
@@ -26,9 +26,8 @@ export function setUpPhoneView(root, goToTask, goToResult) {
     const shape = shapeInText(root);
     if (!shape || !isPhone.matches || section.classList.contains('is-whole')) return;
     const box = shape.getBoundingClientRect(),
-      room = scroller.getBoundingClientRect(),
-      bottom = button.getBoundingClientRect().top; // the buttons cover the lower edge
-    scroller.scrollTop += box.top + box.height / 2 - (room.top + bottom) / 2;
+      room = scroller.getBoundingClientRect();
+    scroller.scrollTop += box.top + box.height / 2 - (room.top + room.bottom) / 2;
   };
   const show = (isWhole) => {
     section.classList.toggle('is-whole', isWhole);
@@ -53,38 +52,33 @@ export function setUpPhoneView(root, goToTask, goToResult) {
     else if (stepNow() === stepBefore) goToTask();
     else goToResult();
   });
-  root.addEventListener('sandbox:story', () => section.classList.contains('is-whole') && show(false));
   root.addEventListener('sandbox:depth', (event) => {
     // The view of a component does not fit into the strip.
     const isOpen = /** @type {CustomEvent} */ (event).detail.level !== 'map';
     if (isOpen && button.checkVisibility() && !section.classList.contains('is-whole')) button.click();
   });
-  section.querySelector('[data-to-kubectl]')?.addEventListener('click', () => {
+  const showCluster = () => {
+    if (section.classList.contains('is-whole')) return;
     stepBefore = stepNow();
     show(true);
+  };
+  section.querySelector('[data-to-kubectl]')?.addEventListener('click', () => {
+    showCluster();
     openKubectl();
-  });
-  task.addEventListener('click', (event) => {
-    const command = /** @type {Element} */ (event.target).closest('a')?.textContent;
-    if (!command) return;
-    event.preventDefault();
-    openKubectl();
-    requestAnimationFrame(() =>
-      requestAnimationFrame(() => type(root.querySelector('[data-kubectl] textarea'), command)),
-    );
   });
   root.addEventListener('sandbox:projection', () => setTimeout(place, 200), { once: true });
   new ResizeObserver(place).observe(scroller);
 
   let shown = '';
-  return () => {
+  const followTask = () => {
     const words = [...(partDue()?.querySelectorAll('[data-say], .part-how') ?? [])],
       fresh = words.map((each) => each.textContent).join(' ');
     if (fresh === shown) return;
     shown = fresh;
-    task.replaceChildren(...words.map(withLinks));
+    task.replaceChildren(...words.map(copyOf));
     if (machineOfTask(root)) setTimeout(place, AFTER_POINT);
   };
+  return { followTask, showCluster, showStory: () => section.classList.contains('is-whole') && show(false) };
 }
 
 const stepNow = () => document.getElementById('strip')?.dataset.step ?? '';
@@ -95,36 +89,11 @@ const partDue = () =>
     '#step-2.is-current [data-parts] > :is([data-state="todo"], [data-state="working"], [data-state="missed"])',
   );
 
-/**
- * A copy of the text in which each command is a link, which can break into lines as a button cannot.
- *
- * @param {Element} text
- */
-function withLinks(text) {
+/** @param {Element} text */
+function copyOf(text) {
   const copy = document.createElement('span');
   copy.append(...text.cloneNode(true).childNodes);
-  for (const code of copy.querySelectorAll('code')) {
-    if (!code.textContent?.startsWith('kubectl ')) continue;
-    const link = document.createElement('a');
-    link.href = '#stage';
-    code.replaceWith(link);
-    link.append(code);
-  }
   return copy;
-}
-
-/**
- * Put the command into the input. A word such as NAME, which the learner replaces, is selected.
- *
- * @param {HTMLInputElement | null} input
- * @param {string} command
- */
-function type(input, command) {
-  if (!input) return;
-  input.value = command;
-  input.focus();
-  const blank = /\b[A-Z]{2,}\b/.exec(command);
-  if (blank) input.setSelectionRange(blank.index, blank.index + blank[0].length);
 }
 
 /**

@@ -10,7 +10,9 @@
  * - "sandbox:send" sends its detail to the server.
  * - "sandbox:act" does what a button with that data-act does.
  * - "sandbox:edit" opens its detail, a manifest, in the editor.
- * - "sandbox:where" fills its detail with `sandbox` (the ID), `of` (the selection), `projection` and `past`.
+ * - "sandbox:where" fills its detail with `sandbox` (the ID), `of` (the selection), `projection`, `past`,
+ *   `playback`, `point` (the turning point at which the clock stands) and `clockStart`.
+ * - "sandbox:type" writes its detail, a command, at the prompt of the terminal.
  * - "sandbox:prediction" and "sandbox:picks" set `Timeline.prediction` and `Selection.picks`.
  */
 import { requestCauses, toggleConsequences } from './actions/causes.js';
@@ -19,7 +21,7 @@ import { ensureTabStop, listen, restoreFocus } from './actions/gestures.js';
 import { act } from './actions/index.js';
 import { listenForScrubbing } from './actions/scrub.js';
 import { select } from './actions/selection.js';
-import { openEditor } from './actions/terminal.js';
+import { openEditor, typeCommand } from './actions/terminal.js';
 import { drawComparison } from './compare/comparison.js';
 import { drawDepth, followHistory, receiveView } from './components/depth.js';
 import { sendDetailLevel } from './connection/detail_level.js';
@@ -37,12 +39,12 @@ import { route, trafficRoute } from './stage/routes.js';
 import { scene } from './stage/scene.js';
 import { assignSlots } from './stage/slots.js';
 import { render } from './stage/svg.js';
-import { setLetterWidths } from './stage/tag.js';
+import { setClockStart, setLetterWidths } from './stage/tag.js';
 import * as turningPoint from './stage/turning_point.js';
 import { Page } from './state/page.js';
 import { instantAt } from './state/playhead.js';
 import { rowOf } from './state/projection.js';
-import { endNow, pointNow } from './state/turning_points.js';
+import { pointNow } from './state/turning_points.js';
 
 /** @import { Effects } from './connection/receive.js' */
 /** @import { Connect } from './connection/socket.js' */
@@ -153,10 +155,14 @@ function startStage(root, connect) {
       of: selection.reference ?? '',
       projection: page.projection,
       past: playback.isPast,
+      playback,
+      point: pointNow(page),
+      clockStart: page.clockStart,
     }),
   );
   on('sandbox:act', (action) => act(page, action));
   on('sandbox:edit', (text) => openEditor(page, text));
+  on('sandbox:type', (command) => typeCommand(page, command));
   on('sandbox:send', (request) => page.send(request));
   on('sandbox:prediction', (prediction) => {
     page.timeline.prediction = prediction;
@@ -210,13 +216,11 @@ function startStage(root, connect) {
       mayAct,
       mayBuild: mayAct && page.variant === 'full',
     });
-    playback.isEndSeen &&= playback.isOver;
-    const point = page.hasProjection && !selection.menu ? (pointNow(page) ?? endNow(page)) : null;
+    const point = page.hasProjection && !selection.menu ? pointNow(page) : null;
     playback.currentPoint = point?.number ?? '';
     if (!point) playback.hiddenPoint = '';
     const isHidden = point?.number === playback.hiddenPoint;
-    const place =
-      point && !isHidden && point.event !== 'end' && turningPoint.placeOf(point, geometry, page.projection);
+    const place = point && !isHidden && turningPoint.placeOf(point, geometry, page.projection);
     render(part('things'), [
       ...drawn.trees,
       place && turningPoint.veil(place, width, Math.max(geometry.height, height)),
@@ -248,6 +252,7 @@ function startStage(root, connect) {
     drawnAt = wall;
     if (wall > playback.confirmUntil) playback.confirmUntil = 0;
     const now = instantAt(playback.playhead, wall);
+    setClockStart(page.clockStart);
     if (drawComparison(page, now)) {
       render(part('things'), []);
       part('turning').hidden = true;

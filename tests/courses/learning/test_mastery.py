@@ -119,7 +119,7 @@ async def test_check_passes_mastery_without_changing_lesson_steps(choice_lesson)
     assert before == await sync_to_async(lambda: (LessonProgress.objects.get().step, Mark.objects.count()))()
     assert await sync_to_async(TaskPass.objects.count)() == 1
     page = (await sync_to_async(client.get)(f"{AGAIN}strip/")).content.decode()
-    assert "Passed again in a different cluster." in page
+    assert "You passed in a different cluster, too." in page
     await socket.disconnect()
 
 

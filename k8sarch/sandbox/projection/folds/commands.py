@@ -13,20 +13,21 @@ if TYPE_CHECKING:
 
 
 def _command_given(projection: Projection, change: Change, fact: CommandGiven) -> None:
+    if fact.describes.startswith("A colleague"):  # how the cluster came to be; see ClusterSpec.past
+        projection.add_event(change, "event", f"change/{change.number}")
+        return
     projection.add_event(change, "act", f"change/{change.number}")
     is_act = not fact.line.startswith("open ") and not is_read_only(fact.line)
     projection.add_mark(change.at, fact.describes, "act" if is_act else "read")
-    if is_act:
-        projection.act_at = change.at
-        if "shop" in projection.tables["metrics"]:
-            projection.set(
-                "metrics",
-                "shop",
-                low=projection.tables["metrics"]["shop"]["success"],
-                act=change.at,
-                did=fact.describes,
-                before=list(projection.totals),
-            )
+    if is_act and "shop" in projection.tables["metrics"]:
+        projection.set(
+            "metrics",
+            "shop",
+            low=projection.tables["metrics"]["shop"]["success"],
+            act=change.at,
+            did=fact.describes,
+            before=list(projection.totals),
+        )
 
 
 FOLDS: dict[str, Fold] = {

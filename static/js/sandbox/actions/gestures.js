@@ -10,6 +10,7 @@ import { chooseInTab } from './drawer.js';
 import { closeMenu } from './fault_menu.js';
 import { act } from './index.js';
 import { ACTS, areLettersOn, LETTERS } from './keymap.js';
+import { mayContinue } from './playback.js';
 import { scrubWithKey } from './scrub.js';
 import { highlight, select } from './selection.js';
 import { runShortcut } from './shortcuts.js';
@@ -55,10 +56,7 @@ export function listen(page) {
     if (form.matches('[data-manifest]')) return applyManifest(page);
     const field = /** @type {HTMLTextAreaElement} */ (form.elements.namedItem('line'));
     if (field.value.trim()) submitCommandLine(page, field.value.trim());
-    else
-      /** @type {HTMLElement | null} */ (
-        root.querySelector('[data-part=turning]:not([hidden]) [data-continue]')
-      )?.click(); // Enter alone goes on
+    else if (mayContinue(page)) act(page, 'next');
     field.value = '';
   });
   root.addEventListener('change', (event) => {

@@ -50,10 +50,6 @@ export const playbackActions = {
   'hide-difference'(page) {
     page.playback.isDifferenceSeen = true;
   },
-  story(page) {
-    page.playback.isEndSeen = true;
-    page.emit('sandbox:story');
-  },
   axis({ timeline }, which) {
     timeline.showsAll = which === 'whole';
     timeline.span = null;
@@ -89,6 +85,16 @@ export const goTo = (page, at) => send(page, { do: 'go', at });
 export function approach(page, { slower = false } = {}) {
   send(page, { do: 'approach', seconds: isQuiet() && !slower ? 0 : page.playback.approachSeconds, slower });
 }
+
+/**
+ * Whether the clock waits to be continued: at a turning point, or paused in a lesson that is under way.
+ *
+ * @param {Page} page
+ */
+export const mayContinue = (page) =>
+  page.mayTravel &&
+  (pointNow(page) !== null ||
+    (page.variant === 'lesson' && page.playback.playhead.paused && page.firstCommandAt !== null));
 
 /**
  * In lessons and on the home page, the clock runs to the next turning point after each command.

@@ -9,6 +9,8 @@ import { send, trySend, unsentText } from './send.js';
 /** @import { Actions } from './index.js' */
 
 const MANIFEST_KEY = 'k8sarch-manifest';
+const PROMPT = '[data-kubectl] textarea';
+const BLANK = /(?<=\s)(NAME|NODE)(?=\s|$)/; // in the commands of lessons
 /** Lines in which the nickname of a pod can stand. */
 const TAKES_PODS = /\bpods?\b|^(kubectl\s+)?(attach|debug|exec|logs|port-forward)\s/;
 
@@ -116,6 +118,24 @@ export function openEditor(page, text) {
 }
 
 /**
+ * Write a command at the prompt without running it. A word that the user has to replace is selected.
+ *
+ * @param {Page} page
+ * @param {string} command
+ */
+export function typeCommand(page, command) {
+  page.terminal.editor = null;
+  openTerminal(page);
+  page.redraw();
+  focusTerminal(page, PROMPT, (field) => {
+    const blank = BLANK.exec(command);
+    field.value = command;
+    if (blank) field.setSelectionRange(blank.index, blank.index + blank[0].length);
+    scrollToPrompt(page);
+  });
+}
+
+/**
  * Keep what is written in the editor.
  *
  * @param {Page} page
@@ -191,12 +211,15 @@ function openTerminal(page) {
  * Focus the command line, or the editor, as soon as it is drawn.
  *
  * @param {Page} page
+ * @param {(field: HTMLTextAreaElement) => void} [onFocused]
  */
-export function focusTerminal(page, selector = '[data-kubectl] textarea', framesLeft = 60) {
+export function focusTerminal(page, selector = PROMPT, onFocused = undefined, framesLeft = 60) {
   requestAnimationFrame(() => {
-    const field = /** @type {HTMLElement | null} */ (page.root.querySelector(selector));
-    if (field?.checkVisibility()) field.focus();
-    else if (framesLeft) focusTerminal(page, selector, framesLeft - 1);
+    const field = /** @type {HTMLTextAreaElement | null} */ (page.root.querySelector(selector));
+    if (field?.checkVisibility()) {
+      field.focus();
+      onFocused?.(field);
+    } else if (framesLeft) focusTerminal(page, selector, onFocused, framesLeft - 1);
   });
 }
 

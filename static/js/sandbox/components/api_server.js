@@ -2,7 +2,7 @@
  * Inside an API server: the request pipeline, watches with their revisions, and clients with their request
  * rates. Pure.
  */
-import { classes, inSeconds, tag } from '../stage/tag.js';
+import { classes, formatInstant, tag } from '../stage/tag.js';
 import { decimal, t } from '../i18n.js';
 
 /** @param {any} view */
@@ -61,12 +61,12 @@ function rowOf(request, view) {
       'data-walk': '',
       tabindex: -1,
       role: 'button',
-      'aria-label': `${inSeconds(request.asked, 3)}, ${request.client}, ${short(request)}: ${end}, ${answer}`,
+      'aria-label': `${formatInstant(request.asked, 3)}, ${request.client}, ${short(request)}: ${end}, ${answer}`,
     },
     tag(
       'span',
       { class: 'who', title: `${request.user}, ${request.client}` },
-      tag('span', { class: 'when', 'data-act': `go:${request.asked}` }, inSeconds(request.asked, 2)),
+      tag('span', { class: 'when', 'data-act': `go:${request.asked}` }, formatInstant(request.asked, 2)),
       ' ',
       tag('b', null, short(request)),
     ),
@@ -99,7 +99,7 @@ const refusal = (request) =>
   tag(
     'li',
     { key: `${request.asked}/${request.client}` },
-    tag('span', { class: 'when', 'data-act': `go:${request.asked}` }, inSeconds(request.asked)),
+    tag('span', { class: 'when', 'data-act': `go:${request.asked}` }, formatInstant(request.asked)),
     tag('b', null, `${request.code} ${request.reason}`),
     tag('span', null, `${short(request)}, ${request.client}${request.plugin ? `, ${request.plugin}` : ''}`),
   );

@@ -2,7 +2,7 @@
  * A message as bytes: a hex dump beside the decoded fields. Pointing at a field highlights its bytes, and the
  * reverse. Pure.
  */
-import { classes, inSeconds, tag } from '../stage/tag.js';
+import { classes, formatInstant, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
 /** @import { Page } from '../state/page.js' */
@@ -21,7 +21,7 @@ export const draw = (view, { page }) => {
       'div',
       { key: 'which', class: 'which' },
       step('previous', view.previous, t('Previous message')),
-      tag('span', null, inSeconds(view.row.sent, 4)),
+      tag('span', null, formatInstant(view.row.sent, 4)),
       tag('b', null, view.row.message),
       view.row.outcome !== 'done' &&
         tag('span', { class: `outcome is-${view.row.outcome}` }, outcomes()[view.row.outcome]),

@@ -3,7 +3,7 @@
  * between members. Pure.
  */
 import { crown } from '../stage/glyphs.js';
-import { classes, inSeconds, tag } from '../stage/tag.js';
+import { classes, formatInstant, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { termOf } from './parts.js';
 import { sequence } from './sequence.js';
@@ -256,7 +256,7 @@ function droppedEntries(member, { indexes }) {
         going
           ? t('Entries of the leader replace them. No client received a confirmation.')
           : t('Dropped at {at} and replaced by entries of {leader}. No client received a confirmation.', {
-              at: inSeconds(first.at),
+              at: formatInstant(first.at),
               leader: first.leader,
             }),
       ),

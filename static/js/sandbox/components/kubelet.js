@@ -2,7 +2,7 @@
  * Inside a kubelet: each pod as stored in the API, as the kubelet knows it, and as it runs; probes, timers
  * and duties. Pure.
  */
-import { inSeconds, tag } from '../stage/tag.js';
+import { formatInstant, inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { section, podButton, waitBar, whyButton } from './widgets.js';
 
@@ -72,7 +72,7 @@ function podRow(row, now, page) {
 
 const storedState = (stored) =>
   stored.deleting
-    ? t('marked for deletion, due at {time}', { time: inSeconds(stored.deleting) })
+    ? t('marked for deletion, due at {time}', { time: formatInstant(stored.deleting) })
     : `${stored.phase}, ${stored.ready ? t('ready') : t('not ready')}`;
 
 const kubeletState = (own) =>

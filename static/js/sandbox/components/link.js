@@ -1,5 +1,5 @@
 /** A network cable: latency, delayed messages, connections and recent messages. Pure. */
-import { classes, inSeconds, tag } from '../stage/tag.js';
+import { classes, formatInstant, tag } from '../stage/tag.js';
 import { decimal, t } from '../i18n.js';
 import { sequence } from './sequence.js';
 
@@ -100,5 +100,5 @@ const heldOf = (row) =>
     { key: row.id },
     tag('b', null, row.message),
     tag('span', null, `${row.from} → ${row.to}`),
-    tag('code', null, inSeconds(row.sent, 2)),
+    tag('code', null, formatInstant(row.sent, 2)),
   );

@@ -1,5 +1,5 @@
 /** Inside the container runtime: container states, sandboxes, images and pulls. Pure. */
-import { inSeconds, tag } from '../stage/tag.js';
+import { formatInstant, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { section, podButton, waitBar, whyButton } from './widgets.js';
 
@@ -120,7 +120,7 @@ function containerText(each) {
   const parts = [each.state];
   if (each.state === 'running')
     parts.push(
-      t('started at {time}', { time: inSeconds(each.started) }),
+      t('started at {time}', { time: formatInstant(each.started) }),
       each.stopping ? t('asked to stop') : each.serving ? t('answers') : t('does not answer yet'),
     );
   if (each.state === 'running') {

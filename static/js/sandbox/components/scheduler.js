@@ -2,7 +2,7 @@
  * Inside a scheduler: its queues, its cached view of the nodes, and its last decisions with their scores.
  * Pure.
  */
-import { inSeconds, tag } from '../stage/tag.js';
+import { formatInstant, tag } from '../stage/tag.js';
 import { decimal, plain, t } from '../i18n.js';
 import { instantButton, leadership, nameOf, section, podButton, waitBar, whyButton } from './widgets.js';
 
@@ -220,7 +220,7 @@ const decisions = (all, page) =>
               { class: 'line' },
               tag('b', null, nameOf(page, each.pod)),
               tag('span', { class: 'outcome' }, outcome(each)),
-              tag('span', { class: 'when' }, inSeconds(each.at)),
+              tag('span', { class: 'when' }, formatInstant(each.at)),
             ),
         index > 0 &&
           tag(

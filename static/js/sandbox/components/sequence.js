@@ -1,6 +1,6 @@
 /** A sequence diagram, from top to bottom: one lifeline per component, one row per message or event. Pure. */
 import { message as glyph } from '../stage/glyphs.js';
-import { classes, truncate, inSeconds, textLine, tag } from '../stage/tag.js';
+import { classes, formatInstant, tag, textLine, truncate } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { termOf } from './parts.js';
 
@@ -100,7 +100,7 @@ function places(count, { width, apart = 0 }) {
     : Array.from({ length: count }, (_, index) => Math.round(left + ((right - left) * index) / (count - 1)));
 }
 
-const instant = (at, { digits = 2 }) => inSeconds(at, digits);
+const instant = (at, { digits = 2 }) => formatInstant(at, digits);
 
 const PROGRAMS = { 'api-server': 'API server', 'controller-manager': 'ctrl-manager' };
 
@@ -198,7 +198,7 @@ function messageOf(row, y, at, eye) {
       'data-walk': '',
       tabindex: -1,
       role: 'button',
-      'aria-label': `${inSeconds(row.sent, 4)}, ${programName(row.from)} ${t('to')} ${programName(row.to)}: ${words}`,
+      'aria-label': `${formatInstant(row.sent, 4)}, ${programName(row.from)} ${t('to')} ${programName(row.to)}: ${words}`,
     },
     tag('rect', {
       class: 'hit',
@@ -239,7 +239,7 @@ function markOf(mark, y, at, first, eye) {
       'data-walk': '',
       tabindex: -1,
       role: 'button',
-      'aria-label': `${inSeconds(mark.at, 4)}, ${programName(mark.on)}: ${mark.message}`,
+      'aria-label': `${formatInstant(mark.at, 4)}, ${programName(mark.on)}: ${mark.message}`,
     },
     tag('rect', { class: 'hit', x: isRight ? x - 8 : x - 190, y: y - 15, width: 198, height: ROW }),
     timeOf(mark.at, y, eye),

@@ -2,7 +2,7 @@
  * Elements that the views of components share: pods by nickname, waits as bars, times and causes as links,
  * and the on/off switch. Pure.
  */
-import { inSeconds, tag } from '../stage/tag.js';
+import { formatInstant, inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
 /** @import { Page } from '../state/page.js' */
@@ -48,7 +48,7 @@ export const instantButton = (at) =>
     : tag(
         'button',
         { type: 'button', class: 'at', 'data-act': `go:${at}`, title: t('Go to this instant') },
-        inSeconds(at),
+        formatInstant(at),
       );
 
 /** @param {number | null | undefined} change */

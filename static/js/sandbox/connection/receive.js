@@ -122,6 +122,7 @@ function receiveProjection(page, message) {
   page.hasProjection = true;
   // A learner who went back to before their first action is invited again.
   if (page.variant === 'lesson') page.hasActed = false;
+  page.incidentAt = message.spec?.hidden ? Number(message.spec.warm_up) * 1e6 : null;
   page.faults = message.faults ?? page.faults;
   page.branches.current = message.branch ?? page.branches.current;
   terminal.readOnlyVerbs = message.reading ?? terminal.readOnlyVerbs;
@@ -134,7 +135,7 @@ function receiveProjection(page, message) {
   if (message.resumed) showCaughtUp(page, message.at - previousAt, message.resumed);
   page.root.classList.remove('loading');
   // In the past, a `branches` message follows, which also has the later turning points.
-  if (!playback.isPast) page.emit('sandbox:turning-points', turningPointsOf(page.projection));
+  if (!playback.isPast) showTurningPoints(page, turningPointsOf(page.projection));
   page.emit('sandbox:projection', message);
   if (message.verdict) page.emit('sandbox:verdict', message.verdict);
 }
@@ -164,7 +165,7 @@ function receiveFrame(page, frame, effects) {
   effects.animateMessages(frame.messages ?? []);
   if (frame.verdict) page.emit('sandbox:verdict', frame.verdict);
   if (frame.rows.some(([table]) => table === 'turning_points'))
-    page.emit('sandbox:turning-points', turningPointsOf(page.projection));
+    showTurningPoints(page, turningPointsOf(page.projection));
   page.emit('sandbox:frame', frame);
 }
 
@@ -176,7 +177,16 @@ function receiveBranches(page, { current, branches }) {
   page.branches.current = current;
   page.branches.all = branches;
   const recorded = page.branches.find(current)?.turning_points;
-  if (page.playback.isPast) page.emit('sandbox:turning-points', turningPointsOf(page.projection, recorded));
+  if (page.playback.isPast) showTurningPoints(page, turningPointsOf(page.projection, recorded));
+}
+
+/**
+ * @param {Page} page
+ * @param {ReturnType<typeof turningPointsOf>} points
+ */
+function showTurningPoints(page, points) {
+  page.firstCommandAt = points.find(({ event }) => event === 'command')?.at ?? null;
+  page.emit('sandbox:turning-points', points);
 }
 
 /**

@@ -1,5 +1,5 @@
 /** The record tabs of the drawer (YAML, revisions, watch, Raft). Pure. */
-import { inSeconds, tag } from '../stage/tag.js';
+import { formatInstant, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import * as raft from './raft.js';
 import * as revisions from './revisions.js';
@@ -33,7 +33,7 @@ export function trees(page, tab) {
       'header',
       { key: 'head', class: 'record-head' },
       tag('b', null, view.title),
-      tag('span', { class: 'instant' }, t('as of {time}', { time: inSeconds(record.answer.at) })),
+      tag('span', { class: 'instant' }, t('as of {time}', { time: formatInstant(record.answer.at) })),
       view.choices && chooser(tab, view),
       head,
       record.before > 0 &&

@@ -1,5 +1,5 @@
 /** Links from a record to the timeline and to its causes. Pure. */
-import { inSeconds, tag } from '../stage/tag.js';
+import { formatInstant, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
 /** Readable names of Kubernetes users. */
@@ -24,7 +24,7 @@ export const when = (at) =>
     : tag(
         'button',
         { type: 'button', class: 'at', 'data-act': `go:${at}`, title: t('Go to this instant') },
-        inSeconds(at, 3),
+        formatInstant(at, 3),
       );
 
 export const why = (change) =>

@@ -2,7 +2,7 @@
 import { fullName } from '../stage/pod_names.js';
 import { latestEvents, rowsOf } from '../state/projection.js';
 import { componentState, podState, machineState } from '../stage/states.js';
-import { inSeconds, tag } from '../stage/tag.js';
+import { formatInstant, inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
 /** @import { Projection } from '../state/projection.js' */
@@ -133,7 +133,7 @@ export function trees(projection, now) {
           .map((event) => [
             String(event.number),
             [
-              inSeconds(event.at),
+              formatInstant(event.at),
               tag(
                 'button',
                 {

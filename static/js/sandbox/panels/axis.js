@@ -42,16 +42,17 @@ export function span({ acts, now, end, whole }) {
 }
 
 /**
- * The instants of the ticks, counted from the start and far enough apart for their labels.
+ * The instants of the ticks, counted from `start` and far enough apart for their labels.
  *
  * @param {Axis} axis
  * @param {number} room px a tick.
  */
-export function ticksOf({ from, to, left, right }, room) {
+export function ticksOf({ from, to, left, right }, room, start = from) {
   const most = Math.max(Math.floor((right - left) / room), 1);
   const step =
     STEPS.find((each) => (to - from) / each <= most) ?? Math.ceil((to - from) / most / STEPS[11]) * STEPS[11];
-  return Array.from({ length: Math.floor((to - from) / step) }, (_, index) => from + (index + 1) * step);
+  const before = start + Math.floor((from - start) / step) * step;
+  return Array.from({ length: Math.floor((to - before) / step) }, (_, index) => before + (index + 1) * step);
 }
 
 /**

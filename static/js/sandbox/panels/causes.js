@@ -7,7 +7,7 @@ import { nameInside } from '../stage/pod_names.js';
 import { rowByReference } from '../state/projection.js';
 import { link } from '../stage/glyphs.js';
 import { nick, outline } from '../stage/shapes/pod.js';
-import { inSeconds, tag } from '../stage/tag.js';
+import { formatInstant, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
 /** @import { Causes } from '../state/causes.js' */
@@ -199,11 +199,11 @@ export const instantButton = (at, mayGo) =>
           class: 'at',
           'data-act': `go:${at}`,
           title: t('Show this instant'),
-          'aria-label': t('Show the cluster at {instant}', { instant: inSeconds(at) }),
+          'aria-label': t('Show the cluster at {instant}', { instant: formatInstant(at) }),
         },
-        inSeconds(at),
+        formatInstant(at),
       )
-    : tag('span', { class: 'at' }, inSeconds(at));
+    : tag('span', { class: 'at' }, formatInstant(at));
 
 /** The answer for screen readers: the question, the length of the chain, and its first cause. */
 function announcement({ title, message, links, missing }) {

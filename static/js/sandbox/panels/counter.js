@@ -3,7 +3,7 @@
  * last command. Pure.
  */
 import { rowOf } from '../state/projection.js';
-import { clock, tag } from '../stage/tag.js';
+import { clock, inMinutes, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
 /** @import { Projection } from '../state/projection.js' */
@@ -11,8 +11,9 @@ import { t } from '../i18n.js';
 /**
  * @param {Projection} projection
  * @param {number} now
+ * @param {boolean} [isLesson] There the time is written as a duration, because "0:45" is the lesson's clock.
  */
-export function trees(projection, now) {
+export function trees(projection, now, isLesson = false) {
   const row = rowOf(projection, 'metrics', 'shop');
   if (!row || row.answered === undefined) return [];
   if (row.act === undefined)
@@ -21,13 +22,14 @@ export function trees(projection, now) {
       tag('span', { key: 'of' }, t('of visitors get their page')),
     ];
   const [answered, failed] = row.before ?? [0, 0],
+    since = Math.max(now - row.act, 0),
     errors = row.failed - failed,
     all = row.answered - answered + errors;
   return [
     tag(
       'strong',
       { key: 'figure', 'data-since': Math.round(now - row.act) },
-      clock(Math.max(now - row.act, 0)),
+      isLesson ? inMinutes(since / 1e6) : clock(since),
     ),
     tag('span', { key: 'of', lang: 'en' }, afterWords(row.did ?? '')),
     all > 0 &&
@@ -45,4 +47,7 @@ export function trees(projection, now) {
  *
  * @param {string} did
  */
-const afterWords = (did) => (did ? `after ${did.charAt(0).toLowerCase()}${did.slice(1)}` : '');
+function afterWords(did) {
+  if (/^You (typed|applied)/.test(did)) return 'after your last command'; // it would not fit
+  return did ? `after ${did.charAt(0).toLowerCase()}${did.slice(1)}` : '';
+}

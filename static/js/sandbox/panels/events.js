@@ -1,7 +1,7 @@
-/** The list of events in the drawer: cluster time, number, sentence. Pure. */
+/** The list of events in the drawer: time, number, sentence. Pure. */
 import { latestEvents } from '../state/projection.js';
-import { tag } from '../stage/tag.js';
-import { decimal, t } from '../i18n.js';
+import { formatInstant, tag } from '../stage/tag.js';
+import { t } from '../i18n.js';
 
 /** @import { Projection } from '../state/projection.js' */
 
@@ -49,7 +49,7 @@ export function trees(projection, filter = '') {
           tag(
             'button',
             { type: 'button', 'data-act': `why:change/${event.number}`, 'data-event': event.number },
-            tag('time', null, `${decimal(event.at / 1e6, 3)} s`),
+            tag('time', null, formatInstant(event.at, 3)),
             tag('span', { class: 'number' }, `#${event.number}`),
             tag(
               'span',

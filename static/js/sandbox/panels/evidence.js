@@ -3,7 +3,7 @@
  * Loaded with its stylesheet when an answer first arrives. Pure.
  */
 import { link } from '../stage/glyphs.js';
-import { inSeconds, tag } from '../stage/tag.js';
+import { formatInstant, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { instantButton } from './causes.js';
 
@@ -171,7 +171,7 @@ const timers = (waits) =>
         'li',
         { key: `${each.owner} ${each.timer}`, class: each.yours ? 'yours' : null },
         tag('b', null, each.timer),
-        tag('span', { class: 'at' }, t('ends at {instant}', { instant: inSeconds(each.due) })),
+        tag('span', { class: 'at' }, t('ends at {instant}', { instant: formatInstant(each.due) })),
         tag('span', { class: 'then' }, each.then),
         tag('small', null, each.owner),
       ),
@@ -222,7 +222,7 @@ function treeNode(each, mayGo) {
             tag('span', { class: 'message-text' }, `${count} ${kind}`),
             instantButton(first, mayGo),
             last > first &&
-              tag('span', { class: 'until' }, t('last at {instant}', { instant: inSeconds(last) })),
+              tag('span', { class: 'until' }, t('last at {instant}', { instant: formatInstant(last) })),
           ),
         ),
         each.children.map((child) => treeNode(child, mayGo)),

@@ -44,7 +44,7 @@ export function drawPanels(page, wall, now, sizes) {
   // Request the causes again if the thing has changed since the answer.
   if (change && change !== causes.change && page.isDue(causes.requestedAt + WHY_AGAIN, wall))
     requestCauses(page, causes.of, { unasked: true });
-  render(part('counter'), counter.trees(projection, now));
+  render(part('counter'), counter.trees(projection, now, variant === 'lesson'));
   page.root.classList.toggle('detailed', page.drawer.showsDetails);
   const isNew =
     variant === 'full' && page.mayAct && page.hasProjection && !page.root.classList.contains('acted');
@@ -122,6 +122,7 @@ function drawDock(page, wall, now, isPhone, { width, height }) {
       past,
       end: page.playback.isPast ? page.playback.end : now,
       prediction: page.timeline.prediction,
+      clockStart: page.clockStart,
       whole: page.timeline.showsAll,
       held:
         page.timeline.dragSpan ??
@@ -284,6 +285,7 @@ function drawDrawer(page, isPhone, wall, now) {
         page.playback.playhead.paused,
         page.terminal,
         wall,
+        page.mayTravel && page.playback.currentPoint !== '',
       ),
     ]);
     // Keep the newest output and the prompt in view.

@@ -3,7 +3,7 @@
  * the number of the others. Pure.
  */
 import { latestEvents } from '../state/projection.js';
-import { inSeconds } from '../stage/tag.js';
+import { formatInstant } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
 /** @import { Projection } from '../state/projection.js' */
@@ -53,7 +53,7 @@ export function recentEvents(projection, now) {
     .reverse();
   return events.length
     ? events
-        .map((event) => t('At {instant}: {what}.', { instant: inSeconds(event.at), what: event.text }))
+        .map((event) => t('At {instant}: {what}.', { instant: formatInstant(event.at), what: event.text }))
         .join(' ')
-    : t('At {instant}: no events in the last ten seconds.', { instant: inSeconds(now) });
+    : t('At {instant}: no events in the last ten seconds.', { instant: formatInstant(now) });
 }

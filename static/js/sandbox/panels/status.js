@@ -1,6 +1,6 @@
 /** The status line of the dock, and the notices about the connection. */
 import { decimal, t } from '../i18n.js';
-import { inSeconds } from '../stage/tag.js';
+import { formatInstant } from '../stage/tag.js';
 import { instantAt, startPlayhead } from '../state/playhead.js';
 
 /** @import { Connection } from '../state/connection.js' */
@@ -18,7 +18,7 @@ const UNDONE_SHOWN = 80; // characters shown of an undone command
  * @param {number} wall
  * @param {boolean} isPhone
  */
-export function statusLine({ connection, playback, hasProjection, isStill }, wall, isPhone) {
+export function statusLine({ connection, playback, hasProjection, isStill, variant }, wall, isPhone) {
   const { stopped, seekTarget, isOver, isPast } = playback;
   const isRunning = playback.isSearching || playback.isApproaching;
   if (isStill) return { kind: 'still', message: t('This is a saved moment.') };
@@ -35,8 +35,9 @@ export function statusLine({ connection, playback, hasProjection, isStill }, wal
   if (seekTarget !== null)
     return {
       kind: 'seek',
-      message: t('Going to the cluster at {instant}.', { instant: inSeconds(seekTarget) }),
+      message: t('Going to the cluster at {instant}.', { instant: formatInstant(seekTarget) }),
     };
+  if (isOver && variant === 'lesson') return { kind: 'over', message: t('Paused. Go on with the lesson.') };
   if (isOver) return { kind: 'over', message: t('Nothing more will happen by itself.') };
   if (isPast && !isRunning) return { kind: 'past', message: t('Past. Press L to go live.') };
   const lag = lagText(connection, wall, isPhone);
@@ -67,7 +68,7 @@ export function drawConnection(page, wall) {
       : isLost &&
         t('Connection lost. The picture shows {instant} and is {seconds} s old. {trying}', {
           seconds: Math.round((wall - connection.lostAt) / 1000),
-          instant: inSeconds(page.projection.at),
+          instant: formatInstant(page.projection.at),
           trying,
         })) ||
     (playback.undone &&

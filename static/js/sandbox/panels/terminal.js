@@ -16,8 +16,9 @@ const LONG = 1000; // milliseconds until a command can be stopped
  * @param {boolean} isPaused Whether the clock is paused, which delays answers.
  * @param {Terminal} terminal
  * @param {number} now Real milliseconds.
+ * @param {boolean} [isAtStop] Whether the clock stands at a turning point.
  */
-export const trees = (lines, refusal, isPaused, { prompt, help }, now) => [
+export const trees = (lines, refusal, isPaused, { prompt, help }, now, isAtStop = false) => [
   tag(
     'div',
     { key: 'printed', class: 'printed', role: 'log', 'aria-label': t('kubectl output') },
@@ -62,7 +63,9 @@ export const trees = (lines, refusal, isPaused, { prompt, help }, now) => [
             autocomplete: 'off',
             autocapitalize: 'off',
             spellcheck: 'false',
-            placeholder: 'kubectl get pods -n shop -o wide',
+            placeholder: isAtStop
+              ? t('Type a command, or press Enter to continue')
+              : 'kubectl get pods -n shop -o wide',
           }),
         ),
         help,

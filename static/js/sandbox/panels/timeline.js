@@ -4,7 +4,7 @@
  *
  * What was recorded after the shown instant remains visible, but dimmed. scrub.js handles dragging and keys.
  */
-import { clock, inSeconds, tag, truncate } from '../stage/tag.js';
+import { clock, formatInstant, tag, truncate } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { isAt } from '../state/turning_points.js';
 import { placeOf, span, ticksOf } from './axis.js';
@@ -24,6 +24,7 @@ const BRANCH_PITCH = 13; // px
  *   past?: boolean,
  *   end?: number,
  *   prediction?: {at: number, message: string}[],
+ *   clockStart?: number | null,
  *   whole?: boolean,
  *   held?: [number, number] | null,
  *   mayAct?: boolean,
@@ -53,7 +54,8 @@ export function trees(projection, now, width, height, phone, about = {}) {
     top = line - (phone ? 5 : 8) - tall;
   const acts = known.acts.filter(({ at }) => at >= from && at <= to),
     begun = acts[0]?.at === from ? acts[0] : null; // the command that the timeline begins with
-  const since = (at) => clock(at - from);
+  const start = about.clockStart ?? from;
+  const since = (at) => clock(at - start);
   const isRecent = !begun && !about.whole && !past; // no command was given yet
   const predicted = prediction
     .filter(({ at }) => at >= from)
@@ -76,7 +78,7 @@ export function trees(projection, now, width, height, phone, about = {}) {
         { words: since(now), x: x(now), kind: 'now' },
         { words: since(to), x: right, side: 1 },
         { words: begun?.message ?? since(from), x: left, side: -1, isCut: true },
-        ...ticksOf(axis, 150).map((at) => ({ words: since(at), x: x(at) })),
+        ...ticksOf(axis, 150, start).map((at) => ({ words: since(at), x: x(at) })),
       ];
   return [
     tag(
@@ -97,10 +99,10 @@ export function trees(projection, now, width, height, phone, about = {}) {
         'aria-valuetext': [
           past
             ? t('At {instant}, in the past; the record ends at {end}', {
-                instant: inSeconds(now),
-                end: inSeconds(end),
+                instant: formatInstant(now),
+                end: formatInstant(end),
               })
-            : t('At {instant}, live', { instant: inSeconds(now) }),
+            : t('At {instant}, live', { instant: formatInstant(now) }),
           ...known.points.filter((point) => isAt(point, now)).map(({ message }) => message),
         ].join('. '),
       },
@@ -216,7 +218,7 @@ function branchOf(branch, current, about, y, axis, now) {
     ? t('branch {letter}, forked from {parent} at {instant}', {
         letter: branch.letter,
         parent: branch.parent,
-        instant: inSeconds(branch.forked_at),
+        instant: formatInstant(branch.forked_at),
       })
     : t('branch {letter}', { letter: branch.letter });
   const room = axis.right - to - 12;

@@ -1,5 +1,5 @@
 /** The playback controls: play, pause, steps, speed, clock and status. Pure. */
-import { inSeconds, tag } from '../stage/tag.js';
+import { formatInstant, tag } from '../stage/tag.js';
 import { plain, t } from '../i18n.js';
 
 export const SPEEDS = [0.1, 0.5, 1, 10, 60, 300, 1000];
@@ -75,7 +75,7 @@ export function trees(transport) {
       tag(
         'output',
         { class: 'clock', 'data-clock': '', 'data-at': Math.round(now), 'aria-label': t('Cluster time') },
-        inSeconds(now),
+        formatInstant(now),
       ),
       !phone && tag('span', { class: 'unit' }, t('cluster time')),
     ),
@@ -96,7 +96,7 @@ export function trees(transport) {
           : !mayAct && kind === 'live'
             ? t('Watching. Only the owner can make changes.')
             : kind === 'paused'
-              ? phone
+              ? phone || typeof transport.detailed === 'boolean' // in a lesson, the focus is often elsewhere
                 ? t('Paused')
                 : t('Paused. Press Space to resume.')
               : phone && kind === 'live'

@@ -3,7 +3,7 @@
  * zone frames. Pure.
  */
 import { hasShop, rowOf } from '../state/projection.js';
-import { inSeconds } from './tag.js';
+import { formatInstant } from './tag.js';
 import { t } from '../i18n.js';
 
 export function backgroundOf(projection, now, geometry, machines, waiting) {
@@ -31,7 +31,7 @@ export function backgroundOf(projection, now, geometry, machines, waiting) {
       broken,
       words:
         broken && program === 'kubelet' && form === 'wide' && renewed && geometry.machines[name].width > 240
-          ? t('lease renewed at {instant}', { instant: inSeconds(renewed) })
+          ? t('lease renewed at {instant}', { instant: formatInstant(renewed) })
           : '',
     });
   }

@@ -3,7 +3,7 @@
  * Uses the words of Kubernetes where they exist. Pure.
  */
 import { rowOf, rowsOf } from '../state/projection.js';
-import { inSeconds } from './tag.js';
+import { formatInstant, inSeconds } from './tag.js';
 import { t } from '../i18n.js';
 
 const GRACE = 30e6; // default terminationGracePeriodSeconds of a pod
@@ -86,11 +86,11 @@ export function beliefAndTaints(projection, name, row) {
   const kubelet = rowOf(projection, 'components', `${name}/kubelet`);
   const isHealthy = row.power && row.cable && (!kubelet || (kubelet.running && !kubelet.frozen));
   const heartbeat = node.renewed
-    ? t('last heartbeat at {instant}', { instant: inSeconds(node.renewed) })
+    ? t('last heartbeat at {instant}', { instant: formatInstant(node.renewed) })
     : t('no heartbeat yet');
   const { word } = machineState(projection, name, row);
   const believed = `Ready=${node.ready}`;
-  const brief = t('changed at {instant}', { instant: inSeconds(node.since) });
+  const brief = t('changed at {instant}', { instant: formatInstant(node.since) });
   const since = [`${brief}; ${heartbeat}`, heartbeat, brief];
   const belief =
     isHealthy && node.ready === 'True'
@@ -105,7 +105,7 @@ export function beliefAndTaints(projection, name, row) {
           ],
           since:
             node.ready === 'True'
-              ? [heartbeat, t('heartbeat at {instant}', { instant: inSeconds(node.renewed ?? 0) })]
+              ? [heartbeat, t('heartbeat at {instant}', { instant: formatInstant(node.renewed ?? 0) })]
               : since,
           so: isHealthy ? '' : word, // for headers without room for the state
         };

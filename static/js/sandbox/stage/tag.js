@@ -157,14 +157,35 @@ export const pickLabel = (pick) =>
 export const inSeconds = (duration, digits = 1) => `${decimal(duration / 1e6, digits)} s`;
 
 /**
- * Microseconds as minutes and seconds: "5:56".
+ * Microseconds as minutes and seconds: "5:56", "−0:12", or with decimals "5:56.4".
  *
  * @param {number} duration
  */
-export const clock = (duration) => {
-  const seconds = Math.floor(duration / 1e6);
-  return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
+export function clock(duration, digits = 0) {
+  const unit = 10 ** digits,
+    units = Math.floor((Math.abs(duration) * unit) / 1e6),
+    seconds = (units % (60 * unit)) / unit;
+  return `${duration < 0 && units ? '−' : ''}${Math.floor(units / unit / 60)}:${seconds < 10 ? '0' : ''}${decimal(seconds, digits)}`;
+}
+
+let clockStart = /** @type {number | null} */ (null);
+
+/**
+ * Set the instant from which `formatInstant` counts, or null for cluster time.
+ *
+ * @param {number | null} at
+ */
+export const setClockStart = (at) => {
+  clockStart = at;
 };
+
+/**
+ * An instant in microseconds: "0:41.2" on the clock of a lesson, and "71.2 s" of cluster time elsewhere.
+ *
+ * @param {number} at
+ */
+export const formatInstant = (at, digits = 1) =>
+  clockStart === null ? inSeconds(at, digits) : clock(at - clockStart, digits);
 
 /**
  * A number of seconds in words: "5 min 56 s".

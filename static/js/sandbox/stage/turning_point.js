@@ -100,17 +100,16 @@ export function show(box, point, place, { mayMove, isHeld, scroller }) {
           {
             type: 'button',
             class: 'button primary',
-            'data-act': point.event === 'end' ? 'story' : 'next',
+            'data-act': 'next',
             'data-continue': '',
           },
-          point.event === 'end' ? t('Back to the lesson') : t('Continue'),
+          t('Continue'),
         ),
-        point.event !== 'end' &&
-          tag(
-            'button',
-            { type: 'button', class: 'link-button', 'data-act': 'again' },
-            t('See it again, slowly'),
-          ),
+        tag(
+          'button',
+          { type: 'button', class: 'link-button', 'data-act': 'again' },
+          t('See it again, slowly'),
+        ),
       ),
   ]);
   if (isNew && place) bringIntoView(place, box.offsetHeight, scroller);

@@ -41,6 +41,10 @@ export class Page {
   faults = [];
   /** The URL of the full page of this sandbox. */
   sandboxUrl = '';
+  /** The instant at which the learner was called to an incident; null in other clusters. */
+  incidentAt = /** @type {number | null} */ (null);
+  /** The instant of the first command of this history, or null. */
+  firstCommandAt = /** @type {number | null} */ (null);
   /** Whether the user has changed the cluster. */
   hasActed = false;
   /**
@@ -109,6 +113,14 @@ export class Page {
   isDue(due, wall) {
     if (wall < due) this.redraw(due + 1);
     return wall >= due;
+  }
+
+  /**
+   * The instant from which a lesson counts all times, or null on other pages. The server counts alike
+   * (`clock_start`). Until the first command, the clock has not started.
+   */
+  get clockStart() {
+    return this.variant === 'lesson' ? (this.incidentAt ?? this.firstCommandAt ?? this.projection.at) : null;
   }
 
   /**

@@ -39,8 +39,6 @@ export class Playback {
   currentPoint = '';
   /** The number of the turning point whose sentence the user has hidden. */
   hiddenPoint = '';
-  /** Whether the user has left the box that says that nothing more will happen. */
-  isEndSeen = false;
   /** Until when "Start over" waits for its confirmation (`performance.now()`), or 0. */
   confirmUntil = 0;
 

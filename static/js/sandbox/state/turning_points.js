@@ -1,5 +1,4 @@
 /** The turning points of a projection, and the one at which the clock stands. Pure. */
-import { t } from '../i18n.js';
 
 /** @import { TurningPointRow } from '../connection/protocol.js' */
 /** @import { Page } from './page.js' */
@@ -23,12 +22,12 @@ export const turningPointsOf = (projection, recorded = {}) =>
 
 /**
  * The turning point at which the clock stands, or null. A clock that was paused soon after one does not stand
- * at it, nor does one at which a command was given since.
+ * at it, nor does one at which a command was given since, or that has found no further one.
  *
  * @param {Page} page
  */
 export function pointNow({ projection, playback }) {
-  if (!playback.playhead.paused) return null;
+  if (!playback.playhead.paused || playback.isOver) return null;
   const found = turningPointsOf(projection)
     .filter((point) => isAt(point, projection.at))
     .pop();
@@ -47,25 +46,3 @@ export function pointNow({ projection, playback }) {
  * @param {number} now In microseconds.
  */
 export const isAt = ({ at }, now) => at <= now && now - at < READ_WITHIN;
-
-/**
- * What the box says when the clock stands because nothing more will happen. After a command that nothing
- * followed, such as the creation of a Role, the status line is enough.
- *
- * @param {Page} page
- * @returns {TurningPoint | null}
- */
-export function endNow({ projection, playback, variant }) {
-  const last =
-    playback.isOver && !playback.isEndSeen && variant === 'lesson' && turningPointsOf(projection).pop();
-  return last && last.event !== 'command'
-    ? {
-        ...last,
-        number: 'end',
-        event: 'end',
-        of: '',
-        after: projection.at - last.at + last.after,
-        message: t('Nothing more will happen by itself.'),
-      }
-    : null;
-}

@@ -1,0 +1,68 @@
+/** Commands in the text of a lesson. A click writes one at the prompt, and a button beside it copies it. */
+import { t } from '../sandbox/i18n.js';
+
+const COMMAND = /^(kubectl|etcdctl|etcdutl|ipmitool|ssh|scp|for) \S/;
+const INSTRUCTIONS = '.part-how, .hint';
+const COPIED_SHOWN = 2000; // milliseconds
+
+/**
+ * Turn the commands in `place` into buttons. They stay `code` elements, which can break into lines.
+ *
+ * @param {Element} place
+ */
+export function markCommands(place) {
+  for (const code of place.querySelectorAll(`:is(${INSTRUCTIONS}, .prose p, .prose li) code:not(.command)`)) {
+    if (!COMMAND.test(code.textContent ?? '') || code.closest('a, button, pre')) continue;
+    code.classList.add('command');
+    code.setAttribute('role', 'button');
+    code.setAttribute('tabindex', '0');
+    code.setAttribute('title', t('Put this command into the terminal'));
+    if (code.closest(INSTRUCTIONS)) code.after(copyButton());
+  }
+}
+
+/**
+ * @param {(command: string) => void} type Writes a command at the prompt.
+ * @param {(text: string) => void} announce
+ */
+export function listenForCommands(type, announce) {
+  document.addEventListener('click', async ({ target }) => {
+    const command = /** @type {Element} */ (target).closest('code.command'),
+      button = /** @type {Element} */ (target).closest('.copy-command');
+    if (command) type(command.textContent ?? '');
+    if (!button?.previousElementSibling || !(await copy(button.previousElementSibling))) return;
+    announce(t('Copied.'));
+    button.classList.add('is-copied');
+    setTimeout(() => button.classList.remove('is-copied'), COPIED_SHOWN);
+  });
+  document.addEventListener('keydown', (event) => {
+    const target = /** @type {HTMLElement} */ (event.target);
+    if (!target.matches('code.command') || (event.key !== 'Enter' && event.key !== ' ')) return;
+    event.preventDefault();
+    if (!event.repeat) target.click();
+  });
+}
+
+function copyButton() {
+  const button = document.createElement('button');
+  button.type = 'button';
+  button.className = 'copy-command';
+  button.title = button.ariaLabel = t('Copy the command');
+  return button;
+}
+
+/**
+ * Returns whether the text is in the clipboard. Otherwise it stays selected, to be copied by hand.
+ *
+ * @param {Element} code
+ */
+async function copy(code) {
+  try {
+    await navigator.clipboard.writeText(code.textContent ?? '');
+    return true;
+  } catch {
+    // A page that is served over plain HTTP, as in a classroom, has no `navigator.clipboard`.
+    getSelection()?.selectAllChildren(code);
+    return document.execCommand('copy');
+  }
+}

@@ -42,6 +42,7 @@ accounts = [
 learners = [
     path("lessons/", views.lessons, name="lessons"),
     path("search/", views.search_lessons, name="search"),
+    path("glossary/", views.glossary, name="glossary"),
     path("review/", learning.review, name="review"),
     path("skip/<slug:module>/", learning.skip, name="skip"),
     path("sources/", views.sources, name="sources"),

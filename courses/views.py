@@ -23,10 +23,7 @@ def home(request: HttpRequest) -> HttpResponse:
     course = catalogue.current().course
     owner = owner_of(request.session)
     steps, skipped = reports.steps_of(owner), known.known_lessons(owner)
-    on_path = course.lessons_on(request.session.get("path", ""))
-    first = reports.first_unfinished(on_path, steps, skipped) or reports.first_unfinished(
-        course.lessons, steps, skipped
-    )
+    first = reports.lesson_to_continue(course, request.session.get("path", ""), steps, skipped)
     return render(
         request,
         "courses/catalogue/home.html",
@@ -52,13 +49,19 @@ def lessons(request: HttpRequest) -> HttpResponse:
         request.session["path"] = chosen.slug if chosen else ""
     path = course.path(request.session.get("path", ""))
     owner = owner_of(request.session)
+    steps, skipped = reports.steps_of(owner), known.known_lessons(owner)
+    on_path = path.lessons if path else course.lessons
     context = {
         "course": course,
         "path": path,
+        "on_path": on_path,
+        "finished": sum(steps.get(lesson.number) == Step.DONE for lesson in on_path),
+        "next_lesson": reports.lesson_to_continue(course, path.slug if path else "", steps, skipped),
+        "is_begun": bool(steps or skipped),
         "modules": [path] if path else course.modules,
         "asked": assignments.assigned_lessons(owner),
-        "steps": reports.steps_of(owner),
-        "known": known.known_lessons(owner),
+        "steps": steps,
+        "known": skipped,
         "due_reviews": reviews.due_questions(owner, timezone.now()),
         "mark_kinds": reports.MarkKind.choices,
         "marks": reports.marks_of(owner),
@@ -71,6 +74,11 @@ def lessons(request: HttpRequest) -> HttpResponse:
 def search_lessons(request: HttpRequest) -> HttpResponse:
     query = request.GET.get("q", "")[: search.LETTERS_MAX]
     return render(request, "courses/catalogue/search.html", {"query": query, "found": search.find(query)})
+
+
+@require_safe
+def glossary(request: HttpRequest) -> HttpResponse:
+    return render(request, "courses/catalogue/glossary.html", {"terms": search.terms()})
 
 
 @require_safe

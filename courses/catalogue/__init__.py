@@ -110,6 +110,7 @@ class Catalogue:
     clusters: dict[str, dict[str, Any]]
     by_number: dict[str, Lesson]
     corrections: Mapping  # by misconception
+    synonyms: dict[str, tuple[str, ...]]  # for the search: a word, and the words that the lessons use for it
 
     @property
     def course(self) -> Course:
@@ -183,7 +184,12 @@ def _read(content: Path) -> Catalogue:
                 raise LessonError(name, 1, f"there is no clusters/{lesson.cluster}.yaml")
     lessons = [lesson for course in courses for lesson in course.lessons]
     by_number = {lesson.number: lesson for lesson in reversed(lessons)}  # the first of duplicates wins
-    return Catalogue(courses, clusters, by_number, corrections)
+    return Catalogue(courses, clusters, by_number, corrections, _synonyms(content / "synonyms.yaml"))
+
+
+def _synonyms(path: Path) -> dict[str, tuple[str, ...]]:
+    data = keys.mapping_in(path) if path.exists() else Mapping()
+    return {word: tuple(keys.lines(data, word, path, 0)) for word in data}
 
 
 def clusters_in(content: Path) -> dict[str, dict[str, Any]]:

@@ -1,62 +1,128 @@
-"""Find lessons and glossary terms by their words."""
+"""Find lessons, glossary terms and passages of the other pages by their words."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from functools import cache
+from html import unescape
 
+from django.urls import reverse
 from django.utils.html import strip_tags
 
 from courses import catalogue
+from courses.catalogue import simplifications
 from courses.catalogue.lesson import Lesson, Prose, Word
+from k8sarch.cluster import KINDS_WITHOUT_EFFECT
 
 LETTERS_MAX = 100  # of a query
+WORDS_MAX = 10  # of a query
+PASSAGES_MAX = 8  # of each page
 WORD = re.compile(r"[\w.-]+")
+SENTENCE_END = re.compile(r"(?<=[.?])\s+|\n")
 TITLE, SUMMARY, COMMAND, TEXT = 8, 4, 3, 1  # the weight of a word, by where it is found
+
+Query = list[tuple[str, ...]]  # for each word that was typed, the words that count as it
+
+
+@dataclass(frozen=True, slots=True)
+class Passage:
+    """A place on a page that is not a lesson. `text` is one line of Markdown."""
+
+    title: str
+    text: str
+    url: str
 
 
 @dataclass(frozen=True, slots=True)
 class Found:
-    """The lessons that contain all words of a query, best first, and the terms that contain one."""
+    """What contains all words of a query, or their synonyms; for a term, one word is enough.
 
-    lessons: tuple[Lesson, ...] = ()
+    `lessons` has the best first. If only the text of a lesson mentions the query, its value is that sentence.
+    """
+
+    lessons: dict[Lesson, str]
     terms: tuple[Word, ...] = ()
+    what_next: tuple[Passage, ...] = ()
+    not_simulated: tuple[Passage, ...] = ()
+
+    def __bool__(self) -> bool:
+        return bool(self.lessons or self.terms or self.what_next or self.not_simulated)
 
 
-def find(query: str) -> Found:
-    """Search all lessons. Words may be incomplete: "taint" finds "tainted"."""
-    words = WORD.findall(query.lower())
-    if not words:
-        return Found()
-    lessons = catalogue.current().lessons
-    scores = {lesson: [score_of(lesson, word) for word in words] for lesson in lessons}
-    matches = sorted(
-        (lesson for lesson in lessons if all(scores[lesson])), key=lambda lesson: -sum(scores[lesson])
-    )
+def find(text: str) -> Found:
+    """Search the course. Words may be incomplete: "taint" finds "tainted"."""
+    query = [_with_synonyms(word) for word in WORD.findall(text.lower())[:WORDS_MAX]]
+    if not query:
+        return Found({})
+    scores = {lesson: [score_of(lesson, words) for words in query] for lesson in catalogue.current().lessons}
+    best = sorted((each for each in scores if all(scores[each])), key=lambda each: -sum(scores[each]))
     return Found(
-        tuple(matches), tuple(term for term in terms() if any(w in term.term.lower() for w in words))
+        {lesson: _mention(lesson, query) if max(scores[lesson]) == TEXT else "" for lesson in best},
+        tuple(term for term in terms() if any(_has(term.term, words) for words in query)),
+        _matching(_what_next(), query),
+        _matching(_not_simulated(), query),
     )
 
 
-def score_of(lesson: Lesson, word: str) -> int:
-    return sum(weight for weight, text in texts_of(lesson) if word in text)
+def _with_synonyms(word: str) -> tuple[str, ...]:
+    synonyms = catalogue.current().synonyms
+    singular = word.removesuffix("s") if len(word) > 4 and not word.endswith("ss") else word
+    return singular, *synonyms.get(word, ()), *synonyms.get(word.removesuffix("s"), ())
+
+
+def _has(text: str, words: Iterable[str]) -> bool:
+    text = text.lower()
+    return any(word in text for word in words)
+
+
+def score_of(lesson: Lesson, words: tuple[str, ...]) -> int:
+    return sum(weight for weight, text in texts_of(lesson).items() if _has(text, words))
 
 
 @cache
-def texts_of(lesson: Lesson) -> tuple[tuple[int, str], ...]:
-    """The texts of a lesson in lower case, each with its weight."""
-    return tuple((weight, text.lower()) for weight, text in _texts(lesson))
+def texts_of(lesson: Lesson) -> dict[int, str]:
+    """The texts of a lesson, by their weight."""
+    return {
+        TITLE: lesson.title,
+        SUMMARY: f"{lesson.goal} {lesson.remember}",
+        COMMAND: " ".join(part.how for part in lesson.task.parts) if lesson.task else "",
+        TEXT: unescape(" ".join(strip_tags(part.html) for part in lesson.parts if isinstance(part, Prose))),
+    }
 
 
-def _texts(lesson: Lesson) -> Iterator[tuple[int, str]]:
-    yield TITLE, lesson.title
-    yield SUMMARY, f"{lesson.goal} {lesson.remember}"
-    if lesson.task:
-        yield COMMAND, " ".join(part.how for part in lesson.task.parts)
-    yield TEXT, " ".join(strip_tags(part.html) for part in lesson.parts if isinstance(part, Prose))
+def _mention(lesson: Lesson, query: Query) -> str:
+    """The first sentence of the lesson's text that has most words of the query."""
+    sentences = SENTENCE_END.split(texts_of(lesson)[TEXT])
+    return max(sentences, key=lambda sentence: sum(_has(sentence, words) for words in query))
 
 
 def terms() -> tuple[Word, ...]:
     """All terms that lessons explain, sorted."""
     words = {word for lesson in catalogue.current().lessons for word in lesson.words}
     return tuple(sorted(words, key=lambda word: word.term.lower()))
+
+
+def _matching(passages: Iterable[Passage], query: Query) -> tuple[Passage, ...]:
+    found = [each for each in passages if all(_has(f"{each.title} {each.text}", words) for words in query)]
+    found.sort(key=lambda each: -sum(_has(each.title, words) for words in query))
+    return tuple(found[:PASSAGES_MAX])
+
+
+def _what_next() -> Iterator[Passage]:
+    page, url = catalogue.current().course.what_next, reverse("courses:what_next")
+    if page is None:
+        return
+    yield from (Passage(each.title, each.about, f"{url}#{each.name}") for each in page.exercises)
+    yield from (Passage(each.title, each.about, f"{url}#projects") for each in page.projects)
+    for exam in page.exams:
+        for topic in exam.topics:
+            yield Passage(f"{exam.name}: {topic.title}", topic.left, f"{url}#{exam.name.lower()}")
+
+
+def _not_simulated() -> Iterator[Passage]:
+    url = reverse("courses:not_simulated")
+    for kind in KINDS_WITHOUT_EFFECT:
+        yield Passage(kind, "Objects of this kind are stored, but nothing acts on them.", f"{url}#stored")
+    for package in simplifications.package_notes():
+        for module, note in package.notes:
+            yield Passage(module, note, f"{url}#package-{package.name}")

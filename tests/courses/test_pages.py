@@ -10,7 +10,7 @@ from django.core.cache.utils import make_template_fragment_key
 from django.test import Client
 from django.urls import URLPattern, reverse
 
-from courses import urls
+from courses import catalogue, urls
 from courses.catalogue import warming
 from courses.learning import progress
 from courses.models import ChainAttempt, Learner, Prediction
@@ -115,6 +115,25 @@ def test_after_a_path_the_course_goes_on(choice_lesson, number_lesson):
     assert "You have finished all lessons of the path “Half”." in strip
     assert f"Start lesson {number_lesson.number}" in strip
     assert f"Continue with {number_lesson.number}" in client.get("/").content.decode()
+
+
+def test_the_course_page_begins_with_the_progress_and_the_next_lesson(choice_lesson, number_lesson):
+    client = Client()
+    client.post("/lessons/first/one-choice/hint/")
+    finish(Learner.objects.get().id, choice_lesson)
+
+    top = compact(client.get("/lessons/").content.decode()).partition('class="module"')[0]
+
+    assert f"<b>1 of {len(catalogue.current().lessons)}</b>" in top
+    assert "Continue with" in top and f'href="{number_lesson.url}"' in top
+    assert all(f'href="/{page}/"' in top for page in ("glossary", "review", "certificates"))
+
+
+def test_continue_leads_to_the_lesson_that_was_left_half_done(number_lesson):
+    client = Client()
+    client.post("/lessons/second/a-number/predict/", {"number": 10})
+
+    assert f'class="button primary" href="{number_lesson.url}"' in compact(client.get("/lessons/").text)
 
 
 def test_the_prediction_is_printed_once(choice_lesson):

@@ -159,6 +159,7 @@ PAGES: dict[str, Page] = {
     # learners
     "courses:lessons": Page(get=EVERYBODY),
     "courses:search": Page(get=EVERYBODY),
+    "courses:glossary": Page(get=EVERYBODY),
     "courses:review": Page(get=EVERYBODY, post=EVERYBODY),
     "courses:skip": Page(get=EVERYBODY, post=EVERYBODY),
     "courses:sources": Page(get=EVERYBODY),

@@ -17,7 +17,45 @@ def real_course(settings):
     [("OOMKilled", "5.4"), ("kubectl drain", "6.4"), ("crash loop", "0.5"), ("403", "1.2")],
 )
 def test_a_word_from_an_error_message_finds_its_lesson(query, number):
-    assert number in [lesson.number for lesson in find(query).lessons[:3]]
+    assert number in [lesson.number for lesson in find(query).lessons][:3]
+
+
+@pytest.mark.parametrize(
+    ("query", "numbers"),
+    [
+        ("volume", {"4.4", "6.3"}),
+        ("PVCs", {"4.4"}),
+        ("rbac", {"1.2"}),
+        ("rollback", {"0.3"}),
+        ("tls", {"8.6"}),
+    ],
+)
+def test_a_synonym_finds_the_lessons(query, numbers):
+    assert numbers <= {lesson.number for lesson in list(find(query).lessons)[:4]}
+
+
+def test_every_synonym_leads_somewhere():
+    assert [word for word in catalogue.current().synonyms if not find(word)] == []
+
+
+@pytest.mark.django_db
+@pytest.mark.parametrize(
+    ("query", "shown"),
+    [
+        ("ingress", 'href="/what-next/#ingress"'),
+        ("helm", "Use the Helm package manager"),
+        ("autoscaling", 'href="/what-next/#autoscaler"'),
+        ("scheduler", 'href="/not-simulated/#package-scheduler"'),
+        ("docker compose", "as with Docker Compose."),
+    ],
+)
+def test_the_page_shows_other_pages_and_passing_mentions(query, shown):
+    assert shown in Client().get("/search/", {"q": query}).content.decode()
+
+
+@pytest.mark.django_db
+def test_the_glossary_lists_the_terms():
+    assert "<dt>taint</dt>" in Client().get("/glossary/").content.decode()
 
 
 def test_terms_are_found_and_nonsense_is_not():

@@ -96,9 +96,11 @@ export function trees(transport) {
           : !mayAct && kind === 'live'
             ? t('Watching. Only the owner can make changes.')
             : kind === 'paused'
-              ? phone || typeof transport.detailed === 'boolean' // in a lesson, the focus is often elsewhere
+              ? phone
                 ? t('Paused')
-                : t('Paused. Press Space to resume.')
+                : typeof transport.detailed === 'boolean' // in a lesson, the focus is often elsewhere
+                  ? t('Paused.')
+                  : t('Paused. Press Space to resume.')
               : phone && kind === 'live'
                 ? t('Live')
                 : line.message,

@@ -1,6 +1,6 @@
 /** The status line of the dock, and the notices about the connection. */
 import { decimal, t } from '../i18n.js';
-import { formatInstant, inSeconds } from '../stage/tag.js';
+import { formatInstant } from '../stage/tag.js';
 import { instantAt, startPlayhead } from '../state/playhead.js';
 
 /** @import { Connection } from '../state/connection.js' */
@@ -121,7 +121,7 @@ function drawDifference(page, isCovered) {
 
 /** @param {NonNullable<Page['playback']['differs']>} differs */
 function differenceText({ branch, after, by }) {
-  const words = { branch, after: inSeconds(after), by: inSeconds(by ?? 0) };
+  const words = { branch, after: formatInstant(after), by: formatInstant(by ?? 0) };
   if (by === null)
     return after
       ? t('After {after}, branch {branch} may differ from what you saw.', words)

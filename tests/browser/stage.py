@@ -30,7 +30,7 @@ def put_in_order(strip: Locator, words: tuple[str, ...]) -> None:
     """Exchange cards by clicks until the first ones have these words."""
     for index, text in enumerate(words):
         there = strip.locator(".card").nth(index)
-        if text not in there.inner_text():
+        if text not in there.inner_text().replace("\xa0", " "):
             strip.locator(".card", has_text=text).click()
             there.click()
         expect(there).to_contain_text(text)

@@ -2,7 +2,7 @@
  * The list "What has happened": the learner's commands and the turning points after them. A click goes to
  * that moment.
  */
-import { clock } from '../sandbox/stage/tag.js';
+import { clock, withWholeQuantities } from '../sandbox/stage/tag.js';
 import { isAt } from '../sandbox/state/turning_points.js';
 
 /** @import { TurningPoint } from '../sandbox/state/turning_points.js' */
@@ -60,7 +60,7 @@ function entry({ at, event, message }, start) {
         .split(/(?<!\S)((?=\S*-)\S{2,24}(?!\S)|-[^\s=]{1,22})/)
         .map((text, index) => (index % 2 ? whole(text) : text)),
     );
-  else sentence.textContent = message;
+  else sentence.textContent = withWholeQuantities(message);
   button.append(time, sentence);
   item.append(button);
   return item;

@@ -89,6 +89,7 @@ def texts_of(lesson: Lesson) -> Iterator[str]:
     """
     yield lesson.remember
     prose = "".join(part.html for part in lesson.parts if isinstance(part, Prose))
+    prose = prose.replace("\N{NO-BREAK SPACE}", " ")
     yield from (unescape(strip_tags(html)) for html in re.split("</(?:p|li|tr)>", prose)[1:])
     for part in lesson.parts:
         match part:

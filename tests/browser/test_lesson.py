@@ -129,9 +129,9 @@ def test_lesson_can_be_completed_by_mouse(at):
     expect(strip.locator("[data-parts] > li").nth(1)).to_contain_text("Requests still fail.")
     while happened[-1] != "All replacements are ready.":
         happened.append(lesson.stage.go_on())
-    assert strip.locator("[data-happened] button:not(.you) span").all_inner_texts() == happened
+    expect(strip.locator("[data-happened] button:not(.you) span")).to_have_text(happened)
 
-    both = re.compile(r"(5|6) min( \d+ s)?\.\s+You said\s+5 min 50 s")
+    both = re.compile(r"(5|6)\smin( \d+\ss)?\.\s+You said\s+5\smin 50\ss")
     result = lesson.stage.root.locator("[data-part^=result]")
     expect(result.first).to_contain_text(both)
     expect(result.last).to_contain_text("5 min in case worker-2 comes back")
@@ -253,7 +253,7 @@ def test_overdue_prediction_can_be_changed_and_keeps_its_first_value(at):
     assert change.count() == 0
     stage.run_to("is now Unknown")
     expect(change).to_contain_text(
-        re.compile(r"You said 30 s\.\s+It is \d\d s now, and nothing is replaced yet\.")
+        re.compile(r"You said 30\ss\.\s+It is \d\d\ss now, and nothing is replaced yet\.")
     )
     change.get_by_text("Change it").click()
     change.locator("input[type=range]").fill("320")

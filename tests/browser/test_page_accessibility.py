@@ -130,7 +130,7 @@ def test_lessons_can_be_read_and_predicted_without_javascript(site, new_page):
     page.locator("#quiz-why-wait summary").click()
     page.get_by_label("It needs the 300 s to copy").check()
     page.locator("#quiz-why-wait button").click()
-    expect(page.locator("#quiz-why-wait")).to_contain_text("Not quite. A pod never moves.")
+    expect(page.locator("#quiz-why-wait")).to_contain_text("Not quite. You have one more try.")
 
 
 @pytest.mark.parametrize("name", [name for name in PUBLIC if name != "lesson"])

@@ -24,6 +24,7 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     group.addoption(
         "--screenshots", action="store_true", help="keep pictures of pages in tests/browser/screenshots/"
     )
+    group.addoption("--all-paths", action="store_true", help="play every way off the path of every lesson")
     group.addoption("--kills", type=int, default=None, help="how often the server is killed (default: few)")
     group.addoption("--seeds", type=int, default=None, help="how many seeds the swarm plays (default: few)")
     group.addoption("--first-seed", type=int, default=1, help="the first of these seeds (default: 1)")

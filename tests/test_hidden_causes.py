@@ -82,7 +82,7 @@ def told_on_purpose(lesson: Lesson) -> str:
     lessons that hide nothing."""
     sources = [source for each in catalogue.current().lessons if not each.incident for source in each.sources]
     return letters(
-        " ".join([*(part.how for part in lesson.task.parts), "Cut the power of worker-2", *sources])
+        " ".join([*(part.details for part in lesson.task.parts), "Cut the power of worker-2", *sources])
     )
 
 

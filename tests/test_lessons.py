@@ -23,6 +23,7 @@ from k8sarch.cluster import seconds
 from k8sarch.diagrams.figures import FIGURES
 from k8sarch.sandbox.checks import CHECKS, EFFECTS, LINKS, MEASURES, Evidence
 from k8sarch.sandbox.checks.chains import chains
+from k8sarch.sandbox.checks.history import is_inspection
 from k8sarch.sandbox.engine.frames import verdict_of
 from k8sarch.sandbox.engine.tasks import OpenTask
 from k8sarch.sandbox.web.trial import Trial
@@ -116,6 +117,46 @@ def test_only_a_binding_for_the_pipelines_account_counts(subjects, is_done):
     assert (parts[2]["state"] == "done") == is_done
 
 
+def test_first_leader_can_be_resumed_at_the_instant_when_the_pod_is_replaced():
+    lesson = catalogue.current().numbered("7.3")
+    freeze, wait, delete, _, resume, _ = lesson.task.answer
+    verdict = played(lesson, lesson.task.answer)
+    replaced = verdict["parts"][1]["at"] - sandbox_after(lesson, (freeze, wait)).cluster.now
+
+    assert played(lesson, (freeze, wait, delete, f"run {replaced}us", resume, "run 1s"))["passed"]
+    assert played(lesson, (freeze, wait, delete, resume, "run 20s"))["passed"]
+
+
+def test_deleting_the_network_policy_is_named_and_must_be_taken_back():
+    lesson = catalogue.current().numbered("8.1")
+    delete = "kubectl delete netpol web-only-to-api -n shop"
+
+    [part] = played(lesson, (delete, "run 40s"))["parts"]
+
+    assert (part["state"], part["at"]) == ("missed", sandbox_after(lesson, ()).cluster.now)
+    assert part["message"] == f"The shop works, but you removed a security rule. You typed `{delete}`."
+
+
+@pytest.mark.parametrize(
+    "lesson", [each for each in LESSONS if each.task.incident], ids=lambda lesson: lesson.number
+)
+def test_incident_states_a_goal_that_needs_no_prescribed_look(lesson):
+    goal = lesson.task.parts[0]
+    repair = [line for line in goal.judged.answer if not is_inspection(line)]
+
+    assert goal.steps and goal.mistakes and not goal.how and goal.judged == lesson.task.incident.over
+    assert played(lesson, tuple(repair))["parts"][0]["state"] == "done"
+
+
+def test_explain_is_mostly_about_the_idea_of_its_lesson(lesson):
+    """Module 0 teaches the way from a Deployment to a container. Later lessons do not ask for it again."""
+    asked = lesson.explain.asked
+    usual = {"replicaset_scaled", "pod_created", "pod_bound", "sandbox_created", "container_started"}
+    cards = {*asked.links, asked.effect}
+
+    assert lesson.number.startswith("0.") or 2 * len(cards & usual) <= len(cards)
+
+
 def test_answer_passes(lesson):
     verdict = played(lesson, lesson.task.answer)
 
@@ -127,7 +168,7 @@ def test_answer_passes(lesson):
 def test_doing_nothing_completes_no_part(lesson):
     [first] = played(lesson, nothing())["parts"]
 
-    assert first["state"] == "todo" and first["message"]
+    assert first["state"] in ("todo", "working") and first["message"] and first["at"] is None
 
 
 def test_wrong_answer_fails_with_a_reason(lesson):
@@ -361,7 +402,7 @@ def test_refused_delete_counts_for_neither_task_nor_prediction():
 
     verdict = played(lesson, refused)
 
-    assert verdict["parts"][-1]["message"] == "No pod of web has been deleted yet."
+    assert verdict["parts"][-1]["message"] == "You have deleted no pod of web in this step."
     assert verdict["measured"] == {}
 
 

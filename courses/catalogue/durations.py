@@ -105,8 +105,8 @@ def texts_of(lesson: Lesson) -> Iterator[str]:
                 for each in part.parts:
                     yield from (
                         each.say,
-                        each.how,
-                        *each.judged.message.values(),
+                        each.details,
+                        each.judged.done,
                         *dict(each.judged.instead).values(),
                     )
                 yield from (part.watch, *(hint.say for hint in part.hints))

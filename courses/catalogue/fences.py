@@ -43,26 +43,28 @@ from k8sarch.sandbox.checks import (
     PLACEHOLDERS,
     POD,
     POD_EVENTS,
-    STATES,
     TIME,
     WRONG_MAX,
     Explained,
     Incident,
     Named,
     RecordedLink,
+    is_subject,
 )
 from k8sarch.sandbox.checks import Part as JudgedPart
 
 QUESTION_KEYS = {"ask", "kind", "measure", "with", "right", "wrong"}
 NUMBER_KEYS = {"from", "to", "unit", "within", "less", "more", "yet"}
 PREDICT_KEYS = QUESTION_KEYS | NUMBER_KEYS | {"among", "also", "because", "again"}
-TASK_KEYS = {"parts", "watch", "hint", "invite", "answer", "another", "wrong", "stops", "seeds"}
-PART_KEYS = {"say", "how", "check", "with", "instead", "decisive", "within", *STATES}
+TASK_KEYS = {"parts", "watch", "hint", "invite", "another", "wrong", "stops", "seeds", "decisive"}
+CHECK_KEYS = {"check", "with", "early", "keep", "instead"}
+DECISIVE_KEYS = {"say", "check", "with"}
+PART_KEYS = {"say", "how", "steps", "status", "done", "answer", "mistakes", "within"} | CHECK_KEYS
 STOP_KEYS = {"on", "of", "say", "after", "command", "wait", "disproves"}
 HINT_KEYS = {"say", "look"}
 INVITE_KEYS = {"act", "message"}
 EXPLAIN_KEYS = {"ask", "of", "with", "facts", "links", "wrong"}
-FACT_KEYS = {"fact", "where", "message"}
+FACT_KEYS = {"fact", "where", "message", "condition"}
 QUIZ_KEYS = {"ask", "right", "wrong", "because"}
 GIVEN = ("evidence", "since", "causes")  # arguments of checks and links that do not come from the lesson
 TURNING_POINT_WORDS_MAX = 12  # words of a sentence that is read on the stage
@@ -202,40 +204,43 @@ def _task(name: str, content: str, path: Path | str, line: int) -> Task:
     data = keys.mapping(content, TASK_KEYS | PART_KEYS, path, line)
     keys.name(name, "task", path, line)
     parts = tuple(_task_parts(data, path, line))
+    if not any(part.judged.answer for part in parts):
+        keys.lines(data, "answer", path, line)  # raises the usual error
     return Task(
         name=name,
         parts=parts,
         watch=keys.optional_text(data, "watch", path, line),
         hints=tuple(_hints(data, path, line)),
-        answer=keys.lines(data, "answer", path, line),
         another=keys.lines(data, "another", path, line) if "another" in data else (),
         wrong=keys.lines(data, "wrong", path, line) if "wrong" in data else (),
         invitation=_invitation(data, path, line),
         turning_points=tuple(_turning_points(data, path, line)),
         disproofs=tuple(_disproofs(data, path, line)),
         seeds=_seeds(data, path, line) if "seeds" in data else (),
-        incident=_incident(data.get("parts", (data,)), parts, path, line),
+        incident=_incident(data, parts, path, line),
     )
 
 
-def _incident(
-    data: tuple[Mapping, ...], parts: tuple[TaskPart, ...], path: Path | str, line: int
-) -> Incident | None:
-    """Read which parts open `decisive` evidence, and which one ends the incident `within` some seconds.
-    Other lessons have neither."""
-    pairs = list(zip(data, parts, strict=True))
-    decisive = tuple(
-        (part.say, part.judged) for each, part in pairs if _is_yes(each, "decisive", "no", path, line)
-    )
+def _incident(data: Mapping, parts: tuple[TaskPart, ...], path: Path | str, line: int) -> Incident | None:
+    """Read the `decisive` evidence, and which part ends the incident `within` some seconds. Other lessons
+    have neither."""
+    pairs = zip(data.get("parts", (data,)), parts, strict=True)
     ends = [
         (keys.number(each, "within", path, line), part.judged) for each, part in pairs if "within" in each
     ]
+    decisive = data.get("decisive", ())
     if not decisive and not ends:
         return None
-    if not decisive or len(ends) != 1:
-        raise LessonError(path, line, "an incident needs decisive parts, and exactly one part with 'within'")
+    if not decisive or not all(isinstance(each, Mapping) for each in decisive) or len(ends) != 1:
+        raise LessonError(path, line, "an incident needs a list 'decisive', and one part with 'within'")
+    for each in decisive:
+        keys.known(each, DECISIVE_KEYS, path, line)
     [(within, over)] = ends
-    return Incident(decisive, over, within)
+    return Incident(
+        tuple((keys.text(each, "say", path, line), _judged(each, path, line)) for each in decisive),
+        over,
+        within,
+    )
 
 
 def _seeds(data: Mapping, path: Path | str, line: int) -> tuple[int, ...]:
@@ -256,28 +261,45 @@ def _task_parts(data: Mapping, path: Path | str, line: int) -> Iterable[TaskPart
         for part in parts:
             keys.known(part, PART_KEYS, path, line)
     for part in parts:
-        check, arguments = keys.text(part, "check", path, line), _arguments(part, path, line)
-        _check_call(CHECKS, check, arguments, path, line + part.lines["check"])
         yield TaskPart(
             say=keys.text(part, "say", path, line),
             how=keys.optional_text(part, "how", path, line),
-            judged=JudgedPart(
-                check,
-                dict(arguments),
-                _instead(part, path, line),
-                {state: keys.text(part, state, path, line) for state in STATES if state in part},
-            ),
+            judged=_judged(part, path, line),
+            steps=keys.prose_lines(part, "steps", path, line) if "steps" in part else (),
+            mistakes=keys.lines(part, "mistakes", path, line) if "mistakes" in part else (),
         )
 
 
-def _instead(part: Mapping, path: Path | str, line: int) -> tuple[tuple[str, str], ...]:
-    """The commands that make a part impossible, each with a sentence that says why."""
-    instead = part.get("instead", Mapping())
-    if not isinstance(instead, Mapping) or not all(
-        isinstance(message, str) and message for message in instead.values()
-    ):
-        raise LessonError(path, line + part.lines["instead"], "'instead' must map commands to sentences")
-    return tuple(instead.items())
+def _judged(part: Mapping, path: Path | str, line: int) -> JudgedPart:
+    """Read how a part is judged."""
+    check, arguments = keys.text(part, "check", path, line), _arguments(part, path, line)
+    _check_call(CHECKS, check, arguments, path, line + part.lines["check"])
+    status = keys.lines(part, "status", path, line) if "status" in part else ()
+    keep = _sentences(part, "keep", path, line)
+    for key, subjects in (("status", status), ("keep", dict(keep))):
+        for subject in subjects:
+            if not is_subject(subject):
+                message = f"{subject!r} is not a subject like pods/shop/web-*"
+                raise LessonError(path, line + part.lines[key], message)
+    return JudgedPart(
+        check,
+        dict(arguments),
+        instead=_sentences(part, "instead", path, line),
+        done=keys.optional_text(part, "done", path, line),
+        answer=keys.lines(part, "answer", path, line) if "answer" in part else (),
+        status=status,
+        keep=keep,
+        is_early=_is_yes(part, "early", "no", path, line),
+        is_goal="steps" in part,
+    )
+
+
+def _sentences(part: Mapping, key: str, path: Path | str, line: int) -> tuple[tuple[str, str], ...]:
+    """Read a mapping whose values are texts."""
+    found = part.get(key, Mapping())
+    if not isinstance(found, Mapping) or not all(isinstance(text, str) and text for text in found.values()):
+        raise LessonError(path, line + part.lines[key], f"{key!r} must map each of its keys to a text")
+    return tuple(found.items())
 
 
 def _turning_points(data: Mapping, path: Path | str, line: int) -> Iterable[Named]:
@@ -410,7 +432,10 @@ def _facts(data: Mapping, path: Path | str, line: int) -> dict[str, RecordedLink
         if not isinstance(where, Mapping):
             raise LessonError(path, line + fact.lines["where"], "'where' must map fields to patterns")
         message = keys.optional_text(fact, "message", path, line)
-        found[name] = RecordedLink(keys.text(fact, "fact", path, line), tuple(where.items()), message)
+        is_condition = _is_yes(fact, "condition", "no", path, line)
+        found[name] = RecordedLink(
+            keys.text(fact, "fact", path, line), tuple(where.items()), message, is_condition
+        )
     return found
 
 

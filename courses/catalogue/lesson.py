@@ -141,12 +141,20 @@ class Hint:
 @dataclass(frozen=True, slots=True)
 class TaskPart:
     """One part of a task. `say` is the instruction. `how` tells the details; it is shown while the part is
-    due. `judged` tells the sandbox how to judge the part.
+    due. In an incident, `say` is only a goal, and the learner can open the `steps` to it one by one. `judged`
+    tells the sandbox how to judge the part. `mistakes` are plausible wrong commands, which the tests try.
     """
 
     say: str
     how: str
     judged: JudgedPart
+    steps: tuple[str, ...] = ()
+    mistakes: tuple[str, ...] = ()
+
+    @property
+    def details(self) -> str:
+        """Everything that tells how to do the part."""
+        return " ".join(filter(None, (self.how, *self.steps)))
 
     @property
     def choices(self) -> tuple[str, ...]:
@@ -170,7 +178,6 @@ class Task:
     parts: tuple[TaskPart, ...]
     watch: str
     hints: tuple[Hint, ...]
-    answer: tuple[str, ...]
     another: tuple[str, ...]
     wrong: tuple[str, ...]
     invitation: tuple[str, str] = ("", "")
@@ -184,6 +191,11 @@ class Task:
     def judged(self) -> tuple[JudgedPart, ...]:
         """What the sandbox judges."""
         return tuple(part.judged for part in self.parts)
+
+    @property
+    def answer(self) -> tuple[str, ...]:
+        """The commands that complete all parts, with "run 30s" where the learner waits."""
+        return tuple(line for part in self.judged for line in part.answer)
 
     @property
     def needs_terminal(self) -> bool:

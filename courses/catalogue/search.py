@@ -85,7 +85,7 @@ def texts_of(lesson: Lesson) -> dict[int, str]:
     return {
         TITLE: lesson.title,
         SUMMARY: f"{lesson.goal} {lesson.remember}",
-        COMMAND: " ".join(part.how for part in lesson.task.parts) if lesson.task else "",
+        COMMAND: " ".join(part.details for part in lesson.task.parts) if lesson.task else "",
         TEXT: unescape(" ".join(strip_tags(part.html) for part in lesson.parts if isinstance(part, Prose))),
     }
 

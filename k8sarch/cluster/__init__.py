@@ -19,7 +19,7 @@ from .api.errors import (
 from .api.json_problems import json_problem
 from .api.jsonpath import value_at
 from .api.other_versions import OtherVersion, other_version
-from .api.resources import KINDS_WITHOUT_EFFECT
+from .api.resources import KINDS_WITHOUT_EFFECT, RESOURCES
 from .api.taints import tolerated_for
 from .api.times import EPOCH
 from .api.wall_time import moved, moved_object, moved_time
@@ -104,6 +104,7 @@ from .spec import ClusterSpec, SpecError, spec_from
 from .tape import Tape, TapeError, tape_from
 
 __all__ = [
+    "RESOURCES",
     "EPOCH",
     "FAULTS",
     "HEALTH",

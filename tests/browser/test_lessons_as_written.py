@@ -358,7 +358,7 @@ def follow(reader: Reader, lesson: Written) -> None:
     """Do what the text of the task says: type its commands, break and repair by the menus, and continue at
     each turning point until the parts are done that should be."""
     answer = lesson.task.answer
-    written = " ".join(part.how for part in lesson.task.parts)
+    written = " ".join(part.details for part in lesson.task.parts)
     # Play the answer without a browser too, to learn how many parts each line completes.
     trial = Trial(catalogue.current().clusters[lesson.cluster], questions_of(lesson), (), lesson.files)
     for index, command in enumerate(answer):

@@ -224,6 +224,7 @@ class PartState(TypedDict):
     state: Literal["todo", "working", "done", "missed"]
     message: str
     at: int | None
+    restart: bool
 
 
 class Verdict(TypedDict):

@@ -6,7 +6,7 @@ from uuid import UUID
 import pytest
 
 from k8sarch.cluster import ClusterSpec, Tape, command_from, seconds
-from k8sarch.sandbox.checks import Part
+from k8sarch.sandbox.checks import Named, Part
 from k8sarch.sandbox.engine import travel_requests, undo
 from k8sarch.sandbox.engine.frames import verdict_of
 from k8sarch.sandbox.engine.host import host
@@ -88,7 +88,8 @@ def test_wrong_command_misses_the_part_until_the_right_one():
     task = Task(*LONG_WAIT)
     drained = task.act(DRAIN, 5)
 
-    assert task.parts[-1] == {"state": "missed", "message": "A drain is no power cut.", "at": drained}
+    message = f"You typed `{DRAIN}`. A drain is no power cut."
+    assert task.parts[-1] == {"state": "missed", "message": message, "at": drained, "restart": False}
 
     task.act("kubectl uncordon worker-2", 5)
     task.act("kubectl scale deployment web --replicas=9 -n shop", 20)
@@ -102,6 +103,76 @@ def test_fault_for_the_whole_class_completes_the_part():
 
     assert task.states == ["done", "done", "todo"]
     assert task.parts[0]["at"] == cut
+
+
+SCALE = "kubectl scale deployment web --replicas=4 -n shop"
+FOUR_PODS = Part("pods_ready", {"workload": "shop/web", "count": "4"}, answer=(SCALE, "run 10s"))
+
+
+def test_action_at_the_instant_of_the_previous_part_counts():
+    went_down = Part("recorded", {"fact": "MachineWentDown", "where": {"machine": "worker-3"}})
+    task = Task(LONG_WAIT[0], went_down)
+
+    task.act(CUT)
+    task.act("fault power_off machine=worker-3")
+
+    assert task.states == ["done", "done"]
+
+
+@pytest.mark.parametrize(("is_early", "state"), [(True, "done"), (False, "todo")])
+def test_action_before_its_turn_counts_if_the_part_says_so(is_early, state):
+    task = Task(FOUR_PODS, Part("printed", {"text": "worker-1"}, is_early=is_early))
+
+    task.act("kubectl get nodes", 1)
+    task.act(SCALE, 20)
+
+    assert task.states == ["done", state]
+
+
+def test_detour_is_named_and_spoils_the_part_once_it_is_overdue():
+    task = Task(FOUR_PODS)
+    told = "You switched off the scheduler on every machine, which differs from the instructions."
+
+    detour = task.act("fault switch_off process=scheduler", 1)
+    assert (task.states, task.parts[0]["at"]) == (["todo"], detour)
+    assert task.parts[0]["message"].endswith(told)
+
+    task.act("kubectl scale --namespace=shop deploy/web --replicas 4", 20)
+    assert (task.states, task.parts[0]["at"]) == (["working"], None)
+
+    task.act("kubectl get pods", 60)
+    assert (task.states, task.parts[0]["at"]) == (["missed"], detour)
+    assert task.parts[0]["message"].endswith(f"3 ready. The step should be done by now. {told}")
+
+    task.act("heal switch_off process=scheduler", 40)
+    assert task.states == ["done"]
+
+
+def test_overdue_part_without_a_detour_offers_its_start():
+    cutting = Part("power_cut", {"machine": "worker-2"}, answer=(CUT,))
+    task = Task(cutting, Part("printed", {"text": "never"}, answer=("kubectl get nodes",)))
+    cut = task.act(CUT, 5)
+
+    task.act("kubectl get nodes", 70)
+
+    assert (task.parts[-1]["state"], task.parts[-1]["at"], task.parts[-1]["restart"]) == (
+        "todo",
+        cut + 1,
+        True,
+    )
+
+
+def test_clock_runs_until_a_part_is_overdue_although_no_turning_point_follows():
+    task = Task(FOUR_PODS)
+    task.sandbox.viewers, task.sandbox.turning_points = 1, (Named("alarm_raised"),)
+    task.act("fault switch_off process=scheduler", 1)
+    given = task.act(SCALE)
+
+    task.sandbox.playback.run_to_next(given, 0)
+    while not task.sandbox.playback.is_paused:
+        task.worker.tick(0.05)
+
+    assert task.states == ["missed"]
 
 
 def test_seeking_into_the_past_keeps_part_states():

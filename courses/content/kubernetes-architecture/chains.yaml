@@ -21,7 +21,6 @@
 - 0:05 The ReplicaSet controller deleted one old pod, ibis.
 '0.4':
 - '0:00 You typed: kubectl set image deployment/web web=shop/wbe:2.1 -n shop.'
-- 0:00 The Deployment controller created a ReplicaSet for web, which asks for 1 pod.
 - 0:00 The ReplicaSet controller counted 0 of 1 pods and created kite.
 - 0:00 The scheduler bound kite to worker-3.
 - 0:00 The runtime of worker-3 asked the registry for shop/wbe:2.1 and did not get it.
@@ -39,11 +38,11 @@
 - 0:35 You started the API server on cp-1 again.
 - 1:00 The controller-manager on cp-1 took the Lease.
 '1.2':
-- '0:00 You typed: kubectl set image deployment/web web=shop/web:2 -n shop --as=system:serviceaccount:shop:deployer.'
-- 0:00 The Deployment controller created a ReplicaSet for web, which asks for 1 pod.
-- 0:00 The ReplicaSet controller counted 0 of 1 pods and created kite.
-- 0:00 The scheduler bound kite to worker-3.
-- 0:01 The runtime of worker-3 started the container of kite.
+- 0:00 You asked as deployer. The API server knew the account, and found no rule for it.
+- 0:01 A Role listed the right to change Deployments.
+- 0:01 A RoleBinding gave that Role to deployer.
+- 0:01 You sent the same request again, as the same account.
+- 0:02 The API server found a rule that allows the request, and stored the new image.
 '1.3':
 - '0:00 You typed: kubectl scale deployment web --replicas=4 -n staging.'
 - 0:00 The API server accepted the Deployment's new count of four pods.
@@ -93,14 +92,13 @@
 - 0:02 The kubelet reported that fir has ended, so its CPU was free again.
 - 0:02 The scheduler tried the waiting pod again, and it was bound to worker-2.
 '3.3':
-- 0:00 You applied Deployment orders.
-- 0:00 The Deployment controller created a ReplicaSet for orders, which asks for 1 pod.
-- 0:00 The ReplicaSet controller created a pod from the new template.
-- 0:00 The scheduler found only one node with the label disk=fast.
-- 0:00 The scheduler wrote worker-2 into the pod.
+- 0:00 You tainted worker-2, which closed it to pods without a toleration.
+- 0:12 You gave worker-2 the label disk=fast.
+- 0:12 A pod was created that tolerates the taint and asks for the label.
+- 0:12 The scheduler found only one node with the label disk=fast.
+- 0:12 The scheduler wrote worker-2 into the pod.
 '3.4':
 - 0:00 You applied Deployment api.
-- 0:00 The Deployment controller created a ReplicaSet for api, which asks for 1 pod.
 - 0:00 The ReplicaSet controller counted 0 of 1 pods and created sal.
 - 0:00 The scheduler counted three api pods in zone A and none in zone B.
 - 0:00 The scheduler wrote the name of a worker in zone B into the pod.
@@ -151,25 +149,22 @@
 - 0:17 You started the container runtime on worker-2 again.
 - 0:18 The runtime of worker-2 started the container of kite.
 '5.3':
-- 0:00 You applied Deployment search.
-- 0:00 The ReplicaSet controller counted 0 of 1 pods and created shop/search-6d7cbd4bc7-nzw2m.
-- 0:00 The scheduler bound shop/search-6d7cbd4bc7-nzw2m to worker-3.
-- 0:01 The runtime of worker-3 started the container of shop/search-6d7cbd4bc7-nzw2m.
+- 0:00 You gave a program that starts slowly a liveness probe, and no startup probe.
+- 0:01 The program began to start, and could not answer a probe yet.
 - 0:30 The kubelet asked for the third time, and the program was still starting.
 - 0:30 Three failures in a row were too many, so the kubelet stopped the container.
+- 0:30 The kubelet restarted the container, and the slow start began all over again.
 '5.4':
-- 0:00 You applied Deployment cache.
-- 0:00 The Deployment controller created a ReplicaSet for cache, which asks for 1 pod.
-- 0:00 The ReplicaSet controller counted 0 of 1 pods and created shop/cache-5cdb7f8d77-lpv9n.
-- 0:00 The scheduler bound shop/cache-5cdb7f8d77-lpv9n to worker-3.
-- 0:01 The runtime of worker-3 started the container of shop/cache-5cdb7f8d77-lpv9n.
-- 0:26 The program wanted more memory than its limit, and the kernel killed it.
+- 0:00 You started a program that keeps every page, with a memory limit of 256 MiB.
+- 0:51 The program reached its first limit, and the kernel killed it.
+- 1:01 You doubled the limit, and changed nothing in the program.
+- 1:02 A container with the new limit began to fill its memory, as fast as before.
+- 1:53 After twice the time, the program reached the new limit, and the kernel killed it.
 '5.5':
-- '0:00 You typed: kubectl rollout restart deployment/greeter -n shop.'
-- 0:00 The Deployment controller created a ReplicaSet for greeter, which asks for 1 pod.
-- 0:00 The ReplicaSet controller counted 0 of 1 pods and created shop/greeter-58bc57d8f7-dgxw6.
-- 0:00 The scheduler bound shop/greeter-58bc57d8f7-dgxw6 to worker-2.
-- 0:00 The kubelet read the ConfigMap and started the container with its new value.
+- 0:00 You changed the text in the ConfigMap.
+- 0:00 The API server stored the new text. The running programs kept their old variable.
+- 1:21 You asked for new pods, because only a new process gets new variables.
+- 1:21 The kubelet read the ConfigMap and started the container with its new value.
 '5.6':
 - '0:00 You typed: kubectl rollout restart deployment/web -n shop.'
 - 0:05 kube-proxy on worker-1 wrote new rules, which lead to 4 web pods.
@@ -186,7 +181,6 @@
 - 0:07 A request followed the rules of worker-1 to ibis and failed.
 '5.8':
 - '0:00 You typed: kubectl scale deployment coredns --replicas=0 -n kube-system.'
-- 0:00 The Deployment controller scaled the ReplicaSet of coredns from 2 to 0.
 - 0:00 The API server marked kube-system/coredns-54f54986bf-96mxn for deletion.
 - 0:01 The rules of worker-1 no longer lead to any DNS server.
 - 0:39 A program of the shop looked up a name and got no answer, so its request failed.
@@ -211,11 +205,11 @@
 - 0:19 The scheduler bound shop/postgres-0 to worker-2.
 - 0:27 The runtime of worker-2 started the database.
 '6.4':
-- '0:00 You typed: kubectl drain worker-4.'
-- 0:00 The API server marked flint for deletion.
-- 0:00 The ReplicaSet controller counted 0 of 1 pods and created onyx.
-- 0:00 The scheduler bound onyx to worker-3.
-- 0:03 The runtime of worker-3 started the container of onyx.
+- 0:00 You created a budget that keeps one database pod available.
+- 0:22 The API server refused an eviction, because it would have left no database pod.
+- 0:27 You asked for a second database pod.
+- 0:32 The second pod became ready, so the budget could spare one.
+- 0:42 The API server allowed the eviction of the first pod.
 '7.1':
 - 0:00 You crashed the controller-manager on cp-3.
 - 0:16 The controller-manager on cp-3 did not renew its Lease for 15 s.

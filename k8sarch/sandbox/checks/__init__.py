@@ -14,11 +14,12 @@ from k8sarch.sandbox.checks.chains import (
     question,
 )
 from k8sarch.sandbox.checks.effects import EFFECTS
-from k8sarch.sandbox.checks.evidence import STATES, Begun, Evidence, Measured, PartState
+from k8sarch.sandbox.checks.evidence import Begun, Evidence, Measured, PartState
 from k8sarch.sandbox.checks.incidents import Incident, IncidentMark
 from k8sarch.sandbox.checks.links import LINKS, RecordedLink
 from k8sarch.sandbox.checks.measures import MEASURES
 from k8sarch.sandbox.checks.parts import CHECKS, Judge, Part
+from k8sarch.sandbox.checks.status import is_subject
 from k8sarch.sandbox.projection.turning_points import EVENTS as EVENTS
 from k8sarch.sandbox.projection.turning_points import POD as POD
 from k8sarch.sandbox.projection.turning_points import POD_EVENTS as POD_EVENTS
@@ -34,7 +35,6 @@ __all__ = [
     "MEASURES",
     "PLACEHOLDER",
     "PLACEHOLDERS",
-    "STATES",
     "WRONG_MAX",
     "Begun",
     "Evidence",
@@ -46,5 +46,6 @@ __all__ = [
     "Part",
     "PartState",
     "RecordedLink",
+    "is_subject",
     "question",
 ]

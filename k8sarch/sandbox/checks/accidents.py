@@ -28,7 +28,7 @@ def accident_examined(evidence: Evidence, since: int, lines: Iterable[str], coun
             seen.update(line for line in lines if fnmatchcase(change.fact.line, line))
         if len(seen) >= int(count):
             return done(change.at, "You have looked at it.")
-    return working("") if seen else todo("")
+    return (working if seen else todo)(f"New pieces of evidence: {len(seen)} of {count}.")
 
 
 def cause_named(evidence: Evidence, since: int, choices: Mapping[str, str]) -> PartState:
@@ -41,7 +41,7 @@ def cause_named(evidence: Evidence, since: int, choices: Mapping[str, str]) -> P
     for change in answers:
         if right and change.fact.describes == f"You said: {right}":
             return done(change.at, f"{right}.")
-    return working("") if answers else todo("")
+    return working("That is not the cause. Read the evidence again.") if answers else todo("")
 
 
 def right_cause(evidence: Evidence, at: int, choices: Mapping[str, str]) -> str:
@@ -66,4 +66,4 @@ def accident_repaired(evidence: Evidence, since: int) -> PartState:
     for change in tried:
         if change.fact.line == repair:
             return done(change.at, "It is repaired.")
-    return working("") if tried else todo("")
+    return working("That repair does not fit the cause.") if tried else todo("")

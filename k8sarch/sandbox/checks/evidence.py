@@ -3,9 +3,11 @@
 from collections.abc import Iterable
 from copy import deepcopy
 from dataclasses import dataclass, field
+from fnmatch import fnmatchcase
 from typing import Any
 
-from k8sarch.cluster import Change, Cluster
+from k8sarch.cluster import Change, Cluster, Document
+from k8sarch.explain import ClusterView
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.rows import Tables
 
@@ -14,23 +16,25 @@ CHANGES_KEPT = 20_000
 CHANGES_SIZE_MAX = 8 * 1024 * 1024
 
 
-STATES = TO_DO, WORKING, DONE, MISSED = "todo", "working", "done", "missed"
+TO_DO, WORKING, DONE, MISSED = "todo", "working", "done", "missed"
 
 
 @dataclass(frozen=True, slots=True)
 class PartState:
     """Where a part of a task stands, and a sentence about it.
 
-    `name`: TO_DO, WORKING (the cluster is on its way), DONE, or MISSED (it can no longer become true). `at`:
-    the instant at which it was done, or of what stands in its way (microseconds).
+    `name`: TO_DO, WORKING (the cluster is on its way), DONE, or MISSED (the learner has to go back). `at`:
+    the instant at which it was done, or else the one to go back to before (microseconds). `is_restart`: that
+    is the start of the part, not a command.
     """
 
     name: str
     message: str = ""
     at: int | None = None
+    is_restart: bool = False
 
     def plain(self) -> dict[str, Any]:
-        return {"state": self.name, "message": self.message, "at": self.at}
+        return {"state": self.name, "message": self.message, "at": self.at, "restart": self.is_restart}
 
 
 def todo(message: str) -> PartState:
@@ -90,6 +94,7 @@ class Evidence:
     failed: set[int] = field(default_factory=set)
     at: int = 0
     size: int = 0  # of all changes together
+    view: ClusterView | None = None
 
     @classmethod
     def opening(cls, cluster: Cluster, projection: Projection) -> "Evidence":
@@ -134,7 +139,7 @@ class Evidence:
 
     def look(self, cluster: Cluster, projection: Projection) -> None:
         """Update the current tables."""
-        self.now, self.at = projection.tables, cluster.now
+        self.now, self.at, self.view = projection.tables, cluster.now, ClusterView(cluster)
         self.turning_points = projection.turning_points.rows
         self.failed = projection.turning_points.failed
 
@@ -146,3 +151,13 @@ class Evidence:
     def stored(self, resource: str) -> list[Change]:
         """The writes of objects of `resource`, oldest first."""
         return self.of(f"stored {resource}")
+
+    def objects(self, resource: str, pattern: str) -> list[Document] | None:
+        """The objects in etcd now whose namespace/name matches the pattern; None if no member runs."""
+        if self.view is None or self.view.store() is None:
+            return None
+        return [each for each in self.view.objects(resource) if fnmatchcase(_key(each["metadata"]), pattern)]
+
+
+def _key(metadata: Document) -> str:
+    return f"{metadata['namespace']}/{metadata['name']}" if metadata.get("namespace") else metadata["name"]

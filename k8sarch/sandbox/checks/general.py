@@ -1,32 +1,39 @@
 """Checks that work for any lesson: a fact was recorded, an object has certain values, kubectl printed a text.
 
-The lesson provides the sentences for the learner: `todo`, `working` and `done` of the part. Values are
-patterns with * and ?, for example "shop/web-*".
+Values are patterns with * and ?, for example "shop/web-*". `counted` names what a check counts, for the
+status line: "Starts of the container" becomes "Starts of the container: 2 of 5."
 """
 
 from collections.abc import Iterable, Iterator
 from fnmatch import fnmatchcase
 from typing import Any
 
-from k8sarch.cluster import Change, value_at
+from k8sarch.cluster import Change, Document, value_at
+from k8sarch.sandbox.checks import status
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, todo, working
-from k8sarch.sandbox.checks.history import (
-    first_instant,
-    key_of,
-    learners_commands,
-    plural,
-    stored,
-    wait_of,
-)
+from k8sarch.sandbox.checks.history import first_instant, key_of, learners_commands, plural, stored, wait_of
 
 
-def recorded(evidence: Evidence, since: int, fact: str, where: Any = (), count: str = "1") -> PartState:
-    """Facts of that class were recorded `count` times. `where`: their fields with a pattern for each."""
-    found = [change for change in matching(evidence.of(fact), where) if change.at > since]
+def recorded(
+    evidence: Evidence,
+    since: int,
+    fact: str,
+    where: Any = (),
+    count: str = "1",
+    each: str = "",
+    counted: str = "",
+) -> PartState:
+    """Facts of that class were recorded `count` times. `where`: their fields with a pattern for each. With
+    `each`, only facts that differ in this field count."""
+    first: dict[object, Change] = {}
+    for change in matching(evidence.of(fact), where):
+        if change.at >= since:
+            first.setdefault(getattr(change.fact, each) if each else change.number, change)
+    found = list(first.values())
     if len(found) >= int(count):
         last = found[int(count) - 1]
         return done(last.at, f"{last.fact.describe()}.")
-    return _not_yet(evidence, since)
+    return todo(f"{counted}: {len(found)} of {count}." if counted else "")
 
 
 def object_has(
@@ -37,6 +44,7 @@ def object_has(
     values: Any = (),
     count: str = "1",
     seconds: str = "0",
+    counted: str = "",
 ) -> PartState:
     """`count` objects have these values for `seconds`. `resource`: for example "deployments". `name`: a
     pattern for namespace/name. `values`: JSONPaths with a pattern for each, or a list of patterns of which
@@ -44,51 +52,72 @@ def object_has(
     patterns = {
         path: value if isinstance(value, list | tuple) else [value] for path, value in dict(values).items()
     }
-    history: list[tuple[int, bool]] = []
-    there: set[str] = set()
-    for change in _writes(evidence, resource, name):
-        document = change.fact.document
-        has_values = change.fact.verb != "deleted" and all(
+
+    def has_values(document: Document) -> bool:
+        return all(
             any(fnmatchcase(value_at(path, document), str(each)) for each in allowed)
             for path, allowed in patterns.items()
         )
-        (there.add if has_values else there.discard)(key_of(change))
+
+    history: list[tuple[int, bool]] = []
+    there: set[str] = set()
+    for change in _writes(evidence, resource, name):
+        is_there = change.fact.verb != "deleted" and has_values(change.fact.document)
+        (there.add if is_there else there.discard)(key_of(change))
         history.append((change.at, len(there) >= int(count)))
     span = wait_of(seconds) if seconds != "0" else 0
     at = first_instant(_lasting(history, span, evidence.at), since)
     if at is not None:
         return done(at, f"{plural(int(count), resource.removesuffix('s'))} as asked.")
-    return _not_yet(evidence, since, _writes(evidence, resource, name))
+    documents = evidence.objects(resource, name)
+    found = sum(map(has_values, documents or ()))
+    if counted and documents is not None:
+        message = f"{counted}: {min(found, int(count))} of {count}."
+    else:
+        message = status.objects(evidence, resource, name)
+    if span and found >= int(count):
+        return working(f"{message} This has to last for {seconds} s.")
+    return _not_yet(evidence, since, _writes(evidence, resource, name), message)
 
 
 def object_gone(evidence: Evidence, since: int, resource: str, name: str) -> PartState:
     """An object was removed. `name`: a pattern for namespace/name."""
     for change in _writes(evidence, resource, name):
-        if change.fact.verb == "deleted" and change.at > since:
+        if change.fact.verb == "deleted" and change.at >= since:
             return done(change.at, f"{key_of(change)} is gone.")
-    return _not_yet(evidence, since, _writes(evidence, resource, name))
+    message = status.objects(evidence, resource, name)
+    return _not_yet(evidence, since, _writes(evidence, resource, name), message)
 
 
-def printed(evidence: Evidence, since: int, text: str, line: str = "*") -> PartState:
-    """kubectl printed `text` in answer to a command. `line`: a pattern for the command."""
-    for change in evidence.of("TerminalPrinted"):
-        if change.at > since and text in change.fact.text and fnmatchcase(change.fact.line, line):
-            return done(change.at, "You have read it.")
-    return todo("")
+def printed(
+    evidence: Evidence, since: int, text: str = "", line: str = "*", exit_code: str = "*", count: str = "1"
+) -> PartState:
+    """The terminal printed `text` in answer to a command, `count` times. `line` and `exit_code`: patterns for
+    the command and for how it ended."""
+    answers = [each for each in matching(evidence.of("TerminalPrinted"), {"line": line}) if each.at >= since]
+    found = [each for each in matching(answers, {"exit_code": exit_code}) if text in each.fact.text]
+    if len(found) >= int(count):
+        return done(found[int(count) - 1].at, "You have read it.")
+    if status.is_running(evidence, since, line):
+        return working("Your command has not ended yet.")
+    if found:
+        return todo(f"Answers so far: {len(found)} of {count}.")
+    if answers:
+        return todo(f"The answer to {status.quoted(answers[-1].fact.line)} is not what this step looks for.")
+    return todo("The terminal has not shown what this step looks for.")
 
 
 def requests_answered(evidence: Evidence, since: int, seconds: str, within: str = "") -> PartState:
     """No request to the shop has failed for that long. `within`: milliseconds, at least 100; slower answers
     count as failed."""
-    answers = evidence.of("RequestAnswered") if within else ()
-    slow = [change for change in answers if change.fact.latency > int(within) * 1_000]
+    slow = status.slow_answers(evidence, within) if within else []
     failed = sorted(change.at for change in [*evidence.of("RequestFailed"), *slow] if change.at > since)
     begun = since
     for at in [*failed, evidence.at]:
         if at - begun >= wait_of(seconds):
             return done(begun + wait_of(seconds), f"No request failed for {seconds} s.")
         begun = at
-    return working("Requests still fail." if failed else "No request has failed yet.")
+    return todo(status.visitors(evidence, within))
 
 
 def matching(changes: Iterable[Change], where: Any) -> Iterator[Change]:
@@ -115,9 +144,8 @@ def _lasting(history: list[tuple[int, bool]], span: int, now: int) -> Iterator[t
             yield begun + span, True
 
 
-def _not_yet(evidence: Evidence, since: int, writes: Iterable[Change] | None = None) -> PartState:
-    """Return `working` once the learner has changed something, else `todo`. If `writes` are given, one of
-    them must have followed: a command in the wrong namespace does not help."""
+def _not_yet(evidence: Evidence, since: int, writes: Iterable[Change], message: str) -> PartState:
+    """Return `working` if one of `writes` has followed a command of the learner, else `todo`."""
     begun = next((change.at for change in learners_commands(evidence) if change.at >= since), None)
-    is_on_its_way = begun is not None and (writes is None or any(write.at >= begun for write in writes))
-    return working("") if is_on_its_way else todo("")
+    is_on_its_way = begun is not None and any(write.at >= begun for write in writes)
+    return working(message) if is_on_its_way else todo(message)

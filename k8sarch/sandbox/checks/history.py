@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator
 
-from k8sarch.cluster import Change, condition_status
+from k8sarch.cluster import Change, condition_status, typed_in
 from k8sarch.sandbox.checks.evidence import Evidence
 from k8sarch.sandbox.projection.commands import is_read_only
 
@@ -151,6 +151,11 @@ def commands(evidence: Evidence) -> list[Change]:
     ]
 
 
+def is_inspection(line: str) -> bool:
+    """Whether a command only reads, or runs a program in a container."""
+    return is_read_only(line) or typed_in(line).startswith("kubectl exec ")
+
+
 def is_own(command: Change) -> bool:
     """Whether the learner gave the command, and not an instructor or, before, a colleague."""
     return command.fact.describes.startswith("You ")
@@ -209,7 +214,7 @@ def program(process: str) -> str:
 
 
 def restarted(evidence: Evidence, process: str, since: int, machine: str = "") -> int | None:
-    """Return the instant after `since` from which the process runs again, or None."""
+    """Return the instant, from `since` on, at which the process began to run again, or None."""
     found = [until for place, _, until in outages(evidence, process) if machine in ("", place)]
     ended = [until for until in found if until is not None]
-    return max(ended) if len(ended) == len(found) and found and max(ended) > since else None
+    return max(ended) if len(ended) == len(found) and found and max(ended) >= since else None

@@ -5,11 +5,10 @@ from collections import Counter
 from dataclasses import dataclass
 from typing import Any
 
-from k8sarch.cluster import Change, typed_in
+from k8sarch.cluster import Change
 from k8sarch.sandbox.checks.evidence import DONE, Evidence
-from k8sarch.sandbox.checks.history import app_of, counts, learners_commands, plural
+from k8sarch.sandbox.checks.history import app_of, counts, is_inspection, learners_commands, plural
 from k8sarch.sandbox.checks.parts import Part
-from k8sarch.sandbox.projection.commands import is_read_only
 
 SPAN = 10_000_000  # microseconds in which failed requests are counted and compared
 ROWS_MAX = 100  # of a learner's timeline
@@ -20,8 +19,8 @@ EVIDENCE, HARM, TIME = "evidence", "harm", "time"
 class Incident:
     """What a lesson says about its incident. The message arrives when the learner's time begins.
 
-    `decisive`: (instruction, part) for each part of the task that opens decisive evidence. `over`: the part
-    that ends the incident. `within`: the time for it, in seconds from the message.
+    `decisive`: (instruction, check) for each piece of decisive evidence. `over`: the part of the task that
+    ends the incident. `within`: the time for it, in seconds from the message.
     """
 
     decisive: tuple[tuple[str, Part], ...]
@@ -43,13 +42,8 @@ def _changes_by_learner(evidence: Evidence) -> list[Change]:
     return [
         change
         for change in learners_commands(evidence)
-        if change.at >= evidence.arrival and not _is_inspection(change.fact.line)
+        if change.at >= evidence.arrival and not is_inspection(change.fact.line)
     ]
-
-
-def _is_inspection(line: str) -> bool:
-    """Whether a command only reads, or runs a program in a container."""
-    return is_read_only(line) or typed_in(line).startswith("kubectl exec ")
 
 
 def _over_at(incident: Incident, evidence: Evidence) -> int | None:
@@ -83,7 +77,7 @@ def _evidence(incident: Incident, own: Evidence) -> IncidentMark:
     """The decisive evidence was opened before the first change."""
     first = next((change.at for change in _changes_by_learner(own)), own.at)
     for instruction, part in incident.decisive:
-        state = part.state(own, own.arrival - 1)
+        state = part.state(own, own.arrival)
         if state.name != DONE or state.at is None or state.at > first:
             when = _since_message(own, first)
             message = f"Your first change came {when}. You had not done this yet: {instruction}"
@@ -160,7 +154,7 @@ def tell(incident: Incident, evidence: Evidence) -> list[dict[str, Any]]:
 
     for change in evidence.of("CommandGiven"):
         if change.at >= arrival and not change.fact.line.startswith("open "):
-            kind = "look" if _is_inspection(change.fact.line) else "change"
+            kind = "look" if is_inspection(change.fact.line) else "change"
             add(kind, change.at, change.at, _told(change.fact.describes))
     for failed in _outages(evidence):
         add("errors", failed[0], failed[-1], f"{plural(len(failed), 'request')} failed.")

@@ -1,6 +1,7 @@
 """Checks about leaders: etcd's by election, those of the scheduler and the controller-manager by Lease."""
 
 from k8sarch.cluster import Change, machine_of
+from k8sarch.sandbox.checks import status
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, missed, todo, working
 
 LEASES = {"scheduler": "kube-scheduler", "controller-manager": "kube-controller-manager"}
@@ -12,15 +13,11 @@ def etcd_leader_replaced(evidence: Evidence, since: int) -> PartState:
     if won is not None:
         return done(won.at, f"etcd on {machine_of(won.fact.member)} leads term {won.fact.term}.")
     if cut is not None:
-        return working("No member of etcd leads.")
-    elected = evidence.of("LeaderElected")
-    leader = machine_of(elected[-1].fact.member) if elected else ""
+        return working(status.etcd(evidence))
     for other in evidence.of("MachineWentDown"):
-        if other.at <= since:
-            continue
-        message = f"{other.fact.machine} lost its power, but etcd on {leader} leads."
-        return missed(other.at, message)
-    return todo(f"etcd on {leader} leads.")
+        if other.at >= since and not evidence.now["machines"].get(other.fact.machine, {}).get("power"):
+            return missed(other.at, f"No etcd led on {other.fact.machine} when it lost its power.")
+    return todo(status.etcd(evidence))
 
 
 def leader_replaced(evidence: Evidence, since: int, program: str) -> PartState:
@@ -28,21 +25,16 @@ def leader_replaced(evidence: Evidence, since: int, program: str) -> PartState:
     crashed, taken = takeover(evidence, program, since)
     if taken is not None:
         return done(taken.at, f"The {program} on {taken.fact.leader.partition('/')[0]} leads.")
-    if crashed is not None:
-        return working(f"No {program} acts. The Lease of the last one has to run out.")
-    holders = [change for change in evidence.of("LeadershipAcquired") if change.fact.lease == LEASES[program]]
-    leader = holders[-1].fact.leader.partition("/")[0] if holders else ""
-    return todo(f"The {program} on {leader} leads.")
+    return (todo if crashed is None else working)(status.leader(evidence, program))
 
 
 def election_after_cut(evidence: Evidence, since: int = 0) -> tuple[Change | None, Change | None]:
-    """Return the first power cut after `since` of a machine whose etcd led, and the next
-    election."""
+    """Return the first power cut, from `since` on, of a machine whose etcd led, and the next election."""
     elected = evidence.of("LeaderElected")
     for cut in evidence.of("MachineWentDown"):
         before = [change for change in elected if change.at < cut.at]
         leads = before and machine_of(before[-1].fact.member) == cut.fact.machine
-        if cut.at > since and leads:
+        if cut.at >= since and leads:
             return cut, next((change for change in elected if change.at > cut.at), None)
     return None, None
 
@@ -50,13 +42,13 @@ def election_after_cut(evidence: Evidence, since: int = 0) -> tuple[Change | Non
 def takeover(
     evidence: Evidence, program: str, since: int = 0
 ) -> tuple[tuple[str, int] | None, Change | None]:
-    """Return (machine, instant) of the first crash after `since` of the leading copy whose machine kept
+    """Return (machine, instant) of the first crash, from `since` on, of the leading copy whose machine kept
     running, and the change in which another one took the Lease."""
     taken = [change for change in evidence.of("LeadershipAcquired") if change.fact.lease == LEASES[program]]
     for crash in evidence.of("ProcessStopped"):
         before = [change for change in taken if change.at < crash.at]
         leads = before and before[-1].fact.leader.partition("/")[0] == crash.fact.machine
-        if crash.at > since and crash.fact.process == program and leads:
+        if crash.at >= since and crash.fact.process == program and leads:
             after = next(
                 (
                     change

@@ -490,14 +490,21 @@ def lease_taken(causes: Causes) -> Link | None:
 class RecordedLink:
     """A link that a lesson defines: the newest cause whose fact has this class and matches. `where`: a
     pattern for each field. `message`: a sentence with fields of the fact in braces, or "" for the fact's
-    own."""
+    own. `is_condition`: it only has to be earlier, such as a rule that allowed what came next. The journal
+    does not record such conditions as causes."""
 
     fact: str
     where: tuple[tuple[str, str], ...] = ()
     message: str = ""
+    is_condition: bool = False
 
     def __call__(self, causes: Causes) -> Link | None:
-        found = next(matching(causes.changes_of(self.fact), self.where), None)
+        changes = causes.changes_of(self.fact)
+        if self.is_condition:
+            evidence, later = causes.evidence, causes.change.number
+            earlier = (each for each in reversed(evidence.of(self.fact)) if each.number < later)
+            changes = (each for each in earlier if each.at >= evidence.arrival)
+        found = next(matching(changes, self.where), None)
         return None if found is None else _link_at(found, self._sentence(found).removesuffix("."))
 
     def effects(self, evidence: Evidence) -> Iterator[Change]:

@@ -1,6 +1,9 @@
 """Checks about machines and their programs: what was stopped, what the cluster believes, and what follows."""
 
-from k8sarch.cluster import INTERRUPTED, Change, condition_status, typed_in
+from fnmatch import fnmatchcase
+
+from k8sarch.cluster import INTERRUPTED, Change, condition_status
+from k8sarch.sandbox.checks import status
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, missed, todo, working
 from k8sarch.sandbox.checks.history import (
     first_instant,
@@ -30,10 +33,11 @@ def process_down(evidence: Evidence, since: int, process: str, machine: str = ""
     name = f"{program(process)} of {machine}" if machine else program(process)
     problem = None
     for place, begun, ended in outages(evidence, process):
-        if machine not in ("", place) or (ended is not None and ended <= since):
+        if machine not in ("", place) or (ended is not None and ended < since):
             continue
         if (place, begun) in cuts:
-            problem = problem or missed(begun, f"{place} has no power. Only one of its programs was to stop.")
+            if ended is None and (machine or f"{place}/{process}" in evidence.now["components"]):
+                problem = missed(begun, f"{place} has no power. Only one of its programs was to stop.")
         elif is_learners(evidence, begun):
             return done(max(begun, since), f"{program(process)} of {place} does not run.")
     return problem or todo(f"{name} runs.")
@@ -43,7 +47,9 @@ def outage_lasted(evidence: Evidence, since: int, process: str, seconds: str) ->
     """The process ran again after an outage that had lasted that long."""
     name, span = program(process), int(seconds) * 1_000_000
     found = [
-        (begun, ended) for _, begun, ended in outages(evidence, process) if ended is None or ended > since
+        (begun, ended)
+        for machine, begun, ended in outages(evidence, process)
+        if f"{machine}/{process}" in evidence.now["components"] and begun >= evidence.arrival
     ]
     for begun, ended in found:
         if ended is not None and ended - begun >= span:
@@ -70,15 +76,14 @@ def kubectl_answered(evidence: Evidence, since: int) -> PartState:
 
 
 def _kubectl(evidence: Evidence, since: int, is_refused: bool) -> PartState:
-    lines = [change for change in evidence.of("TerminalPrinted") if change.at > since]
+    lines = [change for change in evidence.of("TerminalPrinted") if change.at >= since]
     printed = [change for change in lines if "kubectl" in change.fact.line]
     for change in printed:
         if bool(change.fact.exit_code) == is_refused and change.fact.exit_code != INTERRUPTED:
             return done(change.at, "kubectl was refused." if is_refused else "kubectl got its answer.")
-    typed = [typed_in(change.fact.line) for change in evidence.of("CommandGiven") if change.at > since]
-    if len([line for line in typed if "kubectl" in line]) > len(printed):
-        return working("kubectl waits for an answer.")
-    return todo("kubectl did what you asked for." if printed and is_refused else "")
+    if status.is_running(evidence, since, "*kubectl*"):
+        return working("Your command has not ended yet.")
+    return todo(f"No kubectl command has {'failed' if is_refused else 'succeeded'} in this step.")
 
 
 # Machines
@@ -88,13 +93,25 @@ def power_cut(evidence: Evidence, since: int, machine: str) -> PartState:
     """The learner cut the power of the machine while pods ran there."""
     problem = None
     for cut in evidence.of("MachineWentDown"):
-        if cut.fact.machine != machine or cut.at <= since or not is_learners(evidence, cut.at):
+        if cut.fact.machine != machine or cut.at < since or not is_learners(evidence, cut.at):
             continue
         if _victims(evidence, machine, cut.at):
             return done(cut.at, f"{machine} has no power.")
-        first = next((change.at for change in learners_commands(evidence) if change.at > since), cut.at)
+        first = next((change.at for change in learners_commands(evidence) if change.at >= since), cut.at)
         problem = missed(first, f"When {machine} lost its power, no pod was left there.")
-    return problem or todo(f"{machine} has power.")
+    return problem or todo(status.machines(evidence, machine))
+
+
+def machines_off(evidence: Evidence, since: int, machines: str, count: str = "1") -> PartState:
+    """`count` machines have no power at the same time. `machines`: a pattern for their names."""
+    off: set[str] = set()
+    history = []
+    for change in evidence.of("MachineWentDown", "MachineCameUp"):
+        if fnmatchcase(change.fact.machine, machines):
+            (off.add if type(change.fact).__name__ == "MachineWentDown" else off.discard)(change.fact.machine)
+            history.append((change.at, len(off) >= int(count)))
+    at = first_instant(history, since)
+    return todo(status.machines(evidence, machines)) if at is None else done(at, "The power is off.")
 
 
 def last_cut(evidence: Evidence, machine: str) -> Change | None:
@@ -111,7 +128,9 @@ def node_closed(evidence: Evidence, since: int, machine: str) -> PartState:
         if key_of(change) == machine
     )
     at = first_instant(history, since)
-    return todo(f"{machine} takes new pods.") if at is None else done(at, f"{machine} takes no new pods.")
+    if at is None:
+        return todo(status.objects(evidence, "nodes", machine))
+    return done(at, f"{machine} takes no new pods.")
 
 
 def node_unknown(evidence: Evidence, since: int, machine: str) -> PartState:
@@ -119,10 +138,10 @@ def node_unknown(evidence: Evidence, since: int, machine: str) -> PartState:
     at = _since_when(evidence, machine, "Unknown", since)
     again = restarted(evidence, "kubelet", since, machine)
     if at is not None:
-        return done(at, f"{machine} is Unknown, and its containers run.")
+        return done(at, f"{machine} is Unknown.")
     if again is not None:
         return missed(again, f"The kubelet ran again before the cluster noticed that {machine} was silent.")
-    return working(f"The cluster still believes that {machine} is Ready.")
+    return working(status.objects(evidence, "nodes", machine))
 
 
 def node_ready(evidence: Evidence, since: int, machine: str) -> PartState:
@@ -131,18 +150,18 @@ def node_ready(evidence: Evidence, since: int, machine: str) -> PartState:
     if at is not None:
         return done(at, f"{machine} is Ready.")
     if not evidence.now["machines"].get(machine, {}).get("power"):
-        return todo(f"{machine} has no power.")
+        return todo(status.machines(evidence, machine))
     is_down = any(place == machine and end is None for place, _, end in outages(evidence, "kubelet"))
     if is_down:
         return todo(f"The kubelet of {machine} does not run.")
-    return working(f"The kubelet of {machine} runs. The cluster waits for its report.")
+    return working(f"The kubelet of {machine} runs. {status.objects(evidence, 'nodes', machine)}")
 
 
-def _since_when(evidence: Evidence, machine: str, status: str, since: int) -> int | None:
+def _since_when(evidence: Evidence, machine: str, ready: str, since: int) -> int | None:
     """Return the first instant from `since` on at which the node had this status of Ready."""
     nodes = (change for change in stored(evidence, "nodes") if key_of(change) == machine)
     return first_instant(
-        ((change.at, condition_status(change.fact.document, "Ready") == status) for change in nodes), since
+        ((change.at, condition_status(change.fact.document, "Ready") == ready) for change in nodes), since
     )
 
 
@@ -152,29 +171,27 @@ def _since_when(evidence: Evidence, machine: str, status: str, since: int) -> in
 def errors_over(evidence: Evidence, since: int) -> PartState:
     """Visitors got errors, and these have ended."""
     for point in evidence.turning_points.values():
-        if point["event"] == "errors_over" and point["at"] > since:
+        if point["event"] == "errors_over" and point["at"] >= since:
             failed = [change for change in evidence.of("RequestFailed") if change.at >= since]
             return done(point["at"], f"{plural(len(failed), 'request')} failed.")
-    return working("Requests still fail.")
+    return working(status.visitors(evidence))
 
 
 def pods_replaced_elsewhere(evidence: Evidence, since: int, machine: str) -> PartState:
     """The machine lost its power, and each of its pods has a ready replacement on another one."""
     cut = last_cut(evidence, machine)
     if cut is None:
-        return todo(f"{machine} has power.")
+        return todo(status.machines(evidence, machine))
     pods, ready = replaced(evidence, machine, cut.at)
     if ready:
-        return done(ready[-1].at, f"{plural(len(pods), 'lost pod')} were replaced on other workers.")
+        return done(ready[-1].at, "The lost pods were replaced on other workers.")
     marked = [key for key in pods if pods[key]["deleting"]]
     back = [change for change in evidence.of("MachineCameUp") if change.fact.machine == machine]
     if back and back[-1].at > cut.at and len(marked) < len(pods):
         return missed(
             back[-1].at, f"{machine} came back before its pods were deleted, so there was nothing to replace."
         )
-    if not marked:
-        return working("No replacement has been created yet.")
-    return working("The replacements are not ready yet.")
+    return working(f"Lost pods that the cluster has deleted: {len(marked)} of {len(pods)}.")
 
 
 def replaced(evidence: Evidence, machine: str, cut: int) -> tuple[dict[str, Row], list[Change]]:
@@ -252,18 +269,18 @@ def request_misled(evidence: Evidence, since: int, machine: str, seconds: str) -
         return done(max(failed[0].at, ends), message)
     if again is not None:
         return missed(again, f"kube-proxy of {machine} ran again before {seconds} s had passed.")
-    return working(f"kube-proxy of {machine} does not know yet that the pod is gone.")
+    return working(f"Continue until {seconds} s have passed. {status.visitors(evidence)}")
 
 
 def rules_current(evidence: Evidence, since: int, machine: str, service: str) -> PartState:
     """kube-proxy of the machine runs, and its rules lead to the pods of the Service that are ready."""
-    begun = restarted(evidence, "kube-proxy", since, machine)
+    begun = restarted(evidence, "kube-proxy", evidence.arrival, machine)
     if begun is None:
         return todo(f"kube-proxy of {machine} does not run.")
     pods = evidence.now["pods"]
     ready = evidence.now["services"].get(service, {}).get("ready", [])
     rules = evidence.now["proxies"].get(machine, {}).get("rules", {}).get(service, [])
     if sorted(rules) != sorted(pods[key]["ip"] for key in ready if key in pods):
-        return working(f"{machine} still has its old rules.")
+        return working(f"The rules of {machine} are not up to date.")
     synced = [change.at for change in evidence.of("RulesSynced") if change.fact.node == machine]
     return done(next((at for at in synced if at >= begun), begun), f"{machine} has the new rules.")

@@ -331,7 +331,7 @@ def only_requests_by_way_of(evidence: Evidence, machine: str) -> Measured | None
 def happened(evidence: Evidence, check: str, message: str, **arguments: Any) -> Measured | None:
     """The lesson's right choice is what happened if this check is done. `message`: the result as a
     sentence."""
-    state = CHECKS[check](evidence, evidence.arrival - 1, **arguments)
+    state = CHECKS[check](evidence, evidence.arrival, **arguments)
     if state.at is None or state.name != DONE:
         return None
     begun = max(

@@ -1,17 +1,26 @@
 """Judges the parts of a task, one after the other.
 
-A part is done when the history shows it, at an instant after the part before it. What happens later does not
-change that. A fault for the whole class counts as the learner's own.
+A part is done when the history shows it, at or after the instant at which the part before it was done. What
+happens later does not change that. A fault for the whole class counts as the learner's own.
+
+No part is a dead end. If the learner has done what it asks, and it is not done in the time that the lesson's
+answer takes, its state names a command and the instant to go back to; see `detours.py`.
 """
 
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from typing import Any
 
-from k8sarch.cluster import typed_in
-from k8sarch.sandbox.checks import accidents, general, leaders, machines, workloads
-from k8sarch.sandbox.checks.evidence import DONE, MISSED, Evidence, PartState, missed
-from k8sarch.sandbox.checks.history import learners_commands
+from k8sarch.cluster import parse_duration, seconds
+from k8sarch.explain.story import PLACEHOLDER
+from k8sarch.sandbox.checks import accidents, detours, general, leaders, machines, status, workloads
+from k8sarch.sandbox.checks.detours import RUN, Given
+from k8sarch.sandbox.checks.evidence import DONE, MISSED, TO_DO, WORKING, Evidence, PartState, missed
+from k8sarch.sandbox.checks.history import is_own, key_of, stored
+from k8sarch.sandbox.projection.commands import is_read_only
+
+PATIENCE = seconds(60)  # that a part may take longer than in the lesson's answer
+OVERDUE = "The step should be done by now."
 
 CHECKS: dict[str, Callable[..., PartState]] = {
     check.__name__: check
@@ -27,6 +36,7 @@ CHECKS: dict[str, Callable[..., PartState]] = {
         machines.kubectl_refused,
         machines.kubectl_answered,
         machines.power_cut,
+        machines.machines_off,
         machines.node_closed,
         machines.node_unknown,
         machines.node_ready,
@@ -53,49 +63,163 @@ CHECKS: dict[str, Callable[..., PartState]] = {
 class Part:
     """One part of a task: the name of its check, and the arguments.
 
-    `instead`: (beginning of a command, sentence). Such a command makes the part impossible, and the sentence
-    says why. `message`: the lesson's own sentences, by the name of the state.
+    `instead`: (words of a command, sentence). Such a command spoils the part, and the sentence says why.
+    `done`: the lesson's own sentence for the end of the part. `answer`: the commands that complete it, with
+    "run 30s" where time passes. `status`: the subjects of its status line, before what the check says.
+    `keep`: (RESOURCE/namespace/name, what it is); the part is not done while such an object is deleted.
+    `is_early`: it also counts if it happened before its turn. `is_goal`: the page does not show its commands.
     """
 
     check: str
     arguments: dict[str, Any] = field(default_factory=dict)
     instead: tuple[tuple[str, str], ...] = ()
-    message: dict[str, str] = field(default_factory=dict)
+    done: str = ""
+    answer: tuple[str, ...] = ()
+    status: tuple[str, ...] = ()
+    keep: tuple[tuple[str, str], ...] = ()
+    is_early: bool = False
+    is_goal: bool = False
+
+    @property
+    def commands(self) -> tuple[str, ...]:
+        """The answer without its waits."""
+        return tuple(line for line in self.answer if not line.startswith(RUN))
+
+    @property
+    def takes(self) -> int:
+        """The time that passes in the answer, in microseconds."""
+        return sum(parse_duration(line.removeprefix(RUN)) for line in self.answer if line.startswith(RUN))
 
     def state(self, evidence: Evidence, since: int) -> PartState:
         """Return where the part stands. `since`: when the part before it was done."""
-        state = CHECKS[self.check](evidence, since, **self.arguments)
-        if self.instead and state.name not in (DONE, MISSED):
-            state = self._detour(evidence, since) or state
-        return replace(state, message=self.message[state.name]) if state.name in self.message else state
+        state = self._checked(evidence, since)
+        for subject, what in self.keep:
+            resource, _, key = subject.partition("/")
+            removed: int | None = None
+            for write in (each for each in stored(evidence, resource) if key_of(each) == key):
+                if removed is not None:  # it is back: what was reached without it does not count
+                    removed, state = None, self._checked(evidence, max(since, write.at))
+                is_in_time = state.name == DONE and state.at is not None and state.at < write.at
+                if write.fact.verb == "deleted" and not is_in_time:
+                    removed = write.at
+            if removed is not None:
+                return self._without(evidence, removed, what)
+        return state
 
-    def _detour(self, evidence: Evidence, since: int) -> PartState | None:
-        """Return the state after the first command that made the part impossible, or None."""
-        for change in learners_commands(evidence):
-            line = typed_in(change.fact.line) or change.fact.line
-            for begins, message in self.instead:
-                if change.at > since and line.startswith(begins):
-                    return missed(change.at, message)
-        return None
+    def _checked(self, evidence: Evidence, since: int) -> PartState:
+        state = CHECKS[self.check](evidence, evidence.arrival if self.is_early else since, **self.arguments)
+        if state.name == DONE:
+            return PartState(DONE, self.done or state.message, max(since, state.at or since))
+        subjects = (status.describe(evidence, subject) for subject in self.status)
+        return replace(state, message=_joined(*subjects, state.message))
+
+    def _without(self, evidence: Evidence, removed: int, what: str) -> PartState:
+        """Return the state after an object that had to stay was removed at that instant."""
+        lately = max(removed, evidence.at - seconds(int(self.arguments.get("seconds", 0))))
+        state = self._checked(evidence, lately)
+        if state.name == DONE:
+            return missed(removed, f"{state.message.removesuffix('.')}, but you removed {what}.")
+        return PartState(TO_DO, _joined(state.message, f"You removed {what}."), removed)
 
 
 @dataclass(slots=True)
 class Judge:
-    """The parts of one task in one history, and the states of those that are done."""
+    """The parts of one task in one history, and the states of those that are done.
+
+    `due`: after `look`, the instant by which the open part should be done without another command, or None if
+    it waits for the learner."""
 
     parts: tuple[Part, ...]
     done: list[PartState] = field(default_factory=list)
+    due: int | None = None
 
     def look(self, evidence: Evidence) -> list[PartState]:
         """Return the states of the parts that are done and of the next one."""
+        self.due = None
         while not self.is_passed:
-            since = self.done[-1].at if self.done else None
-            state = self.parts[len(self.done)].state(evidence, since or evidence.arrival - 1)
+            since = (self.done[-1].at if self.done else None) or evidence.arrival
+            state = self.parts[len(self.done)].state(evidence, since)
             if state.name != DONE:
-                return [*self.done, state]
+                return [*self.done, self._with_way_back(evidence, since, state)]
             self.done.append(state)
         return list(self.done)
 
     @property
     def is_passed(self) -> bool:
         return len(self.done) == len(self.parts)
+
+    def _with_way_back(self, evidence: Evidence, since: int, state: PartState) -> PartState:
+        """Add to the state of the open part what stands in its way, if anything does. Sets `due`."""
+        index = len(self.done)
+        part = self.parts[index]
+        ends = [each.at or 0 for each in self.done]
+        given = detours.history(evidence, [each.commands for each in self.parts], ends)
+        own = [each for each in given if each.part == index]
+        strays = [each for each in given if each.is_detour]
+        has_strayed = any(each.is_detour for each in own)
+        followed = self._followed_at(own, since)
+        if followed is not None or has_strayed:
+            begun = max([followed or since, *(each.change.at for each in own if each.changes)])
+            self.due = begun + part.takes + PATIENCE
+
+        if state.at is not None:  # the check knows what went wrong, and when
+            cause = next((each for each in given[::-1] if each.changes and each.change.at <= state.at), None)
+            if cause is None:
+                return state
+            return PartState(state.name, f"{state.message} {cause.told()}.", cause.change.at)
+        for each in own:
+            for words, message in part.instead:
+                if each.changes and detours.words_of(words) <= each.words:
+                    return missed(each.change.at, f"{each.told()}. {message}")
+
+        if self.due is not None and evidence.at >= self.due:
+            if strays:
+                name, told = (TO_DO, "") if followed is None else (MISSED, OVERDUE)
+                return self._blaming(strays, PartState(name, _joined(state.message, told)))
+            again = f"{OVERDUE} Follow it once more, or go back to its start."
+            start = min([since + 1, *(each.change.at for each in own if each.changes)])
+            return PartState(TO_DO, _joined(state.message, again), start, is_restart=True)
+        if state.name == WORKING or (followed is not None and (not own or own[-1].changes)):
+            return replace(state, name=WORKING)
+        was_early = any(each.matches(line) for each in strays for line in part.commands)
+        if followed is not None or was_early:
+            return self._blaming(strays, state)
+        welcome = [line for each in self.parts if each.is_early for line in each.commands]
+        strays = [each for each in strays if not any(map(each.matches, welcome))]
+        if part.is_goal:  # the learner has to find a way, so no command is a surprise
+            return state
+        if any(each.part == index for each in strays):
+            return self._blaming(strays, state)
+        # A learner can always try a command that is written out, but not one for a pod that is gone, or an
+        # item that a menu no longer has.
+        needs_name = any(line.startswith("kubectl ") and PLACEHOLDER.search(line) for line in part.commands)
+        return self._blaming(strays if needs_name else detours.lasting_faults(strays), state)
+
+    def _followed_at(self, own: list[Given], since: int) -> int | None:
+        """Return the instant from which the commands of the open part were all given, or None. Those that
+        only look something up on the way may be left out."""
+        part = self.parts[len(self.done)]
+        if not part.answer:
+            return None
+        commands = part.commands
+        needed = [line for line in commands[:-1] if not is_read_only(line)] + list(commands[-1:])
+        instants = [next((each.change.at for each in own if line in each.asked), None) for line in needed]
+        return None if None in instants else max([since, *filter(None, instants)])
+
+    def _blaming(self, strays: list[Given], state: PartState) -> PartState:
+        """Name the suspect among these detours, if there is one."""
+        suspect = detours.suspect(strays)
+        if suspect is None:
+            return state
+        later = [line for part in self.parts[suspect.part + 1 :] for line in part.commands]
+        if not is_own(suspect.change) or self.parts[suspect.part].is_goal:
+            told = f"{suspect.told()}."
+        elif any(map(suspect.matches, later)):
+            told = f"{suspect.told()} before its step began."
+        else:
+            told = f"{suspect.told()}, which differs from the instructions."
+        return PartState(state.name, _joined(state.message, told), suspect.change.at)
+
+
+def _joined(*sentences: str) -> str:
+    return " ".join(filter(None, sentences))

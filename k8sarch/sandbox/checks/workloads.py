@@ -1,5 +1,6 @@
 """Checks about Deployments and their pods: how many are ready, which were deleted, and which wait."""
 
+from k8sarch.sandbox.checks import status
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, missed, todo, working
 from k8sarch.sandbox.checks.history import (
     app_of,
@@ -30,11 +31,9 @@ def pods_ready(evidence: Evidence, since: int, workload: str, count: str = "1") 
         at = evidence.at
     if at is not None:
         return done(at, f"All pods of {app} are ready.")
-    if workload not in evidence.now["workloads"]:
-        return todo(f"There is no Deployment {app} yet.")
     if desired < wanted:
-        return todo(f"The Deployment {app} asks for {plural(desired, 'pod')}.")
-    return working(f"{ready} of {desired} pods are ready.")
+        return todo(status.objects(evidence, "deployments", workload))
+    return working(status.objects(evidence, "pods", f"{workload}-*"))
 
 
 def pod_replaced(evidence: Evidence, since: int, workload: str) -> PartState:
@@ -46,8 +45,7 @@ def pod_replaced(evidence: Evidence, since: int, workload: str) -> PartState:
     at = first_instant(history, deleted.at)
     if at is not None:
         return done(at, f"All pods of {app_of(workload)} are ready again, and one of them is new.")
-    desired = evidence.now["workloads"].get(workload, {}).get("desired", 0)
-    return working(f"{len(ready_pods(evidence, workload))} of {desired} pods are ready.")
+    return working(status.objects(evidence, "pods", f"{workload}-*"))
 
 
 def pod_deleted(
@@ -60,14 +58,14 @@ def pod_deleted(
     if deleted and (again is None or deleted[0] < again):
         return done(deleted[0], f"You deleted a pod of {app}.")
     if again is not None:
-        return missed(again, f"{program(without)} ran again before you deleted a pod.")
-    return todo(f"No pod of {app} has been deleted yet.")
+        return missed(again, f"{program(without)} ran again before you deleted a pod in this step.")
+    return todo(f"You have deleted no pod of {app} in this step.")
 
 
 def _deleted(evidence: Evidence, since: int, workload: str) -> list[int]:
     """Return when the learner deleted pods of the Deployment."""
     deleted = (change.at for change in pods_deleted_by_hand(evidence, workload))
-    return [at for at in deleted if at > since and is_learners(evidence, at)]
+    return [at for at in deleted if at >= since and is_learners(evidence, at)]
 
 
 def pod_missing(evidence: Evidence, since: int, workload: str, seconds: str) -> PartState:
@@ -80,12 +78,14 @@ def pod_missing(evidence: Evidence, since: int, workload: str, seconds: str) -> 
         if (born or evidence.at) - at >= span:
             return done(at + span, f"For {seconds} s, nothing replaced the pod.")
         if born is None:
-            return working(f"A pod is missing. Continue until {seconds} s have passed.")
+            return working(f"Nothing has replaced the pod. Continue until {seconds} s have passed.")
     again = restarted(evidence, "controller-manager", since)
     if again is not None:
         message = f"The controller-manager ran again before a pod had been missing for {seconds} s."
         return missed(again, message)
-    return todo(f"No pod of {app_of(workload)} has been deleted yet.")
+    if deleted:
+        return todo(status.objects(evidence, "pods", f"{workload}-*"))
+    return todo(f"You have deleted no pod of {app_of(workload)} in this step.")
 
 
 def pods_unscheduled(evidence: Evidence, since: int, workload: str, count: str, seconds: str) -> PartState:
@@ -94,7 +94,7 @@ def pods_unscheduled(evidence: Evidence, since: int, workload: str, count: str, 
     made = {
         key_of(change): change.at
         for change in stored(evidence, "pods", "created")
-        if belongs(change, workload) and change.at > since
+        if belongs(change, workload) and change.at >= since
     }
     return _waited(evidence, since, made, bound, int(count), seconds, "scheduler", "a node")
 
@@ -107,7 +107,7 @@ def pods_unstarted(evidence: Evidence, since: int, workload: str, machine: str, 
     bound = {
         key_of(change): change.at
         for change in bindings(evidence, workload)
-        if change.fact.document["spec"]["nodeName"] == machine and change.at > since
+        if change.fact.document["spec"]["nodeName"] == machine and change.at >= since
     }
     return _waited(evidence, since, bound, started, 1, seconds, "runtime", "a container")
 
@@ -128,12 +128,12 @@ def _waited(
     waited = sorted(at + span for key, at in begun.items() if ended.get(key, evidence.at) - at >= span)
     if len(waited) >= count:
         return done(waited[count - 1], f"{pods} had to wait for {what}.")
-    waiting = [key for key in begun if key not in ended]
+    waiting = [key for key in begun if key not in ended and key in evidence.now["pods"]]
     if len(waiting) >= count:
-        message = f"{plural(len(waiting), 'pod')} without {what}. Continue until {seconds} s have passed."
-        return working(message)
+        message = f"Continue until {seconds} s have passed."
+        return working(f"New pods that wait for {what}: {count} of {count}. {message}")
     again = restarted(evidence, process, since)
     if again is not None:
         message = f"{program(process)} ran again before {pods} had waited {seconds} s for {what}."
         return missed(again, message)
-    return todo(f"No new pod waits for {what} yet.")
+    return todo(f"New pods that wait for {what}: {len(waiting)} of {count}.")

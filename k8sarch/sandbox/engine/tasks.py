@@ -9,7 +9,7 @@ from typing import Any
 from k8sarch.cluster import Change, Cluster
 from k8sarch.sandbox.checks import MEASURES, Begun, Evidence, Explained, Judge, Part, question
 from k8sarch.sandbox.checks.chains import chains
-from k8sarch.sandbox.checks.evidence import DONE
+from k8sarch.sandbox.checks.evidence import DONE, MISSED
 from k8sarch.sandbox.checks.links import Find
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.turning_points import Named, clock_start
@@ -90,6 +90,13 @@ class OpenTask:
             return max((part["at"] for part in parts if part["state"] == DONE), default=None)
 
         return when_done
+
+    def due(self, cluster: Cluster, projection: Projection) -> int | None:
+        """Return the coming instant by which the open part should be done without another command, if any."""
+        self.evidence.look(cluster, projection)
+        state = self.judge.look(self.evidence)[-1]
+        due = self.judge.due
+        return due if due is not None and due > cluster.now and state.name != MISSED else None
 
     def find_chain(self, find: Find) -> bool:
         """Whether the whole chain is behind an effect that was not checked yet. All causes of an effect are

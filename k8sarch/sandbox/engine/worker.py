@@ -671,8 +671,15 @@ class Worker:
         ahead.run(ends)
         approach.to, approach.clear_until = ahead.found, ahead.clear_until
         # A forecast comes last, so the clock may have passed it.
-        if ahead.is_over or (ahead.found is not None and ahead.found < sandbox.cluster.now):
+        if not ahead.is_over and (ahead.found is None or ahead.found >= sandbox.cluster.now):
+            return
+        # A part that will not be done by itself says so when it is overdue, so the clock runs until then.
+        task = None if sandbox.is_past or approach.is_for_class else sandbox.task
+        due = task.due(sandbox.cluster, sandbox.projection) if task is not None else None
+        if due is None:
             playback.give_up(sandbox.cluster.now)
+        else:
+            playback.run_until(due, pauses=True)
 
     def _look_ahead_of(self, sandbox: Sandbox) -> LookAhead:
         """Begin to look ahead. After a fault for a whole class most clusters have the same history, and so

@@ -204,8 +204,9 @@ ANSWERS: dict[str, Answer] = {
             "after": "the number that the page must have reached before it applies the frame",
             "messages": "messages on the network: `[shape, from, to, sent, arrives, outcome, label]`",
             **STATE,
-            "verdict": "the new state of the lesson's task: `passed`, `parts` (`state`, `message` and `at` "
-            "of those that are done and of the next one), `measured`, `begun`, `undecided`, `explained`",
+            "verdict": "the new state of the lesson's task: `passed`, `parts` (`state`, `message`, `at` and "
+            "`restart` of those that are done and of the next one), `measured`, `begun`, `undecided`, "
+            "`explained`",
             "beside": "changes of the compared branch: `branch`, `rows`, `at`, `number`",
             "sent": "real milliseconds since the stream began; from it the page computes its delay",
             "resumed": "as in `projection`",

@@ -14,6 +14,7 @@ from k8sarch.explain import ClusterView
 from k8sarch.explain.story import PLACEHOLDER
 from k8sarch.sandbox.checks import Evidence, Incident, IncidentMark
 from k8sarch.sandbox.checks.accidents import right_cause
+from k8sarch.sandbox.checks.detours import RUN
 from k8sarch.sandbox.checks.evidence import DONE
 from k8sarch.sandbox.checks.incidents import Baseline, judge
 from k8sarch.sandbox.engine.frames import verdict_of
@@ -23,7 +24,6 @@ from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.projection.turning_points import COMMAND, told
 from k8sarch.sandbox.web.manifest import with_documents
 
-RUN = "run "
 templates: dict[bytes, Template] = {}  # warm clusters, for all trials of this process
 
 

@@ -1,6 +1,6 @@
 /**
- * The parts of a task: which are done, where the next one stands, and the way back if it has become
- * impossible.
+ * The parts of a task: which are done, where the next one stands, and the way back if something
+ * stands in its way.
  */
 import { t } from '../sandbox/i18n.js';
 
@@ -15,21 +15,20 @@ import { t } from '../sandbox/i18n.js';
  */
 export function paintParts(list, verdict, { isPassed, hasActed }) {
   for (const [index, part] of [...list.children].entries()) {
-    const { state = 'later', message = '', at = null } = verdict.parts[index] ?? {},
+    const { state = 'later', message = '', at = null, restart = false } = verdict.parts[index] ?? {},
       shown = isPassed ? 'done' : state,
-      isOpen = shown === 'working' || shown === 'missed' || (shown === 'todo' && hasActed);
+      isOpen = shown === 'working' || shown === 'missed' || (shown === 'todo' && (hasActed || at !== null));
     part.setAttribute('data-state', shown);
     if (shown === 'todo' || shown === 'working' || shown === 'missed')
       part.setAttribute('aria-current', 'step');
     else part.removeAttribute('aria-current');
     write(part.querySelector('[data-stands]'), isOpen ? message : '');
-    part.querySelector('[data-undo]')?.remove();
-    if (isOpen && at !== null) part.append(wayBack(at, shown === 'missed'));
+    paintWayBack(part, isOpen ? at : null, { isNeeded: shown === 'missed', isRestart: restart });
   }
 }
 
 /**
- * What has changed since the last verdict, for screen readers: a part is done, or has become impossible.
+ * What has changed since the last verdict, for screen readers: a part is done, or offers to go back.
  *
  * @param {HTMLElement} list
  * @param {Verdict | null} before
@@ -39,23 +38,33 @@ export function newsOf(list, before, verdict) {
   const count = (each) => each?.parts.filter(({ state }) => state === 'done').length ?? 0,
     next = verdict.parts.at(-1),
     instructionOf = (index) => list.children[index]?.querySelector('[data-say]')?.textContent ?? '';
-  if (before && next?.state === 'missed' && before.parts.at(-1)?.at !== next.at) return plain(next.message);
+  const last = before?.parts.at(-1),
+    isNew = last?.at !== next?.at || last?.state !== next?.state;
+  if (before && next && next.state !== 'done' && next.at !== null && isNew) return plain(next.message);
   if (!before || count(verdict) <= count(before)) return '';
   const done = verdict.parts[count(verdict) - 1];
   return [t('Done.'), plain(done.message), instructionOf(count(verdict))].filter(Boolean).join(' ');
 }
 
 /**
- * @param {number} at
- * @param {boolean} isNeeded Whether the part is impossible without it.
+ * Offer to go back, below the status line. The button stays the same element while the status changes, so
+ * that it keeps the focus and a click that has begun.
+ *
+ * @param {Element} part
+ * @param {number | null} at The instant to go back to before; null removes the button.
+ * @param {{isNeeded: boolean, isRestart: boolean}} kind Whether the part is impossible without it, and
+ *   whether `at` is the start of the part.
  */
-function wayBack(at, isNeeded) {
-  const button = document.createElement('button');
+function paintWayBack(part, at, { isNeeded, isRestart }) {
+  const shown = /** @type {HTMLButtonElement | null} */ (part.querySelector('[data-undo]'));
+  if (at === null) return shown?.remove();
+  const button = shown ?? document.createElement('button'),
+    label = isRestart ? t('Go back to the start of this step') : t('Go back to before it');
   button.type = 'button';
   button.className = isNeeded ? 'button primary' : 'button';
   button.dataset.undo = String(at);
-  button.textContent = t('Go back to before it');
-  return button;
+  if (button.textContent !== label) button.textContent = label;
+  if (!shown) part.querySelector('[data-stands]')?.after(button);
 }
 
 /**

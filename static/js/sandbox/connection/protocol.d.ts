@@ -199,6 +199,7 @@ export interface PartState {
   state: 'todo' | 'working' | 'done' | 'missed';
   message: string;
   at: number | null;
+  restart: boolean;
 }
 
 export interface Verdict {

@@ -1,0 +1,97 @@
+"""Compares the commands in a history with those that the parts of a task ask for.
+
+A detour is a command that changed the cluster, and that the part which was open at the time does not ask for.
+It is no mistake in itself, because checks judge effects. But if a part is not done, a detour is the likely
+reason, and the place to go back to.
+"""
+
+import re
+from bisect import bisect_right
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from k8sarch.cluster import RESOURCES, Change, typed_in
+from k8sarch.explain.story import PLACEHOLDER
+from k8sarch.sandbox.checks.evidence import Evidence
+from k8sarch.sandbox.checks.history import is_colleagues, is_inspection, is_own
+from k8sarch.sandbox.checks.status import quoted
+
+RUN = "run "  # begins a line of an answer in which time passes
+COMPARED_MAX = 300  # characters of a command
+COMMANDS_MAX = 200  # the latest ones are compared
+FROM_EDITOR = frozenset({"kubectl", "apply", "-f", "-"})
+DOCUMENTS = re.compile(r" \[\{\"")  # the objects of files follow a command as JSON
+SYNONYMS = {"--namespace": "-n", "--filename": "-f"} | {
+    name: resource.plural for resource in RESOURCES for name in (resource.singular, *resource.short)
+}
+
+
+class Given(NamedTuple):
+    """A command in a history. `part`: the index of the part that was open. `asked`: the lines of that part's
+    answer that it matches. `changes`: whether it may have changed the cluster."""
+
+    change: Change
+    words: frozenset[str]
+    part: int
+    asked: frozenset[str]
+    changes: bool
+
+    @property
+    def is_detour(self) -> bool:
+        return self.changes and not self.asked
+
+    def matches(self, line: str) -> bool:
+        """Whether this is the command of a line of an answer, whatever the spelling and the order of words.
+        A placeholder stands for any words, and a manifest from the editor for any file."""
+        words, asked = self.words, words_of(PLACEHOLDER.sub("", line))
+        if words == FROM_EDITOR:
+            return {"apply", "-f"} <= asked
+        return asked <= words if PLACEHOLDER.search(line) else asked == words
+
+    def told(self) -> str:
+        """Return who did what, as a sentence without its full stop."""
+        describes = self.change.fact.describes[:COMPARED_MAX]
+        who, is_typed, typed = describes.partition(" typed: ")
+        return f"{who} typed {quoted(typed)}" if is_typed else describes.replace("`", "'")
+
+
+def history(evidence: Evidence, answers: Sequence[Sequence[str]], ends: Sequence[int]) -> list[Given]:
+    """Return the commands since the learner's arrival, oldest first. `answers`: the commands of each part.
+    `ends`: the instants at which the parts before the open one were done."""
+    found = []
+    for change in evidence.of("CommandGiven")[-COMMANDS_MAX:]:
+        line = change.fact.line
+        if change.at < evidence.arrival or is_colleagues(change) or line.startswith("open "):
+            continue
+        changes = change.number not in evidence.failed and not is_inspection(line)
+        given = Given(change, words_of(line), bisect_right(ends, change.at), frozenset(), changes)
+        # At the instant at which parts end, a command can belong to any of them, or to the next one.
+        first = bisect_right(ends, change.at - 1)
+        for part in range(given.part, first - 1, -1):
+            if asked := frozenset(filter(given.matches, answers[part])):
+                given = given._replace(part=part, asked=asked)
+                break
+        found.append(given)
+    return found
+
+
+def suspect(detours: Sequence[Given]) -> Given | None:
+    """Return the first detour during the latest part that had one. If going back to it does not help, the
+    next suspect is an earlier one."""
+    return next((each for each in detours if each.part == detours[-1].part), None)
+
+
+def lasting_faults(detours: Sequence[Given]) -> list[Given]:
+    """Return the learner's faults and repairs among `detours`, without pairs that cancel each other."""
+    found: dict[str, Given] = {}
+    for each in detours:
+        verb, _, fault = each.change.fact.line.partition(" ")
+        if verb in ("fault", "heal") and is_own(each.change) and found.pop(fault, None) is None:
+            found[fault] = each
+    return list(found.values())
+
+
+def words_of(line: str) -> frozenset[str]:
+    """Return the words of a command, each in one spelling."""
+    typed = DOCUMENTS.split((typed_in(line) or line)[:COMPARED_MAX])[0]
+    return frozenset(SYNONYMS.get(word, word) for word in re.findall(r"[^\s/=\"']+", typed))

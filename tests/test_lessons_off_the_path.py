@@ -1,0 +1,62 @@
+"""Every lesson is played by a learner who leaves its path once, and then does what the page says.
+
+Each action comes too early, too late, twice and at every stop. The learner also tries the wrong repairs that
+the lesson names, and causes an unrelated fault in each part. Every status line on the way must be true, and
+every run must end with the task done, after going back if the page offers that.
+
+By default a fixed sample is played. `--all-paths` plays everything.
+"""
+
+import pytest
+
+from courses import catalogue
+from tests.support.learner import DeadEnd, Learner
+from tests.support.status_lines import Truth, false_sentence
+
+pytestmark = pytest.mark.slow
+
+LESSONS = catalogue.current().lessons
+EVERY = 7  # the sample has one deviation in so many
+
+
+def read_status_line(learner: Learner, state: dict) -> None:
+    since = learner.passed[-1]["at"] if learner.passed else learner.sandbox.cluster.spec.arrival
+    truth = Truth(learner.sandbox, learner.lesson.task.judged[len(learner.passed)], since)
+    if false := false_sentence(state["message"], truth):
+        raise DeadEnd(f"step {len(learner.passed) + 1} at {learner.now / 1e6:.3f} s is not true: {false}")
+    if state["state"] == "missed" and (state["at"] is None or "You " not in state["message"]):
+        raise DeadEnd(f"it does not say what the learner did: {state}")
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "The controller-manager on cp-3 is frozen.",
+        "Pods of web: 2 ready.",
+        "worker-1 has no power.",
+        "You cut the power of worker-1.",
+        "The first leader runs again.",
+    ],
+)
+def test_false_or_unknown_sentence_is_noticed(sentence):
+    learner = Learner(catalogue.current().numbered("7.3"), read_status_line)
+
+    with pytest.raises(DeadEnd, match=f"is not true: {sentence}"):
+        read_status_line(learner, {"state": "todo", "message": f"cp-1 has power. {sentence}", "at": None})
+
+
+@pytest.mark.parametrize("lesson", LESSONS, ids=lambda lesson: lesson.number)
+def test_every_path_ends_well(lesson, request):
+    learner = Learner(lesson, read_status_line)
+    deviations = list(learner.deviations())
+    if not request.config.getoption("--all-paths"):
+        deviations = deviations[LESSONS.index(lesson) % EVERY :: EVERY]
+    problems = []
+
+    for deviation in deviations:
+        try:
+            learner.try_out(deviation)
+        except DeadEnd as error:
+            problems.append(f"{deviation}\n    {error}")
+
+    assert not problems, "\n".join(problems)

@@ -13,7 +13,7 @@ from django.urls import URLPattern, reverse
 from courses import catalogue, urls
 from courses.catalogue import warming
 from courses.learning import progress
-from courses.models import ChainAttempt, Learner, Prediction
+from courses.models import ChainAttempt, Learner, LessonProgress, Prediction, Step
 from tests.support.markup import compact
 
 pytestmark = pytest.mark.django_db
@@ -131,7 +131,8 @@ def test_the_course_page_begins_with_the_progress_and_the_next_lesson(choice_les
 
 def test_continue_leads_to_the_lesson_that_was_left_half_done(number_lesson):
     client = Client()
-    client.post("/lessons/second/a-number/predict/", {"number": 10})
+    client.post("/lessons/second/a-number/hint/")
+    assert LessonProgress.objects.update(step=Step.BREAK) == 1
 
     assert f'class="button primary" href="{number_lesson.url}"' in compact(client.get("/lessons/").text)
 

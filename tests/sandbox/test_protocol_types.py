@@ -7,6 +7,7 @@ import orjson
 from k8sarch.cluster import Cluster, ClusterSpec, command_from, seconds
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.timers import Timers
+from k8sarch.sandbox.projection.turning_points import told
 from k8sarch.sandbox.projection.why import because, caused
 from k8sarch.sandbox.web.messages import ANSWERS, LESSON_REQUESTS, REQUESTS
 from tests.sandbox.protocol_types import (
@@ -85,7 +86,8 @@ def test_rows_and_causes_match_their_types():
         for change in cluster.take_changes():
             projection.fold(change)
         timers.look(cluster, projection)
-        tables = projection.tables | {"timers": timers.rows, "turning_points": projection.turning_points.rows}
+        points = told(projection.turning_points.rows, (), cluster.now)
+        tables = projection.tables | {"timers": timers.rows, "turning_points": points}
         found.update(mismatches(as_sent(tables), Tables))
     causes = because(cluster, projection, "machines/worker-2")
     for message in (causes, caused(cluster, projection, f"change/{causes['command']}")):

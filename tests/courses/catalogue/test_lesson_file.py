@@ -47,7 +47,7 @@ def test_a_file_is_numbered_and_named_by_its_folders():
     ]
     [part] = lesson.task.parts
     assert part.say == "Cut the power of worker-1."
-    assert part.judged == Part("power_is_off", {"machine": "worker-1"})
+    assert part.judged == Part("power_is_off", {"machine": "worker-1"}, answer=lesson.task.answer)
 
 
 def test_one_choice_is_right_and_wrong_ones_name_misconceptions():
@@ -112,11 +112,14 @@ def test_a_safe_link_stays():
         ("```task t\nsay: a\ncheck: c\nanswer: b\nmessage: d\n```", 12, "unknown key 'message'"),
         ("```task t\nsay: a\nanswer: b\n```", 9, "'check' is missing"),
         ("```task t\nsay: a\nparts: []\nanswer: b\n```", 9, "unknown key 'say'"),
-        ("```task t\nparts: [say]\nanswer: b\n```", 9, "needs say and check"),
-        ("```task t\nparts:\n  - say: a\nanswer: b\n```", 10, "'check' is missing"),
-        ("```task t\nsay: a\ncheck: c\ninstead: d\nanswer: b\n```", 11, "must map commands"),
-        ("```task t\nsay: a\ncheck: c\ndecisive: maybe\nanswer: b\n```", 11, "'decisive' is yes or no"),
-        ("```task t\nsay: a\ncheck: c\nwithin: 60\nanswer: b\n```", 8, "an incident needs decisive parts"),
+        ("```task t\nparts: [say]\n```", 9, "needs say and check"),
+        ("```task t\nparts:\n  - say: a\n```", 10, "'check' is missing"),
+        ("```task t\nsay: a\ncheck: c\ninstead: d\nanswer: b\n```", 11, "'instead' must map"),
+        ("```task t\nsay: a\ncheck: c\ndecisive: maybe\nanswer: b\n```", 8, "needs a list 'decisive'"),
+        ("```task t\nsay: a\ncheck: c\nearly: maybe\nanswer: b\n```", 11, "'early' is yes or no"),
+        ("```task t\nsay: a\ncheck: c\nstatus: It runs.\nanswer: b\n```", 11, "is not a subject"),
+        ("```task t\nsay: a\ncheck: c\ntodo: It runs.\nanswer: b\n```", 11, "unknown key 'todo'"),
+        ("```task t\nsay: a\ncheck: c\nwithin: 60\nanswer: b\n```", 8, "one part with 'within'"),
         ("```task t\nsay: a\ncheck: c\nanswer: b\nstops: dawn\n```", 12, "unknown event 'dawn'"),
         (
             f"```task t\nsay: a\ncheck: c\nanswer: b\nstops: [{{on: node_ready, say: {'a ' * 13}}}]\n```",
@@ -129,7 +132,7 @@ def test_a_safe_link_stays():
             "'say' is missing",
         ),
         ("```task t\nsay: a\ncheck: printd\nanswer: b\n```", 10, "no 'printd'; did you mean 'printed'"),
-        ("```task t\nsay: a\ncheck: printed\nanswer: b\n```", 10, "missing a required argument: 'text'"),
+        ("```task t\nsay: a\ncheck: recorded\nanswer: b\n```", 10, "a required argument: 'fact'"),
         ("```predict p\nask: a\nmeasure: hapened\n```", 10, "did you mean 'happened'"),
         (
             "```predict p\nask: a\nmeasure: happened\nwith:\n  check: printed\n  txt: a\n  message: b\n```",

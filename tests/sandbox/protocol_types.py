@@ -188,6 +188,7 @@ class TurningPointRow(TypedDict):
     message: str
     line: NotRequired[str]
     wait: NotRequired[str]
+    pod: NotRequired[str]
 
 
 class Tables(TypedDict, total=False):

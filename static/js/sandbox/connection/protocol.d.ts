@@ -166,6 +166,7 @@ export interface TurningPointRow {
   message: string;
   line?: string;
   wait?: string;
+  pod?: string;
 }
 
 export interface Tables {

@@ -20,7 +20,7 @@ def run_lesson_command(*arguments: str) -> str:
 def test_check_plays_the_lesson():
     text = run_lesson_command("check", str(FILE))
 
-    assert "Five starts, four stops" in text
+    assert "Its container has started five times" in text
     assert "The cards, in order:\n   30.000  You typed: kubectl create deployment greeter" in text
 
 
@@ -29,7 +29,7 @@ def test_check_reports_unsolvable_task(tmp_path):
     path.parent.mkdir(parents=True)
     copytree(CONTENT / "clusters", tmp_path / "clusters")
     text = FILE.read_text(encoding="utf-8").replace('number: "0.5"', 'number: "0.1"')
-    text = text.replace("  - run 85s\n", "  - run 5s\n").replace("20 s later", "33 s later")
+    text = text.replace("  - run 85s\n", "  - run 5s\n").replace("22 s later", "33 s later")
     path.write_text(text, encoding="utf-8")
 
     with pytest.raises(CommandError, match="5 problems found"):

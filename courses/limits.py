@@ -1,5 +1,7 @@
 """The limits of lessons and classes, each with its reason."""
 
+from k8sarch.site.limits import CLUSTERS_MAX
+
 JOIN_TRIES_MAX = 10
 """Wrong join codes that one browser may send in `JOIN_WINDOW_SECONDS`."""
 
@@ -142,6 +144,11 @@ SEEK_DEBOUNCE_SECONDS = 3
 HINT_WAIT_SECONDS = 60
 """After this time the next hint opens even if the learner did not look at what the last one asked for."""
 
+MISCONCEPTION_SCALE_SHARE = 0.05
+"""A predicted number shows a misconception if it is within this share of the scale from the number that the
+lesson names for it. A slider is not set more exactly.
+"""
+
 LESSON_CHARACTERS_MAX = 200_000
 
 YAML_DEPTH_MAX = 16
@@ -200,6 +207,12 @@ ABSENCE_SECONDS = 60
 few seconds. After a restart of the server, a page may wait half a minute before it reconnects.
 """
 
+JOINED_PRESENT_SECONDS = 120
+"""How long a learner counts as present after joining, although no page has connected."""
+
+LEFT_AFTER_SECONDS = 10
+"""A learner has left when no page was connected for this long. Opening another page takes a few seconds."""
+
 SESSION_SECONDS_MAX = 6 * 3600
 """Length of a session, in case somebody leaves a browser open overnight."""
 
@@ -257,9 +270,9 @@ longest default wait of Kubernetes, and what follows.
 CURVE_REFRESH_SECONDS = 1.0
 """How often recovery curves are updated while somebody watches them."""
 
-REHEARSAL_LEARNERS_MAX = 12
-"""Simulated learners in one class. Each has a browser and a cluster like a real one, and twelve show
-everything that a wall can show.
+REHEARSAL_LEARNERS_MAX = max(1, min(100, CLUSTERS_MAX // 2))
+"""Simulated learners in all rehearsals of a server. Each has a cluster like a real one, so they leave half of
+the places to people.
 """
 
 REHEARSALS_AT_ONCE = 3
@@ -267,9 +280,6 @@ REHEARSALS_AT_ONCE = 3
 
 REHEARSAL_SECONDS_MAX = 1800.0
 """Simulated learners leave after half an hour, in case somebody forgot them."""
-
-REHEARSAL_LESSON = "6.1"
-"""The lesson of a rehearsal in a class that has not chosen one yet."""
 
 VISITOR_IDLE_SECONDS = 3600
 """How long a visitor's cluster without commands is kept after its last use."""

@@ -5,7 +5,7 @@ from django.urls import path
 from courses.classroom.class_bar.consumers import ClassBarConsumer
 from courses.classroom.console.consumers import ConsoleConsumer
 from courses.classroom.consumers import PresenceConsumer
-from courses.classroom.projector.consumers import ProjectorConsumer, SpotlightConsumer
+from courses.classroom.projector.consumers import ClassFaultConsumer, ProjectorConsumer, SpotlightConsumer
 from courses.learning.consumers import LessonConsumer, MasteryConsumer
 
 websocket_urlpatterns = [
@@ -16,4 +16,5 @@ websocket_urlpatterns = [
     path("ws/classes/<int:class_id>/presence/", PresenceConsumer.as_asgi()),
     path("ws/classes/<int:class_id>/projector/", ProjectorConsumer.as_asgi()),
     path("ws/classes/<int:class_id>/spotlight/", SpotlightConsumer.as_asgi()),
+    path("ws/classes/<int:class_id>/fault/", ClassFaultConsumer.as_asgi()),
 ]

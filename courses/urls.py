@@ -75,6 +75,8 @@ consoles = [
     path(CLASS, console.console_page, name="class"),
     path(f"{CLASS}list/", console.class_list, name="class_list"),
     path(f"{CLASS}lesson/", console.class_lesson, name="class_lesson"),
+    path(f"{CLASS}plan/", console.class_plan, name="class_plan"),
+    path(f"{CLASS}plan/ask/", console.ask_plan_question, name="plan_question"),
     path(f"{CLASS}notes/", console.add_note, name="note"),
     path(f"{CLASS}notes/<int:note_id>/delete/", console.delete_note, name="note_delete"),
 ]
@@ -106,6 +108,7 @@ results = [
 in_class = [
     path(f"{CLASS}pace/", classroom.set_pace, name="pace"),
     path(f"{CLASS}clock/", classroom.set_clock, name="clock"),
+    path(f"{CLASS}hold/", classroom.set_hold, name="hold"),
     path(f"{CLASS}members/<int:member_id>/lower/", console.lower_hand, name="lower_hand"),
     path(f"{CLASS}offers/<slug:kind>/", help.create_offer, name="offer"),
     path(f"{CLASS}offers/<int:offer_id>/reveal/", help.reveal_offer, name="reveal_offer"),

@@ -435,7 +435,6 @@ def test_each_misconception_has_a_correction(lesson):
     choices = [choice for each in (*lesson.quizzes, *questions) for choice in each.choices]
     tags = {choice.misconception for choice in choices if not choice.is_right}
     tags |= {tag for question in questions for _, tag in (*question.misconceptions, *question.wrong)}
-    tags |= {tag for question in questions for tag in (question.less, question.more)} - {""}
 
     assert tags and tags <= set(catalogue.current().corrections)
 

@@ -79,6 +79,10 @@ class Course:
         """The path with that slug, or None."""
         return next((path for path in self.paths if path.slug == slug), None)
 
+    def plan(self, slug: str) -> Plan | None:
+        """The plan with that slug, or None."""
+        return next((plan for plan in self.plans if plan.slug == slug), None)
+
     def lessons_on(self, slug: str) -> tuple[Lesson, ...]:
         """The lessons of that path, in its order, or all lessons if there is no such path."""
         path = self.path(slug)

@@ -54,7 +54,7 @@ from k8sarch.sandbox.checks import (
 from k8sarch.sandbox.checks import Part as JudgedPart
 
 QUESTION_KEYS = {"ask", "kind", "measure", "with", "right", "wrong"}
-NUMBER_KEYS = {"from", "to", "unit", "within", "less", "more", "yet"}
+NUMBER_KEYS = {"from", "to", "unit", "within", "yet"}
 PREDICT_KEYS = QUESTION_KEYS | NUMBER_KEYS | {"among", "also", "because", "again"}
 TASK_KEYS = {"parts", "watch", "hint", "invite", "another", "wrong", "stops", "seeds", "decisive"}
 CHECK_KEYS = {"check", "with", "early", "keep", "instead"}
@@ -144,8 +144,6 @@ def _question(data: Mapping, name: str, path: Path | str, line: int) -> Question
         misconceptions=tuple(
             (int(text), tag) for text, tag in _misconceptions(data, keys.NUMBER, path, line)
         ),
-        less=_tag(data, "less", path, line),
-        more=_tag(data, "more", path, line),
         smallest=smallest,
         largest=largest,
         unit=str(data.get("unit", "")),
@@ -190,14 +188,6 @@ def _misconceptions(
                 path, line + wrong.lines[text], f"{text!r} is not a valid answer, or {tag!r} not a valid tag"
             )
     return tuple(wrong.items())
-
-
-def _tag(data: Mapping, key: str, path: Path | str, line: int) -> str:
-    """The misconception under `key`, or ""."""
-    tag = data.get(key, "")
-    if tag and (not isinstance(tag, str) or not NAME.fullmatch(tag)):
-        raise LessonError(path, line + data.lines[key], f"{tag!r} is not a valid tag like pods-move")
-    return str(tag)
 
 
 def _task(name: str, content: str, path: Path | str, line: int) -> Task:

@@ -69,9 +69,8 @@ class Question:
 
     - choice: `choices`, of which one is right if the measurement agrees.
     - number: on a scale from `smallest` to `largest`. `nominal` is the approximate answer, for learners
-      without a cluster. `misconceptions` are (number, misconception); `less` and `more` are the
-      misconceptions of any other number below and above. `yet` says what has not happened while the time
-      still runs.
+      without a cluster. `misconceptions` are (number, misconception). `yet` says what has not happened while
+      the time still runs.
     - shape: references to pick, by the patterns in `among`. `wrong` are (pattern, misconception).
     """
 
@@ -82,8 +81,6 @@ class Question:
     choices: tuple[Choice, ...] = ()
     nominal: int = 0
     misconceptions: tuple[tuple[int, str], ...] = ()
-    less: str = ""
-    more: str = ""
     smallest: int = 0
     largest: int = 0
     unit: str = ""
@@ -101,7 +98,7 @@ class Question:
 
     @property
     def middle(self) -> int:
-        """Where the slider starts. It must not reveal the answer."""
+        """Where the thumb of the slider waits until the learner moves it. It must not reveal the answer."""
         return (self.smallest + self.largest) // 2 // self.pace * self.pace
 
     @property

@@ -11,13 +11,29 @@ from courses.catalogue import keys
 from courses.catalogue.lesson import Lesson
 
 PLAN_KEYS = {"slug", "title", "about", "before", "steps"}
-STEP_KEYS = {"title", "lesson", "minutes", "live", "ask", "skip"}
+STEP_KEYS = {"title", "lesson", "minutes", "locked", "live", "ask", "skip"}
+QUESTION_KEYS = {"question", "right", "wrong"}
+
+
+@dataclass(frozen=True, slots=True)
+class PlanQuestion:
+    """A question to the class, as plain text. One for discussion has no answers."""
+
+    text: str
+    right: str = ""
+    wrong: tuple[str, ...] = ()
+
+    @property
+    def choices(self) -> list[str]:
+        """The answers in alphabetical order, which does not give the right one away."""
+        return sorted([self.right, *self.wrong], key=str.casefold) if self.right else []
 
 
 @dataclass(frozen=True, slots=True)
 class PlanStep:
     """`begins` is in minutes after the start of the class. `lesson` is None for a break. `live` says what to
-    demonstrate, and `skip` what to leave out if time is short.
+    demonstrate, and `skip` what to leave out if time is short. `is_locked`: the instructor controls the
+    clocks.
     """
 
     begins: int
@@ -25,8 +41,9 @@ class PlanStep:
     title: str
     lesson: Lesson | None
     live: str
-    ask: tuple[str, ...]
+    ask: tuple[PlanQuestion, ...]
     skip: str
+    is_locked: bool
 
     @property
     def clock(self) -> str:
@@ -78,7 +95,17 @@ def _steps(plan: keys.Mapping, path: Path, by_number: Mapping[str, Lesson]) -> I
             title=lesson.title if lesson else keys.text(step, "title", path, 0),
             lesson=lesson,
             live=keys.text(step, "live", path, 0),
-            ask=keys.prose_lines(step, "ask", path, 0) if "ask" in step else (),
+            ask=tuple(_questions(step, path)) if "ask" in step else (),
             skip=keys.optional_text(step, "skip", path, 0),
+            is_locked=keys.optional_text(step, "locked", path, 0) == "true",
         )
         begins += minutes
+
+
+def _questions(step: keys.Mapping, path: Path) -> Iterable[PlanQuestion]:
+    for each in keys.mappings(step, "ask", QUESTION_KEYS, path, 0):
+        text = keys.text(each, "question", path, 0)
+        if "right" in each or "wrong" in each:
+            yield PlanQuestion(text, keys.text(each, "right", path, 0), keys.lines(each, "wrong", path, 0))
+        else:
+            yield PlanQuestion(text)

@@ -14,9 +14,9 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses import notices
-from courses.classroom import pace
+from courses.classroom import pace, presence
 from courses.errors import Refused
-from courses.limits import CLASSES_MAX, LEARNERS_MAX, UNLOCKED_HOURS
+from courses.limits import CLASSES_MAX, JOINED_PRESENT_SECONDS, LEARNERS_MAX, UNLOCKED_HOURS
 from courses.models import Certificate, Classroom, Help, Learner, Membership
 from courses.people.codes import ALPHABET, normalize_code
 from k8sarch.sandbox import api as sandboxes
@@ -69,6 +69,7 @@ def join(*, owner: str, code: str, nickname: str) -> Membership:
         if classroom is None or not classroom.is_joinable:
             raise NoSuchClass
         membership = _add_member(classroom, owner, nickname)
+    presence.expect_learner(owner, JOINED_PRESENT_SECONDS)
     notices.refresh_consoles([classroom.id])
     return membership
 

@@ -6,6 +6,7 @@ keep the instructor connected.
 
 import asyncio
 import logging
+import re
 import time
 from contextlib import suppress
 from typing import Any, cast
@@ -33,6 +34,7 @@ from k8sarch.sandbox.web.consumers import GONE
 log = logging.getLogger(__name__)
 INTERNAL_ERROR = 1011  # Daphne closes a socket with this code when its application fails
 updating: WeakSet["LiveClassConsumer"] = WeakSet()
+LINE_BREAK = re.compile(r"\n\s*(/?>)?")
 
 
 class LiveClassConsumer(PromptConsumer):
@@ -101,7 +103,7 @@ class LiveClassConsumer(PromptConsumer):
         html = self.changed_html()
         duration = time.thread_time() - started
         self.cost, self.last_cost = min(duration, self.last_cost), duration
-        return html
+        return html and without_indentation(html)
 
     async def ready(self) -> bool:
         """Wait until the viewer can receive an update. False ends the socket."""
@@ -128,6 +130,12 @@ class LiveClassConsumer(PromptConsumer):
     def parts(self, classroom: Classroom) -> dict[str, str]:
         """All parts of the page by key."""
         raise NotImplementedError
+
+
+def without_indentation(html: str) -> str:
+    """Remove the line breaks and the indentation of templates, which are a third of a page's updates. No
+    part that a socket sends has text in which they matter."""
+    return LINE_BREAK.sub(lambda match: match[1] or " ", html).strip()
 
 
 def wall_period() -> float:

@@ -1,4 +1,4 @@
-"""The lesson, pace and clock of a class, and their effect on the learners' clusters.
+"""The lesson, pace, clock and hold of a class, and their effect on the learners' clusters.
 
 The database row says how the class should move; `apply_to_class` and `apply_to_learner` make the clusters
 follow. They can be called at any time.
@@ -11,25 +11,29 @@ from contextlib import contextmanager
 
 from django.db import transaction
 from django.db.models import Q
-from django.dispatch import receiver
+from django.dispatch import Signal, receiver
 from django.utils import timezone
 from django.utils.translation import gettext as _
 
-from courses import notices
+from courses import catalogue, notices
 from courses.catalogue.lesson import Lesson
+from courses.catalogue.plans import Plan
 from courses.classroom import presence
 from courses.classroom.recording import events, sessions
 from courses.errors import Refused
-from courses.models import Classroom, Membership, Pace
+from courses.models import Classroom, Membership, Pace, Step
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox import api as sandboxes
 
-HOLDS = Q(pace=Pace.LOCKED) | Q(is_paused=True)
+HOLDS = Q(pace=Pace.LOCKED) | Q(is_paused=True) | Q(held_before=Step.BREAK)
 HOLDING = Prepared(
     lambda owner: Classroom.objects.filter(HOLDS, memberships__learner=owner).exclude(lesson="")
 )
-FIELDS = ("lesson", "pace", "is_paused", "called")
+FIELDS = ("lesson", "pace", "is_paused", "held_before", "called", "plan", "plan_step")
 """The fields that this module writes. Another instructor may have changed them since the row was read."""
+
+moved_on = Signal()
+"""Sent with `classroom` when the class has left a lesson or a step of its plan."""
 
 
 @contextmanager
@@ -48,11 +52,61 @@ def choose_lesson(*, classroom: Classroom, lesson: Lesson | None) -> None:
         is_other = classroom.lesson != (lesson.number if lesson else "")
         classroom.lesson = lesson.number if lesson else ""
         if lesson is None:
-            classroom.pace, classroom.is_paused = Pace.FREE, False
+            classroom.pace, classroom.is_paused, classroom.held_before = Pace.FREE, False, None
         elif classroom.pace != Pace.FREE:
             classroom.called = timezone.now()
-    if is_other and lesson:
+        plan = catalogue.current().course.plan(classroom.plan)
+        if is_other and plan is not None:
+            steps = (index for index, step in enumerate(plan.steps) if lesson and step.lesson is lesson)
+            classroom.plan_step = next(steps, None)
+    if is_other:
+        _move_on(classroom, lesson)
+    apply(classroom)
+
+
+def follow_plan(*, classroom: Classroom, plan: Plan | None) -> None:
+    """Show a plan on the console, or none."""
+    with editing(classroom):
+        classroom.plan, classroom.plan_step = plan.slug if plan else "", None
+    notices.refresh_consoles([classroom.pk])
+
+
+def start_step(*, classroom: Classroom, plan: Plan, index: int) -> None:
+    """Start a step of a plan: set its lesson and its pace, and hold the class until it has predicted. All
+    happens at once, so that nobody acts in between. Starting the current step again changes nothing.
+    """
+    presence.mark_present(classroom.pk)
+    step, lesson = plan.steps[index], plan.steps[index].lesson
+    with editing(classroom):
+        if (classroom.plan, classroom.plan_step) == (plan.slug, index):
+            return
+        classroom.plan, classroom.plan_step = plan.slug, index
+        classroom.pace, classroom.is_paused, classroom.held_before = Pace.FREE, False, None
+        if lesson is not None:
+            classroom.lesson, classroom.called = lesson.number, timezone.now()
+            classroom.pace = Pace.LOCKED if step.is_locked else Pace.GATHERED
+            # The cause of an incident is named after the learner has acted.
+            classroom.held_before = Step.BREAK if lesson.predict and not lesson.incident else None
+    sessions.record(classroom_id=classroom.pk, kind=events.PACE, message=classroom.pace)
+    _move_on(classroom, lesson)
+    apply(classroom)
+
+
+def _move_on(classroom: Classroom, lesson: Lesson | None) -> None:
+    if lesson is not None:
         sessions.record(classroom_id=classroom.pk, kind=events.LESSON, message=lesson.number)
+    moved_on.send(Classroom, classroom=classroom)
+
+
+def hold(*, classroom: Classroom, before: int | None) -> None:
+    """Let nobody begin that step of the class's lesson; None lets them go on. Before Act, the clocks are held
+    too, so that all clusters stay alike. Raises Refused without a lesson.
+    """
+    presence.mark_present(classroom.pk)
+    with editing(classroom):
+        if before is not None and not classroom.lesson:
+            raise Refused(_("Choose the lesson of the class first."))
+        classroom.held_before = before
     apply(classroom)
 
 
@@ -89,18 +143,20 @@ def release_class(class_id: int, **kwargs: object) -> None:
     """Set the pace to free and return the clocks to the learners, because the session ended or no instructor
     is connected.
     """
-    classroom = Classroom.objects.filter(pk=class_id).exclude(pace=Pace.FREE, is_paused=False).first()
+    classrooms = Classroom.objects.filter(pk=class_id)
+    classroom = classrooms.exclude(pace=Pace.FREE, is_paused=False, held_before=None).first()
     if classroom is None:
         return
     with editing(classroom):
-        classroom.pace, classroom.is_paused = Pace.FREE, False
+        classroom.pace, classroom.is_paused, classroom.held_before = Pace.FREE, False, None
     sessions.record(classroom_id=class_id, kind=events.PACE, message=Pace.FREE)
     apply(classroom)
 
 
 def release_if_abandoned(class_id: int) -> None:
-    """Release a class that holds clocks while no instructor is connected."""
-    if not presence.has_instructor(class_id) and Classroom.objects.filter(HOLDS, pk=class_id).exists():
+    """Release a class that holds its learners while no instructor is connected."""
+    holding = Classroom.objects.filter(HOLDS | Q(held_before__isnull=False), pk=class_id)
+    if not presence.has_instructor(class_id) and holding.exists():
         release_class(class_id)
 
 
@@ -138,18 +194,23 @@ def apply_to_learner(owner: str) -> None:
 
 def is_holding(classroom: Classroom) -> bool:
     """Whether the class holds the clocks of its lesson's clusters."""
-    return bool(classroom.lesson) and (classroom.pace == Pace.LOCKED or classroom.is_paused)
+    return bool(classroom.lesson) and (is_locked(classroom) or classroom.is_paused)
+
+
+def is_locked(classroom: Classroom) -> bool:
+    """Whether the instructor moves the clusters from event to event."""
+    return classroom.pace == Pace.LOCKED or classroom.held_before == Step.BREAK
 
 
 def hold_clocks(classroom: Classroom, owners: list[str]) -> None:
     """Hold these learners' clocks according to the class."""
-    is_locked = classroom.pace == Pace.LOCKED
     sandboxes.hold_clocks(
         owners,
         classroom.lesson,
         paused=classroom.is_paused,
-        speed=1 if is_locked else None,
-        is_live=is_locked,
+        speed=1 if is_locked(classroom) else None,
+        is_live=is_locked(classroom),
+        read_only=classroom.held_before == Step.BREAK,
     )
 
 

@@ -13,7 +13,7 @@ from courses import rights
 from courses.classroom import classes, pace
 from courses.classroom.access import own_class_or_404
 from courses.classroom.console.console_parts import PacePart
-from courses.classroom.forms import ClassForm, JoiningForm, PaceForm
+from courses.classroom.forms import ClassForm, HoldForm, JoiningForm, PaceForm
 from courses.classroom.parts import part_response
 from courses.errors import Refused
 from courses.learning import reports
@@ -105,6 +105,20 @@ def set_clock(request: HtmxRequest, class_id: int) -> HttpResponse:
     classroom = own_class_or_404(request, class_id)
     try:
         pace.set_clock(classroom=classroom, is_paused=bool(request.POST.get("is_paused")))
+    except Refused as refusal:
+        return part_response(request, classroom, PacePart(), refusal=str(refusal))
+    return part_response(request, classroom, PacePart())
+
+
+@login_required
+@require_POST
+def set_hold(request: HtmxRequest, class_id: int) -> HttpResponse:
+    classroom = own_class_or_404(request, class_id)
+    form = HoldForm(request.POST)
+    if not form.is_valid():
+        return part_response(request, classroom, PacePart(), refusal=_("There is no such step."))
+    try:
+        pace.hold(classroom=classroom, before=form.cleaned_data["before"])
     except Refused as refusal:
         return part_response(request, classroom, PacePart(), refusal=str(refusal))
     return part_response(request, classroom, PacePart())

@@ -148,15 +148,15 @@ def _checked(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
             "The task “%(task)s” was completed, according to the history of the learner's own cluster."
         )
         yield Fact(message % {"task": passed.task})
+        if passed.with_class:
+            yield Fact(_("It was done with the class: a fault for the whole class was part of it."))
         if passed.sandbox:
             yield _where_passed(passed.sandbox, passed)
             yield from _instructor_commands(passed.sandbox, passed, records)
 
 
 def _instructor_commands(sandbox: str, row: TaskPass | Mastery, records: Records) -> Iterator[Fact]:
-    """Yield the instructors' commands that the cluster had received by then. They complete no part of a task,
-    but they may have helped.
-    """
+    """Yield the instructors' commands that the cluster had received by then."""
     for act in records.helped.get(sandbox, []):
         if row.at is not None and act.attempt == row.attempt and act.at <= row.at:
             values = {"branch": act.branch, "at": in_seconds(act.at)}

@@ -35,7 +35,8 @@ class Column:
 
 @dataclass(frozen=True, slots=True)
 class Cell:
-    """One learner in one lesson. `mastered` is None if the learner never began it with another seed."""
+    """One learner in one lesson. `mastered` is None if the learner never began it with another seed.
+    `with_class`: the task was passed after a fault for the whole class."""
 
     column: Column
     is_begun: bool
@@ -46,6 +47,7 @@ class Cell:
     tries: int
     finished: datetime | None
     late: str
+    with_class: bool
 
     @property
     def attempts_text(self) -> str:
@@ -68,6 +70,8 @@ class Cell:
         parts = [str(kind.label) for kind in MarkKind if kind in self.marks] or [_("no mark yet")]
         if self.mastered:
             parts.append(_("passed again in a different cluster"))
+        if self.with_class:
+            parts.append(_("done with the class"))
         parts += [self.seconds_text, self.attempts_text]
         if self.late:
             parts.append(_("%(late)s late") % {"late": self.late})
@@ -162,4 +166,5 @@ def cell_of(key: Key, column: Column, records: Records) -> Cell:
         tries=records.tries(key),
         finished=finished,
         late=describe_delay(column.due, finished),
+        with_class=key in records.passes and records.passes[key].with_class,
     )

@@ -143,7 +143,7 @@ def plans(request: HtmxRequest, class_id: int) -> HttpResponse:
 def plan(request: HtmxRequest, class_id: int, plan: str) -> HttpResponse:
     """One plan. A POST assigns its lessons."""
     classroom = own_class_or_404(request, class_id)
-    chosen = next((each for each in catalogue.current().course.plans if each.slug == plan), None)
+    chosen = catalogue.current().course.plan(plan)
     if chosen is None:
         raise Http404(f"There is no plan {plan}.")
     if request.method != "POST":

@@ -164,6 +164,7 @@ class LessonConsumer(SandboxConsumer):
                 task=self.lesson.task.name,
                 sandbox=str(self.sandbox_id),
                 position=position,
+                with_class=sandboxes.has_scheduled_fault_on_tape(self.sandbox_id),
                 cards=sandboxes.cards_of_chain(self.sandbox_id, seed=f"{self.owner}/{self.lesson.number}"),
             )
             self.is_passed, self.has_chain = True, verdict["explained"]

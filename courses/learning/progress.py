@@ -34,9 +34,10 @@ from courses.catalogue import shapes
 from courses.catalogue.lesson import Hint, Lesson, Predict, Question, Quiz
 from courses.learning import activity
 from courses.learning.chain_cards import Card, first_mistake, solution
-from courses.limits import HINT_WAIT_SECONDS
+from courses.limits import HINT_WAIT_SECONDS, MISCONCEPTION_SCALE_SHARE
 from courses.models import (
     ChainAttempt,
+    Classroom,
     Learner,
     LessonProgress,
     Mark,
@@ -236,13 +237,14 @@ def pass_task(
     sandbox: str = "",
     position: Position | None = None,
     cards: Sequence[Card] | None = None,
+    with_class: bool = False,
 ) -> Recorded:
     """Record that the learner passed `task` in `sandbox`, and store the cards of the causal chain. Passing
-    again changes nothing.
+    again changes nothing. `with_class`: a fault for the whole class had a part in it.
     """
     progress = open_lesson(owner=owner, lesson=lesson)
     of_lesson = {"learner": progress.learner, "lesson": lesson.number}
-    location = {"sandbox": sandbox, **(asdict(position) if position else {})}
+    location = {"sandbox": sandbox, "with_class": with_class, **(asdict(position) if position else {})}
     passed, is_new = TaskPass.objects.get_or_create(**of_lesson, task=task, defaults=location)
     has_new_cards = False
     if cards is not None:
@@ -253,6 +255,12 @@ def pass_task(
         _record_act(progress, lesson, closes_prediction=closes_prediction)
         _advance(progress, lesson)
     return Recorded(passed, is_new)
+
+
+def is_held_before_explaining(owner: str, lesson: Lesson) -> bool:
+    """Whether a class of this learner waits before the cards and the quizzes of this lesson."""
+    holding = Classroom.objects.filter(lesson=lesson.number, held_before__isnull=False)
+    return holding.filter(memberships__learner=owner).exists()
 
 
 def add_active_seconds(*, owner: str, lesson: Lesson, seconds: int) -> None:
@@ -389,24 +397,35 @@ def grade(question: Question, predicted: Any, value: Any) -> tuple[bool, str]:
         return predicted == value, "" if predicted == value else shapes.misconception(question, predicted)
     if _is_near(predicted, value, question.within_percent):
         return True, ""
-    near = (
-        misconception
+    # A number that is far from all those that the lesson names is wrong, but shows no particular belief.
+    reach = (question.largest - question.smallest) * MISCONCEPTION_SCALE_SHARE
+    near = [
+        (abs(predicted - number), misconception)
         for number, misconception in question.misconceptions
-        if _is_near(predicted, number, question.within_percent)
-    )
-    return False, next(near, question.less if predicted < value else question.more)
+        if _is_near(predicted, number, question.within_percent) or abs(predicted - number) <= reach
+    ]
+    return False, min(near)[1] if near else ""
 
 
 def expected_misconception(predict: Predict, answers: Mapping[str, Any]) -> str:
     """The misconception that a prediction shows before anything is measured, or ""."""
-    for question in predict.questions:
+    return next(iter(misconceptions_of(predict, answers, {})), "")
+
+
+def misconceptions_of(
+    predict: Predict, answers: Mapping[str, Any], measured: Mapping[str, Mapping[str, Any]]
+) -> tuple[str, ...]:
+    """The misconceptions behind the answers of one prediction, each once. That of a chosen sentence comes
+    first, because it says most. `answers` and `measured` are by kind of question, as in Prediction.
+    """
+    found = []
+    for question in sorted(predict.questions, key=lambda each: each.kind != "choice"):
         value = answers[question.kind]
-        if question.kind == "shape" or value in ("", None):
-            continue
-        misconception = grade(question, value, question.nominal if question.kind == "number" else True)[1]
-        if misconception:
-            return misconception
-    return ""
+        if question.kind in measured:
+            found.append(measured[question.kind].get("misconception", ""))
+        elif question.kind != "shape" and value not in ("", None):
+            found.append(grade(question, value, question.nominal if question.kind == "number" else True)[1])
+    return tuple(dict.fromkeys(filter(None, found)))
 
 
 def _is_near(number: float, other: float, percent: int) -> bool:

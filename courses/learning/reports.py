@@ -20,7 +20,7 @@ from courses.formats import tenths
 from courses.learning import incidents, needs
 from courses.learning.chain_cards import Card, first_mistake, solution
 from courses.learning.incidents import Report
-from courses.learning.progress import TRIES_BEFORE_SOLUTION, facts_of, seconds_until_hint
+from courses.learning.progress import TRIES_BEFORE_SOLUTION, facts_of, misconceptions_of, seconds_until_hint
 from courses.models import (
     ChainAttempt,
     Classroom,
@@ -267,7 +267,7 @@ class RaisedHand:
 @dataclass(frozen=True, slots=True)
 class LearnerRow:
     """One learner of a class. `lesson` is the latest one; `progressed` is None before the first. `need` says
-    what help the latest actions suggest.
+    what help the latest actions suggest. `misconceptions` are tags, the most telling first.
     """
 
     membership_id: int
@@ -276,7 +276,7 @@ class LearnerRow:
     lesson: Lesson | None
     step: Step | None
     progressed: datetime | None
-    misconception: str
+    misconceptions: tuple[str, ...]
     prediction: str
     hand: RaisedHand | None = None
     need: str = ""
@@ -284,6 +284,11 @@ class LearnerRow:
     @property
     def is_done(self) -> bool:
         return self.step == Step.DONE
+
+    @property
+    def misconception(self) -> str:
+        """The one that a tile has room for, or ""."""
+        return next(iter(self.misconceptions), "")
 
 
 @dataclass(frozen=True, slots=True)
@@ -313,11 +318,11 @@ class _Latest:
 @dataclass(slots=True)
 class _Answers:
     """Answers of learners in their latest lesson: the misconception of the last wrong answer, and the
-    prediction as (misconception, first answer in words).
+    prediction as (misconceptions, first answer in words).
     """
 
     answers: dict[str, str] = field(default_factory=dict)
-    predictions: dict[str, tuple[str, str]] = field(default_factory=dict)
+    predictions: dict[str, tuple[tuple[str, ...], str]] = field(default_factory=dict)
 
 
 # For learners
@@ -508,13 +513,16 @@ def _answers(classroom: Classroom, latest: dict[str, _Latest]) -> _Answers:
         if owner in latest and latest[owner].number == number:
             result.answers[owner] = misconception
     predictions = Prediction.objects.filter(**here)
-    values = predictions.values_list("learner_id", "lesson", "misconception", "choice", "number", "shape")
-    for owner, number, misconception, choice, predicted_number, shape in values:
-        if owner in latest and latest[owner].number == number:
-            text = _describe_first_prediction(
-                number, {"choice": choice, "number": predicted_number, "shape": shape}
-            )
-            result.predictions[owner] = (misconception, text)
+    values = predictions.values_list("learner_id", "lesson", "measured", "choice", "number", "shape")
+    lessons = {number: catalogue.current().numbered(number) for number in numbers}
+    predicts = {number: lesson.predict for number, lesson in lessons.items() if lesson}
+    for owner, number, measured, choice, predicted_number, shape in values:
+        predict = predicts.get(number)
+        if predict and owner in latest and latest[owner].number == number:
+            given: dict[str, Any] = {"choice": choice, "number": predicted_number, "shape": shape}
+            first = predict.questions[0]
+            text = describe_prediction(first, given[first.kind])
+            result.predictions[owner] = (misconceptions_of(predict, given, measured), text)
     return result
 
 
@@ -526,10 +534,10 @@ def _row(
     answers: _Answers,
     hand: RaisedHand | None,
 ) -> LearnerRow:
-    predicted, prediction = answers.predictions.get(owner, ("", ""))
-    misconception = answers.answers.get(owner, "")
-    if not misconception and latest and latest.step <= Step.WATCH:
-        misconception = predicted
+    predicted, prediction = answers.predictions.get(owner, ((), ""))
+    answered = answers.answers.get(owner, "")
+    # After the result, a prediction no longer says what the learner believes.
+    misconceptions = (answered,) if answered else predicted if latest and latest.step <= Step.WATCH else ()
     lesson = catalogue.current().numbered(latest.number) if latest else None
     return LearnerRow(
         membership_id=membership_id,
@@ -538,20 +546,11 @@ def _row(
         lesson=lesson,
         step=Step(latest.step) if latest and lesson else None,
         progressed=latest.progressed if latest and lesson else None,
-        misconception=misconception,
+        misconceptions=misconceptions,
         prediction=prediction,
         hand=hand,
         need=needs.describe_need(latest.need, sandboxes.describe_command) if latest and lesson else "",
     )
-
-
-def _describe_first_prediction(number: str, answers: dict[str, Any]) -> str:
-    """The answer to the first question, in words."""
-    lesson = catalogue.current().numbered(number)
-    if lesson is None or lesson.predict is None:
-        return ""
-    question = lesson.predict.questions[0]
-    return describe_prediction(question, answers[question.kind])
 
 
 def _by_need(row: LearnerRow) -> tuple[int, float, str]:
@@ -572,7 +571,7 @@ def aggregates(rows: list[LearnerRow]) -> Aggregates:
         finished=steps[Step.DONE],
         lesson=lesson,
         predictions=_most_common(row.prediction for row in here),
-        misconceptions=_most_common(row.misconception for row in here),
+        misconceptions=_most_common(tag for row in here for tag in row.misconceptions),
     )
 
 

@@ -72,6 +72,8 @@ def explain(request: HtmxRequest, module: str, slug: str) -> HttpResponse:
     """Check the cards of the causal chain, or show their solution."""
     _course, lesson = catalogue.lesson_or_404(module, slug)
     owner = owner_of(request.session)
+    if progress.is_held_before_explaining(owner, lesson):  # the strip says so
+        return strip_response(request, lesson)
     if "show" in request.POST:
         progress.show_solution(owner=owner, lesson=lesson)
         return strip_response(request, lesson)
@@ -97,6 +99,8 @@ def answer(request: HtmxRequest, module: str, slug: str, quiz: str) -> HttpRespo
     asked = lesson.quiz(quiz)
     if asked is None:
         raise Http404(f"There is no quiz {quiz} in this lesson.")
+    if progress.is_held_before_explaining(owner_of(request.session), lesson):
+        return strip_response(request, lesson)
     form = AnswerForm(request.POST, quiz=asked)
     if not form.is_valid():
         return strip_response(request, lesson, quiz_forms={quiz: form})

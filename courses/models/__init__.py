@@ -1,6 +1,7 @@
 """The models of lessons and classes."""
 
 from courses.models.classroom import (
+    HOLD_STEPS,
     Board,
     ClassFault,
     Classroom,
@@ -35,6 +36,7 @@ from courses.models.learning import (
 from courses.models.people import Learner, MergedLearner
 
 __all__ = [
+    "HOLD_STEPS",
     "Assignment",
     "Board",
     "Certificate",

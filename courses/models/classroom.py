@@ -10,7 +10,11 @@ from django.db.models.functions import Lower, Now
 from django.utils import timezone
 from django.utils.translation import gettext_lazy as _
 
+from courses.models.learning import Step
 from courses.models.people import Learner
+
+HOLD_STEPS = (Step.BREAK, Step.EXPLAIN)
+"""The steps that learners begin by themselves, so that a class can be held before them."""
 
 
 class Pace(models.TextChoices):
@@ -37,6 +41,11 @@ class Classroom(models.Model):
 
     `is_paused`: the instructor has paused all clusters of that lesson.
 
+    `held_before` is the step of that lesson that learners may not begin yet, or None.
+
+    `plan` is the slug of the plan that the console shows, or "". `plan_step` is the index of the step of it
+    that was started last, or None.
+
     `called` is when the instructor last brought everybody to the lesson. Each page follows a call once.
 
     `joining_shown` is when the projector was last asked to show how to join.
@@ -58,6 +67,11 @@ class Classroom(models.Model):
     lesson = models.CharField(max_length=8, blank=True)
     pace = models.CharField(max_length=8, choices=Pace, default=Pace.FREE)
     is_paused = models.BooleanField(default=False)
+    held_before = models.PositiveSmallIntegerField(
+        null=True, blank=True, choices=[(step.value, step.label) for step in HOLD_STEPS]
+    )
+    plan = models.CharField(max_length=60, blank=True, default="", db_default="")
+    plan_step = models.PositiveSmallIntegerField(null=True, blank=True)
     called = models.DateTimeField(null=True, blank=True)
     joining_shown = models.DateTimeField(null=True, blank=True, db_column="door_shown")
     created = models.DateTimeField(auto_now_add=True)
@@ -207,12 +221,14 @@ class Offer(models.Model):
 
     `content` depends on the kind:
 
-    - question: {"choices": [text], "right": index or None}
+    - question: {"choices": [text], "right": index or None}; one for discussion has no choices
     - pointer: {"sandbox", "attempt", "branch", "at", "of"}; "sandbox" is "" for each learner's own cluster of
       the lesson
     - fork: {"help": id of the Help, "sandbox", "attempt", "branch", "at", "is_branch"}, where it was sent
     - scenario: {"moment": token} or {"lesson": number}
     - hint: {}
+
+    An offer that answers a raised hand also has "is_reply".
 
     `revealed`: when the distribution of a question was shown to everybody.
     """
@@ -279,7 +295,8 @@ class ClassFault(models.Model):
     cluster time `at`.
 
     `event`: the number of the event after it to which the class has gone. `shown`: when it was last put on
-    the projector. `closed`: when it was taken off.
+    the projector, and `shows_curves` whether that shows the curves instead of a cluster. `closed`: when the
+    class went on to another lesson, or its session ended.
     """
 
     classroom = models.ForeignKey(Classroom, on_delete=models.CASCADE, related_name="class_faults")
@@ -291,6 +308,7 @@ class ClassFault(models.Model):
     by = models.ForeignKey(settings.AUTH_USER_MODEL, null=True, on_delete=models.SET_NULL, related_name="+")
     made = models.DateTimeField(auto_now_add=True)
     shown = models.DateTimeField(db_default=Now())
+    shows_curves = models.BooleanField(default=False, db_default=False)
     closed = models.DateTimeField(null=True, blank=True)
 
     def __str__(self) -> str:

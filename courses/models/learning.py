@@ -64,7 +64,8 @@ class TaskPass(models.Model):
     """A learner passed a task, according to the history of the learner's own cluster.
 
     `sandbox`, `attempt`, `branch` and `at` (microseconds of cluster time) say where. Old rows have no `at`.
-    `judged` is how an incident was handled, from `learning/incidents.py`; {} for other tasks.
+    `judged` is how an incident was handled, from `learning/incidents.py`; {} for other tasks. `with_class`:
+    a fault for the whole class is in that history.
     """
 
     learner = models.ForeignKey(Learner, on_delete=models.CASCADE, related_name="task_passes")
@@ -75,6 +76,7 @@ class TaskPass(models.Model):
     branch = models.CharField(max_length=1, blank=True)
     at = models.BigIntegerField(null=True, blank=True)
     judged = RenamedKeysJSONField(default=dict, blank=True)
+    with_class = models.BooleanField(default=False, db_default=False)
     passed = models.DateTimeField(auto_now_add=True)
 
     class Meta:

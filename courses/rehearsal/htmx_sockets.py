@@ -5,6 +5,7 @@ receive.
 import asyncio
 import re
 import time
+from collections.abc import Callable
 from contextlib import suppress
 from html import unescape
 
@@ -20,10 +21,12 @@ CONNECTS = re.compile(r'ws-connect="(/ws/[^"]+)"')
 
 class HtmxSocket:
     """One socket. `received` has the real time (monotonic) and size in bytes of each message, `last` the
-    latest text. `received_at` is the time of the last message or heartbeat.
+    latest text. `received_at` is the time of the last message or heartbeat. `on_message` is called with each
+    text.
     """
 
-    def __init__(self) -> None:
+    def __init__(self, on_message: Callable[[str], None] = lambda text: None) -> None:
+        self.on_message = on_message
         self.received: list[tuple[float, int]] = []
         self.received_at = time.monotonic()
         self.last = ""
@@ -48,6 +51,7 @@ class HtmxSocket:
                     continue
                 self.received.append((time.monotonic(), len(text)))
                 self.last = text if isinstance(text, str) else ""
+                self.on_message(self.last)
                 if self.acknowledges:
                     await self.websocket.send('{"seen":1}')
         except ConnectionClosed as error:
@@ -61,11 +65,13 @@ class HtmxSocket:
                 await self.reading
 
 
-async def open_htmx_sockets(browser: Browser, page: Page) -> list[HtmxSocket]:
+async def open_htmx_sockets(
+    browser: Browser, page: Page, on_message: Callable[[str], None] = lambda text: None
+) -> list[HtmxSocket]:
     """Open the sockets that htmx opens on this page."""
     sockets = []
     for path in dict.fromkeys(CONNECTS.findall(page.text)):
-        socket = HtmxSocket()
+        socket = HtmxSocket(on_message)
         await socket.open(browser, unescape(path))
         sockets.append(socket)
     return sockets

@@ -5,8 +5,10 @@ Times are real seconds; `patience` stretches or shortens all thinking.
 """
 
 import asyncio
+import math
 import random
 import re
+import time
 from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
@@ -14,16 +16,19 @@ from typing import Any
 from websockets.exceptions import WebSocketException
 
 from courses.catalogue.lesson import Lesson, Quiz
-from courses.rehearsal.browser import Browser, Refused
+from courses.rehearsal.browser import Browser, Page, Refused
 from courses.rehearsal.htmx_sockets import HtmxSocket, open_htmx_sockets
 from courses.rehearsal.stage import SocketClosed, Stage
 
 OFFER = re.compile(r'class="class-bar-offer is-(\w+)"\s+action="(/class/offers/\d+/)"')
+CHOICE = re.compile(r'type="radio" name="choice"')
+CLASS_LESSON = re.compile(r'data-class-lesson="([^"]+)"')
 PLACEHOLDER = re.compile(r"\{([^}]+)\}")
 QUESTION = re.compile(r'name="question" value="(\d+)"')
 CARD = re.compile(r'name="card" value="(\d+)">.*?<span>(.*?)</span>', re.DOTALL)
 STEP = re.compile(r"<li>\s*<span>(.*?)</span>")
 OPENING_MAX = 60.0  # real seconds
+IDLE_PERIOD = 0.25  # real seconds between two looks at the page while waiting
 
 Failures = (OSError, EOFError, TimeoutError, Refused, SocketClosed, WebSocketException)
 
@@ -48,6 +53,11 @@ class Person:
         self.stage = Stage()
         self.class_bar: HtmxSocket | None = None
         self.answered: set[str] = set()
+        # What the class bar says.
+        self.class_lesson = ""
+        self.is_held = False  # the class waits before a step
+        self.has_hand_up = False
+        self.offers = ""  # the HTML of that part
 
     @property
     def path(self) -> str:
@@ -65,8 +75,29 @@ class Person:
         async with asyncio.timeout(OPENING_MAX):
             page = await self.browser.get(self.path)
             await self.stage.open(self.browser, f"/ws{self.path}")
-            for socket in await open_htmx_sockets(self.browser, page):
-                self.class_bar = socket
+            await self.open_class_bar(page)
+
+    async def open_class_bar(self, page: Page) -> None:
+        self.read_class_bar(page.text)
+        for socket in await open_htmx_sockets(self.browser, page, self.read_class_bar):
+            self.class_bar = socket
+
+    def read_class_bar(self, html: str) -> None:
+        """Take in the parts of the class bar that a page or a message contains."""
+        if 'id="class-bar-pace"' in html:
+            self.is_held = "data-held-before" in html
+        if 'id="class-bar-hand"' in html:
+            self.has_hand_up = "/class/hand/lower/" in html
+        if 'id="class-bar-offer"' in html:
+            self.offers = html
+        if match := CLASS_LESSON.search(html):
+            self.class_lesson = match[1]
+
+    async def go_to(self, lesson: Lesson) -> None:
+        """Leave the page, and open another lesson."""
+        await self.close()
+        self.lesson, self.stage, self.class_bar = lesson, Stage(), None
+        await self.open()
 
     async def close(self) -> None:
         """Close all connections."""
@@ -81,6 +112,15 @@ class Person:
         """Wait a while, then answer offers."""
         await asyncio.sleep(self.patience * self.rng.uniform(least, most))
         await self.answer_offers()
+
+    async def idle_while(self, condition: Callable[[], bool], seconds: float = math.inf) -> None:
+        """Only answer offers while `condition()` is true, for `seconds` of thinking at most."""
+        until = time.monotonic() + self.patience * seconds
+        while condition() and time.monotonic() < until:
+            if self.stage.closed:
+                raise SocketClosed(self.stage.closed)
+            await asyncio.sleep(IDLE_PERIOD)
+            await self.answer_offers()
 
     # In a lesson
 
@@ -151,8 +191,11 @@ class Person:
     async def pass_time(self, seconds: float, speed: float) -> None:
         """Run the cluster at `speed` for `seconds` of cluster time, or until the task is passed."""
         until = self.stage.at + int(seconds * 1_000_000)
-        await self.stage.send({"do": "pace", "speed": speed, "paused": False})
-        await self.until(lambda: self.stage.at >= until or self.is_passed, 20 + 2 * seconds / speed)
+        await self.stage.send({"do": "pace", "speed": speed})
+        await self.stage.send({"do": "play"})
+        await self.until(
+            lambda: self.stage.at >= until or self.is_passed or self.stage.is_held, 20 + 2 * seconds / speed
+        )
         await self.stage.send({"do": "pace", "speed": 1})
 
     async def until(self, condition: Callable[[], bool], timeout: float) -> bool:
@@ -165,6 +208,21 @@ class Person:
     @property
     def is_passed(self) -> bool:
         return bool(self.stage.verdict.get("passed"))
+
+    @property
+    def parts_done(self) -> int:
+        return sum(part["state"] == "done" for part in self.stage.verdict.get("parts", ()))
+
+    @property
+    def has_part_to_do(self) -> bool:
+        """Whether the current part of the task waits for the learner, not for the cluster."""
+        return any(part["state"] == "todo" for part in self.stage.verdict.get("parts", ()))
+
+    @property
+    def class_faults(self) -> list[int]:
+        """The instants of the instructor's commands in this cluster."""
+        points = self.stage.tables.get("turning_points", {}).values()
+        return sorted(row["at"] for row in points if row.get("message", "").startswith("The instructor"))
 
     async def explain(self, tries: int) -> None:
         """Put the cards of the causal chain in any order and check them, `tries` times."""
@@ -203,17 +261,19 @@ class Person:
     async def raise_hand(self, message: str) -> None:
         with suppress(Refused):
             await self.browser.post("/class/hand/", {"message": message})
+            self.has_hand_up = True
+
+    async def lower_hand(self) -> None:
+        with suppress(Refused):
+            await self.browser.post("/class/hand/lower/", {})
 
     async def answer_offers(self) -> None:
         """Answer a new offer from the instructor, once."""
-        match = OFFER.search(self.class_bar.last) if self.class_bar is not None else None
+        match = OFFER.search(self.offers)
         if match is None or match[2] in self.answered:
             return
         self.answered.add(match[2])
-        request = (
-            {"do": "choose", "choice": str(self.rng.randrange(2))}
-            if match[1] == "question"
-            else {"do": "take"}
-        )
+        choices = len(CHOICE.findall(self.offers.partition(match[0])[2].partition("</form>")[0]))
+        request = {"do": "choose", "choice": str(self.rng.randrange(choices))} if choices else {"do": "take"}
         with suppress(Refused):
             await self.browser.post(match[2], request)

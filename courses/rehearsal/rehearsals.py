@@ -6,6 +6,7 @@ removed again.
 """
 
 import asyncio
+import itertools
 import logging
 import threading
 import time
@@ -17,19 +18,17 @@ from asgiref.sync import sync_to_async
 from django.utils.translation import gettext as _
 
 from courses import catalogue, notices
-from courses.catalogue.lesson import Lesson
 from courses.classroom import classes
 from courses.errors import Refused
 from courses.limits import (
     LEARNERS_MAX,
     REHEARSAL_LEARNERS_MAX,
-    REHEARSAL_LESSON,
     REHEARSAL_SECONDS_MAX,
     REHEARSALS_AT_ONCE,
 )
 from courses.models import Classroom, Membership
 from courses.rehearsal.person import Failures, Person
-from courses.rehearsal.temperaments import TEMPERAMENTS
+from courses.rehearsal.temperaments import TEMPERAMENTS, finish
 
 log = logging.getLogger(__name__)
 NAMES = {
@@ -38,8 +37,9 @@ NAMES = {
     "stuck": ("Yara", "Zeno", "Abel", "Bea", "Carl", "Dora", "Eske", "Finn", "Greta", "Hal", "Iris", "Jim"),
 }
 ARRIVAL_INTERVAL = 0.7  # real seconds between two arrivals
+ARRIVALS_SECONDS = 30.0  # real seconds in which a large rehearsal arrives
 STOP_TIMEOUT = 10.0  # real seconds for all of them to close their sockets
-IDLE_CHECK_PERIOD = 3.0  # real seconds between two checks for offers, after the lesson
+FOLLOW_PERIOD = 0.5  # real seconds between two checks whether the class has gone to another lesson
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,7 +49,6 @@ class Target:
     classroom_id: int
     code: str
     address: str
-    lesson: Lesson
     tls: bool = False
     patience: float = 1.0
 
@@ -107,8 +106,9 @@ class Rehearsal:
             for temperament, count in self.counts.items()
             for number in range(count)
         ]
+        interval = min(ARRIVAL_INTERVAL * self.target.patience, ARRIVALS_SECONDS / len(people))
         tasks = [
-            asyncio.create_task(self.run_learner(person, temperament, ARRIVAL_INTERVAL * index))
+            asyncio.create_task(self.run_learner(person, temperament, interval * index))
             for index, (temperament, person) in enumerate(people)
         ]
         with suppress(TimeoutError):
@@ -118,36 +118,58 @@ class Rehearsal:
         await asyncio.wait(tasks, timeout=STOP_TIMEOUT)
 
     def create_person(self, temperament: str, number: int) -> Person:
-        names = [nickname_of(name) for name in NAMES[temperament]]
-        free = [name for name in names if name.casefold() not in self.taken] or names
+        """When the names are used up, they come again with a number."""
+        suffixes = itertools.chain([""], (f" {again}" for again in itertools.count(2)))
+        names = (nickname_of(name + suffix) for suffix in suffixes for name in NAMES[temperament])
+        free = (name for name in names if name.casefold() not in self.taken)
         return Person(
             self.target.address,
-            free[number % len(free)],
-            self.target.lesson,
+            next(itertools.islice(free, number, None)),
+            catalogue.current().lessons[0],  # until the class has one
             seed=time.monotonic_ns() + number,
             patience=self.target.patience,
             tls=self.target.tls,
         )
 
     async def run_learner(self, person: Person, temperament: str, wait: float) -> None:
-        """Run one learner: join, learn according to the temperament, then answer offers."""
+        """Run one learner: join, wait for the lesson of the class, and follow the class from then on."""
         try:
             await asyncio.sleep(wait)
             await person.join(self.target.code)
             await sync_to_async(mark_simulated)(
                 classroom_id=self.target.classroom_id, nickname=person.nickname
             )
-            await person.open()
+            await person.open_class_bar(await person.browser.get("/lessons/"))
             self.inside += 1
-            await TEMPERAMENTS[temperament](person)
+            await person.idle_while(lambda: not person.class_lesson)
             while True:
-                await asyncio.sleep(IDLE_CHECK_PERIOD)
-                await person.answer_offers()
+                await take_lesson(person, temperament)
         except Failures as error:
             log.warning("a simulated learner left: %s %s", type(error).__name__, error)
             self.refusals.append(f"{person.nickname}: {error}")
         finally:
             await person.close()
+
+
+async def take_lesson(person: Person, temperament: str) -> None:
+    """Work through the lesson of the class and then answer offers, until the class goes to another one."""
+
+    async def learn() -> None:
+        await TEMPERAMENTS[temperament](person)
+        await finish(person)
+        await person.idle_while(lambda: True)
+
+    number = person.class_lesson
+    await person.go_to(catalogue.current().numbered(number) or person.lesson)
+    learning = asyncio.create_task(learn())
+    try:
+        while person.class_lesson == number:
+            await asyncio.wait([learning], timeout=FOLLOW_PERIOD)
+            if learning.done():
+                learning.result()  # it ends only with an error
+    finally:
+        learning.cancel()
+        await asyncio.wait([learning])
 
 
 def nickname_of(name: str) -> str:
@@ -172,10 +194,7 @@ def running(classroom_id: int) -> Rehearsal | None:
 
 
 def target_of(classroom: Classroom, address: str, *, tls: bool = False, patience: float = 1.0) -> Target:
-    """The target for a rehearsal of this class: its lesson, or REHEARSAL_LESSON if it has none."""
-    lessons = catalogue.current()
-    lesson = lessons.numbered(classroom.lesson) or lessons.numbered(REHEARSAL_LESSON) or lessons.lessons[0]
-    return Target(classroom.pk, classroom.join_code, address, lesson, tls, patience)
+    return Target(classroom.pk, classroom.join_code, address, tls, patience)
 
 
 def begin(*, classroom: Classroom, target: Target, counts: Mapping[str, int]) -> Rehearsal:
@@ -198,6 +217,12 @@ def begin(*, classroom: Classroom, target: Target, counts: Mapping[str, int]) ->
             raise Refused(
                 _("This server is already running %(count)d rehearsals, the maximum. Try again later.")
                 % {"count": REHEARSALS_AT_ONCE}
+            )
+        room = REHEARSAL_LEARNERS_MAX - sum(each.count for each in rehearsals.values() if each.is_running)
+        if count > room:
+            raise Refused(
+                _("Other rehearsals leave room for %(count)d simulated learners. Try fewer, or later.")
+                % {"count": room}
             )
         nicknames = classroom.memberships.values_list("nickname", flat=True)
         taken = frozenset(nickname.casefold() for nickname in nicknames)

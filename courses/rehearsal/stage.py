@@ -35,6 +35,8 @@ class Stage:
         self.tables: dict[str, dict[str, Content]] = {}
         self.at = 0
         self.verdict: Content = {}
+        self.is_held = False  # an instructor controls the clock
+        self.is_read_only = False  # and lets nobody change the cluster
         self.hello: Content = {}
         self.error = ""
         self.closed = ""
@@ -105,6 +107,9 @@ class Stage:
 
     async def apply(self, content: Content) -> None:
         """Apply a message."""
+        if content["kind"] in ("projection", "frame"):
+            self.is_held = content.get("held", self.is_held)
+            self.is_read_only = content.get("read_only", self.is_read_only)
         match content["kind"]:
             case "projection":
                 self.tables, self.at = content["tables"], content["at"]

@@ -1,8 +1,10 @@
-"""Three kinds of learners. Each function plays one through a lesson.
+"""Three kinds of learners. Each function plays the beginning of a lesson, and `finish` plays the rest.
 
-- careful: looks first, predicts, does the task, waits for the result, explains, and answers correctly.
-- hasty: acts before predicting, breaks whatever is near at high speed, and answers at random.
+- careful: looks first, and predicts correctly.
+- hasty: breaks whatever is near at high speed, without predicting. In a class that is held, guesses instead.
 - stuck: has a misconception, lists the pods again and again, never looks at the node, and raises a hand.
+
+Nobody does what the instructor holds back, because the site refuses it.
 """
 
 from collections.abc import Awaitable, Callable
@@ -16,6 +18,7 @@ HASTY_SPEED = 300
 FAULTS = ("power_off", "isolate")
 LISTS_MAX = 12  # identical lists before the learner raises a hand
 HAND_MESSAGE = "The pods are Running, so why do requests fail?"
+HAND_SECONDS = 120  # of thinking; after that the learner goes on without an answer
 
 
 async def careful(person: Person) -> None:
@@ -23,29 +26,12 @@ async def careful(person: Person) -> None:
         await person.think(2, 5)
         await person.look(of)
     await person.predict(is_right=True)
-    await person.think(3, 8)
-    task = person.lesson.task
-    if task is not None:
-        await do_task(person, task)
-    await person.explain(tries=2)
-    await person.copy_solution()
-    for quiz in person.lesson.quizzes:
-        await person.think(3, 8)
-        await person.answer(quiz, is_right=True)
-
-
-async def do_task(person: Person, task: Task) -> None:
-    """Do the task and give it the time that it needs."""
-    for line in task.answer:
-        await person.think(1, 4)
-        if line.startswith("run "):
-            await person.pass_time(parse_duration(line.removeprefix("run ")) / 1_000_000, WATCH_SPEED)
-        else:
-            await person.act(line)
-    await person.until(lambda: person.is_passed, 30)
 
 
 async def hasty(person: Person) -> None:
+    if person.stage.is_held:
+        await person.predict(is_right=person.rng.random() < 0.4)
+        return
     workers = sorted(name for name in person.stage.tables["machines"] if name.startswith("worker-"))
     for _ in range(3):
         machine, fault = person.rng.choice(workers), person.rng.choice(FAULTS)
@@ -54,25 +40,78 @@ async def hasty(person: Person) -> None:
         await person.pass_time(person.rng.uniform(60, 240), HASTY_SPEED)
         await person.act(f"heal {fault} machine={machine}")
         await person.think(1, 3)
-    await person.explain(tries=1)
     for quiz in person.lesson.quizzes:
         await person.think(1, 2)
         await person.answer(quiz, is_right=person.rng.random() < 0.4)
+    await person.think(30, 60)
+    if not person.is_passed and not person.class_faults and not person.stage.is_held:
+        before = person.stage.at
+        await person.stage.send({"do": "start_over"})
+        await person.until(lambda: person.stage.at < before, 30)
 
 
 async def stuck(person: Person) -> None:
     await person.think(3, 6)
     await person.predict(is_right=False)
-    await person.think(2, 5)
-    task = person.lesson.task
-    if task is not None:
-        await person.act(
-            next((line for line in task.answer if not line.startswith("run ")), "kubectl get pods")
-        )
     for _ in range(LISTS_MAX):
         await person.think(3, 7)
         await person.act("kubectl get pods -n shop")
     await person.raise_hand(HAND_MESSAGE)
+
+
+async def finish(person: Person) -> None:
+    """Do the task, put the cards in order with the help of their solution, and answer correctly."""
+    await person.idle_while(lambda: person.has_hand_up, HAND_SECONDS)
+    if person.has_hand_up:
+        await person.lower_hand()
+    await person.think(3, 8)
+    if person.lesson.task is not None:
+        await do_task(person, person.lesson.task)
+    await person.idle_while(lambda: person.is_held)
+    await person.until(
+        lambda: person.lesson.explain is None or person.stage.verdict.get("explained", False), 30
+    )
+    await person.explain(tries=2)
+    await person.copy_solution()
+    for quiz in person.lesson.quizzes:
+        await person.think(3, 8)
+        await person.answer(quiz, is_right=True)
+
+
+async def do_task(person: Person, task: Task) -> None:
+    """Give the commands of the lesson's answer, except the faults that came for the whole class."""
+    since, done, faults = person.stage.at, 0, 0
+    for line in task.answer:
+        await person.think(1, 4)
+        if line.startswith("run "):
+            since += parse_duration(line.removeprefix("run "))
+            await wait_for_effect(person, since, done)
+            continue
+        await person.idle_while(lambda: person.stage.is_read_only)
+        if person.is_passed:
+            return
+        if line.startswith("fault ") and faults < len(person.class_faults):
+            since, faults = person.class_faults[faults], faults + 1
+        else:
+            since, done = person.stage.at, person.parts_done
+            await person.act(line)
+    await person.until(lambda: person.is_passed, 30)
+
+
+async def wait_for_effect(person: Person, until: int, done: int) -> None:
+    """Run the cluster up to the instant `until`. While the instructor controls the clock, wait instead until
+    the task asks for more than the `done` parts."""
+
+    def is_over() -> bool:
+        if person.stage.is_held:
+            return person.is_passed or (person.parts_done > done and person.has_part_to_do)
+        return person.is_passed or person.stage.at >= until
+
+    while not is_over():
+        if person.stage.is_held:
+            await person.idle_while(lambda: person.stage.is_held and not is_over())
+        else:
+            await person.pass_time((until - person.stage.at) / 1_000_000, WATCH_SPEED)
 
 
 TEMPERAMENTS: dict[str, Callable[[Person], Awaitable[None]]] = {

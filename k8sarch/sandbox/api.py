@@ -37,6 +37,7 @@ from k8sarch.sandbox.engine.undo import KEPT as KEPT
 from k8sarch.sandbox.engine.undo import UNDONE as UNDONE
 from k8sarch.sandbox.models import Moment, SandboxRecord, TapeLine
 from k8sarch.sandbox.policy import register_policy as register_policy
+from k8sarch.sandbox.projection.commands import is_impersonal
 from k8sarch.sandbox.projection.commands import is_read_only as is_read_only
 from k8sarch.sandbox.projection.recovery import affected_nodes
 from k8sarch.sandbox.projection.turning_points import Named
@@ -251,12 +252,19 @@ def _located(record: SandboxRecord) -> SandboxPosition:
 
 
 def hold_clocks(
-    owners: list[str], lesson: str, *, paused: bool, speed: float | None = None, is_live: bool = False
+    owners: list[str],
+    lesson: str,
+    *,
+    paused: bool,
+    speed: float | None = None,
+    is_live: bool = False,
+    read_only: bool = False,
 ) -> None:
     """Hold the clocks of these people's sandboxes for a lesson, also of those that are not in memory. They
-    pause, or run at `speed`, and their owners cannot change that. `is_live`: they also leave the past."""
-    ids = store.hold_clocks(owners, lesson, paused=paused, speed=speed)
-    async_to_sync(clocks.hold)(host, ids, paused=paused, speed=speed, is_live=is_live)
+    pause, or run at `speed`, and their owners cannot change that. `is_live`: they also leave the past.
+    `read_only`: commands that change a cluster are refused."""
+    ids = store.hold_clocks(owners, lesson, paused=paused, speed=speed, read_only=read_only)
+    async_to_sync(clocks.hold)(host, ids, paused=paused, speed=speed, is_live=is_live, read_only=read_only)
 
 
 def release_clocks(owners: list[str], lessons: list[str]) -> None:
@@ -436,6 +444,22 @@ def on_fault_outcome(listener: Callable[[list[Outcome]], None]) -> None:
 def branches_with_command(sandbox_ids: list[UUID], at: int, lines: list[str]) -> dict[UUID, tuple[int, str]]:
     """Map each sandbox that has one of the commands `lines` on its tape at `at` to (attempt, branch)."""
     return fault_rows.branches_with_command(sandbox_ids, at, lines)
+
+
+def has_scheduled_fault_on_tape(sandbox_id: UUID) -> bool:
+    """Whether an instructor's command is in the history that a sandbox in memory shows."""
+    sandbox = host.worker.sandboxes.get(sandbox_id)
+    lines = sandbox.tape.lines if sandbox else ()
+    return any(line.startswith(f"{ByInstructor.verb} ") for _at, line in lines)
+
+
+def is_presentable(sandbox_id: UUID) -> bool:
+    """Whether a sandbox can be shown to a whole room: it is in memory, shows the present, and contains no
+    name or text that its owner has chosen."""
+    sandbox = host.worker.sandboxes.get(sandbox_id)
+    if sandbox is None or sandbox.is_past or sandbox.stopped:
+        return False
+    return all(is_impersonal(line) for _at, line in sandbox.tape.lines)
 
 
 def pending_faults(sandbox_ids: list[UUID]) -> dict[UUID, str]:

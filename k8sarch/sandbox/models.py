@@ -10,10 +10,11 @@ from k8sarch.database.fields import RenamedKeysJSONField
 
 class SandboxRecord(models.Model):
     """A learner's cluster. `spec`: plain data of a ClusterSpec. `position`: the instant reached
-    (microseconds). `held`: an instructor controls the clock. `halted`: and has paused it. `undone`: the last
-    command, if this server could not finish it; empty again when somebody continues. `is_revealed`: the task
-    was done in this attempt, so nothing is hidden any more. `release`: the one that last computed its
-    history. `differs`: how that differs from what the release before had computed, until the next command."""
+    (microseconds). `held`: an instructor controls the clock. `halted`: and has paused it. `read_only`: and
+    lets the owner change nothing. `undone`: the last command, if this server could not finish it; empty again
+    when somebody continues. `is_revealed`: the task was done in this attempt, so nothing is hidden any more.
+    `release`: the one that last computed its history. `differs`: how that differs from what the release
+    before had computed, until the next command."""
 
     HOME, LESSON, OWN = "home", "lesson", "own"
     AGAIN, HELP = "again", "help"  # a lesson's task with another seed; a helper's copy of a learner's cluster
@@ -31,6 +32,7 @@ class SandboxRecord(models.Model):
     paused = models.BooleanField(default=False)
     held = models.BooleanField(default=False)
     halted = models.BooleanField(default=False)
+    read_only = models.BooleanField(default=False, db_default=False)
     attempt = models.PositiveIntegerField(default=1)  # counts the restarts; older branches are history
     branch = models.CharField(max_length=1, default="A")  # the letter of the branch that is shown
     undone = models.TextField(blank=True, default="")

@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import DESKTOP, PHONE
 from tests.browser.people import join, sign_in
+from tests.browser.stage import WITHOUT_POWER, Stage
 from tests.browser.test_page_accessibility import serious_violations
 
 
@@ -31,7 +32,12 @@ def test_class_fault_reaches_projector_and_learner(new_page, site):
     console.get_by_role("button", name="Cut the power of worker-2").click()
     asked.get_by_role("button", name="Apply now").click()
 
-    expect(projector.locator("#projector-shown")).to_have_attribute("data-mode", "curves")
+    expect(shown).to_have_attribute("data-mode", "cluster")
+    expect(Stage(projector).thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
+    expect(shown.locator("h1")).to_have_text("A request waits for an answer that will not come.")
+    assert not serious_violations(projector)
+    console.get_by_role("button", name="Curves").click()
+    expect(shown).to_have_attribute("data-mode", "curves")
     expect(projector.locator(".curves .affected text")).to_have_text("worker-2 lost its power")
     expect(projector.locator(".curves-legend li")).to_have_count(1)
     expect(projector.locator(".curves path.bold").first).to_have_attribute("d", re.compile("^M"))

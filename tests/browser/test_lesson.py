@@ -59,7 +59,9 @@ class Lesson:
         return self.page.locator("#strip")
 
     def predict(self) -> None:
-        """Send the prediction that is chosen."""
+        """Send the prediction that is chosen. A slider that nobody has moved gets the number in its middle."""
+        for slider in self.strip.locator("input[data-unset]").all():
+            slider.click()
         self.strip.get_by_role("button", name="Predict", exact=True).click()
 
     def wait_for_step(self, step: int) -> None:
@@ -112,6 +114,8 @@ def test_lesson_can_be_completed_by_mouse(at):
     invitation = lesson.stage.root.locator("svg [data-invitation]")
 
     assert invitation.count() == 0, "the prediction comes first"
+    expect(strip.locator("output")).to_have_text("?")
+    expect(strip.locator("input[type=range]:invalid"), "the page makes no guess of its own").to_be_visible()
     strip.locator("input[type=range]").fill("350")
     expect(strip.locator("output")).to_have_text("350 s")
     strip.get_by_text("New pods replace them").click()
@@ -549,6 +553,7 @@ def test_lesson_fits_one_phone_screen(new_page, site):
     expect(lesson.stage.thing("machines/cp-1")).to_be_in_viewport()
     page.get_by_role("button", name="Back to the task").tap()
     lesson.strip.get_by_text("New pods replace them").tap()
+    lesson.strip.locator("input[type=range]").tap()
     lesson.strip.get_by_role("button", name="Predict", exact=True).tap()
     lesson.wait_for_step(2)
     expect(lesson.strip.locator(".step.is-current p").first).to_be_in_viewport()

@@ -314,6 +314,8 @@ def predict(reader: Reader, lesson: Written) -> None:
     for group in form.locator("fieldset").all():
         if group.locator("input[type=radio]").count():
             group.locator("label").first.click()
+    for slider in form.locator("input[type=range]").all():
+        slider.press("ArrowRight")
     for select in form.locator("select").all():
         select.select_option(index=1)
     form.locator("button[type=submit]").click()

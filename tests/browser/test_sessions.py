@@ -19,12 +19,12 @@ from .test_page_accessibility import COLOURS_ONLY, serious_violations
 class Session:
     """A class of its own: its console, its projector, and a learner on a phone who predicted."""
 
-    def __init__(self, new_page: Callable[..., Page], site: Server) -> None:
+    def __init__(self, new_page: Callable[..., Page], site: Server, name: str = "An hour") -> None:
         self.site = site
         self.console, self.learner = new_page(), new_page(viewport=PHONE, has_touch=True)
         sign_in(self.console, site)
         self.console.goto(f"{site.address}/teach/classes/new/")
-        self.console.get_by_label("Name of the class").fill("An hour")
+        self.console.get_by_label("Name of the class").fill(name)
         self.console.get_by_role("button", name="Create the class").click()
         self.console.locator("#wall").wait_for()
         self.address = self.console.url.partition("?")[0]
@@ -84,7 +84,7 @@ def test_predictions_are_shown_and_revealed_on_all_screens(session):
     session.press("Show the votes")
     expect(shown.get_by_role("heading", name="What does the class expect?")).to_be_visible()
     expect(shown.locator(".histogram .count")).to_have_text(["1"])
-    expect(bar).to_contain_text("Your class is discussing its predictions in 6.1")
+    expect(bar).to_contain_text("Predictions in 6.1")
     expect(bar).to_contain_text("You said 350 s; The pods move to other nodes.")
 
     session.learner.locator("svg [data-invitation]").tap()
@@ -102,6 +102,7 @@ def test_predictions_are_shown_and_revealed_on_all_screens(session):
     assert "Amara" not in shown.inner_html()
     expect(bar).to_contain_text(re.compile(r"The clusters showed: 3\d\d\.\d s\.\s+1 of 1 within 10 %\."))
     expect(bar).to_contain_text("The clusters showed: New pods replace them. 0 of 1 predicted this.")
+    session.learner.locator("#class-bar-opener").tap()
     bar.get_by_text("Show all answers").tap()
     expect(bar.locator(".histogram")).to_be_visible()
     expect(board).to_contain_text("Predictions, revealed")
@@ -110,7 +111,7 @@ def test_predictions_are_shown_and_revealed_on_all_screens(session):
     found += serious_violations(session.projector, COLOURS_ONLY)
     assert not found, "\n".join(found)
 
-    session.press("Remove from the projector")
+    session.press("Remove from all screens")
     expect(shown.locator(".histogram")).to_have_count(0)
     expect(bar).to_be_hidden()
 

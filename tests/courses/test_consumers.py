@@ -278,3 +278,13 @@ async def test_other_learners_and_instructors_cannot_watch(room, other_instructo
     for client in (stranger, otto, Client()):
         assert await close_code(await open_socket(f"/ws/sandboxes/{sandbox}/", client)) == 4404
     await own.disconnect()
+
+
+async def test_console_updates_have_no_indentation(room, signed_in, join):
+    await sync_to_async(join)(room, "Amara")
+    socket = await open_socket(f"/ws/classes/{room.pk}/", signed_in)
+
+    html = await socket.receive_from(PATIENCE)
+    await socket.disconnect()
+
+    assert "Amara" in html and "\n" not in html

@@ -297,6 +297,7 @@ class ClockState(TypedDict, total=False):
     over: bool
     past: bool
     held: bool
+    read_only: bool
     undone: str
     stopped: str
 

@@ -186,6 +186,8 @@ PAGES: dict[str, Page] = {
     "courses:class_joining": Page(post=TEACHES),
     "courses:class_list": Page(get=TEACHES),
     "courses:class_lesson": Page(post=TEACHES, sends={"lesson": ""}),
+    "courses:class_plan": Page(post=TEACHES),
+    "courses:plan_question": Page(post=TEACHES),
     "courses:note": Page(post=TEACHES, sends={"text": "asks good questions"}),
     "courses:note_delete": Page(post=TEACHES, fills={"note_id": lambda world: 1}),
     "courses:projector": Page(get=TEACHES),
@@ -193,7 +195,7 @@ PAGES: dict[str, Page] = {
     "courses:class_fault": Page(post=TEACHES),
     "courses:class_fault_form": Page(get=TEACHES),
     "courses:class_fault_curves": Page(get=TEACHES),
-    "courses:class_fault_shown": Page(post=TEACHES, sends={"is_shown": "on"}),
+    "courses:class_fault_shown": Page(post=TEACHES, sends={"curves": "on"}),
     "courses:class_fault_undo": Page(post=TEACHES),
     "courses:next_event": Page(post=TEACHES),
     "courses:watch_learner": Page(get=TEACHES),
@@ -229,6 +231,7 @@ PAGES: dict[str, Page] = {
     # pace, hands, offers
     "courses:pace": Page(post=TEACHES, sends={"pace": "free"}),
     "courses:clock": Page(post=TEACHES),
+    "courses:hold": Page(post=TEACHES),
     "courses:lower_hand": Page(post=TEACHES),
     "courses:offer": Page(post=TEACHES, sends={"message": "Look at the lease."}),
     "courses:reveal_offer": Page(post=TEACHES),
@@ -303,6 +306,7 @@ SOCKETS: dict[str, Who] = {
     "ws/classes/<int:class_id>/presence/": TEACHERS_WALL,
     "ws/classes/<int:class_id>/projector/": TEACHERS_WALL,
     "ws/classes/<int:class_id>/spotlight/": dict.fromkeys(PERSONS, CLOSED),  # until somebody agreed
+    "ws/classes/<int:class_id>/fault/": dict.fromkeys(PERSONS, CLOSED),  # until a cluster has the fault
 }
 
 # Action of the protocol → (a message, the right that it takes).

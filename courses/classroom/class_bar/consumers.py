@@ -12,8 +12,9 @@ from urllib.parse import parse_qs
 
 from django.db import OperationalError
 
+from courses.classroom import presence
 from courses.classroom.class_bar.state import class_bar_of, parts_of, removal_notice
-from courses.classroom.consumers import INTERNAL_ERROR
+from courses.classroom.consumers import INTERNAL_ERROR, without_indentation
 from courses.classroom.recorder import recorder
 from courses.classroom.render_thread import in_render_thread, start_rendering, stop_rendering
 from courses.limits import (
@@ -47,7 +48,7 @@ class ClassBarConsumer(PromptConsumer):
         self.shown: dict[str, str] = {}
         query = parse_qs(self.scope["query_string"].decode("latin1"))
         self.page_lesson = query.get("lesson", [""])[0][:8]
-        socket_name = f"class-bars/{known_owner(self.scope['session'])}"
+        socket_name = presence.class_bars_name(known_owner(self.scope["session"]))
         if open_sockets.count(socket_name) >= CLASS_BARS_PER_BROWSER:
             await self.close(code=FULL)
             return
@@ -56,6 +57,8 @@ class ClassBarConsumer(PromptConsumer):
 
     async def disconnect(self, code: int) -> None:
         await stop_rendering(self.updates)  # first, because it may subscribe again
+        if self.groups and (owner := known_owner(self.scope["session"])):
+            presence.expect_learner(owner)
         await self.subscribe_to(None)
 
     async def rendering_failed(self, event: dict[str, Any]) -> None:
@@ -86,7 +89,7 @@ class ClassBarConsumer(PromptConsumer):
             changed = [html for name, html in parts.items() if self.shown.get(name) != html]
             was_member, self.shown = bool(self.shown), parts
             if changed and (was_member or membership is not None):
-                await self.send(text_data="".join(changed))
+                await self.send(text_data=without_indentation("".join(changed)))
             if membership is None:
                 if was_member:
                     await self.send(text_data=NO_HAND)

@@ -14,6 +14,7 @@ from django.utils.translation import gettext as _
 
 from courses import catalogue
 from courses.catalogue.lesson import Lesson
+from courses.classroom import pace
 from courses.classroom.class_bar.class_state import OFFER_ORDER, STATES, ClassState
 from courses.classroom.predictions.distribution import Distribution
 from courses.formats import SECOND, in_seconds
@@ -36,8 +37,8 @@ from courses.models import (
 from k8sarch.database.prepared import Prepared
 from k8sarch.sandbox.web.identity import known_owner
 
-SLOTS = ("spotlight", "offer", "fork", "message", "board", "fault", "pace", "hand")
-"""The parts of the bar, in display order."""
+SLOTS = ("spotlight", "offer", "fork", "message", "pace", "board", "fault", "hand")
+"""The parts of the bar, the most important first. The page shows as many as fit into one line."""
 
 LINKING_KINDS = (OfferKind.FORK, OfferKind.POINTER, OfferKind.SCENARIO)
 """Offers that lead to another page. Their sentence stays visible there until the learner closes it."""
@@ -90,7 +91,17 @@ class ClassBarState:
     @property
     def is_locked(self) -> bool:
         """Whether the instructor controls the clocks."""
-        return self.classroom.pace == Pace.LOCKED and self.lesson is not None
+        return pace.is_locked(self.classroom) and self.lesson is not None
+
+    @property
+    def is_clock_held(self) -> bool:
+        """Whether the learner cannot move through time in the class's lesson."""
+        return pace.is_holding(self.classroom)
+
+    @property
+    def held_before(self) -> int | None:
+        """The step that the learner may not begin on this page, or None."""
+        return self.classroom.held_before if self.is_here else None
 
     @property
     def is_here(self) -> bool:
@@ -131,9 +142,9 @@ class ClassBarState:
 
     @property
     def before_fault(self) -> str:
-        """The URL of the member's own cluster just before the class fault, or ""."""
+        """The URL of the member's own cluster just before the class fault; "" if they cannot go there."""
         lesson = catalogue.current().numbered(self.class_fault.lesson) if self.class_fault else None
-        if lesson is None or self.class_fault is None:
+        if lesson is None or self.class_fault is None or self.is_clock_held:
             return ""
         branch = self.outcome.branch if self.outcome else ""
         return f"{lesson.url}?at={self.class_fault.at - SECOND}&branch={branch}"
@@ -163,7 +174,7 @@ class ClassBarState:
             case "fault":
                 return self.outcome is not None
             case "pace":
-                is_free = not self.is_gathered and not self.classroom.is_paused
+                is_free = not (self.is_gathered or self.classroom.is_paused or self.classroom.held_before)
                 return self.lesson is not None and not (self.is_here and is_free)
         return self.hand is not None
 
@@ -212,8 +223,8 @@ def class_bar_of(owner: str | None, page_lesson: str = "", since: int | None = N
 def select_offers(
     membership: Membership, state: ClassState
 ) -> tuple[list[Offer], QuestionState | None, Offer | None]:
-    """The open offers for this member in display order, the latest question once it is settled, and the
-    latest offer whose sentence stays visible.
+    """The open offers for this member in display order, personal ones first; the latest question once it
+    is settled; and the latest offer whose sentence stays visible.
     """
     visible = [
         offer
@@ -238,7 +249,9 @@ def select_offers(
     taken = {offer_id for offer_id, answer in answers.items() if answer.answer == OfferAnswer.TAKEN}
     followed = (offer for offer in visible if offer.pk in taken and offer.kind in LINKING_KINDS)
     return (
-        sorted(pending, key=lambda offer: OFFER_ORDER.index(OfferKind(offer.kind))),
+        sorted(
+            pending, key=lambda each: (each.membership_id is None, OFFER_ORDER.index(OfferKind(each.kind)))
+        ),
         question_state(question, answers.get(question.pk), state)
         if question is not None and settled
         else None,

@@ -8,7 +8,7 @@ from courses import catalogue
 from courses.classroom.console import notes, selected_learner
 from courses.classroom.parts import ConsolePart, ConsoleState, Selection
 from courses.limits import NOTES_SHOWN
-from courses.models import LessonProgress, Pace
+from courses.models import HOLD_STEPS, LessonProgress, Pace
 
 RECENT_ACTIONS = 8
 
@@ -25,7 +25,7 @@ class LessonPart(ConsolePart):
 
 
 class PacePart(ConsolePart):
-    """Sets the pace of the class, and pauses its clusters."""
+    """Sets the pace of the class, holds it before a step, and pauses its clusters."""
 
     name = "head_pace"
     live_templates = ("head_pace",)
@@ -40,7 +40,21 @@ class PacePart(ConsolePart):
                     _("Brings everybody to the class's lesson. Learners control their own clocks."),
                 ),
             ],
+            "hold_steps": HOLD_STEPS,
         }
+
+
+class PlanPart(ConsolePart):
+    """The plan of the class with its current step, or the plans to choose from."""
+
+    name = "plan"
+    live_templates = ("plan",)
+
+    def get_context(self, state: ConsoleState) -> dict[str, Any]:
+        course, index = catalogue.current().course, state.classroom.plan_step
+        plan = course.plan(state.classroom.plan)
+        step = plan.steps[index] if plan and index is not None and index < len(plan.steps) else None
+        return {"plans": course.plans, "plan": plan, "step": step}
 
 
 class LearnerPart(ConsolePart):

@@ -102,10 +102,7 @@ class ConsoleConsumer(LiveClassConsumer):
             return None
         chosen = rights.member_of(classroom, self.learner_id)
         state = parts.ConsoleState(classroom, self.user, chosen, wall)
-        live = {
-            name: render_live_part(name, wall=wall)
-            for name in ("head_count", "facts", "empty_wall", "shown_as_tiles")
-        }
+        live = {name: render_live_part(name, wall=wall) for name in ("facts", "empty_wall", "shown_as_tiles")}
         for part in PARTS:
             live |= parts.render_live_templates(part, state, self.csrf_token)
         changed = [html for name, html in live.items() if self.shown.get(name) != html]

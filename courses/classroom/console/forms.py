@@ -34,6 +34,27 @@ class ClassLessonForm(forms.Form):
         return number
 
 
+class PlanForm(forms.Form):
+    """A plan, or none; and optionally the indexes of one of its steps and of a question of that step. The
+    cleaned data has the plan itself, and the question as `asked`.
+    """
+
+    plan = forms.CharField(max_length=60, required=False)
+    step = forms.IntegerField(min_value=0, required=False)
+    question = forms.IntegerField(min_value=0, required=False)
+
+    def clean(self) -> dict[str, Any]:
+        data = super().clean() or {}
+        slug, step, question = data.get("plan", ""), data.get("step"), data.get("question")
+        plan = catalogue.current().course.plan(slug)
+        steps = plan.steps if plan else ()
+        if (slug and plan is None) or (step is not None and step >= len(steps)):
+            raise forms.ValidationError(_("There is no such step. Nothing was changed."))
+        questions = () if step is None else steps[step].ask
+        asked = questions[question] if question is not None and question < len(questions) else None
+        return {**data, "plan": plan, "asked": asked}
+
+
 class NoteForm(forms.Form):
     """An instructor's note. Line breaks become spaces."""
 

@@ -6,17 +6,21 @@ from courses.classroom.console.console_parts import (
     MisconceptionsPart,
     NotesPart,
     PacePart,
+    PlanPart,
 )
 from courses.classroom.faults.console_parts import ClassFaultPart, NextEventPart
 from courses.classroom.help.console_parts import HelpPart, OffersPart
 from courses.classroom.parts import ConsolePart
 from courses.classroom.predictions.console_parts import BoardPart
+from courses.classroom.projector.console_parts import ProjectorPart
 from courses.classroom.recording.console_parts import SessionPart
 
 PARTS: list[ConsolePart] = [
     LessonPart(),
     NextEventPart(),
     PacePart(),
+    PlanPart(),
+    ProjectorPart(),
     LearnerPart(),
     HelpPart(),
     BoardPart(),

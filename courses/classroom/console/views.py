@@ -1,4 +1,4 @@
-"""The console of a class, the class list, the lesson of the class, and notes."""
+"""The console of a class, the class list, the lesson and the plan of the class, and notes."""
 
 from dataclasses import dataclass
 from datetime import datetime
@@ -17,10 +17,10 @@ from courses import catalogue, rights
 from courses.classroom import pace, parts
 from courses.classroom.access import member_or_404, own_class_or_404
 from courses.classroom.console import notes, selected_learner
-from courses.classroom.console.console_parts import LearnerPart, LessonPart, NotesPart
-from courses.classroom.console.forms import ClassLessonForm, ConsoleForm, NoteForm
+from courses.classroom.console.console_parts import LearnerPart, LessonPart, NotesPart, PlanPart
+from courses.classroom.console.forms import ClassLessonForm, ConsoleForm, NoteForm, PlanForm
 from courses.classroom.console.registry import PARTS
-from courses.classroom.help import hands
+from courses.classroom.help import hands, offers
 from courses.classroom.public_urls import join_url, short_url
 from courses.errors import Refused
 from courses.learning import reports
@@ -109,6 +109,43 @@ def class_lesson(request: HtmxRequest, class_id: int) -> HttpResponse:
         return parts.part_response(request, classroom, LessonPart(), refusal=refusal)
     pace.choose_lesson(classroom=classroom, lesson=catalogue.current().numbered(form.cleaned_data["lesson"]))
     return parts.part_response(request, classroom, LessonPart())
+
+
+@login_required
+@require_POST
+def class_plan(request: HtmxRequest, class_id: int) -> HttpResponse:
+    """Show a plan on the console, or none. With `step`, start that step of it."""
+    classroom = own_class_or_404(request, class_id)
+    form = PlanForm(request.POST)
+    if not form.is_valid():
+        refusal = _("There is no such step. Nothing was changed.")
+        return parts.part_response(request, classroom, PlanPart(), refusal=refusal)
+    plan, index = form.cleaned_data["plan"], form.cleaned_data["step"]
+    if index is None:
+        pace.follow_plan(classroom=classroom, plan=plan)
+    else:
+        pace.start_step(classroom=classroom, plan=plan, index=index)
+    return parts.part_response(request, classroom, PlanPart())
+
+
+@login_required
+@require_POST
+def ask_plan_question(request: HtmxRequest, class_id: int) -> HttpResponse:
+    """Ask the class a question of a plan."""
+    classroom = own_class_or_404(request, class_id)
+    form = PlanForm(request.POST)
+    question = form.cleaned_data["asked"] if form.is_valid() else None
+    if question is None:
+        refusal = _("There is no such question. Nothing was sent.")
+        return parts.part_response(request, classroom, PlanPart(), refusal=refusal)
+    assert isinstance(request.user, User), "login_required lets nobody else in"
+    choices = question.choices
+    right = choices.index(question.right) if choices else None
+    try:
+        offers.ask(classroom=classroom, by=request.user, message=question.text, choices=choices, right=right)
+    except Refused as error:
+        return parts.part_response(request, classroom, PlanPart(), refusal=str(error))
+    return parts.part_response(request, classroom, PlanPart())
 
 
 @login_required

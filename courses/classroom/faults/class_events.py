@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 
 from courses import notices
 from courses.catalogue.lesson import Lesson
-from courses.classroom import pace
+from courses.classroom import pace, presence
 from courses.classroom.faults import class_faults
 from courses.classroom.predictions.boards import lesson_of
 from courses.classroom.recording import sessions
@@ -34,8 +34,8 @@ def current_fault(classroom: Classroom) -> ClassFault | None:
 
 def advance(*, classroom: Classroom) -> None:
     """Send all clusters to the next event. If most have not reached the current one, they go there
-    instead, so that a second click skips nothing. Without a fault, each cluster of a locked class goes to its
-    own next event. Raises Refused.
+    instead, so that a second click skips nothing. In a locked class, each cluster without the fault goes to
+    its own next event. Raises Refused.
     """
     lesson = lesson_of(classroom)
     if lesson is None:
@@ -43,10 +43,16 @@ def advance(*, classroom: Classroom) -> None:
     if classroom.is_paused:
         pace.set_clock(classroom=classroom, is_paused=False)
     class_fault = current_fault(classroom)
+    owners = [member.learner_id for member in presence.present_members(classroom)]
     if class_fault is None:
-        owners = list(classroom.memberships.values_list("learner_id", flat=True))
         _send_to_event(sandboxes.clusters_in_lesson(owners, lesson.number), lesson)
         return
+    if pace.is_locked(classroom):
+        reached = set(
+            class_fault.outcomes.exclude(state=FaultOutcome.REFUSED).values_list("sandbox", flat=True)
+        )
+        clusters = sandboxes.clusters_in_lesson(owners, lesson.number)
+        _send_to_event([each for each in clusters if each not in reached], lesson)
     class_faults.update_curves(class_id=classroom.pk, is_due=True)
     affected = class_fault.outcomes.filter(state=FaultOutcome.DONE)
     arrived = affected.filter(arrived__gte=class_fault.event).count()

@@ -12,13 +12,13 @@ from uuid import UUID
 from asgiref.sync import async_to_sync
 from django.contrib.auth.models import User
 from django.db import transaction
-from django.db.models import Exists, F, OuterRef, Q
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
 from django.db.models.functions import Now
 from django.utils.translation import gettext as _
 
 from courses import catalogue, notices
 from courses.catalogue.lesson import Lesson
-from courses.classroom import pace
+from courses.classroom import pace, presence
 from courses.classroom.faults.forms import FaultCommands
 from courses.classroom.predictions.boards import lesson_of
 from courses.classroom.recording import events, sessions
@@ -58,8 +58,8 @@ def begin(
     at: int | None = None,
     leaves_out: bool = False,
 ) -> ClassFault:
-    """Schedule a fault in every cluster of the class's lesson. Clusters that are not open, or never were, are
-    opened.
+    """Schedule a fault in the clusters of the class's lesson, for the members who have not left. Clusters
+    that are not open, or never were, are opened.
 
     `at` is in microseconds of cluster time; None means the next multiple of ten seconds that no cluster has
     passed. With `leaves_out`, clusters that have passed `at` are skipped. Raises Refused.
@@ -74,9 +74,9 @@ def _begin(
     lesson = lesson_of(classroom)
     if lesson is None:
         raise Refused(_("Choose the lesson of the class first. The fault applies to its clusters."))
-    members = list(classroom.memberships.order_by("pk"))
+    members = presence.present_members(classroom)
     if not members:
-        raise Refused(_("Nobody is in the class yet, so there is no cluster for the fault."))
+        raise Refused(_("Nobody is in the class now, so there is no cluster for the fault."))
     _resume(classroom)
     if waiting := FaultOutcome.objects.filter(fault__classroom=classroom, state=FaultOutcome.WAITING).count():
         raise Refused(
@@ -312,40 +312,43 @@ def update_curves(*, class_id: int, is_due: bool = False) -> None:
     )
 
 
-def show(*, class_fault: ClassFault) -> None:
-    """Show the curves of a fault on the projector."""
-    ClassFault.objects.filter(pk=class_fault.pk).update(shown=Now(), closed=None)
-    notices.refresh_class(class_fault.classroom_id)
+def show(*, class_fault: ClassFault, curves: bool) -> None:
+    """Show a fault on the projector: one of its clusters, or the curves of all."""
+    ClassFault.objects.filter(pk=class_fault.pk).update(shown=Now(), shows_curves=curves)
+    notices.refresh_consoles([class_fault.classroom_id])
 
 
-def close(*, class_fault: ClassFault) -> None:
-    """Remove the curves of a fault from the projector."""
-    ClassFault.objects.filter(pk=class_fault.pk, closed=None).update(closed=Now())
-    notices.refresh_class(class_fault.classroom_id)
+def close_all(*, classroom: Classroom) -> None:
+    """Stop showing and following the faults of a class. They stay in the clusters."""
+    if ClassFault.objects.filter(classroom=classroom, closed=None).update(closed=Now()):
+        notices.refresh_class(classroom.pk)
 
 
 # Queries
 
 
 def latest(classroom: Classroom) -> ClassFault | None:
-    """The latest fault for the whole class, or None."""
-    return ClassFault.objects.filter(classroom=classroom).order_by("-pk").first()
+    """The latest fault for the whole class, or None after the class has moved on."""
+    return ClassFault.objects.filter(classroom=classroom, closed=None).order_by("-pk").first()
 
 
 def count_affected(classroom: Classroom, lesson: Lesson) -> dict[str, int]:
-    """What a fault would affect now: the number of `clusters` and of `open_predictions`."""
+    """What a fault would affect now: the number of `clusters` and of `open_predictions`, and how many
+    members have `left`."""
+    present = [member.pk for member in presence.present_members(classroom)]
     return {
-        "clusters": classroom.memberships.count(),
-        "open_predictions": count_unpredicted(classroom, lesson),
+        "clusters": len(present),
+        "open_predictions": count_unpredicted(classroom.memberships.filter(pk__in=present), lesson),
+        "left": classroom.memberships.count() - len(present),
     }
 
 
-def count_unpredicted(classroom: Classroom, lesson: Lesson) -> int:
-    """How many members can still make a prediction in the lesson."""
+def count_unpredicted(members: QuerySet[Membership], lesson: Lesson) -> int:
+    """How many of these members can still make a prediction in the lesson."""
     if lesson.predict is None:
         return 0
     of_lesson = {"learner": OuterRef("learner"), "lesson": lesson.number}
-    return classroom.memberships.exclude(
+    return members.exclude(
         Exists(Prediction.objects.filter(**of_lesson))
         | Exists(LessonProgress.objects.filter(**of_lesson, closed=True))
     ).count()

@@ -2,6 +2,7 @@
 
 from typing import Any
 
+from courses.classroom import presence
 from courses.classroom.faults import class_events, class_faults
 from courses.classroom.faults.forms import fault_buttons
 from courses.classroom.faults.recoveries import recovery_of
@@ -37,7 +38,7 @@ class ClassFaultPart(ConsolePart):
         context: dict[str, Any] = {"lesson": lesson}
         if lesson is not None:
             context["ready"] = fault_buttons(lesson)
-            owners = list(state.classroom.memberships.values_list("learner_id", flat=True))
+            owners = [member.learner_id for member in presence.present_members(state.classroom)]
             behind, ahead = sandboxes.spread_in_lesson(owners, lesson.number)
             if ahead - behind >= SPREAD_SECONDS * SECOND:
                 # In whole minutes, so that the console rarely changes.
@@ -45,4 +46,6 @@ class ClassFaultPart(ConsolePart):
         class_fault = class_faults.latest(state.classroom)
         if class_fault is None:
             return {**context, "class_fault": None}
-        return {**context, **recovery_of(class_fault).console_context()}
+        recovery = recovery_of(class_fault)
+        left = sum(not presence.has_learner(row.membership.learner_id) for row in recovery.affected)
+        return {**context, **recovery.console_context(), "left": left}

@@ -14,12 +14,34 @@ from statistics import median
 from courses.formats import SECOND
 
 STEP = 2  # seconds between two points of a line
-FIRST, LAST = -30, 430  # seconds that the axis shows
+FIRST, LAST = -30, 430  # seconds that the longest axis shows
 WIDTH, HEIGHT = 1088, 560  # of the drawing, in pixels; projector/_chart.html reads them
 LEFT, RIGHT, TOP, BOTTOM = 64.0, 1080.0, 26.0, 488.0  # edges of the plot, in pixels
 FULL_RATE = 99.5  # per cent; from here on every request counts as answered
 LETTER_WIDTH = 7.6  # average width of a letter under the axis, in pixels
 MARK_ROWS = (531.0, 552.0)
+
+
+@dataclass(frozen=True, slots=True)
+class Axis:
+    """The time axis: from `first` to `last`, with a tick at every multiple of `pitch`. All are seconds."""
+
+    first: int
+    last: int
+    pitch: int
+
+    def x_of(self, at: float) -> float:
+        """The x coordinate of a time."""
+        return LEFT + (RIGHT - LEFT) * (at - self.first) / (self.last - self.first)
+
+
+WHOLE = Axis(FIRST, LAST, 60)
+AXES = (Axis(-4, 20, 5), Axis(-10, 70, 10), Axis(-20, 140, 20), Axis(-20, 260, 30), WHOLE)
+
+
+def axis_for(reached: float) -> Axis:
+    """The shortest axis that shows that many seconds after the fault."""
+    return next((axis for axis in AXES if reached <= axis.last), WHOLE)
 
 
 @dataclass(frozen=True)
@@ -139,37 +161,34 @@ class Tick:
     text: str
 
 
-def x_of(at: float) -> float:
-    """The x coordinate of a time in seconds."""
-    return LEFT + (RIGHT - LEFT) * (at - FIRST) / (LAST - FIRST)
-
-
 def y_of(rate: float) -> float:
     """The y coordinate of a rate."""
     return BOTTOM - (BOTTOM - TOP) * rate / 100
 
 
-def line_path(curve: Curve) -> str:
+def line_path(curve: Curve, axis: Axis = WHOLE) -> str:
     """The SVG path of one cluster."""
-    return path(curve.drawn)
+    return path(curve.drawn, axis)
 
 
-def path(points: Iterable[tuple[float, float]]) -> str:
-    """An SVG path through the points. Points within a level stretch are left out."""
+def path(points: Iterable[tuple[float, float]], axis: Axis = WHOLE) -> str:
+    """An SVG path through the points on the axis. Points within a level stretch are left out."""
     kept: list[tuple[float, float]] = []
     for point in points:
+        if not axis.first <= point[0] <= axis.last:
+            continue
         if len(kept) > 1 and kept[-2][1] == kept[-1][1] == point[1]:
             kept[-1] = point
         else:
             kept.append(point)
     return "".join(
-        f"{'L' if index else 'M'}{x_of(at):.1f} {y_of(rate):.1f}" for index, (at, rate) in enumerate(kept)
+        f"{'L' if index else 'M'}{axis.x_of(at):.1f} {y_of(rate):.1f}"
+        for index, (at, rate) in enumerate(kept)
     )
 
 
-def time_ticks() -> list[Tick]:
-    """A tick for every minute."""
-    return [Tick(x_of(at), f"{at} s") for at in range(0, LAST, 60)]
+def time_ticks(axis: Axis) -> list[Tick]:
+    return [Tick(axis.x_of(at), f"{at} s") for at in range(0, axis.last, axis.pitch)]
 
 
 def rate_ticks() -> list[Tick]:
@@ -177,16 +196,16 @@ def rate_ticks() -> list[Tick]:
     return [Tick(y_of(rate), f"{rate} %") for rate in (100, 75, 50, 25, 0)]
 
 
-def marks(events: Iterable[tuple[float, str]]) -> list[Mark]:
+def marks(events: Iterable[tuple[float, str]], axis: Axis = WHOLE) -> list[Mark]:
     """Place marks at times in seconds. A label is on the side of its triangle with more space, and one row
     lower if it would overlap another.
     """
     placed: list[Mark] = []
     ends = dict.fromkeys(MARK_ROWS, 0.0)
     for at, text in sorted(events):
-        if not 0 <= at <= LAST:
+        if not 0 <= at <= axis.last:
             continue
-        x, width = x_of(at), LETTER_WIDTH * len(text) + 12
+        x, width = axis.x_of(at), LETTER_WIDTH * len(text) + 12
         to_left = x + width > RIGHT
         first = x - width if to_left else x - 6
         y = next((row for row in MARK_ROWS if ends[row] + 12 <= first), MARK_ROWS[-1])

@@ -1,9 +1,9 @@
 """Group clusters by what their learners had prepared for a fault, and describe the groups.
 
 `k8sarch/sandbox/projection/prepared.py` provides [[what, value]] for each cluster, the most important first.
-Clusters with the same preparation form a group, and only differences within the class are named. If there
-would be too many groups, the least important differences are ignored, and then the smallest groups are
-combined.
+Clusters with the same preparation form a group, and only differences within the class are named; without
+any, only whether the learners had changed their clusters. If there would be too many groups, the least
+important differences are ignored, and then the smallest groups are combined.
 """
 
 import json
@@ -48,8 +48,10 @@ def group_by_preparation(all_prepared: Sequence[Iterable[Sequence[Any]]], where:
         members = tuple(index for index, each in enumerate(facts) if signature(each, differing) == group_key)
         first = facts[members[0]]
         words = tuple(describe(key, first[key], where, first) for key in differing if key in first)
-        if differing and not first:
+        if not first or (not differing and len(known) < len(facts)):
             words = (_("unknown preparation"),)
+        elif not differing and "changed" in first:
+            words = (describe("changed", first["changed"], where),)
         groups.append(Group(members, words))
     others = tuple(index for index, each in enumerate(facts) if signature(each, differing) not in shown)
     return [*groups, Group(others, (_("other preparations"),))] if others else groups
@@ -67,11 +69,12 @@ def facts_of(prepared: Iterable[Sequence[Any]]) -> Prepared:
 
 
 def keys_of(facts: Iterable[Prepared]) -> list[str]:
-    """All keys, the most important first."""
-    seen: dict[str, None] = {}
+    """All keys, the most important first. Some clusters lack a key, so its place in a list decides."""
+    places: dict[str, int] = {}
     for each in facts:
-        seen |= dict.fromkeys(each)
-    return list(seen)
+        for place, key in enumerate(each):
+            places[key] = max(places.get(key, 0), place)
+    return sorted(places, key=lambda key: places[key])
 
 
 def signature(facts: Prepared, keys: Iterable[str]) -> tuple[str, ...]:
@@ -86,6 +89,10 @@ def as_text(value: Any) -> str:
 
 def describe(key: str, value: Any, where: str, others: Mapping[str, Any] = MappingProxyType({})) -> str:
     """One preparation in words. `others` has all preparations of the cluster."""
+    if key == "changed":
+        return _("changed by the learner before the fault") if value else _("unchanged before the fault")
+    if key == "down":
+        return _("%(machines)s down already") % {"machines": join_names(value)}
     if key == "inside":
         if not value and others.get("idle"):
             return _("no app had all its replicas in %(where)s") % {"where": where}

@@ -8,7 +8,7 @@ does.
 from collections import Counter
 from dataclasses import dataclass, replace
 from functools import cached_property
-from statistics import median
+from statistics import median, median_high
 from typing import Any
 
 from django.utils.translation import get_language, ngettext
@@ -63,10 +63,11 @@ class ClusterView:
 
 @dataclass(frozen=True, slots=True)
 class ClassEvent:
-    """The event at which the class is: `after` as "0:45", and the sentence in most clusters. `others` are
-    (nicknames, sentence) pairs of clusters with another history.
+    """The event at which the class is: its number, `after` as "0:45", and the sentence in most clusters.
+    `others` are (nicknames, sentence) pairs of clusters with another history.
     """
 
+    number: int
     after: str
     message: str
     others: list[tuple[str, str]]
@@ -100,7 +101,7 @@ class Recovery:
                 others.setdefault(f"{in_clock(after)} {text}", []).append(row.membership.nickname)
         after = [after for _row, after, text in reached if text == message]
         named = [(", ".join(names), text) for text, names in others.items()]
-        return ClassEvent(in_clock(int(median(after))), message, named)
+        return ClassEvent(number, in_clock(int(median(after))), message, named)
 
     @property
     def is_over(self) -> bool:
@@ -121,6 +122,26 @@ class Recovery:
         ]
 
     @cached_property
+    def axis(self) -> curves.Axis:
+        """The time axis grows with the class. Single clusters that have run ahead do not stretch it."""
+        reached = [row.reached / SECOND for row in self.affected]
+        return curves.axis_for(median_high(reached) if reached else 0)
+
+    @cached_property
+    def candidates(self) -> list[FaultOutcome]:
+        """The clusters that can stand for the class: at its event, or on the way there. Those that their
+        learners had not changed come first.
+        """
+
+        def follows(row: FaultOutcome) -> bool:
+            is_before = self.event is None or len(row.events) < self.event.number
+            is_same = is_before or (self.event and row.events[self.event.number - 1][1] == self.event.message)
+            return bool(is_same) and len(row.events) <= self.class_fault.event
+
+        rows = [row for row in self.rows if row.state in (FaultOutcome.DONE, FaultOutcome.WAITING)]
+        return sorted(filter(follows, rows), key=lambda row: bool(dict(row.prepared).get("changed")))
+
+    @cached_property
     def groups(self) -> list[GroupView]:
         """Clusters with the same preparation, the largest group first."""
         total = len(self.affected)
@@ -129,10 +150,9 @@ class Recovery:
         for number, group in enumerate(groups, start=1):
             band = Band(number, tuple(self.affected_curves[index] for index in group.members))
             # Sorted, so that the order reveals nobody.
-            lines = sorted(curves.line_path(curve) for curve in band.curves)
-            words = group.words or (_("All clusters were prepared the same way."),)
-            bold = curves.path(band.middle())
-            views.append(GroupView(number, group_heading(band, total), words, tuple(lines), bold, band))
+            lines = sorted(curves.line_path(curve, self.axis) for curve in band.curves)
+            bold = curves.path(band.middle(), self.axis)
+            views.append(GroupView(number, group_heading(band, total), group.words, tuple(lines), bold, band))
         return views
 
     @property
@@ -162,7 +182,7 @@ class Recovery:
                     else _("tolerations start to expire")
                 )
                 by_wait.setdefault(text, []).append(row.marks["evicted"] / SECOND)
-        return curves.marks([*events, *((median(times), text) for text, times in by_wait.items())])
+        return curves.marks([*events, *((median(times), text) for text, times in by_wait.items())], self.axis)
 
     @cached_property
     def figures(self) -> list[tuple[str, str]]:
@@ -182,7 +202,7 @@ class Recovery:
             else _("between the first and the last group"),
         )
         return [
-            (str(count), ngettext("sandbox, one fault", "sandboxes, one fault", count)),
+            (str(count), ngettext("cluster had the fault", "clusters had the fault", count)),
             (
                 low,
                 _("median of the lowest rates in the best group")
@@ -190,7 +210,7 @@ class Recovery:
                 else _("median of the lowest rates"),
             ),
             *([apart] if is_compared else []),
-            (everybody, _("answer every request now")),
+            (everybody, _("answered every request of the last 10 s")),
         ]
 
     @property
@@ -233,7 +253,7 @@ class Recovery:
 
     def projector_context(self) -> dict[str, Any]:
         """The context for the projector."""
-        count = len(self.rows)
+        count = len(self.affected) + len(self.waiting)
         if self.event is not None:
             title = self.event.message
             subtitle = _("%(after)s after %(label)s") % {
@@ -245,7 +265,7 @@ class Recovery:
             title %= {"count": count}
             subtitle = (
                 _("How had the clusters that recovered first been prepared?")
-                if len(self.groups) > 1
+                if len({group.band.back for group in self.groups}) > 1
                 else _("How do the clusters recover?")
             )
         return {
@@ -266,9 +286,9 @@ class Recovery:
             "groups": self.groups,
             "marks": self.marks,
             "notes": self.notes,
-            "below": curves.time_ticks(),
+            "below": curves.time_ticks(self.axis),
             "beside": curves.rate_ticks(),
-            "zero": curves.x_of(0),
+            "zero": self.axis.x_of(0),
             "chart": curves,
         }
 
@@ -280,10 +300,9 @@ class Recovery:
             middle = dict(group.band.middle())
             for curve in group.band.curves:
                 away = sum(abs(rate - middle.get(at, rate)) for at, rate in curve.drawn)
-                x, y = label_position(curve, middle)
-                views.append(
-                    ClusterView(curve.name, curve.key, group, curves.line_path(curve), curve.low, away, x, y)
-                )
+                x, y = label_position(curve, middle, self.axis)
+                line = curves.line_path(curve, self.axis)
+                views.append(ClusterView(curve.name, curve.key, group, line, curve.low, away, x, y))
         views.sort(key=lambda each: (-each.away, each.name.casefold()))
         return [
             replace(each, outcome=describe_outcome(curve), is_outlier=each.away > 0 and index < OUTLIERS_MAX)
@@ -294,29 +313,32 @@ class Recovery:
         return next(curve for curve in self.affected_curves if curve.key == key)
 
 
-def label_position(curve: Curve, middle: dict[float, float]) -> tuple[float, float]:
+def label_position(curve: Curve, middle: dict[float, float], axis: curves.Axis) -> tuple[float, float]:
     """Where a curve is furthest from the median of its group. Its name is placed there."""
-    at, rate = max(
-        curve.drawn, key=lambda point: abs(point[1] - middle.get(point[0], point[1])), default=(0, 100)
-    )
-    return curves.x_of(at) + 8, curves.y_of(rate) - 6
+    shown = [point for point in curve.drawn if axis.first <= point[0] <= axis.last]
+    at, rate = max(shown, key=lambda point: abs(point[1] - middle.get(point[0], point[1])), default=(0, 100))
+    return axis.x_of(at) + 8, curves.y_of(rate) - 6
 
 
 def group_heading(band: Band, total: int) -> str:
-    """The first line of a group's legend."""
-    values = {"some": len(band.curves), "all": total}
-    if not band.has_fallen and band.whole < len(band.curves):
-        values["whole"] = band.whole
-        return _("%(some)d of %(all)d, %(whole)d of these lost no request") % values
-    if not band.has_fallen and band.reached < curves.LAST:
+    """The first line of a group's legend. What it says is true of every cluster that it counts."""
+    count, fallen = len(band.curves), [curve for curve in band.curves if curve.has_fallen]
+    backs = sorted(round(curve.back / SECOND) for curve in fallen if curve.back is not None)
+    values: dict[str, object] = {"some": count, "all": total}
+    if not fallen and band.reached < curves.LAST:
         return _("%(some)d of %(all)d, no request lost so far") % values
-    if not band.has_fallen:
+    if not fallen:
         return _("%(some)d of %(all)d, no request lost") % values
-    if band.back is None:
-        after = non_breaking(_("%(at).0f s") % {"at": max(band.reached, 0)})
-        return _("%(some)d of %(all)d, not recovered after %(after)s") % {**values, "after": after}
-    back = non_breaking(_("%(at).0f s") % {"at": band.back})
-    return _("%(some)d of %(all)d, recovered after %(back)s") % {**values, "back": back}
+    if not backs and len(fallen) == count:
+        return _("%(some)d of %(all)d, not recovered yet") % values
+    if len(backs) < len(fallen):
+        values["failing"] = len(fallen) - len(backs)
+        return _("%(some)d of %(all)d, %(failing)d of these not recovered yet") % values
+    if band.whole:
+        return _("%(some)d of %(all)d, %(whole)d of these lost no request") % {**values, "whole": band.whole}
+    span = _("%(at)d s") if backs[0] == backs[-1] else _("%(at)d to %(last)d s")
+    values["back"] = non_breaking(span % {"at": backs[0], "last": backs[-1]})
+    return _("%(some)d of %(all)d, recovered after %(back)s") % values
 
 
 def non_breaking(text: str) -> str:

@@ -113,8 +113,8 @@ def class_fault_curves(request: HtmxRequest, class_id: int, fault_id: int) -> Ht
 @login_required
 @require_POST
 def class_fault_shown(request: HtmxRequest, class_id: int, fault_id: int) -> HttpResponse:
-    """Show the curves on the projector (`is_shown`) or remove them."""
+    """Show the curves of a fault on the projector (`curves`), or else one of the clusters."""
     classroom = own_class_or_404(request, class_id)
     row = get_object_or_404(ClassFault, pk=fault_id, classroom=classroom)
-    (class_faults.show if request.POST.get("is_shown") else class_faults.close)(class_fault=row)
+    class_faults.show(class_fault=row, curves=bool(request.POST.get("curves")))
     return part_response(request, classroom, PART)

@@ -16,6 +16,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses import notices, rights
+from courses.classroom.help import hands
 from courses.errors import Refused
 from courses.models import Hand, Help, Membership, Offer, OfferAnswer, OfferKind
 from k8sarch.sandbox import api as sandboxes
@@ -148,6 +149,7 @@ def offer_fork(*, help: Help, sent: Sent, message: str) -> Offer:
                 "at": sent.at,
                 "is_branch": sent.sandbox == help.source,
                 "attempt": help.attempt if sent.sandbox == help.source else 1,
+                **hands.answer(membership=help.membership),
             },
         )
     notices.refresh_members(help.membership.classroom_id, help.membership_id)

@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 from courses import notices
 from courses.errors import Refused
 from courses.limits import HANDS_PER_HOUR
-from courses.models import Hand, Membership
+from courses.models import Classroom, Hand, Membership
 from k8sarch.sandbox import api as sandboxes
 
 
@@ -61,7 +61,20 @@ def locate_cluster(membership: Membership, sandbox: UUID | None) -> sandboxes.Sa
     return position
 
 
-def lower(*, membership: Membership) -> None:
-    """Lower the hand, for the member or the instructor."""
-    if Hand.objects.filter(membership=membership, lowered=None).update(lowered=timezone.now()):
+def lower(*, membership: Membership) -> bool:
+    """Lower the hand, for the member or the instructor. Returns whether it was up."""
+    was_up = bool(Hand.objects.filter(membership=membership, lowered=None).update(lowered=timezone.now()))
+    if was_up:
         notices.refresh_members(membership.classroom_id, membership.pk)
+    return was_up
+
+
+def answer(*, membership: Membership | None) -> dict[str, bool]:
+    """Lower the hand of a member who gets an offer of their own. Returns what the content of that offer says
+    about it."""
+    return {"is_reply": True} if membership is not None and lower(membership=membership) else {}
+
+
+def lower_all(*, classroom: Classroom) -> None:
+    if Hand.objects.filter(membership__classroom=classroom, lowered=None).update(lowered=timezone.now()):
+        notices.refresh_class(classroom.pk)

@@ -18,6 +18,7 @@ from django.utils import timezone
 from django.utils.translation import gettext as _
 
 from courses import notices
+from courses.classroom.help import hands
 from courses.classroom.help.forms import OFFER_FORMS, OfferForm
 from courses.classroom.predictions.distribution import Distribution, choice_chart
 from courses.errors import Refused
@@ -58,7 +59,7 @@ def rows_of(classroom: Classroom) -> list[OfferRow]:
     )
     if not offers:
         return []
-    members = classroom.memberships.count()
+    joined = list(classroom.memberships.values_list("joined", flat=True))
     chosen: dict[int, list[int]] = {offer.pk: [] for offer in offers}
     answers = OfferAnswer.objects.filter(offer__in=offers).exclude(answer=OfferAnswer.DECLINED, choice=None)
     for offer_id, choice in answers.values_list("offer_id", "choice"):
@@ -67,7 +68,7 @@ def rows_of(classroom: Classroom) -> list[OfferRow]:
         OfferRow(
             offer=offer,
             took=len(chosen[offer.pk]),
-            among=1 if offer.membership_id else members,
+            among=1 if offer.membership_id else sum(each <= offer.made for each in joined),
             distribution=distribution(offer, chosen[offer.pk]) if offer.kind == OfferKind.QUESTION else None,
         )
         for offer in offers
@@ -81,6 +82,11 @@ def distribution(offer: Offer, answers: Iterable[int] | None = None) -> Distribu
         answers = [choice for choice in chosen if choice is not None]
     right = offer.content.get("right") if offer.revealed else None
     return choice_chart(offer.content["choices"], answers, right)
+
+
+def count_asked(question: Offer) -> int:
+    """How many members got a question to the whole class. Those who join later do not."""
+    return Membership.objects.filter(classroom=question.classroom_id, joined__lte=question.made).count()
 
 
 def question_to_all(classroom: Classroom) -> Offer | None:
@@ -99,10 +105,12 @@ def projector_context(classroom: Classroom, question: Offer) -> dict[str, Any]:
     chart = distribution(question)
     figures = [
         (
-            _("%(some)d of %(all)d") % {"some": chart.whole, "all": classroom.memberships.count()},
+            _("%(some)d of %(all)d") % {"some": chart.whole, "all": count_asked(question)},
             _("have answered"),
         )
     ]
+    if not chart.bars:  # a question for discussion
+        figures = []
     right = next((bar for bar in chart.bars if bar.is_true), None)
     if right is not None:
         of_all = {"some": right.count, "all": chart.whole}
@@ -127,11 +135,12 @@ def ask(
     right: int | None = None,
     to: Membership | None = None,
 ) -> Offer:
-    """Ask a question with choices, and close the previous one."""
+    """Ask a question with choices, and close the previous one. A question to one member leaves those of
+    others open. Without choices, the question is for discussion.
+    """
     with transaction.atomic():
-        Offer.objects.filter(classroom=classroom, kind=OfferKind.QUESTION, withdrawn=None).update(
-            withdrawn=timezone.now()
-        )
+        earlier = Offer.objects.filter(classroom=classroom, kind=OfferKind.QUESTION, withdrawn=None)
+        (earlier.filter(membership=to) if to else earlier).update(withdrawn=timezone.now())
         content = {"choices": choices, "right": right}
         return _create_offer(classroom, by, OfferKind.QUESTION, message, content, to)
 
@@ -192,7 +201,7 @@ def _create_offer(
         kind=kind,
         lesson=classroom.lesson,
         message=message,
-        content=content,
+        content=content | hands.answer(membership=to),
     )
     _notify(offer)
     return offer
@@ -214,6 +223,14 @@ def withdraw(*, offer: Offer) -> None:
         offer.withdrawn = timezone.now()
         offer.save(update_fields=["withdrawn"])
         _notify(offer)
+
+
+def withdraw_all(*, classroom: Classroom) -> None:
+    """Withdraw the offers to the whole class. Those to one member stay until they are read."""
+    if Offer.objects.filter(classroom=classroom, membership=None, withdrawn=None).update(
+        withdrawn=timezone.now()
+    ):
+        transaction.on_commit(lambda: notices.refresh_class(classroom.pk))
 
 
 # For learners

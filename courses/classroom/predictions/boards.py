@@ -25,7 +25,7 @@ from courses.classroom.recording import sessions
 from courses.classroom.recording.events import BOARD
 from courses.errors import Refused
 from courses.formats import tenths
-from courses.learning import reports
+from courses.learning import progress, reports
 from courses.limits import BOARDS_MAX
 from courses.models import Board, Classroom, Membership, Prediction
 
@@ -50,7 +50,8 @@ class BoardView:
     """What a board shows.
 
     `committed` of `members` made a prediction. `row` is None before the board is on the projector.
-    `misconceptions` are (tag, count), the most frequent first; empty before the reveal.
+    `misconceptions` are (tag, count), the most frequent first; empty before the reveal. `results` counts
+    the members whose cluster has answered every question.
     """
 
     lesson: Lesson
@@ -59,11 +60,7 @@ class BoardView:
     committed: int
     members: int
     misconceptions: tuple[tuple[str, int], ...]
-
-    @property
-    def is_answered(self) -> bool:
-        """Whether any cluster of the class has a result."""
-        return any(result.measured for result in self.asked)
+    results: int
 
     @property
     def is_revealed(self) -> bool:
@@ -106,7 +103,10 @@ def show_votes(*, classroom: Classroom, lesson: Lesson) -> Board:
 
 @transaction.atomic
 def reveal(*, classroom: Classroom, lesson: Lesson) -> Board:
-    """Show the measured result to everybody. Raises Refused."""
+    """Show the measured result to everybody. Raises Refused while there is none."""
+    board = board_view(classroom, lesson, None)
+    if board is not None and not board.results:
+        raise Refused(_("No cluster has a result yet. Nothing was revealed."))
     return _set_time(show(classroom=classroom, lesson=lesson), "revealed")
 
 
@@ -157,13 +157,20 @@ def board_view(classroom: Classroom, lesson: Lesson, row: Board | None) -> Board
     if lesson.predict is None:
         return None
     own = Prediction.objects.filter(learner__memberships__classroom=classroom, lesson=lesson.number)
-    predictions = list(own.only("choice", "number", "shape", "measured", "misconception"))
+    predictions = list(own.only("choice", "number", "shape", "measured"))
     is_revealed = row is not None and row.revealed is not None
     result = tuple(
         _question_result(question, predictions, is_revealed=is_revealed)
         for question in lesson.predict.questions
     )
-    misconceptions = Counter(each.misconception for each in predictions if each.misconception and is_revealed)
+    misconceptions = Counter(
+        tag
+        for each in (predictions if is_revealed else ())
+        for tag in progress.misconceptions_of(
+            lesson.predict, {"choice": each.choice, "number": each.number, "shape": each.shape}, each.measured
+        )
+    )
+    measurable = {question.kind for question in lesson.predict.questions if question.measure}
     return BoardView(
         lesson=lesson,
         row=row,
@@ -171,6 +178,7 @@ def board_view(classroom: Classroom, lesson: Lesson, row: Board | None) -> Board
         committed=len(predictions),
         members=classroom.memberships.count(),
         misconceptions=tuple(sorted(misconceptions.items(), key=lambda pair: (-pair[1], pair[0]))),
+        results=sum(measurable <= each.measured.keys() for each in predictions),
     )
 
 

@@ -1,4 +1,4 @@
-"""The WebSockets of the projector: its content without names, and the cluster in the spotlight."""
+"""The WebSockets of the projector: its content without names, and the clusters that it shows."""
 
 from typing import Any, cast
 from urllib.parse import parse_qs
@@ -14,12 +14,14 @@ from courses import rights
 from courses.classroom.consumers import LiveClassConsumer
 from courses.classroom.projector import content, spotlight
 from courses.classroom.public_urls import short_url
-from courses.models import Classroom
+from courses.models import Classroom, FaultOutcome
 from courses.notices import group_of, listen, stop_listening
 from courses.qr import qr_svg
+from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.web.consumers import GONE, SandboxConsumer
 from k8sarch.sandbox.web.rights import WATCH
+from k8sarch.site.limits import TRY_AGAIN
 
 JOIN_SALT = "the address of a join page"
 
@@ -109,3 +111,28 @@ class SpotlightConsumer(SandboxConsumer):
     async def disconnect(self, code: int) -> None:
         await stop_listening(group_of(self.scope["url_route"]["kwargs"]["class_id"]), self.channel_name)
         await super().disconnect(code)
+
+
+class ClassFaultConsumer(SandboxConsumer):
+    """Shows the cluster that stands for the class after a fault, read-only. Nobody was asked for that, so it
+    ends as soon as the cluster could show something of its learner's own.
+    """
+
+    async def sandbox_and_right(self) -> tuple[UUID, str]:
+        outcome = await sync_to_async(self.shown_outcome)()
+        if outcome is None:
+            raise RequestError(_("The projector of this class shows no cluster after a fault."))
+        return outcome.sandbox, WATCH
+
+    def shown_outcome(self) -> FaultOutcome | None:
+        """None also if the viewer does not teach the class."""
+        class_id = self.scope["url_route"]["kwargs"]["class_id"]
+        classroom = rights.taught_by(self.scope["user"]).filter(pk=class_id).first()
+        row = content.current_content(classroom).row if classroom is not None else None
+        return row if isinstance(row, FaultOutcome) else None
+
+    async def tell(self, text: str) -> None:
+        if self.sandbox_id is not None and sandboxes.is_presentable(self.sandbox_id):
+            await super().tell(text)
+        else:  # the page connects again, and gets another cluster
+            await self.close(code=TRY_AGAIN)

@@ -1,9 +1,9 @@
-"""What the projector shows: how to join, the prediction board, the curves of a fault, a question, or one
-cluster.
+"""What the projector shows: how to join, the prediction board, a cluster after a fault or the curves
+of all, a question, or the cluster in the spotlight.
 
 Nothing here names a learner or contains a learner's id. The projector shows whatever was put there last. Each
-mode has a template `templates/courses/projector/_MODE.html` and a function in MODES, `(classroom, row) ->
-dict`. Every template also has `classroom`, `join_shown`, `qr` and `mode`.
+mode has a template in `templates/courses/projector/` and a function in MODES, `(classroom, row) -> dict`.
+Every template also has `classroom`, `join_shown`, `qr` and `mode`.
 """
 
 from collections.abc import Callable
@@ -19,9 +19,11 @@ from courses.classroom.help import offers
 from courses.classroom.predictions import boards
 from courses.classroom.wall.tiles import WALLS, Wall, wall_of
 from courses.models import Board, ClassFault, Classroom, FaultOutcome, Offer, Spotlight
+from k8sarch.sandbox import api as sandboxes
 
-JOIN, BOARD, CURVES, SPOTLIGHT, QUESTION = "join", "board", "curves", "spotlight", "question"
-Row = Board | ClassFault | Spotlight | Offer | None
+JOIN, BOARD, QUESTION, SPOTLIGHT = "join", "board", "question", "spotlight"
+CLUSTER, CURVES = "cluster", "curves"  # the two views of a class fault
+Row = Board | ClassFault | FaultOutcome | Spotlight | Offer | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -55,7 +57,17 @@ def current_content(classroom: Classroom) -> Content:
         candidates.append((question.revealed or question.made, Content(QUESTION, question)))
     if classroom.joining_shown is not None:
         candidates.append((classroom.joining_shown, Content(JOIN)))
-    return max(candidates, key=lambda each: each[0])[1] if candidates else Content(JOIN)
+    latest = max(candidates, key=lambda each: each[0])[1] if candidates else Content(JOIN)
+    if isinstance(latest.row, ClassFault) and not latest.row.shows_curves:
+        outcome = representative(latest.row)
+        return latest if outcome is None else Content(CLUSTER, outcome)
+    return latest
+
+
+def representative(class_fault: ClassFault) -> FaultOutcome | None:
+    """The cluster that the projector shows for the whole class; None if no cluster can stand for it."""
+    candidates = recovery_of(class_fault).candidates
+    return next((row for row in candidates if sandboxes.is_presentable(row.sandbox)), None)
 
 
 def context_of(classroom: Classroom, shown: Content, since: int | None = None) -> dict[str, Any]:
@@ -92,6 +104,17 @@ def curves_context(classroom: Classroom, row: Row) -> dict[str, Any]:
     return recovery_of(row).projector_context()
 
 
+def cluster_context(classroom: Classroom, row: Row) -> dict[str, Any]:
+    """One cluster at the event of the class."""
+    assert isinstance(row, FaultOutcome), "the mode is about a cluster with a class fault"
+    class_fault = ClassFault.objects.get(pk=row.fault_id)
+    return {
+        **curves_context(classroom, class_fault),
+        "stage_id": f"fault-{row.pk}",
+        "stage_socket": f"/ws/classes/{classroom.pk}/fault/",
+    }
+
+
 def spotlight_context(classroom: Classroom, row: Row) -> dict[str, Any]:
     """One learner's cluster. The name is shown only if the learner agreed to that."""
     assert isinstance(row, Spotlight), "the mode is about a spotlight"
@@ -101,10 +124,10 @@ def spotlight_context(classroom: Classroom, row: Row) -> dict[str, Any]:
         else _("One cluster of this class")
     )
     return {
-        "spotlight": row,
         "title": title,
         "asked": _("Live and read-only."),
-        "spotlight_socket": f"/ws/classes/{classroom.pk}/spotlight/",
+        "stage_id": f"spotlight-{row.pk}",
+        "stage_socket": f"/ws/classes/{classroom.pk}/spotlight/",
     }
 
 
@@ -116,6 +139,7 @@ def question_context(classroom: Classroom, row: Row) -> dict[str, Any]:
 
 MODES: dict[str, Callable[[Classroom, Row], dict[str, Any]]] = {
     BOARD: board_context,
+    CLUSTER: cluster_context,
     CURVES: curves_context,
     SPOTLIGHT: spotlight_context,
     QUESTION: question_context,

@@ -11,12 +11,12 @@ from django.views.decorators.http import require_POST, require_safe
 
 from courses.classroom import classes
 from courses.classroom.access import member_or_404, own_class_or_404
-from courses.classroom.faults.console_parts import ClassFaultPart
 from courses.classroom.help.console_parts import HelpPart
 from courses.classroom.parts import part_response
 from courses.classroom.projector import spotlight
+from courses.classroom.projector.console_parts import ProjectorPart
 from courses.classroom.projector.consumers import render_content, sign_url
-from courses.classroom.projector.content import current_content
+from courses.classroom.projector.content import CLUSTER, SPOTLIGHT, current_content
 from courses.classroom.projector.forms import SpotlightForm
 from courses.classroom.public_urls import join_url
 from courses.errors import Refused
@@ -34,7 +34,7 @@ def projector(request: HtmxRequest, class_id: int) -> HttpResponse:
     query = urlencode({"join": sign_url(url)})
     context = {
         "classroom": classroom,
-        "mode": shown.mode,
+        "has_stage": shown.mode in (CLUSTER, SPOTLIGHT),
         "shown": mark_safe(render_content(classroom, shown, url)),
         "socket": f"/ws/classes/{classroom.pk}/projector/?{query}",
     }
@@ -47,7 +47,7 @@ def projector_join_code(request: HtmxRequest, class_id: int) -> HttpResponse:
     """Show how to join."""
     classroom = own_class_or_404(request, class_id)
     classes.show_join_code(classroom=classroom)
-    return part_response(request, classroom, ClassFaultPart())
+    return part_response(request, classroom, ProjectorPart())
 
 
 @login_required

@@ -25,7 +25,7 @@ from courses.limits import (
 from courses.models import Classroom, ClassSession, SessionEvent, SessionFrame
 
 session_ended = Signal()
-"""Sent with `class_id` after the end of a session is committed."""
+"""Sent with `class_id` and `by_instructor` after the end of a session is committed."""
 
 
 def running(classroom_id: int) -> ClassSession | None:
@@ -81,7 +81,7 @@ def last_activity(session: ClassSession) -> datetime:
 
 
 @transaction.atomic
-def end(*, session: ClassSession, at: datetime | None = None) -> None:
+def end(*, session: ClassSession, at: datetime | None = None, by_instructor: bool = False) -> None:
     """End the session. An empty one is deleted."""
     ended = at or timezone.now()
     if not ClassSession.objects.filter(pk=session.pk, ended=None).update(ended=ended):
@@ -90,7 +90,9 @@ def end(*, session: ClassSession, at: datetime | None = None) -> None:
     if not session.frames.exists() and not session.events.exists():
         session.delete()
     transaction.on_commit(lambda: notices.refresh_consoles([session.classroom_id]))
-    transaction.on_commit(lambda: session_ended.send(ClassSession, class_id=session.classroom_id))
+    transaction.on_commit(
+        lambda: session_ended.send(ClassSession, class_id=session.classroom_id, by_instructor=by_instructor)
+    )
 
 
 @transaction.atomic

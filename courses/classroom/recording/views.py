@@ -76,7 +76,7 @@ def begin(request: HtmxRequest, class_id: int) -> HttpResponse:
 @require_POST
 def end(request: HtmxRequest, class_id: int, session_id: int) -> HttpResponse:
     session = own_session_or_404(request, class_id, session_id)
-    sessions.end(session=session)
+    sessions.end(session=session, by_instructor=True)
     return part_response(request, session.classroom, PART)
 
 

@@ -12,6 +12,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from courses import formats
+from courses.classroom import presence
 from courses.classroom.class_cache import ClassCache
 from courses.classroom.wall.glyph import Box, cluster_boxes
 from courses.classroom.wall.sparklines import Sparklines
@@ -32,6 +33,7 @@ class Tile:
 
     `spark` has the points of the sparkline. `success` is per cent, None without a cluster. `elsewhere` is the
     number of the learner's lesson if it is not the class's. `hand_up` says how long a hand has been up.
+    `has_left`: the learner has no page open.
     """
 
     row: LearnerRow
@@ -44,6 +46,7 @@ class Tile:
     sandbox_id: str
     elsewhere: str
     hand_up: str
+    has_left: bool
 
     @property
     def is_failing(self) -> bool:
@@ -71,9 +74,14 @@ class Wall:
     watched: int
 
     @property
+    def left(self) -> int:
+        """How many learners have no page open."""
+        return sum(tile.has_left for tile in self.tiles)
+
+    @property
     def answered(self) -> int | None:
         """Answered requests in per cent: the median of the running clusters, or None."""
-        rates = [tile.success for tile in self.tiles if tile.success is not None]
+        rates = [tile.success for tile in self.tiles if tile.success is not None and not tile.has_left]
         return round(median(rates)) if rates else None
 
     @property
@@ -117,7 +125,7 @@ def wall_of(classroom: Classroom, sparklines: Sparklines = SPARKLINES) -> Wall:
         hands=sum(tile.row.hand is not None for tile in tiles),
         stuck=sum(tile.is_stuck for tile in tiles),
         believing=sum(bool(tile.row.misconception) for tile in tiles),
-        watched=sum(bool(tile.boxes) for tile in tiles),
+        watched=sum(summary["is_open"] for summary in summaries.values()),
     )
 
 
@@ -133,10 +141,12 @@ WALLS = ClassCache(read_wall, group_of, WALL_PERIOD_SECONDS)
 
 def urgency(tile: Tile) -> tuple[int, float, str]:
     """The order of the wall: raised hands, the first one first; then stuck learners and those at work, by
-    last progress; then newcomers; then those who are finished.
+    last progress; then newcomers; then those who are finished; then those who have left.
     """
     row = tile.row
     name = row.nickname.casefold()
+    if tile.has_left:
+        return (5, 0.0, name)
     if row.hand is not None:
         return (0, row.hand.raised.timestamp(), name)
     if row.progressed is None:
@@ -158,9 +168,12 @@ def _tile(
     machines = [*alive["control_planes"], *alive["workers"]] if alive else []
     success = None if alive is None or alive["success"] is None else round(alive["success"])
     elsewhere = row.lesson is not None and classroom.lesson not in ("", row.lesson.number)
+    has_left = not presence.has_learner(row.learner_id)
+    age = describe_progress_age(seconds, is_done=row.is_done, is_stuck=is_stuck)
     return Tile(
         row=row,
-        progress_age=describe_progress_age(seconds, is_done=row.is_done, is_stuck=is_stuck),
+        progress_age=_("has left") if has_left else age,
+        has_left=has_left,
         is_stuck=is_stuck,
         boxes=cluster_boxes(tuple(alive["control_planes"]), tuple(alive["workers"])) if alive else (),
         cluster_summary=describe_cluster(machines, exists=summary is not None),

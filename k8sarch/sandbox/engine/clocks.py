@@ -1,7 +1,7 @@
 """Lets an instructor hold the clocks of a class's clusters: pause, play and speed.
 
-The learners can still look, ask and give commands. The hold is saved first, so it also applies to a sandbox
-that is opened later.
+The learners can still look and ask, and give commands unless their clusters are read-only. The hold is saved
+first, so it also applies to a sandbox that is opened later.
 """
 
 import asyncio
@@ -13,11 +13,13 @@ from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.travel_requests import go_live
 
 
-async def hold(host: Host, ids: Iterable[UUID], *, paused: bool, speed: float | None, is_live: bool) -> None:
+async def hold(
+    host: Host, ids: Iterable[UUID], *, paused: bool, speed: float | None, is_live: bool, read_only: bool
+) -> None:
     """Hold the clocks. With `speed` None each cluster keeps its own. `is_live`: a learner who views the past
     is brought back to the end of the branch."""
     for sandbox in await _in_memory(host, ids):
-        sandbox.playback.hold(sandbox.cluster.now, is_halted=paused, speed=speed)
+        sandbox.playback.hold(sandbox.cluster.now, is_halted=paused, speed=speed, is_read_only=read_only)
         if is_live and not sandbox.timeline.is_live:
             go_live(host.worker, sandbox)
             sandbox.playback.leave_past()

@@ -150,6 +150,7 @@ def _state_of(sandbox: Sandbox) -> Message:
         "over": playback.is_over,
         "past": sandbox.is_past,
         "held": playback.is_held,
+        "read_only": playback.is_read_only,
         "undone": sandbox.undone,
     }
     return state | ({"stopped": sandbox.stopped} if sandbox.stopped else {})

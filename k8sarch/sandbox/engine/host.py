@@ -36,6 +36,7 @@ from k8sarch.sandbox.engine.slicer import Slicer
 from k8sarch.sandbox.engine.verdicts import Verdicts
 from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import (
+    APPROACH_SECONDS,
     CLOCK_PERIOD,
     FRAME_PERIOD,
     IDLE_COLLECTION_MEMORY_MAX,
@@ -46,6 +47,7 @@ from k8sarch.sandbox.limits import (
     TICK_BUDGET_IN_FAILOVER,
 )
 from k8sarch.sandbox.meter import COMMANDS, LATENESS, meter
+from k8sarch.sandbox.projection.commands import is_read_only
 from k8sarch.sandbox.requests import DropBranch, Go, Live, RequestError, Step, ToBranch, Travel, encoded
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.storage.writer import NOT_WRITTEN, writing
@@ -164,6 +166,9 @@ class Host:
                 raise RequestError(_(sandbox.stopped))
             if isinstance(command, ApiCall | HangUp):
                 _check_client(sandbox)
+            is_change = not is_read_only(command.line())
+            if is_change:
+                _check_writable(sandbox)
             if len(sandbox.tape.lines) >= TAPE_LINES_MAX:
                 raise RequestError(
                     _(
@@ -203,6 +208,9 @@ class Host:
                 raise RequestError(_(NOT_WRITTEN)) from error
             finally:
                 sandbox.is_saving = False
+            if is_change and sandbox.playback.is_held and not isinstance(command, ApiCall):
+                # The page may not ask for this, and the first events would be over before the class goes on.
+                sandbox.playback.run_to_next(sandbox.cluster.now, APPROACH_SECONDS[0], is_for_class=True)
             COMMANDS.inc()
             await self._publisher.send_result(sandbox)
             return number
@@ -313,6 +321,7 @@ class Host:
     async def start_over(self, sandbox_id: UUID) -> None:
         """Restart with the same machines and seed, and an empty tape."""
         async with self.lifecycle.locked(sandbox_id) as sandbox:
+            _check_writable(sandbox)
             await self.turn(sandbox)
             await asyncio.sleep(max(0.0, sandbox.opened_at + START_OVER_PERIOD - time.monotonic()))
             attempt, network = await sync_to_async(store.start_over)(sandbox_id), sandbox.network
@@ -435,6 +444,12 @@ class Host:
             self.worker.sandboxes.values()
         ):
             self._unloading = self.run_in_background(self.lifecycle.unload_surplus())
+
+
+def _check_writable(sandbox: Sandbox) -> None:
+    """Raise RequestError if an instructor has made the sandbox read-only."""
+    if sandbox.playback.is_read_only:
+        raise RequestError(_("Your instructor asks the class to wait. Until then, you can only look."))
 
 
 def _check_client(sandbox: Sandbox) -> None:

@@ -173,6 +173,7 @@ class Lifecycle:
             letter=saved.letter,
             is_held=saved.held,
             is_halted=saved.halted,
+            is_read_only=saved.read_only,
             network=network,
         )
         sandbox = await self._slicer.run(steps, network)

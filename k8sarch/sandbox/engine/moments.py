@@ -102,8 +102,15 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
     worker, cluster, pauses = host.worker, sandbox.cluster, SliceTimer(host, sandbox)
     tape = _finished_tape(sandbox)
     projection = orjson.loads(encoded(worker.projection(sandbox)))
-    projection |= {"paused": True, "held": False, "faults": [], "verdict": None, "rights": "watch"}
-    projection["differs"] = None
+    projection |= {
+        "paused": True,
+        "held": False,
+        "read_only": False,
+        "faults": [],
+        "verdict": None,
+        "rights": "watch",
+        "differs": None,
+    }
     fields = {
         "branch": projection.get("branch") or "A",
         "spec": tape.spec.plain(),

@@ -106,6 +106,7 @@ class Playback:
     is_over: bool = False  # no turning point follows
     is_held: bool = False  # by an instructor
     is_halted: bool = False  # the instructor has paused all clocks
+    is_read_only: bool = False  # the instructor lets nobody change their cluster
     resumes: bool = False  # paused only because somebody views the past
     limit: int | None = None  # an instant that is reserved for a scheduled fault
 
@@ -226,15 +227,16 @@ class Playback:
         if self.resumes:
             self.is_paused = self.resumes = False
 
-    def hold(self, now: int, *, is_halted: bool, speed: float | None) -> None:
+    def hold(self, now: int, *, is_halted: bool, speed: float | None, is_read_only: bool = False) -> None:
         """Let an instructor control the clock. With `speed` None it keeps its speed. An approach continues
         when the clock is no longer halted."""
         self.target, self.search = now, None
-        self.is_held, self.is_halted = True, is_halted
+        self.is_held, self.is_halted, self.is_read_only = True, is_halted, is_read_only
         self.speed = self.speed if speed is None else speed
 
     def release(self, now: int) -> None:
-        self.target, self.is_held, self.is_halted = now, False, False
+        self.target = now
+        self.is_held = self.is_halted = self.is_read_only = False
 
     def reserve(self, instant: int | None) -> None:
         """Do not pass `instant`; None removes the limit."""

@@ -288,6 +288,8 @@ async def follow(host: Host, sandbox_id: UUID, at: int | None, event: int, named
             await sandbox.wait_for_arrival()
             if sandbox.stopped or sandbox.fault is not None:
                 return
+            if at is None and sandbox.projection.turning_points.begun is None:
+                return  # no event can come before the first command
             missing = event if at is None else _missing_events(sandbox, at, event, named)
             if missing > 0:
                 if sandbox.is_past:

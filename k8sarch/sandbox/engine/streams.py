@@ -34,7 +34,18 @@ from k8sarch.sandbox.requests import encoded
 
 Frame = dict[str, Any]
 # Fields of a frame that are sent only after they have changed
-STATE = ("speed", "paused", "searching", "approaching", "over", "past", "held", "stopped", "undone")
+STATE = (
+    "speed",
+    "paused",
+    "searching",
+    "approaching",
+    "over",
+    "past",
+    "held",
+    "read_only",
+    "stopped",
+    "undone",
+)
 # Columns of the metrics strip whose changes are news
 MISFORTUNE = frozenset({"failed", "success", "low", "last_failure", "writable", "servers", "voters"})
 RENEWAL = frozenset({"renewed", "lease_change"})  # columns of a node that change when its lease is renewed

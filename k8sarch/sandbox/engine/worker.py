@@ -109,6 +109,7 @@ class Worker:
         letter: str = FIRST,
         is_held: bool = False,
         is_halted: bool = False,
+        is_read_only: bool = False,
         network: str = "",
     ) -> Generator[None, None, Sandbox]:
         """Replay a sandbox in steps of some milliseconds, and return it. It starts from the checkpoint, or
@@ -133,7 +134,9 @@ class Worker:
         timeline = Timeline(branch, cluster, projection, branches, is_past)
         has_just_arrived = not is_past and position == spec.arrival
         is_paused = is_paused or (spec.waits_for_learner and has_just_arrived and not is_held)
-        playback = Playback(position, speed, is_paused, is_held=is_held, is_halted=is_halted)
+        playback = Playback(
+            position, speed, is_paused, is_held=is_held, is_halted=is_halted, is_read_only=is_read_only
+        )
         sandbox = Sandbox(sandbox_id, timeline, playback, network=network)
         steps = playing_through(cluster, projection, branch, position)
         is_there: bool | None = False

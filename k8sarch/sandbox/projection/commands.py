@@ -1,4 +1,7 @@
-"""Tells whether a command on a tape changes the cluster."""
+"""Tells whether a command on a tape changes the cluster, and whether it brings a person's own words into
+it."""
+
+import re
 
 from k8sarch.cluster import ByInstructor, changes_nothing, typed_in
 
@@ -32,6 +35,13 @@ READING = (
     r"ssh \S+ (cat|grep|kubeadm certs check|ls|systemctl|tail)",
     "watch",
 )  # for pages: how terminal lines begin that do not change the cluster, as regular expressions
+# Commands that can only name what exists already.
+IMPERSONAL = re.compile(r"(fault|heal|kubectl (cordon|delete|drain|scale|uncordon)) [\w ./=-]*", re.ASCII)
+
+
+def is_impersonal(line: str) -> bool:
+    """Whether a command on a tape leaves no text of its author in the picture of the cluster."""
+    return IMPERSONAL.fullmatch(line.removeprefix(f"{ByInstructor.verb} ")) is not None or is_read_only(line)
 
 
 def is_read_only(line: str) -> bool:

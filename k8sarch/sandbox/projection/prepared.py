@@ -1,8 +1,9 @@
 """Describes how well a learner's cluster was prepared for a fault, at the instant before the fault.
 
-Considers only what decides how the shop fares: whether all ready replicas of an app are on the affected
-machines, or none is ready at all, how long its pods tolerate a silent node, and how many replicas there are.
-The most important facts come first. Pods that are being deleted do not count.
+Says whether the learner had changed the cluster at all. Beyond that, considers only what decides how the shop
+fares: whether the affected machines were down already, whether all ready replicas of an app are on them, or
+none is ready at all, how long its pods tolerate a silent node, and how many replicas there are. The most
+important facts come first. Pods that are being deleted do not count.
 """
 
 from typing import Any
@@ -10,9 +11,11 @@ from typing import Any
 from k8sarch.cluster import Cluster, CommandError, command_from, tolerated_for
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.sandbox.projection.turning_points import COMMAND
 
 APPS = ("web", "api", "db")
 NAMESPACE = "shop"
+CHANGED, DOWN = "changed", "down"
 INSIDE, IDLE, TOLERATIONS, REPLICAS = "inside", "idle", "tolerations", "replicas"
 SILENT_TAINT = {"key": "node.kubernetes.io/unreachable", "effect": "NoExecute"}
 
@@ -20,12 +23,14 @@ SILENT_TAINT = {"key": "node.kubernetes.io/unreachable", "effect": "NoExecute"}
 def prepared_of(projection: Projection, cluster: Cluster, lines: list[str]) -> tuple[tuple[str, Any], ...]:
     """Return these facts:
 
+    - CHANGED: whether the learner had given a command that changes the cluster
+    - DOWN: the affected workers that had no power or no network already, if there are any
     - INSIDE: the apps whose ready pods are all on affected workers
     - IDLE: the apps without a ready pod, if there are any
     - TOLERATIONS: the shortest and the longest toleration of the shop's pods, in seconds; None for unlimited
     - REPLICAS: the desired replicas of each app
 
-    The first three only if workers are affected, and nothing without a shop.
+    DOWN to TOLERATIONS only if workers are affected, and only CHANGED without a shop.
     """
     tables = projection.tables
     wanted = {
@@ -33,11 +38,17 @@ def prepared_of(projection: Projection, cluster: Cluster, lines: list[str]) -> t
         for app in APPS
         if (row := tables["workloads"].get(f"{NAMESPACE}/{app}")) is not None
     }
+    commands = (row for row in projection.turning_points.rows.values() if row["event"] == COMMAND)
+    found: list[tuple[str, Any]] = [(CHANGED, any(row["message"].startswith("You ") for row in commands))]
     if not wanted:
-        return ()
+        return tuple(found)
     affected = _affected_workers(tables["machines"], lines)
-    found: list[tuple[str, Any]] = []
     if affected:
+        machines = tables["machines"]
+        if down := sorted(
+            name for name in affected if not (machines[name]["power"] and machines[name]["cable"])
+        ):
+            found.append((DOWN, down))
         at_work = {app: _nodes_of(tables["pods"], app) for app in wanted}
         found.append((INSIDE, [app for app, nodes in at_work.items() if nodes and nodes <= affected]))
         if idle := [app for app, nodes in at_work.items() if not nodes]:

@@ -95,6 +95,7 @@ class SavedSandbox:
     paused: bool
     held: bool
     halted: bool
+    read_only: bool
     undone: str
     is_revealed: bool
     differs: Difference | None
@@ -145,6 +146,7 @@ def load(sandbox_id: UUID) -> SavedSandbox | None:
         record.paused,
         record.held,
         record.halted,
+        record.read_only,
         record.undone,
         record.is_revealed,
         record.differs,
@@ -511,17 +513,19 @@ def remember_pace(sandbox_id: UUID, speed: float, *, paused: bool) -> None:
         SandboxRecord.objects.filter(id=sandbox_id).exclude(undone="").update(undone="")
 
 
-def hold_clocks(owners: list[str], lesson: str, *, paused: bool, speed: float | None) -> list[UUID]:
+def hold_clocks(
+    owners: list[str], lesson: str, *, paused: bool, speed: float | None, read_only: bool = False
+) -> list[UUID]:
     """Save that an instructor holds the clocks of these people's sandboxes for a lesson; returns their
     IDs."""
     clock = {"halted": paused} if speed is None else {"halted": paused, "speed": speed}
-    return _set_held(owners, [lesson], held=True, **clock)
+    return _set_held(owners, [lesson], held=True, read_only=read_only, **clock)
 
 
 def release_clocks(owners: list[str], lessons: list[str]) -> list[UUID]:
     """Save that these people control the clocks of their sandboxes for these lessons again; returns the
     IDs."""
-    return _set_held(owners, lessons, held=False, halted=False)
+    return _set_held(owners, lessons, held=False, halted=False, read_only=False)
 
 
 def _set_held(owners: list[str], lessons: list[str], **clock: bool | float) -> list[UUID]:

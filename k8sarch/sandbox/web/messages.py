@@ -29,6 +29,7 @@ STATE = {
     "over": "whether the clock stands because no turning point follows",
     "past": "whether the instant is before the end of the branch",
     "held": "whether an instructor controls the clock",
+    "read_only": "whether an instructor holds the class, so that commands which change something are refused",
     "undone": "a sentence if a command was undone because the server could not finish it, else empty",
     "stopped": "a sentence if the cluster has stopped because of an error",
 }

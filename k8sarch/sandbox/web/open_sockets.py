@@ -72,7 +72,12 @@ def watching_name(owner: str) -> str:
 
 def clusters_name(session: SessionBase) -> str:
     """Return the name for the sockets on which one person has clusters open."""
-    return f"clusters/{known_owner(session) or session.session_key}"
+    return clusters_of(known_owner(session) or session.session_key)
+
+
+def clusters_of(owner: str | None) -> str:
+    """Return the same name, from the ID of the owner."""
+    return f"clusters/{owner}"
 
 
 def visitors_name(network: str = "") -> str:

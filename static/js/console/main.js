@@ -126,7 +126,7 @@ function selectLearner(learner, again = false) {
  */
 function showSide() {
   const side = document.querySelector('.wall-side');
-  side?.scrollTo(0, 0);
+  for (const column of [side, side?.querySelector('.side-column')]) column?.scrollTo(0, 0);
   side?.scrollIntoView();
 }
 

@@ -97,9 +97,13 @@ document.addEventListener('sandbox:frame', (event) => {
   const act = frame.rows.find(([table, , fields]) => table === 'events' && fields?.kind === 'act');
   if (act && step() <= 2) refresh();
 });
-document.addEventListener('input', (event) => {
-  if (event.target instanceof HTMLInputElement && event.target.type === 'range') paintScale(event.target);
-});
+// A click on the thumb chooses its number, too.
+for (const name of ['input', 'click'])
+  document.addEventListener(name, ({ target }) => {
+    if (!(target instanceof HTMLInputElement && target.type === 'range')) return;
+    delete target.dataset.unset;
+    paintScale(target);
+  });
 document.addEventListener('change', (event) => {
   if (/** @type {Element} */ (event.target).closest('[data-picks]'))
     dispatch('sandbox:picks', picksOf(strip()));
@@ -190,8 +194,8 @@ document.body.addEventListener('htmx:afterSettle', ({ target }) => {
     focusOn(answerShown() ?? strip()?.querySelector('.step.is-current') ?? strip());
 });
 document.body.addEventListener('htmx:oobAfterSwap', ({ target }) => {
-  // A fault for the whole class, or undoing it, changes the step.
-  if (/** @type {Element} */ (target).id === 'class-bar-fault') refresh();
+  // A fault for the whole class, or undoing it, changes the step. A hold changes what the steps offer.
+  if (['class-bar-fault', 'class-bar-pace'].includes(/** @type {Element} */ (target).id)) refresh();
 });
 document.body.addEventListener('htmx:responseError', (event) => {
   if (isForm(event))

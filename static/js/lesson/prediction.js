@@ -1,4 +1,5 @@
 /** The prediction: the number on its scale, the pick on the stage, and its mark on the timeline. */
+import { t } from '../sandbox/i18n.js';
 import { predictionMarks } from '../sandbox/panels/labels.js';
 
 /**
@@ -34,7 +35,8 @@ export function timelinePrediction(saved, begun) {
 const numberText = (number, unit) => `${number} ${unit}`.trim();
 
 /**
- * Show the number above the thumb of its slider.
+ * Show the number above the thumb of its slider. One that the learner has not set shows none, and cannot be
+ * sent.
  *
  * @param {HTMLInputElement} scale
  */
@@ -43,7 +45,9 @@ export function paintScale(scale) {
   const output = place?.querySelector('output');
   const unit = place?.querySelector('[data-unit]')?.getAttribute('data-unit') ?? '';
   if (!place || !output) return;
-  output.textContent = numberText(scale.value, unit);
+  const isUnset = 'unset' in scale.dataset;
+  output.textContent = isUnset ? '?' : numberText(scale.value, unit);
+  scale.setCustomValidity(isUnset ? t('Move the slider to your guess.') : '');
   const [least, most] = [Number(scale.min), Number(scale.max)];
   output.style.setProperty('--at', String((Number(scale.value) - least) / (most - least)));
 }

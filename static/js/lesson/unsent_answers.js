@@ -10,7 +10,7 @@ export const unsentAnswers = (strip) =>
       ? field instanceof HTMLInputElement && field.checked && !field.defaultChecked
         ? [pair(`${keyOf(field)}=${field.value}`, 'checked')]
         : []
-      : field.type === 'range' || field instanceof HTMLSelectElement
+      : (field.type === 'range' && !('unset' in field.dataset)) || field instanceof HTMLSelectElement
         ? [pair(keyOf(field), field.value)]
         : [],
   );
@@ -24,8 +24,10 @@ export function restoreAnswers(strip, chosen) {
   for (const field of fieldsOf(strip)) {
     if (field instanceof HTMLInputElement && field.type === 'radio')
       field.checked ||= values.has(`${keyOf(field)}=${field.value}`);
-    else if (field.type === 'range' || field instanceof HTMLSelectElement)
-      field.value = values.get(keyOf(field)) ?? field.value;
+    else if (values.has(keyOf(field))) {
+      field.value = values.get(keyOf(field)) ?? '';
+      delete field.dataset.unset;
+    }
   }
 }
 

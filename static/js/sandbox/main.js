@@ -201,7 +201,7 @@ function startStage(root, connect) {
       if (root.classList.contains('raised')) part('scroller').scrollTop = page.geometry.bus.y;
     }
     const { geometry } = page;
-    const mayAct = page.mayAct && page.hasProjection;
+    const mayAct = page.mayChange && page.hasProjection;
     slots = assignSlots(podsOrTiles(page.projection, now), slots);
     drawn = scene(page.projection, now, geometry, slots, {
       selected: selection.reference,
@@ -258,6 +258,8 @@ function startStage(root, connect) {
       part('turning').hidden = true;
       ensureTabStop(root);
     } else drawStage(now);
+    root.classList.toggle('is-held', playback.isHeld);
+    root.classList.toggle('is-read-only', playback.isReadOnly);
     drawDepth(page, now);
     sendDetailLevel(page);
     drawPanels(page, wall, now, sizes);
@@ -296,7 +298,7 @@ function invitationOf(page) {
   const [fault, name, process] = (root.dataset.invitation ?? (isLesson ? '' : 'power_off:worker-2')).split(
     ':',
   );
-  if (acted || !fault || !page.hasProjection || !page.mayAct) return null;
+  if (acted || !fault || !page.hasProjection || !page.mayChange) return null;
   const machine = rowOf(projection, 'machines', name) ? name : 'worker-1';
   if (isLesson && root.dataset.step === '1') return null; // the prediction comes first
   const message = root.dataset.invitationMessage || t('Cut the power');

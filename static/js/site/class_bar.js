@@ -1,6 +1,6 @@
 /**
- * The class bar of a learner: follows the instructor to a lesson, raises a hand, and folds into one row on a
- * phone. htmx updates its parts. The bar can be read and answered without this file.
+ * The class bar of a learner: follows the instructor to a lesson, raises a hand, and folds into one line.
+ * htmx updates its parts. The bar can be read and answered without this file.
  */
 import { areLettersOn } from '../sandbox/actions/keymap.js';
 import { openSocket } from '../sandbox/connection/heartbeat.js';
@@ -61,28 +61,76 @@ function showLost(isLost) {
   fold();
 }
 
-// A phone shows one row: the part that needs an answer, or else the first, and the number of the others.
+// The bar has one line: its parts in order of importance, as many as fit, and a button for the rest.
 
 const bar = document.getElementById('class-bar');
 const opener = document.getElementById('class-bar-opener');
+const isPhone = matchMedia('(max-width: 719px)');
+// What the line has no room for, even of a part that it shows
+const FOLDED = 'details, .answer-bars';
+const WHOLE = '.asks, .class-bar-refusal, #class-bar-message, .notice'; // parts that are never shortened
 
 function fold() {
   if (!bar || !opener) return;
   const isOpen = opener.getAttribute('aria-expanded') === 'true';
-  const more = bar.querySelectorAll('.class-bar-part:not([hidden])').length - 1;
-  opener.hidden = more < 1;
-  opener.textContent = isOpen ? t('Show fewer') : t('{rest} more', { rest: more });
-  bar.classList.toggle('is-folded', more > 0 && !isOpen);
+  const parts = [...bar.querySelectorAll('.class-bar-part:not([hidden])')];
+  parts.sort((one, other) => rankOf(one) - rankOf(other));
+  for (const part of parts) part.classList.remove('is-cut');
+  bar.classList.toggle('is-folded', !isOpen);
+  bar.classList.toggle('is-measured', !isOpen);
+  opener.hidden = !isOpen;
+  opener.textContent = t('Show fewer');
+  if (isOpen) return;
+  let cut = 0;
+  const hasFolded = () => parts.some((part) => !part.matches('.is-cut') && part.querySelector(FOLDED));
+  const label = () => {
+    opener.hidden = !cut && !hasFolded();
+    opener.textContent = cut ? t('{rest} more', { rest: cut }) : t('Show all');
+  };
+  for (label(); cut < parts.length - 1 && (isPhone.matches || bar.scrollWidth > bar.clientWidth); label())
+    parts[parts.length - (cut += 1)].classList.add('is-cut');
+  // A single part that is too long wraps if it has to be read or answered, and is shortened otherwise.
+  if (bar.scrollWidth > bar.clientWidth && !parts[0]?.matches(WHOLE)) opener.hidden = false;
+  bar.classList.remove('is-measured');
 }
+
+/** @param {Element} part */
+function rankOf(part) {
+  const first = ['.class-bar-refusal, #class-bar-lost', '.asks', '#class-bar-message, #class-bar-spotlight'];
+  const rank = first.findIndex((selector) => part.matches(selector));
+  // Who controls the clock matters less than the news, unless it is the reason why nothing can be done.
+  const isRoutine = part.matches('#class-bar-pace:not(:has([data-held-before], a)), #class-bar-hand');
+  return rank >= 0 ? rank : first.length + Number(isRoutine);
+}
+
+// A lesson has no room for the messages from joining, such as the personal code, below the bar.
+if (document.body.matches('.lesson'))
+  for (const notice of document.querySelectorAll('.notices > .notice.info')) {
+    notice.classList.add('class-bar-part');
+    document.getElementById('class-bar-message')?.after(notice);
+  }
 
 opener?.addEventListener('click', () => {
   opener.setAttribute('aria-expanded', String(opener.getAttribute('aria-expanded') !== 'true'));
   fold();
 });
-fold();
+addEventListener('resize', fold);
+
+// Buttons of a lesson that go to an instant would be refused while the instructor controls the clock.
+
+const [story, stage] = [document.getElementById('story'), document.querySelector('[data-stage]')];
+if (story && stage) {
+  const observer = new MutationObserver(() => {
+    for (const button of story.querySelectorAll('button[data-go]'))
+      button.toggleAttribute('disabled', stage.matches('.is-held'));
+  });
+  observer.observe(story, { childList: true, subtree: true });
+  observer.observe(stage, { attributeFilter: ['class'] });
+}
 
 followCall(false);
-document.body.addEventListener('htmx:oobAfterSwap', fold);
+// htmx sets the classes of a new part only when it settles.
+for (const name of ['htmx:afterSettle', 'htmx:wsAfterMessage']) document.body.addEventListener(name, fold);
 document.body.addEventListener('htmx:oobAfterSwap', () => {
   const name = callShown()?.name ?? '';
   if (name === known) return;
@@ -106,8 +154,12 @@ function unlessGone(event) {
 
 for (const button of document.querySelectorAll('[data-close-notice]')) {
   button.removeAttribute('hidden');
-  button.addEventListener('click', () => button.closest('.notice')?.remove());
+  button.addEventListener('click', () => {
+    button.closest('.notice')?.remove();
+    fold();
+  });
 }
+fold();
 
 // Raising a hand
 

@@ -1,6 +1,7 @@
 """Progress in lessons is saved once, graded by the server, and never credited twice."""
 
 from concurrent.futures import ThreadPoolExecutor
+from dataclasses import replace
 from datetime import datetime, timedelta
 
 import pytest
@@ -80,11 +81,14 @@ def test_first_prediction_is_scored_and_later_one_is_kept(number_lesson):
     [
         (350, True, ""),
         (388, True, ""),
-        (389, False, "failover-is-slow-work"),
+        (389, False, ""),
         (319, True, ""),
         (52, False, "only-the-grace"),
         (0, False, "failover-is-instant"),
-        (200, False, "one-wait-forgotten"),
+        (20, False, "failover-is-instant"),
+        (30, False, "only-the-grace"),
+        (200, False, ""),
+        (240, False, ""),  # where the slider waits
     ],
 )
 def test_number_is_scored_by_measurement_and_names_misconception(
@@ -93,6 +97,15 @@ def test_number_is_scored_by_measurement_and_names_misconception(
     question = number_lesson.predict.question("number")
 
     assert progress.grade(question, number, 353.4) == (is_right, misconception)
+
+
+def test_chosen_misconception_comes_before_that_of_a_number(choice_lesson, number_lesson):
+    questions = (number_lesson.predict.question("number"), choice_lesson.predict.question("choice"))
+    both = replace(number_lesson.predict, questions=questions)
+
+    found = progress.misconceptions_of(both, {"number": 0, "choice": "The pods move."}, {})
+
+    assert found == ("pods-move", "failover-is-instant")
 
 
 def test_shape_is_scored_by_measurement(number_lesson):

@@ -12,7 +12,7 @@ from courses import catalogue
 from courses.rehearsal.browser import Browser
 from courses.rehearsal.person import Person
 from courses.rehearsal.rehearsals import NAMES, Rehearsal, Target
-from courses.rehearsal.temperaments import TEMPERAMENTS
+from courses.rehearsal.temperaments import TEMPERAMENTS, finish
 from courses.templatetags.lessons import inline_code
 from tests.support.servers import ROOT, Server
 
@@ -54,6 +54,7 @@ async def test_a_careful_person_predicts_carries_out_the_task_and_answers(server
     await person.open()
 
     await TEMPERAMENTS["careful"](person)
+    await finish(person)
 
     assert person.is_passed
     page = (await person.browser.get(person.path)).text
@@ -102,10 +103,10 @@ async def test_too_many_simulated_learners_are_refused(server):
     browser = await signed_in(server)
     await browser.get("/teach/classes/1/")
 
-    page = await browser.post("/teach/classes/1/rehearsal/", {"careful": "9", "hasty": "9", "stuck": "0"})
+    page = await browser.post("/teach/classes/1/rehearsal/", {"careful": "60", "hasty": "41", "stuck": "0"})
     await browser.close()
 
-    assert "1 to 12 learners" in page.text
+    assert "1 to 100 learners" in page.text
 
 
 def test_the_command_finds_the_running_site(server):
@@ -145,11 +146,17 @@ def test_the_command_without_a_running_site_says_so_once(written, options, messa
 
 
 def test_second_rehearsal_uses_other_nicknames():
-    place = Target(1, "", "http://127.0.0.1", None)
+    place = Target(1, "", "http://127.0.0.1")
     taken = frozenset({"ada (rehearsal)", "ben (rehearsal)"})
     again = Rehearsal(place, {"careful": 2}, taken=taken)
     found = [again.create_person("careful", number).nickname for number in range(2)]
     assert found == ["Cleo (rehearsal)", "Dana (rehearsal)"]
+
+
+def test_largest_rehearsal_has_no_nickname_twice():
+    rehearsal = Rehearsal(Target(1, "", "http://127.0.0.1"), {"stuck": 100})
+
+    assert len({rehearsal.create_person("stuck", number).nickname for number in range(100)}) == 100
 
 
 def test_need_renders_command_as_code_and_escapes_rest():

@@ -36,9 +36,12 @@ export function followDeepLink(page, link, select) {
   page.root.addEventListener(
     'sandbox:projection',
     () => {
-      if (link.branch && link.branch !== page.branches.current)
-        page.send({ do: 'branch', branch: link.branch });
-      page.send({ do: 'go', at: link.at });
+      // While an instructor controls the clock, the link can only select the thing.
+      if (!page.playback.isHeld) {
+        if (link.branch && link.branch !== page.branches.current)
+          page.send({ do: 'branch', branch: link.branch });
+        page.send({ do: 'go', at: link.at });
+      }
       selectTarget();
       page.root.addEventListener('sandbox:projection', selectTarget, { once: true });
       history.replaceState(history.state, '', location.pathname + location.hash);

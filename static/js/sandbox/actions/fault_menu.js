@@ -20,7 +20,7 @@ export const focus = (element) => /** @type {HTMLElement | null} */ (element)?.f
  * @param {Element | null} [origin]
  */
 export function openMenu(page, machine, origin = null) {
-  if (!page.mayAct || !page.hasProjection || !rowOf(page.projection, 'machines', machine))
+  if (!page.mayChange || !page.hasProjection || !rowOf(page.projection, 'machines', machine))
     return closeMenu(page);
   const { selection } = page;
   const box = page.part('menu');

@@ -132,7 +132,7 @@ export function switchOf(page, program, controller = '') {
       ? t('Switch it on everywhere')
       : t('Switch it off everywhere');
   return (
-    page.mayAct &&
+    page.mayChange &&
     tag(
       'button',
       {

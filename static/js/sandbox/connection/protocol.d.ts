@@ -283,6 +283,7 @@ export interface ClockState {
   over?: boolean;
   past?: boolean;
   held?: boolean;
+  read_only?: boolean;
   undone?: string;
   stopped?: string;
 }
@@ -295,6 +296,7 @@ export interface ProjectionMessage {
   over?: boolean;
   past?: boolean;
   held?: boolean;
+  read_only?: boolean;
   undone?: string;
   stopped?: string;
   kind: 'projection';
@@ -329,6 +331,7 @@ export interface FrameMessage {
   over?: boolean;
   past?: boolean;
   held?: boolean;
+  read_only?: boolean;
   undone?: string;
   stopped?: string;
   kind: 'frame';

@@ -47,7 +47,7 @@ export function drawPanels(page, wall, now, sizes) {
   render(part('counter'), counter.trees(projection, now, variant === 'lesson'));
   page.root.classList.toggle('detailed', page.drawer.showsDetails);
   const isNew =
-    variant === 'full' && page.mayAct && page.hasProjection && !page.root.classList.contains('acted');
+    variant === 'full' && page.mayChange && page.hasProjection && !page.root.classList.contains('acted');
   part('ideas').hidden = !isNew;
   if (isNew) render(part('ideas'), ideas.trees(hasShop(projection)));
   render(part('metrics'), metrics.trees(projection, page.samples, isPhone ? 'phone' : variant));
@@ -147,7 +147,7 @@ function drawDock(page, wall, now, isPhone, { width, height }) {
       paused: page.playback.playhead.paused,
       line: statusLine(page, wall, isPhone),
       mayAct: page.mayMove,
-      keeps: page.mayMove && !page.mayAct,
+      keeps: page.mayMove && !page.mayChange,
       held: page.playback.isHeld,
       phone: isPhone,
       asking: wall < page.playback.confirmUntil,

@@ -103,6 +103,11 @@ export class Page {
     return this.mayMove && !this.playback.isHeld;
   }
 
+  /** Whether the user can change the cluster now: they have the right, and no instructor holds the class. */
+  get mayChange() {
+    return this.mayAct && !this.playback.isReadOnly;
+  }
+
   /**
    * Whether the time `due` has come. If not, the page is drawn again then: a paused cluster sends nothing
    * that would cause a drawing, so a panel that waits for its turn to ask the server would stay out of date.

@@ -23,6 +23,8 @@ export class Playback {
   isOver = false;
   /** Whether an instructor controls the clock. */
   isHeld = false;
+  /** Whether an instructor lets nobody change their cluster. */
+  isReadOnly = false;
   /** Why the cluster has stopped, or empty. */
   stopped = '';
   /** The last command, if the server could not finish it. */
@@ -50,6 +52,7 @@ export class Playback {
     this.playhead = startPlayhead(message.at, wall, message.speed ?? 1, message.paused ?? false);
     this.end = message.end ?? message.at;
     this.isSearching = this.isApproaching = this.isOver = this.isPast = this.isHeld = false;
+    this.isReadOnly = false;
     this.stopped = this.undone = '';
     this.differs = message.differs ?? null;
     this.#update(message);
@@ -71,6 +74,7 @@ export class Playback {
     this.isOver = state.over ?? this.isOver;
     this.isPast = state.past ?? this.isPast;
     this.isHeld = state.held ?? this.isHeld;
+    this.isReadOnly = state.read_only ?? this.isReadOnly;
     this.stopped = state.stopped ?? this.stopped;
     this.undone = state.undone ?? this.undone;
     this.seekTarget = null;

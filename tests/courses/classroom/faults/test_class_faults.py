@@ -9,16 +9,17 @@ from asgiref.sync import sync_to_async
 from django.test import Client
 
 from courses import catalogue
-from courses.classroom import pace, parts
+from courses.classroom import pace, parts, presence
 from courses.classroom.class_bar.state import class_bar_of
 from courses.classroom.faults import class_faults
 from courses.classroom.faults.console_parts import ClassFaultPart
 from courses.classroom.faults.forms import ClassFaultForm, build_fault, fault_buttons
 from courses.classroom.faults.recoveries import recovery_of
 from courses.classroom.predictions import boards
+from courses.classroom.projector import content
 from courses.classroom.recording import sessions
 from courses.learning import progress
-from courses.models import ClassFault, FaultOutcome, LessonProgress, Mark, Pace, Prediction
+from courses.models import ClassFault, FaultOutcome, LessonProgress, Mark, Pace, Prediction, TaskPass
 from k8sarch.cluster import ClusterSpec, command_from, spec_from
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox import api as sandboxes
@@ -28,7 +29,9 @@ from k8sarch.sandbox.models import SandboxRecord, ScheduledFaultRecord, TapeLine
 from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import fault_rows
 from k8sarch.sandbox.storage.scheduled_fault import ScheduledFault
-from tests.courses.sockets import count_notices, open_lesson
+from k8sarch.site.limits import TRY_AGAIN
+from tests.courses.classroom.predictions.test_boards import measured
+from tests.courses.sockets import close_code, count_notices, open_lesson, open_socket, receive_kind
 from tests.support.patience import PATIENCE
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True)]
@@ -120,6 +123,9 @@ async def test_class_fault_hides_board_from_class_bar(class_of_three, signed_in,
     await until(is_over)
 
     line = await sync_to_async(class_bar_of)(owner)
+    given = {"number": 350, "shape": "machines/cp-1"}
+    await sync_to_async(progress.commit_prediction)(owner=owner, lesson=number_lesson, **given)
+    await sync_to_async(measured)(owner, number_lesson, **given)
     await sync_to_async(boards.reveal)(classroom=room, lesson=number_lesson)
     revealed = await sync_to_async(class_bar_of)(owner)
 
@@ -476,7 +482,7 @@ def test_controls_do_not_change_while_curves_grow(class_of_three, instructor):
     assert before[state] != after[state]
     assert not re.search("<(a|button|form|details)[ >]", after[state])
     assert before[acts] == after[acts]
-    assert "Show curves with names" in after[acts] and "Show curves on the projector" in after[acts]
+    assert "Show curves with names" in after[acts]
 
 
 async def test_curves_grow_and_the_projector_names_nobody(class_of_three, signed_in):
@@ -488,9 +494,9 @@ async def test_curves_grow_and_the_projector_names_nobody(class_of_three, signed
     await until(is_over)
     await until(lambda: has_arrived(room, 1))
     while min([row.reached async for row in FaultOutcome.objects.all()]) < 90 * SECOND:
-        await next_event(signed_in, room)
+        class_fault = await next_event(signed_in, room)
+    await post_to_class(signed_in, room, to=f"faults/{class_fault.pk}/shown/", curves="on")
     page = (await sync_to_async(signed_in.get)(f"/teach/classes/{room.pk}/projector/")).content.decode()
-    class_fault = await ClassFault.objects.aget()
     names = await sync_to_async(signed_in.get)(f"/teach/classes/{room.pk}/faults/{class_fault.pk}/")
     rows = await sync_to_async(list)(FaultOutcome.objects.select_related("membership"))
 
@@ -507,7 +513,7 @@ async def test_curves_grow_and_the_projector_names_nobody(class_of_three, signed
     assert "median of the lowest rates" in recovery.figures[1][1] and "group" not in str(recovery.figures)
 
 
-async def test_projector_switches_between_join_code_and_curves(class_of_three, signed_in):
+async def test_projector_switches_between_cluster_join_code_and_curves(class_of_three, signed_in):
     room, _clients = class_of_three
     await post_to_class(signed_in, room, **POWER_CUT)
     await until(is_over)
@@ -521,13 +527,13 @@ async def test_projector_switches_between_join_code_and_curves(class_of_three, s
     await sync_to_async(signed_in.post)(f"/teach/classes/{room.pk}/projector/join-code/")
     modes.append(await mode())
     await sync_to_async(signed_in.post)(
-        f"/teach/classes/{room.pk}/faults/{class_fault.pk}/shown/", {"is_shown": "on"}
+        f"/teach/classes/{room.pk}/faults/{class_fault.pk}/shown/", {"curves": "on"}
     )
     modes.append(await mode())
     await sync_to_async(signed_in.post)(f"/teach/classes/{room.pk}/faults/{class_fault.pk}/shown/")
     modes.append(await mode())
 
-    assert modes == ["curves", "join", "curves", "join"]
+    assert modes == ["cluster", "join", "curves", "cluster"]
 
 
 async def test_zone_is_resolved_in_each_cluster(room, join, number_lesson, signed_in):
@@ -740,3 +746,63 @@ async def test_session_end_at_event_releases_clocks(class_of_three, signed_in, n
     await until(has_gone_on)
     await socket.disconnect()
     assert (projection["held"], projection["paused"]) == (False, True)
+
+
+async def test_class_fault_passes_the_task_and_the_gradebook_says_so(room, join, choice_lesson, signed_in):
+    await sync_to_async(pace.choose_lesson)(classroom=room, lesson=choice_lesson)
+    socket, _projection = await open_lesson(await sync_to_async(join)(room, "Amara"), choice_lesson)
+
+    await post_to_class(signed_in, room, fault="power_off", where="worker-1")
+    await until(TaskPass.objects.exists)
+    await socket.disconnect()
+
+    assert "done with the class" in await page_of(signed_in, room, "gradebook/")
+    assert "It was done with the class" in await page_of(signed_in, room, "gradebook.csv")
+
+
+async def test_fault_leaves_out_learners_who_have_left(class_of_three, signed_in):
+    room, _clients = class_of_three
+    presence.expect_learner((await room.memberships.aget(nickname="Birk")).learner_id, seconds=0)
+
+    asked = await post_to_class(signed_in, room, **POWER_CUT, is_confirmed="")
+    await post_to_class(signed_in, room, **POWER_CUT)
+    await until(is_over)
+
+    assert "Apply the fault to 2 clusters?" in asked and "1 learner has left" in asked
+    assert await FaultOutcome.objects.acount() == 2
+    assert "(1 has left)" in await page_of(signed_in, room)
+
+
+async def test_learner_who_had_caused_the_fault_is_in_a_group_of_their_own(
+    class_of_three, signed_in, number_lesson
+):
+    room, _clients = class_of_three
+    early = await sync_to_async(class_faults.open_cluster)(await room.memberships.afirst(), number_lesson)
+    await host.act(early, command_from("fault power_off machine=cp-1"))
+
+    await post_to_class(signed_in, room, **POWER_CUT)
+    await until(is_over)
+
+    recovery = await sync_to_async(recovery_of)(await ClassFault.objects.aget())
+    assert [(group.head[:6], group.words[0]) for group in recovery.groups] == [
+        ("2 of 3", "unchanged before the fault"),
+        ("1 of 3", "changed by the learner before the fault"),
+    ]
+    assert (await sync_to_async(content.current_content)(room)).row.sandbox != early
+
+
+async def test_projector_drops_a_cluster_that_gets_a_learners_own_words(class_of_three, signed_in):
+    room, _clients = class_of_three
+    await post_to_class(signed_in, room, **POWER_CUT)
+    await until(lambda: is_over() and has_arrived(room, 1))
+    shown = (await sync_to_async(content.current_content)(room)).row
+    socket = await open_socket(f"/ws/classes/{room.pk}/fault/", signed_in)
+    await socket.send_json_to({"do": "hello", "since": None})
+    projection = await receive_kind(socket, "projection")
+
+    await host.act(shown.sandbox, command_from("kubectl create namespace my-own-words"))
+
+    assert (projection["rights"], projection["tables"]["machines"]["worker-2"]["power"]) == ("watch", False)
+    assert await close_code(socket) == TRY_AGAIN
+    assert (await sync_to_async(content.current_content)(room)).row.sandbox != shown.sandbox
+    await socket.disconnect()

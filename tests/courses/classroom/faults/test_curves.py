@@ -75,6 +75,16 @@ def test_path_omits_level_points_and_stays_in_plot():
     assert line.endswith(f"L{curves.RIGHT:.1f} {curves.TOP:.1f}")
 
 
+@pytest.mark.parametrize(("reached", "last"), [(1, 20), (55, 70), (100, 140), (353, 430), (900, 430)])
+def test_time_axis_grows_with_the_class(reached, last):
+    axis = curves.axis_for(reached)
+    line = curves.line_path(FELL, axis)
+
+    assert axis.last == last
+    assert line.startswith(f"M{curves.LEFT:.1f} ") and f"L{curves.RIGHT:.1f} " in line
+    assert all(curves.LEFT < tick.position < curves.RIGHT for tick in curves.time_ticks(axis))
+
+
 def test_axis_labels_do_not_overlap_or_overflow():
     marks = curves.marks(
         [
@@ -102,11 +112,15 @@ def test_axis_labels_do_not_overlap_or_overflow():
         ((NEVER, NEVER), "2 of 9, no request lost"),
         ((JUST, JUST), "2 of 9, no request lost so far"),
         ((NEVER, NEVER, FELL), "3 of 9, 2 of these lost no request"),
-        ((NEVER, FELL), "2 of 9, recovered after 58\u00a0s"),
+        ((NEVER, FELL), "2 of 9, 1 of these lost no request"),
+        ((FELL, FELL), "2 of 9, recovered after 58 s"),
+        ((FELL, TWICE), "2 of 9, recovered after 58 to 70 s"),
+        ((FELL, FELL, STILL), "3 of 9, 1 of these not recovered yet"),
+        ((STILL, STILL), "2 of 9, not recovered yet"),
     ],
 )
-def test_no_request_lost_needs_every_cluster_of_group(members, head):
-    assert group_heading(Band(1, members), 9).replace("at 58", "at\u00a058") == head
+def test_heading_is_true_of_every_cluster_of_group(members, head):
+    assert group_heading(Band(1, members), 9).replace("\u00a0", " ") == head
 
 
 BOTH, INSIDE = ["inside", []], ["inside", ["web", "api", "db"]]
@@ -133,6 +147,17 @@ def test_common_preparation_is_not_named():
         group.words for group in groups
     ] == [("tolerations of 30 s",), ("tolerations of 300 s",)]
     assert [(group.members, group.words) for group in alone] == [((0, 1), ())]
+
+
+def test_cluster_that_was_changed_is_not_grouped_with_untouched_ones():
+    untouched, changed = [["changed", False], BOTH], [["changed", True], ["down", ["worker-2"]], BOTH]
+
+    groups = preparations.group_by_preparation([untouched, changed, untouched], "worker-2")
+
+    assert [(group.members, group.words) for group in groups] == [
+        ((0, 2), ("unchanged before the fault",)),
+        ((1,), ("changed by the learner before the fault", "worker-2 down already")),
+    ]
 
 
 def test_unknown_preparation_forms_no_group_if_others_are_equal():

@@ -221,3 +221,24 @@ def test_the_projector_shows_votes_and_what_is_right_only_after_the_reveal(
     assert "bar-drawn" in after and "is-right" in after
     assert "Amara" not in before + after
     assert "Who leads?" not in signed_in.get(url).content.decode()
+
+
+def test_reply_to_a_hand_comes_first_and_lowers_the_hand(room, amara, signed_in):
+    SandboxRecord.objects.create(owner=member().learner_id, kind=SandboxRecord.LESSON, name="x", spec={})
+    amara.post("/class/hand/", {"message": "Why does it wait?"})
+    send_offer(signed_in, room, "question", message="Who leads?", choices="cp-1\ncp-2")
+
+    send_offer(signed_in, room, "hint", message="Look at the timer.", to=member().pk)
+
+    assert "A reply to your raised hand" in class_bar_html() and "Look at the timer." in class_bar_html()
+    assert "Who leads?" not in class_bar_html()
+    assert class_bar_state().hand is None
+
+
+def test_question_to_one_member_leaves_that_to_the_class_open(room, amara, join, signed_in):
+    join(room, "Birk")
+    send_offer(signed_in, room, "question", message="Who leads?", choices="cp-1\ncp-2")
+
+    send_offer(signed_in, room, "question", message="And why?", choices="Luck\nVotes", to=member().pk)
+
+    assert "And why?" in class_bar_html() and "Who leads?" in class_bar_html("Birk")

@@ -88,7 +88,8 @@ def test_distribution_has_statistics_before_reveal(room, number_lesson):
 
 
 def test_the_projector_shows_no_votes_before_the_instructor_does(room, signed_in, choice_lesson):
-    add_predictions(room, choice_lesson, [{"choice": "The pods move."}] * 2)
+    owners = add_predictions(room, choice_lesson, [{"choice": "The pods move."}] * 2)
+    measured(owners[0], choice_lesson, choice=True)
     url = f"/teach/classes/{room.pk}/projector/"
     pages = []
     for verb in ("show", "votes", "reveal"):
@@ -97,7 +98,7 @@ def test_the_projector_shows_no_votes_before_the_instructor_does(room, signed_in
 
     assert all("The pods move" in page and "2 of 2" in page for page in pages)
     assert ['class="bar-drawn' in page for page in pages] == [False, True, True]
-    assert ["happened in" in page for page in pages] == [False, False, False]  # no cluster has answered
+    assert ["what happened" in page for page in pages] == [False, False, True]
 
 
 def test_no_answer_draws_no_column():
@@ -134,6 +135,16 @@ def test_result_is_hidden_before_reveal(room, number_lesson):
     assert not any(bar.is_true for each in board.asked for bar in each.distribution.bars)
 
 
+def test_reveal_is_refused_until_a_cluster_has_a_result(room, signed_in, choice_lesson):
+    (owner,) = add_predictions(room, choice_lesson, [{"choice": "The pods move."}])
+
+    with pytest.raises(Refused, match="No cluster has a result"):
+        boards.reveal(classroom=room, lesson=choice_lesson)
+    measured(owner, choice_lesson, choice=True)
+
+    assert boards.reveal(classroom=room, lesson=choice_lesson).revealed
+
+
 def test_the_reveal_is_the_median_of_what_the_clusters_measured(room, number_lesson):
     owners = add_predictions(
         room,
@@ -160,7 +171,7 @@ def test_the_reveal_is_the_median_of_what_the_clusters_measured(room, number_les
 def test_cached_board_uses_readers_decimal_separator(room, number_lesson, monkeypatch):
     monkeypatch.setattr(boards, "monotonic", lambda: 1.0)
     (owner,) = add_predictions(room, number_lesson, [{"number": 350, "shape": "machines/cp-1"}])
-    measured(owner, number_lesson, number=353.46)
+    measured(owner, number_lesson, number=353.46, shape="machines/cp-1")
     boards.reveal(classroom=room, lesson=number_lesson)
     row = boards.open_board(room.pk)
 
@@ -175,10 +186,10 @@ def test_choice_is_marked_true_if_clusters_confirm_it(room, choice_lesson):
     owners = add_predictions(
         room, choice_lesson, [{"choice": "New pods replace them."}, {"choice": "The pods move."}]
     )
-    boards.reveal(classroom=room, lesson=choice_lesson)
     before = shown(room, choice_lesson).asked[0]
     for owner in owners:
         measured(owner, choice_lesson, choice=True)
+    boards.reveal(classroom=room, lesson=choice_lesson)
 
     after = shown(room, choice_lesson).asked[0]
 
@@ -279,6 +290,8 @@ def test_class_bar_shows_result_after_reveal(room, signed_in, join, choice_lesso
 def test_console_offers_next_step_of_board(room, signed_in, choice_lesson):
     room.lesson = choice_lesson.number
     room.save()
+    (owner,) = add_predictions(room, choice_lesson, [{"choice": "The pods move."}])
+    measured(owner, choice_lesson, choice=True)
     pages = [signed_in.get(f"/teach/classes/{room.pk}/").content.decode()]
     for verb in ("show", "votes", "reveal"):
         post_to_board(signed_in, room, verb, choice_lesson)
@@ -287,7 +300,7 @@ def test_console_offers_next_step_of_board(room, signed_in, choice_lesson):
     assert ["Show the question" in page for page in pages] == [True, False, False, False]
     assert ["Show the votes" in page for page in pages] == [False, True, False, False]
     assert ["Reveal on all screens" in page for page in pages] == [True, True, True, False]
-    assert ["Remove from the projector" in page for page in pages] == [False, True, True, True]
+    assert ["Remove from all screens" in page for page in pages] == [False, True, True, True]
 
 
 def test_only_instructors_can_show_board(room, other_room, signed_in, join, choice_lesson):

@@ -1,0 +1,125 @@
+"""An instructor follows the plan "A two-hour class" on a real server, with three simulated learners."""
+
+import asyncio
+import csv
+import os
+import re
+import subprocess
+import sys
+from collections.abc import Callable
+
+import pytest
+
+from courses import catalogue
+from courses.catalogue.plans import PlanStep
+from courses.rehearsal.browser import Browser
+from courses.rehearsal.htmx_sockets import open_htmx_sockets
+from tests.support.patience import PATIENCE
+from tests.support.servers import ROOT, Server
+
+from .test_rehearsal import signed_in
+
+CLASS = "/teach/classes/1/"
+LEARNERS = 3
+LAST_EVENT = "All replacements are ready."
+
+
+@pytest.fixture
+def server(tmp_path):
+    """A server whose demo class has a rehearsal."""
+    served = Server(tmp_path).start()
+    options = ["--careful=1", "--hasty=1", "--stuck=1", "--patience=0.01"]
+    variables = {"K8SARCH_NO_VENV": "1", "DJANGO_SETTINGS_MODULE": "k8sarch.settings"}
+    rehearsal = subprocess.Popen(
+        [sys.executable, "manage.py", "rehearse", served.join_code(), *options],
+        cwd=ROOT,
+        env={**os.environ, **variables, "K8SARCH_DATA": str(tmp_path)},
+    )
+    yield served
+    rehearsal.kill()
+    rehearsal.wait()
+    served.stop()
+
+
+class Instructor:
+    """Reads the console, and clicks its buttons by their words."""
+
+    def __init__(self, browser: Browser) -> None:
+        self.browser, self.page = browser, ""
+
+    async def wait_until(self, condition: Callable[[], bool], again: str = "") -> None:
+        """Reload the console until `condition()` is true. Meanwhile, click the button `again`."""
+        try:
+            async with asyncio.timeout(PATIENCE):
+                while True:
+                    self.page = " ".join((await self.browser.get(CLASS)).text.split())
+                    if condition():
+                        return
+                    if again:
+                        await self.click(again)
+                    await asyncio.sleep(0.5)
+        except TimeoutError:
+            raise AssertionError(f"the console stays at: {re.sub('<.*?>', '', self.page)}") from None
+
+    async def read(self, text: str) -> None:
+        await self.wait_until(lambda: text in self.page)
+
+    def all_at(self, *steps: str) -> bool:
+        found = re.findall(r'class="tile-step" role="cell"> ?(\w+)', self.page)
+        return len(found) == LEARNERS and set(found) <= set(steps)
+
+    def form_of(self, words: str) -> tuple[str, dict[str, str]] | None:
+        """The action and the fields that the enabled button with these words sends."""
+        for action, form in re.findall(r'<form [^>]*action="([^"]+)"(.*?)</form>', self.page):
+            button = re.search(rf"<button([^>]*)> ?{re.escape(words)} ?</button>", form)
+            if button and " disabled" not in button[1]:
+                sent = [*re.findall(r'<input type="hidden"([^>]*)>', form), button[1]]
+                return action, dict(re.findall(r'name="(\w+)" value="([^"]*)"', " ".join(sent)))
+        return None
+
+    async def click(self, words: str) -> None:
+        if self.form_of(words) is None:
+            await self.wait_until(lambda: self.form_of(words) is not None)
+        self.page = " ".join((await self.browser.post(*self.form_of(words))).text.split())
+
+    async def follow(self, step: PlanStep) -> None:
+        """Click what the step's text has in bold, each when the text says."""
+        await self.click(step.lesson.number if step.lesson else step.title)
+        if step.lesson:
+            await self.read(f"{LEARNERS} of {LEARNERS} submitted")
+        for words in re.findall(r"\*\*(.+?)\*\*", step.live):
+            if words != "Next event":
+                await self.click(words)
+            elif "until the tiles say Explain" in step.live:
+                await self.wait_until(lambda: self.all_at("Explain", "Check", "Done"), again=words)
+            else:
+                await self.go_to_last_event()
+        if step.lesson:
+            await self.wait_until(lambda: self.all_at("Check", "Done"))
+            await self.click("Ask")
+            await self.read(f"{LEARNERS} of {LEARNERS} answered")
+
+    async def go_to_last_event(self) -> None:
+        while True:
+            await self.read(f"{LEARNERS} of {LEARNERS} clusters have arrived")
+            if LAST_EVENT in self.page:
+                return
+            await self.click("Next event")
+
+
+async def test_two_hour_plan_gives_everybody_all_marks(server):
+    plan = catalogue.read(catalogue.CONTENT).course.plan("two-hours")
+    instructor = Instructor(await signed_in(server))
+    (console,) = await open_htmx_sockets(instructor.browser, await instructor.browser.get(CLASS))
+    await instructor.read(f"{LEARNERS} learners")
+
+    await instructor.click(plan.title)
+    for step in plan.steps:
+        await instructor.follow(step)
+
+    book = await instructor.browser.get(f"{CLASS}gradebook.csv")
+    await console.close()
+    await instructor.browser.close()
+    rows = list(csv.reader(book.text.splitlines()))[1:]
+    assert [row[2:5] for row in rows] == [["yes"] * 3] * LEARNERS * 4
+    assert [row[1][:3] for row in rows if "done with the class" in str(row)] == ["6.1"] * LEARNERS

@@ -12,10 +12,11 @@ from collections.abc import Iterator
 from typing import Any, ClassVar, NamedTuple
 
 from ..kernel.clock import Instant
+from ..kernel.cost import TooExpensive, budget
 from .custom_rules import NOT_CHECKED, Rules, broken_rules, is_blocking, rules_in
 from .document import Document, get
 from .errors import Problem
-from .jsonpath import Budget, Invalid, steps_of, values_at
+from .jsonpath import steps_of, values_at
 from .resource import AGE, NAME, Column, Resource, human_age
 from .resources.customresourcedefinition import CustomResourceDefinition, stored_version
 from .schema import ANY, Shape, conformed, metadata_shape
@@ -107,14 +108,18 @@ def shape_of(schema: Any) -> Shape:
     return shape
 
 
+CELL_COST_MAX = 10_000
+
+
 def printed_column(column: Document) -> Column:
     """A column of additionalPrinterColumns."""
     steps, kind = steps_of(column["jsonPath"]), column.get("type", "string")
 
     def cell(view: Resource, now: Instant) -> Any:
         try:
-            found = values_at(steps, view.document, Budget())
-        except Invalid:  # it visits too many values
+            with budget(CELL_COST_MAX):
+                found = values_at(steps, view.document)
+        except TooExpensive:
             return None
         if not found:
             return None

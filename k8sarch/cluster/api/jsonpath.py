@@ -1,6 +1,8 @@
 """JSONPath: the paths in the columns of custom kinds, `.spec.replicas`, and the templates of kubectl,
 `{range .items[*]}{.kind}{"\\n"}{end}`.
 
+Parsing takes linear time. Evaluating charges the cost meter, and can raise TooExpensive.
+
 Source: client-go `util/jsonpath/parser.go`, `jsonpath.go`; https://kubernetes.io/docs/reference/kubectl/jsonpath/
 Simplified: unions such as `['a','b']` and regular expressions are missing.
 """
@@ -13,12 +15,15 @@ from typing import Any, NamedTuple
 
 import orjson
 
-VALUES_MAX = 50_000  # of one template; ".." repeated several times would find every value again and again
+from ..kernel.cost import charge, charge_bytes
+
+TEMPLATE_MAX = 4_096  # characters
+RANGES_MAX = 20  # within each other
 STEP = re.compile(
     r"""(?P<deep>\.\.)(?=[\w\[*])?|\.?\[(?P<bracket>[^\[\]]*(?:\[[^\]]*\][^\[\]]*)*)\]"""
     r"""|\.?(?P<every>\*)|\.?(?P<key>(?:[^.\[\]\s\\{}()=<>!*]|\\.)+)|(?P<dot>\.)"""
 )
-FILTER = re.compile(r"""\?\(\s*(?P<left>.+?)\s*(?:(?P<operator>==|!=|<=|>=|<|>)\s*(?P<right>.+?)\s*)?\)""")
+COMPARISON = re.compile(r"==|!=|<=|>=|<|>")
 PART = re.compile(r"""\{((?:"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[^{}"'])*)\}""")
 OPERATORS: dict[str, Callable[[Any, Any], bool]] = {"==": eq, "!=": ne, "<": lt, ">": gt, "<=": le, ">=": ge}
 
@@ -45,12 +50,18 @@ class Node(NamedTuple):
 def parsed(template: str) -> list[Node]:
     """Parse a template. Raises Invalid."""
     open_nodes: list[tuple[Any, list[Node]]] = [(None, [])]
+    check_length(template)
     place = 0
-    for found in PART.finditer(template):
+    while (start := template.find("{", place)) >= 0:
+        found = PART.match(template, start)
+        if found is None:
+            raise Invalid("unclosed action")
         if found.start() > place:
             open_nodes[-1][1].append(Node("text", template[place : found.start()]))
         place, inside = found.end(), found[1].strip()
         if inside.startswith("range ") or inside == "range":
+            if len(open_nodes) > RANGES_MAX:
+                raise Invalid(f"more than {RANGES_MAX} ranges within each other")
             open_nodes.append((steps_of(inside.removeprefix("range").strip()), []))
         elif inside == "end":
             if len(open_nodes) == 1:
@@ -61,11 +72,15 @@ def parsed(template: str) -> list[Node]:
             open_nodes[-1][1].append(Node("text", literal(inside)))
         else:
             open_nodes[-1][1].append(Node("path", steps_of(inside)))
-    if "{" in template[place:]:
-        raise Invalid("unclosed action")
     if len(open_nodes) > 1:
         raise Invalid("unexpected end of template: missing {end}")
     return [*open_nodes[0][1], *([Node("text", template[place:])] if template[place:] else [])]
+
+
+def check_length(text: str) -> None:
+    """Raise Invalid if a template or a path is too long."""
+    if len(text) > TEMPLATE_MAX:
+        raise Invalid(f"more than {TEMPLATE_MAX} characters")
 
 
 def literal(text: str) -> str:
@@ -78,6 +93,7 @@ def literal(text: str) -> str:
 
 def steps_of(path: str) -> list[Step]:
     """Parse a path: `.status.conditions[?(@.type=="Ready")].status`. Raises Invalid."""
+    check_length(path)
     steps = []
     path = path.strip().removeprefix("$").removeprefix("@")
     place = 0
@@ -103,10 +119,13 @@ def bracket(text: str) -> Step:
         return Step("every")
     if text[:1] in ('"', "'"):
         return Step("key", literal(text).replace("\\.", "."))
-    filtered = FILTER.fullmatch(text)
-    if filtered:
-        right = filtered["right"]
-        return Step("filter", (steps_of(filtered["left"]), filtered["operator"], right and operand(right)))
+    if text.startswith("?(") and text.endswith(")") and (test := text[2:-1].strip()):
+        found = COMPARISON.search(test, 1, len(test) - 1)
+        if found is None:
+            return Step("filter", (steps_of(test), None, None))
+        return Step(
+            "filter", (steps_of(test[: found.start()]), found[0], operand(test[found.end() :].strip()))
+        )
     numbers = text.split(":")
     if (
         len(numbers) > 3
@@ -131,86 +150,76 @@ def operand(text: str) -> Any:
     return steps_of(text)
 
 
-class Budget:
-    """Limits how many values a template may visit."""
-
-    def __init__(self) -> None:
-        self.left = VALUES_MAX
-
-    def spend(self, count: int) -> None:
-        """Count values. Raises Invalid if there were too many."""
-        self.left -= count
-        if self.left < 0:
-            raise Invalid(f"the template looks at more than {VALUES_MAX} values")
-
-
-def values_at(steps: list[Step], document: Any, budget: Budget) -> list[Any]:
-    """All values at a path. Missing ones are left out. Raises Invalid."""
+def values_at(steps: list[Step], document: Any) -> list[Any]:
+    """All values at a path. Missing ones are left out."""
+    charge(2 + len(steps) // 2)
     values = [document]
     for kind, wanted in steps:
-        found: list[Any] = []
-        for value in values:
-            here = step_into(kind, wanted, value, budget)
-            budget.spend(len(here) + 1)
-            found += here
-        values = found
+        charge(len(values) // 2)
+        values = [found for value in values for found in step_into(kind, wanted, value)]
     return values
 
 
-def step_into(kind: str, wanted: Any, value: Any, budget: Budget) -> list[Any]:
-    """The values that one step finds in a value. Raises Invalid."""
-    children = list(value.values()) if isinstance(value, dict) else value if isinstance(value, list) else []
+def step_into(kind: str, wanted: Any, value: Any) -> list[Any]:
+    """The values that one step finds in a value."""
     match kind:
         case "key":
             return [value[wanted]] if isinstance(value, dict) and value.get(wanted) is not None else []
         case "index":
             return [value[wanted]] if isinstance(value, list) and -len(value) <= wanted < len(value) else []
         case "slice":
-            return value[wanted] if isinstance(value, list) else []
+            return children_of(value)[wanted] if isinstance(value, list) else []
         case "filter":
-            left, operator, right = wanted
-            return [each for each in children if is_chosen(each, left, operator, right, budget)]
+            return [each for each in children_of(value) if is_chosen(each, *wanted)]
         case "deep":
-            budget.spend(1)
-            return [value, *(inner for child in children for inner in step_into(kind, None, child, budget))]
-    return children
+            charge(1)
+            found, waiting = [], [value]
+            while waiting:
+                found.append(waiting.pop())
+                waiting += reversed(children_of(found[-1]))
+            return found
+    return children_of(value)
 
 
-def is_chosen(value: Any, left: list[Step], operator: str | None, right: Any, budget: Budget) -> bool:
+def children_of(value: Any) -> list[Any]:
+    """The values in an object or an array."""
+    if not isinstance(value, dict | list):
+        return []
+    charge(1 + len(value))
+    return list(value.values()) if isinstance(value, dict) else value
+
+
+def is_chosen(value: Any, left: list[Step], operator: str | None, right: Any) -> bool:
     """Whether a value matches a filter."""
-    found = values_at(left, value, budget)
+    found = values_at(left, value)
     if operator is None or not found:
         return bool(found) and operator is None
     if isinstance(right, list):
-        right = next(iter(values_at(right, value, budget)), None)
-    is_comparable = isinstance(found[0], type(right)) or operator in ("==", "!=")
+        right = next(iter(values_at(right, value)), None)
+    if isinstance(right, dict | list):
+        return operator in ("==", "!=") and OPERATORS[operator](text_of(found[0]), text_of(right))
+    charge_bytes(len(right) if isinstance(right, str) else 0)
+    is_comparable = (right is not None and isinstance(found[0], type(right))) or operator in ("==", "!=")
     return is_comparable and OPERATORS[operator](found[0], right)
 
 
-def rendered(
-    nodes: Sequence[Node],
-    document: Any,
-    budget: Budget | None = None,
-    missing: str = "",
-    gap: str = " ",
-) -> str:
-    """Fill in a template. `missing` replaces a path without values, and `gap` separates several values.
-    Raises Invalid."""
-    budget = budget or Budget()
+def rendered(nodes: Sequence[Node], document: Any, missing: str = "", gap: str = " ") -> str:
+    """Fill in a template. `missing` replaces a path without values, and `gap` separates several values."""
+    charge(1)
     parts = []
     for node in nodes:
         if node.kind == "text":
-            parts.append(node.value)
+            parts.append(text_of(node.value))
         elif node.kind == "path":
-            parts.append(gap.join(map(text_of, values_at(node.value, document, budget))) or missing)
+            parts.append(gap.join(map(text_of, values_at(node.value, document))) or missing)
         else:
-            parts += [rendered(node.body, each, budget) for each in values_at(node.value, document, budget)]
+            parts += [rendered(node.body, each) for each in values_at(node.value, document)]
     return "".join(parts)
 
 
 def value_at(path: str, document: Any) -> str:
     """The values at a path like `.spec.replicas` as text, with spaces between them. Raises Invalid."""
-    return " ".join(map(text_of, values_at(_steps_of(path), document, Budget())))
+    return " ".join(map(text_of, values_at(_steps_of(path), document)))
 
 
 _steps_of = cache(steps_of)  # for the paths of lessons, which are read again for every change
@@ -218,4 +227,9 @@ _steps_of = cache(steps_of)  # for the paths of lessons, which are read again fo
 
 def text_of(value: Any) -> str:
     """A value as kubectl prints it: a text as it is, anything else as JSON."""
-    return value if isinstance(value, str) else orjson.dumps(value, option=orjson.OPT_SORT_KEYS).decode()
+    if isinstance(value, str):
+        charge_bytes(len(value))
+        return value
+    written = orjson.dumps(value, option=orjson.OPT_SORT_KEYS)
+    charge(1 + len(written) // 50)  # afterwards: the size of a stored object is limited
+    return written.decode()

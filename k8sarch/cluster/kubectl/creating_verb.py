@@ -11,7 +11,7 @@ from ..api.document import Document
 from ..api.resource import Resource
 from ..client.client import OnReply, Reply
 from .parser import UsageError
-from .printers import document_text, full_name
+from .printers import charge_values, document_text, full_name
 from .verb import REQUEST_TIMEOUT, Verb
 
 DRY_RUNS = ("none", "client", "server")
@@ -72,8 +72,12 @@ class CreatingVerb(Verb):
         `made`."""
         if self.dry_run == "client":
             if kind.namespaced and "namespace" in self.arguments.flags:
-                document = {**document, "metadata": {"namespace": self.namespace, **document["metadata"]}}
-            self.show(kind, as_go_writes(document), operation)
+                document = {
+                    **document,
+                    "metadata": {"namespace": self.namespace, **document.get("metadata", {})},
+                }
+            with self.printing():
+                self.show(kind, as_go_writes(document), operation)
             self.request_done()
             return
         options = {"fieldManager": f"kubectl-{self.arguments.verb}", "fieldValidation": "Strict"}
@@ -103,7 +107,8 @@ class CreatingVerb(Verb):
         """Print the object in the chosen format, or a line such as "pod/web created"."""
         name = full_name(kind, document["metadata"].get("name", ""))
         if self.format in ("json", "yaml"):
-            self.output(document_text([document], True, self.format))
+            with self.printing():
+                self.output(document_text([document], True, self.format))
         elif self.format == "name":
             self.output(name)
         else:
@@ -118,8 +123,9 @@ def as_go_writes(document: Document) -> Document:
     if kind in EMPTY_STATUS:
         result["status"] = EMPTY_STATUS[kind]
         result.setdefault("spec", {})
-    if kind == "Deployment":
+    if kind == "Deployment" and isinstance(result["spec"], dict):
         result["spec"] = {"strategy": {}, **result["spec"]}
+    charge_values(result, 1)
     return filled(result)
 
 
@@ -131,7 +137,9 @@ def filled(value: Any) -> Any:
         return value
     found = {key: filled(each) for key, each in value.items()}
     if isinstance(found.get("containers"), list):
-        found["containers"] = [{"resources": {}, **each} for each in found["containers"]]
+        found["containers"] = [
+            {"resources": {}, **each} if isinstance(each, dict) else each for each in found["containers"]
+        ]
     for part in ("template", "jobTemplate"):
         if isinstance(found.get(part), dict):
             found[part] = {"metadata": {}, **found[part]}

@@ -14,6 +14,7 @@ import orjson
 
 from ..api.document import Document
 from ..api.role_validation import RBAC
+from ..kernel.cost import charge
 from .parser import Arguments, UsageError, int_or_string, kind_named
 
 DOCKER_SERVER = "https://index.docker.io/v1/"
@@ -35,6 +36,7 @@ def required(arguments: Arguments, flag: str) -> str:
 
 def separated(arguments: Arguments, flag: str) -> list[str]:
     """The values of a flag that takes lists and can be repeated: `--verb=get,list --verb=watch`."""
+    charge(sum(5 * (1 + value.count(",")) for value in arguments.values(flag)))
     return [part for value in arguments.values(flag) for part in value.split(",") if part]
 
 

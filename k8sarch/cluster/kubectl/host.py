@@ -14,6 +14,7 @@ from ..runtime.image import Image
 from ..runtime.shell.call import Call, Program
 from ..runtime.shell.files import FULL_DISK
 from ..runtime.surroundings import TOOLS
+from .absent_programs import advice_for
 
 if TYPE_CHECKING:
     from .kubectl import Kubectl
@@ -44,6 +45,10 @@ class Host:
     def has_own(self, word: str) -> bool:
         """Return False: only a container has a main program of its own."""
         return False
+
+    def advice(self, words: list[str]) -> str:
+        """Return what to type instead of a command that does not exist, or ""."""
+        return advice_for(words)
 
     def date(self, now: Instant) -> datetime:
         """Return the wall time."""

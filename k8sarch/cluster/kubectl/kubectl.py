@@ -8,12 +8,13 @@ closed after the last one. Discovery and the download of schemas are left out. T
 PRINTED_MAX characters.
 """
 
-from functools import lru_cache
+from hashlib import blake2b
 
 from ..apiserver.definitions import kinds_defined_in
 from ..client.client import Client
 from ..kernel.clock import seconds
 from ..kernel.component import Component
+from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget
 from ..kernel.facts import INTERRUPTED, TerminalPrinted, TerminalWrote
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
@@ -22,7 +23,7 @@ from .parser import DISCOVERED, Arguments, UsageError, parse
 from .printers import PRINTED_MAX
 from .script import SCRIPTS_MAX, Run, Script, Shell
 from .typed import kubectl_in, needs_shell
-from .verb import NO_ANSWER_TO_DIAL, Verb
+from .verb import NO_ANSWER_TO_DIAL, TOO_LARGE, Verb
 from .verbs import VERBS
 
 READING = (
@@ -31,11 +32,24 @@ READING = (
     *("attach", "diff", "port-forward", "proxy"),
 )
 DIAL_TIMEOUT = seconds(30)  # the time-out of net.Dialer in client-go
+RUNNING_MAX = 64  # commands at the same time
+NO_PROCESS = "bash: fork: retry: Resource temporarily unavailable"
+JUDGED_MAX = 20_000
+judged: dict[bytes, bool] = {}  # digest of a line → `changes_nothing`; the lines themselves can be long
 
 
-@lru_cache(maxsize=1024)
 def changes_nothing(line: str) -> bool:
     """Whether a line only reads, or is refused before kubectl sends anything."""
+    digest = blake2b(line.encode(errors="replace"), digest_size=16).digest()
+    answer = judged.get(digest)
+    if answer is None:
+        if len(judged) >= JUDGED_MAX:
+            judged.clear()
+        answer = judged[digest] = only_reads(line)
+    return answer
+
+
+def only_reads(line: str) -> bool:
     if needs_shell(line) or not line.startswith("kubectl"):
         inside = kubectl_in(line)
         return inside is not None and all(map(reads, inside)) and not ssh.CHANGES.search(line)
@@ -65,6 +79,7 @@ class Kubectl(Component):
         self.running: list[Verb] = []
         self.scripts: list[Script] = []
         self.shell = Shell()
+        self.begun = 0  # the number of commands so far
 
     def receive(self, message: object, sender: str) -> None:
         assert self.client.takes(message, sender), f"{self.address} cannot be sent {message!r}"
@@ -82,8 +97,7 @@ class Kubectl(Component):
     def execute_script(self, line: str) -> None:
         """Execute a line with the shell."""
         if len(self.scripts) >= SCRIPTS_MAX:
-            message = "bash: fork: retry: Resource temporarily unavailable"
-            self.show(line, message, 1, self.world.because)
+            self.show(line, NO_PROCESS, 1, self.world.because)
             return
         script = Script(self, self.shell, line)
         self.scripts.append(script)
@@ -91,20 +105,31 @@ class Kubectl(Component):
 
     def begin(self, arguments: Arguments, run: Run | None = None) -> None:
         """Begin a command. `run`: its place in a script. Raises UsageError."""
+        if len(self.running) >= RUNNING_MAX:
+            raise UsageError(NO_PROCESS)
         DISCOVERED.set(kinds_defined_in(self.world))
         verb = VERBS[arguments.verb](self, arguments)
-        verb.run = run
-        verb.check()
-        if not self.running:
-            self.client.is_trusting = arguments.has("insecure-skip-tls-verify")
-            self.client.start()
-        self.running.append(verb)
-        self.after(DIAL_TIMEOUT, self.dial_timed_out, verb, ())
-        verb.begin()
+        self.begun += 1
+        verb.run, verb.number = run, self.begun
+        with budget(EVENT_COST_MAX):
+            try:
+                verb.check()
+            except TooExpensive:
+                raise UsageError(TOO_LARGE) from None
+            if not self.running:
+                self.client.is_trusting = arguments.has("insecure-skip-tls-verify")
+                self.client.start()
+            self.running.append(verb)
+            self.after(DIAL_TIMEOUT, self.dial_timed_out, verb.number, ())
+            try:
+                verb.begin()
+            except TooExpensive:
+                verb.hang_up()
+                verb.fail(TOO_LARGE)
 
-    def dial_timed_out(self, verb: Verb) -> None:
-        """Fail all waiting requests if there is no connection after the dial time-out."""
-        if verb in self.running and self.client.server is None:
+    def dial_timed_out(self, number: int) -> None:
+        """Fail all waiting requests if a command has no connection after the dial time-out."""
+        if self.client.server is None and any(verb.number == number for verb in self.running):
             self.client.fail_calls(NO_ANSWER_TO_DIAL)
 
     def ended(self, verb: Verb, text: str, exit_code: int) -> None:
@@ -129,10 +154,11 @@ class Kubectl(Component):
         """Show what a running command has printed."""
         if verb.run is not None:
             verb.run.write(texts)
+            verb.printed, verb.shown, verb.size = [], 0, 0  # in a script, a watch can print without end
             return
-        wrote = TerminalWrote(verb.arguments.line, "".join(f"{text}\n" for text in texts))
+        wrote = TerminalWrote(verb.arguments.line, "".join(f"{text}\n" for text in texts)[:PRINTED_MAX])
         self.record(wrote, merge(verb.because, self.world.because))
-        if sum(map(len, verb.printed)) > PRINTED_MAX:
+        if verb.size > PRINTED_MAX:
             self.interrupt(verb.arguments.line)
 
     def interrupt(self, line: str) -> None:

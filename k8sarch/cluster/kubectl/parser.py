@@ -9,7 +9,6 @@ Source: `k8s.io/cli-runtime/pkg/resource/builder.go` (types and names), `github.
 from __future__ import annotations
 
 import re
-import shlex
 from collections.abc import Mapping
 from contextvars import ContextVar
 from dataclasses import dataclass, field
@@ -23,12 +22,23 @@ from ..api.resource import Resource
 from ..api.resources import RESOURCES
 from ..api.schema import Decoding, WrongType, conform, metadata_shape
 from ..kernel.clock import Duration, parse_duration
+from ..kernel.cost import charge
 
 if TYPE_CHECKING:
     from .verb import Verb
 
 
 DOCUMENTS_MAX = 100
+WORDS_MAX = 2_000  # of a command, without the command for a container
+LETTERS_MAX = 65_536  # of a line, without its objects
+TARGETS_MAX = 1_000  # objects that a command names
+TOO_LONG = "bash: kubectl: Argument list too long"
+QUOTES = "\"'"
+PIECE = re.compile(
+    r"""(?P<blank>[ \t\r\n]+)|(?P<plain>[^ \t\r\n'"\\]+)|\\(?P<escaped>.)|'(?P<single>[^']*)'"""
+    r"""|"(?P<double>[^"\\]*(?:\\.[^"\\]*)*)"|(?P<open>.)""",
+    re.DOTALL,
+)
 NAMES_SHOWN = 3  # objects that the description of a command names
 DURATION = re.compile(r"[0-9.]{1,12}(?:us|ms|s|m|h)")
 DEPTH_MAX = 60  # a Pod has about ten levels
@@ -186,8 +196,11 @@ def arguments_of(line: str, words: list[str], verbs: Verbs) -> Arguments:
     plain: list[str] = []
     known = {*EVERYWHERE, *(name for verb in verbs.values() for name in verb.flags)}
     rest = list(reversed(words))
+    count = 0
     while rest:
-        word = rest.pop()
+        word, count = rest.pop(), count + 1
+        if count > WORDS_MAX:
+            raise UsageError(TOO_LONG, 126)
         if word == "-" or not word.startswith("-"):
             plain.append(word)
         else:
@@ -222,10 +235,27 @@ def split(line: str) -> tuple[list[str], list[Document]]:
     """Return the words of a line, and the JSON objects in it."""
     start = start_of_documents(line)
     documents = [] if start is None else documents_of(line[start:])
-    try:
-        return shlex.split(line[:start]), documents
-    except ValueError as error:
-        raise UsageError(f"error: {str(error).lower()}") from error
+    return words_of(line[:start]), documents
+
+
+def words_of(text: str) -> list[str]:
+    """Split a text as `shlex.split` does, which takes quadratic time. Raises UsageError."""
+    if len(text) > LETTERS_MAX:
+        raise UsageError(TOO_LONG, 126)
+    words: list[list[str]] = [[]]
+    for count, found in enumerate(PIECE.finditer(text)):
+        kind = found.lastgroup or ""
+        if count > 4 * WORDS_MAX:
+            raise UsageError(TOO_LONG, 126)
+        if kind == "open":
+            raise UsageError(
+                f"error: no {'closing quotation' if found[0] in QUOTES else 'escaped character'}"
+            )
+        if kind == "blank":
+            words.append([])
+        else:
+            words[-1].append(re.sub(r'\\(["\\])', r"\1", found[kind]) if kind == "double" else found[kind])
+    return ["".join(pieces) for pieces in words if pieces]
 
 
 def start_of_documents(line: str) -> int | None:
@@ -334,6 +364,8 @@ def flag_of(word: str, rest: list[str], verb: str, known: set[str], verbs: Verbs
         if (
             name in SWITCHES and name not in with_value and glued and not glued.startswith("=")
         ):  # several switches, as in -it
+            if len(glued) > WORDS_MAX:
+                raise UsageError(TOO_LONG, 126)
             rest.append(f"-{glued}")
             return name, "true"
         if glued:
@@ -363,7 +395,12 @@ def help_text(verbs: Verbs) -> str:
 
 def suggestion(word: str, verbs: Verbs) -> str:
     """Return cobra's suggestion of similar verbs, with an edit distance of at most two."""
-    near = [verb for verb in verbs if distance(word.lower(), verb) <= 2 or verb.startswith(word.lower())]
+    word = word.lower()
+    near = [
+        verb
+        for verb in verbs
+        if verb.startswith(word) or (abs(len(word) - len(verb)) <= 2 and distance(word, verb) <= 2)
+    ]
     return "".join(["\n\nDid you mean this?", *(f"\n\t{verb}" for verb in near)]) if near else ""
 
 
@@ -388,6 +425,10 @@ def kind_named(word: str) -> type[Resource]:
     """Return the kind for a word such as pods, pod, po, Pod, deployments.apps or deployments.v1.apps."""
     wanted = word.lower()
     for kind in (*RESOURCES, *DISCOVERED.get()):
+        charge(2)
+        if wanted not in kind.short and not wanted.startswith((kind.plural.partition(".")[0], kind.singular)):
+            continue
+        charge(6)
         plural, group, version = (
             kind.plural.partition(".")[0],
             kind.group(),
@@ -417,8 +458,9 @@ def kind_of(document: Document, source: str = "STDIN") -> type[Resource]:
             f'error: error validating "{source}": error validating data: {what}; if you choose to ignore '
             "these errors, turn validation off with --validate=false"
         )
+    wanted = name.lower(), version
     for kind in (*RESOURCES, *DISCOVERED.get()):
-        if (kind.kind.lower(), kind.api_version) == (name.lower(), version):
+        if (kind.kind.lower(), kind.api_version) == wanted:
             return kind
     metadata = document.get("metadata") or {}
     raise UsageError(
@@ -430,6 +472,7 @@ def kind_of(document: Document, source: str = "STDIN") -> type[Resource]:
 
 def category_all() -> list[type[Resource]]:
     """Return the kinds of `kubectl get all`, ordered by their groups."""
+    charge(len(RESOURCES) + len(DISCOVERED.get()))
     found = [kind for kind in (*RESOURCES, *DISCOVERED.get()) if "all" in (kind.categories or ())]
     return sorted(found, key=lambda kind: (issubclass(kind, CustomResource), kind.group(), kind.plural))
 
@@ -452,9 +495,12 @@ def targets(words: list[str]) -> list[Target]:
             "Example resource specifications include:\n"
             "   '<resource> <name>'\n   '<resource>/<name>'\n   '<resource>'"
         )
-    if any("/" in word for word in words):
+    has_types = any("/" in word for word in words)
+    kinds = [] if has_types else kinds_named(words[0])
+    if max(len(kinds), 1) * len(words) > TARGETS_MAX:
+        raise UsageError(f"error: a command names at most {TARGETS_MAX} objects")
+    if has_types:
         return [target_of(word) for word in words]
-    kinds = kinds_named(words[0])
     if len(words) == 1:
         return [(kind, None) for kind in kinds]
     return [(kind, name) for kind in kinds for name in words[1:]]

@@ -1,21 +1,25 @@
 """Formats what the API server sends as kubectl does: as a table, names, JSON or YAML.
 
+The functions charge the cost meter; see `Verb.printing`.
+
 Source: `k8s.io/cli-runtime/pkg/printers` (tableprinter.go: columns three spaces apart; json.go; yaml.go).
 """
 
-import json
 import re
-from collections.abc import Sequence
-from functools import lru_cache
+from collections.abc import Iterator, Sequence
 from io import StringIO
+from itertools import chain, takewhile
 from typing import Any
 
+import orjson
 import yaml
-from yaml.emitter import Emitter
+from yaml.representer import SafeRepresenter
 from yaml.resolver import Resolver
 
-from ..api.document import Document, thawed
+from ..api.document import Document
+from ..api.jsonpath import text_of
 from ..api.resource import Resource
+from ..kernel.cost import Cost, charge, charge_bytes
 
 GAP = 3
 LINE_END = re.compile("[\f\n\r]")
@@ -24,11 +28,16 @@ FORMATS = ("", "wide", "name", "json", "yaml", "jsonpath", "custom-columns")
 # Characters per command. This limit is our own: the output is stored, and sent to every page that shows the
 # cluster.
 PRINTED_MAX = 256 * 1024
+OUTPUT_MAX = 2 * 1024 * 1024  # characters that a command keeps; a script can read more than is shown
 LINE_MAX = 1_000_000  # strings in YAML are not wrapped, as in kubectl
 TEXT = "tag:yaml.org,2002:str"
 MARK = "tag:yaml.org,2002:yaml"  # of the signs * & !
-ANALYSER, RESOLVER = Emitter(StringIO()), Resolver()
-ANALYSER.allow_unicode = True
+RESOLVER, REPRESENTER = Resolver(), SafeRepresenter()
+SHORT_TEXT = 20  # characters that cost nothing besides their value
+YAML_VALUE_COST = 3
+JSON = orjson.OPT_INDENT_2 | orjson.OPT_SORT_KEYS
+MAPPING = yaml.MappingStartEvent(None, None, True, flow_style=False), yaml.MappingEndEvent()
+SEQUENCE = yaml.SequenceStartEvent(None, None, True, flow_style=False), yaml.SequenceEndEvent()
 
 
 def aligned(rows: list[list[str]], known: list[int] | None = None) -> str:
@@ -38,12 +47,15 @@ def aligned(rows: list[list[str]], known: list[int] | None = None) -> str:
     """
     if not rows:
         return ""
+    charge(len(rows) * (1 + len(rows[0]) // 2))
     widths = [
         max(CELL_WIDTH_MIN, *(len(cell) + GAP for cell in column)) for column in zip(*rows, strict=True)
     ]
     if known is not None:
         widths = known[:] = [max(pair) for pair in zip(widths, known or widths, strict=True)]
     widths = [*widths[:-1], 0]
+    rows = rows[: 1 + OUTPUT_MAX // max(sum(widths), 1)]  # one wide cell makes all rows wide
+    charge_bytes(len(rows) * sum(widths) + sum(len(row[-1]) for row in rows))
     return "\n".join(
         "".join(cell.ljust(width) for cell, width in zip(row, widths, strict=True)) for row in rows
     )
@@ -63,6 +75,7 @@ def table(
     """Print the columns and rows of a Table. `prefix` stands before each name: "pod/". `widths`: see
     `aligned`. `labels`: the keys of labels that get a column."""
     shown = [place for place, column in enumerate(columns) if is_wide or not column["priority"]]
+    charge(len(rows) * (1 + len(labels) // 4))
     header = [columns[place]["name"].upper() for place in shown]
     lines = [[cell_text(row["cells"][place]) for place in shown] for row in rows]
     if prefix and columns[0]["format"] == "name":
@@ -86,13 +99,16 @@ def table(
 
 def cell_text(value: str | int) -> str:
     """The text of a cell. Only its first line is printed."""
-    first, *more = LINE_END.split(str(value), maxsplit=1)
+    text = text_of(value) if isinstance(value, dict | list) else str(value)
+    charge_bytes(len(text))
+    first, *more = LINE_END.split(text, maxsplit=1)
     return f"{first}..." if more else first
 
 
 def labels_text(document: Document) -> str:
     """Format labels as `--show-labels` does."""
     labels = document["metadata"].get("labels") or {}
+    charge(len(labels))
     return ",".join(f"{key}={labels[key]}" for key in sorted(labels)) or "<none>"
 
 
@@ -111,48 +127,80 @@ def document_text(documents: list[Document], is_single: bool, format: str) -> st
     """Format one object, or a List of them, as JSON or YAML. A List ends after PRINTED_MAX characters: the
     rest would be cut."""
     if is_single:
-        return formatted(thawed(documents[0]), format)
-    items: list[Document] = []
-    size = 0
+        return json_text(documents[0]) if format == "json" else yaml_text(documents[0]).rstrip("\n")
+    empty = {"apiVersion": "v1", "items": [], "kind": "List", "metadata": {"resourceVersion": ""}}
+    if format != "json":
+        written = StringIO()
+        items = takewhile(lambda _: written.tell() <= PRINTED_MAX, documents)
+        return emitted({**empty, "items": items}, written).rstrip("\n")
+    texts, size = [], 0
     for document in documents:
         if size > PRINTED_MAX:
             break
-        items.append(thawed(document))
-        size += len(formatted(items[-1], format))
-    whole = {"apiVersion": "v1", "items": items, "kind": "List", "metadata": {"resourceVersion": ""}}
-    return formatted(whole, format)
+        texts.append(json_text(document).replace("\n", "\n        "))
+        size += len(texts[-1])
+    listed = "[\n        " + ",\n        ".join(texts) + "\n    ]" if texts else "[]"
+    return json_text(empty).replace("[]", listed)
 
 
-def formatted(value: Document, format: str) -> str:
-    if format == "json":
-        return json.dumps(value, indent=4, sort_keys=True, ensure_ascii=False)
-    return yaml_text(value).rstrip("\n")
+def json_text(value: Any) -> str:
+    """Format a value as JSON, sorted by key and indented by four spaces."""
+    charge_values(value, 1)
+    lines = orjson.dumps(value, option=JSON).decode().split("\n")
+    return "\n".join([" " * (len(line) - len(line.lstrip(" "))) + line for line in lines])
+
+
+def charge_values(value: Any, units: Cost, depth: int = 0) -> None:
+    """Pay `units` for each value and each line of text in a document, and for their indentation and bytes."""
+    if isinstance(value, str):
+        charge(len(value) // 50 + units * value.count("\n") // 4)
+    elif isinstance(value, dict | list):
+        charge(len(value) * units * (10 + depth) // 10)
+        for each in (*value, *value.values()) if isinstance(value, dict) else value:
+            if not isinstance(each, str) or len(each) > SHORT_TEXT:
+                charge_values(each, units, depth + 1)
 
 
 def yaml_text(value: Any) -> str:
     """Format a value as YAML, sorted by key."""
-    return yaml.dump(
-        value, Dumper=Dumper, default_flow_style=False, sort_keys=True, width=LINE_MAX, allow_unicode=True
-    )
+    return emitted(value, StringIO())
 
 
-class Dumper(yaml.CSafeDumper):
-    """Writes YAML as Go does, without references."""
-
-    def ignore_aliases(self, data: Any) -> bool:
-        return True
-
-    def represent_str(self, data: str) -> yaml.ScalarNode:
-        return self.represent_scalar(TEXT, data, style=style_of(data))
+def emitted(value: Any, written: StringIO) -> str:
+    """Write a value as YAML, and return all that is `written`. `yaml.dump` takes four times as long."""
+    start = yaml.StreamStartEvent(), yaml.DocumentStartEvent()
+    events = chain(start, events_of(value), (yaml.DocumentEndEvent(), yaml.StreamEndEvent()))
+    yaml.emit(events, written, yaml.CSafeDumper, width=LINE_MAX, allow_unicode=True)
+    return written.getvalue()
 
 
-Dumper.add_representer(str, Dumper.represent_str)
+def events_of(value: Any) -> Iterator[yaml.Event]:
+    """Yield the events that describe a value. An iterator is a list."""
+    waiting: list[Iterator[Any]] = [iter((value,))]
+    while waiting:
+        for each in waiting[-1]:
+            if isinstance(each, str):
+                charge(YAML_VALUE_COST + (len(each) + 2 * len(waiting) * each.count("\n")) // 30)
+                yield yaml.ScalarEvent(None, None, (True, True), each, style=style_of(each))
+            elif isinstance(each, yaml.Event):
+                yield each
+            elif isinstance(each, dict | list | tuple | Iterator):
+                charge(YAML_VALUE_COST + (len(each) // 4 if isinstance(each, dict) else 0))
+                start, end = MAPPING if isinstance(each, dict) else SEQUENCE
+                inner = chain.from_iterable(sorted(each.items())) if isinstance(each, dict) else each
+                yield start
+                waiting.append(chain(inner, (end,)))
+                break
+            else:
+                charge(2 * YAML_VALUE_COST)
+                yield yaml.ScalarEvent(None, None, (True, True), REPRESENTER.represent_data(each).value)
+        else:
+            waiting.pop()
 
 
-@lru_cache(4096)
 def style_of(text: str) -> str | None:
     """Return how Go writes a text: as a block if it has several lines, in double quotes if YAML would take it
-    for a number or a date, and in single quotes if it would take it for a structure.
+    for a number or a date, and otherwise as libyaml chooses.
 
     Source: gopkg.in/yaml.v2, encode.go (stringv) and emitterc.go (yaml_emitter_select_scalar_style).
     """
@@ -163,4 +211,4 @@ def style_of(text: str) -> str | None:
         MARK,
     ):
         return '"'
-    return None if ANALYSER.analyze_scalar(text).allow_block_plain else "'"
+    return None

@@ -4,9 +4,6 @@ from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any
 
-import orjson
-
-from ..api.document import thawed
 from ..api.errors import BadRequest, NoSuchPath
 from ..apiserver import routes
 from ..apiserver.definitions import kinds_defined_in
@@ -14,6 +11,7 @@ from ..apiserver.discovery import discovered
 from ..apiserver.health import HEALTH, health_text
 from ..apiserver.proxied import PROXY_PATH
 from ..client.client import Reply
+from .parser import UsageError, json_of
 from .verb import REQUEST_TIMEOUT, Verb
 
 ROOT = ("/api", "/api/v1", "/apis", *HEALTH, "/openapi/v2", "/openapi/v3", "/version")
@@ -43,9 +41,10 @@ class RawRequest:
             method, target = "GET", through[1]
         elif text:
             try:
-                content = orjson.loads(text)
-            except orjson.JSONDecodeError as error:
-                raise BadRequest(f"couldn't get version/kind; json parse error: {error}") from error
+                content = json_of(text)
+            except UsageError as error:
+                why = error.__cause__ or "exceeded max depth"
+                raise BadRequest(f"couldn't get version/kind; json parse error: {why}") from error
         request = routes.parse(0, method, target, content, media, user)
         if request.verb == "watch" or request.options.get("follow"):
             raise BadRequest("only kubectl get -w and kubectl logs -f follow something in this terminal")
@@ -64,9 +63,9 @@ class RawRequest:
 
     def answered(self, reply: Reply, _: object) -> None:
         """Pass on the answer."""
-        body = thawed(reply.body)
+        body = reply.body
         if self.known is not None and reply.ok:
             body = self.known
-        elif "text" in reply.body:
+        elif "text" in reply.body and "kind" not in reply.body:
             body = reply.body["text"]
         self.then(reply, body, self.argument)

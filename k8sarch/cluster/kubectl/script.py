@@ -12,7 +12,6 @@ from __future__ import annotations
 
 import posixpath
 import re
-import shlex
 from collections.abc import Mapping
 from contextlib import suppress
 from sys import intern
@@ -22,24 +21,35 @@ from ..api.yaml_documents import NotYaml, documents_in_yaml
 from ..cni.address_plan import machine_of
 from ..cni.connections import REFUSED, connect
 from ..kernel.clock import Instant, minutes, ms
+from ..kernel.cost import (
+    BYTES_PER_UNIT,
+    TooExpensive,
+    budget,
+    charge,
+    meter,
+)
 from ..kernel.facts import INTERRUPTED, TerminalWrote
 from ..kernel.journal import Causes, merge
 from ..runtime.containers import Containers
+from ..runtime.programs import KILLED
 from ..runtime.shell.call import Call, Later, Outcome, Pause, Program
+from ..runtime.shell.code import Compiled
+from ..runtime.shell.commands.lines import lines_of
 from ..runtime.shell.commands.network import UNKNOWN_HOST, HttpRequest, HttpResponse
 from ..runtime.shell.commands.system import kill
 from ..runtime.shell.commands.text import cat
+from ..runtime.shell.credit import STEP_COST_MAX, Credit, Processor
 from ..runtime.shell.files import FileFault, Files, Space, Volume
 from ..runtime.shell.parser import parse
 from ..runtime.shell.task import Pipe, Task
-from ..runtime.shell.tasks import PATH, Tasks
+from ..runtime.shell.tasks import PATH, TOO_EXPENSIVE, Tasks
 from ..runtime.shell.words import SyntaxFault
 from .host import Host
 from .ipmitool import ipmitool
 from .local_port import LOCALHOST, LocalRequest
 from .parser import Arguments, UsageError, arguments_of, check_number, objects_in
 from .printers import PRINTED_MAX
-from .ssh import scp, ssh
+from .ssh import scp, ssh, sudo
 from .typed import PROGRAMS
 from .verb import Verb
 from .verbs import VERBS
@@ -52,7 +62,10 @@ SCRIPTS_MAX = 8  # that run at the same time
 LASTS_MAX = minutes(60)
 PIPE_MAX = 1_048_576
 REQUEST_MAX = 3 * 1_048_576  # bytes that an API server reads of a request
-LETTERS_A_STEP = 32  # parsing this many characters of YAML costs as much as one step of the shell
+BURST = 300_000  # the credit of a line; enough to search the longest list of kubectl without waiting
+MEMORY_MAX = 24 * 1_048_576  # bytes that all running lines hold in variables, pipes and code
+KEPT_MAX = 1_048_576  # bytes of the variables and functions that last from line to line
+KUBECTL_COST = 200  # of starting a command
 HOME = "/root"
 PROCESSES = 1_000  # the numbers that each line has for its processes
 LOCALHOSTS = ("localhost", LOCALHOST, "::1")
@@ -70,14 +83,18 @@ class Run:
         self.text = ""  # output that the task has not printed yet
         self.errors = ""
         self.exit_code: int | None = None
+        self.read = 0  # bytes of the arguments, files and input of the command
+
+    @property
+    def size(self) -> int:
+        """About how many bytes it holds."""
+        return len(self.text) + len(self.errors) + self.read
 
     def write(self, texts: list[str]) -> None:
         """Take some output, and let the task continue."""
-        for text in texts:
-            if text.startswith(NOTICES):
-                self.errors += f"{text}\n"
-            else:
-                self.text += f"{text}\n"
+        self.errors += "".join(f"{text}\n" for text in texts if text.startswith(NOTICES))
+        self.text += "".join(f"{text}\n" for text in texts if not text.startswith(NOTICES))
+        self.text, self.errors = self.text[:PIPE_MAX], self.errors[:PIPE_MAX]
         self.task.wakes = 0
         self.script.kubectl.after(0, self.script.go_on)
 
@@ -103,8 +120,10 @@ def started(call: Call) -> Run:
     """Start a kubectl command. If it is not valid, the result already has the error."""
     script = cast("Workstation", call.host).script
     run = Run(script, call.task)
+    before = meter.spent
+    charge(KUBECTL_COST)
     try:
-        arguments = arguments_of(shlex.join(["kubectl", *call.arguments]), call.arguments, VERBS)
+        arguments = arguments_of(" ".join(["kubectl", *call.arguments]), call.arguments, VERBS)
         if "filename" in VERBS[arguments.verb].flags:
             try:
                 read_manifests(call, arguments)
@@ -113,6 +132,7 @@ def started(call: Call) -> Run:
         read_values(call, arguments)
         if arguments.verb == "exec" and arguments.has("stdin"):
             arguments.stdin = call.read()
+        run.read = (meter.spent - before) * BYTES_PER_UNIT
         script.kubectl.begin(arguments, run)
     except UsageError as error:
         run.errors, run.exit_code = f"{error.text}\n", error.exit_code
@@ -133,7 +153,7 @@ def read_manifests(call: Call, arguments: Arguments) -> None:
             inside = [
                 posixpath.join(path, each) for each in call.files.names(path) if each.endswith(MANIFESTS)
             ]
-            texts = [(each, call.files.read(each)) for each in inside]
+            texts = [(each, text_of(call, each)) for each in inside]
         elif call.files.is_file(path):
             texts = [(name, call.files.read(path))]
         elif "://" in name:
@@ -144,7 +164,6 @@ def read_manifests(call: Call, arguments: Arguments) -> None:
             letters += len(text)
             if letters > PIPE_MAX:
                 raise UsageError(f"error: a command takes manifests with at most {PIPE_MAX} characters")
-            call.tasks.credit -= len(text) // LETTERS_A_STEP
             try:
                 found = objects_in([each for each in documents_in_yaml(text) if each is not None])
             except NotYaml as error:
@@ -174,7 +193,8 @@ def read_values(call: Call, arguments: Arguments) -> None:
             if letters > REQUEST_MAX:
                 raise UsageError(f"error: Request entity too large: limit is {REQUEST_MAX}")
     for name in arguments.repeated.pop("from-env-file", ()):
-        lines = map(str.strip, text_of(call, name).split("\n"))
+        lines = list(map(str.strip, lines_of(text_of(call, name))))
+        charge(len(lines))
         literals += [line for line in lines if line and not line.startswith("#")]
 
 
@@ -198,6 +218,7 @@ def end_jobs(call: Call) -> int:
     jobs = {f"%{number}": str(process) for number, process in script.running_jobs().items()}
     status = 0 if words else kill(call)
     for word in words:
+        charge(20 + 3 * len(options))
         word = jobs.get(word, word)
         owner = next((each for each in script.kubectl.scripts if each.has_process(word)), script)
         status = kill(Call(owner.tasks, call.task, ["kill", *options, word], None)) or status
@@ -217,6 +238,7 @@ def list_jobs(call: Call) -> int:
     script = cast("Workstation", call.host).script
     for number, process in script.running_jobs().items():
         owner = next(each for each in script.kubectl.scripts if each.has_process(str(process)))
+        charge(10)
         call.print(f"[{number}]   Running                 {owner.line}\n")
     return 0
 
@@ -233,6 +255,7 @@ class Workstation(Host):
         "kill": end_jobs,
         "jobs": list_jobs,
         "kubeadm": run_elsewhere,
+        "sudo": sudo,
         "ssh": ssh,
         "scp": scp,
         "ipmitool": ipmitool,
@@ -254,6 +277,7 @@ class Workstation(Host):
 
     def fetch(self, request: HttpRequest) -> HttpResponse | Later:
         """Send an HTTP request to a local port or to a node port."""
+        charge(KUBECTL_COST + len(request.content) // 10)
         kubectl, host, port = self.script.kubectl, request.host, request.port
         if host in LOCALHOSTS:
             verb = next((each for each in kubectl.running if port in each.ports), None)
@@ -281,7 +305,8 @@ class Shell:
         own = Volume()
         own.contents = {HOME.strip("/"): None, "tmp": None}
         self.files = Files(own, [], Space())
-        self.task = Task(0, 0, 0, (), [None, None, None])
+        self.processor = Processor()
+        self.task = Task(0, 0, 0, Compiled(()), [None, None, None])
         self.task.name, self.task.is_bash, self.task.folder, self.task.options = "bash", True, HOME, "i"
         self.task.variables = {"PATH": PATH, "HOME": HOME, "HOSTNAME": Workstation.hostname, "USER": "root"}
         self.task.exported = dict.fromkeys(self.task.variables)
@@ -295,7 +320,10 @@ class Shell:
                 self.files.write(posixpath.join(self.task.folder, posixpath.basename(name)), text)
 
     def keep(self, task: Task) -> None:
-        """Keep the variables and the current directory of a line that has ended."""
+        """Keep the variables and the current directory of a line that has ended, unless they are too
+        large."""
+        if task.size_of_names({}) > KEPT_MAX:
+            return
         for name in ("variables", "exported", "functions", "folder", "status", "background"):
             setattr(self.task, name, getattr(task, name))
 
@@ -315,21 +343,26 @@ class Script:
         self.ends = kubectl.world.now + LASTS_MAX
         self.wakes: Instant | None = None
         self.output = Pipe()
-        self.tasks = Tasks(Workstation(self), shell.files, kubectl.world.now, PIPE_MAX)
+        credit = Credit(shell.processor, kubectl.world.now, BURST)
+        self.tasks = Tasks(Workstation(self), shell.files, credit, PIPE_MAX)
         self.tasks.count = shell.processes
         shell.processes += PROCESSES
         self.root: Task | None = None  # the shell; None when only jobs in the background are left
 
     def start(self) -> None:
         """Begin to execute the line."""
+        credit, before = self.tasks.credit, meter.spent
         try:
-            code = parse(self.line)
-        except SyntaxFault as fault:
-            self.text, self.exit_code = f"bash: {fault}\n", 2
+            with budget(STEP_COST_MAX):
+                self.root = self.tasks.start_shell(
+                    self.shell.task, parse(self.line), [None, self.output, self.output]
+                )
+        except (SyntaxFault, TooExpensive) as fault:
+            self.text, self.exit_code = f"bash: {str(fault) or TOO_EXPENSIVE}\n", 2
             self.end()
             return
-        self.root = self.tasks.fork(self.shell.task, code, [None, self.output, self.output])
         self.root.parent, self.root.background = 0, self.shell.task.background
+        credit.spend(meter.spent - before)
         self.go_on()
 
     def go_on(self, _: object = None) -> None:
@@ -344,6 +377,10 @@ class Script:
             self.text += text
             if not text or len(self.text) > PRINTED_MAX:
                 break
+        if sum(each.tasks.memory for each in self.kubectl.scripts) > MEMORY_MAX:
+            max(self.kubectl.scripts, key=lambda each: each.tasks.memory).kill()
+            if self not in self.kubectl.scripts:
+                return
         self.kubectl.drop(self)
         is_over = not self.tasks.tasks or len(self.text) > PRINTED_MAX or world.now >= self.ends
         if self.root is not None and (is_over or not self.has_process(str(self.root.number))):
@@ -381,6 +418,11 @@ class Script:
         self.text, self.exit_code = f"{self.text}^C", INTERRUPTED
         self.end()
 
+    def kill(self) -> None:
+        """End the line, as the kernel does when there is no memory left."""
+        self.text, self.exit_code = f"{self.text}Killed", KILLED
+        self.end()
+
     def end(self) -> None:
         """Record the output of the script."""
         self.kubectl.scripts.remove(self)
@@ -388,3 +430,5 @@ class Script:
         self.kubectl.show(
             self.line, self.text.removesuffix("\n"), self.exit_code, merge(self.refusals, self.because)
         )
+        self.text, self.root = "", None  # a timer can refer to the script for another hour
+        self.tasks.tasks.clear()

@@ -17,8 +17,11 @@ from typing import TYPE_CHECKING
 
 from ..apiserver.certificates import LOG
 from ..kernel.clock import seconds
+from ..kernel.cost import charge
 from ..kernel.machine import Machine
 from ..runtime.shell.call import Call, Outcome, Pause, Program
+from ..runtime.shell.code import Compiled
+from ..runtime.shell.credit import SPEED
 from ..runtime.shell.files import Files, Space, Volume
 from ..runtime.shell.parser import parse
 from ..runtime.shell.task import Pipe, Task
@@ -101,29 +104,30 @@ class Session:
 
     def __init__(self, call: Call, machine: Machine, line: str) -> None:
         node = HOSTS[machine.role](host_of(call).kubectl, machine)
-        self.tasks = Tasks(node, files_of(machine), call.tasks.now)
+        self.tasks = Tasks(node, files_of(machine), call.tasks.credit)
         self.output, self.errors = Pipe(), Pipe()
-        shell = Task(0, 0, 0, (), [None, None, None])
+        shell = Task(0, 0, 0, Compiled(()), [None, None, None])
         shell.name, shell.is_bash, shell.folder = "bash", True, "/root"
         shell.variables = {"PATH": PATH, "HOME": "/root", "HOSTNAME": machine.name, "USER": "root"}
         shell.exported = dict.fromkeys(shell.variables)
-        self.root = self.tasks.fork(shell, parse(line), [None, self.output, self.errors])
+        self.root = self.tasks.start_shell(shell, parse(line), [None, self.output, self.errors])
+
+    @property
+    def size(self) -> int:
+        """About how many bytes it holds."""
+        return self.tasks.memory + self.tasks.files.space.used
 
     def go_on(self, call: Call) -> Outcome:
-        """Run until the command ends or waits. Its steps count as those of the caller."""
-        tasks = self.tasks
-        while True:
-            tasks.credit, tasks.counted = call.tasks.credit, call.tasks.now
-            wake = tasks.run(call.tasks.now)
-            call.tasks.credit = tasks.credit
-            for descriptor, pipe in ((1, self.output), (2, self.errors)):
-                call.tasks.write(call.task, descriptor, pipe.text)
-            is_silent = not self.output.text and not self.errors.text
-            self.output.text = self.errors.text = ""
-            if not tasks.tasks:
-                return tasks.statuses.get(self.root.number, 0)
-            if is_silent or wake is not None:
-                return Pause(None if wake is None else wake - call.tasks.now, self)
+        """Run until the command ends or waits, or for one turn. It is a part of the caller's step."""
+        tasks, now = self.tasks, call.tasks.now
+        is_done = tasks.run_slice(now, SPEED) and not self.output.is_full
+        for descriptor, pipe in ((1, self.output), (2, self.errors)):
+            text, pipe.text = pipe.text, ""
+            call.tasks.write(call.task, descriptor, text)
+        if not tasks.tasks:
+            return tasks.statuses.get(self.root.number, 0)
+        wake = tasks.next_wake() if is_done else now
+        return Pause(None if wake is None else wake - now, self)
 
 
 def ssh(call: Call) -> Outcome:
@@ -180,6 +184,7 @@ def files_of(machine: Machine) -> Files:
         own.contents = {"root": None, "tmp": None}
         return Files(own, [], Space())
     lines = machine.disk.file(LOG).records()
+    charge(len(lines))
     name = f"kube-apiserver-{machine.name}_kube-system_kube-apiserver.log"
     own.contents = {
         "root": None,

@@ -40,9 +40,10 @@ class Stream:
 
     def take(self, events: tuple[WatchEvent, ...]) -> None:
         """Pass on the events from the server, and show the output."""
-        for type_, document, _ in events:
-            if self in self.verb.streams:
-                self.then(type_, document, self)
+        with self.verb.printing():
+            for type_, document, _ in events:
+                if self in self.verb.streams:
+                    self.then(type_, document, self)
         if self in self.verb.streams:
             self.verb.flush()
 

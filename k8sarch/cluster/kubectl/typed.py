@@ -1,9 +1,13 @@
-"""Tells what a line in the terminal is: a plain kubectl command, or a script for the shell."""
+"""Tells what a line in the terminal is: a plain kubectl command, or a script for the shell.
+
+The projection asks this outside of every budget, so each expression here must take linear time.
+"""
 
 import re
 
 from ..runtime.shell.commands.control import CONTROL
 from . import host
+from .absent_programs import ADVICE
 from .parser import start_of_documents
 from .verbs import VERBS
 
@@ -12,7 +16,10 @@ SHELL = re.compile(r"[|&;<>`\n]|\$[\w({?]|(?<=\s)#")  # outside quotes, only a s
 FILE = re.compile(r"\s(-f|--filename|--from-file|--from-env-file)[ =]")
 FOLLOWS = re.compile(r"\slogs\s")  # there, -f is no file
 BETWEEN = re.compile(r"[|&;\n`]|\$\(")  # commands of a script
-WRITES = re.compile(r"\b(curl|wget)\s[^|;]*\s(-X|-d|--request|--data|--post-data)")  # through kubectl proxy
+CLIENT = re.compile(r"\b(curl|wget)\s")
+WRITES = re.compile(r"\s(-X|-d|--request|--data|--post-data)")  # of such a client, through kubectl proxy
+AFTER_COMMAND = re.compile(r"\d?[<>]|\)")
+COMMANDS_MAX = 30  # a script with more different kubectl commands is assumed to change something
 FIRST = re.compile(r"[^\s;|&<>()]*")
 PROGRAMS = host.PROGRAMS | {
     "less",
@@ -28,6 +35,7 @@ PROGRAMS = host.PROGRAMS | {
     "ssh",
     "scp",
     "ipmitool",
+    "sudo",
 }
 WORDS = ("for", "while", "until", "if", "case", "function", "!", "{", "")  # how a script can also begin
 
@@ -43,14 +51,17 @@ def begins_program(text: str) -> bool:
     """Whether a text begins with a program or a word of the shell, and not with a verb of kubectl."""
     found = FIRST.match(text)
     first = found[0] if found else ""
-    return first not in VERBS and (first in PROGRAMS or first in CONTROL or first in WORDS or "=" in first)
+    is_known = any(first in names for names in (PROGRAMS, CONTROL, WORDS, ADVICE))
+    return first not in VERBS and (is_known or "=" in first)
 
 
 def kubectl_in(script: str) -> list[str] | None:
     """Return the kubectl commands of a script, or None if other programs run some or write to the API."""
-    if WRITES.search(script):
+    for part in re.split(r"[|;]", script) if CLIENT.search(script) else ():
+        client = CLIENT.search(part)
+        if client and WRITES.search(part, client.end() - 1):
+            return None
+    parts = dict.fromkeys(part.strip() for part in BETWEEN.split(script) if "kubectl" in part)
+    if len(parts) > COMMANDS_MAX or not all(part.startswith("kubectl") for part in parts):
         return None
-    parts = [part.strip() for part in BETWEEN.split(script) if "kubectl" in part]
-    if not all(part.startswith("kubectl") for part in parts):
-        return None
-    return [re.sub(r"\s*(\d?[<>]|\)).*", "", part) for part in parts]
+    return [AFTER_COMMAND.split(part, maxsplit=1)[0].rstrip() for part in parts]

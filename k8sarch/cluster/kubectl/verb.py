@@ -20,10 +20,11 @@ from ..apiserver.certificates import UNTRUSTED
 from ..apiserver.messages import Options
 from ..client.client import Client, OnReply, Reply, Watcher
 from ..kernel.clock import minutes, seconds
+from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget
 from ..kernel.journal import Causes, merge
 from .local_port import LocalRequest
 from .parser import Arguments, Target, UsageError, kind_of, targets
-from .printers import full_name
+from .printers import OUTPUT_MAX, full_name
 
 if TYPE_CHECKING:
     from .kubectl import Kubectl
@@ -35,6 +36,7 @@ NONE_FOUND = "No resources found"
 # The API server reports a time-out after 60 s. kubectl itself would wait forever.
 REQUEST_TIMEOUT = seconds(75)
 TIMEOUT_MAX = minutes(60)  # of --timeout; until then, the command is part of every saved cluster
+TOO_LARGE = "error: this is more than the terminal can process at once; ask for fewer or smaller objects"
 SERVER = "load-balancer:6443"
 SHELLS = ("sh", "bash", "ash", "dash", "zsh")
 NO_ANSWER_TO_DIAL = "nobody answered"
@@ -140,6 +142,8 @@ class Verb:
         self.shown = 0  # how many of the texts in `printed` are shown already
         self.because: Causes = kubectl.world.because  # the user's command: the cause of all requests
         self.printed: list[str] = []
+        self.size = 0  # characters in `printed` and `errors`
+        self.number = 0  # among the commands of the terminal
         self.errors: list[str] = []  # error messages, printed at the end
         self.has_failed = False
         self.has_found = False  # whether the selector matched an object of any kind
@@ -187,7 +191,8 @@ class Verb:
         found = []
         for place, document in enumerate(self.arguments.documents):
             source = self.arguments.sources[place] if self.arguments.sources else "STDIN"
-            if document.get("apiVersion") == HorizontalPodAutoscalerV1.api_version:
+            is_v1 = document.get("apiVersion") == HorizontalPodAutoscalerV1.api_version
+            if is_v1 and isinstance(document.get("spec", {}), dict):
                 document = autoscaler_from_v1(document)
             try:
                 found.append((kind_of(document, source), document))
@@ -296,8 +301,20 @@ class Verb:
     # Output
 
     def output(self, text: str) -> None:
-        """Print text to the standard output."""
-        self.printed.append(text)
+        """Print text to the standard output, unless there is too much already."""
+        if self.size < OUTPUT_MAX:
+            self.printed.append(text[: OUTPUT_MAX - self.size])
+            self.size += len(text) + 1
+
+    @contextmanager
+    def printing(self) -> Iterator[None]:
+        """Give a budget to a block that formats objects. If that is exceeded, the rest of the block is left
+        out, and the command fails."""
+        try:
+            with budget(EVENT_COST_MAX):
+                yield
+        except TooExpensive:
+            self.print_error(TOO_LARGE)
 
     def flush(self) -> None:
         """Show what was printed since the last call, while the command continues."""
@@ -312,8 +329,9 @@ class Verb:
 
     def print_error(self, text: str) -> None:
         """Print an error message, without duplicates. The exit code becomes 1."""
-        if text not in self.errors:
+        if (self.size < OUTPUT_MAX or not self.errors) and text not in self.errors:
             self.errors.append(text)
+            self.size += len(text) + 1
         self.has_failed = True
 
     def print_refusal(self, reply: Reply) -> None:

@@ -27,10 +27,11 @@ from ..apiserver.kubelet_messages import (
     StillRuns,
     Usage,
 )
-from ..kernel.clock import Instant, ms, seconds
+from ..kernel.clock import Duration, Instant, ms, seconds
 from ..runtime.container_states import RUNNING
 from ..runtime.containers import SYSTEM_MEMORY, containers_of
-from ..runtime.log import LogLine
+from ..runtime.log import LogLine, Output
+from ..runtime.programs import EXEC_TIME_MAX, KILLED, UNFINISHED_MAX
 from .pod_status import statuses_in
 
 if TYPE_CHECKING:
@@ -163,14 +164,39 @@ class Server:
             self.kubelet.send(sender, KubeletAnswer(request.id, 200, {"waitsForLines": waits}))
             return
         output = containers.exec(
-            request.uid, request.container, request.command, request.stdin, request.is_open, request.task
+            request.uid,
+            request.container,
+            request.command,
+            request.stdin,
+            request.is_open,
+            request.task,
+            may_yield=True,
         )
+        if output.is_unfinished:
+            self.kubelet.send(sender, StillRuns(request.id, EXEC_TIME_MAX + UNFINISHED_MAX))
+        elif output.took >= ANNOUNCED:
+            self.kubelet.send(sender, StillRuns(request.id, output.took))
+        self.answer_command(request, sender, output, output.took)
+
+    def answer_command(self, request: RunCommand, sender: str, output: Output, delay: Duration) -> None:
+        """After `delay`, send the output of a command, or collect more of it."""
+        if output.is_unfinished:
+            self.kubelet.after(delay, self.collect, (request, sender, output))
+            return
         body = {"stdout": output.stdout, "stderr": output.stderr, "exitCode": output.exit_code}
         if output.waits:
             body["waits"] = output.waits
-        if output.took >= ANNOUNCED:
-            self.kubelet.send(sender, StillRuns(request.id, output.took))
-        self.kubelet.after(output.took, self.send_later, (sender, KubeletAnswer(request.id, 200, body)))
+        self.kubelet.after(delay, self.send_later, (sender, KubeletAnswer(request.id, 200, body)))
+
+    def collect(self, entry: tuple[RunCommand, str, Output]) -> None:
+        """See how far an unfinished command has come."""
+        request, sender, before = entry
+        containers = containers_of(self.kubelet)
+        sandbox, process = containers.find(request.uid, request.container)
+        output = Output(before.stdout, before.stderr, KILLED, before.took)
+        if sandbox is not None and process is not None:
+            output = containers.programs.collect(sandbox, process, before)
+        self.answer_command(request, sender, output, output.took - before.took)
 
     def send_later(self, entry: tuple[str, KubeletAnswer]) -> None:
         """Send an answer that was delayed by the run time of a program."""

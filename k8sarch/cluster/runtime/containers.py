@@ -31,6 +31,7 @@ from .messages import ContainerExited, ContainerSeen, Probe, ProbeResult, Sandbo
 from .pages import ALL_HEALTHY
 from .programs import SHELL_MEMORY, VOLUMES, Programs
 from .refusals import refusal
+from .shell.credit import Credit
 from .shell.files import FULL_DISK, Files, Volume
 from .shell.tasks import Tasks
 
@@ -42,6 +43,7 @@ KEPT_BYTES_MAX = 8_192  # kept of the log of an ended container
 MACHINE_MEMORY = 8 * 1024 * MEBIBYTE
 SYSTEM_MEMORY = 600 * MEBIBYTE  # used by the system, the kubelet and the runtime
 SYSTEM_DISK = 8 * 1024 * MEBIBYTE  # used by the system
+SCRIPTS_MEMORY_MAX = 8 * MEBIBYTE  # what the scripts of one machine may hold in the memory of the server
 NETWORK_DISK = "disk "  # how the names of volumes begin that are not on the disk of this machine
 NAMES_KEPT = seconds(30)  # the time to live of the answers of CoreDNS
 OOM_KILLED = "OOMKilled"
@@ -73,6 +75,8 @@ class Process:
     files: Files | None = None  # its file system, once it is used
     tasks: Tasks | None = None  # its processes, if it runs commands
     packages: dict[str, None] = field(default_factory=dict)  # installed later, for example with apk
+    script_memory: int = 0  # `tasks.memory` when they last ran
+    probe_credit: Credit | None = None  # what its exec probes may still spend
     is_program: bool = False  # it runs a command instead of the server of its image
     wakes: Instant | None = None  # when its tasks are due
     ports: tuple[int, ...] = ()  # on which its tasks listen
@@ -295,20 +299,22 @@ class Containers(Component):
         stdin: str = "",
         is_open: bool = False,
         task: int = 0,
+        may_yield: bool = False,
     ) -> Output:
         """Run a command in a running container, and return what it printed.
 
         It is executed immediately, to its end or, if `is_open`, until it waits for more input. `task` then
         names it in the next call. The caller must delay the output by `Output.took`, the duration of the
-        command.
+        command. One with too much work for one event is killed, unless it `may_yield`; see
+        `Programs.collect`.
         """
         sandbox, process = self.find(uid, container)
         assert sandbox and process and process.state == RUNNING, f"{container} of {uid} does not run"
         programs = self.programs
         if task:
-            output = programs.resume(sandbox, process, task, stdin, is_open)
+            output = programs.resume(sandbox, process, task, stdin, is_open, may_yield)
         else:
-            output = programs.execute(sandbox, process, command, stdin, is_open)
+            output = programs.execute(sandbox, process, command, stdin, is_open, may_yield)
         if process.prober:  # the command may have changed the result of a probe
             self.send(process.prober, ServingChanged(uid, container), ())
         return output
@@ -367,6 +373,24 @@ class Containers(Component):
         process.reason = OOM_KILLED
         entry = sandbox.uid, process, SIGKILL_CODE, f"the kernel killed it, because {why}"
         self.after(ms(100), self.exit, entry, because)
+
+    def limit_scripts(self) -> None:
+        """Kill the containers whose scripts hold the most, until those of the machine fit into the share of
+        the server's memory that they have."""
+        running = [
+            (process.tasks.memory, sandbox, process)
+            for sandbox in self.sandboxes.values()
+            for process in sandbox.processes.values()
+            if process.tasks is not None
+        ]
+        running.sort(key=lambda entry: entry[0])
+        excess = sum(entry[0] for entry in running) - SCRIPTS_MEMORY_MAX
+        while excess > 0:
+            size, sandbox, process = running.pop()
+            excess -= size
+            process.reason = OOM_KILLED
+            why = "the kernel killed it, because its script used too much memory"
+            self.exit((sandbox.uid, process, SIGKILL_CODE, why))
 
     def available_memory(self) -> int:
         """Return the free memory of the machine in bytes; less than 0 if it does not suffice."""

@@ -1,7 +1,7 @@
 """The log of a container. On a real node it is a file in /var/log/pods.
 
-Simplified: a log keeps its last 32 KiB, and 8 KiB after its container has ended; a real kubelet rotates files
-of 10 MiB.
+Simplified: a log keeps its last 32 KiB or 2,000 lines, and 8 KiB after its container has ended; a real
+kubelet rotates files of 10 MiB.
 """
 
 from collections import deque
@@ -10,6 +10,7 @@ from typing import NamedTuple
 from ..kernel.clock import Instant
 
 LOG_BYTES_MAX = 32_768
+LOG_LINES_MAX = 2_000
 FILES_MAX = 5 * 10 * 1024**2  # containerLogMaxFiles, containerLogMaxSize
 LINE_BYTES_MAX = 4_096  # longer lines are split, as containerd does at 16 KiB
 
@@ -23,13 +24,14 @@ class LogLine(NamedTuple):
 
 class Output(NamedTuple):
     """The output and exit code of a command. `took`: how long it ran. `waits`: the number of its task if that
-    waits for more input; it has no exit code then."""
+    waits for more input or `is_unfinished`; it has no exit code then."""
 
     stdout: str
     stderr: str
     exit_code: int
     took: int = 0
     waits: int = 0
+    is_unfinished: bool = False  # it has more work than fits into one event
 
 
 class Log:
@@ -51,7 +53,7 @@ class Log:
         while len(self.rest) > LINE_BYTES_MAX:
             lines.append(self.rest[:LINE_BYTES_MAX])
             self.rest = self.rest[LINE_BYTES_MAX:]
-        for line in lines:
+        for line in lines[-LOG_LINES_MAX:]:
             self.instants.append(at)
             self.texts.append(line)
             self.size += len(line) + 1
@@ -64,7 +66,7 @@ class Log:
 
     def shrink(self, size: int) -> None:
         """Drop the oldest lines beyond `size` bytes."""
-        while self.size > size:
+        while self.size > size or len(self.texts) > LOG_LINES_MAX:
             self.instants.popleft()
             self.size -= len(self.texts.popleft()) + 1
 

@@ -7,6 +7,7 @@ import posixpath
 import re
 
 from ..kernel.clock import seconds
+from ..kernel.cost import charge_bytes
 from .policy_server import RULES_FILE, log_line, reviewed
 from .root_files import ROOTS
 from .shell.files import Files
@@ -54,9 +55,10 @@ def page(
         return answer
     if not image.is_known and '"AdmissionReview"' in content[:100]:
         return reviewed(content, "")
-    arguments = " ".join((*config.command, *config.args))
-    text = re.search(r"-text[= ]\"?([^\"]*)", arguments)
     if image.program == "http-echo":
+        arguments = " ".join((*config.command, *config.args))
+        charge_bytes(len(arguments))
+        text = re.search(r"-text[= ]\"?([^\"]*)", arguments)
         return 200, (text[1].strip() if text else "hello-world") + "\n"
     if image.name == "greeter":
         colour = files.read(COLOUR).strip() if files.is_file(COLOUR) else ""

@@ -3,8 +3,10 @@
 Source: the OCI runtime specification (process), runc and containerd for the messages; docker-entrypoint.sh of
 the official images for arguments.
 
-Simplified: `kubectl exec` and exec probes execute their command at once, and return its output after the time
-that it takes.
+Simplified: `kubectl exec`, exec probes and hooks execute their command at once, and return its output after
+the time that it takes. After about a thousand simple commands, a probe or a hook is killed, and `kubectl
+exec` goes on in cluster time, for five minutes at most. The scripts on one machine can hold 8 MiB in their
+variables, pipes and code; beyond that, the container that holds the most is OOMKilled.
 """
 
 from __future__ import annotations
@@ -18,7 +20,8 @@ from ..cni.connections import REFUSED, TIMED_OUT, connect
 from ..cni.dataplane import dataplane_of
 from ..cni.ingresses import backend_for
 from ..cni.names import LOOKUP_TIMEOUT
-from ..kernel.clock import Instant, ms, seconds
+from ..kernel.clock import FOREVER, Instant, ms, seconds
+from ..kernel.cost import Cost, charge, meter
 from .container_config import ContainerConfig, Mount
 from .container_states import RUNNING
 from .cpu_time import PERIOD
@@ -29,10 +32,12 @@ from .messages import START_ERROR, Probe
 from .pages import ALL_HEALTHY, HEALTHY, page
 from .root_files import files_of_image
 from .shell.call import Call
+from .shell.code import Compiled
 from .shell.commands import find_program
 from .shell.commands.network import HttpRequest, HttpResponse
+from .shell.credit import BETWEEN_SLICES, SLICE_COST, Credit, Processor
 from .shell.files import VOLUME_BYTES_MAX, Files, Place, Space, Volume
-from .shell.task import Command, Input, Pipe, Sink, Task
+from .shell.task import Command, Input, Pipe, Sink
 from .shell.tasks import Tasks
 from .surroundings import Surroundings, has_command
 
@@ -44,14 +49,21 @@ PASSED_ON = "passed on"  # replaces the host in requests of an ingress controlle
 START_TIME = ms(20)  # until a new process executes its first instruction
 EXEC_TIME_MAX = seconds(3_600)
 EXEC_PAUSES_MAX = 300
+EXEC_COST = 2 * SLICE_COST  # after this much, no further step of a command begins in the same event
+UNFINISHED_MAX = seconds(300)
+COLLECT_PERIOD = seconds(1)
 EXEC_OUTPUT_MAX = 1_048_576
 FILE_MAX = 2 * VOLUME_BYTES_MAX  # what a command can print at once: the largest file, in an archive
-WAITING_MAX = 20  # commands of one container that wait for input
+WAITING_MAX = 20  # commands of one container that wait for input or are unfinished
+NOTICED_GROWTH = 4_096  # bytes by which a script grows before the memory of the machine is checked
 VOLUMES = "volumes"  # the file with the volumes that outlive their pod
 VOLUMES_MAX = 100  # on one machine; the oldest is dropped
 HOST_FILES = {"host /etc/machine-id": "5f3d1c0a9b7e4d2f8a6c0e1b2d3f4a5b\n"}  # hostPath → content
 MESSAGE_MAX, LOGGED_MESSAGE_MAX, LOGGED_LINES_MAX = 4_096, 2_048, 80  # as in the kubelet
+PROBE_OUTPUT_MAX = 10 * 1_024  # maxReadLength in pkg/probe/exec
+CONFIGS_MAX, CONFIG_MAX = 20, 32_768  # files of a folder, and characters of each, in which ports are sought
 START_FAILED = 128
+KILLED = 137
 NOT_EXECUTABLE = 126
 START_MESSAGE = (
     "failed to create containerd task: failed to create shim task: OCI runtime create failed: "
@@ -82,6 +94,8 @@ class Programs:
     def __init__(self, containers: Containers) -> None:
         self.containers = containers
         self.space = Space()
+        self.processor = Processor()
+        self.growth = 0  # of the memory of scripts, since that of the machine was checked
 
     def recount(self) -> None:
         """Update the used space after containers were removed."""
@@ -91,7 +105,7 @@ class Programs:
                 volumes += sandbox.volumes.values()
                 own = [each.files.places[-1].volume for each in sandbox.processes.values() if each.files]
                 volumes += own
-            self.space.used = sum(volume.size for volume in volumes)
+            self.space.used = sum(volume.space for volume in volumes)
             self.space.has_large = any(volume.more for volume in volumes)
 
     # Starting and continuing
@@ -145,6 +159,11 @@ class Programs:
             process.ports = tuple(port for task in tasks.tasks.values() for port in task.ports)
             containers.set_serving(sandbox.uid, process, bool(process.ports))
         self.plan(sandbox, process, wake)
+        self.growth += max(tasks.memory - process.script_memory, 0)
+        process.script_memory = tasks.memory
+        if self.growth > NOTICED_GROWTH:
+            self.growth = 0
+            containers.limit_scripts()
 
     def signal(self, sandbox: Sandbox, process: Process, why: str) -> None:
         """Send SIGTERM to the first process of a container."""
@@ -156,7 +175,7 @@ class Programs:
         if process.tasks is not None:
             return process.tasks
         surroundings = Surroundings(self.containers, sandbox, process)
-        return Tasks(surroundings, self.files(sandbox, process), self.containers.now)
+        return Tasks(surroundings, self.files(sandbox, process), Credit(self.processor, self.containers.now))
 
     def termination_message(self, process: Process) -> str:
         """Return the termination message of an ended container."""
@@ -171,63 +190,99 @@ class Programs:
     # Commands in a running container
 
     def execute(
-        self, sandbox: Sandbox, process: Process, command: tuple[str, ...], stdin: str, is_open: bool = False
+        self,
+        sandbox: Sandbox,
+        process: Process,
+        command: tuple[str, ...],
+        stdin: str,
+        is_open: bool = False,
+        may_yield: bool = False,
     ) -> Output:
         """Run a command for at most an hour: to its end, or until it waits for input that can still come."""
         tasks = self.tasks(sandbox, process)
         if process.tasks is None:
             process.tasks = tasks
-            server = tasks.add(0, (), [None, process.log, process.log])
+            server = tasks.add(0, Compiled(()), [None, process.log, process.log])
             server.name, server.wakes, server.ports = process.image.program or process.container, None, (0,)
             server.command = Command([server.name], server.sinks, {})
         self.update_control_group(process)
         source, output, errors = Input(stdin, int(is_open)), Pipe(size=FILE_MAX), Pipe()
+        charge(50 + len(process.config.env) // 2 + len(command))
         environment, folder = dict(process.config.env), process.config.working_dir
         task = tasks.start(command, environment, folder, [source, output, errors])
         if not command or find_program(Call(tasks, task, list(command), None), command[0]) is None:
             tasks.end(task, NOT_EXECUTABLE)
             failed = "OCI runtime exec failed: exec failed: unable to start container process: "
             return Output("", f"{failed}{missing(command[0] if command else '')}: unknown\n", NOT_EXECUTABLE)
-        return self.advance(sandbox, process, task, (source, output, errors))
+        return self.advance(sandbox, process, task.number, (source, output, errors), EXEC_COST, may_yield)
 
-    def resume(self, sandbox: Sandbox, process: Process, number: int, stdin: str, is_open: bool) -> Output:
+    def resume(
+        self, sandbox: Sandbox, process: Process, number: int, stdin: str, is_open: bool, may_yield: bool
+    ) -> Output:
         """Give more input to a command that waits for it."""
         tasks = process.tasks
         streams = None if tasks is None else tasks.open.pop(number, None)
         if tasks is None or streams is None or number not in tasks.tasks:
-            return Output("", "", 137)
+            return Output("", "", KILLED)
         streams[0].text += stdin
         streams[0].writers = int(is_open)
-        return self.advance(sandbox, process, tasks.tasks[number], streams)
+        tasks.measure()
+        return self.advance(sandbox, process, number, streams, EXEC_COST, may_yield)
+
+    def collect(self, sandbox: Sandbox, process: Process, before: Output) -> Output:
+        """Return all output of a command that was unfinished, and has since run like the other processes of
+        its container. `took` of the result counts from the start of the command."""
+        streams = None if process.tasks is None else process.tasks.open.pop(before.waits, None)
+        if streams is None:
+            return Output(before.stdout, before.stderr, KILLED, before.took)
+        may_yield = before.took < UNFINISHED_MAX and len(before.stdout) + len(before.stderr) < EXEC_OUTPUT_MAX
+        more = self.advance(sandbox, process, before.waits, streams, 0, may_yield)
+        stdout, stderr = before.stdout + more.stdout, before.stderr + more.stderr
+        return more._replace(stdout=stdout, stderr=stderr, took=before.took + more.took)
 
     def advance(
-        self, sandbox: Sandbox, process: Process, task: Task, streams: tuple[Pipe, Pipe, Pipe]
+        self,
+        sandbox: Sandbox,
+        process: Process,
+        number: int,
+        streams: tuple[Pipe, Pipe, Pipe],
+        allowance: Cost,
+        may_yield: bool,
     ) -> Output:
-        """Let a command go on. Returns what it prints."""
+        """Let the command of the task `number` go on until it has spent `allowance`. Returns what it
+        prints."""
         tasks, (source, output, errors) = self.tasks(sandbox, process), streams
         began = now = self.containers.now
+        limit = meter.spent + allowance
         printed, complaints, size = [], [], 0
+        waits = is_unfinished = False
         for _ in range(EXEC_PAUSES_MAX):
-            wake = tasks.run(now, task.root)
+            is_done = tasks.run_slice(now, limit - meter.spent, number)
+            wake = tasks.next_wake(number)
             printed.append(output.text)
             complaints.append(errors.text)
             size += len(output.text) + len(errors.text)
-            is_stuck = wake is None and not output.text and not errors.text
+            is_stuck = is_done and wake is None and not output.text and not errors.text
             output.text = errors.text = ""
-            if is_stuck and source.writers and len(tasks.open) < WAITING_MAX:
-                tasks.open[task.number] = streams
-                return Output("".join(printed), "".join(complaints), 0, now - began, task.number)
-            if task.number not in tasks.tasks or is_stuck or size > EXEC_OUTPUT_MAX:
+            can_go_on = len(tasks.open) < WAITING_MAX and number in tasks.tasks
+            is_unfinished = can_go_on and may_yield and not is_done
+            waits = is_unfinished or (can_go_on and is_stuck and source.writers > 0)
+            if not is_done or number not in tasks.tasks or is_stuck or size > EXEC_OUTPUT_MAX:
                 break
             now = now if wake is None else wake
             if now - began > EXEC_TIME_MAX:
                 break
-        if task.number in tasks.tasks:
-            tasks.signal(task.number, "KILL")
-        status = tasks.statuses.pop(task.number, 137)
-        tasks.counted = min(tasks.counted, self.containers.now)
-        self.go_on(sandbox, process, "a command in the container ended it")
-        return Output("".join(printed), "".join(complaints), status, now - began)
+        took = max(now - began, COLLECT_PERIOD if is_unfinished else 0)
+        if waits:
+            tasks.open[number] = streams
+        else:
+            tasks.signal(number, "KILL")
+        status = 0 if waits else tasks.statuses.pop(number, KILLED)
+        if meter.spent + SLICE_COST > limit:  # this event has done enough
+            self.plan(sandbox, process, min(process.wakes or FOREVER, began + BETWEEN_SLICES))
+        else:
+            self.go_on(sandbox, process, "a command in the container ended it")
+        return Output("".join(printed), "".join(complaints), status, took, number * waits, is_unfinished)
 
     def waits_for_lines(self, process: Process) -> bool:
         """Return whether the first process of a container is waiting for input."""
@@ -239,6 +294,7 @@ class Programs:
         stdin = self.tasks(sandbox, process).tasks[1].reads
         assert stdin is not None, "see waits_for_lines"
         stdin.text += text
+        self.tasks(sandbox, process).measure()
         self.go_on(sandbox, process, "it was ended from its terminal")
 
     # Files
@@ -330,7 +386,7 @@ class Programs:
         """Send a request to the first port of a Service in the namespace of a container."""
         namespace = surroundings.sandbox.pod.partition("/")[0]
         service = dataplane_of(self.containers).services.get(f"{namespace}/{name}")
-        if service is None:
+        if service is None or not service.document["spec"].get("ports"):
             return HttpResponse(error=REFUSED)
         port = service.document["spec"]["ports"][0]["port"]
         return surroundings.fetch(HttpRequest(name, port, HEALTHY))
@@ -375,11 +431,14 @@ class Programs:
         Source: pkg/probe/http, tcp and exec.
         """
         if probe.command:
-            output = self.execute(sandbox, process, probe.command, "")
-            if output.took > probe.timeout:
+            now, before = self.containers.now, meter.spent
+            credit = process.probe_credit = process.probe_credit or Credit(Processor(), now)
+            output = self.execute(sandbox, process, probe.command, "") if credit.available(now) > 0 else None
+            credit.spend(meter.spent - before)
+            if output is None or output.took > probe.timeout:
                 words, limit = " ".join(probe.command), probe.timeout // seconds(1)
                 return False, f'command timed out: "{words}" timed out after {limit}s'
-            return output.exit_code == 0, (output.stdout + output.stderr).rstrip("\n")
+            return output.exit_code == 0, (output.stdout + output.stderr)[:PROBE_OUTPUT_MAX].rstrip("\n")
         address = f"{sandbox.ip}:{probe.port}"
         refused = f"dial tcp {address}: connect: connection refused"
         if not probe.path:
@@ -420,13 +479,16 @@ class Programs:
         if not ports or port in ports or 0 in ports:
             return True
         config = process.config
-        words = " ".join((*config.command, *config.args, dict(config.env).get("PORT", "")))
+        texts = [" ".join((*config.command, *config.args)), dict(config.env).get("PORT", "")]
         if process.image.program == "nginx":
             files = self.files(sandbox, process)
             for folder in ("/etc/nginx", "/etc/nginx/conf.d"):
-                paths = [f"{folder}/{name}" for name in files.names(folder)]
-                words += " ".join(files.read(path) for path in paths if files.is_file(path))
-        return str(port) in re.findall(r"\d{1,5}", words)
+                texts += [
+                    files.content(f"{folder}/{name}") or "" for name in files.names(folder)[:CONFIGS_MAX]
+                ]
+        texts = [text[:CONFIG_MAX] for text in texts]
+        charge(sum(map(len, texts)) // 30)
+        return any(str(port) in text and re.search(rf"(?<!\d){port}(?!\d)", text) for text in texts)
 
 
 def web_root(process: Process) -> str:

@@ -28,6 +28,7 @@ from ..cni.names import (
     resolve,
 )
 from ..kernel.clock import Duration, Instant, ms
+from ..kernel.cost import charge
 from .container_config import ContainerConfig, User
 from .facts import NameLookedUp
 from .image import Image
@@ -70,6 +71,9 @@ API_ENDPOINT = api_server_address(1), API_PORT
 OUTSIDE = "203.0.113.10"  # the address of every host on the internet (RFC 5737)
 PUBLIC = re.compile(r"^[a-z0-9.-]+\.(com|org|net|io|edu|gov|ch|de|uk|eu)\.?$")
 NAMES_MAX = 50  # of one container, whose lookups are recorded
+NAME_MAX = 253  # characters of a name in DNS
+PACKAGES_MAX = 100  # that are installed in one container
+LOOKUP_COST, REQUEST_COST = 30, 40
 PACKAGES = {
     "iproute2": "ip",
     "procps": "ps",
@@ -151,11 +155,17 @@ class Surroundings:
 
     def has(self, name: str) -> bool:
         """Return whether the image has a command."""
+        charge(len(self.process.packages) // 5)
         return has_command(self.image, name, self.process.packages)
 
     def install(self, package: str) -> None:
         """Add the commands of a package."""
-        self.process.packages[PACKAGES.get(package, package)] = None
+        if len(self.process.packages) < PACKAGES_MAX:
+            self.process.packages[PACKAGES.get(package, package)] = None
+
+    def advice(self, words: list[str]) -> str:
+        """Return nothing: a container only says that it has no such command."""
+        return ""
 
     def has_own(self, word: str) -> bool:
         """Return whether a word names the program of the image. An unknown image has every program that is
@@ -173,10 +183,12 @@ class Surroundings:
 
     def allocate(self, size: int, cpu: int) -> None:
         """Use memory (bytes) and CPU (millicores) until the container ends."""
+        charge(2 * len(self.containers.sandboxes))
         self.containers.allocate(self.sandbox, self.process, size, cpu)
 
     def free_disk(self) -> int:
         """Return the free bytes on the disk of the machine."""
+        charge(10 + 5 * len(self.containers.sandboxes))
         return self.containers.free_disk()
 
     def work(self, needed: Duration) -> Duration:
@@ -203,9 +215,11 @@ class Surroundings:
             return name, ("127.0.0.1",)
         if name == self.hostname:
             return name, (self.ip,)
-        files = self.containers.programs.files(self.sandbox, self.process)
-        hosts = files.read("/etc/hosts").splitlines() if files.is_file("/etc/hosts") else ()
-        for line in hosts:
+        if len(name) > NAME_MAX:
+            return name, ()
+        hosts = self.containers.programs.files(self.sandbox, self.process).content("/etc/hosts") or ""
+        charge(LOOKUP_COST + hosts.count("\n") + len(hosts) // 20)
+        for line in hosts.split("\n"):
             address, *names = line.partition("#")[0].split() or [""]
             if name in names:
                 return name, (address,)
@@ -259,6 +273,7 @@ class Surroundings:
 
     def fetch(self, request: HttpRequest) -> HttpResponse:
         """Send an HTTP request."""
+        charge(REQUEST_COST + (len(request.path) + len(request.content)) // 100)
         host, port, path = request.host, request.port, request.path
         _, addresses = self.look_up(host)
         if not addresses:

@@ -3,6 +3,7 @@
 import pytest
 
 from k8sarch.cluster.api.jsonpath import Invalid, parsed, rendered
+from k8sarch.cluster.kernel.cost import EVENT_COST_MAX, TooExpensive, budget
 
 PODS = {
     "kind": "List",
@@ -43,5 +44,5 @@ def test_an_invalid_template_is_refused(template):
 
 
 def test_a_template_that_looks_at_everything_again_and_again_is_stopped():
-    with pytest.raises(Invalid, match="more than"):
+    with pytest.raises(TooExpensive), budget(EVENT_COST_MAX):
         rendered(parsed("{" + ".." * 30 + "name}"), PODS)

@@ -70,6 +70,24 @@ def test_a_script_prints_what_it_would_print_in_bash(cluster, typed, printed, ex
     assert code == exit_code
 
 
+@pytest.mark.parametrize(
+    ("typed", "instead"),
+    [
+        ("docker ps", "kubectl get pods"),
+        ("sudo podman container logs web", "kubectl logs POD"),
+        ("ssh worker-1 crictl ps", "kubectl get pods"),
+        ("helm install web ./chart", "kubectl apply -f FILE"),
+        ("systemctl status kubelet", "ssh worker-1 systemctl status kubelet"),
+        ("kubectl get ns -o json | jq .items", "-o jsonpath="),
+    ],
+)
+def test_a_well_known_program_that_is_absent_names_what_to_type_instead(cluster, typed, instead):
+    text, _ = run(cluster, typed)
+
+    assert "is not available here" in text and instead in text
+    assert changes_nothing(command_typed(typed).typed)
+
+
 @pytest.mark.parametrize("place", ["", "ssh cp-1 "])
 def test_every_program_of_a_machine_can_be_run(cluster, place):
     for program in sorted(PROGRAMS):

@@ -153,12 +153,12 @@ def test_a_short_python_script_decides_how_a_job_ends(index, status):
 
 
 @pytest.mark.parametrize("use", ["print(a)", "print(a == b)"])
-def test_python_lists_that_grow_exponentially_are_not_simulated(use):
+def test_python_lists_that_grow_exponentially_end_the_script(use):
     """No signal interrupts Python while it compares or prints one."""
     script = f"a = [1]\nb = [1]\nfor i in range(20):\n    a = [a, a]\n    b = [b, b]\n{use}"
     _, containers, process = run_command("python3", "-c", script, image="python")
 
-    assert (printed(containers), process.finished_at) == ("", 0), "it is taken for a server"
+    assert (printed(containers), process.exit_code) == ("python3: CPU time limit exceeded\n", 152)
 
 
 def test_the_log_of_a_finished_pod_stays():

@@ -118,7 +118,7 @@ def test_an_expensive_pattern_is_stopped():
     """The other clusters of the server wait for each command."""
     _, containers, _ = run_command("sh", "-c", f"{LONG}echo $x | grep -E '(a?){{300}}b'")
 
-    assert "memory exhausted" in printed(containers)
+    assert "CPU time limit exceeded" in printed(containers)
 
 
 WORDS = sorted({*COMMANDS, *CONTROL})

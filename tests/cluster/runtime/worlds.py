@@ -4,6 +4,7 @@ from k8sarch.cluster.cni.dataplane import Dataplane
 from k8sarch.cluster.cni.packets import Endpoint
 from k8sarch.cluster.kernel.clock import seconds
 from k8sarch.cluster.kernel.component import Component
+from k8sarch.cluster.kernel.cost import meter
 from k8sarch.cluster.kernel.journal import Fact
 from k8sarch.cluster.kernel.world import World
 from k8sarch.cluster.outside.image_registry import ImageRegistry
@@ -88,3 +89,13 @@ def run_command(*words: str, image: str = "busybox:1.36", until: int = 60, **con
 def printed(containers: Containers) -> str:
     """The log of that container."""
     return "".join(f"{line.text}\n" for line in containers.log("u1", "main"))
+
+
+def costliest_event(world: World, until: int) -> int:
+    """Run a world until an instant, and return the most that one event charged to the cost meter."""
+    most = 0
+    while world.now < until:
+        before = meter.spent
+        world.run(until, 1)
+        most = max(most, meter.spent - before)
+    return most

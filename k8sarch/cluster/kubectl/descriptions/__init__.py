@@ -13,6 +13,7 @@ from collections.abc import Callable
 from ...api.document import Document
 from ...api.resources import BY_KIND
 from ...kernel.clock import Instant
+from ...kernel.cost import charge
 from .access import binding, role, service_account
 from .network import endpoint_slice, endpoints, ingress, network_policy
 from .nodes import node
@@ -27,7 +28,7 @@ from .storage import (
     storage_class,
     volume,
 )
-from .text import Related, events, tabbed
+from .text import Related, events, prepared, tabbed
 from .workloads import autoscaler, cron_job, daemon_set, job, replica_set, stateful_set
 
 DESCRIBED: dict[str, Callable[[Document, Related, Instant], list[str]]] = {
@@ -73,7 +74,8 @@ def built_in_kind(document: Document) -> str:
 def description(document: Document, related: Related, now: Instant) -> str:
     """What `kubectl describe` prints of an object."""
     describe = DESCRIBED.get(built_in_kind(document), anything)
-    lines, happened = describe(document, related, now), related.get("events")
+    charge(30 + 3 * sum(map(len, related.values())))
+    lines, happened = describe(prepared(document), related, now), related.get("events")
     if happened:
         return f"{tabbed(lines)}\n{events(happened, now)}"
     return tabbed(lines if happened is None else [*lines, "Events:\t<none>"])

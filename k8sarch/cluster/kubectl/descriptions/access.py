@@ -1,9 +1,11 @@
 """Describes service accounts, roles and their bindings."""
 
 from collections.abc import Iterable
+from math import prod
 
 from ...api.document import Document
 from ...kernel.clock import Instant
+from ...kernel.cost import charge
 from .text import Related, head, several
 
 RULE_TITLES = ("Resources", "Non-Resource URLs", "Resource Names", "Verbs")
@@ -21,9 +23,17 @@ def rule_rows(rules: Iterable[Document]) -> list[tuple[str, str, str, str]]:
 
     Source: `k8s.io/kubectl/pkg/util/rbac` (BreakdownRule, CompactRules, SortableRuleSlice).
     """
-    verbs: dict[Rule, list[str]] = {}
-    paths: list[tuple[Rule, list[str]]] = []  # kubectl merges rules for the same resource, but not for paths
+    verbs: dict[Rule, dict[str, None]] = {}
+    paths: list[
+        tuple[Rule, Iterable[str]]
+    ] = []  # kubectl merges rules for the same resource, but not for paths
     for rule in rules:
+        parts = [rule.get(field) or [""] for field in ("apiGroups", "resources", "resourceNames")]
+        count = prod(map(len, parts)) + len(rule.get("nonResourceURLs") or ())
+        letters = sum(max(map(len, part)) for part in parts) + sum(
+            10 + len(verb) for verb in rule.get("verbs") or ()
+        )
+        charge(count * (8 + letters // 30))
         paths += [(("", "", path, ""), rule.get("verbs") or []) for path in rule.get("nonResourceURLs") or ()]
         targets: list[Rule] = [
             (group, resource, "", name)
@@ -32,8 +42,7 @@ def rule_rows(rules: Iterable[Document]) -> list[tuple[str, str, str, str]]:
             for name in rule.get("resourceNames") or [""]
         ]
         for target in targets:
-            known = verbs.setdefault(target, [])
-            known += [verb for verb in rule.get("verbs") or () if verb not in known]
+            verbs.setdefault(target, {}).update(dict.fromkeys(rule.get("verbs") or ()))
     rows = []
     for target, allowed in sorted(
         (*verbs.items(), *paths), key=lambda pair: [f"{part}]" for part in (" ".join(pair[1]), *pair[0])]

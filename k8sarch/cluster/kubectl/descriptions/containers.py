@@ -6,6 +6,7 @@ Simplified: of the volumes, only the usual types have their fields. Variables fr
 from collections.abc import Callable
 
 from ...api.document import Document, get
+from ...kernel.cost import charge_bytes
 from .text import annotations, labels, seccomp, time_text, tolerations
 
 
@@ -51,7 +52,7 @@ def probe_text(probe: Document) -> str:
         return f"http-get {scheme}://{host}:{asked['port']}{asked.get('path', '')} {numbers}"
     if "tcpSocket" in probe:
         return f"tcp-socket {probe['tcpSocket'].get('host', '')}:{probe['tcpSocket']['port']} {numbers}"
-    return f"grpc <pod>:{probe['grpc']['port']} {probe['grpc'].get('service', '')} {numbers}"
+    return f"grpc <pod>:{get(probe, 'grpc.port', 0)} {get(probe, 'grpc.service', '')} {numbers}"
 
 
 def variable_lines(variable: Document, pod: Document | None) -> list[str]:
@@ -71,6 +72,7 @@ def variable_lines(variable: Document, pod: Document | None) -> list[str]:
         path = (*field.split("."), key.removesuffix("']")) if key else field
         # kubectl resolves only fields of the metadata (pkg/util/fieldpath, ExtractFieldPathAsString)
         value = get(pod or {}, path, "") if field.startswith("metadata.") else ""
+        charge_bytes(len(str(value)))
         return [f"      {name}:\t{value} ({asked.get('apiVersion', 'v1')}:{asked['fieldPath']})"]
     return [f"      {name}:\t ({get(source, 'resourceFieldRef.resource', '')})"]
 

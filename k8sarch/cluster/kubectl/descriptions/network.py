@@ -6,6 +6,7 @@ from ...api.document import Document, get
 from ...api.selectors import format_selector, from_label_selector
 from ...api.times import EPOCH, instant_of
 from ...kernel.clock import Instant
+from ...kernel.cost import charge
 from .others import endpoints_text
 from .text import Related, annotations, head, labels
 
@@ -46,9 +47,11 @@ def backend_text(backend: Document, related: Related) -> str:
         return f"APIGroup: {resource.get('apiGroup', '')}, Kind: {resource['kind']}, Name: {resource['name']}"
     name, wanted = backend["service"]["name"], backend["service"]["port"]
     port = wanted.get("number") or wanted.get("name")
+    charge(len(related["services"]) // 4 + len(related["endpointslices"]) // 2)
     service = next((each for each in related["services"] if each["metadata"]["name"] == name), None)
     if service is None:
         return f'{name}:{port} (<error: services "{name}" not found>)'
+    charge(len(service["spec"].get("ports") or ()) // 4)
     port_name = next(
         (
             each.get("name") or ""

@@ -6,6 +6,7 @@ from ...api.resource import human_age
 from ...api.resources import Node
 from ...api.resources.node import roles_cell
 from ...kernel.clock import Instant
+from ...kernel.cost import charge
 from .text import Related, head, several, time_text
 
 
@@ -106,6 +107,7 @@ def used_resources(allocatable: Document, pods: list[Document], now: Instant) ->
 
 def asked(pods: list[Document], name: str, kind: str) -> int:
     """The sum of what the containers request or may use, in thousandths."""
+    charge(5 + sum(3 * len(found["spec"].get("containers") or ()) for found in pods))
     amounts = (
         get(each, ("resources", kind, name))
         for found in pods

@@ -9,7 +9,8 @@ import re
 from ...api.document import Document, get
 from ...api.selectors import format_selector, from_map
 from ...kernel.clock import Instant
-from .text import Related, head, time_text
+from ...kernel.cost import charge
+from .text import Related, head, prepared, time_text
 
 ENDPOINTS_SHOWN = 3
 
@@ -42,6 +43,9 @@ def endpoints_text(slices: list[Document], port_name: str) -> str:
     """The first ready addresses behind a port of a Service."""
     if not slices:
         return "<none>"
+    charge(
+        sum((1 + len(each.get("ports") or ())) * (1 + len(each.get("endpoints") or ())) for each in slices)
+    )
     found = [
         f"{endpoint['addresses'][0]}:{port['port']}"
         for each in slices
@@ -83,7 +87,7 @@ def namespace(document: Document, related: Related, now: Instant) -> list[str]:
         why = f"{each.get('reason', '')}\t{each.get('message', '')}"
         lines.append(f"  {each['type']}\t{each['status']}\t{turned}\t{why}")
     lines += ["", "Resource Quotas" if related["resourcequotas"] else "No resource quota."]
-    for quota in related["resourcequotas"]:
+    for quota in prepared(related["resourcequotas"]):
         used, hard = get(quota, "status.used") or {}, get(quota, "status.hard") or {}
         lines += [f"  Name:\t{quota['metadata']['name']}", "  Resource\tUsed\tHard", "  --------\t---\t---"]
         lines += [f"  {name}\t{used.get(name, 0)}\t{hard[name]}" for name in sorted(hard)]
@@ -96,7 +100,9 @@ def namespace(document: Document, related: Related, now: Instant) -> list[str]:
         " " + "\t".join(titles),
         " " + "\t".join("-" * len(each) for each in titles),
     ]
-    for limit in (limit for each in related["limitranges"] for limit in get(each, "spec.limits") or ()):
+    for limit in (
+        limit for each in prepared(related["limitranges"]) for limit in get(each, "spec.limits") or ()
+    ):
         parts = [limit.get(each) or {} for each in LIMITS]
         for name in sorted(set().union(*parts)):
             lines.append(
@@ -147,6 +153,7 @@ def go_text(value: object) -> str:
 
 def label_of(name: str) -> str:
     """A field's name as words: "creationTimestamp" becomes "Creation Timestamp"."""
+    charge(3 + len(name) // 4)
     if re.search(r"[^A-Za-z-]", name):
         return name
     words = re.findall(r"[A-Z]+(?![a-z])|[A-Z]?[a-z]+|-", name)

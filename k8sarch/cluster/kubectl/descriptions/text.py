@@ -2,11 +2,14 @@
 
 from collections.abc import Iterable
 from datetime import timedelta
+from itertools import groupby
+from typing import Any
 
 from ...api.document import Document, get
 from ...api.resource import human_age
 from ...api.times import EPOCH, instant_of
 from ...kernel.clock import Instant
+from ...kernel.cost import charge
 
 LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 
@@ -23,27 +26,46 @@ RULES = "----\t------\t------"
 Related = dict[str, list[Document]]
 
 
-def tabbed(lines: Iterable[str]) -> str:
+class Fields(dict[str, Any]):
+    """An object in which a missing field is empty, as in a structure of Go. A client can leave out many
+    fields of a status that the components always write."""
+
+    def __missing__(self, key: str) -> str:
+        return ""
+
+
+def prepared(value: Any) -> Any:
+    """Pay for describing a document, and return a copy that consists of `Fields`."""
+    if isinstance(value, dict):
+        charge(1 + len(value))
+        return Fields({key: {} if key == "fieldsV1" else prepared(each) for key, each in value.items()})
+    if isinstance(value, list):
+        charge(1 + len(value))
+        return [prepared(each) for each in value]
+    if isinstance(value, str) and len(value) > ANNOTATION_MAX:
+        charge(len(value) // 100 + value.count("\n") // 2)
+    return value
+
+
+def tabbed(lines: list[str]) -> str:
     """Align the cells of the lines. A column goes on as long as consecutive lines have a tab there."""
+    charge(sum(1 + 2 * line.count("\t") + len(line) // 100 for line in lines))
     cells = [line.split("\t") for line in lines]
-    align(cells, 0)
-    return "\n".join("".join(line) for line in cells)
-
-
-def align(lines: list[list[str]], column: int) -> None:
-    """Fill up the cells of a column, and of those to its right."""
-    first = 0
-    while first < len(lines):
-        last = first
-        while last < len(lines) and column < len(lines[last]) - 1:
-            last += 1
-        block = lines[first:last]
-        if block:
+    blocks, column = [cells], 0
+    while blocks:
+        blocks = [
+            list(group)
+            for block in blocks
+            for has_tab, group in groupby(block, key=lambda line: column < len(line) - 1)  # noqa: B023
+            if has_tab
+        ]
+        for block in blocks:
             width = max(len(line[column]) for line in block) + GAP
+            charge(2 + width * len(block) // 100)
             for line in block:
                 line[column] = line[column].ljust(width)
-            align(block, column + 1)
-        first = last + 1 if last == first else last
+        column += 1
+    return "\n".join("".join(line) for line in cells)
 
 
 def time_text(timestamp: str | None) -> str:
@@ -150,6 +172,7 @@ def conditions(document: Document, with_reason: bool = True) -> list[str]:
 def events(found: list[Document], now: Instant) -> str:
     """The events of an object, oldest first. Their columns are aligned by themselves."""
     lines = ["Events:", "  Type\tReason\tAge\tFrom\tMessage", "  ----\t------\t----\t----\t-------"]
+    charge(10 * len(found))
     for event in sorted(found, key=lambda event: event.get("lastTimestamp") or ""):
         first = human_age(event.get("eventTime") or event.get("firstTimestamp"), now)
         count = event.get("count") or 1

@@ -89,8 +89,9 @@ class Auth(Verb):
             self.output(aligned([*rows, ["Groups", f"[{' '.join(user.get('groups') or ())}]"]]))
         elif "namespace" in self.asked:
             status = reply.body["status"]
-            allowed = rule_rows((*status.get("resourceRules", ()), *status.get("nonResourceRules", ())))
-            self.output(aligned([list(RULE_TITLES), *map(list, allowed)]))
+            with self.printing():
+                allowed = rule_rows((*status.get("resourceRules", ()), *status.get("nonResourceRules", ())))
+                self.output(aligned([list(RULE_TITLES), *map(list, allowed)]))
         else:
             is_allowed = get(reply.body, "status.allowed")
             reason = get(reply.body, "status.reason")

@@ -42,7 +42,8 @@ class ClusterInfo(Verb):
     def answered(self, reply: Reply, _: object) -> None:
         """Print the text if the API server has answered, even with an error."""
         if reply.ok or "metadata" in reply.body:
-            self.output(self.text())
+            with self.printing():
+                self.output(self.text())
         else:
             self.print_refusal(reply)
         self.request_done()

@@ -4,6 +4,7 @@ Source: `k8s.io/kubectl/pkg/cmd/cp/cp.go`.
 """
 
 import posixpath
+from tarfile import HeaderError
 from typing import NamedTuple
 
 from ...api.document import Document, get
@@ -86,8 +87,12 @@ class Cp(PodVerb):
         command = ["tar", "-xmf", "-"]
         if posixpath.dirname(path):
             command += ["-C", posixpath.dirname(path)]
-        archive = packed(self.files, source, posixpath.basename(path)) + END_OF_ARCHIVE
-        self.exec(self.pod, self.container, command, self.print_result, archive)
+        try:
+            with self.printing():
+                archive = packed(self.files, source, posixpath.basename(path)) + END_OF_ARCHIVE
+                self.exec(self.pod, self.container, command, self.print_result, archive)
+        except FileFault as fault:  # another line has removed it meanwhile
+            self.print_error(f"error: open {self.source.path}: {str(fault).lower()}")
         self.request_done()
 
     def packed(self, reply: Reply, _: object) -> None:
@@ -98,7 +103,10 @@ class Cp(PodVerb):
         if reply.body["stderr"]:
             self.output(reply.body["stderr"].removesuffix("\n"))
         try:
-            self.unpack(reply.body["stdout"])
+            with self.printing():
+                self.unpack(reply.body["stdout"])
+        except HeaderError:
+            self.print_error("error: archive/tar: invalid tar header")
         except FileFault as fault:
             self.print_error(f"error: open {self.target_place.path}: {str(fault).lower()}")
         self.request_done()

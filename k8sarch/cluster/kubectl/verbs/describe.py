@@ -133,7 +133,10 @@ class Describe(Verb):
         """After the last reply, print everything."""
         if self.pending == 1:
             found = [each for part in self.found for each in part]
-            texts = [description(each.document, each.related, self.kubectl.now) for each in found]
+            texts = []
+            with self.printing():
+                for each in found:
+                    texts.append(description(each.document, each.related, self.kubectl.now))
             if texts:
                 self.output(self.gap.join(texts))
             elif not self.has_failed:

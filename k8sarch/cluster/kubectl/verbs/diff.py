@@ -3,18 +3,20 @@
 Source: `k8s.io/kubectl/pkg/cmd/diff/diff.go`.
 """
 
-from difflib import unified_diff
+from collections.abc import Iterator
+from difflib import Match, SequenceMatcher
 
-from ...api.document import Document, thawed, without
+from ...api.document import Document, without
 from ...api.resource import Resource
 from ...api.times import micro_timestamp
 from ...client.client import Reply
+from ...kernel.cost import charge
 from ..parser import UsageError
 from ..printers import yaml_text
 from .apply import Apply
 
 TROUBLE = 2  # the exit code after an error; that of a difference is 1
-PAIRS_MAX = 10_000_000  # difflib compares at most a few million in a second
+PAIRS_PER_UNIT = 4  # of equal lines, which difflib compares
 MANAGED = ("metadata", "managedFields")
 
 
@@ -28,7 +30,6 @@ class Diff(Apply):
     def check(self) -> None:
         self.arguments.flags["dry-run"] = "server"
         self.found_pairs: dict[str, tuple[Document | None, Document]] = {}  # name of the file → live, merged
-        self.pairs = 0  # of lines that were compared
         try:
             super().check()
         except UsageError as error:
@@ -50,8 +51,9 @@ class Diff(Apply):
     def end(self) -> None:
         """Print the differences. After an error, print nothing else."""
         if not self.has_failed:
-            for name, pair in sorted(self.found_pairs.items()):
-                self.compare(name, *masked(*pair))
+            with self.printing():
+                for name, pair in sorted(self.found_pairs.items()):
+                    self.compare(name, *masked(*pair))
             if self.printed and not self.has_failed:
                 self.has_failed, self.exit_code = True, 1
         super().end()
@@ -59,20 +61,46 @@ class Diff(Apply):
     def compare(self, name: str, live: Document | None, merged: Document) -> None:
         """Print the difference of one object."""
         before, after = (
-            [] if each is None else yaml_text(thawed(without(each, MANAGED))).splitlines()
-            for each in (live, merged)
+            [] if each is None else yaml_text(without(each, MANAGED)).splitlines() for each in (live, merged)
         )
-        self.pairs += len(before) * len(after)
         if before == after:
             return
-        if self.pairs > PAIRS_MAX:
-            self.print_error("diff: memory exhausted")
-            return
+        hunks = list(hunks_of(before, after))
         old, new = (f"/tmp/{folder}-{self.because[0]}/{name}" for folder in ("LIVE", "MERGED"))
         self.output(f"diff -u -N {old} {new}")
         stamp = micro_timestamp(self.kubectl.world.now).replace("T", " ").replace("Z", "000 +0000")
-        for line in unified_diff(before, after, old, new, stamp, stamp, lineterm=""):
+        for line in (f"--- {old}\t{stamp}", f"+++ {new}\t{stamp}", *hunks):
             self.output(line)
+
+
+class MeteredMatcher(SequenceMatcher[str]):
+    """Charges for each search. Together they can take cubic time."""
+
+    a: list[str]
+    b2j: dict[str, list[int]]  # line of the second text → its places
+
+    def find_longest_match(
+        self, alo: int = 0, ahi: int | None = None, blo: int = 0, bhi: int | None = None
+    ) -> Match:
+        lines = self.a[alo:ahi]
+        charge(5 + len(lines) + sum(len(self.b2j.get(line, ())) for line in lines) // PAIRS_PER_UNIT)
+        return super().find_longest_match(alo, ahi, blo, bhi)
+
+
+def hunks_of(before: list[str], after: list[str]) -> Iterator[str]:
+    """Yield the lines of a unified diff after its header, as `difflib.unified_diff` does."""
+    charge(len(before) + len(after))
+    for group in MeteredMatcher(None, before, after).get_grouped_opcodes():
+        yield f"@@ -{range_text(group[0][1], group[-1][2])} +{range_text(group[0][3], group[-1][4])} @@"
+        for tag, old_start, old_end, new_start, new_end in group:
+            yield from (f"{' ' if tag == 'equal' else '-'}{line}" for line in before[old_start:old_end])
+            if tag != "equal":
+                yield from (f"+{line}" for line in after[new_start:new_end])
+
+
+def range_text(start: int, end: int) -> str:
+    """Return the first line and the number of lines of a hunk."""
+    return str(end) if end - start == 1 else f"{start + (end > start)},{end - start}"
 
 
 def file_name(kind: type[Resource], document: Document) -> str:

@@ -7,6 +7,7 @@ from ...api.document import Document
 from ...api.resources import Event
 from ...api.resources.event import last_seen_cell
 from ...client.client import Reply
+from ...kernel.cost import charge
 from ..parser import UsageError, target_of
 from ..printers import aligned
 from ..stream import Stream
@@ -23,7 +24,9 @@ class Events(Verb):
 
     def check(self) -> None:
         self.widths: list[int] = []  # of the columns; a watch goes on with them
-        self.types = [each.lower() for each in self.arguments.flags.get("types", "").split(",") if each]
+        self.types = list(
+            dict.fromkeys(filter(None, self.arguments.flags.get("types", "").lower().split(",")))
+        )
         if any(each not in ("normal", "warning") for each in self.types):
             raise UsageError("error: valid --types are Normal or Warning")
         self.options = {}
@@ -48,7 +51,8 @@ class Events(Verb):
     def listed(self, reply: Reply, _: object) -> None:
         """Print the events."""
         if reply.ok:
-            self.show([Event(each) for each in reply.body["items"]])
+            with self.printing():
+                self.show([Event(each) for each in reply.body["items"]])
             if self.arguments.has("watch"):
                 self.flush()
                 options = {**self.options, "resourceVersion": reply.body["metadata"]["resourceVersion"]}
@@ -65,6 +69,7 @@ class Events(Verb):
 
     def show(self, events: list[Event]) -> None:
         """Print a table."""
+        charge(12 * len(events))
         shown = [each for each in events if not self.types or each.type.lower() in self.types]
         shown.sort(key=lambda each: each.last_timestamp or each.event_time or "")
         rows = [

@@ -11,7 +11,9 @@ from typing import Any
 import orjson
 
 from ...api.custom_kinds import CustomResource
+from ...api.jsonpath import text_of
 from ...apiserver.openapi import openapi
+from ...kernel.cost import charge
 from ..parser import DISCOVERED, UsageError, kind_named
 from .cluster_info import ClusterInfo
 
@@ -92,10 +94,11 @@ def inner(schema: Schema) -> list[Schema]:
     return [each for each in parts if isinstance(each, dict)]
 
 
-def structures(schema: Schema, schemas: dict[str, Schema]) -> list[tuple[dict[str, Schema], list[str]]]:
+def structures(schema: Schema, schemas: dict[str, Schema]) -> list[tuple[dict[str, Schema], frozenset[str]]]:
     """The fields of a schema, and which of them are required."""
     found = resolved(schema, schemas)
-    own = [(found["properties"], found.get("required") or [])] if found.get("properties") else []
+    charge(2 + len(found.get("required") or ()) // 10)
+    own = [(found["properties"], frozenset(found.get("required") or ()))] if found.get("properties") else []
     return own + [each for part in inner(found) for each in structures(part, schemas)]
 
 
@@ -134,10 +137,11 @@ def field_text(name: str, schema: Schema, is_required: bool, schemas: dict[str, 
 
 def enumeration(schema: Schema, title: str) -> str:
     """The values that a field may have, on a line of their own."""
-    return f"{title}: {', '.join(schema['enum'])}\n" if schema.get("enum") else ""
+    return f"{title}: {', '.join(map(text_of, schema['enum']))}\n" if schema.get("enum") else ""
 
 
 def indented(text: str, width: int, indent: int) -> str:
     """The text in lines of a width."""
+    charge(len(text) // 2 + 10 * (1 + text.count("\n")))
     lines = [part for line in text.split("\n") for part in wrap(line, width, **KEEP) or [""]]
     return "\n".join(" " * indent + line for line in lines)

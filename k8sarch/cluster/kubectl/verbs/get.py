@@ -14,6 +14,7 @@ from ...api.errors import StatusError
 from ...api.resource import Resource
 from ...apiserver.tables import TABLE
 from ...client.client import Reply
+from ...kernel.cost import charge
 from ..local_port import reply_from
 from ..parser import UsageError, targets
 from ..printers import FORMATS, aligned, document_text, full_name, table
@@ -102,6 +103,7 @@ class Get(Verb):
             return
         if not template:
             raise UsageError("error: template format specified but no template given")
+        charge(len(template) + 10 * template.count(","))
         try:
             if self.format == "jsonpath":
                 self.template = jsonpath.parsed(template)
@@ -144,9 +146,8 @@ class Get(Verb):
         if not reply.ok:
             self.print_refusal(reply)
         elif isinstance(body, dict):
-            self.output(
-                reply_from(body["response"]).text if "response" in body else orjson.dumps(body).decode()
-            )
+            is_proxied = "response" in body and "kind" not in body
+            self.output(reply_from(body["response"]).text if is_proxied else orjson.dumps(body).decode())
         else:
             self.output(body.removesuffix("\n"))
         self.end()
@@ -167,7 +168,8 @@ class Get(Verb):
         else:
             self.print_refusal(reply)
         if self.pending == 1 and not self.arguments.has("watch-only"):
-            self.show()
+            with self.printing():
+                self.show()
         if self.is_watching and reply.ok:
             self.watch(kind, reply.body)
         self.request_done()
@@ -193,11 +195,15 @@ class Get(Verb):
         grouped: dict[type[Resource], list[Document]] = {}
         columns: dict[type[Resource], list[Document]] = {}
         for kind, body in filter(None, self.found):
-            columns[kind] = body.get("columnDefinitions", [])
-            grouped.setdefault(kind, []).extend(body["rows"] if "rows" in body else body.get("items", [body]))
+            is_object = "name" in body["metadata"]  # a custom resource can have fields like those of a list
+            columns[kind] = [] if is_object else body.get("columnDefinitions", [])
+            found = [body] if is_object else body["rows"] if "rows" in body else body["items"]
+            grouped.setdefault(kind, []).extend(found)
         if "sort-by" in self.arguments.flags:
             path = self.arguments.flags["sort-by"].strip("{}").removeprefix(".")
-            grouped = {kind: sorted(found, key=SortKey(path).of) for kind, found in grouped.items()}
+            grouped = {
+                kind: sorted(found, key=SortKey(path, bool(self.form)).of) for kind, found in grouped.items()
+            }
         shown = [(kind, found) for kind, found in grouped.items() if found]
         if self.format in ("jsonpath", "custom-columns"):
             self.show_template([document for _, documents in shown for document in documents])
@@ -219,20 +225,17 @@ class Get(Verb):
 
     def show_template(self, documents: list[Document]) -> None:
         """Print what a JSONPath finds, or a table of the chosen columns."""
-        try:
-            if self.format == "custom-columns":
-                rows = [
-                    [jsonpath.rendered(path, each, missing="<none>", gap=",") for _, path in self.columns]
-                    for each in documents
-                ]
-                header = [] if self.arguments.has("no-headers") else [[name for name, _ in self.columns]]
-                if header or rows:
-                    self.output(aligned([*header, *rows]))
-            elif documents or not self.is_single:
-                whole = {"apiVersion": "v1", "kind": "List", "items": documents}
-                self.output(jsonpath.rendered(self.template, documents[0] if self.is_single else whole))
-        except jsonpath.Invalid as error:
-            self.print_error(f"error: {error}")
+        if self.format == "custom-columns":
+            rows = [
+                [jsonpath.rendered(path, each, missing="<none>", gap=",") for _, path in self.columns]
+                for each in documents
+            ]
+            header = [] if self.arguments.has("no-headers") else [[name for name, _ in self.columns]]
+            if header or rows:
+                self.output(aligned([*header, *rows]))
+        elif documents or not self.is_single:
+            whole = {"apiVersion": "v1", "kind": "List", "items": documents}
+            self.output(jsonpath.rendered(self.template, documents[0] if self.is_single else whole))
 
     @property
     def is_single(self) -> bool:
@@ -271,10 +274,13 @@ class Get(Verb):
 class SortKey:
     """A field path to sort by. Missing values come first, then numbers, then strings."""
 
-    def __init__(self, path: str) -> None:
-        self.path = path
+    def __init__(self, path: str, is_table: bool) -> None:
+        self.path = path[: jsonpath.TEMPLATE_MAX]
+        self.is_table = is_table
 
     def of(self, document: Document) -> tuple[object, ...]:
         """Return the sort key of a document, or of a row of a Table."""
-        value = get(document.get("object", document), self.path)
-        return (value is not None, 0, value) if isinstance(value, int) else (value is not None, 1, str(value))
+        value = get(document.get("object", document) if self.is_table else document, self.path)
+        if isinstance(value, int):
+            return True, 0, value
+        return value is not None, 1, jsonpath.text_of(value)

@@ -25,7 +25,8 @@ class Label(Verb):
         words = self.arguments.words
         settings = [word for word in words if "=" in word]
         removals = [word for word in words[1:] if word.endswith("-") and "=" not in word]
-        self.set_targets([word for word in words if word not in settings and word not in removals])
+        changes = frozenset((*settings, *removals))
+        self.set_targets([word for word in words if word not in changes])
         if not settings and not removals:
             raise UsageError(f"error: at least one {self.noun} update is required")
         self.values: dict[str, str | None] = {

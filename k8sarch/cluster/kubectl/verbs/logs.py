@@ -9,6 +9,7 @@ from ...api.resources import Pod
 from ...client.client import Reply
 from ..parser import UsageError
 from ..pod_verb import PodVerb, containers_of, pod_rank
+from ..printers import OUTPUT_MAX
 from ..stream import Stream
 from ..verb import REQUEST_TIMEOUT
 
@@ -71,6 +72,7 @@ class Logs(PodVerb):
 
     def begin(self) -> None:
         self.texts: list[str] = []  # in the order in which they were asked for
+        self.collected = 0  # their characters
         if "selector" in self.arguments.flags:
             self.list_pods(self.arguments.flags["selector"])
         else:
@@ -141,9 +143,10 @@ class Logs(PodVerb):
     def answered(self, reply: Reply, asked: tuple[int, str]) -> None:
         """Keep one log. After the last one, print all."""
         place, prefix = asked
-        if reply.ok:
+        if reply.ok and self.collected < OUTPUT_MAX:
             self.texts[place] = "".join(f"{prefix}{line}\n" for line in reply.body["text"].split("\n")[:-1])
-        else:
+            self.collected += len(self.texts[place])
+        elif not reply.ok:
             self.print_refusal(reply)
         if self.pending == 1:
             text = "".join(self.texts)

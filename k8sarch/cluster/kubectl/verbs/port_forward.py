@@ -21,6 +21,7 @@ from ..verb import REQUEST_TIMEOUT
 HINT = "\nSee 'kubectl port-forward -h' for help and examples"
 FREE_PORTS = (32_768, 60_999)  # net.ipv4.ip_local_port_range
 PORT_MAX = 65_535
+PORTS_MAX = 50
 IN_USE = "bind: address already in use"
 REQUEST = "{} {} HTTP/1.1\r\nHost: {}\r\n\r\n{}"
 
@@ -34,6 +35,8 @@ class PortForward(PodVerb):
     def check(self) -> None:
         if len(self.arguments.words) < 2:
             raise UsageError(f"error: TYPE/NAME and list of ports are required for port-forward{HINT}")
+        if len(self.arguments.words) > PORTS_MAX:
+            raise UsageError(f"error: a command forwards fewer than {PORTS_MAX} ports")
         self.set_pod(self.arguments.words[0])
         self.service: Document | None = None
 
@@ -91,7 +94,7 @@ class PortForward(PodVerb):
         if number is None or not number.isdecimal():
             number = named_port(self.pod, number or remote)
             local = number if local == remote else local
-        if int(number) == 0:
+        if not number.strip("0"):
             raise UsageError("error: remote port must be > 0")
         for end, text in (("local", local), ("remote", number)):
             if text and not (text.isascii() and text.isdecimal() and len(text) < 6 and int(text) <= PORT_MAX):

@@ -56,7 +56,7 @@ class Proxy(Verb):
         """Return the answer of the API server."""
         if isinstance(body, str):
             asked.answer(HttpResponse(reply.code, body))
-        elif "response" in body:
+        elif "response" in body and "kind" not in body:
             asked.answer(reply_from(body["response"]))
         elif reply.ok or "metadata" in body:
             asked.answer(HttpResponse(reply.code, indented(body)))

@@ -15,8 +15,8 @@ from ...api.selectors import format_selector, from_label_selector
 from ...api.times import timestamp
 from ...client.client import Reply
 from ..descriptions.containers import template
-from ..descriptions.text import LAST_APPLIED
-from ..parser import UsageError
+from ..descriptions.text import LAST_APPLIED, prepared
+from ..parser import UsageError, int_or_string
 from ..rollout_status import VIEWERS, Failed
 from ..stream import Stream
 from ..verb import REQUEST_TIMEOUT, TIMEOUT_MAX, Verb
@@ -54,6 +54,7 @@ class Rollout(Verb):
         if not words:
             raise UsageError("error: required resource not specified")
         self.revision = self.arguments.number("revision" if self.action == "history" else "to-revision") or 0
+        self.limit = min(self.arguments.duration("timeout"), TIMEOUT_MAX)
         self.set_targets(words)
 
     def begin(self) -> None:
@@ -108,9 +109,8 @@ class Rollout(Verb):
         name, version = document["metadata"]["name"], document["metadata"]["resourceVersion"]
         options = {"fieldSelector": f"metadata.name={name}", "resourceVersion": version}
         stream = Stream(self, kind.plural, self.namespace, options, self.changed_to, kind)
-        limit = self.arguments.duration("timeout")
-        if limit:
-            self.kubectl.after(min(limit, TIMEOUT_MAX), self.late, stream, self.because)
+        if self.limit:
+            self.kubectl.after(self.limit, self.late, stream, self.because)
 
     def changed_to(self, type_: str, document: Document, stream: Stream) -> None:
         """Print what has changed."""
@@ -157,8 +157,9 @@ class Rollout(Verb):
             own = [ReplicaSet(each) for each in reply.body["items"]]
             uid = deployment["metadata"]["uid"]
             revisions = {
-                int(each.annotations.get(REVISION, "0")): each.document
+                number: each.document
                 for each in own
+                if isinstance(number := int_or_string(each.annotations.get(REVISION, "0")), int)
                 if (each.controller or {}).get("uid") == uid
             }
             (self.show_history if self.action == "history" else self.undo)(Deployment(deployment), revisions)
@@ -173,8 +174,9 @@ class Rollout(Verb):
             if self.revision not in revisions:
                 self.print_error("error: unable to find the specified revision")
                 return
-            lines = template(revisions[self.revision])
-            self.output("\n".join((f"{name} with revision #{self.revision}", *lines)))
+            with self.printing():
+                lines = template(prepared(revisions[self.revision]))
+                self.output("\n".join((f"{name} with revision #{self.revision}", *lines)))
             return
         rows = [
             f"{revision:<10}{get(found, ('metadata', 'annotations', CHANGE_CAUSE)) or '<none>'}"

@@ -8,8 +8,6 @@ terminal of the page runs that.
 
 from typing import Any
 
-import orjson
-
 from ...api.document import Document, get
 from ...api.patches import patched
 from ...api.pod_state import is_finished
@@ -18,7 +16,7 @@ from ...api.resources import Pod, Service
 from ...client.client import OnReply, Reply
 from ...kernel.clock import ms, seconds
 from ..creating_verb import CREATE_FLAGS, CreatingVerb
-from ..parser import UsageError
+from ..parser import UsageError, json_of, objects_in
 from ..verb import REQUEST_TIMEOUT, how_to_enter, is_shell
 
 POLL = ms(500)
@@ -80,9 +78,8 @@ class Run(CreatingVerb):
         metadata = {"name": self.name, "labels": self.labels}
         self.document = {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}
         if "overrides" in self.arguments.flags:
-            self.document = patched(
-                "Pod", self.document, overrides(self.arguments.flags["overrides"]), "merge"
-            )
+            patch = overrides(self.arguments.flags["overrides"])
+            (self.document,) = objects_in([patched("Pod", self.document, patch, "merge") | {"kind": "Pod"}])
 
     def container(self, image: str, port: int | None) -> Document:
         """The container of the pod."""
@@ -188,9 +185,9 @@ class Run(CreatingVerb):
 def overrides(text: str) -> Document:
     """Parse --overrides. Raises UsageError."""
     try:
-        found = orjson.loads(text)
-    except orjson.JSONDecodeError as error:
-        raise UsageError(f"error: Invalid JSON Patch: {error}") from error
-    if not isinstance(found, dict):
+        found = json_of(text)
+    except UsageError as error:
+        raise UsageError(f"error: Invalid JSON Patch: {error.__cause__ or 'exceeded max depth'}") from error
+    if not isinstance(found, dict) or not isinstance(found.get("metadata", {}), dict):
         raise UsageError("error: Invalid JSON Patch: an object is expected")
     return found

@@ -11,6 +11,7 @@ from ...api.custom_kinds import CustomResource
 from ...api.document import Document
 from ...api.resource import Resource
 from ...client.client import Reply
+from ...kernel.cost import charge
 from ..parser import UsageError, target_of
 from ..verb import Verb
 
@@ -102,6 +103,10 @@ class Set(Verb):
         self.request_done()
 
     def process(self, document: Document, kind: type[Resource], name: str) -> None:
+        with self.printing():
+            self.update(document, kind, name)
+
+    def update(self, document: Document, kind: type[Resource], name: str) -> None:
         """Change an object. Like kubectl, print nothing if its containers stay the same."""
         spec = {} if issubclass(kind, CustomResource) else document.get("spec") or {}
         template = spec.get("template")
@@ -117,12 +122,15 @@ class Set(Verb):
                 RESULT_MESSAGES[self.what],
             )
             return
-        pod = template["spec"] if template else spec
+        pod = template.get("spec") or {} if template else spec
         fields = ("containers", "initContainers") if self.what == "image" else ("containers",)
         containers = [each for field in fields for each in pod.get(field) or ()]
         if self.arguments.has("list"):
             self.show_variables(kind, name, containers)
             return
+        wanted = len(self.changes) + len(self.taken) + sum(map(len, self.amounts.values()))
+        prefix = self.arguments.flags.get("prefix", "")
+        charge((1 + len(containers)) * wanted * (3 + len(prefix) // 100))
         change = {"image": self.with_image, "env": self.with_variables, "resources": self.with_amounts}
         named = self.arguments.flags.get("containers", "*")
         if self.what == "image" and not self.knows_all(containers):

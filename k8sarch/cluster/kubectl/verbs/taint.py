@@ -11,6 +11,8 @@ from ...api.validation import qualified_name_problems
 from ..parser import UsageError
 from ..verb import Verb
 
+TAINTS_MAX = 20
+
 
 class Taint(Verb):
     """Changes taints."""
@@ -21,6 +23,8 @@ class Taint(Verb):
     def check(self) -> None:
         words = self.arguments.words
         specs = [word for word in words[1:] if ":" in word or "=" in word or word.endswith("-")]
+        if len(specs) > TAINTS_MAX:
+            raise UsageError(f"error: a command changes at most {TAINTS_MAX} taints")
         self.set_targets([word for word in words if word not in specs])
         for kind, _ in self.wanted:
             if kind is not Node:
@@ -44,14 +48,15 @@ class Taint(Verb):
                 self.print_error(f'error: taint "{key}{":" + effect if effect else ""}" not found')
                 return
             taints = kept
-        same = [taint for taint in taints if any(is_same(taint, new) for new in self.added)]
+        added = frozenset(map(identity_of, self.added))
+        same = [taint for taint in taints if identity_of(taint) in added]
         if same and not self.arguments.has("overwrite"):
             keys = ",".join(taint["key"] for taint in same)
             self.print_error(
                 f"error: node {name} already has {keys} taint(s) with same effect(s) and --overwrite is false"
             )
             return
-        taints = [taint for taint in taints if taint not in same] + self.added
+        taints = [taint for taint in taints if identity_of(taint) not in added] + self.added
         operation = "modified" if self.added and self.removed else "tainted" if self.added else "untainted"
         version = document["metadata"]["resourceVersion"]
         self.change(
@@ -63,9 +68,9 @@ class Taint(Verb):
         )
 
 
-def is_same(taint: Document, other: Document) -> bool:
-    """Return whether two taints have the same key and effect. A node can have such a pair only once."""
-    return taint["key"] == other["key"] and taint["effect"] == other["effect"]
+def identity_of(taint: Document) -> tuple[str, str]:
+    """Return the key and the effect of a taint. A node can have such a pair only once."""
+    return taint["key"], taint["effect"]
 
 
 def taint_from(spec: str) -> Document:

@@ -5,7 +5,7 @@ Source: `k8s.io/kubectl/pkg/cmd/top/top_pod.go`, `top_node.go`, `pkg/metricsutil
 
 from typing import TypeVar
 
-from ...api.document import Document
+from ...api.document import Document, get
 from ...api.quantity import thousandths
 from ...client.client import OnReply, Reply
 from ..parser import UsageError
@@ -72,7 +72,9 @@ class Top(Verb):
     def nodes_listed(self, reply: Reply, _: object) -> None:
         """Keep the allocatable resources of the nodes."""
         if reply.ok:
-            named = {each["metadata"]["name"]: each["status"]["allocatable"] for each in reply.body["items"]}
+            named = {
+                each["metadata"]["name"]: get(each, "status.allocatable", {}) for each in reply.body["items"]
+            }
             self.sizes = {name: size for name, size in named.items() if self.name in ("", name)}
         else:
             self.print_refusal(reply)
@@ -104,7 +106,9 @@ class Top(Verb):
         rows = []
         for name, used in self.in_order(list(found.items())):
             size = amounts([self.sizes[name]])
-            shares = [f"{100 * part // whole}%" for part, whole in zip(used, size, strict=True)]
+            shares = [
+                f"{100 * part // whole if whole else 0}%" for part, whole in zip(used, size, strict=True)
+            ]
             cpu, memory = texts(used)
             rows.append([name, cpu, shares[0], memory, shares[1]])
         return rows + [[name, *UNKNOWN] for name in self.sizes if name not in found]
@@ -129,7 +133,7 @@ class Top(Verb):
 
 def amounts(usages: list[dict[str, str]]) -> tuple[int, int]:
     """The sum in thousandths of a core, and in bytes."""
-    cpu, memory = (sum(thousandths(each[name]) for each in usages) for name in ("cpu", "memory"))
+    cpu, memory = (sum(thousandths(each.get(name, "0")) for each in usages) for name in ("cpu", "memory"))
     return cpu, memory // 1_000
 
 

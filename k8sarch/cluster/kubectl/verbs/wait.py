@@ -11,7 +11,7 @@ from ...client.client import Reply
 from ...kernel.clock import ms
 from ..parser import UsageError
 from ..printers import full_name
-from ..verb import TIMEOUT_MAX, Verb
+from ..verb import TIMEOUT_MAX, TOO_LARGE, Verb
 
 POLL = ms(500)
 TIMEOUT = "30s"
@@ -66,7 +66,7 @@ class Wait(Verb):
                 self.flush()
         elif self.kubectl.world.now >= self.deadline:
             self.print_error(f"error: timed out waiting for the condition on {kind.plural}/{name}")
-        else:
+        elif TOO_LARGE not in self.errors:
             self.pending += 1
             self.kubectl.after(POLL, self.poll, target, self.because)
         self.request_done()
@@ -81,10 +81,9 @@ class Wait(Verb):
         if self.what == "create":
             return True
         if self.what == "jsonpath":
-            try:
+            found = ""
+            with self.printing():
                 found = jsonpath.rendered(self.template, document)
-            except jsonpath.Invalid:
-                return False
             return found == self.value if self.value else bool(found)
         conditions = get(document, "status.conditions")
         return isinstance(conditions, list) and any(  # a custom resource can have anything there

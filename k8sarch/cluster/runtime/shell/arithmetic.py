@@ -7,6 +7,8 @@ Simplified: in an expression with `&&`, `||` or `?:`, all operands are evaluated
 
 import re
 
+from ...kernel.cost import charge, charge_bytes
+
 TOKEN = re.compile(
     r"\s*(?:(0[xX][0-9a-fA-F]+|\d+)|([A-Za-z_]\w*)"
     r"|(\*\*|<<=|>>=|<<|>>|<=|>=|==|!=|&&|\|\||\+\+|--|[-+*/%&|^]=|[-+*/%<>=!~&^|?:(),]))"
@@ -32,15 +34,14 @@ def signed(number: int) -> int:
 def evaluate(text: str, variables: dict[str, str]) -> int:
     """Return the value. Assignments change `variables`. Raises ArithmeticFault."""
     tokens, at = [], 0
-    text = text.strip()[:EXPRESSION_MAX]
+    text = text.strip()[:EXPRESSION_MAX].rstrip()
     while at < len(text):
+        charge(4)
         found = TOKEN.match(text, at)
         if not found:
             raise ArithmeticFault("arithmetic syntax error")
         tokens.append(found[0].strip())
         at = found.end()
-        if not text[at:].strip():
-            break
     if not tokens:
         return 0
     reader = Evaluator(tokens, variables)
@@ -65,7 +66,9 @@ class Evaluator:
 
     def value_of(self, name: str) -> int:
         """Return a variable as a number."""
-        text = self.variables.get(name, "").strip()
+        text = self.variables.get(name, "")
+        charge_bytes(4 * len(text))
+        text = text.strip()
         found = re.fullmatch(r"([-+]?)(0[xX][0-9a-fA-F]+|\d{1,30})", text)
         if not found:
             if text:

@@ -9,9 +9,11 @@ from types import MappingProxyType
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol, cast
 
 from ...kernel.clock import Duration, Instant
+from ...kernel.cost import charge, charge_bytes
 from ..container_config import User
 from ..image import Image
 from ..log import Log
+from .credit import charge_copy
 from .files import Files
 from .task import Task
 
@@ -35,6 +37,11 @@ class Exit(Exception):
 
 class NeedsInput(Exception):
     """The command reads from an empty pipe that is still open. It is called again when data arrives."""
+
+
+class Unfinished(Exception):
+    """The command has used its share of a step. It is called again, and finds its state in the task's
+    `progress`."""
 
 
 class Pause(NamedTuple):
@@ -68,6 +75,7 @@ class Host(Protocol):
     def is_busybox(self) -> bool: ...
     def has(self, name: str) -> bool: ...
     def has_own(self, word: str) -> bool: ...
+    def advice(self, words: list[str]) -> str: ...
     def date(self, now: Instant) -> datetime: ...
     def random(self) -> int: ...
     def allocate(self, size: int, cpu: int) -> None: ...
@@ -130,6 +138,7 @@ class Call:
 
     def path(self, name: str) -> str:
         """Return the absolute path of a file name."""
+        charge(2 + (len(self.task.folder) + len(name)) // 100)
         path = posixpath.normpath(posixpath.join(self.task.folder, name))
         return path.replace("//", "/", 1)
 
@@ -156,6 +165,7 @@ class Call:
                     value = arguments.pop()
                 options[long.get(name, name)] = value
             elif argument.startswith("-") and len(argument) > 1:
+                charge(len(argument) // 5)
                 for place, letter in enumerate(argument[1:], 2):
                     options[letter] = ""
                     if letter in with_value:
@@ -177,6 +187,7 @@ class Call:
             if not pipe.is_full:
                 raise NeedsInput
             pipe.is_broken = True
+        charge_bytes(len(pipe.text))
         text, pipe.text = pipe.text, ""
         return text
 
@@ -185,12 +196,14 @@ class Call:
         pipe = self.tasks.source(self.task)
         if pipe is None:
             return "", False
+        charge_bytes(len(pipe.text))
         if pipe.writers <= 0:
             text, pipe.text = pipe.text, ""
             return text, False
         end = pipe.text.rfind("\n") + 1
-        if not end:
+        if not end and not pipe.is_full:
             raise NeedsInput
+        end = end or len(pipe.text)
         text, pipe.text = pipe.text[:end], pipe.text[end:]
         return text, True
 
@@ -200,7 +213,9 @@ class Call:
         if pipe is None or (not pipe.text and pipe.writers <= 0):
             return None
         line, feed, rest = pipe.text.partition("\n")
-        if not feed and pipe.writers > 0:
+        charge_copy(len(rest))
+        charge_bytes(len(line))
+        if not feed and pipe.writers > 0 and not pipe.is_full:
             raise NeedsInput
         pipe.text = rest
         return line
@@ -209,6 +224,7 @@ class Call:
         """Return data of an endless device such as /dev/zero."""
         if name.endswith("zero"):
             return "\0" * DEVICE_SIZE
+        charge(2 * DEVICE_SIZE)
         return "".join(chr(33 + self.host.random() % 94) for _ in range(DEVICE_SIZE))
 
     def inputs(self, names: list[str]) -> list[tuple[str, str]]:
@@ -227,12 +243,13 @@ class Call:
             if name == "-":
                 found.append(("-", self.read()))
                 continue
-            if self.path(name) in ("/dev/urandom", "/dev/random", "/dev/zero"):
+            path = self.path(name)
+            if path in ("/dev/urandom", "/dev/random", "/dev/zero"):
                 found.append((name, self.device(name)))
-            elif self.files.is_file(self.path(name)):
-                found.append((name, self.files.read(self.path(name))))
+            elif self.files.is_file(path):
+                found.append((name, self.files.read(path)))
             else:
-                is_folder = self.files.is_directory(self.path(name))
+                is_folder = self.files.is_directory(path)
                 self.print_error(f"{name}: {'Is a directory' if is_folder else 'No such file or directory'}")
                 self.task.has_failed = True
         return found

@@ -157,7 +157,7 @@ class Function(NamedTuple):
     """Define a function."""
 
     name: str
-    code: "Code"
+    body: "Compiled"
 
 
 class ReadScript(NamedTuple):
@@ -184,3 +184,10 @@ Instruction = (
     | ReadScript
 )
 Code = tuple[Instruction, ...]
+
+
+class Compiled(NamedTuple):
+    """A script or a function. `size`: about how many bytes its code takes."""
+
+    code: Code
+    size: int = 0

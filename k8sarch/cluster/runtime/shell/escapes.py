@@ -2,6 +2,8 @@
 
 import re
 
+from ...kernel.cost import charge
+
 ESCAPES = {
     "n": "\n",
     "t": "\t",
@@ -25,4 +27,5 @@ def unescape(text: str) -> str:
             return chr(int(found[2], 16))
         return ESCAPES.get(found[3], "\\" + found[3])
 
+    charge(text.count("\\") + len(text) // 100)
     return re.sub(r"\\(?:0?([0-7]{1,3})|x([0-9a-fA-F]{1,2})|(.))", character, text, flags=re.DOTALL)

@@ -8,12 +8,13 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Iterable
+from collections.abc import Sequence
 from typing import TYPE_CHECKING
 
+from ...kernel.cost import charge, charge_bytes
 from .arithmetic import ArithmeticFault, evaluate
 from .code import Arithmetic, Parameter, Substitution, Text, Word, WordPart
-from .patterns import escaped, matches, search, wildcard
+from .patterns import Pattern, escaped, matches, search, wildcard
 
 if TYPE_CHECKING:
     from .task import Task
@@ -23,7 +24,10 @@ if TYPE_CHECKING:
 VALUE_MAX = 65_536
 LETTERS_MAX = 1_048_576  # to which the words of one command can expand, with all intermediate values
 FIELDS_MAX = 10_000
-TRIMMED_MAX = 2_000  # longest prefix or suffix that %, %%, # and ## can remove
+ITEMS_MAX = 100_000  # of a `for` loop
+WILDCARD = re.compile(r"[*?\[]")
+# operator → an expression whose group is what the operator removes, and the meaning of `*` in it
+TRIMS = {"#": ("^({})", ".*?"), "##": ("^({})", ".*"), "%": ("^.*({})$", ".*"), "%%": ("({})$", ".*")}
 
 
 class ExpansionFault(Exception):
@@ -40,13 +44,22 @@ class Expansion:
         self.results = results
         self.letters = 0
 
-    def fields(self, words: tuple[Word, ...]) -> list[str]:
-        """Return the arguments to which the words expand."""
+    def fields(self, words: tuple[Word, ...], most: int = FIELDS_MAX) -> list[str]:
+        """Return the arguments to which the words expand. Raises ExpansionFault if there are more than
+        `most`."""
         found: list[str] = []
         for word in words:
-            for part in braces(word) if self.task.is_bash else [word]:
-                found += self.split(self.expand_tilde(part))
-            if len(found) > FIELDS_MAX:
+            braced = braces(word) if self.task.is_bash else None
+            if braced is None:
+                found += self.split(self.expand_tilde(word))
+            elif len(word) == 1 and not re.search(r"[*?\[~]", "".join(braced[1])):
+                found += braced[1]
+            else:
+                place, texts = braced
+                for text in texts:
+                    part = (*word[:place], Text(text, False), *word[place + 1 :])
+                    found += self.split(self.expand_tilde(part))
+            if len(found) > most:
                 raise ExpansionFault("Argument list too long")
         return found
 
@@ -77,6 +90,7 @@ class Expansion:
             values = self.values(part)
             is_list = isinstance(part, Parameter) and part.name.endswith(("@", "[@]")) and not part.operator
             if part.is_quoted or isinstance(part, Text):
+                charge(2 * len(values))
                 for index, value in enumerate(values):
                     if index or begins_new:
                         fields.append([])
@@ -86,7 +100,11 @@ class Expansion:
                     return []
                 continue
             for index, value in enumerate(values):
-                pieces = value.split()
+                pieces = value.split(None, ITEMS_MAX)
+                if len(word) == len(values) == 1 and not any(sign in value for sign in "*?["):
+                    charge(len(pieces) // 4)  # the common case, which needs no loop
+                    return pieces
+                charge(1 + 3 * len(pieces))
                 begins_new = begins_new or index > 0 or value[:1].isspace()
                 for piece in pieces:
                     if begins_new and fields[-1]:
@@ -99,12 +117,13 @@ class Expansion:
     def file_names(self, field: list[tuple[str, bool]]) -> list[str]:
         """Return the files that match a field, or the field itself if there are none."""
         text = "".join(piece for piece, _ in field)
-        if not any(not is_quoted and re.search(r"[*?\[]", piece) for piece, is_quoted in field):
+        if not any(not is_quoted and WILDCARD.search(piece) for piece, is_quoted in field):
             return [text]
         pattern = "".join(escaped(piece) if is_quoted else piece for piece, is_quoted in field)
         found = [""]
         is_absolute = pattern.startswith("/")
         for part in pattern.strip("/").split("/"):
+            charge(1)
             further = []
             for folder in found:
                 path = posixpath.normpath(posixpath.join(self.task.folder, "/" * is_absolute + folder))
@@ -121,7 +140,9 @@ class Expansion:
         """Return the value of a part of a word; several for `$@`. Raises ExpansionFault if the command gets
         too long."""
         found = self.unlimited(part)
-        self.letters += sum(map(len, found))
+        letters = sum(map(len, found))
+        charge(2 + len(found) // 10 + letters // 100)
+        self.letters += letters
         if self.letters > LETTERS_MAX:
             raise ExpansionFault("Argument list too long")
         return found
@@ -168,11 +189,13 @@ class Expansion:
         if operator.endswith(("-", "=", "+", "?")):
             is_set = value is not None and (value != "" or not operator.startswith(":"))
             return self.default(part, value or "", is_set)
+        if operator:
+            charge_bytes(len(value or ""))
         if value is None:
             if "u" in self.task.options and not operator:
                 raise ExpansionFault(f"{name}: parameter not set")
             return [""]
-        if operator in ("%", "%%", "#", "##"):
+        if operator in TRIMS:
             return [trimmed(value, operator, self.pattern(part.word))]
         if operator in ("/", "//"):
             return [self.replaced(value, part)]
@@ -201,7 +224,7 @@ class Expansion:
         if not pattern:
             return value
         text = text.replace("\\", "")
-        program = wildcard(pattern, is_whole=False)
+        program = wildcard(pattern) if re.search(r"[*?\[\\]", pattern) else Pattern(pattern)
         while at <= len(value) and letters < VALUE_MAX:
             found = search(program, value, at)
             if found is None or found[1] == found[0]:
@@ -227,32 +250,31 @@ class Expansion:
 
 def trimmed(value: str, operator: str, pattern: str) -> str:
     """Remove the shortest (% #) or longest (%% ##) suffix or prefix that matches the pattern."""
-    lengths = range(min(len(value), TRIMMED_MAX) + 1)
-    for length in lengths if len(operator) == 1 else reversed(lengths):
-        if operator[0] == "%" and matches(pattern, value[len(value) - length :]):
-            return value[: len(value) - length]
-        if operator[0] == "#" and matches(pattern, value[:length]):
-            return value[length:]
-    return value
+    found = search(wildcard(pattern, *TRIMS[operator]), value)
+    return value if found is None else value[: found[2]] + value[found[3] :]
 
 
-def braces(word: Word) -> Iterable[Word]:
-    """Expand {a,b} or {1..9} as bash does. Only the first pair of braces is expanded."""
-    for index, part in enumerate(word):
+def braces(word: Word) -> tuple[int, list[str]] | None:
+    """Expand the first {a,b} or {1..9} as bash does. Returns the place of its part in the word and the texts
+    that replace that part, or None if there are no such braces."""
+    for place, part in enumerate(word):
         if not isinstance(part, Text) or part.is_quoted:
             continue
+        charge_bytes(len(part.text))
         found = re.search(r"\{([^{}]*)\}", part.text)
         if not found:
             continue
+        before, after = part.text[: found.start()], part.text[found.end() :]
         numbers = re.fullmatch(r"(-?\d{1,9})\.\.(-?\d{1,9})", found[1])
+        values: Sequence[int | str] = found[1].split(",")
         if numbers:
             first, last = int(numbers[1]), int(numbers[2])
             step = 1 if last >= first else -1
-            values = [str(number) for number in range(first, last + step, step)[:FIELDS_MAX]]
-        elif "," in found[1]:
-            values = found[1].split(",")
-        else:
+            values = range(first, last + step, step)
+        elif len(values) == 1:
             continue
-        before, after = part.text[: found.start()], part.text[found.end() :]
-        return ((*word[:index], Text(before + value + after, False), *word[index + 1 :]) for value in values)
-    return [word]
+        if len(values) > ITEMS_MAX or len(values) * (len(before) + len(after)) > LETTERS_MAX:
+            raise ExpansionFault("Argument list too long")
+        charge(len(values) * (30 + len(before) + len(after)) // 100)
+        return place, [f"{before}{value}{after}" for value in values]
+    return None

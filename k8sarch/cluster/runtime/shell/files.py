@@ -1,15 +1,21 @@
 """The file system of a container: its writable layer and the mounted volumes.
 
 Simplified: files have no owner, mode or date of their own; a link is a copy. A process that does not run as
-root cannot write to the folders of the system. Only the size of a large file exists, not its content.
+root cannot write to the folders of the system. Only the size of a large file exists, not its content. A path
+has at most 1,024 characters and 40 parts.
 """
 
 import posixpath
 from typing import NamedTuple
 
+from ...kernel.cost import charge, charge_bytes
+from .credit import charge_copy
+
 VOLUME_BYTES_MAX = 262_144
 VOLUME_FILES_MAX = 1_000
 SPACE_MAX = 1_048_576  # bytes on one machine
+ENTRY_BYTES = 64  # what a file takes of that space besides its name and its content
+PATH_MAX, DEPTH_MAX = 1_024, 40
 FULL_DISK = 100 * 1_024**3  # bytes on the disk of a machine
 CONTENT_MAX = 4_096  # stored of a large file
 OF_ROOT = (
@@ -35,14 +41,14 @@ class Volume:
     """Files by relative path. The content of a directory is None. Parents of a file need no entry.
 
     `size`: of all contents. `given`: of those that come from an image. `more`: the bytes that large files
-    have beyond their contents.
+    have beyond their contents. `entries`: the bytes of the names that programs have added.
     """
 
-    __slots__ = ("contents", "size", "given", "more")
+    __slots__ = ("contents", "size", "given", "more", "entries")
 
     def __init__(self) -> None:
         self.contents: dict[str, str | None] = {}
-        self.size = self.given = 0
+        self.size = self.given = self.entries = 0
         self.more: dict[str, int] = {}
 
     @property
@@ -50,31 +56,58 @@ class Volume:
         """The bytes that programs have written."""
         return self.size - self.given + sum(self.more.values())
 
-    def put(self, path: str, content: str | None) -> None:
-        """Write a whole file, or make a directory."""
-        size = self.size - len(self.contents.get(path) or "") + len(content or "")
-        if size > VOLUME_BYTES_MAX or (path not in self.contents and len(self.contents) >= VOLUME_FILES_MAX):
+    @property
+    def space(self) -> int:
+        """The bytes that count towards SPACE_MAX."""
+        return self.size + self.entries
+
+    def put(self, path: str, content: str | None, space: "Space") -> None:
+        """Write a whole file, or make a directory. Raises FileFault."""
+        more = len(content or "") - len(self.contents.get(path) or "")
+        entry = 0 if path in self.contents else ENTRY_BYTES + len(path)
+        if (
+            self.size + more > VOLUME_BYTES_MAX
+            or (entry and len(self.contents) >= VOLUME_FILES_MAX)
+            or space.used + more + entry > SPACE_MAX
+        ):
             raise FileFault("No space left on device")
         self.contents[path] = content
-        self.size = size
+        self.size += more
+        self.entries += entry
+        space.used += more + entry
         self.more.pop(path, None)
 
-    def drop(self, path: str) -> None:
+    def drop(self, path: str, space: "Space") -> None:
         """Remove a file, or a directory with its contents."""
-        for name in [name for name in self.contents if is_within(name, path)]:
+        names = [path]
+        if self.contents.get(path) is None:
+            charge(len(self.contents) // 2)
+            names = [name for name in self.contents if is_within(name, path)]
+        before = self.space
+        for name in names:
             self.size -= len(self.contents.pop(name) or "")
+            self.entries = max(self.entries - ENTRY_BYTES - len(name), 0)
             self.more.pop(name, None)
+        space.used = max(space.used - before + self.space, 0)
 
     def is_directory(self, path: str) -> bool:
         """Return whether a directory exists, with or without an entry."""
         if path in self.contents:
             return self.contents[path] is None
-        return not path or any(name.startswith(path + "/") for name in self.contents)
+        charge(len(self.contents) // 10)
+        above = path + "/"
+        return not path or any(name.startswith(above) for name in self.contents)
 
 
 def is_within(path: str, folder: str) -> bool:
     """Return whether `path` is `folder` or below it."""
     return path == folder or not folder or path.startswith(folder + "/")
+
+
+def check_length(path: str) -> None:
+    """Raise FileFault if a path is too long. This also bounds the recursion through a tree."""
+    if len(path) > PATH_MAX or path.count("/") > DEPTH_MAX:
+        raise FileFault("File name too long")
 
 
 class Space:
@@ -111,22 +144,27 @@ class Files:
 
     def find(self, path: str) -> tuple[Place, str]:
         """Return the mount of an absolute path, and the path within its volume."""
+        charge(4 + len(self.places) // 2 + len(path) // 100)
         path = path.rstrip("/")
         place = next(place for place in self.places if is_within(path, place.path))
         return place, posixpath.join(place.folder, path[len(place.path) :].lstrip("/")).rstrip("/")
 
     def read(self, path: str) -> str:
         """Return the content of a file. Raises FileFault."""
-        place, name = self.find(path)
-        content = place.volume.contents.get(name)
+        content = self.content(path)
         if content is None:
             raise FileFault("Is a directory" if self.is_directory(path) else "No such file or directory")
+        charge_bytes(len(content))
         return content
+
+    def content(self, path: str) -> str | None:
+        """Return the content of a regular file, or None. The caller pays for what it reads of it."""
+        place, name = self.find(path)
+        return place.volume.contents.get(name)
 
     def is_file(self, path: str) -> bool:
         """Return whether the path is a regular file."""
-        place, name = self.find(path)
-        return place.volume.contents.get(name) is not None
+        return self.content(path) is not None
 
     def is_directory(self, path: str) -> bool:
         """Return whether the path is a directory."""
@@ -145,6 +183,7 @@ class Files:
 
     def writable(self, path: str) -> tuple[Volume, str]:
         """Return the volume of a writable path, and the path within it. Raises FileFault."""
+        check_length(path)
         place, name = self.find(path)
         if place.is_read_only and not (place.path == "" and path.startswith("/dev/")):
             raise FileFault("Read-only file system")
@@ -160,16 +199,15 @@ class Files:
         volume, name = self.writable(path)
         if self.is_directory(path):
             raise FileFault("Is a directory")
-        more = len(content) - len(volume.contents.get(name) or "")
-        if self.space.used + more > SPACE_MAX:
-            raise FileFault("No space left on device")
-        volume.put(name, content)
-        self.space.used += more
+        volume.put(name, content, self.space)
 
     def size(self, path: str) -> int:
         """Return the size of a file in bytes. Raises FileFault."""
         place, name = self.find(path)
-        return len(self.read(path).encode(errors="replace")) + place.volume.more.get(name, 0)
+        content = self.content(path)
+        if content is None or not content.isascii():
+            return len(self.read(path).encode(errors="replace"))
+        return len(content) + place.volume.more.get(name, 0)
 
     def enlarge(self, path: str, size: int) -> None:
         """Write a file of this size, of which only the beginning is stored. Raises FileFault."""
@@ -180,7 +218,9 @@ class Files:
 
     def append(self, path: str, text: str) -> None:
         """Add to the end of a file. Raises FileFault."""
-        self.write(path, (self.read(path) if self.is_file(path) else "") + text)
+        content = self.content(path) or ""
+        charge_copy(len(content))
+        self.write(path, content + text)
 
     def make_directory(self, path: str, with_parents: bool = False) -> None:
         """Make a directory. Raises FileFault."""
@@ -188,11 +228,12 @@ class Files:
             if with_parents and self.is_directory(path):
                 return
             raise FileFault("File exists")
+        check_length(path)
         parent = posixpath.dirname(path)
         if with_parents and not self.is_directory(parent or "/"):
             self.make_directory(parent, True)
         volume, name = self.writable(path)
-        volume.put(name, None)
+        volume.put(name, None, self.space)
 
     def remove(self, path: str) -> None:
         """Remove a file or a tree. Raises FileFault."""
@@ -201,13 +242,15 @@ class Files:
             raise FileFault("Device or resource busy")
         volume, name = self.writable(path)
         parent = posixpath.dirname(name)
-        volume.drop(name)
+        volume.drop(name, self.space)
         if parent and parent not in volume.contents:
             volume.contents[parent] = None  # a directory remains when its last file is removed
 
     def names(self, path: str) -> list[str]:
-        """Return the names in a directory, sorted."""
+        """Return the names in a directory, sorted. Raises FileFault."""
+        check_length(path)
         place, folder = self.find(path)
+        charge(len(place.volume.contents) // 3)
         above = folder + "/" if folder else ""
         found = [
             name[len(above) :].partition("/")[0] for name in place.volume.contents if name.startswith(above)

@@ -9,11 +9,13 @@ import re
 from collections.abc import Iterator
 from functools import lru_cache
 
+from ...kernel.cost import Cost, charge, meter
 from .code import (
     Again,
     Case,
     Check,
     Code,
+    Compiled,
     For,
     Function,
     Group,
@@ -36,28 +38,42 @@ from .code import (
     Value,
     Word,
 )
+from .credit import charge_copy
 from .words import DEPTH_MAX, SyntaxFault, WordReader
 
 SCRIPT_MAX = 65_536
+CACHED_MAX = 500  # characters of a script whose code is kept, such as that of a probe
+BYTES_OF_CODE = 15  # for each unit that parsing costs
 ASSIGNMENT = re.compile(r"[A-Za-z_][A-Za-z0-9_]*\+?=")
 NAME = re.compile(r"[A-Za-z_][A-Za-z0-9_]*")
 REDIRECT = re.compile(r"(\d?)(<<<|<<-|<<|<&|<>|<|>>|>&|>\||>)|(&>>|&>)")
 FUNCTION = re.compile(
-    r"(?:function[ \t]+([\w.:-]+)[ \t]*(?:\([ \t]*\))?|([\w.:-]+)[ \t]*\([ \t]*\))\s*(?=[{(])"
+    r"(?:function[ \t]++([\w.:-]++)[ \t]*+(?:\([ \t]*+\))?|([\w.:-]++)[ \t]*+\([ \t]*+\))\s*+(?=[{(])"
 )
 RESERVED = re.compile(r"(if|then|elif|else|fi|while|until|do|done|for|case|esac|in|\{|\}|!)(?=[\s;&|()<>]|$)")
 
 
-@lru_cache(maxsize=256)
-def parse(script: str) -> Code:
-    """Return the instructions of a script. Raises SyntaxFault."""
+def parse(script: str) -> Compiled:
+    """Return the instructions of a script. Raises SyntaxFault and TooExpensive."""
     if len(script) > SCRIPT_MAX:
         raise SyntaxFault("syntax error: the script is too long")
+    before = meter.spent
+    code, cost = (cached_code_of if len(script) <= CACHED_MAX else code_of)(script)
+    charge(before + cost - meter.spent)  # code from the cache costs the same
+    return Compiled(code, len(script) + BYTES_OF_CODE * cost)
+
+
+def code_of(script: str) -> tuple[Code, Cost]:
+    """Return the instructions of a script, and what it cost to read it."""
+    before = meter.spent
     parser = Parser(script)
     code = parser.commands(())
     if parser.at < len(parser.text):
         raise parser.unexpected()
-    return code
+    return code, meter.spent - before
+
+
+cached_code_of = lru_cache(maxsize=128)(code_of)
 
 
 def substitutions_in(thing: object) -> Iterator[Substitution]:
@@ -125,10 +141,10 @@ class Parser(WordReader):
             parts.append((operator, self.pipeline()))
         if self.is_checked and not isinstance(parts[-1][1][-1], Invert):
             parts[-1] = (parts[-1][0], (*parts[-1][1], Check()))
-        code = parts[0][1]
+        code = list(parts[0][1])
         for operator, part in parts[1:]:
-            code = (*code, JumpIf(operator == "||", len(part) + 1), *part)
-        return code
+            code += (JumpIf(operator == "||", len(part) + 1), *part)
+        return tuple(code)
 
     def pipeline(self) -> Code:
         """Read commands that are connected with |."""
@@ -154,11 +170,15 @@ class Parser(WordReader):
 
     def command(self) -> Code:
         """Read a compound command with its redirections, a function, or a simple command."""
+        charge(12)
         self.blank()
         found = FUNCTION.match(self.text, self.at)
         if found and (found[1] or found[2]) not in ("if", "while", "for", "case"):
             self.at = found.end()
-            return (Function(found[1] or found[2], self.command()),)
+            before, unread = meter.spent, len(self.text) - self.at
+            code = self.command()
+            size = unread - (len(self.text) - self.at) + BYTES_OF_CODE * (meter.spent - before)
+            return (Function(found[1] or found[2], Compiled(code, size)),)
         word = self.reserved()
         if self.text.startswith("((", self.at):
             return self.arithmetic_command()
@@ -218,20 +238,19 @@ class Parser(WordReader):
 
     def condition(self, _: str) -> Code:
         """Read `if …; then …; else …; fi`."""
-        test = self.tested(("then",))
-        self.expect("then")
-        body = self.commands(("elif", "else", "fi"))
-        word = self.reserved()
-        otherwise: Code = (Simple((), ((Text("true", False),),), ()),)
-        if word == "elif":
-            self.at += 4
-            otherwise = self.condition(word)
-        else:
-            if word == "else":
-                self.at += 4
-                otherwise = self.commands(("fi",))
-            self.expect("fi")
-        return (*test, JumpIf(False, len(body) + 2), *body, Jump(len(otherwise) + 1), *otherwise)
+        branches, word = [], "elif"
+        while word == "elif":
+            test = self.tested(("then",))
+            self.expect("then")
+            branches.append((test, self.commands(("elif", "else", "fi"))))
+            word = self.reserved()
+            self.at += len(word) if word in ("elif", "else") else 0
+        code = self.commands(("fi",)) if word == "else" else (Simple((), ((Text("true", False),),), ()),)
+        self.expect("fi")
+        for test, body in reversed(branches):
+            charge(len(code) // 50)
+            code = (*test, JumpIf(False, len(body) + 2), *body, Jump(len(code) + 1), *code)
+        return code
 
     def body(self) -> Code:
         """Read `do …; done`."""
@@ -312,6 +331,7 @@ class Parser(WordReader):
         code: Code = (Leave(),)
         for patterns_of, body in reversed(branches):
             match = self.with_substitutions(Match(patterns_of, len(body) + 2))
+            charge(len(code) // 50)
             code = (*match, *body, Jump(len(code)), *code)
         return (*self.with_substitutions(Case(subject, len(code))), *code)
 
@@ -416,7 +436,9 @@ class Parser(WordReader):
         if line < 0:
             raise SyntaxFault("syntax error: unexpected end of file", True)
         lines, at = [], line + 1
+        charge_copy(2 * len(self.text))
         while True:
+            charge(1)
             stop = self.text.find("\n", at)
             text = self.text[at:] if stop < 0 else self.text[at:stop]
             text = text.lstrip("\t") if is_indented else text

@@ -4,21 +4,26 @@ Each task has a position in its code, or a command that waits. `Tasks.run` execu
 and returns when the next one is due. A sleeping script therefore costs nothing, and a world can be pickled at
 any instant.
 
-Simplified: an endless loop without a pause runs about a hundred commands per second; a command prints at most
-64 KiB; images contain no programs other than those in `commands`.
+`credit.py` says how much they may do at once. Commands charge the cost meter by the size of what they read
+and make.
+
+Simplified: a command prints at most 64 KiB; images contain no programs other than those in `commands`.
 """
 
 import posixpath
 import shlex
+from contextlib import suppress
 
-from ...kernel.clock import Instant, seconds
-from ..log import Log
-from .call import Call, Exit, Host, NeedsInput, Pause
+from ...kernel.clock import Instant
+from ...kernel.cost import Cost, TooExpensive, budget, charge, charge_bytes, meter
+from ..log import LOG_LINES_MAX, Log
+from .call import Call, Exit, Host, NeedsInput, Pause, Unfinished
 from .code import (
     Again,
     Case,
     Check,
     Code,
+    Compiled,
     For,
     Function,
     Group,
@@ -39,21 +44,23 @@ from .code import (
     Text,
 )
 from .commands import find_command, find_program
-from .expansion import Expansion, ExpansionFault
+from .credit import STEP_COST_MAX, Credit, charge_copy
+from .expansion import ITEMS_MAX, Expansion, ExpansionFault
 from .files import FileFault, Files
 from .parser import parse
-from .patterns import WORK_MAX, BadPattern, Work, matches
+from .patterns import BadPattern, matches
 from .signals import SIGNALS
-from .task import OUTPUT_MAX, Block, Command, FileEnd, Frame, Pipe, Sink, Task
+from .task import OUTPUT_MAX, Block, Capture, Command, FileEnd, Frame, Pipe, Sink, Task
 from .words import SyntaxFault
 
 TASKS_MAX = 64
 STATUSES_MAX = 100
 FRAMES_MAX = 60
-CREDIT_MAX = 3_000  # maximum number of steps of a container without a pause
-CREDIT_PER_SECOND = 100
-WORK_A_STEP = 1_000  # steps of the matcher that cost as much as one step of the shell
-BURST = 50  # steps of one task before the next task runs
+MESSAGE_MAX = 4_096
+TURN = 50  # steps of one task before the next task runs
+STEP_COST = 8  # besides what the step charges
+MEASURED_AFTER = 500  # units of cost since the memory was last measured
+TOO_EXPENSIVE, TOO_EXPENSIVE_STATUS = "CPU time limit exceeded", 128 + 24  # SIGXCPU
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 CHANGES_STREAMS = ("exec", "break", "continue")
 
@@ -70,22 +77,24 @@ class Tasks:
         "count",
         "now",
         "credit",
-        "counted",
+        "memory",
+        "unmeasured",
         "pipe_size",
         "open",
     )
 
-    def __init__(self, host: Host, files: Files, now: Instant, pipe_size: int = OUTPUT_MAX) -> None:
+    def __init__(self, host: Host, files: Files, credit: Credit, pipe_size: int = OUTPUT_MAX) -> None:
         self.host = host
         self.files = files
         self.tasks: dict[int, Task] = {}
         self.statuses: dict[int, int] = {}  # exit statuses that no parent has read yet
         self.count = 0
-        self.now = now
-        self.credit = CREDIT_MAX
-        self.counted = now  # when `credit` was last increased
+        self.now = credit.counted
+        self.credit = credit
+        self.memory = 0  # bytes that the tasks held when they were last measured
+        self.unmeasured: Cost = 0  # spent since then
         self.pipe_size = pipe_size
-        # the streams of commands that wait for a client's input, by the number of their task
+        # the streams of commands that go on after a client's request, by the number of their task
         self.open: dict[int, tuple[Pipe, Pipe, Pipe]] = {}
 
     # Starting and ending
@@ -99,15 +108,15 @@ class Tasks:
     ) -> Task:
         """Start a program without a shell."""
         words = tuple((Text(argument, True),) for argument in arguments)
-        task = self.add(0, (Simple((), words, ()),), sinks)
+        task = self.add(0, Compiled((Simple((), words, ()),)), sinks)
         task.name = posixpath.basename(arguments[0])
         task.variables = {"PATH": PATH, "HOSTNAME": self.host.hostname, "HOME": "/root", **environment}
         task.exported = dict.fromkeys(task.variables)
-        task.folder = folder or "/"
+        task.folder = posixpath.join("/", folder)
         task.is_replaced = True
         return task
 
-    def add(self, parent: int, code: Code, sinks: list[Sink], root: int = 0) -> Task:
+    def add(self, parent: int, code: Compiled, sinks: list[Sink], root: int = 0) -> Task:
         """Create a task."""
         self.count = number = self.count + 1
         task = self.tasks[number] = Task(number, parent, root or number, code, sinks)
@@ -122,29 +131,38 @@ class Tasks:
         """Run `code` in a copy of the shell. Raises ExpansionFault if there are too many tasks."""
         if len(self.tasks) >= TASKS_MAX:
             raise ExpansionFault("can't fork: Resource temporarily unavailable")
-        child = self.add(task.number, code, sinks, task.root)
+        entries = len(task.variables) + len(task.exported) + len(task.functions) + len(task.arguments)
+        charge(15 + entries // 3)
+        child = self.add(task.number, Compiled(code, task.frames[-1].size), sinks, task.root)
+        child.is_forked = True
         child.variables, child.exported = dict(task.variables), dict(task.exported)
         child.functions, child.arguments = dict(task.functions), list(task.arguments)
         child.options, child.folder, child.name = task.options, task.folder, task.name
         child.is_bash, child.status = task.is_bash, task.status
         return child
 
-    def become(self, task: Task, code: Code) -> None:
+    def start_shell(self, model: Task, code: Compiled, sinks: list[Sink]) -> Task:
+        """Run `code` in a copy of a shell that is not one of these tasks."""
+        task = self.fork(model, (), sinks)
+        self.become(task, code)
+        return task
+
+    def become(self, task: Task, code: Compiled) -> None:
         """Replace the code of a task."""
-        task.frames, task.is_replaced = [Frame(code)], False
+        task.frames, task.is_replaced, task.is_forked = [Frame(code)], False, False
         task.command = None
 
-    def enter(self, task: Task, code: Code) -> None:
+    def enter(self, task: Task, code: Compiled) -> None:
         """Run `code` in a task, then continue where it was."""
         task.frames.append(Frame(code))
 
     def finish(self, task: Task, status: int) -> None:
         """End a task, after its EXIT trap."""
-        trap = task.traps.pop("EXIT", "")
+        trap = task.traps.pop("EXIT", None)
         if trap and len(task.frames) < FRAMES_MAX:
             task.final = status
-            task.command = None
-            task.frames = [Frame(parse(trap))]
+            task.command = task.progress = None
+            task.frames, task.is_forked = [Frame(trap)], False
             return
         self.end(task, status if task.final is None else task.final)
 
@@ -183,32 +201,52 @@ class Tasks:
 
     # Running
 
-    def run(self, now: Instant, root: int = 0) -> Instant | None:
-        """Execute all tasks, or those that descend from `root`, until they wait.
+    def run(self, now: Instant) -> Instant | None:
+        """Execute the tasks until they wait, or as far as their credit allows.
 
         Returns when the next one is due, or None if all wait for an event.
         """
+        allowance, before = self.credit.available(now), meter.spent
+        is_done = self.run_slice(now, allowance)
+        self.credit.spend(meter.spent - before)
+        return self.next_wake() if is_done else self.credit.wait(now)
+
+    def run_slice(self, now: Instant, allowance: Cost, root: int = 0) -> bool:
+        """Execute all tasks, or those that descend from `root`, until they wait or have spent `allowance`.
+
+        Returns whether all of them wait.
+        """
         self.now = now
-        self.credit = min(self.credit + (now - self.counted) * CREDIT_PER_SECOND // 1_000_000, CREDIT_MAX)
-        self.counted = now
-        is_moving = True
-        while is_moving:
+        before = meter.spent
+        is_moving = is_done = True
+        while is_moving and is_done:
             is_moving = False
-            for task in list(self.tasks.values()):
-                for _ in range(BURST):
-                    if (
-                        (root and task.root != root)
-                        or task.number not in self.tasks
-                        or not self.is_ready(task)
-                    ):
+            charge(len(self.tasks))
+            for task in [each for each in self.tasks.values() if not root or each.root == root]:
+                for _ in range(TURN):
+                    if task.number not in self.tasks or not self.is_ready(task):
                         break
-                    if self.credit <= 0:
-                        return now + seconds(1)
-                    self.credit -= 1
+                    if meter.spent - before >= allowance:
+                        is_done = False
+                        break
                     is_moving = True
                     self.step(task)
+        self.unmeasured += meter.spent - before
+        if self.unmeasured >= MEASURED_AFTER:
+            self.measure()
+        return is_done
+
+    def next_wake(self, root: int = 0) -> Instant | None:
+        """Return when the next task is due, or the next of those that descend from `root`; None if all wait
+        for an event."""
         wakes = [task.wakes for task in self.tasks.values() if task.wakes and (not root or task.root == root)]
-        return min((wake for wake in wakes if wake > now), default=None)
+        return min((wake for wake in wakes if wake > self.now), default=None)
+
+    def measure(self) -> None:
+        """Update `memory`. The owner ends the tasks if they hold too much."""
+        self.memory = sum(task.size(self.tasks.get(task.parent)) for task in self.tasks.values())
+        self.memory += sum(len(pipe.text) for pipes in self.open.values() for pipe in pipes)
+        self.unmeasured = 0
 
     def is_ready(self, task: Task) -> bool:
         """Return whether a task can continue now."""
@@ -229,35 +267,55 @@ class Tasks:
     def step(self, task: Task) -> None:
         """Execute one step of a task."""
         task.wakes, task.waits, task.needs_input = 0, [], False
-        Work.begin()
         try:
-            if task.awaited:
-                task.status = self.statuses.pop(task.awaited, 0)
-                task.awaited = 0
-            if task.command is not None:
-                self.call(task, task.command)
-            elif task.signals and task.collects is None:
-                trap = task.traps.get(task.signals.pop(0), "")
-                task.frames.append(Frame(parse(trap)))
-            else:
-                self.advance(task)
+            with budget(STEP_COST_MAX):
+                charge(STEP_COST)
+                if task.awaited:
+                    task.status = self.statuses.pop(task.awaited, 0)
+                    task.awaited = 0
+                if task.command is not None:
+                    self.call(task, task.command)
+                elif task.signals and task.collects is None:
+                    task.frames.append(Frame(task.traps.get(task.signals.pop(0)) or Compiled(())))
+                else:
+                    self.advance(task)
+        except Unfinished:
+            pass
         except NeedsInput:
             pipe = self.source(task)
             task.needs_input, task.seen = True, 0 if pipe is None else len(pipe.text)
         except Exit as ended:
             self.finish(task, ended.status)
         except (ExpansionFault, SyntaxFault, BadPattern, FileFault) as fault:
-            self.write(task, 2, f"{task.name}: {fault}\n")
+            self.report(task, f"{task.name}: {fault}")
             self.finish(task, 2)
-        self.credit -= (WORK_MAX - Work.left) // WORK_A_STEP
+        except TooExpensive:
+            self.abort(task)
         if len(task.frames) > FRAMES_MAX:
-            self.write(task, 2, "Segmentation fault (core dumped)\n")
+            self.report(task, "Segmentation fault (core dumped)")
             self.end(task, 139)
+
+    def abort(self, task: Task) -> None:
+        """End the command that has exceeded the budget of a step, or else the shell."""
+        command = task.command
+        name = task.name if command is None else posixpath.basename(command.arguments[0])
+        self.report(task, f"{name[:100]}: {TOO_EXPENSIVE}")
+        if command is None or task.is_replaced:
+            self.finish(task, TOO_EXPENSIVE_STATUS)
+        else:
+            self.complete(task, command, TOO_EXPENSIVE_STATUS)
+            task.sinks = command.sinks
+
+    def report(self, task: Task, message: str) -> None:
+        """Write a line to the standard error of a task, unless that is broken or full."""
+        with suppress(Exit, FileFault):
+            self.write(task, 2, f"{message[:MESSAGE_MAX]}\n")
 
     def advance(self, task: Task) -> None:
         """Execute the next instruction."""
         if task.collects is not None:
             number, pipe = task.collects
+            charge_copy(len(pipe.text))
             task.results[number] = pipe.text.rstrip("\n")
             task.collects = None
         frame = task.frames[-1]
@@ -267,7 +325,7 @@ class Tasks:
         step = frame.code[frame.at]
         frame.at += 1
         if isinstance(step, Substitute):
-            pipe = Pipe(size=self.pipe_size)
+            pipe = Capture()
             child = self.fork(task, step.code, [task.sinks[0], pipe, task.sinks[2]])
             task.collects, task.waits, task.awaited = (step.number, pipe), [child.number], child.number
             return
@@ -308,7 +366,7 @@ class Tasks:
                 frame.blocks.append(Block(here + end, here + 1))
                 frame.at += skip
             case For(words, end):
-                frame.blocks.append(Block(here + end, here + 1, expansion.fields(words)[::-1]))
+                frame.blocks.append(Block(here + end, here + 1, expansion.fields(words, ITEMS_MAX)[::-1]))
             case Next(name):
                 block = frame.blocks[-1]
                 if block.items:
@@ -334,8 +392,8 @@ class Tasks:
                     task.sinks = sinks
             case Leave():
                 self.leave(task, frame.blocks.pop())
-            case Function(name, code):
-                task.functions[name] = code
+            case Function(name, body):
+                task.functions[name] = body
                 task.status = 0
             case ReadScript():
                 frame.at = here
@@ -386,6 +444,7 @@ class Tasks:
         before = {}
         traced = []
         for name, word in step.assignments:
+            charge_bytes(len(name) + len(task.variables.get(name.rstrip("+"), "")))
             if word and isinstance(word[0], Items):
                 task.assign_items(name, expansion.fields(word[0].words))
                 continue
@@ -410,6 +469,7 @@ class Tasks:
     def call(self, task: Task, command: Command) -> None:
         """Call a command, for the first time or again."""
         name = command.arguments[0]
+        charge(STEP_COST + 3 * len(command.arguments) + sum(map(len, command.arguments)) // 100)
         if name in task.functions:
             task.command = None
             task.frames.append(Frame(task.functions[name], (task.arguments, command.sinks)))
@@ -432,21 +492,25 @@ class Tasks:
             task.command = command._replace(memory=result.memory)
             task.wakes = None if result.after is None else self.now + max(result.after, 1)
             return
-        task.command, task.ports = None, ()
-        if result is not None:
-            task.status = (1 if task.has_failed and not result else result) & 255
-        task.has_failed = False
-        for variable, value in command.before.items():
-            if value is None:
-                task.variables.pop(variable, None)
-            else:
-                task.variables[variable] = value
+        self.complete(task, command, result)
         if len(task.frames) > frames:  # `eval` or `.`: the redirections apply to its commands
             task.frames[-1].before = (task.arguments, command.sinks)
         elif name not in CHANGES_STREAMS:
             task.sinks = command.sinks
         if task.is_replaced and not task.awaited:
             raise Exit(task.status)
+
+    def complete(self, task: Task, command: Command, status: int | None) -> None:
+        """Note that a command has ended, and restore the variables that were set for it."""
+        task.command, task.progress, task.ports = None, None, ()
+        if status is not None:
+            task.status = (1 if task.has_failed and not status else status) & 255
+        task.has_failed = False
+        for variable, value in command.before.items():
+            if value is None:
+                task.variables.pop(variable, None)
+            else:
+                task.variables[variable] = value
 
     # Streams
 
@@ -460,6 +524,7 @@ class Tasks:
         """Return the redirected streams, or None if a file cannot be opened."""
         sinks = list(task.sinks)
         for descriptor, operator, word in redirects:
+            charge(3)
             text = expansion.text(word)
             if descriptor > 2:
                 continue
@@ -500,12 +565,14 @@ class Tasks:
         sink = task.sinks[descriptor]
         size = max(self.pipe_size, sink.size) if isinstance(sink, Pipe) else self.pipe_size
         text = text[:size]
-        self.credit -= len(text) // 256
+        charge(2 + len(text) // 100)
         if isinstance(sink, Log):
+            charge(min(text.count("\n"), LOG_LINES_MAX))
             sink.write(self.now, text)
         elif isinstance(sink, FileEnd):
             self.files.append(sink.path, text)
         elif isinstance(sink, Pipe):
-            if sink.is_broken:
+            if sink.is_broken or (isinstance(sink, Capture) and len(sink.text) >= sink.size):
                 raise Exit(141)
+            charge_copy(len(sink.text))
             sink.text = (sink.text + text)[: 2 * size]

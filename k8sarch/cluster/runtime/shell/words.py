@@ -6,15 +6,18 @@ Source: POSIX.1-2017, Shell Command Language (2.2, Quoting; 2.6, Word Expansions
 import re
 from typing import Self
 
+from ...kernel.cost import charge
 from .code import Arithmetic, Code, Parameter, Simple, Substitution, Text, Word, WordPart
+from .credit import charge_copy
 from .escapes import unescape
 
 DEPTH_MAX = 40
 PARAMETER = re.compile(r"[A-Za-z_][A-Za-z0-9_]*|[0-9]|[@*#?$!-]")
 BRACED = re.compile(r"[A-Za-z_][A-Za-z0-9_]*(?:\[[@*]\])?|[0-9]+|[@*#?$!-]")
 OPERATOR = re.compile(r":[-=+?]|[-=+?]|%%|%|##|#|//|/|\^\^|,,|:(?=[ 0-9($])")
-BLANK = re.compile(r"(?:[ \t]|\\\n)*(?:#[^\n]*)?")
+BLANK = re.compile(r"[ \t]*(?:\\\n[ \t]*)*(?:#[^\n]*)?")
 PLAIN = re.compile(r"[^\s'\"\\$`;&|<>()}]+")
+LITERAL = re.compile(r'.[^"\\$`]*', re.DOTALL)  # between double quotes
 ANSI_QUOTED = re.compile(r"((?:[^'\\]|\\.)*)'", re.DOTALL)
 BACKQUOTED = re.compile(r"`((?:[^`\\]|\\.)*)`", re.DOTALL)
 LENGTH = re.compile(r"#([A-Za-z_][A-Za-z0-9_]*(?:\[[@*]\])?|[0-9]+|[@*])\}")
@@ -36,6 +39,7 @@ class WordReader:
     """
 
     def __init__(self, text: str) -> None:
+        charge(2 + len(text) // 20)
         self.text = text
         self.at = 0
         self.depth = 0
@@ -44,6 +48,7 @@ class WordReader:
 
     def blank(self) -> None:
         """Skip spaces, tabs, continued lines and comments."""
+        charge(1)
         found = BLANK.match(self.text, self.at)
         self.at = found.end() if found else self.at
 
@@ -83,6 +88,7 @@ class WordReader:
         begin = self.at
         text = self.text
         while self.at < len(text) and text[self.at] not in ends:
+            charge(3)
             character = text[self.at]
             if character == "'":
                 self.at += 1
@@ -104,6 +110,7 @@ class WordReader:
                 run = found[0] if found else character
                 self.at += len(run)
                 if parts and isinstance(parts[-1], Text) and not parts[-1].is_quoted:
+                    charge_copy(len(parts[-1].text))
                     parts[-1] = Text(parts[-1].text + run, False)
                 else:
                     parts.append(Text(run, False))
@@ -132,6 +139,7 @@ class WordReader:
         literal: list[str] = []
         text = self.text
         while True:
+            charge(1)
             if self.at >= len(text):
                 if end:
                     raise SyntaxFault("syntax error: unterminated quoted string", True)
@@ -149,15 +157,16 @@ class WordReader:
                     parts.append(Text("".join(literal), True))
                     literal = []
                 parts.append(self.dollar(True))
-            else:
-                literal.append(character)
-                self.at += 1
+            elif found := LITERAL.match(text, self.at):
+                literal.append(found[0])
+                self.at = found.end()
         if literal:
             parts.append(Text("".join(literal), True))
         return tuple(parts)
 
     def dollar(self, is_quoted: bool) -> Text | Parameter | Substitution | Arithmetic:
         """Read an expansion that begins with `$` or a backquote."""
+        charge(4)
         text = self.text
         self.depth += 1
         if self.depth > DEPTH_MAX:
@@ -168,6 +177,7 @@ class WordReader:
                 if not found:
                     raise SyntaxFault("syntax error: EOF in backquote substitution", True)
                 self.at = found.end()
+                charge(found[1].count("\\"))
                 within = self.inner(re.sub(r"\\([`$\\])", r"\1", found[1]))
                 code = within.commands(())
                 if within.at < len(within.text):
@@ -234,6 +244,7 @@ class WordReader:
         """Read the word of an operator up to the closing brace."""
         parts: list[WordPart] = []
         while not self.text.startswith("}", self.at):
+            charge(2)
             if self.at >= len(self.text):
                 raise SyntaxFault('syntax error: missing "}"', True)
             character = self.text[self.at]
@@ -258,6 +269,7 @@ class WordReader:
         parts: list[WordPart] = []
         level = 0
         while True:
+            charge(2)
             if self.at >= len(self.text):
                 raise SyntaxFault("syntax error: missing '))'", True)
             character = self.text[self.at]

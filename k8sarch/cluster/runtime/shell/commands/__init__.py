@@ -33,8 +33,8 @@ def find_program(call: Call, word: str) -> Program | None:
         return call.host.own_programs[word]
     if (not folder or folder in FOLDERS) and call.host.has(name):
         return COMMANDS.get(name, serve)
-    if "/" in word and call.files.is_file(call.path(word)):
-        return serve if call.files.read(call.path(word)) == BINARY else run_script
+    if "/" in word and (content := call.files.content(call.path(word))) is not None:
+        return serve if content == BINARY else run_script
     return serve if call.host.has_own(word) else None
 
 
@@ -42,6 +42,8 @@ def not_found(call: Call) -> int:
     """Report that there is no such command."""
     word = call.word
     call.name = call.task.name
+    if advice := call.host.advice([word, *call.arguments]):
+        return call.print_error(f"{word}: command not found\n{advice}", 127)
     if call.task.is_bash:
         return call.print_error(f"line 1: {word}: command not found", 127)
     return call.print_error(f"{word}: not found", 127)

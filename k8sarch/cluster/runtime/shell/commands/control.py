@@ -1,15 +1,20 @@
 """The commands that are part of the shell, because they change its state."""
 
 from ....kernel.clock import seconds
+from ....kernel.cost import (
+    charge,
+    charge_bytes,
+)
 from ..arithmetic import ArithmeticFault, evaluate
 from ..call import Call, Exit, Outcome, Pause, Program
-from ..code import Code, ReadScript, Simple, Text
+from ..code import Compiled, ReadScript, Simple, Text
 from ..parser import parse
 from ..signals import signal_name
 from ..words import SyntaxFault
 from .conditions import double_test, test
 
 SHELLS = ("sh", "bash", "ash", "dash", "zsh")
+SHEBANG_MAX = 256  # characters of the first line that Linux reads
 LONG_OPTIONS = {"errexit": "e", "nounset": "u", "xtrace": "x"}  # of `set -o`
 
 
@@ -35,7 +40,7 @@ def shell(call: Call) -> Outcome:
             return call.print_error(f"can't open '{name}': No such file or directory", 2)
         script = call.files.read(call.path(name))
     else:
-        replace_by(call, (ReadScript(),), call.name, [], options)
+        replace_by(call, Compiled((ReadScript(),)), call.name, [], options)
         return None
     try:
         code = parse(script)
@@ -49,23 +54,23 @@ def run_script(call: Call) -> Outcome:
     """Run a file as a program."""
     word = call.word
     text = call.files.read(call.path(word))
-    first = text.partition("\n")[0]
+    first = text[:SHEBANG_MAX].partition("\n")[0]
     interpreter = first[2:].split() if first.startswith("#!") else ["sh"]
     if interpreter and interpreter[0].endswith("/env"):
         interpreter = interpreter[1:]
     return [*(interpreter or ["sh"]), call.path(word), *call.arguments]
 
 
-def replace_by(call: Call, code: Code, name: str, arguments: list[str], options: str) -> None:
+def replace_by(call: Call, code: Compiled, name: str, arguments: list[str], options: str) -> None:
     """Run `code` in a new shell: in this task if the command replaced its shell, otherwise in a child."""
     task = call.task
     environment = task.environment()
     shell = task
     if not task.is_replaced:
-        shell = call.tasks.fork(task, code, list(task.sinks))
+        shell = call.tasks.fork(task, (), list(task.sinks))
         task.waits, task.awaited = [shell.number], shell.number
     call.tasks.become(shell, code)
-    shell.name, shell.arguments, shell.options = name, arguments, "".join(o for o in options if o in "eux")
+    shell.name, shell.arguments, shell.options = name, arguments, "".join(o for o in "eux" if o in options)
     shell.variables, shell.exported = environment, dict.fromkeys(environment)
     shell.functions, shell.traps, shell.is_bash = {}, {}, call.name == "bash"
 
@@ -85,7 +90,7 @@ def number_in(call: Call, default: int) -> int:
     text = call.arguments[0] if call.arguments else ""
     if not text:
         return default
-    if not text.lstrip("-").isdecimal() or len(text) > 18:
+    if not text.removeprefix("-").isdecimal() or len(text) > 18:
         raise Exit(call.print_error(f"Illegal number: {text}", 2))
     return int(text)
 
@@ -134,6 +139,7 @@ def change_folder(call: Call) -> int:
 def export(call: Call) -> int:
     """export, readonly, local, declare and typeset"""
     if not call.arguments or call.arguments == ["-p"]:
+        charge(len(call.task.exported) + sum(map(len, call.task.exported)) // 100)
         call.print(
             "".join(f"export {name}='{value}'\n" for name, value in sorted(call.task.environment().items()))
         )
@@ -165,6 +171,7 @@ def set_options(call: Call) -> int:
     """set"""
     arguments = list(call.arguments)
     if not arguments:
+        charge(len(call.task.variables) + sum(map(len, call.task.variables)) // 100)
         call.print("".join(f"{name}='{value}'\n" for name, value in sorted(call.task.variables.items())))
     while arguments:
         argument = arguments.pop(0)
@@ -177,6 +184,7 @@ def set_options(call: Call) -> int:
         letters = argument[1:]
         if "o" in letters and arguments:
             letters += LONG_OPTIONS.get(arguments.pop(0), "")
+        charge(len(letters) // 3)
         for letter in letters:
             call.task.options = call.task.options.replace(letter, "")
             if letter in "eux" and argument[0] == "-":
@@ -201,6 +209,7 @@ def read_variable(call: Call) -> int:
     rest = (line or "").strip(" \t")
     separators = call.task.value("IFS")
     for place, name in enumerate(names):
+        charge_bytes(len(rest))
         if place == len(names) - 1:
             value, rest = rest, ""
         elif separators and separators.strip():
@@ -245,8 +254,7 @@ def set_trap(call: Call) -> int:
         name = "EXIT" if name == "0" else signal_name(name)
         call.task.traps.pop(name, None)
         if words[0] != "-":
-            parse(words[0])
-            call.task.traps[name] = words[0]
+            call.task.traps[name] = parse(words[0]) if words[0] else None
     return 0
 
 
@@ -257,7 +265,7 @@ def wait(call: Call) -> Outcome:
         return 143
     wanted = [int(word) for word in call.arguments if word.isdecimal() and len(word) < 10]
     children = wanted or [other.number for other in tasks.tasks.values() if other.parent == task.number]
-    task.waits = [number for number in children if number in tasks.tasks]
+    task.waits = [number for number in dict.fromkeys(children) if number in tasks.tasks]
     if task.waits:
         return Pause(None)
     return tasks.statuses.pop(wanted[-1], 127) if wanted else 0
@@ -275,6 +283,7 @@ def locate(call: Call) -> int:
     """type, which, and command -v"""
     status = 0
     for word in call.arguments:
+        charge(5)
         if word.startswith("-"):
             continue
         if word in CONTROL or word in call.task.functions:

@@ -4,6 +4,9 @@ import posixpath
 from itertools import pairwise
 from tarfile import DIRTYPE, HeaderError, TarInfo
 
+from ....kernel.cost import (
+    charge,
+)
 from ..call import INPUTS_MAX, Call, Outcome, Pause, Program, count_of
 from ..files import FULL_DISK, FileFault, Files
 from ..patterns import matches
@@ -12,6 +15,7 @@ DEPTH_MAX = 99
 UNITS = {"": 1, "K": 1_024, "M": 1_024**2, "G": 1_024**3, "T": 1_024**4}
 DISK_SPEED = 500_000_000  # bytes a second
 END_OF_ARCHIVE = "\0" * 1_024
+MEMBER_COST = 50  # of the header of a file in an archive
 BINARY = "\x7fELF\n"  # the content of a program that was copied from an unknown image
 
 
@@ -46,8 +50,10 @@ def list_files(call: Call) -> int:
 
 def row(call: Call, path: str, name: str, is_long: bool) -> str:
     """Return one line of ls."""
+    charge(2)
     if not is_long:
         return f"{name}\n"
+    charge(12)
     path = posixpath.normpath(path)
     is_folder = call.files.is_directory(path)
     size = 4096 if is_folder else call.files.size(path)
@@ -152,7 +158,7 @@ def find(call: Call) -> int:
     roots = []
     while arguments and not arguments[0].startswith(("-", "(", "!")):
         roots.append(arguments.pop(0))
-    options = dict(pairwise(arguments))
+    options, deletes = dict(pairwise(arguments)), "-delete" in arguments
     status = 0
     for root in roots or ["."]:
         if not call.files.exists(call.path(root)):
@@ -171,10 +177,11 @@ def find(call: Call) -> int:
                 not pattern or matches(pattern, posixpath.basename(path))
             ):
                 call.print(name + "\n")
-                if "-delete" in arguments and not is_folder:
+                if deletes and not is_folder:
                     call.files.remove(path)
             if is_folder and depth < count_of(options.get("-maxdepth", ""), DEPTH_MAX):
                 names = call.files.names(path)[::-1]
+                charge(len(names) * len(name) // 100)
                 stack += [(f"{name.rstrip('/')}/{each}", depth + 1) for each in names]
     return status
 
@@ -330,7 +337,7 @@ def archive(call: Call) -> int:
     if "c" in options:
         text = ""
         for name in names:
-            path = posixpath.join(folder, name)
+            path = posixpath.normpath(posixpath.join(folder, name))
             if not call.files.exists(path):
                 call.print_error(f"{name}: {'' if is_short else 'Cannot stat: '}{missing}")
                 if is_short:
@@ -367,6 +374,7 @@ def archive(call: Call) -> int:
 
 def packed(files: Files, path: str, name: str) -> str:
     """Return a file or a tree as the members of an archive."""
+    charge(MEMBER_COST + len(name) // 10)
     member = TarInfo(name)
     if files.is_directory(path):
         member.type = DIRTYPE
@@ -382,12 +390,13 @@ def unpacked(archive: str) -> list[tuple[str, str | None]]:
     """Return the names and contents in an archive. The content of a directory is None. Raises HeaderError."""
     content, found, at = archive.encode(errors="replace"), [], 0
     while content[at : at + 1] not in (b"", b"\0"):
+        charge(MEMBER_COST)
         member = TarInfo.frombuf(content[at : at + 512], "utf-8", "replace")
         at += 512
         if member.isdir() or member.isreg():
             text = content[at : at + member.size].decode(errors="replace")
             found.append((member.name, None if member.isdir() else text))
-        at += (member.size + 511) // 512 * 512
+        at += (max(member.size, 0) + 511) // 512 * 512
     return found
 
 

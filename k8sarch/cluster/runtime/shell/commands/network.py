@@ -12,6 +12,9 @@ from ....cni.address_plan import DNS_SERVER
 from ....cni.connections import REFUSED, TIMED_OUT
 from ....cni.names import LOOKUP_TIMEOUT
 from ....kernel.clock import Duration, ms, seconds
+from ....kernel.cost import (
+    charge,
+)
 from ..call import Call, Later, Outcome, Pause, Program, count_of
 from .control import duration_of
 
@@ -63,6 +66,7 @@ EMPTY = "Empty reply from server"
 
 def parts_of(url: str) -> tuple[str, int, str]:
     """Return the host, port and path of a URL."""
+    charge(5 + len(url[:2_000]) // 5)
     found = URL.match(url[:2_000])
     if not found:
         return url, 80, "/"

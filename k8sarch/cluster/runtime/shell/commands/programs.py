@@ -1,8 +1,12 @@
 """Interpreters and clients of databases, as far as manifests use them."""
 
 import re
+from decimal import Decimal
 
 from ....kernel.clock import seconds
+from ....kernel.cost import (
+    charge,
+)
 from ...image import MEBIBYTE
 from ..call import Call, Outcome, Pause, Program, count_of
 from .control import succeed
@@ -60,8 +64,9 @@ def ask_server(call: Call) -> int:
 def perl(call: Call) -> Outcome:
     """perl: prints pi, as in the example of a Job, or a text"""
     script = " ".join(call.arguments)
+    charge(len(script) // 10)
     digits = re.search(r"bpi\((\d{1,5})\)", script)
-    text = re.search(r"print\s*\(?\s*([\"'])(.*?)\1", script, re.DOTALL)
+    text = re.search(r"print\s*+\(?\s*+([\"'])(.*?)\1", script, re.DOTALL)
     if call.memory is None and digits:
         return Pause(seconds(3))
     if digits:
@@ -73,6 +78,7 @@ def perl(call: Call) -> Outcome:
 
 def pi(digits: int) -> str:
     """Return pi with this many digits, by Machin's formula."""
+    charge(digits * digits // 600)
     scale = 10 ** (digits + 10)
 
     def arctangent(inverse: int) -> int:
@@ -84,7 +90,7 @@ def pi(digits: int) -> str:
             total += sign * (term // divisor)
         return total
 
-    text = str(4 * (4 * arctangent(5) - arctangent(239)))
+    text = str(Decimal(4 * (4 * arctangent(5) - arctangent(239))))  # `str` refuses a long int
     return f"{text[0]}.{text[1:digits]}"
 
 
@@ -96,6 +102,7 @@ def interpreter(call: Call) -> Outcome:
     if call.name == "node" and call.arguments[:1] in (["-e"], ["--eval"]):
         script = " ".join(call.arguments[1:])
         if call.memory is None:
+            charge(script.count("console.log(") * len(script) // 40)
             call.print("".join(f"{found[1]}\n" for found in PRINTED.findall(script)))
         return serve(call) if STAYS.search(script) else 0
     return serve(call) if call.arguments else 0
@@ -109,7 +116,7 @@ def install(call: Call) -> Outcome:
     if call.memory is None:
         return Pause(seconds(2))
     for name in names[1:20]:
-        call.container.install(name.partition("=")[0])
+        call.container.install(name.partition("=")[0][:60])
         call.print(f"Setting up {name[:60]} ...\n")
     return 0
 

@@ -7,17 +7,22 @@ Source: redis.io/docs/latest/commands; redis `src/redis-cli.c` (output without a
 Simplified: `redis-cli` supports only strings and lists, and keys do not expire.
 """
 
-import json
 import posixpath
 import re
-import shlex
 from itertools import pairwise
 from typing import Any
 
+import orjson
+
+from ....kernel.cost import (
+    charge,
+    charge_bytes,
+)
 from ...container_config import ContainerConfig
 from ..call import Call, count_of
 from ..files import FileFault, Files
 from ..patterns import matches
+from .lines import joined, lines_of
 
 DATA = "/data/dump.rdb"
 PORT = 6379
@@ -50,14 +55,46 @@ def redis_client(call: Call) -> int:
     if isinstance(server, str):
         call.tasks.write(call.task, 2, f"Could not connect to Redis at {host}:{port}: {server}\n")
         return 1
-    commands = [words] if words else [line.split() for line in call.read().splitlines() if line.strip()]
-    for command in commands:
-        call.print(answered(server, command) + "\n")
+    commands = [words] if words else [line.split() for line in lines_of(call.read()) if line.strip()]
+    files = server[0]
+    before = data_in(files)
+    data = dict(before)
+    answers = [answered(server, data, command) for command in commands]
+    if data != before:
+        try:
+            save(files, data)
+        except FileFault as fault:
+            answers = [
+                f"MISCONF Redis is configured to save RDB snapshots, but it's unable to persist: {fault}\n"
+            ]
+    call.print(joined(answers))
     return 0
 
 
-def answered(server: tuple[Files, ContainerConfig], words: list[str]) -> str:
+def data_in(files: Files) -> dict[str, Any]:
+    """Return the strings and lists in the snapshot file by key. A damaged file has none."""
+    text = files.content(DATA) or "{}"
+    charge(len(text) // 15)
+    try:
+        data = orjson.loads(text)
+    except orjson.JSONDecodeError:
+        return {}
+    values = data.values() if isinstance(data, dict) else [None]
+    texts = (each for value in values for each in (value if isinstance(value, list) else [value]))
+    return data if all(isinstance(each, str) for each in texts) else {}
+
+
+def save(files: Files, data: dict[str, Any]) -> None:
+    """Write the snapshot file. Raises FileFault."""
+    if len(data) > KEYS_MAX:
+        raise FileFault("too many keys")
+    files.make_directory(posixpath.dirname(DATA), True)
+    files.write(DATA, orjson.dumps(data).decode())
+
+
+def answered(server: tuple[Files, ContainerConfig], data: dict[str, Any], words: list[str]) -> str:
     """Run one command. Returns the answer as redis-cli prints it without a terminal."""
+    charge(5 + len(words))
     files, config = server
     name, arguments = words[0].upper(), words[1:]
     if len(arguments) < ARGUMENTS.get(name, 0):
@@ -69,21 +106,8 @@ def answered(server: tuple[Files, ContainerConfig], words: list[str]) -> str:
         if arguments[0].upper() == "GET":
             return "\n".join(f"{key}\n{found[key]}" for key in found if key == arguments[1].lower())
         return "ERR CONFIG SET is not simulated; change the configuration file\n"
-    try:
-        data = json.loads(files.read(DATA)) if files.is_file(DATA) else {}
-    except ValueError:
-        data = {}
-    before = json.dumps(data)
     answer = changed(data, name, arguments)
-    after = json.dumps(data)
-    if after != before:
-        try:
-            if len(data) > KEYS_MAX:
-                raise FileFault("too many keys")
-            files.make_directory(posixpath.dirname(DATA), True)
-            files.write(DATA, after)
-        except FileFault as fault:
-            return f"MISCONF Redis is configured to save RDB snapshots, but it's unable to persist: {fault}\n"
+    charge_bytes(len(answer))
     return answer
 
 
@@ -91,6 +115,7 @@ def changed(data: dict[str, Any], name: str, arguments: list[str]) -> str:
     """Apply a command to the data. Returns the answer."""
     key = arguments[0] if arguments else ""
     value = data.get(key)
+    charge(len(value or "") // 40)
     if value is not None and name in (FOR_STRINGS if isinstance(value, list) else FOR_LISTS):
         return WRONG_TYPE
     if name in FOR_LISTS:
@@ -148,6 +173,7 @@ def settings_of(files: Files, config: ContainerConfig) -> dict[str, str]:
     started."""
     words = [*config.command, *config.args]
     path = next((word for word in words if word.endswith(".conf")), "")
+    charge(2 * len(words) + sum(1 + len(mount.files) // 5 for mount in config.mounts))
     text = next(
         (
             dict(mount.files)[name]
@@ -156,7 +182,8 @@ def settings_of(files: Files, config: ContainerConfig) -> dict[str, str]:
         ),
         files.read(path) if files.is_file(path) else "",
     )
-    lines = [line.partition(" ")[::2] for line in text.splitlines() if line[:1] not in ("", "#")]
+    charge(len(text) // 20 + 3 * text.count("\n"))
+    lines = [line.partition(" ")[::2] for line in lines_of(text) if line[:1] not in ("", "#")]
     lines += [(word[2:], value) for word, value in pairwise(words) if word[:2] == "--"]
     return {name.lower(): in_bytes(value.strip()) for name, value in lines}
 
@@ -166,4 +193,4 @@ def in_bytes(value: str) -> str:
     size = re.fullmatch(r"(\d{1,9})([kmg]b?)", value.lower())
     if size:
         return str(int(size[1]) * UNITS[size[2]])
-    return " ".join(shlex.split(value)) if value.count('"') % 2 == 0 and '"' in value else value
+    return value.replace('"', "") if value.count('"') % 2 == 0 else value

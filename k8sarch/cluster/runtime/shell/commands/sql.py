@@ -8,6 +8,9 @@ import re
 from collections.abc import Mapping
 from itertools import pairwise
 
+from ....kernel.cost import (
+    charge,
+)
 from ..call import Call
 
 MYSQL_OPTIONS = {"h": "host", "u": "user", "P": "port", "e": "execute"}
@@ -87,7 +90,9 @@ def psql(call: Call) -> int:
 
 def queries(call: Call, text: str | None) -> list[str]:
     """The queries in an option, or else in the input."""
-    return [query.strip() for query in (call.read() if text is None else text).split(";") if query.strip()]
+    text = call.read() if text is None else text
+    charge(3 * text.count(";") + len(text) // 20)
+    return [query.strip() for query in text.split(";") if query.strip()]
 
 
 def refused(call: Call, text: str, status: int) -> int:

@@ -7,11 +7,15 @@ import re
 from datetime import timedelta
 
 from ....kernel.clock import seconds
+from ....kernel.cost import (
+    charge,
+)
 from ..call import Call, Outcome, Pause, Program, count_of
 from ..signals import signal_name
 from ..task import Task
 from .conditions import test
 from .control import SHELLS, fail, locate, run_limited, shell, sleep, succeed
+from .lines import joined, lines_of
 
 MEMORY = 8 * 1024 * 1024  # KiB that `free` shows
 
@@ -28,7 +32,8 @@ def date(call: Call) -> int:
     if "I" in options:
         call.print(moment.strftime("%Y-%m-%d") + "\n")
         return 0
-    template = words[0][1:200] if words else "%a %b %e %H:%M:%S UTC %Y"
+    template = words[0][1:200].replace("\0", "") if words else "%a %b %e %H:%M:%S UTC %Y"
+    charge(20 + len(template))
     known = {
         "%s": str(int(moment.timestamp())), "%N": f"{moment.microsecond:06}000", "%R": "%H:%M",
         "%T": "%H:%M:%S",
@@ -46,7 +51,7 @@ def hostname(call: Call) -> int:
     options, _ = call.options()
     name = call.host.hostname
     if "f" in options or "--fqdn" in options:
-        hosts = (line.split() for line in call.files.read("/etc/hosts").splitlines())
+        hosts = (line.split() for line in lines_of(call.files.read("/etc/hosts")))
         name = next((names[0] for _, *names in filter(None, hosts) if name in names), name)
     call.print((call.host.ip if "i" in options or "I" in options else name) + "\n")
     return 0
@@ -56,8 +61,8 @@ def environment(call: Call) -> Outcome:
     """env and printenv"""
     words = list(call.arguments)
     if call.name == "printenv" and words:
-        values = [call.task.environment().get(word) for word in words]
-        call.print("".join(f"{value}\n" for value in values if value is not None))
+        values = list(map(call.task.environment().get, words))
+        call.print(joined([value for value in values if value is not None]))
         return int(None in values)
     while words and (words[0].startswith("-") or re.match(r"\w+=", words[0])):
         name, _, value = words.pop(0).partition("=")
@@ -66,7 +71,7 @@ def environment(call: Call) -> Outcome:
             call.task.exported[name] = None
     if words:
         return words
-    call.print("".join(f"{name}={value}\n" for name, value in call.task.environment().items()))
+    call.print(joined([f"{name}={value}" for name, value in call.task.environment().items()]))
     return 0
 
 
@@ -108,12 +113,14 @@ def processes(call: Call) -> int:
     rows = ["PID   USER     TIME  COMMAND" if is_short else "    PID TTY          TIME CMD"]
     for task in call.tasks.tasks.values():
         words = task.command.arguments if task.command is not None and task.number != call.task.number else []
-        shown = " ".join(words if words and task.is_replaced else [task.name, *task.arguments])[:200]
+        words = words if words and task.is_replaced else [task.name, *task.arguments[:100]]
+        charge(3 + len(words) // 4)
+        shown = " ".join(word[:200] for word in words[:100])[:200]
         shown = " ".join([call.name, *call.arguments]) if task.number == call.task.number else shown
         if is_short:
             rows.append(f"{task.number:5} {name_of(call.host.user.id):8}  0:00 {shown}")
         else:
-            rows.append(f"{task.number:7} ?        00:00:00 {shown.split()[0] if shown else '-'}")
+            rows.append(f"{task.number:7} ?        00:00:00 {shown.split()[0] if shown.strip() else '-'}")
     call.print("".join(f"{row}\n" for row in rows))
     return 0
 
@@ -127,6 +134,7 @@ def kill(call: Call) -> int:
     name = signal_name(name)
     status = 0
     for word in words:
+        charge(len(call.tasks.tasks))
         if call.name == "kill":
             targets = [int(word)] if word.isdecimal() and len(word) < 10 else []
         else:
@@ -152,7 +160,9 @@ def program_names(task: Task) -> list[str]:
 def find_processes(call: Call) -> int:
     """pidof and pgrep"""
     _, words = call.options("u")
-    numbers = [task.number for task in call.tasks.tasks.values() if set(words) & set(program_names(task))]
+    charge(len(call.tasks.tasks))
+    wanted = frozenset(words)
+    numbers = [task.number for task in call.tasks.tasks.values() if wanted & set(program_names(task))]
     numbers = [number for number in numbers if number != call.task.number]
     separator = " " if call.name == "pidof" else "\n"
     call.print((separator.join(str(number) for number in numbers) + "\n") if numbers else "")
@@ -202,6 +212,7 @@ def allocate(call: Call) -> Outcome:
     if call.memory is not None:
         return 0
     words = " ".join(call.arguments)
+    charge(len(words) // 10)
     units = {"": 1, "B": 1, "K": 2**10, "M": 2**20, "G": 2**30}
     found = re.search(r"(?:vm-bytes|mem-total)[= ](\d{1,9})([KMGB]?)", words, re.IGNORECASE)
     size = int(found[1]) * units[found[2].upper()] if found else 0

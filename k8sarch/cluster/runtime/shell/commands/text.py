@@ -7,22 +7,28 @@ import base64
 import binascii
 import hashlib
 import re
-import shlex
 from typing import Any
 
 from ....kernel.clock import ms, seconds
+from ....kernel.cost import (
+    charge,
+)
 from ..arithmetic import combine
 from ..call import Call, Outcome, Pause, Program, count_of
+from ..code import Compiled, Simple, Text
 from ..escapes import unescape
 from ..expansion import LETTERS_MAX
-from ..patterns import regular, search
+from ..patterns import Pattern, regular, search
+from ..task import size_of_texts
 from .awk import awk
 from .conditions import test
-from .lines import LINES_MAX, joined, lines_of
+from .control import replace_by
+from .lines import LINES_MAX, joined, lines_of, mapped, print_mapped
 from .sed import sed
 
-FORMAT = re.compile(r"%([-+ 0#]*)(\d*|\*)(?:\.(\d*))?([a-zA-Z%])")
+FORMAT = re.compile(r"%([-+ 0#]*+)(\*|\d{0,9})(?:\.(\d{0,9}))?([a-zA-Z%])")
 WIDTH_MAX = 1_000
+SURROGATES = range(0xD800, 0xE000)  # no text may contain them
 
 
 def echo(call: Call) -> int:
@@ -41,19 +47,20 @@ def printf(call: Call) -> int:
     """printf: the format is repeated until all arguments are used."""
     if not call.arguments:
         return call.print_error("usage: printf FORMAT [ARGUMENT...]", 2)
-    template, values, status = unescape(call.arguments[0]), call.arguments[1:], 0
+    template, values, status = unescape(call.arguments[0]), call.arguments[:0:-1], 0
     output: list[str] = []
     letters = 0
     while True:
-        rest = values[:]
+        count = len(values)
+        charge(2 + len(template) // 50 + 4 * template.count("%"))
 
         def replace(found: re.Match[str], values: list[str] = values) -> str:
             nonlocal status, letters
             flags, width, digits, kind = found.groups()
             if kind == "%":
                 return "%"
-            size = count_of(values.pop(0), 0) if width == "*" and values else int(width or 0)
-            value = values.pop(0) if values else ""
+            size = count_of(values.pop() if width == "*" and values else width, 0)
+            value = values.pop() if values else ""
             if kind in "diouxXc":
                 number = count_of(value, 0) * (-1 if value.startswith("-") else 1)
                 status = status or int(bool(value) and not value.lstrip("+-").isdecimal() and kind != "c")
@@ -78,7 +85,7 @@ def printf(call: Call) -> int:
 
         output.append(FORMAT.sub(replace, template))
         letters += len(output[-1])
-        if not values or len(values) == len(rest) or len(output) > LINES_MAX or letters > LETTERS_MAX:
+        if not values or len(values) == count or len(output) > LINES_MAX or letters > LETTERS_MAX:
             break
     call.print("".join(output))
     return status
@@ -169,7 +176,7 @@ def follow(call: Call, names: list[str], sizes: dict[str, int]) -> Pause:
     sizes = dict(sizes)
     for name in names:
         path = call.path(name)
-        text = call.files.read(path) if call.files.is_file(path) else ""
+        text = call.files.content(path) or ""
         seen = sizes.get(name, 0)
         call.print(text[seen if len(text) >= seen else 0 :])
         sizes[name] = len(text)
@@ -183,7 +190,9 @@ def wc(call: Call) -> int:
     totals = dict.fromkeys(kinds, 0)
     inputs = call.inputs(names)
     for name, text in inputs:
-        counts = {"l": text.count("\n"), "w": len(text.split()), "c": len(text.encode(errors="replace"))}
+        charge(5 + (len(text) // 20 if "w" in kinds else 0))
+        words = text.split() if "w" in kinds else []
+        counts = {"l": text.count("\n"), "w": len(words), "c": len(text.encode(errors="replace"))}
         totals = {kind: totals[kind] + counts[kind] for kind in kinds}
         numbers = [str(counts[kind]) for kind in kinds]
         row = numbers[0] if len(kinds) == 1 else " ".join(number.rjust(7) for number in numbers)
@@ -199,39 +208,39 @@ def grep(call: Call) -> Outcome:
     expression = options.get("e") or (words.pop(0) if words else None)
     if expression is None:
         return call.print_error("no pattern", 2)
-    if "F" in options or call.name == "fgrep":
-        expression = re.sub(r"([][(){}.*+?^$|\\])", r"\\\1", expression)
-    program = regular(expression, "E" in options or "P" in options or "F" in options or call.name != "grep")
-    if "r" in options or "R" in options:
-        words = [name for word in words or ["."] for name in files_below(call, word)]
-    has_more = False
-    if words or not options.keys().isdisjoint("ABCclmq"):
-        inputs = call.inputs(words)
+    if "F" not in options and call.name != "fgrep":
+        pattern = regular(expression, "E" in options or "P" in options or call.name != "grep", "i" in options)
+    elif "i" in options:
+        charge(len(expression))
+        pattern = regular(re.sub(r"([][(){}.*+?^$|\\])", r"\\\1", expression), True, True)
     else:
-        text, has_more = call.some()
-        inputs = [("-", text)]
+        pattern = Pattern(expression)
+    if ("r" in options or "R" in options) and call.task.progress is None:
+        words = [name for word in words or ["."] for name in files_below(call, word)]
+
+    def selected(line: str, *_: int) -> str | None:
+        found = search(pattern, line)
+        if found is not None and "w" in options:
+            edges = line[max(found[0] - 1, 0) : found[0]] + line[found[1] : found[1] + 1]
+            found = None if re.search(r"\w", edges) else found
+        if (found is None) != ("v" in options):
+            return None
+        return line[found[0] : found[1]] if "o" in options and found else line
+
+    inputs = mapped(call, words, selected, not words and options.keys().isdisjoint("ABCclmq"))
     after = count_of(options.get("A", options.get("C", "")), 0)
     before = count_of(options.get("B", options.get("C", "")), 0)
-    most = count_of(options.get("m", ""), LINES_MAX)
     total = call.memory or 0
-    for name, text in inputs:
-        lines, chosen, count = lines_of(text), {}, 0
-        for place, line in enumerate(lines):
-            found = search(program, line, 0, "i" in options)
-            if found is not None and "w" in options:
-                edges = line[max(found[0] - 1, 0) : found[0]] + line[found[1] : found[1] + 1]
-                found = None if re.search(r"\w", edges) else found
-            if (found is None) != ("v" in options) or count >= most:
-                continue
-            count += 1
-            if "o" in options and found:
-                chosen[place] = line[found[0] : found[1]]
-            else:
-                near = range(max(place - before, 0), min(place + after + 1, len(lines)))
-                chosen.update({at: lines[at] for at in near})
+    for name, lines, results in inputs.files:
+        charge(len(lines) // 20)
+        places = [place for place, result in enumerate(results) if result is not None]
+        places = places[: count_of(options.get("m", ""), len(places))]
+        count = len(places)
         total += count
         prefix = (
-            f"{name}:" if (len(inputs) > 1 or "r" in options or "H" in options) and "h" not in options else ""
+            f"{name}:"
+            if (len(inputs.files) > 1 or "r" in options or "H" in options) and "h" not in options
+            else ""
         )
         if "q" in options:
             continue
@@ -240,15 +249,25 @@ def grep(call: Call) -> Outcome:
         elif "l" in options:
             call.print(f"{name}\n" if count else "")
         else:
-            call.print(
-                joined(
-                    [
-                        prefix + (f"{place + 1}:" if "n" in options else "") + chosen[place]
-                        for place in sorted(chosen)
-                    ]
-                )
-            )
-    return Pause(0, total) if has_more else int(total == 0)
+            if "o" not in options and (before or after):
+                places = with_context(places, before, after, len(lines))
+            charge(len(places) * (40 + len(prefix)) // 100)
+            shown = [
+                prefix + (f"{place + 1}:" if "n" in options else "") + (results[place] or lines[place])
+                for place in places
+                if results[place] or "o" not in options
+            ]
+            call.print(joined(shown))
+    return Pause(0, total) if inputs.has_more else int(total == 0)
+
+
+def with_context(places: list[int], before: int, after: int, count: int) -> list[int]:
+    """Return the places of these lines and of those near them, among `count` lines."""
+    charge(len(places))
+    near: list[int] = []
+    for place in places:
+        near += range(max(place - before, near[-1] + 1 if near else 0), min(place + after + 1, count))
+    return near
 
 
 def files_below(call: Call, word: str) -> list[str]:
@@ -267,12 +286,13 @@ def sort(call: Call) -> int:
     is_numeric = "n" in options or "h" in options or "n" in options.get("k", "")
 
     def key(line: str) -> Any:
-        fields = line.split(options.get("t"))
-        value = " ".join(fields[column - 1 :]) if column else line
-        number = re.match(r"\s*(-?\d{1,18})", value)
-        return (int(number[1]) if number else 0, value) if is_numeric else value
+        value = " ".join(line.split(options.get("t") or None)[column - 1 :]) if column else line
+        number = re.match(r"\s*(-?\d{1,18})", value) if is_numeric else None
+        return int(number[1]) if number else 0, value
 
-    lines.sort(key=key, reverse="r" in options)
+    has_key = bool(column) or is_numeric
+    charge(len(lines) * (3 if has_key else 1) + (sum(map(len, lines)) // 20 if column else 0))
+    lines.sort(key=key if has_key else None, reverse="r" in options)
     call.print(joined(list(dict.fromkeys(lines)) if "u" in options else lines))
     return 0
 
@@ -282,6 +302,7 @@ def uniq(call: Call) -> int:
     options, names = call.options()
     groups: list[tuple[str, int]] = []
     for _, text in call.inputs(names):
+        charge(text.count("\n"))
         for line in lines_of(text):
             if groups and groups[-1][0] == line:
                 groups[-1] = (line, groups[-1][1] + 1)
@@ -296,22 +317,29 @@ def cut(call: Call) -> int:
     """cut"""
     options, names = call.options("dfcb")
     by_field = "f" in options
+    listed = (options.get("f") or options.get("c") or options.get("b") or "").split(",")
+    charge(3 * len(listed))
     spans = []
-    for part in (options.get("f") or options.get("c") or options.get("b") or "").split(","):
+    for part in listed:
         first, dash, last = part.partition("-")
         begin = count_of(first, 1)
-        spans.append((begin, count_of(last, LINES_MAX) if dash else begin))
+        spans.append((begin - 1, count_of(last, LETTERS_MAX) if dash else begin))
+    slices, end = [], 0
+    for begin, stop in sorted(spans):  # in order and without overlap
+        slices.append(slice(max(begin, end), stop))
+        end = max(end, stop)
     delimiter = options.get("d") or "\t"
-    output = []
-    for _, text in call.inputs(names):
-        for line in lines_of(text):
-            pieces = line.split(delimiter) if by_field else list(line)
-            kept = [piece for place, piece in enumerate(pieces, 1) if any(a <= place <= b for a, b in spans)]
-            if by_field and delimiter not in line:
-                output += [] if "s" in options else [line]
-            else:
-                output.append((delimiter if by_field else "").join(kept))
-    call.print(joined(output))
+
+    def kept(line: str, *_: int) -> str | None:
+        charge(1 + len(slices) // 2 + len(line) // 25)
+        if not by_field:
+            return "".join(line[each] for each in slices)
+        if delimiter not in line:
+            return None if "s" in options else line
+        pieces = line.split(delimiter)
+        return delimiter.join(piece for each in slices for piece in pieces[each])
+
+    print_mapped(call, names, kept)
     return 0
 
 
@@ -328,9 +356,9 @@ def characters_of(text: str) -> str:
         text = text.replace(name, span)
 
     def span_of(found: re.Match[str]) -> str:
-        return "".join(
-            chr(code) for code in range(ord(found[1]), min(ord(found[2]), ord(found[1]) + 255) + 1)
-        )
+        codes = range(ord(found[1]), min(ord(found[2]), ord(found[1]) + 255) + 1)
+        charge(2 + len(codes) // 4)
+        return "".join(chr(code) for code in codes if code not in SURROGATES)
 
     return re.sub(r"(.)-(.)", span_of, unescape(text), flags=re.DOTALL)
 
@@ -342,15 +370,20 @@ def translate(call: Call) -> int:
         return call.print_error("missing operand")
     first, second = characters_of(sets[0]), characters_of(sets[1]) if len(sets) > 1 else ""
     text = call.read()
+    charge((len(first) + len(second)) // 2 + len(text) // (25 if text.isascii() else 4))
     if "d" in options:
-        is_kept = "c" in options or "C" in options
-        call.print("".join(character for character in text if (character in first) == is_kept))
+        is_kept, listed = "c" in options or "C" in options, frozenset(first)
+        call.print(
+            text.translate({ord(each): None for each in dict.fromkeys(text) if (each in listed) != is_kept})
+        )
         return 0
     if second:
-        table = {character: second[min(place, len(second) - 1)] for place, character in enumerate(first)}
-        text = "".join(table.get(character, character) for character in text)
+        text = text.translate(
+            {ord(each): second[min(place, len(second) - 1)] for place, each in enumerate(first)}
+        )
     if "s" in options:
-        squeezed = second or first
+        charge(len(text) // 6)
+        squeezed = frozenset(second or first)
         text = "".join(
             character
             for place, character in enumerate(text)
@@ -360,7 +393,7 @@ def translate(call: Call) -> int:
     return 0
 
 
-def seq(call: Call) -> int:
+def seq(call: Call) -> Outcome:
     """seq"""
     options, words = (
         call.options("sf", until_operand=True)
@@ -378,9 +411,15 @@ def seq(call: Call) -> int:
     if step == 0:
         return call.print_error("zero increment")
     separator = options.get("s", "\n")
-    most = min(LINES_MAX, LETTERS_MAX // max(len(separator), 1))
-    values = [str(number) for number in range(first, last + (1 if step > 0 else -1), step)[:most]]
-    call.print(separator.join(values) + "\n" if values else "")
+    left = range(first if call.memory is None else call.memory, last + (1 if step > 0 else -1), step)
+    width = max(len(str(first)), len(str(last))) + len(separator)
+    count = max(min(LINES_MAX, call.tasks.pipe_size // width), 1)  # what one call can print
+    charge(len(left[:count]) * (20 + width) // 100)
+    text = separator.join(map(str, left[:count]))
+    if len(left) > count:
+        call.print(text + separator)
+        return Pause(0, left[count])
+    call.print(text + "\n" if left else "")
     return 0
 
 
@@ -395,6 +434,7 @@ def expr(call: Call) -> int:
         return 0
     value = words[0] if words else ""
     for operator, word in zip(words[1::2], words[2::2], strict=False):
+        charge(5)
         if operator == ":":
             found = search(regular("^" + word, False), value)
             value = "0" if found is None else value[found[2] : found[3]] if 2 in found else str(found[1])
@@ -423,12 +463,13 @@ def base64_command(call: Call) -> int:
         data = text.encode("latin-1", errors="replace") if text.isascii() else text.encode()
         if "d" in options or "--decode" in options:
             try:
-                call.print(base64.b64decode(re.sub(r"\s", "", text)).decode(errors="replace"))
+                call.print(base64.b64decode(text).decode(errors="replace"))
             except (binascii.Error, ValueError):
                 return call.print_error("invalid input")
             continue
         encoded = base64.b64encode(data).decode()
         width = count_of(options.get("w", ""), 76) or len(encoded) or 1
+        charge(len(encoded) // width // 3)
         call.print(joined([encoded[at : at + width] for at in range(0, len(encoded), width)]))
     return 0
 
@@ -444,26 +485,31 @@ def xargs(call: Call) -> Outcome:
     """xargs: one command with all arguments, or one for each line (-I) or for some arguments (-n, -L)"""
     options, words = call.options("InLPd", until_operand=True)
     text, command, mark = call.read(), words or ["echo"], options.get("I")
+    charge(len(text) // 20)
     if mark:
         lines = [line.strip() for line in lines_of(text) if line.strip()]
         marks = sum(word.count(mark) for word in command)
         if len(lines) * sum(map(len, command)) + marks * len(text) > LETTERS_MAX:
             return call.print_error("argument line too long")
-        return all_of([[word.replace(mark, line) for word in command] for line in lines])
+        charge(len(lines) * (4 + 2 * len(command)))
+        return all_of(call, [[word.replace(mark, line) for word in command] for line in lines])
     values = text.split()
     size = count_of(options.get("n") or options.get("L") or "", 0) or len(values) or 1
     if not values:
         return 0 if "r" in options else command
     if -(-len(values) // size) * sum(map(len, command)) + len(text) > LETTERS_MAX:
         return call.print_error("argument line too long")
-    return all_of([[*command, *values[at : at + size]] for at in range(0, len(values), size)])
+    charge(-(-len(values) // size) * (4 + 2 * len(command)) + 2 * len(values))
+    return all_of(call, [[*command, *values[at : at + size]] for at in range(0, len(values), size)])
 
 
-def all_of(commands: list[list[str]]) -> list[str] | int:
-    """Return what runs these commands one after the other."""
-    if len(commands) == 1:
-        return commands[0]
-    return ["sh", "-c", "\n".join(map(shlex.join, commands))] if commands else 0
+def all_of(call: Call, commands: list[list[str]]) -> Outcome:
+    """Run these commands one after the other."""
+    if len(commands) < 2:
+        return commands[0] if commands else 0
+    code = tuple(Simple((), tuple((Text(word, True),) for word in words), ()) for words in commands)
+    replace_by(call, Compiled(code, 3 * sum(map(size_of_texts, commands))), "sh", [], "")
+    return None
 
 
 def yes(call: Call) -> Pause:

@@ -1,5 +1,5 @@
 /** Actions that control the clock and move in time. */
-import { t } from '../i18n.js';
+import { plain, t } from '../i18n.js';
 import { showToast } from '../panels/notices.js';
 import { isQuiet } from '../stage/motion.js';
 import { pointNow, turningPointsOf } from '../state/turning_points.js';
@@ -16,7 +16,10 @@ export const playbackActions = {
   play: (page) => send(page, { do: 'play' }),
   pause: (page) => send(page, { do: 'pause' }),
   live: (page) => send(page, { do: 'live' }),
-  speed: (page, speed) => send(page, { do: 'pace', speed: Number(speed) }),
+  speed(page, speed) {
+    if (send(page, { do: 'pace', speed: Number(speed) }) && page.playback.playhead.paused)
+      showToast(page, t('The clock runs at x{speed} when you resume.', { speed: plain(Number(speed)) }));
+  },
   go(page, at) {
     const isThere = page.playback.playhead.paused && page.projection.at === Number(at);
     if (isThere) showToast(page, t('The picture already shows this instant.'));

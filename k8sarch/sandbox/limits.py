@@ -106,6 +106,9 @@ SLOW_SPEED = 2 / 3
 SLOWER_SPEED = 1 / 6
 # Microseconds that the server looks ahead for the next turning point. It takes about a second of computing.
 LOOK_AHEAD_MAX = 600_000_000
+# How far the clock of an incident runs by itself until a part is done. The learner may know a faster repair,
+# and the time counts for a mark.
+INCIDENT_FORECAST_MAX = 60_000_000
 # Microseconds for which a paused clock runs until kubectl has read something. It takes some milliseconds; the
 # connection to a dead API server would take half a minute.
 ANSWERED_WITHIN = 500_000

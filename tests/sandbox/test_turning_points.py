@@ -111,9 +111,9 @@ def test_failed_command_starts_no_sequence():
 class Clock:
     """A watched sandbox whose clock runs in ticks of a twentieth of a second, as fast as the test can."""
 
-    def __init__(self, *named: Named) -> None:
+    def __init__(self, *named: Named, hidden: str = "") -> None:
         self.worker = Worker()
-        self.sandbox = self.worker.open(UUID(int=1), Tape(ClusterSpec(seed=7)), seconds(40))
+        self.sandbox = self.worker.open(UUID(int=1), Tape(ClusterSpec(seed=7, hidden=hidden)), seconds(40))
         self.sandbox.viewers = 1
         self.sandbox.turning_points = named
 
@@ -195,6 +195,18 @@ def test_clock_runs_until_the_open_part_is_done_if_no_turning_point_follows(real
     assert (state["state"], state["at"]) == ("done", clock.sandbox.cluster.now)
     clock.approach(real_seconds)
     assert clock.sandbox.playback.is_over
+
+
+@pytest.mark.parametrize(("hidden", "runs_on"), [("", True), ("machines", False)])
+def test_clock_of_an_incident_does_not_run_for_minutes_by_itself(hidden, runs_on):
+    clock = Clock(hidden=hidden)
+    part = Part("recorded", {"fact": "ObjectStored", "where": {"what": "*marked for deletion*"}})
+    clock.worker.watch_task(clock.sandbox, Asked((part,), turning_points=(Named("alarm_raised"),)))
+    begun = clock.act(CUT)
+
+    clock.approach(0)
+
+    assert (clock.sandbox.cluster.now - begun > seconds(300)) is runs_on
 
 
 def test_first_command_is_kept_as_the_start_of_the_clock():

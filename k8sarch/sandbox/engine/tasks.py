@@ -11,6 +11,7 @@ from k8sarch.sandbox.checks import MEASURES, Begun, Evidence, Explained, Judge, 
 from k8sarch.sandbox.checks.chains import chains
 from k8sarch.sandbox.checks.evidence import DONE, MISSED
 from k8sarch.sandbox.checks.links import Find
+from k8sarch.sandbox.limits import INCIDENT_FORECAST_MAX, LOOK_AHEAD_MAX
 from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.turning_points import Named, clock_start
 from k8sarch.sandbox.timeline.look_ahead import Forecast
@@ -78,16 +79,18 @@ class OpenTask:
             "explained": self.has_chain,
         }
 
-    def forecast(self) -> Forecast:
+    def forecast(self, cluster: Cluster) -> Forecast:
         """Return a function that judges a future of the present history. It does not change this task."""
         asked, evidence, past = Asked(self.asked.parts), copy(self.evidence), list(self.evidence.changes)
         done = len(self.judge.done)
+        last = cluster.now + (INCIDENT_FORECAST_MAX if cluster.spec.hidden else LOOK_AHEAD_MAX)
 
         def when_done(ahead: list[Change], cluster: Cluster, projection: Projection) -> int | None:
             future = OpenTask(asked, evidence)
             future.begin_again([*past, *ahead])
             parts = future.look(cluster, projection)["parts"][done:]
-            return max((part["at"] for part in parts if part["state"] == DONE), default=None)
+            instants = (part["at"] for part in parts if part["state"] == DONE)
+            return max((at for at in instants if at <= last), default=None)
 
         return when_done
 

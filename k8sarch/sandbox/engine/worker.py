@@ -699,7 +699,9 @@ class Worker:
                 sandbox.timeline,
                 sandbox.turning_points,
                 keeps_way=is_for_class,
-                forecast=task.forecast() if task is not None and not task.judge.is_passed else None,
+                forecast=task.forecast(sandbox.cluster)
+                if task is not None and not task.judge.is_passed
+                else None,
             )
             self.futures[key] = future
         return future

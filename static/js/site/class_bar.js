@@ -96,7 +96,12 @@ function fold() {
 
 /** @param {Element} part */
 function rankOf(part) {
-  const first = ['.class-bar-refusal, #class-bar-lost', '.asks', '#class-bar-message, #class-bar-spotlight'];
+  const first = [
+    '.class-bar-refusal, #class-bar-lost',
+    '.asks',
+    '#class-bar-message, #class-bar-spotlight',
+    '#class-bar-board:has(details), #class-bar-fault',
+  ];
   const rank = first.findIndex((selector) => part.matches(selector));
   // Who controls the clock matters less than the news, unless it is the reason why nothing can be done.
   const isRoutine = part.matches('#class-bar-pace:not(:has([data-held-before], a)), #class-bar-hand');

@@ -6,7 +6,7 @@
 const FIT_LEAST = 0.5,
   FIT_STEP = 0.05;
 const PICTURE = { width: 960, height: 520 }; // px in which the picture of a cluster is complete
-const BARS = 130; // px above and below it in the spotlight
+const BARS = 172; // px above and below it in the spotlight
 
 const stage = () => document.querySelector('#projector-shown [data-stage]');
 const wired = stage();

@@ -193,8 +193,8 @@ def test_class_bar_collapses_to_one_row_on_a_phone(console, learner, site):
     expect(amara.locator("#class-bar-pace")).to_be_visible()
     opener.click()
     amara.get_by_role("button", name="Lower hand").click()
-    expect(opener).to_be_hidden()
     pace(console, "Work freely")
+    expect(opener).to_be_hidden()
 
 
 def test_pointer_opens_the_learners_cluster_at_its_instant(console, learner, site):

@@ -72,8 +72,9 @@ const WHOLE = '.asks, .class-bar-refusal, #class-bar-message, .notice'; // parts
 
 function fold() {
   if (!bar || !opener) return;
-  const isOpen = opener.getAttribute('aria-expanded') === 'true';
   const parts = [...bar.querySelectorAll('.class-bar-part:not([hidden])')];
+  if (!parts.length) opener.setAttribute('aria-expanded', 'false');
+  const isOpen = opener.getAttribute('aria-expanded') === 'true';
   parts.sort((one, other) => rankOf(one) - rankOf(other));
   for (const part of parts) part.classList.remove('is-cut');
   bar.classList.toggle('is-folded', !isOpen);

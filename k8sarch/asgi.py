@@ -20,7 +20,9 @@ from channels.security.websocket import AllowedHostsOriginValidator, WebsocketDe
 
 import courses.routing  # noqa: E402
 import k8sarch.sandbox.routing  # noqa: E402
+from k8sarch.gateway.kubernetes_api import too_large_status  # noqa: E402
 from k8sarch.gateway.sandbox_clients import serve_client  # noqa: E402
+from k8sarch.sandbox.limits import CLIENT_BODY_BYTES_MAX  # noqa: E402
 from k8sarch.sandbox.web.heartbeat import with_early_heartbeat, with_heartbeat  # noqa: E402
 from k8sarch.sandbox.web.open_sockets import track_sockets  # noqa: E402
 from k8sarch.sharding.process import process  # noqa: E402
@@ -35,14 +37,15 @@ from k8sarch.site.socket_language import with_language  # noqa: E402
 NOT_FOUND = 4404
 CLIENTS = "/clusters/"  # the Kubernetes API of the sandboxes
 
-# The content type and text of the response to a body over the limit, which web_server.py sends.
-BODY_REFUSAL = (
-    "text/plain; charset=utf-8",
-    f"This request cannot be read: a form has {WEB_BODY_BYTES_MAX // 1024} KiB at most. "
-    "Nothing was changed.\n".encode(),
-)
-
 django_application, static_files = Pages(), StaticFiles()
+
+
+def body_refusal(path: str) -> tuple[str, bytes]:
+    """The content type and text of the response to a body over the limit, which web_server.py sends."""
+    if path.startswith(CLIENTS):
+        return "application/json", too_large_status(CLIENT_BODY_BYTES_MAX)
+    why = f"a form has {WEB_BODY_BYTES_MAX // 1024} KiB at most"
+    return "text/plain; charset=utf-8", f"This request cannot be read: {why}. Nothing was changed.\n".encode()
 
 
 async def _close_unknown_socket(scope: Scope, receive: Receive, send: Send) -> None:

@@ -90,7 +90,7 @@ def run(arguments: list[str]) -> int:
     )
     from courses.catalogue import warming
     from courses.limits import VISITOR_CHECK_SECONDS
-    from k8sarch.asgi import BODY_REFUSAL, application, router
+    from k8sarch.asgi import application, body_refusal, router
     from k8sarch.cluster import release
     from k8sarch.sandbox.engine.host import host
     from k8sarch.site.limits import CONNECTIONS_QUEUED_MAX, OPEN_FILES, WEB_BODY_BYTES_MAX
@@ -147,7 +147,7 @@ def run(arguments: list[str]) -> int:
     server = Server(
         application=application,
         body_bytes_max=WEB_BODY_BYTES_MAX,
-        body_refusal=BODY_REFUSAL,
+        body_refusal=body_refusal,
         endpoints=[f"tcp:port={options.port}:interface={interface}:backlog={CONNECTIONS_QUEUED_MAX}"],
         ready_callable=ready,
         signal_handlers=router is None,

@@ -13,6 +13,7 @@ from .api.errors import (
     RequestEntityTooLarge,
     ServiceUnavailable,
     StatusError,
+    Timeout,
     Unauthorized,
     UnsupportedMediaType,
 )
@@ -22,7 +23,7 @@ from .api.other_versions import OtherVersion, other_version
 from .api.resources import KINDS_WITHOUT_EFFECT, RESOURCES
 from .api.taints import tolerated_for
 from .api.times import EPOCH
-from .api.wall_time import moved, moved_object, moved_time
+from .api.wall_time import listed_part, moved, moved_object, moved_time
 from .api.yaml_documents import NotYaml, documents_in_yaml
 from .apiserver.discovery import discovered
 from .apiserver.facts import ObjectStored, RequestRefused
@@ -187,6 +188,7 @@ __all__ = [
     "TapeError",
     "TerminalPrinted",
     "TerminalWrote",
+    "Timeout",
     "Unauthorized",
     "UnsupportedMediaType",
     "WorldSnapshot",
@@ -204,6 +206,7 @@ __all__ = [
     "json_problem",
     "machine_of",
     "minutes",
+    "listed_part",
     "moved",
     "moved_object",
     "moved_time",

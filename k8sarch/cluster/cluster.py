@@ -7,13 +7,14 @@ The same spec and the same commands at the same instants produce the same change
 import pickle
 import sys
 from contextlib import suppress
+from sys import maxsize
 from typing import Any
 
 from .api.custom_kinds import CustomResource
 from .apiserver.certificates import AUTHORITIES, AUTHORITIES_VALID_FOR, VALID_FOR
 from .apiserver.definitions import kinds_defined_in
 from .apiserver.first_objects import first_objects
-from .apiserver.quota import Quota
+from .apiserver.quota import WRITTEN_MAX, Quota
 from .apiserver.server import APIServer
 from .cni.dataplane import Dataplane
 from .commands import ByColleague, ByInstructor, Command, CommandError, EndFault, StartFault
@@ -49,9 +50,13 @@ ACCIDENT_AFTER = seconds(60)
 class Cluster:
     """A simulated cluster."""
 
-    def __init__(self, spec: ClusterSpec, workers_max: int = WORKERS_MAX) -> None:
+    def __init__(self, spec: ClusterSpec, workers_max: int = WORKERS_MAX, keeps_history: bool = True) -> None:
+        """Without `keeps_history`, nobody keeps snapshots of it, so its quota does not limit past writes."""
         self.spec = spec
         self.workers_max = workers_max
+        self.quota = Quota.for_workers(workers_max)._replace(
+            written=WRITTEN_MAX if keeps_history else maxsize
+        )
         self.given = 0  # number of executed commands
         self.past = tuple(map(past_command, spec.past))  # the commands to come, with their times
         self.accidents = accidents_of(spec)  # still to come
@@ -76,7 +81,7 @@ class Cluster:
             machine = self.world.add_machine(name, "control-plane", spec.zone_of_control_plane(number))
             machine.programs = {
                 "etcd": (EtcdMember, {"peers": members, "content": content, "quota": spec.etcd_quota << 20}),
-                "api-server": (APIServer, {"quota": Quota.for_workers(self.workers_max)}),
+                "api-server": (APIServer, {"quota": self.quota}),
                 "scheduler": (Scheduler, {}),
                 "controller-manager": (ControllerManager, {}),
             }

@@ -28,6 +28,7 @@ PROTOCOLS = ("v5.channel.k8s.io", "v4.channel.k8s.io")
 SHELLS = ("sh", "bash", "ash", "zsh")
 INPUT_BYTES_MAX = 128 * 1024  # of one command
 LINE_LETTERS_MAX = 4_096
+LETTERS_A_TURN = 200  # of pasted text, before other clients are served
 MESSAGE_BYTES = 32 * 1024  # as io.Copy reads; some clients refuse more than 64 KiB
 PROMPT = "# "
 INTERRUPT, END, RUBOUTS, RETURNS = "\x03", "\x04", "\x08\x7f", "\r\n"
@@ -197,7 +198,9 @@ class Shell:
         while (part := await self.socket.read()) is not None:
             if part.startswith(b"\x1b"):  # an arrow key
                 continue
-            for letter in part.decode("utf-8", "replace"):
+            for place, letter in enumerate(part.decode("utf-8", "replace"), 1):
+                if place % LETTERS_A_TURN == 0:
+                    await asyncio.sleep(0)
                 if await self.typed(letter):
                     return ended(self.exit_code)
         return ended(self.exit_code)

@@ -46,11 +46,14 @@ from k8sarch.cluster import (
     RequestEntityTooLarge,
     ServiceUnavailable,
     StatusError,
+    Timeout,
     UnsupportedMediaType,
+    cost,
     discovered,
     documents_in_yaml,
     health_text,
     json_problem,
+    listed_part,
     moved,
     moved_object,
     moved_time,
@@ -61,6 +64,7 @@ from k8sarch.gateway import protobuf
 from k8sarch.gateway.container_sockets import Socket
 from k8sarch.gateway.port_forwarding import CHANNELS, PROTOCOL, Forwarding, PlainForwarding, asked_ports
 from k8sarch.sandbox.limits import (
+    API_ANSWER_BYTES_MAX,
     API_BODY_BYTES_MAX,
     API_CALLS_MAX,
     API_NODES_MAX,
@@ -74,6 +78,8 @@ log = logging.getLogger(__name__)
 Response = tuple[int, Document, tuple[str, ...]]  # status code, body, warnings
 MAX = "max"
 EVENTS_A_TURN = 300
+ENTRIES_A_TURN = 8  # of a list that is encoded
+INDENTED_MAX = 256 * 1024  # bytes; indenting can make an answer fifty times as long
 TURN = 0.01  # real seconds between two turns, unless the speed is "max"
 SOCKET = re.compile(r"/api/v1/namespaces/[^/]+/pods/[^/]+/(exec|attach|portforward)")
 JSON = b"application/json"
@@ -247,17 +253,40 @@ class Gateway:
                     if "text" in document and "kind" not in document:
                         await respond(send, code, None, _log_bytes(document, self.ahead), PLAIN)
                     else:
-                        document = moved(document, self.ahead)
-                        document = other.served(document) if other else document
-                        await respond(send, code, document, warnings=warnings)
+                        await respond(send, code, await self.served(document, other), warnings=warnings)
                     await asyncio.sleep(0)  # lets Twisted free the buffer before the next answer
+
+    async def served(self, answer: Document, other: OtherVersion | None) -> Document:
+        """Return an answer as the client gets it. A long list is encoded in parts, between which other
+        requests are served. Raises Timeout if it is too long."""
+
+        def converted(document: Document) -> Document:
+            document = moved(document, self.ahead)
+            return other.served(document) if other else document
+
+        part = listed_part(answer)
+        if not part or len(answer[part]) <= ENTRIES_A_TURN:
+            return converted(answer)
+        encoded, size = [], 0
+        for start in range(0, len(answer[part]), ENTRIES_A_TURN):
+            some = converted({**answer, part: answer[part][start : start + ENTRIES_A_TURN]})
+            encoded.append(orjson.dumps(some[part])[1:-1])
+            size += len(encoded[-1])
+            if size > API_ANSWER_BYTES_MAX:
+                raise Timeout(f"the list has more than {API_ANSWER_BYTES_MAX} bytes; ask for it in pages")
+            await asyncio.sleep(0)
+        entries = b"[%b]" % b",".join(encoded)
+        return {**some, part: orjson.Fragment(entries)}
 
     async def parsed(self, body: bytes, method: str, kind: str) -> Any:
         """Return the document in the body of a request. Raises StatusError."""
-        if kind == APPLY_PATCH:
-            document = _from_yaml(body, self.yaml_bytes_max)
-        elif kind == protobuf.MEDIA_TYPE:
-            document = protobuf.decoded(body)
+        if kind in (APPLY_PATCH, protobuf.MEDIA_TYPE):
+            try:
+                with cost.budget(cost.EVENT_COST_MAX):
+                    is_yaml = kind == APPLY_PATCH
+                    document = _from_yaml(body, self.yaml_bytes_max) if is_yaml else protobuf.decoded(body)
+            except cost.TooExpensive as error:
+                raise RequestEntityTooLarge("it has too many fields to decode; send JSON") from error
         elif not body or method == "PATCH" or kind == "application/json":  # the cluster checks patch types
             document = _decoded(body)
         else:
@@ -459,6 +488,11 @@ def _since_moved(found: re.Match[str], seconds: int) -> str:
     return found[1] + quote(moved_time(unquote(found[2]), seconds))
 
 
+def too_large_status(bytes_max: int) -> bytes:
+    """The body of the response to a request that the web server does not read."""
+    return orjson.dumps(RequestEntityTooLarge(f"limit is {bytes_max}").status())
+
+
 def broken() -> InternalError:
     """Return the error for clients of a stopped cluster."""
     return InternalError("the simulated cluster stopped because of an error in k8sarch; start it again")
@@ -510,7 +544,8 @@ def _default_manager(headers: dict[bytes, bytes]) -> str:
     if _media_type(headers) == APPLY_PATCH:
         return ""
     program = headers.get(b"user-agent", b"").decode("latin-1").partition("/")[0]
-    return f"fieldManager={quote(program[:128])}" if program else ""
+    program = "".join(each for each in program[:128] if " " <= each <= "~")
+    return f"fieldManager={quote(program)}" if program else ""
 
 
 def _wants_indents(scope: Scope) -> bool:
@@ -586,8 +621,9 @@ async def respond(
 ) -> None:
     """Send one answer: `document` as JSON, or `text` unchanged. kubectl prints the warnings."""
     if text is None:  # as Go's encoder writes it
-        is_read = is_indented.get()
-        text = orjson.dumps(document, option=orjson.OPT_INDENT_2 if is_read else orjson.OPT_APPEND_NEWLINE)
+        text = orjson.dumps(document, option=orjson.OPT_APPEND_NEWLINE)
+        if is_indented.get() and len(text) <= INDENTED_MAX:
+            text = orjson.dumps(orjson.loads(text), option=orjson.OPT_INDENT_2)
     await send(
         {
             "type": "http.response.start",

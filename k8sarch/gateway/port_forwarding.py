@@ -26,7 +26,7 @@ CHANNELS = "v4.channel.k8s.io"
 PORTS_MAX = 100  # of one WebSocket; a channel has a number below 256
 REQUEST_BYTES_MAX = 64 * 1024
 STREAMS_MAX = 200  # of one client
-LENGTH = re.compile(rb"(?im)^content-length:\s*(\d{1,9})\s*$")
+LENGTH = re.compile(rb"(?im)^content-length:[ \t]*(\d{1,9})[ \t\r]*$")
 # Sends (method, target, body) to the API of the cluster, and returns the status code and the body.
 Ask = Callable[[str, str, Document | None], Awaitable[tuple[int, Document]]]
 
@@ -153,5 +153,7 @@ async def _request_from_pod(ask: Ask, path: str, port: str, request: bytes) -> t
 def is_complete(request: bytes) -> bool:
     """Whether a whole HTTP request has arrived."""
     head, end, body = request.partition(b"\r\n\r\n")
+    if not end:
+        return False
     length = LENGTH.search(head)
-    return bool(end) and len(body) >= (int(length[1]) if length else 0)
+    return len(body) >= (int(length[1]) if length else 0)

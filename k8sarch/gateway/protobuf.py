@@ -19,7 +19,7 @@ from google.protobuf.descriptor_pool import DescriptorPool
 from google.protobuf.message import DecodeError, Message
 from google.protobuf.message_factory import GetMessageClass
 
-from k8sarch.cluster import BadRequest
+from k8sarch.cluster import BadRequest, cost
 
 MEDIA_TYPE = "application/vnd.kubernetes.protobuf"
 MAGIC = b"k8s\0"
@@ -34,6 +34,9 @@ SCALARS = {
     "int": FieldDescriptorProto.TYPE_INT64,
     "double": FieldDescriptorProto.TYPE_DOUBLE,
 }
+VARINT, LENGTH = 0, 2  # wire types
+FIXED_BYTES = {1: 8, 5: 4}  # of the other wire types
+FIELD_COST = 4
 EPOCH = datetime(1970, 1, 1, tzinfo=UTC)
 
 
@@ -101,7 +104,7 @@ def kinds() -> dict[tuple[str, str, str], str]:
 
 
 def decoded(body: bytes) -> Any:
-    """The document in a protobuf body; None if it is empty. Raises BadRequest."""
+    """The document in a protobuf body; None if it is empty. Raises BadRequest, TooExpensive."""
     if not body:
         return None
     if not body.startswith(MAGIC):
@@ -121,9 +124,56 @@ def decoded(body: bytes) -> Any:
 
 def parsed(name: str, body: bytes) -> Message:
     """Parse a message. Raises KeyError if there is no such message, DecodeError if the body is not one."""
+    _charge_fields(name, body)
     message = GetMessageClass(pool().FindMessageTypeByName(_identifier(name)))()
     message.ParseFromString(body)
     return message
+
+
+@cache
+def _numbered(name: str) -> dict[int, Field]:
+    """The fields of a message by their numbers. `name` can be "map TYPE", for an entry of a map."""
+    if name.startswith("map "):
+        return {2: Field(2, "value", "", name.removeprefix("map "))}
+    return {field.number: field for field in fields()[name].values()}
+
+
+def _charge_fields(name: str, body: bytes) -> None:
+    """Pay for each field of a message before the library expands it: two bytes can become a struct of 200.
+    Raises TooExpensive, KeyError, DecodeError."""
+    waiting = [(name, 0, len(body))]
+    while waiting:
+        name, place, end = waiting.pop()
+        known = _numbered(name)
+        while place < end:
+            cost.charge(FIELD_COST)
+            tag, place = _varint(body, place)
+            if tag & 7 in FIXED_BYTES:
+                place += FIXED_BYTES[tag & 7]
+                continue
+            if tag & 7 not in (VARINT, LENGTH):
+                raise DecodeError(f"illegal wire type {tag & 7}")
+            size, place = _varint(body, place)
+            if tag & 7 == VARINT:
+                continue
+            field = known.get(tag >> 3)
+            if place + size > end:
+                raise DecodeError("unexpected EOF")
+            if field is not None and (field.form == "map" or field.type not in SCALARS):
+                waiting.append(("map " * (field.form == "map") + field.type, place, place + size))
+            elif field is not None and field.type not in ("string", "bytes"):
+                cost.charge(size)  # packed numbers
+            place += size
+
+
+def _varint(body: bytes, place: int) -> tuple[int, int]:
+    """The number at `place`, and the place after it. Raises DecodeError."""
+    number = 0
+    for count, byte in enumerate(body[place : place + 10]):
+        number |= (byte & 0x7F) << 7 * count
+        if byte < 0x80:
+            return number, place + count + 1
+    raise DecodeError("unexpected EOF")
 
 
 def _document_of(message: Message, name: str, *, is_raw: bool = False) -> Any:

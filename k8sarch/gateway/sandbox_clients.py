@@ -22,6 +22,7 @@ from k8sarch.cluster import (
     BadRequest,
     Command,
     CommandError,
+    Forbidden,
     HangUp,
     InternalError,
     RequestEntityTooLarge,
@@ -49,7 +50,7 @@ from k8sarch.sandbox.limits import (
     MANIFEST_LINE_MAX,
     reasons_budget,
 )
-from k8sarch.sandbox.requests import RequestError
+from k8sarch.sandbox.requests import LimitReached, RequestError
 from k8sarch.site.asgi_types import Receive, Scope, Send
 from k8sarch.site.limits import Bucket
 
@@ -138,6 +139,8 @@ class SandboxGateway(Gateway):
             if follows:
                 self.ends[number] = asyncio.create_task(self._end_in_time(number))
             yield number, future
+        except LimitReached as error:
+            raise Forbidden("request", "", str(error)) from error
         except RequestError as error:
             raise ServiceUnavailable(str(error)) from error
         except asyncio.CancelledError:  # the client has disconnected

@@ -231,6 +231,7 @@ INCIDENTS_KEPT = 200  # results of replayed incidents, some kB each; a lesson ha
 PLAY_PATIENCE = 5.0  # real seconds that a request waits for the end of a replay before it shows the progress
 
 API_BODY_BYTES_MAX = 3 * 1024 * 1024  # upstream's own limit for a request
+API_ANSWER_BYTES_MAX = 32 * 1024 * 1024  # one list; twice what etcd takes of large objects
 API_DEPTH_MAX = 64  # deeper than any Kubernetes object; deeply nested values can crash parsers
 API_NODES_MAX = 100_000  # values in one body
 API_CALLS_MAX = 200  # calls that wait for their responses
@@ -242,7 +243,7 @@ CLIENT_KEYS_MAX = 3  # keys of one sandbox
 CLIENT_KEY_HOURS = 8  # a working day; after that, people connect again
 CLIENT_BODY_BYTES_MAX = 1024 * 1024  # one request; the largest definition of Argo CD has a third of it
 CLIENT_LINE_MAX = 2 * CLIENT_BODY_BYTES_MAX  # the same as a command, in which JSON escapes some characters
-CLIENT_NODES_MAX = 30_000  # values in one request: a definition with so many takes 0.7 s of computing
+CLIENT_NODES_MAX = 30_000  # values in one request: a definition with so many takes 0.1 s of computing
 CLIENT_CALLS_MAX = 20  # calls that wait for their responses
 CLIENT_WATCHES_MAX = 20  # a dashboard in a terminal opens ten
 CLIENT_SOCKETS_MAX = 5

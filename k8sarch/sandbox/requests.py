@@ -17,6 +17,10 @@ class RequestError(ValueError):
     it."""
 
 
+class LimitReached(RequestError):
+    """A command exceeds a limit of its sandbox or its owner, so repeating it does not help."""
+
+
 @dataclass(frozen=True, slots=True)
 class Hello:
     """A page connects. If it reconnects, `since` is the last change it showed, of `stream`, and `printed` the

@@ -15,7 +15,7 @@ The sockets that show a cluster are compressed (RFC 7692) if the client offers i
 """
 
 import time
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import Any
 
 import daphne.server  # first: it installs Twisted's reactor
@@ -207,7 +207,7 @@ class Connection(HTTPChannel):
 
     def refuse_body(self) -> None:
         """Answer that the body is too large, and close."""
-        self.refuse("413 Content Too Large", *self.factory.server.body_refusal)
+        self.refuse("413 Content Too Large", *self.factory.server.body_refusal(self._path.decode("latin-1")))
 
     def refuse(self, status: str, content_type: str, text: bytes) -> None:
         """Answer before the whole body has arrived, and close.
@@ -329,10 +329,12 @@ WebSocketFactory.protocol = Socket
 
 
 class Server(daphne.server.Server):
-    """Daphne's server with limits. `body_refusal`: content type and text of the response to a body over the
-    limit."""
+    """Daphne's server with limits. `body_refusal` takes the path of a request, and returns the content type
+    and text of the response to a body over the limit."""
 
-    def __init__(self, *, body_bytes_max: int, body_refusal: tuple[str, bytes], **options: Any) -> None:
+    def __init__(
+        self, *, body_bytes_max: int, body_refusal: Callable[[str], tuple[str, bytes]], **options: Any
+    ) -> None:
         super().__init__(websocket_max_message_size=0, websocket_max_frame_size=0, **options)  # see `Socket`
         self.body_bytes_max = body_bytes_max
         self.body_refusal = body_refusal

@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from k8sarch.cluster import BadRequest
+from k8sarch.cluster import BadRequest, cost
 from k8sarch.gateway.protobuf import MAGIC, UNKNOWN, decoded, kinds, parsed
 
 # What kubectl 1.32.4 sends for `create deployment hi --image=shop/web:1.0 --replicas=0`.
@@ -91,3 +91,13 @@ def test_invalid_utf_8_is_a_bad_request():
 def test_unknown_kind_is_a_bad_request():
     with pytest.raises(BadRequest):
         decoded(body("v1", "Unicorn", parsed(UNKNOWN, b"")))
+
+
+def test_fields_are_counted_before_they_are_expanded():
+    containers = b"\x12\x00" * 500_000
+    envelope = parsed(UNKNOWN, b"")
+    envelope.typeMeta.apiVersion, envelope.typeMeta.kind = "v1", "Pod"
+    envelope.raw = b"\x12\xc0\x84\x3d" + containers  # the spec, with its length
+
+    with pytest.raises(cost.TooExpensive), cost.budget(cost.EVENT_COST_MAX):
+        decoded(MAGIC + envelope.SerializeToString())

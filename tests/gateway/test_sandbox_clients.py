@@ -12,7 +12,7 @@ from django.utils import timezone
 
 from k8sarch.asgi import application
 from k8sarch.gateway import sandbox_clients
-from k8sarch.gateway.kubernetes_api import APPLY_PATCH
+from k8sarch.gateway.kubernetes_api import APPLY_PATCH, ENTRIES_A_TURN
 from k8sarch.gateway.models import ClientKey
 from k8sarch.sandbox.api import hand_over
 from k8sarch.sandbox.engine.host import host
@@ -142,6 +142,23 @@ async def test_dangerous_bodies_are_refused(body, code):
         address = f"{server.partition('testserver')[2]}{NAMESPACES}/mine?fieldManager=me"
         sent = HttpCommunicator(application, "PATCH", address, body, headers)
         assert (await sent.get_response(timeout=PATIENCE))["status"] == code
+
+
+async def test_write_over_the_limit_of_manifests_is_forbidden(monkeypatch):
+    monkeypatch.setattr(store, "MANIFESTS_LETTERS_MAX", 1_000)
+    large = {**NEW, "metadata": {"name": "mine", "annotations": {"a": "a" * 3_000}}}
+    async with open_page("a") as (_record, server):
+        code, status = await call("POST", server, NAMESPACES, large)
+
+    assert (code, status["reason"]) == (403, "Forbidden") and "long manifests" in status["message"]
+
+
+async def test_long_list_is_encoded_in_parts():
+    async with open_page("a") as (_record, server):
+        code, found = await call("GET", server, "/api/v1/events")
+
+    names = [each["metadata"]["uid"] for each in found["items"]]
+    assert code == 200 and len(set(names)) == len(names) > ENTRIES_A_TURN
 
 
 async def test_large_custom_resource_definition_is_accepted():

@@ -32,7 +32,7 @@ server = Server(
     endpoints=["tcp:port=0:interface=127.0.0.1"],
     ready_callable=print_port,
     body_bytes_max=0,
-    body_refusal=("text/plain", b""),
+    body_refusal=lambda path: ("text/plain", b""),
 )
 server.run()
 """

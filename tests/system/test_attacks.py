@@ -483,6 +483,15 @@ def test_oversized_body_is_refused_before_it_is_read(method, path, server):
         assert response.startswith(b"HTTP/1.1 413 ") and b"1088 KiB" in response
 
 
+def test_large_body_for_a_cluster_is_refused_with_a_status(server):
+    head = "POST /clusters/any/api/v1/namespaces HTTP/1.1\r\nHost: 127.0.0.1\r\nContent-Length: 2000000\r\n"
+
+    response = answer_to(server.port, head)
+
+    assert response.startswith(b"HTTP/1.1 413 ") and b"application/json" in response
+    assert b'"reason":"RequestEntityTooLarge"' in response
+
+
 def test_body_in_tiny_chunks_is_refused_early(server):
     head = f"POST /join/ HTTP/1.1\r\nHost: 127.0.0.1:{server.port}\r\nTransfer-Encoding: chunked\r\n"
     large = b"%x\r\n" % (2 * CHUNK_BYTES_MIN) + bytes(2 * CHUNK_BYTES_MIN) + b"\r\n"

@@ -7,6 +7,7 @@ from collections.abc import Mapping
 from contextlib import suppress
 from typing import NamedTuple
 
+from ..kernel.cost import charge
 from .document import Document
 from .quantity import is_binary, quantity_text, thousandths
 
@@ -23,12 +24,15 @@ class Amount(NamedTuple):
 
 Amounts = dict[str, Amount]
 ZERO = Amount(0)
+FEW = 8  # resources; usual objects have no more, and are not worth charging for
 
 
 def amounts_of(quantities: Mapping[str, str | int] | None) -> Amounts:
     """Parse the quantities of a document, such as the `limits` of a container. Malformed ones are skipped;
     the validation reports them."""
     found = Amounts()
+    if quantities and len(quantities) > FEW:
+        charge(3 * len(quantities))
     for name, quantity in (quantities or {}).items():
         with suppress(ValueError):
             found[name] = Amount(thousandths(quantity), is_binary(quantity))
@@ -37,6 +41,8 @@ def amounts_of(quantities: Mapping[str, str | int] | None) -> Amounts:
 
 def total(first: Amounts, second: Amounts) -> Amounts:
     """Add two sets of amounts. A sum keeps the kind of suffix of the first amount that is not zero."""
+    if len(first) > FEW:
+        charge(len(first) // 50)
     found = dict(first)
     for name, (size, binary) in second.items():
         there = found.get(name, ZERO)
@@ -46,6 +52,8 @@ def total(first: Amounts, second: Amounts) -> Amounts:
 
 def largest(first: Amounts, second: Amounts) -> Amounts:
     """The larger amount for each name."""
+    if len(second) > FEW:
+        charge(len(second))
     return {**first, **{name: max(amount, first.get(name, ZERO)) for name, amount in second.items()}}
 
 

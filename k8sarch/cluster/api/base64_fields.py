@@ -3,38 +3,32 @@
 Source: Go `encoding/base64` (decodeQuantum).
 """
 
-from string import ascii_letters, digits
+import re
 from typing import Any
 
 from .document import Document
 from .errors import BadRequest
 
-ALPHABET = f"{ascii_letters}{digits}+/"
+DATA = re.compile(r"[A-Za-z0-9+/\r\n]*")
 BREAKS = "\r\n"
 
 
 def first_error(text: str) -> int | None:
     """The position at which Go stops decoding, or None if it decodes the text. It ignores line breaks."""
-    at, found, end = 0, 0, len(text)
-    while at < end:
-        letter = text[at]
-        at += 1
-        if letter in ALPHABET:
-            found = (found + 1) % 4
-        elif letter == "=":
-            if found < 2:
-                return at - 1
-            while found == 2 and at < end and text[at] in BREAKS:
-                at += 1
-            if found == 2 and at == end:
-                return end
-            if found == 2 and text[at] != "=":
-                return at - 1
-            rest = text[at + (found == 2) :].lstrip(BREAKS)
-            return end - len(rest) if rest else None
-        elif letter not in BREAKS:
-            return at - 1
-    return end - found if found else None
+    data = DATA.match(text)
+    assert data is not None, "it matches the empty text"
+    at, end = data.end(), len(text)
+    found = (at - sum(text.count(each, 0, at) for each in BREAKS)) % 4
+    if at == end:
+        return end - found if found else None
+    if text[at] != "=" or found < 2:
+        return at
+    rest = text[at + 1 :].lstrip(BREAKS)
+    if found == 2:
+        if not rest.startswith("="):
+            return end - len(rest) - bool(rest)
+        rest = rest[1:].lstrip(BREAKS)
+    return end - len(rest) if rest else None
 
 
 def check_base64(kind: str, data: Any) -> None:

@@ -9,6 +9,7 @@ from functools import lru_cache
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
+LENGTH_MAX = 1_000  # characters; all minutes, hours and days in a row take 400
 DAYS_MAX = 5 * 366  # how far to search; a schedule with no match in five years has none
 MONTHS = {
     name: number
@@ -81,6 +82,8 @@ def schedule_from(text: str) -> Schedule:
     """Parse a schedule. Raises ValueError with the parser's message."""
     if not text:
         raise ValueError("empty spec string")
+    if len(text) > LENGTH_MAX:
+        raise ValueError(f"a schedule may have {LENGTH_MAX} characters")
     if text.startswith("@every "):
         return Schedule(every=duration_from(text.removeprefix("@every ")))
     if text.startswith("@") and text not in MACROS:
@@ -144,7 +147,6 @@ def duration_from(text: str) -> timedelta:
     return max(timedelta(hours=hours, minutes=minutes, seconds=seconds), timedelta(seconds=1))
 
 
-@lru_cache(maxsize=256)
 def is_time_zone(name: str) -> bool:
     """Whether a time zone of this name exists."""
     try:

@@ -8,18 +8,19 @@ Source: apiextensions-apiserver `pkg/apiserver/customresource_handler.go`, `pkg/
 from __future__ import annotations
 
 import copyreg
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from typing import Any, ClassVar, NamedTuple
 
 from ..kernel.clock import Instant
-from ..kernel.cost import TooExpensive, budget
+from ..kernel.cost import TooExpensive, budget, charge, unmetered
 from .custom_rules import NOT_CHECKED, Rules, broken_rules, is_blocking, rules_in
 from .document import Document, get
-from .errors import Problem
+from .errors import Problem, first_problems
 from .jsonpath import steps_of, values_at
 from .resource import AGE, NAME, Column, Resource, human_age
 from .resources.customresourcedefinition import CustomResourceDefinition, stored_version
 from .schema import ANY, Shape, conformed, metadata_shape
+from .sizes import charge_document
 from .structural import EMBEDDED, LIST_KEYS, LIST_TYPE, MAP_TYPE, PRESERVES, problems_in, with_defaults
 from .times import is_timestamp
 
@@ -36,6 +37,7 @@ class CustomResource(Resource):
 
     __slots__ = ()
     counts_generation = needs_version = True
+    values_max = 15_000
     definition: ClassVar[Document]
     version: ClassVar[Document]  # the entry of spec.versions
     shape: ClassVar[Shape]
@@ -78,7 +80,7 @@ class CustomResource(Resource):
     def all_problems(self, old: Document | None) -> Iterator[Problem]:
         """Validate the object against the schema and then, if it has no serious errors, against the rules."""
         body = {key: value for key, value in self.document.items() if key != "metadata"}
-        found = [*problems_in(self.schema(), body)]
+        found = first_problems(problems_in(self.schema(), body))
         yield from found
         if self.rules is not None:
             if any(map(is_blocking, found)):
@@ -123,6 +125,9 @@ def printed_column(column: Document) -> Column:
             return None
         if not found:
             return None
+        charge(5)
+        for each in found:
+            charge_document(each)
         if kind == "date":
             return human_age(found[0], now) if is_timestamp(str(found[0])) else "<invalid>"
         if kind == "string":
@@ -130,6 +135,36 @@ def printed_column(column: Document) -> Column:
         return found[0]
 
     return Column(str(column["name"]), cell, bool(column.get("priority")), kind)
+
+
+def root_shape(kind: type[CustomResource]) -> Shape:
+    """The Shape of the objects of a kind."""
+    shape = shape_of({**kind.schema(), EMBEDDED: False})
+    shape.fields |= {"apiVersion": TEXT, "kind": TEXT, "metadata": metadata_shape()}
+    return shape
+
+
+def columns_of(kind: type[CustomResource]) -> tuple[Column, ...]:
+    """The columns of a kind."""
+    columns = [printed_column(column) for column in kind.version.get("additionalPrinterColumns") or ()]
+    return (NAME, *(columns or [AGE]))
+
+
+class Lazy:
+    """An attribute of a class that is computed when it is first read. Discovery makes the classes of all
+    definitions, and needs only their names."""
+
+    def __init__(self, compute: Callable[[type[CustomResource]], Any]) -> None:
+        self.compute = compute
+
+    def __set_name__(self, owner: type, name: str) -> None:
+        self.name = name
+
+    def __get__(self, view: object, owner: type[CustomResource]) -> Any:
+        with unmetered():  # the cost of a request must not depend on whether this was computed before
+            value = self.compute(owner)
+        setattr(owner, self.name, value)
+        return value
 
 
 class Known(NamedTuple):
@@ -162,9 +197,6 @@ def make_kind(definition: Document, version: Document) -> type[CustomResource]:
     """Make the class for a version."""
     spec = definition["spec"]
     names = CustomResourceDefinition.names.of(CustomResourceDefinition.defaulted(definition))
-    shape = shape_of(version["schema"]["openAPIV3Schema"])
-    shape.fields |= {"apiVersion": TEXT, "kind": TEXT, "metadata": metadata_shape()}
-    columns = [printed_column(column) for column in version.get("additionalPrinterColumns") or ()]
     parts = version.get("subresources") or {}
     scale = parts.get("scale") or {}
     attributes = {
@@ -183,14 +215,14 @@ def make_kind(definition: Document, version: Document) -> type[CustomResource]:
             str(scale.get("statusReplicasPath", "")).removeprefix("."),
         ),
         "converts": len(spec["versions"]) > 1,
-        "columns": (NAME, *(columns or [AGE])),
+        "columns": Lazy(columns_of),
         "selectable": tuple(
             str(field["jsonPath"]).removeprefix(".") for field in version.get("selectableFields") or ()
         ),
         "definition": definition,
         "version": version,
-        "shape": shape,
-        "rules": rules_in(version["schema"]["openAPIV3Schema"]),
+        "shape": Lazy(root_shape),
+        "rules": Lazy(lambda kind: rules_in(kind.schema())),
     }
     kind: Any = CustomKind(names["kind"], (CustomResource,), attributes)
     return kind

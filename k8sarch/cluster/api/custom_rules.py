@@ -9,19 +9,34 @@ must obey it, even if it does not change the value.
 
 from collections.abc import Iterator
 from datetime import datetime
+from itertools import islice
 from typing import Any, NamedTuple
 
 import orjson
 
-from .cel import CelError, Evaluation, Failure, Maybe, Node, TooExpensive, parsed
+from ..kernel.cost import TooExpensive, budget, charge, charge_bytes, units_left
+from .cel import COST_MAX, CelError, Evaluation, Failure, Maybe
 from .cel.checker import BOOL, Type, Types, checked, type_of
 from .cel.library import to_duration, to_timestamp
-from .document import Document, get
-from .errors import OMITTED, Problem, duplicate, forbidden, invalid, required, unsupported
+from .document import Document
+from .errors import (
+    OMITTED,
+    PROBLEMS_MAX,
+    Problem,
+    duplicate,
+    forbidden,
+    invalid,
+    required,
+    shortened,
+    unsupported,
+)
 from .structural import EMBEDDED, LIST_KEYS, LIST_TYPE
 
 RULES = "x-kubernetes-validations"
-STEPS_MAX = 200_000  # of all rules of an object
+OUT_OF_BUDGET = (
+    "'operation cancelled: actual cost limit exceeded': no further validation rules will be run due to call "
+    "cost exceeds limit for rule"
+)
 REASONS = ("FieldValueDuplicate", "FieldValueForbidden", "FieldValueInvalid", "FieldValueRequired")
 ROOT = "<nil>"  # the path of the whole object, as Go prints it
 BLOCKING = ("Required value", "Too long", "Too many", "Unsupported value")
@@ -66,33 +81,42 @@ def is_blocking(problem: Problem) -> bool:
     return problem.type in BLOCKING or " in body must be of type " in problem.detail
 
 
-def broken_rules(
-    rules: Rules, value: Any, old: Any, path: str = "", evaluation: Evaluation | None = None
+def broken_rules(rules: Rules, value: Any, old: Any) -> list[Problem]:
+    """Return the rules that an object breaks, and those that cannot be evaluated. `old`: the object before
+    the update, or None. Raises TooExpensive if the budget ends between two rules."""
+    found = []
+    with budget(COST_MAX):
+        for problem in islice(rules_broken_by(rules, value, old, "", Evaluation()), PROBLEMS_MAX):
+            found.append(problem)
+            if not units_left():
+                break
+    return found
+
+
+def rules_broken_by(
+    rules: Rules, value: Any, old: Any, path: str, evaluation: Evaluation
 ) -> Iterator[Problem]:
-    """Yield the rules that a value breaks, and those that cannot be evaluated. `old`: the value before the
-    update, or None."""
-    evaluation = evaluation or Evaluation(STEPS_MAX)
-    if value is None or evaluation.steps < 0:
+    """Yield the rules that a value at `path` breaks, or a value in it."""
+    if value is None:
         return
+    charge(2)
     if rules.own:
         self, old_self = (typed(rules.schema, each, not path) for each in (value, old))
         for rule in rules.own:
             yield from broken_rule(rule, rules.schema, (value, self, old_self), path, evaluation)
-            if evaluation.steps < 0:
-                return
     if isinstance(value, list) and rules.items:
         known = correlated(rules.schema, old)
         for place, each in enumerate(value):
             before = known.get(mark_of(rules.schema, each)) if known else None
-            yield from broken_rules(rules.items, each, before, f"{path}[{place}]", evaluation)
+            yield from rules_broken_by(rules.items, each, before, f"{path}[{place}]", evaluation)
     elif isinstance(value, dict):
         olds = old if isinstance(old, dict) else {}
         for name, each in value.items():
             if name in rules.properties:
                 here = f"{path}.{name}".removeprefix(".")
-                yield from broken_rules(rules.properties[name], each, olds.get(name), here, evaluation)
+                yield from rules_broken_by(rules.properties[name], each, olds.get(name), here, evaluation)
             elif rules.others:
-                yield from broken_rules(rules.others, each, olds.get(name), f"{path}[{name}]", evaluation)
+                yield from rules_broken_by(rules.others, each, olds.get(name), f"{path}[{name}]", evaluation)
 
 
 def broken_rule(
@@ -100,27 +124,26 @@ def broken_rule(
 ) -> Iterator[Problem]:
     """Check one rule. `values`: the value itself, and as CEL sees it, now and before."""
     value, self, old = values
-    node, text, kind = parsed(rule["rule"]), (rule.get("message") or rule["rule"]).strip(), schema.get("type")
-    names = {"self": self, "oldSelf": old}
-    if rule.get("optionalOldSelf"):
-        names["oldSelf"] = Maybe(() if old is None else (old,))
-    elif old is None and uses(node, "oldSelf"):
-        return  # a transition rule applies only to updates
+    names, failure = {"self": self, "oldSelf": old}, ""
     try:
-        if evaluation.value(node, names) is True:
+        charge(2)
+        expression = evaluation.parsed(rule["rule"])
+        if rule.get("optionalOldSelf"):
+            names["oldSelf"] = Maybe(() if old is None else (old,))
+        elif old is None and "oldSelf" in expression.names:
+            return  # a transition rule applies only to updates
+        if evaluation.value(expression.root, names) is True:
             return
     except Failure as error:
-        yield invalid(path or ROOT, kind, f"{error} evaluating rule: {text}")
-        return
+        failure = f"{error} evaluating rule"
     except TooExpensive:
-        evaluation.steps = -1
-        why = (
-            "'operation cancelled: actual cost limit exceeded': no further validation rules will be run due "
-        )
-        yield invalid(path or ROOT, kind, f"{why}to call cost exceeds limit for rule: {text}")
+        failure = OUT_OF_BUDGET
+    text = shortened(rule.get("message") or rule["rule"]).strip()
+    if failure:
+        yield invalid(path or ROOT, schema.get("type"), shortened(f"{failure}: {text}"))
         return
-    detail = evaluation.message(rule, names) or (rule.get("message") or f"failed rule: {text}").strip()
-    where = f"{path}{rule.get('fieldPath') or ''}".removeprefix(".") or ROOT
+    detail = evaluation.message(rule, names) or (text if rule.get("message") else f"failed rule: {text}")
+    where = shortened(f"{path}{rule.get('fieldPath') or ''}").removeprefix(".") or ROOT
     match rule.get("reason"):
         case "FieldValueForbidden":
             yield forbidden(where, detail)
@@ -132,11 +155,6 @@ def broken_rule(
             yield invalid(where, OMITTED if isinstance(value, list | dict) else value, detail)
 
 
-def uses(node: Node, name: str) -> bool:
-    """Whether an expression reads a variable."""
-    return (node.kind == "name" and node.value == name) or any(uses(part, name) for part in node.parts)
-
-
 def correlated(schema: Document, old: Any) -> dict[bytes, Any]:
     """The items of an old list by their keys. Empty for lists whose type is not `map`."""
     if schema.get(LIST_TYPE) != "map" or not isinstance(old, list):
@@ -146,12 +164,19 @@ def correlated(schema: Document, old: Any) -> dict[bytes, Any]:
 
 def mark_of(schema: Document, item: Any) -> bytes:
     """The key fields of an item."""
-    return orjson.dumps([get(item, name) for name in schema.get(LIST_KEYS) or ()])
+    names = schema.get(LIST_KEYS) or ()
+    charge(1 + len(names))
+    fields = item if isinstance(item, dict) else {}
+    mark = orjson.dumps([fields.get(name) for name in dict.fromkeys(names)])
+    charge_bytes(len(mark))
+    return mark
 
 
 def typed(schema: Document, value: Any, is_root: bool = False) -> Any:
     """A value as CEL sees it: with times, durations and bytes instead of texts. Of the metadata it sees only
     the name. Shares what does not change."""
+    if isinstance(value, (list, dict)):
+        charge(1 + len(value) // 2)
     if isinstance(value, list) and isinstance(schema.get("items"), dict):
         items = [typed(schema["items"], each) for each in value]
         return items if any(new is not each for new, each in zip(items, value, strict=True)) else value
@@ -183,6 +208,7 @@ def timed(format: str, text: str) -> Any:
             case "duration":
                 return to_duration(text)
             case "byte":
+                charge_bytes(len(text))
                 return text.encode()
     except (Failure, ValueError):
         pass
@@ -192,31 +218,37 @@ def timed(format: str, text: str) -> Any:
 # Checking definitions
 
 
-def rule_problems(schema: Document, path: str) -> Iterator[Problem]:
-    """Validate the rules in the schema of a definition. The schema must be valid otherwise."""
+def rule_problems(schema: Document, path: str, evaluation: Evaluation) -> Iterator[Problem]:
+    """Validate the rules in the schema of a definition. The schema must be valid otherwise. Raises
+    TooExpensive."""
     rules = rules_in(schema)
     if rules is not None:
-        yield from problems_of(rules, type_of(schema, is_root=True), path, "")
+        yield from problems_of(rules, type_of(schema, is_root=True), path, "", evaluation)
 
 
-def problems_of(rules: Rules, kind: Type, path: str, uncorrelated: str) -> Iterator[Problem]:
+def problems_of(
+    rules: Rules, kind: Type, path: str, uncorrelated: str, evaluation: Evaluation
+) -> Iterator[Problem]:
     """Validate the rules for values of a type. `uncorrelated`: the path of an enclosing list
     whose items cannot be matched with their old values, or ""."""
     for place, rule in enumerate(rules.own):
-        yield from problems_of_rule(rule, kind, f"{path}.{RULES}[{place}]", uncorrelated)
+        yield from problems_of_rule(rule, kind, f"{path}.{RULES}[{place}]", uncorrelated, evaluation)
     for name, each in rules.properties.items():
         inner = (kind.fields or {}).get(name) or type_of(each.schema)
-        yield from problems_of(each, inner, f"{path}.properties[{name}]", uncorrelated)
+        yield from problems_of(each, inner, f"{path}.properties[{name}]", uncorrelated, evaluation)
     if rules.others:
-        inner = type_of(rules.others.schema)
-        yield from problems_of(rules.others, inner, f"{path}.additionalProperties", uncorrelated)
+        inner = kind.item if kind.kind == "map" and kind.item else type_of(rules.others.schema)
+        yield from problems_of(rules.others, inner, f"{path}.additionalProperties", uncorrelated, evaluation)
     if rules.items:
         is_map = rules.schema.get(LIST_TYPE) == "map"
-        inner = type_of(rules.items.schema)
-        yield from problems_of(rules.items, inner, f"{path}.items", uncorrelated or ("" if is_map else path))
+        inner = kind.item if kind.kind == "list" and kind.item else type_of(rules.items.schema)
+        uncorrelated = uncorrelated or ("" if is_map else path)
+        yield from problems_of(rules.items, inner, f"{path}.items", uncorrelated, evaluation)
 
 
-def problems_of_rule(rule: Document, kind: Type, path: str, uncorrelated: str) -> Iterator[Problem]:
+def problems_of_rule(
+    rule: Document, kind: Type, path: str, uncorrelated: str, evaluation: Evaluation
+) -> Iterator[Problem]:
     """Validate one rule."""
     text, message = rule.get("rule") or "", rule.get("message") or ""
     if not text.strip():
@@ -232,12 +264,12 @@ def problems_of_rule(rule: Document, kind: Type, path: str, uncorrelated: str) -
         yield unsupported(f"{path}.reason", rule["reason"], REASONS)
     old = Type("optional_type", kind) if rule.get("optionalOldSelf") else kind
     names = {"self": kind, "oldSelf": old}
-    yield from compile_problems(rule, "rule", names, "", f"{path}.rule")
+    yield from compile_problems(rule, "rule", names, f"{path}.rule", evaluation)
     if rule.get("messageExpression"):
         where = f"{path}.messageExpression"
-        yield from compile_problems(rule, "messageExpression", names, "messageExpression ", where)
+        yield from compile_problems(rule, "messageExpression", names, where, evaluation)
     try:
-        reads_old = uses(parsed(text), "oldSelf")
+        reads_old = "oldSelf" in evaluation.parsed(text).names
     except CelError:
         return
     if reads_old and uncorrelated:
@@ -248,7 +280,9 @@ def problems_of_rule(rule: Document, kind: Type, path: str, uncorrelated: str) -
         yield invalid(f"{path}.optionalOldSelf", rule["optionalOldSelf"], why)
 
 
-def compile_problems(rule: Document, field: str, names: Types, what: str, path: str) -> Iterator[Problem]:
+def compile_problems(
+    rule: Document, field: str, names: Types, path: str, evaluation: Evaluation
+) -> Iterator[Problem]:
     """Validate an expression of a rule."""
     shown = {
         "Rule": rule["rule"],
@@ -259,8 +293,9 @@ def compile_problems(rule: Document, field: str, names: Types, what: str, path: 
         "OptionalOldSelf": rule.get("optionalOldSelf"),
     }
     try:
-        found = checked(parsed(rule[field]), names)
+        found = checked(evaluation.parsed(rule[field]).root, names)
     except CelError as error:
+        what = "" if field == "rule" else f"{field} "
         yield invalid(path, shown, f"{what}compilation failed: {error.shown(rule[field])}")
         return
     if field == "rule" and found.kind not in (BOOL.kind, "dyn"):

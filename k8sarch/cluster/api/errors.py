@@ -6,6 +6,7 @@ Source: apimachinery `pkg/api/errors/errors.go` and `pkg/util/validation/field/e
 """
 
 from collections.abc import Iterable
+from itertools import chain, islice
 from typing import Any, ClassVar, NamedTuple
 
 import orjson
@@ -13,6 +14,10 @@ import orjson
 from .document import Document
 
 OMITTED = object()  # the value of a problem that does not print it, because it is large
+PROBLEMS_MAX = 100  # of one object; validation stops there
+# Characters. Errors repeat what the client sent, and the journal keeps them.
+TEXT_MAX = 4 * 1024  # of one problem
+MESSAGE_MAX = 32 * 1024  # of a Status
 
 
 class Problem(NamedTuple):
@@ -35,12 +40,25 @@ class Problem(NamedTuple):
             body = f'{self.type}: "{self.value}"'
         else:
             body = f"{self.type}: {orjson.dumps(self.value, default=str).decode()}"
-        return f"{self.field}: {body}" + (f": {self.detail}" if self.detail else "")
+        return f"{shortened(self.field)}: {shortened(body)}" + (
+            f": {shortened(self.detail)}" * bool(self.detail)
+        )
 
     def cause(self) -> dict[str, str]:
         """The problem as an entry of `details.causes`."""
-        message = str(self).removeprefix(f"{self.field}: ")
-        return {"reason": CAUSES.get(self.type, "FieldValueInvalid"), "message": message, "field": self.field}
+        field = shortened(self.field)
+        message = str(self).removeprefix(f"{field}: ")
+        return {"reason": CAUSES.get(self.type, "FieldValueInvalid"), "message": message, "field": field}
+
+
+def shortened(text: str, most: int = TEXT_MAX) -> str:
+    """The beginning of a text that is too long for an error."""
+    return text if len(text) <= most else f"{text[:most]}..."
+
+
+def first_problems(*groups: Iterable[Problem]) -> list[Problem]:
+    """The first PROBLEMS_MAX problems. The others are not computed."""
+    return list(islice(chain(*groups), PROBLEMS_MAX))
 
 
 CAUSES = {
@@ -97,8 +115,8 @@ class StatusError(Exception):
     warnings: tuple[str, ...] = ()  # for the client
 
     def __init__(self, message: str, details: dict[str, Any] | None = None) -> None:
-        super().__init__(message)
-        self.message = message
+        self.message = shortened(message, MESSAGE_MAX)
+        super().__init__(self.message)
         self.details = details or {}
 
     def status(self) -> dict[str, Any]:
@@ -120,7 +138,7 @@ def object_details(resource: str, name: str) -> dict[str, Any]:
     """`details` that identify an object: {name, group, kind}, without empty values."""
     plural, _, group = resource.partition(".")
     named = {"name": name, "group": group, "kind": plural}
-    return {key: value for key, value in named.items() if value}
+    return {key: shortened(value) for key, value in named.items() if value}
 
 
 class BadRequest(StatusError):
@@ -159,7 +177,7 @@ class DeniedByPolicy(Forbidden):
     CODES: ClassVar[dict[str, int]] = {"Unauthorized": 401, "RequestEntityTooLarge": 413, "Invalid": 422}
 
     def __init__(self, resource: str, name: str, why: str, reason: str) -> None:
-        super().__init__(resource, name, why, [{"message": why}])
+        super().__init__(resource, name, why, [{"message": shortened(why)}])
         self.reason = reason
         self.code = self.CODES.get(reason, 403)
 
@@ -253,17 +271,22 @@ class UnsupportedMediaType(StatusError):
 
 
 class Invalid(StatusError):
-    """422: the object is invalid. Lists all problems."""
+    """422: the object is invalid. Lists its problems, as many as fit into a message."""
 
     code, reason = 422, "Invalid"
 
     def __init__(self, kind: str, name: str, problems: Iterable[Problem]) -> None:
-        listed = list(problems)
-        messages = [str(problem) for problem in listed]
+        causes, messages, room = [], [], MESSAGE_MAX
+        for problem in first_problems(problems):
+            causes.append(cause := problem.cause())
+            messages.append(f"{cause['field']}: {cause['message']}")
+            room -= len(messages[-1])
+            if room < 0:
+                break
         text = messages[0] if len(messages) == 1 else f"[{', '.join(messages)}]"
         details = object_details(kind, name)
-        details["causes"] = [problem.cause() for problem in listed]
-        super().__init__(f'{kind} "{name}" is invalid: {text}', details)
+        details["causes"] = causes
+        super().__init__(f'{kind} "{shortened(name)}" is invalid: {text}', details)
 
 
 class TooManyRequests(StatusError):
@@ -283,7 +306,7 @@ class InternalError(StatusError):
     code, reason = 500, "InternalError"
 
     def __init__(self, why: str) -> None:
-        super().__init__(f"Internal error occurred: {why}", {"causes": [{"message": why}]})
+        super().__init__(f"Internal error occurred: {why}", {"causes": [{"message": shortened(why)}]})
 
 
 class StoreError(StatusError):

@@ -12,11 +12,14 @@ from typing import Any
 import jsonpatch
 import orjson
 
+from ..kernel.cost import charge, charge_bytes
 from .document import Document, merged, thawed
 from .errors import BadRequest, Invalid, RequestEntityTooLarge, UnsupportedMediaType
 from .schema import ANY, Shape, shapes
+from .sizes import charge_document
 
 OPERATIONS_MAX = 10_000
+OPERATION_COST = 25
 # total of all copy operations of a patch, since each can double the object
 COPIED_BYTES_MAX = 3 * 1024 * 1024
 DIRECTIVE, RETAIN_KEYS, ORDER, REMOVE = (
@@ -30,7 +33,7 @@ REFUSED = "the server rejected our request due to an error in our request"
 
 def patched(kind: str, document: Document, patch: Any, patch_type: str) -> Document:
     """Apply a patch to the document. `patch_type`: merge, strategic or json. Raises BadRequest, Invalid,
-    UnsupportedMediaType."""
+    UnsupportedMediaType, TooExpensive."""
     if patch_type == "json":
         return json_patched(kind, document, patch)
     if not isinstance(patch, dict):
@@ -59,6 +62,8 @@ def json_patched(kind: str, document: Document, operations: Any) -> Document:
         raise RequestEntityTooLarge(
             f"The allowed maximum operations in a JSON patch is {OPERATIONS_MAX}, got {len(operations)}"
         )
+    charge_document(document)
+    charge(len(operations) * OPERATION_COST + charge_document(operations).bytes // 50)
     result: Any = thawed(document)
     copied = 0
     try:
@@ -68,6 +73,7 @@ def json_patched(kind: str, document: Document, operations: Any) -> Document:
                 continue
             text = orjson.dumps(jsonpatch.JsonPointer(operation["from"]).resolve(result))
             copied += len(text)
+            charge(OPERATION_COST + sum(map(text.count, b",[{")))
             if copied > COPIED_BYTES_MAX:
                 raise jsonpatch.JsonPatchConflict(f"the copies exceed {COPIED_BYTES_MAX} bytes")
             result = with_value_added(result, operation["path"], orjson.loads(text))
@@ -76,7 +82,8 @@ def json_patched(kind: str, document: Document, operations: Any) -> Document:
         jsonpatch.JsonPatchException,
         jsonpatch.JsonPointerException,
         TypeError,
-        KeyError,
+        ValueError,
+        LookupError,
         AttributeError,
         RecursionError,
     ) as error:
@@ -114,6 +121,7 @@ def strategically_merged(document: Document, patch: Document, shape: Shape) -> D
                 patch = rest
             case other:
                 raise BadRequest(f"unrecognized value for {DIRECTIVE}: {other}")
+    charge(1 + (len(document) + len(patch)) // 8)  # a patch can name the same item again and again
     result = dict(document)
     if RETAIN_KEYS in patch:
         retained = {key for key in checked_list(patch[RETAIN_KEYS], "retainKeys") if isinstance(key, str)}
@@ -166,7 +174,9 @@ def checked_list(value: Any, what: str) -> list[Any]:
 def hashable(value: Any) -> bytes:
     """A hashable form of a JSON value, equal for equal values. Used for lookups, because a patch can name
     thousands of items."""
-    return orjson.dumps(value, option=orjson.OPT_SORT_KEYS)
+    text = orjson.dumps(value, option=orjson.OPT_SORT_KEYS)
+    charge_bytes(len(text))
+    return text
 
 
 def missing_from(items: list[Any], others: Any) -> list[Any]:
@@ -183,13 +193,14 @@ def merged_list(current: list[Any], changes: list[Any], shape: Shape, order: lis
         return current + missing_from(changes, current)
     merge_key = shape.merge_key
     item_shape = shape.item or ANY
+    for item in (*current, *changes):
+        if not isinstance(item, dict):
+            raise BadRequest(f"map: {item!r} does not contain declared merge key: {merge_key}")
     result: list[Any] = list(current)
     places: dict[bytes, list[int]] = {}  # mark of the merge key → positions of its items
     for place, item in enumerate(result):
         places.setdefault(hashable(item.get(merge_key)), []).append(place)
     for change in changes:
-        if not isinstance(change, dict):
-            raise BadRequest(f"map: {change!r} does not contain declared merge key: {merge_key}")
         directive = change.get(DIRECTIVE)
         if directive == "replace" and len(change) == 1:
             return [item for item in changes if DIRECTIVE not in item]

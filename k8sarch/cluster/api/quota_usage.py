@@ -6,8 +6,9 @@ Source: `pkg/quota/v1/evaluator/core` (pods.go, services.go, persistent_volume_c
 Simplified: the scope CrossNamespacePodAffinity matches no pod.
 """
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 
+from ..kernel.cost import charge
 from .amounts import Amount, Amounts, amounts_of, pod_amounts, total
 from .document import Document, get
 from .pod_state import is_finished
@@ -98,14 +99,17 @@ def used_by(kind: type[Resource], documents: Iterable[Document], quota: Document
     found = Amounts()
     for document in documents:
         if in_scope(quota, kind, document):
+            spec = document["spec"] if kind.plural == "pods" else {}
+            charge(5 + 5 * (len(spec.get("containers", ())) + len(spec.get("initContainers", ()))))
             found = total(found, usage(kind, document))
     return found
 
 
-def missing_resources(spec: Document, demanded: Iterable[str]) -> dict[str, list[str]]:
+def missing_resources(spec: Document, demanded: Collection[str]) -> dict[str, list[str]]:
     """The resources that containers of a pod must specify and do not: name → names of the containers."""
     found: dict[str, list[str]] = {}
     for container in [*(spec.get("containers") or ()), *(spec.get("initContainers") or ())]:
+        charge(10 + len(demanded) // 8)
         resources = container.get("resources") or {}
         given = resource_usage(amounts_of(resources.get("requests")), amounts_of(resources.get("limits")))
         for name in demanded:
@@ -120,6 +124,7 @@ def in_scope(quota: Document, kind: type[Resource], document: Document) -> bool:
         *({"scopeName": scope, "operator": "Exists"} for scope in get(quota, "spec.scopes", ())),
         *get(quota, "spec.scopeSelector.matchExpressions", ()),
     ]
+    charge(sum(1 + len(each.get("values", ())) // 20 for each in expressions))
     return not expressions or (
         kind.plural == "pods" and all(matches_scope(each, document) for each in expressions)
     )

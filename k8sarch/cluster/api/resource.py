@@ -101,6 +101,8 @@ class Resource:
     has_effect: ClassVar[bool] = True
     # Whether the API server assigns a cluster IP and node ports.
     needs_addresses: ClassVar[bool] = False
+    # The most values that an object may have, without its managedFields. Controllers read all of them.
+    values_max: ClassVar[int] = 8_000
     # Warnings that come with every answer.
     deprecations: ClassVar[tuple[str, ...]] = ()
     # Whether a delete that removes the object returns it instead of a Status.

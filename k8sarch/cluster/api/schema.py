@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 import orjson
 
 from .document import Document
-from .errors import BadRequest
+from .errors import TEXT_MAX, BadRequest
 from .quantity import canonical, thousandths
 from .resource import Resource
 from .resources import RESOURCES
@@ -28,9 +28,11 @@ RELEASE = "v1.37.0"  # the Kubernetes release that a cluster serves: the newest 
 PREFIX = "#/$defs/"
 INTEGERS = {"int32": 2**31, "int64": 2**63}
 ITEMS_MAX = 1_000
+UNKNOWN_MAX = 100  # unknown fields that are reported, as in sigs.k8s.io/json
 GO_NAMES = {str: "string", bool: "bool", int: "number", float: "number", list: "array", dict: "object"}
 # The zero values that Go uses for a null in a list and for a missing required field.
 ZEROS = {"struct": {}, "map": {}, "list": [], "string": "", "bool": False, "int": 0, "int-or-string": 0}
+SCALARS = {"int-or-string": (str, int), "number": (int, float), "quantity": (str, int, float)}
 PLAIN = ("string", "bool", "int", "int-or-string")
 CONTAINER = "imagePullPolicy terminationMessagePath terminationMessagePolicy workingDir stdin stdinOnce tty"
 # In these fields, Go treats "", 0 and false as unset. Such values are dropped, so that the defaults apply.
@@ -73,6 +75,9 @@ PACKAGES = {
     "apiextensions": "io.k8s.apiextensions-apiserver.pkg.apis.apiextensions",
     "apiregistration": "io.k8s.kube-aggregator.pkg.apis.apiregistration",
 }
+# The published definitions allow any value for `items` and `additionalProperties` in the schema of a custom
+# kind. Go decodes a schema there, and ignores its unknown fields.
+INNER_SCHEMAS = ("JSONSchemaPropsOrArray", "JSONSchemaPropsOrBool")
 SUBRESOURCE_KINDS = {
     "Scale": "io.k8s.api.autoscaling.v1.Scale",
     "Binding": "io.k8s.api.core.v1.Binding",
@@ -84,7 +89,7 @@ SUBRESOURCE_KINDS = {
 
 class Shape:
     """`kind`: struct (fields), map (item), list (item, and merge_key or is_set), string, time, bool, int,
-    number, int-or-string, any."""
+    number, quantity, int-or-string, schema (item; see INNER_SCHEMAS), any."""
 
     __slots__ = (
         "kind",
@@ -137,7 +142,10 @@ class Definitions:
         """The Shape of a definition, by its full name."""
         if name not in self.known:
             definition = self.raw[name]
-            if "properties" in definition:
+            if name.endswith(INNER_SCHEMAS):
+                self.known[name] = shape = Shape("schema", name.rpartition(".")[2])
+                shape.item = self.named(name.rpartition("Or")[0])
+            elif "properties" in definition:
                 self.known[name] = shape = Shape(
                     "struct", name.rpartition(".")[2], f"v1.{name.rpartition('.')[2]}"
                 )
@@ -162,7 +170,7 @@ class Definitions:
             return self.named(schema["$ref"].removeprefix(PREFIX))
         if "oneOf" in schema:
             choices = [kind for each in schema["oneOf"] for kind in types_of(each)]
-            return Shape("quantity" if "number" in choices else "int-or-string")
+            return Shape("quantity") if "number" in choices else Shape("int-or-string", go_type="int32")
         kinds = types_of(schema)
         if "array" in kinds:
             shape = Shape("list")
@@ -330,12 +338,15 @@ def conform(shape: Shape, value: Any, old: Any, path: str, struct: str, decoding
             raise WrongType(
                 f'parsing time "{value}" as "2006-01-02T15:04:05Z07:00": cannot parse "{value}" as "2006"'
             )
+    elif kind == "schema":
+        assert shape.item is not None, "it stands for a schema"
+        if not (isinstance(value, bool) and shape.name.endswith("Bool")):
+            return conform_struct(shape.item, value, old, path, Decoding([], decoding.is_partial))
     elif kind != "any":
-        allowed = (str, int) if kind == "int-or-string" else (str, int, float)
         if (
-            not isinstance(value, allowed)
+            not isinstance(value, SCALARS[kind])
             or isinstance(value, bool)
-            or (isinstance(value, int) and abs(value) >= 2**63)
+            or (isinstance(value, int) and not -shape.limit <= value < shape.limit)
         ):
             raise wrong_type(shape, value, path, struct)
         if kind == "quantity":
@@ -372,7 +383,8 @@ def conform_struct(shape: Shape, value: Any, old: Any, path: str, decoding: Deco
         if inner is None:
             if shape.is_open:
                 continue
-            decoding.unknown.append(here)
+            if len(decoding.unknown) < UNKNOWN_MAX:
+                decoding.unknown.append(here[:TEXT_MAX])
             changed = dict(value) if changed is None else changed
             del changed[key]
             continue
@@ -398,7 +410,7 @@ def wrong_type(shape: Shape, value: Any, path: str, struct: str) -> WrongType:
     found = GO_NAMES.get(
         type(value), "object" if isinstance(value, dict) else "array" if isinstance(value, list) else "null"
     )
-    if found == "number" and shape.kind == "int":
+    if found == "number" and shape.kind in ("int", "int-or-string"):
         found = f"number {value}"
     field = ".".join(part.partition("[")[0] for part in path.split("."))
     return WrongType(

@@ -10,11 +10,13 @@ from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any, NamedTuple
 
+from ..kernel.cost import charge
 from .document import Document, get
 from .errors import BadRequest
 
 LENGTH_MAX = 4096
 TERMS_MAX = 100
+FEW = 4  # terms or values; usual selectors have no more, and are not worth charging for
 
 
 class Requirement(NamedTuple):
@@ -26,6 +28,8 @@ class Requirement(NamedTuple):
 
     def holds(self, labels: Mapping[str, str]) -> bool:
         value = labels.get(self.key)
+        if len(self.values) > FEW:
+            charge(1 + len(self.values) // 40)
         match self.operator:
             case "in":
                 return value in self.values if value is not None else False
@@ -50,7 +54,9 @@ NOTHING: Selector = (Requirement("", "in", ()),)
 
 
 def selects(selector: Selector, labels: Mapping[str, str] | None) -> bool:
-    """Whether a selector matches an object with these labels."""
+    """Whether a selector matches an object with these labels. Raises TooExpensive."""
+    if len(selector) > FEW:
+        charge(len(selector) // 2)
     return all(requirement.holds(labels or {}) for requirement in selector)
 
 
@@ -76,6 +82,8 @@ def from_label_selector(selector: Document | None) -> Selector:
         Requirement(each["key"], OPERATORS[each["operator"]], tuple(each.get("values") or ()))
         for each in selector.get("matchExpressions") or ()
     )
+    if expressions or len(equal) > FEW:
+        charge(len(equal) + sum(1 + len(each.values) // 100 for each in expressions))
     return equal + expressions
 
 
@@ -104,7 +112,10 @@ def format_selector(selector: Selector) -> str:
 
 
 TOKEN = re.compile(r"\s*(?:(!=|==|=|!|\(|\)|,|<|>)|([^\s!=(),<>]+))")
-KEY = re.compile(r"(?:[a-z0-9](?:[-a-z0-9.]*[a-z0-9])?/)?[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?\Z")
+LABEL = r"[a-z0-9](?:[-a-z0-9]*[a-z0-9])?"
+KEY = re.compile(
+    rf"(?:(?=[^/]{{1,253}}/){LABEL}(?:\.{LABEL})*/)?[A-Za-z0-9](?:[-A-Za-z0-9_.]{{0,61}}[A-Za-z0-9])?\Z"
+)
 VALUE = re.compile(r"(?:[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?)?\Z")
 
 
@@ -150,7 +161,11 @@ def parse_requirement(tokens: list[str]) -> Requirement:
     if operator == "!=":
         return Requirement(key, "notin", (parse_value(tokens),))
     if operator in ("<", ">"):
-        return Requirement(key, "gt" if operator == ">" else "lt", (parse_value(tokens),))
+        value = parse_value(tokens)
+        if not value.isdigit() or int(value) >= 2**63:
+            why = "for 'Gt', 'Lt' operators, the value must be an integer"
+            raise unparsable(f'values[0]: Invalid value: "{value}": {why}')
+        return Requirement(key, "gt" if operator == ">" else "lt", (value,))
     if operator in ("in", "notin"):
         return Requirement(key, operator, parse_values(tokens))
     raise unparsable(f"found '{operator}', expected: in, notin, =, ==, !=, gt, lt")
@@ -203,19 +218,33 @@ class FieldRequirement(NamedTuple):
 
 
 FieldSelector = tuple[FieldRequirement, ...]
+FIELD_TERM = re.compile(r"(?:\\.?|[^,\\])+", re.DOTALL)
+ESCAPED = re.compile(r"\\.?|=", re.DOTALL)
+
+
+def unescaped(found: re.Match[str]) -> str:
+    """The character of an escape in the value of a field selector. Raises BadRequest."""
+    if found[0] == "=":
+        raise BadRequest("invalid field selector: unescaped character in value: 61")
+    if found[0] not in (r"\\", r"\,", r"\="):
+        raise BadRequest(f"invalid field selector: invalid escape sequence: {found[0]}")
+    return found[0][1]
 
 
 @lru_cache(maxsize=512)
 def parse_fields(text: str) -> FieldSelector:
     """Parse a field selector: "spec.nodeName=worker-1,status.phase!=Failed". Raises BadRequest."""
+    if len(text) > LENGTH_MAX:
+        raise BadRequest(f"invalid selector: a selector may have {LENGTH_MAX} characters")
     requirements = []
-    for term in text.split(","):
+    for term in FIELD_TERM.findall(text):
         if not term.strip():
             continue
         for operator in ("!=", "==", "="):
             path, found, value = term.partition(operator)
             if found:
-                requirements.append(FieldRequirement(path.strip(), value.strip(), operator != "!="))
+                value = ESCAPED.sub(unescaped, value.strip())
+                requirements.append(FieldRequirement(path.strip(), value, operator != "!="))
                 break
         else:
             raise BadRequest(f"invalid selector: '{text}'; can't understand '{term}'")
@@ -246,11 +275,13 @@ def field_text(value: Any) -> str:
         return ""
     if isinstance(value, bool):
         return "true" if value else "false"
-    return str(value)
+    return "" if isinstance(value, (dict, list)) else str(value)
 
 
 def selects_fields(selector: FieldSelector, document: Document) -> bool:
-    """Whether a field selector matches the document."""
+    """Whether a field selector matches the document. Raises TooExpensive."""
+    if len(selector) > FEW:
+        charge(len(selector))
     for path, value, equal in selector:
         found = get(document, FIELDS.get(path, path), MISSING.get(path, ""))
         if (field_text(found) == value) != equal:

@@ -6,18 +6,17 @@ Simplified: `format` is not checked. A schema may have at most 200 branches of `
 `not`, because every object is validated against all of them.
 """
 
-from collections.abc import Iterable, Iterator
-from functools import lru_cache
+from collections.abc import Iterator
+from fractions import Fraction
 from typing import Any
 
 import orjson
-import re2
-from jsonschema import Draft4Validator, ValidationError
-from jsonschema.protocols import Validator
-from jsonschema.validators import extend
 
+from ..kernel.cost import charge, charge_bytes
 from .document import Document
-from .errors import Problem, forbidden, invalid, required, unsupported
+from .errors import Problem, duplicate, forbidden, invalid, required, too_many, unsupported
+from .patterns import Patterns
+from .sizes import charge_document
 
 INT_OR_STRING, PRESERVES = "x-kubernetes-int-or-string", "x-kubernetes-preserve-unknown-fields"
 MAP_TYPE = "x-kubernetes-map-type"
@@ -25,23 +24,68 @@ EMBEDDED = "x-kubernetes-embedded-resource"
 LIST_TYPE, LIST_KEYS = "x-kubernetes-list-type", "x-kubernetes-list-map-keys"
 TYPES = ("array", "boolean", "integer", "number", "object", "string")
 JUNCTORS = ("allOf", "anyOf", "oneOf")
-# Keywords of JSON Schema that Kubernetes refuses. jsonschema would fetch the URL of a $ref.
+# Keywords of JSON Schema that Kubernetes refuses.
 UNSUPPORTED = ("$ref", "additionalItems", "definitions", "dependencies", "id", "patternProperties")
+# Most schemas have no other keywords, and need no further check.
+PLAIN_KEYWORDS = frozenset(("type", "description", "properties", "items", "required", "format"))
 BRANCHES_MAX = 200
-PATTERN_BYTES_MAX = 1 << 20  # memory of a compiled pattern
 NAMES = {bool: "boolean", int: "integer", float: "number", str: "string", list: "array", dict: "object"}
 
 
 # The rules for a schema
 
 
-def schema_problems(schema: Any, path: str, is_root: bool = True) -> Iterator[Problem]:
-    """Validate a schema: every field needs a type, and keywords that are expensive to check are forbidden."""
-    if is_root:
-        wrong = [*malformed_keywords(schema, path)] or [*unsupported_keywords(schema, path)]
-        yield from wrong
-        if wrong:
-            return
+def schema_problems(schema: Document, path: str) -> Iterator[Problem]:
+    """Validate a schema whose keywords have values of the right type (schema.py). Raises TooExpensive."""
+    wrong, patterns, branches = False, Patterns(), 0
+    for inner, here in schemas_in(schema, path):
+        if inner.keys() <= PLAIN_KEYWORDS and inner.get("type") in TYPES:
+            continue
+        branches += ("not" in inner) + sum(len(inner.get(name, ())) for name in JUNCTORS)
+        for problem in keyword_problems(inner, here, patterns):
+            wrong = True
+            yield problem
+    if branches > BRANCHES_MAX:
+        yield Problem("Too many", path, branches, f"must have at most {BRANCHES_MAX} branches")
+    if not wrong:
+        yield from structure_problems(schema, path, is_root=True)
+
+
+def schemas_in(schema: Document, path: str) -> Iterator[tuple[Document, str]]:
+    """Yield a schema and all schemas in it, each with its path."""
+    waiting = [(schema, path)]
+    while waiting:
+        schema, path = waiting.pop()
+        yield schema, path
+        inner = []
+        for keyword, value in schema.items():
+            if keyword == "properties":
+                inner += [(each, f"{path}.properties[{name}]") for name, each in value.items()]
+            elif keyword in JUNCTORS:
+                inner += [(each, f"{path}.{keyword}[{place}]") for place, each in enumerate(value)]
+            elif keyword in ("items", "additionalProperties", "not") and isinstance(value, dict):
+                inner.append((value, f"{path}.{keyword}"))
+        waiting += reversed(inner)
+
+
+def keyword_problems(schema: Document, path: str, patterns: Patterns) -> Iterator[Problem]:
+    """Validate the keywords of one schema, without the schemas in it."""
+    for keyword in UNSUPPORTED:
+        if keyword in schema:
+            yield forbidden(f"{path}.{keyword}", f"{keyword} is not supported")
+    if schema.get("type", "") not in ("", *TYPES):
+        yield unsupported(f"{path}.type", schema["type"], TYPES)
+    if schema.get("uniqueItems"):
+        why = "uniqueItems cannot be set to true since the runtime complexity becomes quadratic"
+        yield forbidden(f"{path}.uniqueItems", why)
+    if schema.get("pattern") and patterns[schema["pattern"]] is None:
+        yield invalid(f"{path}.pattern", schema["pattern"], "must be a valid regular expression")
+    if schema.get("multipleOf", 1) <= 0:
+        yield invalid(f"{path}.multipleOf", schema["multipleOf"], "must be greater than 0")
+
+
+def structure_problems(schema: Document, path: str, is_root: bool = False) -> Iterator[Problem]:
+    """Check that a schema is structural: every field has a type."""
     kind = schema.get("type") or ""
     if is_root and kind != "object":
         yield (
@@ -51,11 +95,6 @@ def schema_problems(schema: Any, path: str, is_root: bool = True) -> Iterator[Pr
         )
     elif not kind and not schema.get(INT_OR_STRING) and not schema.get(PRESERVES):
         yield required(f"{path}.type", "must not be empty for specified object fields")
-    if schema.get("uniqueItems"):
-        why = "uniqueItems cannot be set to true since the runtime complexity becomes quadratic"
-        yield forbidden(f"{path}.uniqueItems", why)
-    if schema.get("pattern") and pattern(schema["pattern"]) is None:
-        yield invalid(f"{path}.pattern", schema["pattern"], "must be a valid regular expression")
     properties, others = schema.get("properties") or {}, schema.get("additionalProperties")
     if properties and others:
         yield forbidden(
@@ -63,121 +102,38 @@ def schema_problems(schema: Any, path: str, is_root: bool = True) -> Iterator[Pr
         )
     for name, inner in properties.items():
         if not (is_root and name in ("metadata", "apiVersion", "kind")):
-            yield from schema_problems(inner, f"{path}.properties[{name}]", is_root=False)
+            yield from structure_problems(inner, f"{path}.properties[{name}]")
     if others and is_root:
         yield forbidden(f"{path}.additionalProperties", "additionalProperties cannot be used at the root")
     elif isinstance(others, dict):
-        yield from schema_problems(others, f"{path}.additionalProperties", is_root=False)
+        yield from structure_problems(others, f"{path}.additionalProperties")
     items = schema.get("items")
     if items is not None:
-        yield from schema_problems(items, f"{path}.items", is_root=False)
+        yield from structure_problems(items, f"{path}.items")
     elif kind == "array":
         yield required(f"{path}.items", "must be specified")
-    if is_root:
-        count = branches(schema)
-        if count > BRANCHES_MAX:
-            yield Problem("Too many", path, count, f"must have at most {BRANCHES_MAX} branches")
-
-
-def malformed_keywords(schema: Any, path: str) -> Iterator[Problem]:
-    """Yield the keywords whose value has the wrong type, at all levels."""
-    if is_well_formed(schema):
-        return
-    for error in META_VALIDATOR.iter_errors(schema):
-        if error.validator not in ("minItems", "uniqueItems"):  # Kubernetes allows `required: []`
-            for problem in converted(error):
-                yield problem._replace(field=f"{path}.{problem.field}".rstrip("."))
-
-
-def is_well_formed(schema: Any) -> bool:
-    """A quick check that the keywords have values of the right type. If it fails, META_VALIDATOR decides.
-    That takes ten times as long: half a second for the largest definition of Argo CD."""
-    if not isinstance(schema, dict):
-        return False
-    for keyword, value in schema.items():
-        match keyword:
-            case "description" | "title" | "format" | "pattern":
-                is_good = isinstance(value, str)
-            case "type":
-                is_good = isinstance(value, str) and value in TYPES
-            case "properties":
-                is_good = isinstance(value, dict) and all(map(is_well_formed, value.values()))
-            case "items" | "not":
-                is_good = is_well_formed(value)
-            case "additionalProperties":
-                is_good = isinstance(value, bool) or is_well_formed(value)
-            case "allOf" | "anyOf" | "oneOf":
-                is_good = isinstance(value, list) and bool(value) and all(map(is_well_formed, value))
-            case "required" | "enum" | "x-kubernetes-list-map-keys":
-                is_good = (
-                    isinstance(value, list) and bool(value) and all(isinstance(each, str) for each in value)
-                )
-                is_good = is_good and len(dict.fromkeys(value)) == len(value)
-            case "minLength" | "maxLength" | "minItems" | "maxItems" | "minProperties" | "maxProperties":
-                is_good = type(value) is int and value >= 0
-            case "minimum" | "maximum":
-                is_good = type(value) in (int, float)
-            case _:
-                is_good = keyword in ("default", "nullable", "example") or keyword.startswith("x-kubernetes-")
-        if not is_good:
-            return False
-    return True
-
-
-def unsupported_keywords(schema: Document, path: str) -> Iterator[Problem]:
-    """Yield the keywords that Kubernetes does not support, at all levels."""
-    for keyword in UNSUPPORTED:
-        if keyword in schema:
-            yield forbidden(f"{path}.{keyword}", f"{keyword} is not supported")
-    for name, inner in schema.get("properties", {}).items():
-        yield from unsupported_keywords(inner, f"{path}.properties[{name}]")
-    for keyword in ("items", "additionalProperties", "not", *JUNCTORS):
-        inner = schema.get(keyword)
-        if isinstance(inner, dict):
-            yield from unsupported_keywords(inner, f"{path}.{keyword}")
-        elif isinstance(inner, list):
-            for place, each in enumerate(inner):
-                yield from unsupported_keywords(each, f"{path}.{keyword}[{place}]")
-
-
-def branches(schema: Any) -> int:
-    """The number of branches in a schema, at all levels."""
-    if isinstance(schema, list):
-        return sum(map(branches, schema))
-    if not isinstance(schema, dict):
-        return 0
-    own = sum(len(schema[name]) for name in JUNCTORS if isinstance(schema.get(name), list))
-    return own + ("not" in schema) + sum(map(branches, schema.values()))
-
-
-@lru_cache(maxsize=256)
-def pattern(text: str) -> Any:
-    """Compile a pattern, which then matches in linear time. Returns None if it is invalid."""
-    options = re2.Options()
-    options.log_errors, options.max_mem = False, PATTERN_BYTES_MAX
-    try:
-        return re2.compile(text, options)
-    except re2.error:
-        return None
 
 
 # Defaults
 
 
 def with_defaults(schema: Document, value: Any) -> Any:
-    """The value with the defaults of all missing fields. Shares what does not change."""
+    """The value with the defaults of all missing fields. Shares what does not change. Raises TooExpensive:
+    each use of a default is paid for, because it becomes a copy when the object is serialised."""
     if isinstance(value, list) and isinstance(schema.get("items"), dict):
         items = [with_defaults(schema["items"], each) for each in value]
         return items if any(new is not old for new, old in zip(items, value, strict=True)) else value
     if not isinstance(value, dict):
         return value
     changed: Document = {}
-    others = schema.get("additionalProperties")
+    properties, others = schema.get("properties") or {}, schema.get("additionalProperties")
+    charge(1 + len(properties) // 10)
     if isinstance(others, dict):
         changed = {key: with_defaults(others, each) for key, each in value.items()}
-    for name, inner in (schema.get("properties") or {}).items():
+    for name, inner in properties.items():
         present = value.get(name)
         if present is None and "default" in inner and not (name in value and inner.get("nullable")):
+            charge_bytes(len(name) + charge_document(inner["default"], 2).bytes)
             changed[name] = with_defaults(inner, inner["default"])
         elif name in value:
             changed[name] = with_defaults(inner, present)
@@ -188,108 +144,121 @@ def with_defaults(schema: Document, value: Any) -> Any:
 # The errors of an object
 
 
-def matches(validator: Validator, wanted: str, value: Any, schema: Document) -> Iterator[ValidationError]:
-    """The keyword `pattern`."""
-    if isinstance(value, str):
-        compiled = pattern(wanted)
-        if compiled is not None and compiled.search(value) is None:
-            yield ValidationError("")
-
-
-def has_type(validator: Validator, wanted: str, value: Any, schema: Document) -> Iterator[ValidationError]:
-    """The keyword `type`. A whole number is also a number."""
-    if not (value is None and schema.get("nullable")) and not validator.is_type(value, wanted):
-        yield ValidationError("")
-
-
-def has_fields(
-    validator: Validator, wanted: list[str], value: Any, schema: Document
-) -> Iterator[ValidationError]:
-    """The keyword `required`. One error stands for all missing fields."""
-    if isinstance(value, dict) and not all(name in value for name in wanted):
-        yield ValidationError("")
-
-
-Validator = extend(Draft4Validator, {"pattern": matches, "type": has_type, "required": has_fields})
-META = Draft4Validator.META_SCHEMA
-OWN_KEYWORDS = {  # stricter than in JSON Schema
-    "type": {"enum": TYPES},
-    "items": {"$ref": "#"},
-    LIST_KEYS: {"type": "array", "items": {"type": "string"}},
-}
-META_VALIDATOR = Draft4Validator({**META, "properties": {**META["properties"], **OWN_KEYWORDS}})
-LIMITS = {
-    "minLength": "should be at least {} chars long",
-    "minItems": "should have at least {} items",
-    "minProperties": "should have at least {} properties",
-    "maxProperties": "should have at most {} properties",
-    "multipleOf": "should be a multiple of {}",
-    "pattern": "should match '{}'",
-}
-JUNCTIONS = {
-    "oneOf": "must validate one and only one schema (oneOf)",
-    "anyOf": "must validate at least one schema (anyOf)",
-    "not": "must not validate the schema (not)",
-}
-
-
 def problems_in(schema: Document, document: Document) -> Iterator[Problem]:
-    """Validate a document."""
-    for error in Validator(schema).iter_errors(document):
-        yield from converted(error)
-    yield from duplicates_in(schema, document, "")
+    """Validate a document. Raises TooExpensive."""
+    return value_problems(schema, document, "", Patterns())
 
 
-def path_of(parts: Iterable[str | int]) -> str:
-    """The path of a value: spec.ports[0].name."""
-    text = "".join(f"[{part}]" if isinstance(part, int) else f".{part}" for part in parts)
-    return text.removeprefix(".")
+def value_problems(schema: Document, value: Any, path: str, patterns: Patterns) -> Iterator[Problem]:
+    """Validate a value and all values in it. The library jsonschema would take ten times as long, and cannot
+    charge for its work."""
+    charge(2 + len(path) // 1_000)
+    found, wanted = type_name(value), schema.get("type")
+    is_allowed = (value is None and schema.get("nullable")) or (found, wanted) == ("integer", "number")
+    if wanted and found != wanted and not is_allowed:
+        yield broken(path, found, f'must be of type {wanted}: "{found}"')
+    if (choices := schema.get("enum")) and not is_among(value, choices):
+        charge_document(choices)
+        yield unsupported(path, value, choices)
+    if found == "string":
+        yield from string_problems(schema, value, path, patterns)
+    elif found == "object":
+        yield from object_problems(schema, value, path, patterns)
+    elif found == "array":
+        yield from array_problems(schema, value, path, patterns)
+    elif found in ("integer", "number"):
+        yield from number_problems(schema, value, path)
+    if "allOf" in schema or "anyOf" in schema or "oneOf" in schema or "not" in schema:
+        yield from junctor_problems(schema, value, path, patterns)
 
 
-def converted(error: ValidationError) -> Iterator[Problem]:
-    """Convert an error of jsonschema to the problems that upstream reports."""
-    path, value, limit = path_of(error.absolute_path), error.instance, error.validator_value
-    keyword = str(error.validator)
-    where = f"{path} in body" if path else "in body"
-    if keyword == "required":
-        for name in limit:
-            if name not in value:
-                yield required(f"{path}.{name}".removeprefix("."))
-    elif keyword == "type":
-        found = NAMES.get(type(value), "object" if isinstance(value, dict) else "null")
-        yield invalid(path, found, f'{where} must be of type {limit}: "{found}"')
-    elif keyword == "enum":
-        yield unsupported(path, value, limit)
-    elif keyword == "maxItems":
-        yield Problem("Too many", path, len(value), f"must have at most {limit} items")
-    elif keyword == "maxLength":
-        yield Problem("Too long", path, None, f"may not be more than {limit} bytes")
-    elif keyword in ("minimum", "maximum"):
-        is_strict = isinstance(error.schema, dict) and error.schema.get(f"exclusive{keyword.title()}")
-        word = "greater than" if keyword == "minimum" else "less than"
-        yield invalid(path, value, f"{where} should be {word}{'' if is_strict else ' or equal to'} {limit}")
-    elif keyword in LIMITS:
-        yield invalid(path, value, f"{where} {LIMITS[keyword].format(limit)}")
-    else:
-        yield invalid(path, "", f'"{path}" {JUNCTIONS.get(keyword, "must validate all the schemas (allOf)")}')
+def type_name(value: Any) -> str:
+    """The type of a value in a schema."""
+    return NAMES.get(type(value)) or (
+        "object" if isinstance(value, dict) else "array" if isinstance(value, list) else "null"
+    )
 
 
-def duplicates_in(schema: Document, value: Any, path: str) -> Iterator[Problem]:
-    """Yield the duplicates in lists of the type set or map."""
-    if isinstance(value, dict):
-        properties, others = schema.get("properties") or {}, schema.get("additionalProperties")
-        for key, each in value.items():
-            inner = properties.get(key, others)
-            if isinstance(inner, dict):
-                yield from duplicates_in(inner, each, f"{path}.{key}".removeprefix("."))
-    elif isinstance(value, list) and isinstance(schema.get("items"), dict):
-        kind, seen = schema.get(LIST_TYPE), {}
-        for place, each in enumerate(value):
-            if kind in ("set", "map"):
-                names = schema.get(LIST_KEYS) or ()
-                mark = {name: each.get(name) for name in names} if isinstance(each, dict) and names else each
-                text = orjson.dumps(mark, option=orjson.OPT_SORT_KEYS)
-                if text in seen:
-                    yield Problem("Duplicate value", f"{path}[{place}]", mark)
-                seen[text] = True
-            yield from duplicates_in(schema["items"], each, f"{path}[{place}]")
+def broken(path: str, value: Any, rule: str) -> Problem:
+    """A value breaks a rule of its schema."""
+    charge(3 + (len(path) + len(rule)) // 200)
+    return invalid(path, value, f"{path} in body {rule}".lstrip())
+
+
+def is_among(value: Any, choices: list[Any]) -> bool:
+    """Whether a value is one of the choices. Unlike in Python, true is not 1."""
+    charge(len(choices) * (charge_document(value).cost + 2) // 20)
+    return any(each == value and isinstance(each, bool) == isinstance(value, bool) for each in choices)
+
+
+def string_problems(schema: Document, text: str, path: str, patterns: Patterns) -> Iterator[Problem]:
+    if len(text) > schema.get("maxLength", len(text)):
+        yield Problem("Too long", path, None, f"may not be more than {schema['maxLength']} bytes")
+    if len(text) < schema.get("minLength", 0):
+        yield broken(path, text, f"should be at least {schema['minLength']} chars long")
+    if schema.get("pattern") and (pattern := patterns[schema["pattern"]]) and not pattern.matches(text):
+        yield broken(path, text, f"should match '{schema['pattern']}'")
+
+
+def number_problems(schema: Document, number: float, path: str) -> Iterator[Problem]:
+    for keyword, sign, word in (("minimum", -1, "greater than"), ("maximum", 1, "less than")):
+        if keyword in schema:
+            limit, is_strict = schema[keyword], schema.get(f"exclusive{keyword.title()}")
+            if sign * number > sign * limit or (is_strict and number == limit):
+                yield broken(path, number, f"should be {word}{'' if is_strict else ' or equal to'} {limit}")
+    if factor := schema.get("multipleOf"):
+        charge(30)
+        if Fraction(str(number)) % Fraction(str(factor)):  # as decimals, so that 0.3 is a multiple of 0.1
+            yield broken(path, number, f"should be a multiple of {factor}")
+
+
+def object_problems(schema: Document, fields: Document, path: str, patterns: Patterns) -> Iterator[Problem]:
+    prefix, names = f"{path}." if path else "", schema.get("required", ())
+    properties, others = schema.get("properties") or {}, schema.get("additionalProperties")
+    charge(1 + (len(names) + len(fields)) // 8)
+    for name in names:
+        if name not in fields:
+            charge_bytes(len(name))
+            yield required(prefix + name)
+    if len(fields) < schema.get("minProperties", 0):
+        yield broken(path, fields, f"should have at least {schema['minProperties']} properties")
+    if len(fields) > schema.get("maxProperties", len(fields)):
+        yield broken(path, fields, f"should have at most {schema['maxProperties']} properties")
+    for name, each in fields.items():
+        inner = properties.get(name, others)
+        if isinstance(inner, dict):
+            yield from value_problems(inner, each, prefix + name, patterns)
+
+
+def array_problems(schema: Document, items: list[Any], path: str, patterns: Patterns) -> Iterator[Problem]:
+    if len(items) > schema.get("maxItems", len(items)):
+        yield too_many(path, len(items), schema["maxItems"])
+    if len(items) < schema.get("minItems", 0):
+        yield broken(path, items, f"should have at least {schema['minItems']} items")
+    if "items" in schema:
+        for place, each in enumerate(items):
+            yield from value_problems(schema["items"], each, f"{path}[{place}]", patterns)
+    if schema.get(LIST_TYPE) in ("set", "map"):
+        names, seen = schema.get(LIST_KEYS) or (), set()
+        for place, each in enumerate(items):
+            mark = {name: each.get(name) for name in names} if isinstance(each, dict) and names else each
+            text = orjson.dumps(mark, option=orjson.OPT_SORT_KEYS)
+            charge(1 + len(names) + len(text) // 50)
+            if text in seen:
+                yield duplicate(f"{path}[{place}]", mark)
+            seen.add(text)
+
+
+def junctor_problems(schema: Document, value: Any, path: str, patterns: Patterns) -> Iterator[Problem]:
+    def holds(branch: Document) -> bool:
+        charge(2)
+        return next(value_problems(branch, value, path, patterns), None) is None
+
+    for branch in schema.get("allOf", ()):
+        yield from value_problems(branch, value, path, patterns)
+    if schema.get("anyOf") and not any(map(holds, schema["anyOf"])):
+        yield invalid(path, "", f'"{path}" must validate at least one schema (anyOf)')
+    if schema.get("oneOf") and sum(map(holds, schema["oneOf"])) != 1:
+        yield invalid(path, "", f'"{path}" must validate one and only one schema (oneOf)')
+    if "not" in schema and holds(schema["not"]):
+        yield invalid(path, "", f'"{path}" must not validate the schema (not)')

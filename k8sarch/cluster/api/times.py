@@ -1,4 +1,7 @@
-"""Timestamps in documents. A cluster's time starts at the beginning of 2026, whatever the real date is."""
+"""Timestamps in documents. A cluster's time starts at the beginning of 2026, whatever the real date is.
+
+Simplified: a timestamp is between the years 1000 and 8999, so that any duration can be added to it.
+"""
 
 import re
 from datetime import UTC, datetime, timedelta
@@ -8,8 +11,9 @@ from ..kernel.clock import Duration, Instant
 
 EPOCH = datetime(2026, 1, 1, tzinfo=UTC)
 RFC_3339 = re.compile(
-    r"[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]{1,9})?(Z|[+-][0-9]{2}:[0-9]{2})\Z"
+    r"[1-8][0-9]{3}-[0-9]{2}-[0-9]{2}T[0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]{1,9})?(Z|[+-][0-9]{2}:[0-9]{2})\Z"
 )
+LENGTH_MAX = 35  # characters of a timestamp
 # The longest duration in a document or a request: 68 years. Upstream also allows int64, and overflows.
 SECONDS_MAX = 2**31 - 1
 MINUTE, MICROSECOND = timedelta(minutes=1), timedelta(microseconds=1)
@@ -46,9 +50,14 @@ def instant_of(text: str | None) -> Instant | None:
     return (datetime.fromisoformat(text) - EPOCH) // MICROSECOND
 
 
-@lru_cache(maxsize=1_024)
 def is_timestamp(text: str) -> bool:
     """Whether the text is a valid timestamp in a document (RFC 3339)."""
+    return len(text) <= LENGTH_MAX and is_short_timestamp(text)
+
+
+@lru_cache(maxsize=1_024)
+def is_short_timestamp(text: str) -> bool:
+    """Like `is_timestamp`, for a text that is short enough to keep in a cache."""
     try:
         return RFC_3339.match(text) is not None and instant_of(text) is not None
     except (ValueError, OverflowError):

@@ -5,7 +5,7 @@ Source: apimachinery `pkg/util/validation/validation.go`, `pkg/api/validation/ob
 """
 
 import re
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 
 from .document import Document
 from .errors import Problem, forbidden, invalid, required, unsupported
@@ -19,6 +19,7 @@ LABEL_VALUE = re.compile(r"(?:(?:[A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?\Z")
 PATH_SEGMENT = re.compile(r"(?!\.\.?\Z)[^/%]+\Z")
 CONFIG_KEY = re.compile(r"[-._a-zA-Z0-9]+\Z")
 ANNOTATIONS_BYTES_MAX = 256 * 1024
+DATA_BYTES_MAX = 1024 * 1024  # MaxSecretSize
 
 NAME_RULES = {
     "subdomain": (
@@ -144,6 +145,8 @@ def config_key_name_problems(key: str, path: str) -> Iterator[Problem]:
 def metadata_problems(metadata: Document, name_rule: str) -> Iterator[Problem]:
     """Validate an object's metadata."""
     name = metadata.get("name") or ""
+    if metadata.get("generateName"):
+        yield from generated_name_problems(metadata["generateName"], name_rule)
     if not name:
         yield required("metadata.name", "name or generateName is required")
     else:
@@ -156,8 +159,28 @@ def metadata_problems(metadata: Document, name_rule: str) -> Iterator[Problem]:
         yield from annotation_problems(metadata["annotations"], "metadata.annotations")
     if metadata.get("ownerReferences"):
         yield from owner_problems(metadata["ownerReferences"])
-    for finalizer in metadata.get("finalizers") or ():
+    finalizers = metadata.get("finalizers") or ()
+    for finalizer in finalizers:
         yield from qualified_name_problems(finalizer, "metadata.finalizers")
+    if "orphan" in finalizers and "foregroundDeletion" in finalizers:
+        why = "finalizer orphan and foregroundDeletion cannot be both set"
+        yield invalid("metadata.finalizers", finalizers, why)
+
+
+def generated_name_problems(base: str, name_rule: str) -> Iterator[Problem]:
+    """Validate `generateName`, which is a name that may end with a dash."""
+    wrong = name_problem(
+        f"{base[:-1]}a" if base.endswith(("-", ".")) else base, name_rule, "metadata.generateName"
+    )
+    if wrong is not None:
+        yield wrong._replace(value=base)
+
+
+def data_size_problems(texts: Iterable[str], encoded: Iterable[str], path: str) -> Iterator[Problem]:
+    """Check the size of the values of a ConfigMap or a Secret. `encoded`: those in base64."""
+    size = sum(len(each.encode()) for each in texts) + sum(len(each.rstrip("=")) * 3 // 4 for each in encoded)
+    if size > DATA_BYTES_MAX:
+        yield Problem("Too long", path, None, f"may not be more than {DATA_BYTES_MAX} bytes")
 
 
 def owner_problems(references: list[Document]) -> Iterator[Problem]:

@@ -12,19 +12,29 @@ from typing import Any
 
 from .document import Document
 from .schema import Shape, metadata_shape, shapes
+from .times import is_timestamp
 
 
 def moved(document: Document, seconds: int) -> Document:
     """The object, list, Table or metadata with all timestamps moved by whole seconds. Others stay."""
-    kind = document.get("kind", "")
-    if kind == "Table":
-        document = {**document, "rows": with_moved_cells(document, seconds)}
-    for part in ("items", "rows"):
-        if part in document:
-            return {**document, part: [moved(each, seconds) for each in document[part]]}
-    if "object" in document:  # a row of a Table
-        return {**document, "object": moved(document["object"], seconds)}
+    part = listed_part(document)
+    if part == "rows":
+        rows = [
+            {**row, "object": moved_object(row["object"], seconds)} if "object" in row else row
+            for row in with_moved_cells(document, seconds)
+        ]
+        return {**document, "rows": rows}
+    if part == "items":
+        return {**document, "items": [moved_object(each, seconds) for each in document["items"]]}
     return moved_object(document, seconds)
+
+
+def listed_part(answer: Document) -> str:
+    """The field with the entries of a Table or a list, or "" for other answers. A custom object can have
+    fields with the same names, but unlike a list it has a name."""
+    if "name" in answer.get("metadata", ()):
+        return ""
+    return next((part for part in ("rows", "items") if part in answer), "")
 
 
 def moved_object(document: Document, seconds: int) -> Document:
@@ -87,11 +97,13 @@ def moved_value(shape: Shape, value: Any, seconds: int) -> Any:
     }
 
 
-@lru_cache(maxsize=4_096)
 def moved_time(text: str, seconds: int) -> str:
     """A timestamp moved by whole seconds, in the same form. Other text stays, and is refused later."""
-    try:
-        then = datetime.fromisoformat(text) + timedelta(seconds=seconds)
-    except (ValueError, OverflowError):
-        return text
+    return moved_timestamp(text, seconds) if is_timestamp(text) else text
+
+
+@lru_cache(maxsize=4_096)
+def moved_timestamp(text: str, seconds: int) -> str:
+    """Like `moved_time`, for a valid timestamp."""
+    then = datetime.fromisoformat(text) + timedelta(seconds=seconds)
     return then.isoformat(timespec="microseconds" if "." in text else "seconds").replace("+00:00", "Z")

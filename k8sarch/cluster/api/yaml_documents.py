@@ -8,11 +8,15 @@ Source: sigs.k8s.io/yaml (goyaml.v2, resolve.go).
 
 import re
 from collections.abc import Iterable
+from math import isinf
 from typing import Any
 
 import yaml
 
+from ..kernel.cost import charge, charge_bytes
+
 DEPTH_MAX = 64  # deeper than any Kubernetes object
+EVENT_COST = 2  # of a key, a value, or the beginning or end of a collection
 STRING = "tag:yaml.org,2002:str"
 NULL = re.compile(r"|~|null|Null|NULL")
 BOOLEAN = re.compile(r"(y|Y|yes|Yes|YES|true|True|TRUE|on|On|ON)|n|N|no|No|NO|false|False|FALSE|off|Off|OFF")
@@ -26,7 +30,8 @@ class NotYaml(ValueError):
 
 
 def documents_in_yaml(text: str) -> list[Any]:
-    """Return the documents as plain data, which JSON can hold. Raises NotYaml."""
+    """Return the documents as plain data, which JSON can hold. Raises NotYaml, TooExpensive."""
+    charge_bytes(len(text))
     try:
         return built_from(yaml.parse(text, Loader=yaml.CSafeLoader))
     except yaml.MarkedYAMLError as error:
@@ -46,6 +51,7 @@ def built_from(events: Iterable[yaml.Event]) -> list[Any]:
     parents: list[Any] = [documents]
     keys: list[str | None] = [None]  # for each parent, the key whose value comes next
     for event in events:
+        charge(EVENT_COST)
         if isinstance(event, yaml.CollectionEndEvent):
             parents.pop()
             keys.pop()
@@ -96,7 +102,7 @@ def scalar(event: yaml.ScalarEvent) -> Any:
     elif found := OCTAL.fullmatch(text):
         number = int(found[1], 8) * (-1 if text[0] == "-" else 1)
     else:
-        return float(text) if FLOAT.fullmatch(text) else text
+        return float(text) if FLOAT.fullmatch(text) and not isinf(float(text)) else text
     if not -(2**63) <= number < 2**64:
         raise ValueError(f"the number {text[:30]} has more than 64 bits")
     return number

@@ -3,6 +3,7 @@
 from typing import Any
 
 from ..api.document import Document
+from ..api.errors import shortened
 from ..api.resources import (
     BY_KIND,
     DaemonSet,
@@ -64,8 +65,9 @@ def waiting_reasons(pod: Pod) -> list[str]:
 def node_changed(old: Document, new: Document) -> str:
     before, after = Node(old), Node(new)
     changes = []
+    known = {each["type"]: each for each in reversed(before.conditions)}
     for condition in sorted(after.conditions, key=lambda each: each["type"] != "Ready"):
-        was = before.condition(condition["type"])
+        was = known.get(condition["type"])
         if was is None or was.get("status") != condition.get("status"):
             changes.append(f"{condition['type']} is {condition.get('status')}")
     if after.unschedulable != before.unschedulable:
@@ -74,7 +76,7 @@ def node_changed(old: Document, new: Document) -> str:
     changes += [f"tainted {taint}" for taint in taints_after if taint not in taints_before]
     changes += [f"no longer tainted {taint}" for taint in taints_before if taint not in taints_after]
     changes += volume_changes(old, new)
-    return ", ".join(changes) or "changed"
+    return shortened(", ".join(changes)) or "changed"
 
 
 def volume_changes(old: Document, new: Document) -> list[str]:
@@ -161,7 +163,7 @@ def lease_changed(old: Document, new: Document) -> str:
 
 
 def describe_event(new: Document) -> str:
-    return f"{new.get('reason', '')} of {new['involvedObject'].get('name', '')}"
+    return f"{new.get('reason', '')} of {(new.get('involvedObject') or {}).get('name', '')}"
 
 
 def event_changed(old: Document, new: Document) -> str:

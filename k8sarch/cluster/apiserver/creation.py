@@ -7,12 +7,13 @@ from typing import Any, NamedTuple
 
 from ..api.custom_kinds import CustomResource
 from ..api.document import Document, get
-from ..api.errors import BadRequest, Forbidden, Invalid
+from ..api.errors import BadRequest, Forbidden, Invalid, first_problems
 from ..api.field_rules import field_problems
 from ..api.ignored_fields import ignored_warnings
 from ..api.resource import Resource
 from ..api.resources import Secret
 from ..api.schema import conformed, strict_decoding_error
+from ..api.sizes import charge_document
 from ..api.times import timestamp
 from ..api.validation import metadata_problems
 from . import admission
@@ -38,6 +39,8 @@ def decode_body(
     if not isinstance(body, dict):
         raise BadRequest(f"the object provided is unrecognized (must be of type {kind.kind})")
     asked_version, asked_kind = body.get("apiVersion", kind.api_version), body.get("kind", kind.kind)
+    if not isinstance(asked_kind, str) or not isinstance(asked_version, str):
+        raise BadRequest("couldn't get version/kind; json parse error: apiVersion and kind must be strings")
     if asked_kind != kind.kind:
         raise BadRequest(
             f'{asked_kind} in version "{str(asked_version).rpartition("/")[2]}" cannot be handled '
@@ -51,6 +54,8 @@ def decode_body(
         )
     if "apiVersion" not in body or "kind" not in body:
         body = {"apiVersion": kind.api_version, "kind": kind.kind, **body}
+    if not is_partial:  # the result of the apply is paid for
+        charge_document(body)
     if issubclass(kind, CustomResource):
         document, unknown = kind.decoded(body)
     else:
@@ -140,10 +145,10 @@ def creation_outcome(request: Request, kind: type[Resource], context: Context) -
         bool(request.options.get("dryRun")),
     )
     document = admission.admit(attempt, context.objects)
-    problems = [*metadata_problems(document["metadata"], kind.name_rule)]
+    problems = first_problems(metadata_problems(document["metadata"], kind.name_rule))
     if known is None or not is_as_known(document, known):
         problems += field_problems(kind, document)
-        problems += kind(document).problems_of_creation()
+        problems += first_problems(kind(document).problems_of_creation())
     if problems:
         raise Invalid(kind.qualified_kind(), name or asked.get("generateName", ""), problems)
     if kind.shares_specs and known is None and not warnings:

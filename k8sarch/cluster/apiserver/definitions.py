@@ -15,6 +15,7 @@ from ..api.custom_kinds import CustomResource, custom_kind
 from ..api.document import Document
 from ..api.resource import Resource
 from ..api.resources.customresourcedefinition import CLEANUP, CustomResourceDefinition
+from ..kernel.cost import EVENT_COST_MAX, budget
 from ..kernel.world import World
 from .authentication import APISERVER
 from .messages import Request
@@ -63,16 +64,19 @@ class Definitions:
 
     def resume(self) -> None:
         """Continue all deletions, in case a failure has interrupted one."""
-        for name, cached in list(self.server.cache.of_kind(DEFINITIONS).items()):
-            if "deletionTimestamp" in cached.document["metadata"]:
-                self.server.world.because = cached.because
-                self.clean_up(name)
+        with budget(EVENT_COST_MAX):  # for all requests together; those that fail are repeated next time
+            for name, cached in list(self.server.cache.of_kind(DEFINITIONS).items()):
+                if "deletionTimestamp" in cached.document["metadata"]:
+                    self.server.world.because = cached.because
+                    self.clean_up(name)
 
     def clean_up(self, name: str) -> None:
         """Take the next step if this definition is being deleted."""
         definition = self.server.cache.find(DEFINITIONS, name)
         if definition is None or not CustomResourceDefinition(definition).is_being_deleted:
             return
+        if any(each.parent and each.kind.plural == name for each in self.server.writes.under_way()):
+            return  # or each deleted object would start another deletion of all the others
         left = [each for each in self.server.cache.all(name) if "deletionTimestamp" not in each["metadata"]]
         if left:
             self.ask(Request(0, "deletecollection", name, user=APISERVER))

@@ -10,11 +10,15 @@ import orjson
 
 from ..api.document import Document
 from ..api.errors import MethodNotAllowed, NoSuchPath, NotFound, StatusError
+from ..api.sizes import charge_document
+from ..kernel.cost import charge_bytes
 from ..kernel.world import World
 from . import routes
 from .authentication import ANONYMOUS, User, authenticated
 from .authorization import authorize
 from .discovery import discovered
+from .limits import request_budget
+from .messages import Request
 from .reads import list_document, selection_of
 from .server import APIServer
 from .tokens import bearer
@@ -62,11 +66,19 @@ def answer_of(server: APIServer, target: str, user: User, method: str) -> Docume
         if path not in FOR_ALL and user.name == ANONYMOUS:
             raise ForbiddenPath(path, user) from error
         return discovered(path)
+    with request_budget(request):
+        return objects_for(server, request, user, query)
+
+
+def objects_for(server: APIServer, request: Request, user: User, query: str) -> Document:
+    """Return the object or the list that a request reads. Raises StatusError, TooExpensive."""
     authorize(user, request, server.writes.objects)
     kind = routes.kind_of(request, server.cache)
     if request.subresource or request.verb not in ("get", "list") or parse_qs(query).get("watch"):
         raise MethodNotAllowed(kind.qualified(), request.verb)
     found = [cached.document for _, cached in server.cache.selected(kind.plural, selection_of(request, kind))]
+    for document in found:
+        charge_bytes(charge_document(document).bytes)
     if request.verb == "list":
         return list_document(kind, found, server.cache.revision)
     if not found:

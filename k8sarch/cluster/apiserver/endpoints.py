@@ -12,6 +12,7 @@ from ..api.document import Document, key_of
 from ..api.resources import Service
 from ..api.resources.endpointslice import SERVICE_NAME
 from ..api.resources.service import API_ADDRESS
+from ..kernel.cost import charge
 from .watch_cache import Cached, Selection, WatchCache
 
 MANAGED_BY = {"endpoints.kubernetes.io/managed-by": "endpoint-controller"}
@@ -29,13 +30,13 @@ def computed_endpoints(cache: WatchCache, selection: Selection) -> Iterator[tupl
     for service in cache.all("services"):
         if service["spec"].get("selector") or service["spec"].get("clusterIP") == API_ADDRESS:
             key = key_of(service)
-            endpoints = endpoints_of(Service(service), slices.get(key, []))
-            if selection.takes(endpoints):
-                yield key, Cached(endpoints, ())
+            if selection.takes(endpoints_of(Service(service), [])):
+                yield key, Cached(endpoints_of(Service(service), slices.get(key, [])), ())
 
 
 def endpoints_of(service: Service, slices: list[Document]) -> Document:
     """Return the Endpoints of a Service."""
+    charge(8 + len(service.labels) // 20)
     versions = [int(each["metadata"]["resourceVersion"]) for each in (service.document, *slices)]
     return {
         "apiVersion": "v1",
@@ -60,6 +61,7 @@ def subset_of(endpoint_slice: Document) -> Document:
     """Return the endpoints of a slice as a subset."""
     subset: Document = {"addresses": [], "notReadyAddresses": []}
     for endpoint in endpoint_slice["endpoints"]:
+        charge(3 * len(endpoint["addresses"]))
         is_ready = (endpoint.get("conditions") or {}).get("ready", True)
         about = {key: endpoint[key] for key in ("hostname", "nodeName", "targetRef") if key in endpoint}
         subset["addresses" if is_ready else "notReadyAddresses"] += [

@@ -15,9 +15,20 @@ import orjson
 
 from ..api.custom_kinds import CustomResource
 from ..api.document import Document, get, replaced, without
-from ..api.errors import Conflict, Invalid, object_details, required
+from ..api.errors import (
+    MESSAGE_MAX,
+    PROBLEMS_MAX,
+    Conflict,
+    Invalid,
+    StatusError,
+    object_details,
+    required,
+    shortened,
+)
 from ..api.resource import Resource
 from ..api.schema import ANY, Shape, shapes
+from ..api.sizes import charge_document
+from ..kernel.cost import charge
 from .authentication import NODE_PREFIX
 from .messages import Request
 
@@ -78,10 +89,13 @@ def is_merged(shape: Shape, value: Any) -> bool:
 def mark_of(shape: Shape, item: Any) -> str:
     """The element of a path that names an item of a merged list."""
     if not shape.keys:
-        return "v:" + orjson.dumps(item).decode()
-    item = item if isinstance(item, dict) else {}
-    keys = {key: item.get(key, MISSING_KEYS.get(key)) for key in shape.keys}
-    return "k:" + orjson.dumps(keys, option=orjson.OPT_SORT_KEYS).decode()
+        mark = "v:" + orjson.dumps(item).decode()
+    else:
+        item = item if isinstance(item, dict) else {}
+        keys = {key: item.get(key, MISSING_KEYS.get(key)) for key in shape.keys}
+        mark = "k:" + orjson.dumps(keys, option=orjson.OPT_SORT_KEYS).decode()
+    charge(1 + len(shape.keys) // 4 + len(mark) // 100)
+    return mark
 
 
 def parts_of(shape: Shape, value: Any) -> Iterator[tuple[str, Shape, Any]]:
@@ -96,6 +110,7 @@ def parts_of(shape: Shape, value: Any) -> Iterator[tuple[str, Shape, Any]]:
 
 def walk(shape: Shape, value: Any, path: Path) -> Iterator[tuple[Path, Any]]:
     """Yield the path and value of every field that a manager owns after setting `value` at `path`."""
+    charge(2 + len(path) // 4)
     if not is_merged(shape, value):
         yield path, value
         return
@@ -109,6 +124,7 @@ def readable(path: Path) -> str:
     """A path as errors show it: .spec.containers[name="web"].image."""
     text = ""
     for mark in path:
+        charge(1 + len(mark) // 20)
         form, _, rest = mark.partition(":")
         if form == "f":
             text += f".{rest}"
@@ -117,7 +133,7 @@ def readable(path: Path) -> str:
         else:
             keys = orjson.loads(rest)
             text += f"[{','.join(f'{key}={orjson.dumps(value).decode()}' for key, value in keys.items())}]"
-    return text
+    return shortened(text)
 
 
 # FieldsV1
@@ -127,6 +143,7 @@ def encoded(paths: Iterable[Path]) -> Document:
     """Paths as FieldsV1: nested objects, in which "." stands for the object itself."""
     tree: Document = {}
     listed = dict.fromkeys(paths)
+    charge(len(listed) + sum(map(len, listed)) // 5)
     for path in listed:
         here = tree
         for mark in path:
@@ -142,6 +159,7 @@ def encoded(paths: Iterable[Path]) -> Document:
 
 def decoded(tree: Any, path: Path = ()) -> Iterator[Path]:
     """The paths in FieldsV1."""
+    charge(1 + len(path) // 8)
     if not isinstance(tree, dict) or not tree:
         yield path
         return
@@ -167,11 +185,11 @@ class Manager:
 
     def described(self) -> str:
         """The manager as the message of a conflict names it."""
-        name = f'"{self.entry.get("manager", "")}"'
+        name = f'"{shortened(self.entry.get("manager", ""))}"'
         if self.entry.get("subresource"):
             name += f' with subresource "{self.entry["subresource"]}"'
         is_update = self.entry.get("operation") == UPDATE
-        return f"{name} using {self.entry.get('apiVersion')}" if is_update else name
+        return shortened(f"{name} using {self.entry.get('apiVersion')}" if is_update else name)
 
 
 def managers_of(document: Document) -> list[Manager]:
@@ -271,6 +289,7 @@ def applied(request: Request, kind: type[Resource], config: Document, live: Docu
     mine = entry_of(managers, writer)
     others = [manager for manager in managers if manager is not mine]
     changed = [path for path, value in wanted.items() if path in present and present[path] != value]
+    charge(len(others) * len(changed) // 5)
     conflicts = [(manager, path) for manager in others for path in changed if path in manager.owned]
     if conflicts and request.options.get("force") not in (True, "true"):
         allowed = last_applied(kind, live) if name == KUBECTL else {}
@@ -279,6 +298,9 @@ def applied(request: Request, kind: type[Resource], config: Document, live: Docu
             raise conflict(kind, live["metadata"]["name"], refused)
     for manager, path in conflicts:
         manager.owned.pop(path, None)
+    charge(
+        sum(len(path) ** 2 for paths in (wanted, *(each.owned for each in managers)) for path in paths) // 20
+    )
     # Also remove the enclosing structs. Otherwise their defaults, which nobody owns, would keep them.
     gone = {
         path[:length]: None
@@ -305,14 +327,15 @@ def last_applied(kind: type[Resource], live: Document) -> Fields:
     """The fields that a client-side `kubectl apply` has set, from its annotation."""
     try:
         document = orjson.loads(get(live, ("metadata", "annotations", LAST_APPLIED)) or b"{}")
+        charge_document(document)
         return fields_of(kind, document)
-    except (orjson.JSONDecodeError, AttributeError):
+    except (orjson.JSONDecodeError, AttributeError, StatusError):
         return {}
 
 
 def conflict(kind: type[Resource], name: str, conflicts: list[tuple[Manager, Path]]) -> Conflict:
     """The error that names the other managers and their fields."""
-    error = Conflict(kind.qualified(), name)
+    error, count, conflicts = Conflict(kind.qualified(), name), len(conflicts), conflicts[:PROBLEMS_MAX]
     causes = [
         {
             "reason": "FieldManagerConflict",
@@ -329,14 +352,15 @@ def conflict(kind: type[Resource], name: str, conflicts: list[tuple[Manager, Pat
         for manager, path in conflicts:
             fields.setdefault(manager.described(), []).append(f"- {readable(path)}")
         parts = [f"conflicts with {who}:\n" + "\n".join(fields[who]) for who in sorted(fields)]
-        summary = f"{len(causes)} conflicts: " + "\n".join(parts)
-    error.message = f"Apply failed with {summary}"
+        summary = f"{count} conflicts: " + "\n".join(parts)
+    error.message = shortened(f"Apply failed with {summary}", MESSAGE_MAX)
     return error
 
 
 def merge(shape: Shape, old: Any, new: Any) -> Any:
     """`old` with the fields of `new`."""
     if isinstance(new, dict) and isinstance(old, dict) and not shape.is_atomic:
+        charge(1 + len(old) // 20)  # a list can name the same item again and again
         changes = {key: merge(inner_of(shape, key), old.get(key), each) for key, each in new.items()}
         return {**old, **changes}
     if not isinstance(new, list) or not isinstance(old, list) or not (shape.keys or shape.is_set):

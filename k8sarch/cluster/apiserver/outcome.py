@@ -51,6 +51,7 @@ class Context:
     objects: Objects
     user: User
     taken: frozenset[str] = frozenset()  # claims that were taken in an earlier attempt
+    is_from_outside: bool = False  # whether a person sent the request, and not a component
 
 
 def response_of(

@@ -56,7 +56,7 @@ def page_of(request: Request, kind: type[Resource]) -> Page | None:
 def parse_number(value: Any) -> int:
     """Parse a whole number from a query. Raises BadRequest."""
     text = str(value)
-    if not text.isascii() or not text.isdigit() or len(text) > 19:
+    if not text.isascii() or not text.isdigit() or len(text) > 19 or int(text) >= 2**63:
         raise BadRequest(f'strconv.ParseInt: parsing "{text[:40]}": invalid syntax')
     return int(text)
 
@@ -64,7 +64,7 @@ def parse_number(value: Any) -> int:
 def check_match(match: str | None, version: str, token: str | None) -> None:
     """Raise Invalid when resourceVersionMatch conflicts with the other options."""
     problems = []
-    if match is not None:
+    if match:
         if match not in MATCHES:
             problems.append(unsupported("resourceVersionMatch", match, MATCHES))
         if not version:
@@ -98,7 +98,12 @@ def parse_token(token: str) -> tuple[int, str]:
         form, revision, start = content["v"], content["rv"], content["start"]
     except (Base64Error, ValueError, KeyError, TypeError) as error:
         raise BadRequest(f"continue key is not valid: {error}") from error
-    if form != FORM or not isinstance(revision, int) or not isinstance(start, str) or revision < 0:
+    if (
+        form != FORM
+        or not isinstance(revision, int)
+        or not isinstance(start, str)
+        or not 0 <= revision < 2**63
+    ):
         raise BadRequest("continue key is not valid: incorrect encoded start resourceVersion")
     return revision, start.lstrip("/")
 

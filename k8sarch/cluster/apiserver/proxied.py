@@ -5,7 +5,7 @@ Source: `pkg/registry/core/service/storage/storage.go` and `pkg/registry/core/po
 """
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 
 from ..api.document import Document, get
 from ..api.errors import BadRequest, NotFound, ServiceUnavailable
@@ -58,12 +58,11 @@ def pod_behind(
     if wanted is None:
         return None
     found = [
-        (endpoint["targetRef"]["name"], own["port"])
+        (get(endpoint, "targetRef.name"), own["port"])
         for each in objects.all("endpointslices")
         if each["metadata"].get("namespace") == metadata["namespace"]
         and get(each, ("metadata", "labels", SERVICE_NAME)) == metadata["name"]
-        for own in each.get("ports") or ()
-        if (own.get("name") or "") == (wanted.get("name") or "")
+        for own in first_named(each.get("ports") or (), wanted.get("name") or "")
         for endpoint in each.get("endpoints") or ()
         if get(endpoint, "conditions.ready") and get(endpoint, "targetRef.kind") == "Pod"
     ]
@@ -72,6 +71,11 @@ def pod_behind(
     name, number = found[below(len(found))]
     pod = objects.find("pods", f"{metadata['namespace']}/{name}")
     return None if pod is None else (pod, number)
+
+
+def first_named(ports: Iterable[Document], name: str) -> list[Document]:
+    """The first port of an EndpointSlice with this name and a number, if there is one."""
+    return [port for port in ports if (port.get("name") or "") == name and port.get("port")][:1]
 
 
 def number_of(port: str) -> int:

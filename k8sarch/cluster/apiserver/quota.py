@@ -4,7 +4,8 @@ ResourceQuota.
 Without a limit, one command such as `kubectl scale deploy web --replicas=1000000000` would create endless
 work.
 Source: apiserver `pkg/admission/plugin/resourcequota/controller.go` (checkQuotas).
-Simplified: in addition to ResourceQuota objects, a fixed quota applies to the whole cluster.
+Simplified: in addition to ResourceQuota objects, a fixed quota applies to the whole cluster. It also limits
+the total size of the large objects that were ever written to a sandbox.
 """
 
 from collections.abc import Iterable
@@ -13,11 +14,17 @@ from typing import NamedTuple
 from ..api.document import Document
 from ..api.errors import Forbidden
 from ..api.resource import Resource
+from ..kernel.world import World
 from .watch_cache import DEFINITIONS, WatchCache
 
 PODS_A_WORKER = 110  # a kubelet's --max-pods: more could not run
 CONTAINERS_A_WORKER = 220
 OBJECTS_A_WORKER = 250
+# Large objects count against a total that deleting them does not free, because the history of a cluster keeps
+# them. The unit is that of `Size.cost`: a value, or 400 bytes. The definitions of Argo CD take 35,000.
+WRITTEN_MAX = 400_000
+WRITTEN_FREE = 200  # of each write: an ordinary object
+WRITTEN = "size of large writes"
 
 
 class Quota(NamedTuple):
@@ -28,6 +35,7 @@ class Quota(NamedTuple):
     containers: int
     objects: int
     definitions: int = 50  # of custom kinds
+    written: int = WRITTEN_MAX
 
     @staticmethod
     def for_workers(count: int) -> "Quota":
@@ -51,6 +59,13 @@ class Quota(NamedTuple):
                 self.demand(kind, new, "containers", asked, used)
         objects = there.count() - len(there.of_kind("events"))
         self.demand(kind, new, "objects", 1, objects + sum(each["kind"] != "Event" for each in coming))
+
+    def count_written(self, kind: type[Resource], new: Document, size: int, world: World) -> None:
+        """Count a write of this size. Raises Forbidden if it is large, and too much was written."""
+        if size > WRITTEN_FREE:
+            used = world.milestones.get(WRITTEN, 0)
+            self.demand(kind, new, "written", size - WRITTEN_FREE, used)
+            world.milestones[WRITTEN] = used + size - WRITTEN_FREE
 
     def demand(self, kind: type[Resource], new: Document, what: str, asked: int, used: int) -> None:
         """Raise Forbidden unless `asked` more fit into the quota."""

@@ -12,9 +12,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import TYPE_CHECKING, NamedTuple
 
+import orjson
+
 from ..api.document import Document
 from ..api.resource import Resource
 from ..api.selectors import from_label_selector, selects
+from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget, charge, meter
 from .admission.attempt import Objects
 from .authentication import ACCOUNT_PREFIX, APISERVER, User
 from .messages import Request
@@ -39,6 +42,7 @@ class Asked(NamedTuple):
 
     def is_in(self, rule: Document) -> bool:
         """Whether a rule of a role allows the action."""
+        charge(1 + sum(map(len, rule.values())) // 20 + len(self.resource) // 100)
         verbs, groups = rule.get("verbs") or (), rule.get("apiGroups") or ()
         if not (self.verb in verbs or ANY in verbs) or not (self.group in groups or ANY in groups):
             return False
@@ -52,7 +56,9 @@ class Asked(NamedTuple):
 def subject_of(binding: Document, user: User) -> str | None:
     """The subject of a binding that matches the user, in the words of upstream; None if there is none."""
     place = binding["metadata"].get("namespace", "")
-    for subject in binding.get("subjects") or ():
+    subjects = binding.get("subjects") or ()
+    charge(len(subjects) * (1 + len(user.groups) // 20))
+    for subject in subjects:
         kind, name = subject.get("kind"), subject.get("name", "")
         namespace = subject.get("namespace") or place
         if kind == "ServiceAccount" and user.name == f"{ACCOUNT_PREFIX}{namespace}:{name}":
@@ -99,10 +105,15 @@ class Aggregation:
         if kind.plural != ROLES:
             return
         roles = sorted(self.server.cache.all(ROLES), key=lambda role: role["metadata"]["name"])
+        limit = meter.spent + EVENT_COST_MAX // 2
         for role in roles:
             if not role.get("aggregationRule"):
                 continue
-            rules = gathered(role, roles)
+            try:
+                with budget(max(0, limit - meter.spent)):
+                    rules = gathered(role, roles)
+            except TooExpensive:
+                return  # the remaining roles keep their rules
             if rules != (role.get("rules") or []):
                 request = Request(0, "update", ROLES, None, role["metadata"]["name"], user=APISERVER)
                 self.server.handle(replace(request, body={**role, "rules": rules}), "")
@@ -110,11 +121,15 @@ class Aggregation:
 
 
 def gathered(role: Document, roles: list[Document]) -> list[Document]:
-    """The rules of all roles that an aggregated role selects, without duplicates."""
-    rules: list[Document] = []
+    """The rules of all roles that an aggregated role selects, without duplicates. Raises TooExpensive."""
+    rules: dict[bytes, Document] = {}
     for selector in role["aggregationRule"].get("clusterRoleSelectors") or ():
         wanted = from_label_selector(selector)
+        charge(len(roles))
         for other in roles:
             if other is not role and selects(wanted, other["metadata"].get("labels")):
-                rules += [rule for rule in other.get("rules") or () if rule not in rules]
-    return rules
+                for rule in other.get("rules") or ():
+                    text = orjson.dumps(rule, option=orjson.OPT_SORT_KEYS)
+                    charge(1 + len(text) // 50)
+                    rules.setdefault(text, rule)
+    return list(rules.values())

@@ -9,10 +9,10 @@ from collections.abc import Callable
 from typing import TYPE_CHECKING
 
 from ..api.document import Document
-from ..api.errors import BadRequest, MethodNotAllowed, NotFound, StatusError, Timeout, TooManyRequests
+from ..api.errors import BadRequest, MethodNotAllowed, NotFound, Timeout, TooManyRequests
 from ..api.resource import Resource
 from ..api.resources import Endpoints
-from ..api.selectors import check_fields, parse_fields, parse_labels
+from ..api.selectors import FieldRequirement, check_fields, parse_fields, parse_labels
 from ..etcd.messages import Range, RangeReply
 from ..kernel.clock import seconds
 from ..kernel.component import Part
@@ -159,10 +159,12 @@ class Reads(Part):
         ]
         for operation in reached:
             self.waiting.remove(operation)
-            try:
-                operation.step(operation)
-            except StatusError as error:
-                self.server.fail(operation, error)
+        if reached:
+            self.server.proceed_with_all((reached, self.resume))
+
+    def resume(self, operation: Operation) -> None:
+        """Continue a read that has waited for the cache."""
+        operation.step(operation)
 
 
 def list_document(kind: type[Resource], items: list[Document], revision: int) -> Document:
@@ -184,7 +186,7 @@ def selection_of(request: Request, kind: type[Resource]) -> Selection:
     selector = parse_fields(fields) if fields else ()
     check_fields(selector, kind.selectable)
     if request.name:
-        selector = (*selector, *parse_fields(f"metadata.name={request.name}"))
+        selector = (*selector, FieldRequirement("metadata.name", request.name))
     return Selection(request.namespace, parse_labels(labels) if labels else (), selector)
 
 

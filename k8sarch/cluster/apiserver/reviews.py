@@ -8,6 +8,7 @@ from typing import Any
 
 from ..api.document import Document, get
 from ..api.errors import Invalid, Unauthorized, invalid
+from ..api.sizes import charge_document
 from ..kernel.clock import Instant
 from .admission.attempt import Objects
 from .authentication import User, authenticated
@@ -65,7 +66,10 @@ def other_access(review: Document, user: User, objects: Objects, now: Instant) -
 
 def own_rules(review: Document, user: User, objects: Objects, now: Instant) -> Document:
     """The rules that apply to the user in a namespace."""
-    rules = [rule for rule, _ in rules_for(user, get(review, "spec.namespace", ""), objects)]
+    rules = []
+    for rule, _ in rules_for(user, get(review, "spec.namespace", ""), objects):
+        charge_document(rule)
+        rules.append(rule)
     return {
         "resourceRules": [rule for rule in rules if "resources" in rule],
         "nonResourceRules": [rule for rule in rules if "nonResourceURLs" in rule],

@@ -11,7 +11,9 @@ from ..api.resource import Resource
 from ..api.resources import BY_PLURAL, RESOURCES
 from ..api.times import SECONDS_MAX
 from .definitions import defined_kind
+from .log_options import is_true
 from .messages import Request
+from .options import with_checked_options
 from .watch_cache import WatchCache
 
 PATCH_TYPES = {
@@ -119,7 +121,9 @@ def parse(
     request = Request(number, verb, resource, namespace, name, part, body, options, user)
     if kind is not None:
         kind_of(request)
-    return request
+        if verb == "deletecollection" and kind.namespaced and not namespace:
+            raise MethodNotAllowed(kind.qualified(), verb)
+    return with_checked_options(request, kind)
 
 
 def group_of(parts: list[str]) -> tuple[str, list[str]]:
@@ -158,7 +162,7 @@ def options_of(query: str) -> dict[str, Any]:
     for key, values in fields.items():
         value = values[-1]
         if key in FLAGS:
-            options[key] = value in ("", "1", "true", "True")
+            options[key] = is_true(value)
         elif key in NUMBERS:
             if not value.isascii() or not value.removeprefix("-").isdigit() or len(value) > 18:
                 raise BadRequest(f'strconv.ParseInt: parsing "{value[:40]}": invalid syntax')

@@ -18,6 +18,7 @@ from ..api.document import Document
 from ..api.errors import Expired, StatusError, StoreError, Timeout, Unauthorized
 from ..api.resource import Resource
 from ..api.resources.reviews import ComponentStatus
+from ..api.sizes import charge_document, size_of
 from ..etcd.messages import (
     COMPACTED,
     CancelWatch,
@@ -31,8 +32,9 @@ from ..etcd.messages import (
     WatchCreated,
     WatchResponse,
 )
-from ..kernel.clock import Instant, seconds
+from ..kernel.clock import Instant, ms, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
+from ..kernel.cost import EVENT_COST_MAX, budget, charge, units_left
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
 from . import component_status, storage
@@ -44,6 +46,7 @@ from .etcd_reflector import EtcdReflector
 from .facts import RequestRefused, RoutineRefused, StoreLost
 from .kubelet_messages import ForwardPort, KubeletAnswer, Measure, Measured, ReadLog, RunCommand, StillRuns
 from .kubelets import FROM_KUBELETS, Kubelets
+from .limits import WORKSTATION, check_values, limited_warnings, request_budget
 from .messages import Ping, Pong, Readiness, ReadyCheck, Request, Response, StopWatch
 from .metrics import METRICS, Metrics
 from .operation import Operation
@@ -62,6 +65,8 @@ WORKERS_MAX = 8  # for a cluster without a quota
 REQUEST_TIMEOUT = seconds(60)  # --request-timeout
 ETCD_CHECK_TIMEOUT = seconds(2)  # --etcd-readycheck-timeout
 ETCD_RETRY = seconds(1)
+OPERATION_COST = 50  # of one of many operations, besides what it charges itself
+SLICE_PAUSE = ms(1)
 THEN_REFILL = "Then it reads everything from its etcd member again."
 THEN_OVERDUE = "Then the request that waits longest is answered: timed out."
 WRITES = ("create", "update", "patch", "delete", "deletecollection")
@@ -194,32 +199,58 @@ class APIServer(Component):
         stage = "authentication"
         self.recent.add(request, client, self.world.now)
         try:
-            options, objects = request.options, self.writes.objects
-            token = options.get("token")
-            process = self.world.process(client)
-            if process is not None and process.expires <= self.world.now and not token:
-                self.refuse_certificate(process)
-            user = bearer(token, objects, self.now) if token else authenticated(request.user)
-            stage = "authorization"
-            if token or "impersonateUser" in options:
-                user = impersonated(user, request, objects)
-                request = replace(request, user=user.name)
-            authorize(user, request, objects)
-            stage = "routing"
-            kind = METRICS.get(request.resource) or kind_of(request, self.cache)
-            stage = ""
-            operation = Operation(request, client, kind, user, self.world.because, self.world.now)
-            if request.resource in METRICS:
-                self.metrics.begin(operation)
-            elif kind is ComponentStatus:
-                component_status.answer(self, operation)
-            elif request.subresource in FROM_KUBELETS:
-                self.kubelets.begin(operation)
-            else:
-                self.handlers[request.verb](operation)
+            with request_budget(request):
+                options, objects = request.options, self.writes.objects
+                is_from_outside = client.startswith(WORKSTATION)
+                if is_from_outside:
+                    size_of([request.resource, request.namespace, request.name, options])  # they must be text
+                token = options.get("token")
+                process = self.world.process(client)
+                if process is not None and process.expires <= self.world.now and not token:
+                    self.refuse_certificate(process)
+                user = bearer(token, objects, self.now) if token else authenticated(request.user)
+                stage = "authorization"
+                if token or "impersonateUser" in options:
+                    user = impersonated(user, request, objects)
+                    request = replace(request, user=user.name)
+                authorize(user, request, objects)
+                stage = "routing"
+                kind = METRICS.get(request.resource) or kind_of(request, self.cache)
+                stage = ""
+                if is_from_outside and request.body is not None:
+                    check_values(kind, request.body, charge_document(request.body))
+                operation = Operation(request, client, kind, user, self.world.because, self.world.now)
+                if request.resource in METRICS:
+                    self.metrics.begin(operation)
+                elif kind is ComponentStatus:
+                    component_status.answer(self, operation)
+                elif request.subresource in FROM_KUBELETS:
+                    self.kubelets.begin(operation)
+                else:
+                    self.handlers[request.verb](operation)
         except StatusError as error:
             error.stage = error.stage or stage
             self.refuse(request, client, error, self.world.because, self.world.now)
+
+    def proceed(self, operation: Operation, step: Callable[..., None], *arguments: object) -> None:
+        """Call `step(operation, *arguments)` under a budget, and answer the client if it fails."""
+        try:
+            with request_budget(operation.request):
+                step(operation, *arguments)
+        except StatusError as error:
+            self.fail(operation, error)
+
+    def proceed_with_all(self, entry: tuple[list[Operation], Callable[..., None]]) -> None:
+        """Take a step of many operations. When they have used a quarter of the budget, the others go on a
+        moment later."""
+        operations, step = entry
+        with budget(EVENT_COST_MAX):
+            for place, operation in enumerate(operations):
+                if units_left() < EVENT_COST_MAX * 3 // 4:
+                    self.after(SLICE_PAUSE, self.proceed_with_all, (operations[place:], step))
+                    return
+                charge(OPERATION_COST)
+                self.proceed(operation, step)
 
     def refuse_certificate(self, client: Component) -> None:
         """Log that the certificate of a client has expired. Raises Unauthorized."""
@@ -255,7 +286,11 @@ class APIServer(Component):
             )
             number = self.record(refused, because)
             because = (number,)
-        self.answer(client, Response(request.id, error.code, error.status(), {}, error.warnings), because)
+        self.answer(
+            client,
+            Response(request.id, error.code, error.status(), {}, limited_warnings(error.warnings)),
+            because,
+        )
 
     def answer(self, client: str, message: object, because: Causes) -> None:
         """Send a message to a client over its connection. Does nothing when the client is gone."""
@@ -271,6 +306,7 @@ class APIServer(Component):
             self.writes.object_deleted(parent, body, because)
             return
         warnings = (*operation.kind.deprecations, *getattr(operation.outcome, "warnings", ()))
+        warnings = warnings and limited_warnings(warnings)
         self.answer(operation.client, Response(operation.request.id, code, body, {}, warnings), because)
 
     def fail(self, operation: Operation, error: StatusError, trouble: Causes = ()) -> None:
@@ -312,10 +348,7 @@ class APIServer(Component):
         """etcd answered: continue the operation that waits for it."""
         operation = self.pending.pop(message.id, None)
         if operation is not None:
-            try:
-                operation.step(operation, message)
-            except StatusError as error:
-                self.fail(operation, error)
+            self.proceed(operation, operation.step, message)
         elif message.id in self.checks:
             balancer, number = self.checks.pop(message.id)
             self.answer(balancer, Readiness(number, 200), ())

@@ -7,11 +7,12 @@ Simplified: upstream picks a random free address; we take the lowest one, which 
 only.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 
 from ..api.document import Document
 from ..api.errors import InternalError, Invalid, Problem, invalid
 from ..api.resources.service import ADDRESS_CLAIMS, OUTSIDE, PORT_CLAIMS, Service
+from ..kernel.cost import charge
 
 NETWORK = "10.96."  # 10.96.0.0/16
 DYNAMIC_FROM = 257  # the lower 256 addresses are assigned only on request
@@ -31,7 +32,7 @@ def number_of(address: str) -> int | None:
     if (
         not address.startswith(NETWORK)
         or len(parts) != 2
-        or not all(part.isascii() and part.isdigit() for part in parts)
+        or not all(part.isascii() and part.isdigit() and len(part) <= 3 for part in parts)
     ):
         return None
     high, low = (int(part) for part in parts)
@@ -45,7 +46,10 @@ def with_addresses(service: Document, services: Iterable[Document], taken: froze
     Raises Invalid when an address or port is out of range, or belongs to another Service.
     """
     spec = service["spec"]
-    held = {claim: True for other in services for claim in Service.claims(other)} | dict.fromkeys(taken, True)
+    held = dict.fromkeys(taken, True)
+    for other in services:
+        charge(2 + len(other["spec"].get("ports", ())) // 10)
+        held |= dict.fromkeys(Service.claims(other), True)
     changes: Document = {}
     if spec["type"] != "ExternalName" and spec.get("clusterIP") != "None":
         address = spec.get("clusterIP") or free_address(held)
@@ -56,7 +60,7 @@ def with_addresses(service: Document, services: Iterable[Document], taken: froze
     if spec["type"] in OUTSIDE:
         changes["ports"] = ports_with_node_ports(service, held)
     if spec["type"] == "LoadBalancer" and spec.get("externalTrafficPolicy") == "Local":
-        changes["healthCheckNodePort"] = spec.get("healthCheckNodePort") or free_port(held)
+        changes["healthCheckNodePort"] = spec.get("healthCheckNodePort") or next(free_ports(held))
     return {**service, "spec": {**spec, **changes}}
 
 
@@ -96,17 +100,17 @@ def check_address(service: Document, address: str, held: dict[str, bool]) -> Non
         )
 
 
-def free_port(held: dict[str, bool]) -> int:
-    """The lowest free node port above the reserved part."""
+def free_ports(held: dict[str, bool]) -> Iterator[int]:
+    """Yield the free node ports above the reserved part, lowest first. Raises InternalError at the end."""
     for number in range(PORTS_DYNAMIC_FROM, PORTS.stop):
         if f"{PORT_CLAIMS}{number}" not in held:
-            return number
+            yield number
     raise InternalError("failed to allocate a nodePort: range is full")
 
 
 def ports_with_node_ports(service: Document, held: dict[str, bool]) -> list[Document]:
     """The ports, each with a node port. The same port of different protocols shares one."""
-    ports = []
+    ports, free = [], free_ports(held)
     own: dict[int, int] = {}  # port → its node port
     assigns = service["spec"].get("allocateLoadBalancerNodePorts", True)
     for place, port in enumerate(service["spec"].get("ports") or ()):
@@ -129,7 +133,7 @@ def ports_with_node_ports(service: Document, held: dict[str, bool]) -> list[Docu
             ports.append(port)
             continue
         else:
-            number = own.get(port["port"]) or free_port(held)
+            number = own.get(port["port"]) or next(free)
         own[port["port"]] = number
         held[f"{PORT_CLAIMS}{number}"] = True
         ports.append({**port, "nodePort": number})

@@ -7,10 +7,13 @@ Source: apiserver `pkg/endpoints/handlers/response.go`, k8s `pkg/printers/tableg
 
 from typing import Any
 
+import orjson
+
 from ..api.document import Document
 from ..api.errors import BadRequest
 from ..api.resource import Resource
 from ..kernel.clock import Instant
+from ..kernel.cost import charge
 from .watch_cache import BOOKMARK
 
 TABLE, METADATA = "Table", "PartialObjectMetadata"
@@ -26,16 +29,16 @@ def check_form(options: dict[str, Any]) -> None:
 
 
 def in_form(options: dict[str, Any], kind: type[Resource], body: Document, now: Instant) -> Document:
-    """The object or list `body` in the form that the request asks for. A Status keeps its form."""
+    """The object or list `body` in the form that the request asks for. A Status keeps its form. Raises
+    TooExpensive."""
+    is_list = body["kind"] == f"{kind.kind}List"
     if kind.converts and body["kind"] != "Status":
-        items = body.get("items")
         body = (
-            kind.served(body) if items is None else {**body, "items": [kind.served(each) for each in items]}
+            {**body, "items": [kind.served(each) for each in body["items"]]} if is_list else kind.served(body)
         )
     form = options.get("as")
     if not form or body["kind"] not in (kind.kind, f"{kind.kind}List"):
         return body
-    is_list = "items" in body
     objects = body["items"] if is_list else [body]
     if form == TABLE:
         version = (
@@ -56,6 +59,7 @@ def table(
     kind: type[Resource], objects: list[Document], now: Instant, metadata: Document, included: str
 ) -> Document:
     """The objects as a Table. Wide columns are always in it; kubectl leaves them out."""
+    charge(len(kind.columns))
     return {
         **META,
         "kind": TABLE,
@@ -76,6 +80,8 @@ def table(
 
 def row(kind: type[Resource], document: Document, now: Instant, included: str) -> Document:
     """One object as a row of a Table."""
+    text = orjson.dumps(document)  # a cell can read all structs and texts in the lists of the object
+    charge(3 * len(kind.columns) + (text.count(b'{"') + text.count(b'","')) // 4 + len(text) // 1_000)
     view: Resource = kind(document)
     cells = [column.cell(view, now) for column in kind.columns]
     if included == "None":

@@ -17,16 +17,17 @@ from ..api.errors import (
     NotFound,
     Problem,
     UnsupportedMediaType,
+    first_problems,
     invalid,
 )
-from ..api.field_rules import field_problems
+from ..api.field_rules import field_problems, status_problems
 from ..api.ignored_fields import ignored_warnings
 from ..api.patches import patched
 from ..api.resource import Resource
 from ..api.resources import Pod
 from ..api.schema import conformed
 from ..api.times import timestamp
-from ..api.validation import metadata_problems, metadata_update_problems
+from ..api.validation import IMMUTABLE, metadata_problems, metadata_update_problems
 from . import admission
 from .admission import Attempt
 from .creation import check_path, creation_outcome, decode_body
@@ -76,10 +77,14 @@ def update_outcome(
             )
         body = patched(kind.kind, current, request.body, patch_type)
         new, warnings = decode_body(request, kind, sharing(current, body), current)
-    elif kind.is_renewal(request.body, current):
+        check_patched_metadata(kind, new, current)
+    elif not context.is_from_outside and kind.is_renewal(request.body, current):
         return Write({**current, "spec": request.body["spec"]})
     else:
         new, warnings = decode_body(request, kind, sharing(current, request.body), current)
+        if context.is_from_outside:
+            check_name(new, current)
+
     new = merged_metadata(request, kind, new, current)
     new = with_kept_parts(request, kind, new, current)
     if request.subresource in (None, "status", "approval", "ephemeralcontainers", "resize"):
@@ -106,6 +111,8 @@ def update_outcome(
         problems = kind(new).problems_of_update(kind(current))
         if wrong := [problem for problem in problems if problem.field.startswith("status")]:
             raise Invalid(kind.qualified_kind(), new["metadata"]["name"], wrong)
+    elif context.is_from_outside and (wrong := status_problems(kind, new)):
+        raise Invalid(kind.qualified_kind(), new["metadata"]["name"], wrong)
     if is_removable(kind, new):
         return Remove(new, kind.claims(current))
     if new == current:
@@ -128,6 +135,29 @@ def update_outcome(
         tuple(claim for claim in held if claim not in wanted),
         warnings,
     )
+
+
+def check_name(new: Document, current: Document) -> None:
+    """Raise BadRequest if the new object has no name."""
+    if not get(new, "metadata.name"):
+        name = current["metadata"]["name"]
+        raise BadRequest(
+            f"the name of the object ({name} based on URL) was undeterminable: name must be provided"
+        )
+
+
+def check_patched_metadata(kind: type[Resource], new: Document, current: Document) -> None:
+    """Raise BadRequest if a patch removes the name, and Invalid if it marks the object as deleted."""
+    asked, kept = new.get("metadata"), current["metadata"]
+    if asked is kept:
+        return
+    check_name(new, current)
+    if "deletionTimestamp" not in kept:
+        for field in ("deletionTimestamp", "deletionGracePeriodSeconds"):
+            if (value := get(new, ("metadata", field))) is not None:
+                raise Invalid(
+                    kind.qualified_kind(), kept["name"], [invalid(f"metadata.{field}", value, IMMUTABLE)]
+                )
 
 
 def merged_metadata(request: Request, kind: type[Resource], new: Document, current: Document) -> Document:
@@ -200,13 +230,15 @@ def validated_update(
     problems: list[Problem] = []
     if new["metadata"] is not current["metadata"]:
         problems += metadata_update_problems(new["metadata"], current["metadata"])
-        problems += metadata_problems(new["metadata"], kind.name_rule)
+        problems += first_problems(metadata_problems(new["metadata"], kind.name_rule))
     if without_meta(new) != without_meta(current):
         view = kind(new)
         old = kind(current)
-        problems += view.problems_of_resize(old) if is_resize else view.problems_of_update(old)
+        problems += first_problems(
+            view.problems_of_resize(old) if is_resize else view.problems_of_update(old)
+        )
         problems += field_problems(kind, new, current)
-        problems += view.problems()
+        problems += first_problems(view.problems())
         if kind.counts_generation:
             generation = current["metadata"].get("generation", 0) + 1
             new = {**new, "metadata": {**new["metadata"], "generation": generation}}

@@ -17,6 +17,7 @@ from ..api.resource import Resource
 from ..api.resources import BY_PLURAL, Pod
 from ..api.selectors import FieldSelector, Selector, selects, selects_fields
 from ..kernel.clock import Instant, seconds
+from ..kernel.cost import charge
 from ..kernel.journal import Causes, merge
 from ..kernel.structs import struct
 from .change_descriptions import is_routine
@@ -208,8 +209,9 @@ class WatchCache:
         }
 
     def selected(self, plural: str, selection: Selection) -> list[tuple[str, Cached]]:
-        """The matching objects with their keys, in key order."""
+        """The matching objects with their keys, in key order. Raises TooExpensive."""
         objects = self.of_kind(plural)
+        charge(len(objects))
         if selection.takes_all:
             return [(key, objects[key]) for key in sorted(objects)]
         takes = selection.takes

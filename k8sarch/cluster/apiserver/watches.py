@@ -1,6 +1,7 @@
 """Handles watch requests and sends their events.
 
 Source: apiserver `pkg/endpoints/handlers/watch.go`, `pkg/storage/cacher/cache_watcher.go`.
+Simplified: clients outside the cluster can have 256 watches on an API server.
 """
 
 from __future__ import annotations
@@ -14,8 +15,10 @@ from ..api.resource import Resource
 from ..api.resources import BY_PLURAL
 from ..kernel.clock import minutes, seconds
 from ..kernel.component import Part
+from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget, charge, meter
 from ..kernel.journal import Causes
 from . import pages
+from .limits import WORKSTATION
 from .messages import Response, WatchEnded, WatchEvent, WatchEvents
 from .operation import Operation
 from .reads import request_version, selection_of
@@ -28,6 +31,7 @@ if TYPE_CHECKING:
 
 BOOKMARK_PERIOD = minutes(1)
 THEN_BOOKMARKS = "Then it tells its watchers how far it is, and ends the watches whose time is up."
+WATCHES_MAX = 256  # of clients outside the cluster
 WATCH_LIFE = minutes(30)  # --min-request-timeout; a watch lasts between one and two times as long
 
 
@@ -56,6 +60,10 @@ class Watches(Part):
         """Start a watch, from now on or from a version."""
         if not self.server.cache.is_filled:
             raise TooManyRequests("storage is (re)initializing")
+        if operation.client.startswith(WORKSTATION):
+            watchers = self.server.cache.all_watchers()
+            if sum(each.client.startswith(WORKSTATION) for each in watchers) >= WATCHES_MAX:
+                raise TooManyRequests()
         selection_of(operation.request, operation.kind)
         check_form(operation.request.options)
         version = request_version(operation.request)
@@ -105,10 +113,10 @@ class Watches(Part):
         self, operation: Operation, watcher: Watcher, events: Iterable[WatchEvent | None]
     ) -> None:
         """Acknowledge a watch, and send its first events."""
+        heard = self.in_form(watcher, tuple(event for event in events if event is not None))
         self.server.answer(watcher.client, Response(watcher.id, 200, {}), operation.because)
-        heard = tuple(event for event in events if event is not None)
         if heard:
-            self.send(watcher, heard, operation.because)
+            self.server.answer(watcher.client, WatchEvents(watcher.id, heard), operation.because)
         watcher.since = max(watcher.since, self.server.cache.revision)
         self.server.cache.watch(watcher)
         for plural in watcher.options.get("firstOf", ()):
@@ -168,21 +176,40 @@ class Watches(Part):
 
     def notify(self, plural: str, cached_event: CachedEvent) -> None:
         """Send an event to all watchers of the kind that it matches."""
+        slow, limit = [], meter.spent + EVENT_COST_MAX // 2
         for watcher in self.server.cache.concerned(plural, cached_event):
-            heard = watcher.event_for(cached_event)
-            if heard is not None:
-                self.send(watcher, (heard,), cached_event.because)
+            if not watcher.client.startswith(WORKSTATION):
+                self.deliver(watcher, cached_event)
+                continue
+            try:
+                with budget(max(0, limit - meter.spent)):
+                    charge(10)
+                    self.deliver(watcher, cached_event)
+            except TooExpensive:
+                slow.append(watcher)
+        for watcher in slow:  # upstream also ends the watchers that cannot keep up
+            self.end_watch((watcher.client, watcher.id))
         if plural not in ("leases", "pods") and is_linked(cached_event.document):  # these are always watched
             for watcher in self.server.cache.watchers_of("namespaces"):
                 if plural in linked_kinds(watcher):
                     self.announce_linked(watcher, plural, cached_event.document, cached_event.because)
 
+    def deliver(self, watcher: Watcher, cached_event: CachedEvent) -> None:
+        """Send an event to a watcher if it matches. Raises TooExpensive."""
+        heard = watcher.event_for(cached_event)
+        if heard is not None:
+            self.send(watcher, (heard,), cached_event.because)
+
     def send(self, watcher: Watcher, events: tuple[WatchEvent, ...], because: Causes) -> None:
         """Send events to a watcher, in the form that it asked for."""
-        if watcher.options.get("as") or watcher.kind.converts:
-            options, kind, now = watcher.options, watcher.kind, self.server.now
-            events = tuple(
-                (type_, event_in_form(options, kind, type_, document, now), causes)
-                for type_, document, causes in events
-            )
-        self.server.answer(watcher.client, WatchEvents(watcher.id, events), because)
+        self.server.answer(watcher.client, WatchEvents(watcher.id, self.in_form(watcher, events)), because)
+
+    def in_form(self, watcher: Watcher, events: tuple[WatchEvent, ...]) -> tuple[WatchEvent, ...]:
+        """The events in the form that a watcher asked for. Raises TooExpensive."""
+        if not watcher.options.get("as") and not watcher.kind.converts:
+            return events
+        options, kind, now = watcher.options, watcher.kind, self.server.now
+        return tuple(
+            (type_, event_in_form(options, kind, type_, document, now), causes)
+            for type_, document, causes in events
+        )

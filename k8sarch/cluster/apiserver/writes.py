@@ -17,15 +17,18 @@ from ..api.errors import AlreadyExists, Conflict, MethodNotAllowed, NotFound, St
 from ..api.resource import Resource
 from ..api.resources import Pod
 from ..api.resources.reviews import Binding
+from ..api.sizes import size_of
 from ..api.times import timestamp
 from ..etcd.messages import Compare, Delete, Get, Put, Range, RangeReply, Txn, TxnReply
 from ..kernel.clock import Duration, Instant, minutes
 from ..kernel.component import Part
+from ..kernel.cost import EVENT_COST_MAX, budget, charge, units_left
 from ..kernel.journal import Causes
 from . import storage
 from .authentication import APISERVER
 from .creation import creation_outcome, decode_body
 from .deletion import deletion_outcome
+from .limits import WORKSTATION, check_values
 from .messages import Request, Response
 from .names import series_of
 from .operation import Operation
@@ -39,11 +42,12 @@ if TYPE_CHECKING:
     from .server import APIServer
 
 
-WORKSTATION = "workstation/"  # clients that people use run here, whatever user name they have
 EVENT_TTL = minutes(60)  # --event-ttl
 EXPIRY_PERIOD = minutes(1)  # interval between searches for expired events
 ATTEMPTS_MAX = 5  # attempts of an update: MaxRetryWhenPatchConflicts
 NAME_ATTEMPTS_MAX = 8
+MUTATORS = ("mutatingadmissionpolicybindings", "mutatingwebhookconfigurations")
+EXPIRY_COST = 50  # of deleting one event
 
 
 class Writes(Part):
@@ -96,7 +100,10 @@ class Writes(Part):
         request, world = operation.request, self.server.world
         series = series_of(request)
         rng = self.server.rng if series is None else world.series.current(series)
-        context = Context(self.server.now, rng, self.objects, operation.user, operation.taken)
+        is_from_outside = operation.client.startswith(WORKSTATION)
+        context = Context(
+            self.server.now, rng, self.objects, operation.user, operation.taken, is_from_outside
+        )
         objects = self.objects
         objects.answers, objects.waited = answers or {}, 0
         try:
@@ -115,6 +122,8 @@ class Writes(Part):
             return
         if operation.current is None and not request.subresource:
             self.check_quota(operation, outcome.document)
+        if isinstance(outcome, Write) and not request.verb.startswith("delete"):
+            self.check_size(operation, outcome.document, is_from_outside)
         if series is not None and not request.options.get("dryRun"):
             world.series.advance(series)
         operation.outcome = outcome
@@ -123,10 +132,7 @@ class Writes(Part):
     def webhooks_answered(self, entry: tuple[Operation, dict[str, str]]) -> None:
         """Decide with the answers of the webhooks."""
         operation, answers = entry
-        try:
-            self.attempt(operation, answers)
-        except StatusError as error:
-            self.server.fail(operation, error)
+        self.server.proceed(operation, self.attempt, answers)
 
     def refused_by_webhook(self, entry: tuple[Operation, StatusError]) -> None:
         """Respond with an error that had to wait for webhooks."""
@@ -142,6 +148,22 @@ class Writes(Part):
             if other.request.verb == "create" and isinstance(other.outcome, Write)
         ]
         self.server.quota.check(operation.kind, new, self.server.cache, coming)
+
+    def check_size(self, operation: Operation, new: Document, is_from_outside: bool) -> None:
+        """Raise RequestEntityTooLarge or Forbidden if an object is too large to store. What a component
+        writes counts only as far as a policy or a webhook may have made it grow."""
+        request, server = operation.request, self.server
+        if not is_from_outside and not any(map(server.cache.of_kind, MUTATORS)):
+            return
+        size = size_of(new)
+        charge(size.cost // 2)
+        if is_from_outside:
+            check_values(operation.kind, new, size)
+        known = (
+            0 if is_from_outside else max(size_of(each).cost for each in (request.body, operation.current))
+        )
+        if not request.options.get("dryRun"):
+            server.quota.count_written(operation.kind, new, size.cost - known, server.world)
 
     def under_way(self) -> Iterable[Operation]:
         """The operations whose result is not in the cache yet."""
@@ -270,11 +292,15 @@ class Writes(Part):
         """Delete the events that were not updated for an hour."""
         world, oldest = self.server.world, timestamp(self.server.now - EVENT_TTL)
         because, world.because = world.because, ()
-        for cached in list(self.server.cache.of_kind("events").values()):
-            metadata = cached.document["metadata"]
-            if (cached.document.get("lastTimestamp") or metadata["creationTimestamp"]) < oldest:
-                place = metadata["namespace"], metadata["name"]
-                self.server.handle(Request(0, "delete", "events", *place, user=APISERVER), "")
+        with budget(EVENT_COST_MAX):
+            for cached in list(self.server.cache.of_kind("events").values()):
+                metadata = cached.document["metadata"]
+                if units_left() < EVENT_COST_MAX // 4:
+                    break  # the others are deleted next time
+                if (cached.document.get("lastTimestamp") or metadata["creationTimestamp"]) < oldest:
+                    charge(EXPIRY_COST)
+                    place = metadata["namespace"], metadata["name"]
+                    self.server.handle(Request(0, "delete", "events", *place, user=APISERVER), "")
         world.because = because
 
     def delete_collection(self, operation: Operation) -> None:
@@ -288,6 +314,7 @@ class Writes(Part):
                 Response(request.id, 200, list_document(kind, [], self.server.cache.revision)),
                 operation.because,
             )
+        children = []
         for _, cached in found:
             metadata = cached.document["metadata"]
             part = replace(request, verb="delete", name=metadata["name"], namespace=metadata.get("namespace"))
@@ -295,11 +322,13 @@ class Writes(Part):
                 part, operation.client, kind, operation.user, operation.because, operation.asked
             )
             child.parent = operation
-            try:
-                self.locate(child)
-                self.attempt(child)
-            except StatusError as error:
-                self.server.fail(child, error)
+            children.append(child)
+        self.server.proceed_with_all((children, self.delete_part))
+
+    def delete_part(self, operation: Operation) -> None:
+        """Delete one object of a deletecollection."""
+        self.locate(operation)
+        self.attempt(operation)
 
     def object_deleted(self, parent: Operation, body: Document | None, because: Causes) -> None:
         """One object of a deletecollection was deleted, or did not exist any more."""
@@ -340,8 +369,11 @@ class Lookup:
         return self.writes.server.cache.find(plural, key)
 
     def all(self, plural: str) -> list[Document]:
-        """All objects of a kind."""
-        return self.writes.server.cache.all(plural)
+        """All objects of a kind. Raises TooExpensive."""
+        found = self.writes.server.cache.all(plural)
+        if found:
+            charge(len(found) // 2)
+        return found
 
     def newest(self, plural: str) -> list[Document]:
         """All objects of a kind, including the writes of this server that are not committed yet."""

@@ -123,7 +123,7 @@ class CronJobController(Controller):
         if any(job.name == name for job in jobs):
             return
         # Jobs that somebody else created are not among the active ones.
-        active = {reference["uid"] for reference in status["active"]}
+        active = {reference.get("uid") for reference in status["active"]}
         running = [job for job in jobs if job.uid in active and not job.is_being_deleted]
         if running and cron_job.concurrency_policy == "Forbid":
             yield WriteEvent(

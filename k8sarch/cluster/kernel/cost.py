@@ -64,3 +64,14 @@ def budget(units: Cost) -> Iterator[None]:
         yield
     finally:
         meter.limit = outer
+
+
+@contextmanager
+def unmetered() -> Iterator[None]:
+    """Do not count the work of the block, which fills a cache and was paid for earlier."""
+    spent, limit = meter.spent, meter.limit
+    meter.limit = maxsize
+    try:
+        yield
+    finally:
+        meter.spent, meter.limit = spent, limit

@@ -52,7 +52,7 @@ OPERATIONS_MAX = 100  # in one transaction
 SNAPSHOTS_MAX = 2
 API_SERVER = "api-server"
 VERSION, STORAGE_VERSION = "3.7.0", "3.7.0"  # of kubeadm 1.37
-PIPE = re.compile(r"(?P<command>.+?)(?: *\| *grep (?P<quote>['\"]?)(?P<word>[^'\"|]+)(?P=quote))?")
+GREP = re.compile(r" *grep (?P<quote>['\"]?)(?P<word>[^'\"|]+)(?P=quote)")
 OPTION = re.compile(r"--?(?P<name>[a-z-]+)(?:=(?P<value>\S*))?")
 OPTIONS = {"w": "write-out", "write-out": "write-out", "endpoints": "endpoints", "rev": "rev", "cluster": ""}
 NUMBER = re.compile(r"\d{1,15}", re.ASCII)
@@ -80,9 +80,10 @@ class Typed(NamedTuple):
 
 def parse(line: str) -> Typed | None:
     """Parse a line, or return None if an option is not valid."""
-    typed = PIPE.fullmatch(line)
+    command, _, piped = line.rpartition("|")
+    grep = GREP.fullmatch(piped)
     words, options = [], {}
-    given = iter(typed["command"].split()[1:] if typed else ())
+    given = iter((command if grep else line).split()[1:])
     for word in given:
         found = OPTION.fullmatch(word)
         if found is None:
@@ -94,7 +95,7 @@ def parse(line: str) -> Typed | None:
     format_, revision = options.get("write-out", "simple"), options.get("rev", "0")
     if format_ not in ("simple", "fields") or not NUMBER.fullmatch(revision):
         return None
-    return Typed(tuple(words), options, (typed and typed["word"]) or "")
+    return Typed(tuple(words), options, grep["word"] if grep else "")
 
 
 def endpoint(member: str) -> str:
@@ -348,4 +349,4 @@ def fields_of(member: str, status: StatusReply) -> str:
 def value_text(key_value: KeyValue) -> str:
     """Return a value as readable text."""
     value = key_value.value
-    return indented(decoded(key_value)) if "metadata" in value else str(value)
+    return indented(decoded(key_value)) if isinstance(value, dict) else str(value)

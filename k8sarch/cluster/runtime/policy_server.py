@@ -15,17 +15,17 @@ kubernetes.io/docs/reference/access-authn-authz/extensible-admission-controllers
 """
 
 from base64 import b64encode
-from functools import lru_cache
 from typing import Any
 
 import orjson
 
-from ..api.cel import CelError, Evaluation, Failure, TooExpensive, parsed
+from ..api.cel import COST_MAX, CelError, Evaluation, Failure
+from ..api.document import get
 from ..api.yaml_documents import NotYaml, documents_in_yaml
+from ..kernel.cost import TooExpensive, budget, charge
 
 VERSION = "admission.k8s.io/v1"
 RULES_FILE = "/etc/policy/rules.yaml"
-STEPS_MAX = 200_000  # of all conditions of one answer
 FORBIDDEN = 403
 
 
@@ -36,7 +36,13 @@ class Unusable(Exception):
 def reviewed(content: str, rules: str) -> tuple[int, str]:
     """Return the status and the body of the answer to an AdmissionReview."""
     try:
-        return 200, orjson.dumps(answer_to(request_in(content), rules_in(rules))).decode()
+        with budget(COST_MAX):
+            charge(len(content) // 100)
+            return 200, orjson.dumps(answer_to(request_in(content), rules_in(rules))).decode()
+    except TooExpensive:
+        return 500, "the rules exceed the cost limit\n"
+    except orjson.JSONEncodeError as error:  # the request is nested too deeply
+        return 500, f"{error}\n"
     except Unusable as error:
         return 500, f"{error}\n"
 
@@ -46,10 +52,10 @@ def log_line(content: str, status: int, text: str) -> str:
     if status != 200:
         return f"error: {text}"
     request, response = request_in(content), orjson.loads(text)["response"]
-    place = "/".join(filter(None, (request.get("namespace"), request.get("name"))))
+    place = "/".join(str(request[field]) for field in ("namespace", "name") if request.get(field))
     verdict = "allowed" if response["allowed"] else f"denied: {response['status']['message']}"
     changed = " with a patch" if "patch" in response else ""
-    kind = (request.get("kind") or {}).get("kind")
+    kind = get(request, "kind.kind")
     return f"{request.get('operation')} {kind} {place}: {verdict}{changed}\n"
 
 
@@ -65,7 +71,6 @@ def request_in(content: str) -> dict[str, Any]:
     return request
 
 
-@lru_cache(64)
 def rules_in(text: str) -> tuple[dict[str, Any], ...]:
     """Parse the rules. Raises Unusable."""
     try:
@@ -81,7 +86,7 @@ def rules_in(text: str) -> tuple[dict[str, Any], ...]:
 def answer_to(request: dict[str, Any], rules: tuple[dict[str, Any], ...]) -> dict[str, Any]:
     """Return the AdmissionReview with the response. Raises Unusable."""
     names = {"request": request, "object": request.get("object"), "oldObject": request.get("oldObject")}
-    evaluation, patch, warnings = Evaluation(STEPS_MAX), [], []
+    evaluation, patch, warnings = Evaluation(), [], []
     response: dict[str, Any] = {"uid": request.get("uid"), "allowed": True}
     for rule in rules:
         if not holds(rule.get("if"), names, evaluation):
@@ -107,6 +112,6 @@ def holds(condition: Any, names: dict[str, Any], evaluation: Evaluation) -> bool
     if condition is None:
         return True
     try:
-        return evaluation.value(parsed(str(condition)), names) is True
-    except (CelError, Failure, TooExpensive) as error:
+        return evaluation.result(str(condition), names) is True
+    except (CelError, Failure) as error:
         raise Unusable(f"the condition '{condition}' cannot be evaluated: {error}") from error

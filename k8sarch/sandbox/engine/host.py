@@ -48,9 +48,19 @@ from k8sarch.sandbox.limits import (
 )
 from k8sarch.sandbox.meter import COMMANDS, LATENESS, meter
 from k8sarch.sandbox.projection.commands import is_read_only
-from k8sarch.sandbox.requests import DropBranch, Go, Live, RequestError, Step, ToBranch, Travel, encoded
+from k8sarch.sandbox.requests import (
+    DropBranch,
+    Go,
+    LimitReached,
+    Live,
+    RequestError,
+    Step,
+    ToBranch,
+    Travel,
+    encoded,
+)
 from k8sarch.sandbox.storage import store
-from k8sarch.sandbox.storage.writer import NOT_WRITTEN, writing
+from k8sarch.sandbox.storage.writer import NOT_WRITTEN, WriterFailed, writing
 from k8sarch.sandbox.watchdog import StepFailed
 from k8sarch.site.fair_queue import FairQueue
 
@@ -170,7 +180,7 @@ class Host:
             if is_change:
                 _check_writable(sandbox)
             if len(sandbox.tape.lines) >= TAPE_LINES_MAX:
-                raise RequestError(
+                raise LimitReached(
                     _(
                         "This sandbox has had {tape_lines} commands, the maximum. Start over to continue."
                     ).format(tape_lines=TAPE_LINES_MAX)
@@ -199,8 +209,10 @@ class Host:
                     sandbox.playback.play(sandbox.cluster.now)
                 await self.worker.cpu.pause()
                 number = self.worker.change(sandbox, self.worker.give, sandbox, command, request_id)
-            except store.TooMany as error:
+            except WriterFailed as error:
                 raise RequestError(str(error)) from error
+            except store.TooMany as error:
+                raise LimitReached(str(error)) from error
             except TAPE_MAY_DIFFER:
                 raise
             except DatabaseError as error:

@@ -27,6 +27,10 @@ TOGETHER_MAX = 200
 NOT_WRITTEN = gettext_noop("Your change could not be saved, so nothing was changed. Try again.")
 
 
+class WriterFailed(store.TooMany):
+    """The thread that writes has failed. Unlike after a limit, a later write can succeed."""
+
+
 @dataclass(slots=True)
 class Write:
     """A function that writes rows. `future` is resolved when they are on disk. `context` has the user's
@@ -65,7 +69,7 @@ class Writing:
         loop = asyncio.get_running_loop()
         while self.waiting:
             some, self.waiting = self.waiting[:TOGETHER_MAX], self.waiting[TOGETHER_MAX:]
-            refusals: list[Refusal | None] = [store.TooMany(_(NOT_WRITTEN))] * len(some)
+            refusals: list[Refusal | None] = [WriterFailed(_(NOT_WRITTEN))] * len(some)
             try:
                 refusals = await loop.run_in_executor(self.thread, write_together, some)
             finally:  # every caller gets an answer, even after an unexpected error

@@ -2,8 +2,9 @@
 
 import pytest
 
-from k8sarch.cluster.api.cel import CelError, Evaluation, Failure, TooExpensive, parsed
+from k8sarch.cluster.api.cel import COST_MAX, CelError, Evaluation, Failure, parsed
 from k8sarch.cluster.api.cel.checker import checked, type_of
+from k8sarch.cluster.kernel.cost import TooExpensive, budget
 
 SELF = {
     "replicas": 3,
@@ -25,7 +26,8 @@ SCHEMA = {
 
 
 def computed(text):
-    return Evaluation().value(parsed(text), {"self": SELF})
+    with budget(COST_MAX):
+        return Evaluation().result(text, {"self": SELF})
 
 
 @pytest.mark.parametrize(
@@ -87,7 +89,7 @@ def test_an_expression_without_a_value_says_why(text, error):
 )
 def test_mistakes_are_found_before_an_expression_is_computed(text, error):
     try:
-        checked(parsed(text), {"self": type_of(SCHEMA)})
+        checked(parsed(text).root, {"self": type_of(SCHEMA)})
         found = None
     except CelError as wrong:
         found = wrong.why
@@ -96,7 +98,7 @@ def test_mistakes_are_found_before_an_expression_is_computed(text, error):
 
 def test_an_error_shows_its_place():
     with pytest.raises(CelError) as wrong:
-        checked(parsed("true &&\nself.foo"), {"self": type_of(SCHEMA)})
+        checked(parsed("true &&\nself.foo").root, {"self": type_of(SCHEMA)})
 
     assert wrong.value.shown("true &&\nself.foo") == (
         "ERROR: <input>:2:5: undefined field 'foo'\n | self.foo\n | ....^"
@@ -137,4 +139,4 @@ def test_objects_are_constructed_for_patches():
 
     assert computed(text) == {"spec": {"size": 2, "kind": "a"}}
     with pytest.raises(CelError, match="undeclared reference to 'Other'"):
-        checked(parsed("Other{size: 1}"), {})
+        checked(parsed("Other{size: 1}").root, {})

@@ -1,5 +1,6 @@
 """The rules of custom kinds, in `x-kubernetes-validations`."""
 
+from k8sarch.cluster.api.cel import Evaluation
 from k8sarch.cluster.api.custom_rules import broken_rules, rule_problems, rules_in
 
 COLOUR = {
@@ -34,7 +35,7 @@ def broken(schema, spec, old=None):
 
 
 def wrong(*rules, **properties):
-    return [str(problem) for problem in rule_problems(schema(*rules, **properties), "schema")]
+    return [str(problem) for problem in rule_problems(schema(*rules, **properties), "schema", Evaluation())]
 
 
 def test_a_broken_rule_says_what_its_author_wrote():

@@ -7,7 +7,6 @@ import pytest
 from k8sarch.cluster.api.custom_kinds import custom_kind
 from k8sarch.cluster.api.structural import (
     BRANCHES_MAX,
-    is_well_formed,
     problems_in,
     schema_problems,
     with_defaults,
@@ -211,12 +210,9 @@ def test_a_column_needs_a_path_that_can_be_read(context):
         ({"type": "array"}, "items: Required value: must be specified"),
         ({"type": "string", "pattern": "("}, "pattern: Invalid value"),
         ({"type": "array", "uniqueItems": True, "items": {"type": "string"}}, "uniqueItems: Forbidden"),
-        ({"type": "array", "items": 5}, "schema.properties.a.items: Invalid value"),
-        (
-            {"type": "array", "items": {"type": "string", "minLength": "x"}},
-            "a.items.minLength: Invalid value",
-        ),
-        ({"type": "string", "anyOf": [{"type": "text"}]}, 'a.anyOf[0].type: Unsupported value: "text"'),
+        ({"type": "array", "anyOf": [{"uniqueItems": True}]}, "anyOf[0].uniqueItems: Forbidden"),
+        ({"type": "number", "multipleOf": 0}, "multipleOf: Invalid value"),
+        ({"type": "string", "anyOf": [{"type": "text"}]}, '[a].anyOf[0].type: Unsupported value: "text"'),
         ({"type": "string", "anyOf": [{"$ref": "http://a.example.com"}]}, "$ref is not supported"),
         ({"type": "object", "not": {"patternProperties": {"(": {}}}}, "patternProperties is not supported"),
         ({"type": "string", "anyOf": [{}] * (BRANCHES_MAX + 1)}, "Too many"),
@@ -254,22 +250,49 @@ def test_a_watch_of_such_a_kind_can_be_saved():
 
 
 @pytest.mark.parametrize(
-    ("keyword", "value"),
+    "items",
     [
-        ("type", "text"),
-        ("required", []),
-        ("required", ["a", "a"]),
-        ("items", {"type": 5}),
-        ("minLength", -1),
-        ("minimum", "1"),
-        ("properties", {"a": {"enum": []}}),
-        ("additionalProperties", 1),
-        ("anyOf", [{"pattern": 5}]),
-        ("unknown", {}),
+        5,
+        [],
+        {"minLength": "x"},
+        {"minimum": "1"},
+        {"additionalProperties": 1},
+        {"x-kubernetes-validations": [1]},
     ],
 )
-def test_the_quick_check_of_a_schema_accepts_only_valid_ones(keyword, value):
-    assert is_well_formed(
-        {"type": "object", "properties": {"a": {"type": "array", "items": {"type": "string"}}}}
-    )
-    assert not is_well_formed({"type": "object", keyword: value})
+def test_the_keywords_of_inner_schemas_have_types(context, items):
+    schema = {"type": "object", "properties": {"spec": {"type": "array", "items": items}}}
+    patch = {"spec": {"versions": [version("v1", True, schema={"openAPIV3Schema": schema})]}}
+
+    code, body = context.ask("patch", "customresourcedefinitions", None, LAMPS, patch, patchType="merge")
+
+    assert code == 400 and "cannot unmarshal" in body["message"]
+
+
+@pytest.mark.parametrize(
+    ("schema", "good", "bad", "problem"),
+    [
+        ({"type": "number"}, 1, True, 'must be of type number: "boolean"'),
+        ({"type": "integer", "nullable": True}, None, 1.5, 'must be of type integer: "number"'),
+        ({"enum": [1]}, 1, True, "Unsupported value: true"),
+        ({"minimum": 1}, 1, 0, "should be greater than or equal to 1"),
+        ({"maximum": 1, "exclusiveMaximum": True}, 0, 1, "should be less than 1"),
+        ({"multipleOf": 0.1}, 0.3, 0.35, "should be a multiple of 0.1"),
+        ({"minLength": 1}, "a", "", "should be at least 1 chars long"),
+        ({"maxLength": 1}, "a", "ab", "Too long: may not be more than 1 bytes"),
+        ({"minItems": 1}, [1], [], "should have at least 1 items"),
+        ({"maxItems": 1}, [1], [1, 2], "Too many: 2"),
+        ({"minProperties": 1}, {"b": 1}, {}, "should have at least 1 properties"),
+        ({"maxProperties": 0}, {}, {"b": 1}, "should have at most 0 properties"),
+        ({"additionalProperties": {"type": "string"}}, {"b": ""}, {"b": 1}, "a.b in body must be of type"),
+        ({"x-kubernetes-list-type": "set"}, [1, 2], [1, 1], "a[1]: Duplicate value: 1"),
+        ({"allOf": [{"minimum": 1}, {"maximum": 2}]}, 2, 3, "should be less than or equal to 2"),
+        ({"anyOf": [{"type": "integer"}, {"type": "string"}]}, "a", [], "at least one schema (anyOf)"),
+        ({"oneOf": [{"minimum": 1}, {"minimum": 2}]}, 1, 2, "one and only one schema (oneOf)"),
+        ({"not": {"required": ["b"]}}, {}, {"b": 1}, "must not validate the schema (not)"),
+    ],
+)
+def test_each_keyword_is_validated(schema, good, bad, problem):
+    assert not list(problems_in({"properties": {"a": schema}}, {"a": good}))
+    (found,) = problems_in({"properties": {"a": schema}}, {"a": bad})
+    assert problem in str(found)

@@ -628,7 +628,8 @@ def test_an_object_larger_than_etcd_takes_is_refused_in_its_words():
     context = Context().open_shop()
     context.ask("create", "configmaps", "shop", body={"metadata": {"name": "large"}})
 
-    code, _ = context.ask("patch", "configmaps", "shop", "large", body={"data": {"a": "x" * 1_572_000}})
+    escaped = "\n" * 786_000  # twice as long in JSON
+    code, _ = context.ask("patch", "configmaps", "shop", "large", body={"data": {"a": escaped}})
     assert code == 200
 
     code, status = context.ask("patch", "configmaps", "shop", "large", body={"data": {"b": "x" * 1_000}})
@@ -727,8 +728,8 @@ def test_a_store_without_space_refuses_large_writes_only():
         body = {"data": {"text": str(number) * length}}
         return context.ask("patch", "configmaps", "shop", "large", body=body)
 
-    answers = [write(number, 1_560_000) for number in (1, 2, 3, 4, 5, 6, 7, 8, 9, 1, 2)]
-    assert [code for code, _ in answers] == [200] * 10 + [500]
+    answers = [write(number % 9, 1_000_000) for number in range(17)]
+    assert [code for code, _ in answers] == [200] * 16 + [500]
     assert "at most 16 MiB" in answers[-1][1]["message"]
     assert write(1, 1_000)[0] == 200
 
@@ -776,13 +777,13 @@ def test_lists_that_the_cluster_compares_have_a_maximum(context):
 
 def test_node_ports_come_to_an_end():
     context = Context().open_shop()
-    ports = [{"name": f"p{number}", "port": number} for number in range(1, 901)]
+    ports = [{"name": f"p{number}", "port": number} for number in range(1, 301)]
     spec = {"type": "NodePort", "selector": {"app": "web"}, "ports": ports}
 
-    services = [{"metadata": {"name": name}, "spec": spec} for name in "abc"]
+    services = [{"metadata": {"name": name}, "spec": spec} for name in "abcdefghi"]
     answers = [context.ask("create", "services", "shop", body=service) for service in services]
-    assert [code for code, _ in answers] == [201, 201, 500]
-    assert answers[2][1]["message"].endswith("failed to allocate a nodePort: range is full")
+    assert [code for code, _ in answers] == [201] * 8 + [500]
+    assert answers[-1][1]["message"].endswith("failed to allocate a nodePort: range is full")
 
 
 def test_the_pods_of_a_deleted_job_stay_unless_the_client_asks_otherwise(context):

@@ -6,12 +6,14 @@ Simplified: only the first error is reported. Types inside the results of some f
 
 from typing import Any, NamedTuple
 
+from ...kernel.cost import charge
 from ..document import Document
 from .evaluation import unescaped
 from .library import FUNCTIONS, TYPES
 from .parser import CelError, Node
 
 FORMATS = {"byte": "bytes", "date": "timestamp", "date-time": "timestamp", "duration": "duration"}
+NESTING_MAX = 8
 PLAIN = {"boolean": "bool", "integer": "int", "number": "double"}
 NEVER_NULL = frozenset(("bool", "int", "double", "string", "bytes", "list", "map"))
 
@@ -38,6 +40,7 @@ METADATA = Type("object", None, {"name": STRING, "generateName": STRING})
 
 def type_of(schema: Document, is_root: bool = False) -> Type:
     """The type of the values of a structural schema."""
+    charge(1)
     kind, others = schema.get("type"), schema.get("additionalProperties")
     if kind == "array":
         return Type("list", type_of(schema.get("items") or {}))
@@ -54,7 +57,8 @@ def type_of(schema: Document, is_root: bool = False) -> Type:
 
 
 def checked(node: Node, names: Types) -> Type:
-    """The type of an expression whose variables have these types. Raises CelError."""
+    """The type of an expression whose variables have these types. Raises CelError, TooExpensive."""
+    charge(3)
     match node.kind:
         case "literal":
             return Type(TYPES[type(node.value)])
@@ -68,9 +72,9 @@ def checked(node: Node, names: Types) -> Type:
             found = field_type(node, checked(node.parts[0], names))
             return BOOL if node.kind == "has" else found
         case "list":
-            return Type("list", common([checked(part, names) for part in node.parts]))
+            return holding("list", common([checked(part, names) for part in node.parts]))
         case "map":
-            return Type("map", common([checked(part, names) for part in node.parts][1::2]))
+            return holding("map", common([checked(part, names) for part in node.parts][1::2]))
         case "object":
             if node.value.partition(".")[0] not in CONSTRUCTED:
                 raise CelError(f"undeclared reference to '{node.value}' (in container '')", node.at)
@@ -82,9 +86,24 @@ def checked(node: Node, names: Types) -> Type:
     return call_type(node, names)
 
 
+def holding(kind: str, item: Type) -> Type:
+    """The type of a container that an expression makes. Beyond NESTING_MAX, its items have any type."""
+    inner: Type | None = item
+    for _ in range(NESTING_MAX):
+        inner = inner and inner.item
+    return Type(kind, item if inner is None else DYN)
+
+
 def common(types: list[Type]) -> Type:
     """The type of the items of a literal."""
-    return types[0] if types and all(each == types[0] for each in types) else DYN
+    return types[0] if types and all(is_same(each, types[0]) for each in types) else DYN
+
+
+def is_same(one: Type | None, other: Type | None) -> bool:
+    """Whether two types are the same. Each object of a schema has a type of its own, as in Kubernetes."""
+    if one is None or other is None:
+        return one is other
+    return one.kind == other.kind and one.fields is other.fields and is_same(one.item, other.item)
 
 
 def field_type(node: Node, target: Type) -> Type:
@@ -126,11 +145,11 @@ def macro_type(node: Node, names: Types) -> Type:
         case "filter":
             return Type("list", inner[variables[0]])
         case "map" | "transformList":
-            return Type("list", found[-1])
+            return holding("list", found[-1])
         case "transformMap":
-            return Type("map", found[-1])
+            return holding("map", found[-1])
         case "optMap":
-            return Type("optional_type", found[-1])
+            return holding("optional_type", found[-1])
         case "optFlatMap":
             return found[-1]
     return BOOL

@@ -1,4 +1,4 @@
-"""Evaluates CEL expressions, with a limit for their cost.
+"""Evaluates CEL expressions, and charges the cost meter for it.
 
 Source: cel-go `interpreter/interpretable.go`; apiserver `pkg/apis/cel/config.go` for the limits.
 Simplified: the cost of a CEL expression is counted in other units than upstream, so that its limit differs.
@@ -6,22 +6,35 @@ It is not estimated when a rule is created.
 """
 
 from collections.abc import Callable, Iterable
+from functools import lru_cache
+from itertools import repeat
+from math import isfinite
 from typing import Any
 
+from ...kernel.cost import TooExpensive, charge
 from ..document import Document
-from .library import FUNCTIONS, NONE, TYPES, Failure, Maybe, TooLarge, to_text
-from .parser import Node, parsed
+from ..patterns import Patterns
+from .library import (
+    FUNCTIONS,
+    NONE,
+    TAKE_PATTERNS,
+    TEXT_STEP,
+    TYPES,
+    Failure,
+    Maybe,
+    Overload,
+    Url,
+    deeper,
+    to_text,
+)
+from .parser import Expression, Node, parsed
 
-CALL_STEPS_MAX = 100_000
+COST_MAX = 70_000  # of the rules of one object, or of one policy; callers open this budget
 MESSAGE_MAX = 5 * 1024  # characters
-TEXT_STEP = 20  # characters that cost as much as one step
+KEYS = (str, int, float)  # what can be looked up in a map
 NO_OVERLOAD = "no such overload"
 ESCAPES = {"__underscores__": "__", "__dot__": ".", "__dash__": "-", "__slash__": "/"}
 Names = dict[str, Any]
-
-
-class TooExpensive(Exception):
-    """The expression takes more steps than it may."""
 
 
 def unescaped(field: str) -> str:
@@ -34,28 +47,38 @@ def unescaped(field: str) -> str:
 
 
 class Evaluation:
-    """Evaluates expressions until `steps` are used up."""
+    """Evaluates the expressions of one request, and charges the cost meter. It pays for parsing each
+    expression and pattern only once."""
 
-    def __init__(self, steps: int = CALL_STEPS_MAX) -> None:
-        self.steps = steps
+    def __init__(self) -> None:
+        self.expressions: dict[str, Expression] = {}
+        self.patterns = Patterns()
 
-    def plain(self, value: Any) -> Any:
-        """The value as JSON has it."""
-        self.spend(1 + size_of(value))
+    def parsed(self, text: str) -> Expression:
+        """Parse an expression. Raises CelError, TooExpensive."""
+        if text not in self.expressions:
+            self.expressions[text] = parsed(text)
+        return self.expressions[text]
+
+    def result(self, text: str, names: Names) -> Any:
+        """Parse and evaluate an expression. Raises CelError, Failure, TooExpensive."""
+        return self.value(self.parsed(text).root, names)
+
+    def plain(self, value: Any, depth: int = 0) -> Any:
+        """The value as JSON has it. Raises Failure, TooExpensive."""
+        charge(1 + size_of(value))
         if isinstance(value, dict):
-            return {str(key): self.plain(each) for key, each in value.items()}
+            charge(sum(map(size_of, value)))
+            return {str(key): self.plain(each, deeper(depth)) for key, each in value.items()}
         if isinstance(value, list):
-            return [self.plain(each) for each in value]
+            return [self.plain(each, deeper(depth)) for each in value]
+        if isinstance(value, float) and not isfinite(value):
+            raise Failure(f"json: unsupported value: {value}")
         return value if value is None or isinstance(value, bool | int | float | str) else to_text(value)
-
-    def spend(self, steps: int) -> None:
-        self.steps -= steps
-        if self.steps < 0:
-            raise TooExpensive
 
     def value(self, node: Node, names: Names) -> Any:
         """Evaluate an expression. Raises Failure, TooExpensive."""
-        self.spend(1)
+        charge(1)
         match node.kind:
             case "literal":
                 return node.value
@@ -84,7 +107,7 @@ class Evaluation:
         if not rule.get("messageExpression"):
             return ""
         try:
-            text = self.value(parsed(rule["messageExpression"]), names)
+            text = self.result(rule["messageExpression"], names)
         except (Failure, TooExpensive):
             return ""
         text = text.strip() if isinstance(text, str) else ""
@@ -124,6 +147,7 @@ class Evaluation:
 
     def called(self, node: Node, names: Names) -> Any:
         """The result of a function, a method or an operator."""
+        charge(1)
         name, parts = node.value, node.parts
         match name:
             case "_&&_" | "_||_":
@@ -150,19 +174,20 @@ class Evaluation:
 
     def applied(self, name: str, values: list[Any]) -> Any:
         """The result of the overload that takes these values."""
-        kinds = [TYPES[type(value)] for value in values]
-        for overload in FUNCTIONS.get(name, ()):
-            if len(overload.takes) == len(kinds) and all(
-                taken in (kind, "dyn") for taken, kind in zip(overload.takes, kinds, strict=True)
-            ):
-                self.spend(sum(map(size_of, values)))
-                try:
-                    result = overload.function(*values)
-                except TooLarge as error:
-                    raise TooExpensive from error
-                self.spend(size_of(result))
-                return result
-        raise Failure(NO_OVERLOAD)
+        overload = overload_for(name, tuple([TYPES[type(value)] for value in values]))
+        if overload.function is len:
+            return len(values[0])
+        charge(sum(map(size_of, values)))
+        if name in TAKE_PATTERNS:
+            text, values[1] = values[1], self.patterns[values[1]]
+            if values[1] is None:
+                raise Failure(f"error parsing regexp: `{text}`")
+        try:
+            result = overload.function(*values)
+        except OverflowError as error:
+            raise Failure(str(error)) from error
+        charge(size_of(result))
+        return result
 
     def later(self, node: Node, names: Names) -> Callable[[], bool]:
         """A condition that is evaluated only if it is needed."""
@@ -201,7 +226,7 @@ class Evaluation:
             return result if macro == "optFlatMap" else Maybe((result,))
         if not isinstance(target, list | dict):
             raise Failure(NO_OVERLOAD)
-        self.spend(len(target))
+        charge(2 + len(target) * (1 + len(names) // 16))
         if len(variables) == 2:
             pairs = target.items() if isinstance(target, dict) else enumerate(target)
             scopes = [{**names, variables[0]: key, variables[1]: each} for key, each in pairs]
@@ -222,36 +247,44 @@ class Evaluation:
             return {scope[variables[0]]: self.value(bodies[-1], scope) for scope in scopes}
         return [self.value(bodies[-1], scope) for scope in scopes]
 
-    def equal(self, one: Any, other: Any) -> bool:
+    def equal(self, one: Any, other: Any, depth: int = 0) -> bool:
         """Whether two values are equal. Numbers of different types can be."""
-        self.spend(1 + size_of(one))
+        charge(1 + size_of(one))
         if isinstance(one, bool) or isinstance(other, bool):
             return one is other
         if isinstance(one, int | float) and isinstance(other, int | float):
             return one == other
-        if type(one) is not type(other):
+        if TYPES[type(one)] != TYPES[type(other)]:
             return False
-        if isinstance(one, list):
-            return len(one) == len(other) and all(map(self.equal, one, other))
-        if isinstance(one, dict):
-            return one.keys() == other.keys() and all(self.equal(one[key], other[key]) for key in one)
         if isinstance(one, Maybe):
-            return self.equal(list(one.found), list(other.found))
+            one, other = list(one.found), list(other.found)
+        if isinstance(one, list):
+            return len(one) == len(other) and all(map(self.equal, one, other, repeat(deeper(depth))))
+        if isinstance(one, dict):
+            charge(sum(map(size_of, one)))
+            return one.keys() == other.keys() and all(
+                self.equal(one[key], other[key], deeper(depth)) for key in one
+            )
         return bool(one == other)
 
     def contained(self, wanted: Any, items: Any) -> bool:
         """The operator `in`."""
         if isinstance(items, dict):
-            return not isinstance(wanted, list | dict) and wanted in items
+            charge(size_of(wanted))
+            return isinstance(wanted, KEYS) and wanted in items
         if not isinstance(items, list):
             raise Failure(NO_OVERLOAD)
         return any(self.equal(wanted, each) for each in items)
 
     def indexed(self, target: Any, key: Any, is_optional: bool) -> Any:
         """An item of a list or a map."""
-        if isinstance(target, Maybe):
-            return self.indexed(target.found[0], key, True) if target.found else NONE
-        if isinstance(target, dict) and not isinstance(key, list | dict):
+        while isinstance(target, Maybe):
+            if not target.found:
+                return NONE
+            charge(1)
+            target, is_optional = target.found[0], True
+        if isinstance(target, dict) and isinstance(key, KEYS):
+            charge(size_of(key))
             if key in target:
                 return Maybe((target[key],)) if is_optional else target[key]
             missing = f"no such key: {key}"
@@ -266,15 +299,29 @@ class Evaluation:
         raise Failure(missing)
 
 
+@lru_cache(maxsize=1_024)
+def overload_for(name: str, kinds: tuple[str, ...]) -> Overload:
+    """The overload of a function for arguments of these types. Raises Failure."""
+    for overload in FUNCTIONS.get(name, ()):
+        if len(overload.takes) == len(kinds) and all(
+            taken in (kind, "dyn") for taken, kind in zip(overload.takes, kinds, strict=True)
+        ):
+            return overload
+    raise Failure(NO_OVERLOAD)
+
+
 def key_of(value: Any) -> Any:
     """The key of a map."""
     if isinstance(value, str | int):
+        charge(size_of(value))
         return value
     raise Failure(f"unsupported key type: {TYPES[type(value)]}")
 
 
 def size_of(value: Any) -> int:
-    """What it costs to read or write a value, in steps."""
-    if isinstance(value, str | bytes):
+    """What it costs to read or write a value, without the values in it."""
+    if isinstance(value, (str, bytes)):
         return len(value) // TEXT_STEP
-    return len(value) if isinstance(value, list | dict) else 0
+    if isinstance(value, (list, dict)):
+        return len(value) // 2
+    return len(value.text) if isinstance(value, Url) else 0

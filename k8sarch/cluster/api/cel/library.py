@@ -12,14 +12,20 @@ import operator
 import re
 from collections.abc import Callable
 from datetime import UTC, datetime, timedelta, timezone
+from itertools import islice
 from typing import Any, NamedTuple
 from urllib.parse import parse_qs, urlsplit
 
+from ...kernel.cost import charge, charge_bytes
+from ..document import FrozenDict, FrozenList
+from ..patterns import Pattern
 from ..quantity import thousandths
-from ..structural import pattern
+from ..sizes import DEPTH_MAX
 from ..validation import name_problem
 
-TEXT_MAX = 1 << 18  # characters of a text that a function makes
+TEXT_STEP = 50  # characters that cost one unit
+# The second argument of these functions is a text, which `Evaluation` compiles.
+TAKE_PATTERNS = ("matches", ".matches", ".find", ".findAll")
 DURATION = re.compile(r"([0-9]{1,18}(?:\.[0-9]{1,18})?)(h|ms|us|µs|ns|m|s)")
 UNITS = {"h": 3600.0, "m": 60.0, "s": 1.0, "ms": 1e-3, "us": 1e-6, "µs": 1e-6, "ns": 1e-9}
 OFFSET = re.compile(r"([+-]?)(\d\d):(\d\d)")
@@ -28,10 +34,6 @@ VERB = re.compile(r"%(?:\.(\d{1,2}))?(.)", re.DOTALL)
 
 class Failure(Exception):
     """An expression has no value, as with a missing key."""
-
-
-class TooLarge(Exception):
-    """A result would take too much memory."""
 
 
 class Maybe(NamedTuple):
@@ -73,6 +75,8 @@ TYPES: dict[type, str] = {
     type(None): "null_type",
     list: "list",
     dict: "map",
+    FrozenList: "list",
+    FrozenDict: "map",
     datetime: "timestamp",
     timedelta: "duration",
     Maybe: "optional_type",
@@ -208,6 +212,8 @@ def to_text(value: Any) -> str:
         return value.astimezone(UTC).isoformat().replace("+00:00", "Z")
     if isinstance(value, timedelta):
         return f"{to_text(value.total_seconds())}s"
+    if isinstance(value, Maybe):
+        return "optional.of(...)" if value.found else "optional.none()"
     return "null" if value is None else str(value)
 
 
@@ -230,6 +236,7 @@ def to_timestamp(text: str) -> datetime:
 
 
 def to_duration(text: str) -> timedelta:
+    charge(len(text))
     body = text.lstrip("+-")
     parts = DURATION.findall(body)
     if not parts or "".join(number + unit for number, unit in parts) != body:
@@ -259,21 +266,13 @@ add("string.size() int | bytes.size() int | list.size() int | map.size() int", l
 # Texts
 
 
-def fits(size: int) -> None:
-    """Raise TooLarge if a text of this size would take too much memory."""
-    if size > TEXT_MAX:
-        raise TooLarge
-
-
-def compiled(text: str) -> Any:
-    found = pattern(text)
-    if found is None:
-        raise Failure(f"error parsing regexp: `{text}`")
-    return found
+def charge_text(size: int) -> None:
+    """Pay for a text of this size before it is made."""
+    charge(size // TEXT_STEP)
 
 
 def replace(text: str, old: str, new: str, count: int = -1) -> str:
-    fits(len(text) + (text.count(old) if old else len(text) + 1) * len(new))
+    charge_text((text.count(old) if old else len(text) + 1) * (len(new) + 1))
     return text.replace(old, new, count)
 
 
@@ -289,7 +288,7 @@ def split(text: str, separator: str, count: int = -1) -> list[str]:
 def join(texts: list[str], separator: str = "") -> str:
     if any(not isinstance(each, str) for each in texts):
         raise Failure("no such overload")
-    fits(sum(map(len, texts)) + len(texts) * len(separator))
+    charge_text(sum(map(len, texts)) + len(texts) * len(separator))
     return separator.join(texts)
 
 
@@ -306,33 +305,24 @@ def character(text: str, place: int) -> str:
     return text[place : place + 1]
 
 
-def matches(text: str, wanted: str) -> bool:
-    return compiled(wanted).search(text) is not None
+def find_all(text: str, pattern: Pattern, count: int = -1) -> list[str]:
+    return list(islice(pattern.find_all(text), None if count < 0 else count))
 
 
-def find_all(text: str, wanted: str, count: int = -1) -> list[str]:
-    found = [each[0] for each in compiled(wanted).finditer(text)]
-    return found if count < 0 else found[:count]
-
-
-def find(text: str, wanted: str) -> str:
-    found = compiled(wanted).search(text)
-    return found[0] if found else ""
+def find(text: str, pattern: Pattern) -> str:
+    return next(pattern.find_all(text), "")
 
 
 def formatted(text: str, values: list[Any]) -> str:
     """Replace %s, %d, %f, %e, %x, %X, %o, %b and %% as `format` does."""
     rest = iter(values)
-    letters = len(text)
 
     def shown(found: re.Match[str]) -> str:
-        nonlocal letters
-        value = unlimited(found)
-        letters += len(value)
-        fits(letters)
+        value = converted(found)
+        charge(2 + len(value) // TEXT_STEP)
         return value
 
-    def unlimited(found: re.Match[str]) -> str:
+    def converted(found: re.Match[str]) -> str:
         digits, verb = found.groups()
         if verb == "%":
             return "%"
@@ -353,16 +343,31 @@ def formatted(text: str, values: list[Any]) -> str:
     return VERB.sub(shown, text)
 
 
-def listed(value: Any) -> str:
+def deeper(depth: int) -> int:
+    """The depth of the values in a container. Raises Failure before Python's recursion would."""
+    if depth > DEPTH_MAX:
+        raise Failure(f"max recursion depth exceeded: {DEPTH_MAX}")
+    return depth + 1
+
+
+def listed(value: Any, depth: int = 0) -> str:
     """A list or a map as `format` writes it."""
+    charge(2 + (len(value) if isinstance(value, dict) else 0))
     if isinstance(value, list):
-        text = f"[{join(list(map(listed, value)), ', ')}]"
+        text = f"[{join([listed(each, deeper(depth)) for each in value], ', ')}]"
     elif isinstance(value, dict):
-        pairs = [f"{to_text(key)}: {listed(value[key])}" for key in sorted(value, key=str)]
+        pairs = [f"{to_text(key)}: {listed(value[key], deeper(depth))}" for key in sorted(value, key=str)]
         text = f"{{{join(pairs, ', ')}}}"
     else:
         text = to_text(value)
+        charge_text(len(text))
     return text
+
+
+def last_index(text: str, part: str) -> int:
+    """Unlike the search from the beginning, Python's search from the end is quadratic."""
+    charge(len(text) * len(part) // 1_000)
+    return text.rfind(part)
 
 
 for name, work in (
@@ -371,9 +376,9 @@ for name, work in (
     ("contains", str.__contains__),
 ):
     add(f"string.{name}(string) bool", work)
-add("string.matches(string) bool | matches(string, string) bool", matches)
-add("string.lowerAscii() string", lambda text: re.sub("[A-Z]+", lambda found: found[0].lower(), text))
-add("string.upperAscii() string", lambda text: re.sub("[a-z]+", lambda found: found[0].upper(), text))
+add("string.matches(string) bool | matches(string, string) bool", lambda text, pattern: pattern.matches(text))
+add("string.lowerAscii() string", lambda text: text.encode().lower().decode())
+add("string.upperAscii() string", lambda text: text.encode().upper().decode())
 add("string.trim() string", str.strip)
 add("string.replace(string, string) string | string.replace(string, string, int) string", replace)
 add("string.split(string) list | string.split(string, int) list", split)
@@ -381,7 +386,7 @@ add("list.join() string | list.join(string) string", join)
 add("string.substring(int) string | string.substring(int, int) string", substring)
 add("string.charAt(int) string", character)
 add("string.indexOf(string) int | string.indexOf(string, int) int", str.find)
-add("string.lastIndexOf(string) int", str.rfind)
+add("string.lastIndexOf(string) int", last_index)
 add("string.find(string) string", find)
 add("string.findAll(string) list | string.findAll(string, int) list", find_all)
 add("string.format(list) string", formatted)
@@ -400,6 +405,7 @@ def of_plain(function: Callable[..., Any]) -> Callable[..., Any]:
     def checked(*lists: list[Any]) -> Any:
         if not all(isinstance(each, PLAIN) for items in lists for each in items):
             raise Failure("no such overload")
+        charge_bytes(sum(len(each) for items in lists for each in items if isinstance(each, (str, bytes))))
         try:
             return function(*lists)
         except TypeError as error:  # of a text and a number
@@ -500,6 +506,7 @@ def works(function: Callable[[str], Any]) -> Callable[[str], bool]:
 
 
 def to_url(text: str) -> Url:
+    charge(10 + len(text))
     try:
         found = urlsplit(text)
         if found.port != -1 and (found.scheme or text.startswith("/")):
@@ -510,6 +517,7 @@ def to_url(text: str) -> Url:
 
 
 def to_address(text: str) -> Address:
+    charge(10 + len(text) // 5)
     try:
         return ipaddress.ip_address(text)
     except ValueError as error:
@@ -517,6 +525,7 @@ def to_address(text: str) -> Address:
 
 
 def to_network(text: str) -> Network:
+    charge(20 + len(text) // 5)
     try:
         if "/" in text:
             return ipaddress.ip_network(text, strict=False)

@@ -7,9 +7,15 @@ import re
 from functools import lru_cache
 from typing import Any, NamedTuple
 
+from ...kernel.cost import charge
+
 DEPTH_MAX = 50  # of expressions in each other
 HEIGHT_MAX = 100  # of the tree
 TOKENS_MAX = 5_000
+LENGTH_MAX = 100_000  # characters, as upstream
+NAME_MAX = 1_000  # characters
+CACHED_MAX = 1_000  # characters; the trees of longer expressions would fill the memory
+NODE_COST = 6  # of parsing
 # The alternatives exclude each other, so that no text takes longer than its length.
 TOKEN = re.compile(
     r"""(?P<skip>[\t\n\f\r ]+|//[^\n]*)
@@ -20,7 +26,7 @@ TOKEN = re.compile(
     |(?P<name>[_a-zA-Z][_a-zA-Z0-9]*|`[a-zA-Z0-9_./ -]+`)
     |(?P<sign>&&|\|\||[<>=!]=|\?\.|\.\?|\[\?|[-+*/%<>!?:.,()[\]{}])
     |(?P<other>.)""",
-    re.VERBOSE | re.DOTALL,
+    re.VERBOSE | re.DOTALL | re.ASCII,
 )
 ESCAPE = re.compile(r"\\(x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8}|[0-3][0-7]{2}|.)", re.DOTALL)
 ESCAPES = {"a": "\a", "b": "\b", "f": "\f", "n": "\n", "r": "\r", "t": "\t", "v": "\v"}
@@ -92,6 +98,14 @@ class Node(NamedTuple):
     parts: tuple["Node", ...] = ()
 
 
+class Expression(NamedTuple):
+    """A parsed expression. `size`: the number of its nodes. `names`: the variables that it reads."""
+
+    root: Node
+    size: int
+    names: frozenset[str]
+
+
 class Token(NamedTuple):
     """A word of an expression. `kind`: literal, name, sign or end."""
 
@@ -112,6 +126,8 @@ def tokens_of(text: str) -> list[Token]:
             raise CelError(f"Syntax error: token recognition error at: '{word}'", at)
         if len(tokens) >= TOKENS_MAX:
             raise CelError(f"expression code point size exceeds limit: {TOKENS_MAX} tokens", at)
+        if kind == "name" and len(word) > NAME_MAX:
+            raise CelError(f"Syntax error: a name has more than {NAME_MAX} characters", at)
         if kind == "number":
             tokens.append(Token("literal", word, at, number_of(word, at)))
         elif kind in ("string", "raw"):
@@ -154,7 +170,8 @@ def unescaped(found: re.Match[str]) -> str:
     """The character of an escape."""
     code = found[1]
     if code[0] in "xuU" and len(code) > 1:
-        return chr(int(code[1:], 16))
+        letter = chr(int(code[1:], 16))
+        return letter.encode().decode()  # raises ValueError for a surrogate
     return chr(int(code, 8)) if len(code) == 3 else ESCAPES.get(code, code)
 
 
@@ -351,19 +368,34 @@ def too_deep(at: int) -> CelError:
     return CelError(f"max recursion depth exceeded: {DEPTH_MAX}", at)
 
 
-def check_height(root: Node) -> None:
-    """Raise CelError if the tree is too deep for recursion, as for a sum of 1,000 terms."""
-    waiting = [(root, 1)]
+def expression_of(text: str) -> Expression:
+    """Parse an expression. Raises CelError, also if its tree is too deep for recursion, as for a sum of 1,000
+    terms."""
+    root = Parser(text).whole()
+    waiting, size, names = [(root, 1)], 0, []
     while waiting:
         node, height = waiting.pop()
         if height > HEIGHT_MAX:
             raise too_deep(node.at)
+        size += 1
+        if node.kind == "name":
+            names.append(node.value)
         waiting += [(part, height + 1) for part in node.parts]
+    return Expression(root, size, frozenset(names))
 
 
-@lru_cache(maxsize=512)
-def parsed(text: str) -> Node:
-    """Parse an expression. Raises CelError."""
-    root = Parser(text).whole()
-    check_height(root)
-    return root
+cached_expression_of = lru_cache(maxsize=512)(expression_of)
+
+
+def parsed(text: str) -> Expression:
+    """Parse an expression, and pay for it even if it is in the cache. Raises CelError, TooExpensive."""
+    if len(text) > LENGTH_MAX:
+        raise CelError(f"expression code point size exceeds limit: size: {len(text)}, limit {LENGTH_MAX}")
+    charge(NODE_COST + len(text) // 3 + 3 * min(text.count("("), TOKENS_MAX))  # parentheses make no nodes
+    try:
+        expression = cached_expression_of(text) if len(text) <= CACHED_MAX else expression_of(text)
+    except CelError:
+        charge(NODE_COST * min(len(text), TOKENS_MAX) // 2)
+        raise
+    charge(NODE_COST * expression.size)
+    return expression

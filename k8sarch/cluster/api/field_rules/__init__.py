@@ -7,19 +7,17 @@ are validated.
 """
 
 from collections.abc import Iterator
-from itertools import islice
 from typing import Any
 
 from ..custom_kinds import CustomResource
 from ..document import Document
-from ..errors import Problem, required
+from ..errors import Problem, first_problems, required
 from ..resource import Resource
 from ..schema import Shape, shapes
 from . import cluster, network, pods, storage
-from .rule import WHOLE, Implied, Required, Rules
+from .rule import WHOLE, Implied, Required, Rules, not_negative
 
 RULES: dict[str, Rules] = pods.RULES | storage.RULES | network.RULES | cluster.RULES
-PROBLEMS_MAX = 100
 EMPTY: tuple[object, ...] = ("", [], None)
 
 
@@ -29,7 +27,18 @@ def field_problems(kind: type[Resource], document: Document, old: Document | Non
     if issubclass(kind, CustomResource):
         return []
     wanted = {field: value for field, value in document.items() if field != "status"}
-    return list(islice(struct_problems(shapes()[kind.kind], wanted, old, ""), PROBLEMS_MAX))
+    return first_problems(struct_problems(shapes()[kind.kind], wanted, old, ""))
+
+
+def status_problems(kind: type[Resource], document: Document) -> list[Problem]:
+    """Validate the status of an object of a built-in kind: no counter is negative, and addresses are
+    valid."""
+    status = document.get("status") or {}
+    counters = [(f"status.{field}", value) for field, value in status.items() if type(value) is int]
+    return first_problems(
+        (problem for path, value in counters for problem in not_negative(value, path)),
+        pods.status_problems(status) if kind.plural == "pods" else (),
+    )
 
 
 def struct_problems(shape: Shape, struct: Document, old: Any, path: str) -> Iterator[Problem]:

@@ -246,8 +246,9 @@ def node_field_requirement(expression: Document, path: str) -> Iterator[Problem]
 
 def spread_constraints(constraints: list[Document], path: str) -> Iterator[Problem]:
     pairs = [f"{{{each['topologyKey']}, {each['whenUnsatisfiable']}}}" for each in constraints]
+    last = {pair: place for place, pair in enumerate(pairs)}
     for place, pair in enumerate(pairs):
-        if pair in pairs[place + 1 :]:
+        if place < last[pair]:
             yield duplicate(f"{path}[{place}].{{topologyKey, whenUnsatisfiable}}", pair)
 
 
@@ -267,6 +268,15 @@ def template(template: Document, path: str) -> Iterator[Problem]:
     metadata = template.get("metadata") or {}
     yield from label_problems(metadata.get("labels") or {}, f"{path}.labels")
     yield from annotation_problems(metadata.get("annotations") or {}, f"{path}.annotations")
+
+
+def status_problems(status: Document) -> Iterator[Problem]:
+    """Validate the fields in the status of a pod that other components rely on."""
+    if status.get("podIP"):
+        yield from address(status["podIP"], "status.podIP")
+    yield from each(address)([entry["ip"] for entry in status.get("podIPs") or ()], "status.podIPs")
+    if status.get("nominatedNodeName"):
+        yield from subdomain(status["nominatedNodeName"], "status.nominatedNodeName")
 
 
 CONTAINER: Rules = {

@@ -84,11 +84,10 @@ class ValidatingAdmissionPolicy(Resource):
             here = f"spec.matchConditions[{place}]"
             yield from expression_problems(condition, "expression", names, here, "bool")
         variables: dict[str, Type] = {}
+        names["variables"] = Type("object", None, variables)  # each expression sees the earlier ones
         for place, variable in enumerate(spec.get("variables") or ()):
-            names["variables"] = Type("object", None, dict(variables))
             yield from expression_problems(variable, "expression", names, f"spec.variables[{place}]")
             variables[variable.get("name", "")] = DYN
-        names["variables"] = Type("object", None, variables)
         yield from self.rule_problems(names)
 
     def rule_problems(self, names: dict[str, Type]) -> Iterator[Problem]:
@@ -147,7 +146,7 @@ def expression_problems(
         yield required(f"{path}.{field}", f"{field} is not specified")
         return
     try:
-        found = checked(parsed(text), names)
+        found = checked(parsed(text).root, names)
     except CelError as error:
         yield invalid(f"{path}.{field}", text, f"compilation failed: {error.shown(text)}")
         return

@@ -6,7 +6,7 @@ from ..base64_fields import check_base64, without_breaks
 from ..document import Document
 from ..errors import Problem, forbidden, invalid
 from ..resource import AGE, NAME, Column, Field, Resource
-from ..validation import config_key_problems
+from ..validation import config_key_problems, data_size_problems
 
 
 class ConfigMap(Resource):
@@ -36,6 +36,7 @@ class ConfigMap(Resource):
     def problems(self) -> Iterator[Problem]:
         yield from config_key_problems(self.data, "data")
         yield from config_key_problems(self.binary_data, "binaryData")
+        yield from data_size_problems(self.data.values(), self.binary_data.values(), "[]")
         for key in self.data:
             if key in self.binary_data:
                 yield invalid(f"data[{key}]", key, "duplicate of key present in binaryData")

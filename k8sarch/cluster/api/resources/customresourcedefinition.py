@@ -3,22 +3,28 @@
 Source: apiextensions-apiserver `pkg/apis/apiextensions/v1/defaults.go`, `validation/validation.go`,
 `pkg/controller/status/naming_controller.go`, `establish`.
 Simplified: names are accepted at once, even if another definition of the same group uses them. Conversion
-between versions changes only the apiVersion; conversion webhooks are refused.
+between versions changes only the apiVersion; conversion webhooks are refused. A definition has at most 16
+versions, each with at most 50 columns.
 """
 
 from collections.abc import Iterator
 from typing import Any
 
 from ...kernel.clock import Instant
+from ...kernel.cost import charge
+from ..cel import Evaluation
 from ..custom_rules import rule_problems
 from ..document import Document, get
-from ..errors import Problem, forbidden, invalid, required, unsupported
+from ..errors import Problem, first_problems, forbidden, invalid, required, too_many, unsupported
 from ..jsonpath import Invalid, steps_of
 from ..resource import NAME, Column, Field, Resource
 from ..structural import schema_problems
 from ..validation import name_problem
 
 CLEANUP = "customresourcecleanup.apiextensions.k8s.io"
+VERSIONS_MAX = 16
+COLUMNS_MAX = 50
+PATH_MAX = 1_000  # characters of the JSONPath of a column
 SCOPES = ("Cluster", "Namespaced")
 
 
@@ -39,6 +45,7 @@ class CustomResourceDefinition(Resource):
     namespaced = False
     subresources = ("status",)
     counts_generation = True
+    values_max = 35_000  # the largest definition of Argo CD has 24,000
 
     group_name = Field("spec.group", str, default="")
     names = Field("spec.names", dict, default={})
@@ -106,6 +113,10 @@ class CustomResourceDefinition(Resource):
             yield invalid("spec.versions", marked, "must have exactly one version marked as storage version")
         if (spec.get("conversion") or {}).get("strategy") != "None":
             yield forbidden("spec.conversion.strategy", "this cluster converts nothing; use None")
+        if len(self.versions) > VERSIONS_MAX:
+            yield too_many("spec.versions", len(self.versions), VERSIONS_MAX)
+            return
+        evaluation = Evaluation()  # the versions often have the same rules
         for place, version in enumerate(self.versions):
             path = f"spec.versions[{place}]"
             yield from word_problems(version["name"], f"{path}.name")
@@ -114,13 +125,16 @@ class CustomResourceDefinition(Resource):
                 yield required(f"{path}.schema.openAPIV3Schema", "schemas are required")
             else:
                 here = f"{path}.schema.openAPIV3Schema"
-                wrong = [*schema_problems(schema, here)]
-                yield from wrong or rule_problems(schema, here)
+                wrong = first_problems(schema_problems(schema, here))
+                yield from wrong or rule_problems(schema, here, evaluation)
             scale = get(version, "subresources.scale")
             if scale is not None and not scale["specReplicasPath"].startswith(".spec."):
                 here = f"{path}.subresources.scale.specReplicasPath"
                 yield invalid(here, scale["specReplicasPath"], "should be a json path under .spec")
-            for number, column in enumerate(version.get("additionalPrinterColumns") or ()):
+            columns = version.get("additionalPrinterColumns") or ()
+            if len(columns) > COLUMNS_MAX:
+                yield too_many(f"{path}.additionalPrinterColumns", len(columns), COLUMNS_MAX)
+            for number, column in enumerate(columns):
                 yield from path_problems(
                     column["jsonPath"], f"{path}.additionalPrinterColumns[{number}].jsonPath"
                 )
@@ -143,6 +157,10 @@ def path_problems(text: str, path: str) -> Iterator[Problem]:
     if not text.startswith("."):
         yield invalid(path, text, "must be a simple json path starting with .")
         return
+    if len(text) > PATH_MAX:
+        yield Problem("Too long", path, None, f"may not be more than {PATH_MAX} bytes")
+        return
+    charge(2 * len(text))
     try:
         steps_of(text)
     except Invalid as error:

@@ -145,5 +145,6 @@ def resolve_int_or_percent(value: int | str | None, whole: int, rounded_up: bool
         or not value[:-1].isdigit()
     ):
         return None
-    share = int(value[:-1]) * whole
+    digits = value[:-1].lstrip("0")[:19]  # more overflow in Go, where the result is the largest number
+    share = int(digits or "0") * whole
     return -(-share // 100) if rounded_up else share // 100

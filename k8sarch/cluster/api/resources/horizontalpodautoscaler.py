@@ -184,7 +184,7 @@ def autoscaler_from_v1(body: Document) -> Document:
     """Convert an object of autoscaling/v1, or a merge patch for one, to v2. v1 has only the CPU as metric."""
     spec = body.get("spec") or {}
     body = {**body, "apiVersion": V2} if "apiVersion" in body else body
-    if SHARE not in spec:
+    if not isinstance(spec, dict) or SHARE not in spec:
         return body
     resource = {"name": "cpu", "target": {"type": "Utilization", "averageUtilization": spec[SHARE]}}
     kept = {key: value for key, value in spec.items() if key != SHARE}

@@ -37,6 +37,7 @@ class Ingress(Resource):
     api_version, kind, plural, singular, short = GROUP, "Ingress", "ingresses", "ingress", ("ing",)
     subresources = ("status",)
     counts_generation = True
+    values_max = 2_000  # every node applies it to the connections of pods
 
     class_name = Field("spec.ingressClassName", str, default="")
     rules = Field("spec.rules", list, default=())

@@ -8,6 +8,7 @@ import re
 from collections.abc import Iterator
 
 from ...kernel.clock import Instant
+from ...kernel.cost import charge
 from ..document import Document, get, replaced, without
 from ..errors import OMITTED, Problem, invalid, required, unsupported
 from ..pod_spec import CONTAINER_FIELDS, defaulted_template, pod_spec_problems
@@ -20,6 +21,7 @@ INDEXED, NON_INDEXED = "Indexed", "NonIndexed"
 CONTROLLER_UID, JOB_NAME = "batch.kubernetes.io/controller-uid", "batch.kubernetes.io/job-name"
 BACKOFF_LIMIT_MAX = 2**31 - 1
 PARALLELISM_MAX = 100_000
+INDEXES_BYTES_MAX = 64 * 1024  # maxJobSuccessPolicySucceededIndexesLimit
 POLICIES = ("Failed", "TerminatingOrFailed")
 ACTIONS = ("Count", "FailIndex", "FailJob", "Ignore")
 STATES = ("Complete", "Failed", "Terminating", "Suspended", "FailureTarget", "SuccessCriteriaMet")
@@ -283,6 +285,11 @@ def success_problems(rule: Document, completions: int, path: str) -> Iterator[Pr
     most, where = completions, "the number of specified completions"
     if (text := rule.get("succeededIndexes")) is not None:
         most, last, where = 0, -1, "the number of indexes in the specified succeededIndexes field"
+        if len(text) > INDEXES_BYTES_MAX:
+            detail = f"may not be more than {INDEXES_BYTES_MAX} bytes"
+            yield Problem("Too long", f"{path}.succeededIndexes", None, detail)
+            return
+        charge(len(text) // 2)
         for part in text.split(",") if text else ():
             found = re.fullmatch(r"([0-9]{1,10})(?:-([0-9]{1,10}))?", part)
             if found is None or not last < int(found[1]) <= int(found[2] or found[1]) < completions:

@@ -23,6 +23,7 @@ class NetworkPolicy(Resource):
         ("netpol",),
     )
     counts_generation = True
+    values_max = 2_000  # every node applies it to the connections of pods
 
     pod_selector = Field("spec.podSelector", dict, default={})
 

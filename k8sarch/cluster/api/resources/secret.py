@@ -9,7 +9,7 @@ from ..base64_fields import check_base64, without_breaks
 from ..document import Document, without
 from ..errors import Problem, forbidden, invalid, required
 from ..resource import AGE, NAME, Column, Field, Resource
-from ..validation import config_key_problems, immutable
+from ..validation import config_key_problems, data_size_problems, immutable
 
 REQUIRED_KEYS = {
     "kubernetes.io/dockercfg": (".dockercfg",),
@@ -61,6 +61,7 @@ class Secret(Resource):
 
     def problems(self) -> Iterator[Problem]:
         yield from config_key_problems(self.data, "data")
+        yield from data_size_problems((), self.data.values(), "data")
         for key in REQUIRED_KEYS.get(self.type, ()):
             if key not in self.data:
                 yield required(f"data[{key}]")

@@ -50,6 +50,7 @@ class Service(Resource):
     stored_as = "services/specs"
     categories = ("all",)
     needs_addresses = True
+    values_max = 2_000  # every node applies it to the connections of pods
     returns_deleted = True
     selectable = ("spec.clusterIP", "spec.type")
 

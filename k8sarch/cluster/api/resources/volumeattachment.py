@@ -1,6 +1,9 @@
 """VolumeAttachment: asks the driver of a volume to attach it to a node."""
 
+from collections.abc import Iterator
+
 from ...kernel.clock import Instant
+from ..errors import Problem, required
 from ..resource import AGE, NAME, Column, Field, Resource
 
 
@@ -36,3 +39,9 @@ class VolumeAttachment(Resource):
         Column("Attached", attached_cell, type="boolean"),
         AGE,
     )
+
+    def problems(self) -> Iterator[Problem]:
+        spec = self.document.get("spec") or {}
+        for field in ("attacher", "source", "nodeName"):
+            if not spec.get(field):
+                yield required(f"spec.{field}")

@@ -11,10 +11,9 @@ from ...api.cel import Evaluation
 from ...api.document import Document, get
 from ...api.resources import BY_KIND
 from ...api.selectors import from_label_selector, selects
+from ...kernel.cost import charge
 from .attempt import Attempt, Objects
 from .request_matching import Broken, computed, conditions_hold, matches, variables_for
-
-STEPS_MAX = 200_000  # of all expressions of one policy
 
 
 def bound_policies(
@@ -38,10 +37,12 @@ def scopes(
     """Yield the variables for the rules of a policy, once for each of its parameters. Both are specs. Raises
     Broken."""
     for params in parameters(policy, binding, attempt, objects):
+        charge(10)
         names = {**variables_for(attempt, objects), "params": params, "variables": {}}
         if conditions_hold(policy, names, evaluation):
             for variable in policy.get("variables") or ():
                 value = computed(variable["expression"], names, evaluation)
+                charge(len(names["variables"]) // 50)
                 names["variables"] = {**names["variables"], variable["name"]: value}
             yield names
 

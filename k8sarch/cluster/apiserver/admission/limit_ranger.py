@@ -11,7 +11,8 @@ from ...api.document import Document
 from ...api.errors import Forbidden
 from ...api.pod_spec import quality_of_service
 from ...api.quantity import canonical, thousandths
-from ...api.resources.limitrange import CLAIM, CONTAINER, POD, LimitRange
+from ...api.resources.limitrange import CLAIM, CONTAINER, PARTS, POD, LimitRange
+from ...kernel.cost import charge
 from .attempt import Attempt, Objects
 
 VERBS = ("create", "update")
@@ -32,6 +33,11 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
     ]
     if not ranges:
         return document
+    spec = document.get("spec") or {}
+    containers = max(1, len(spec.get("containers", ())) + len(spec.get("initContainers", ())))
+    for limit in ranges:
+        bounds = [name for part in PARTS for name in limit.get(part, ())]
+        charge(containers * (15 + 3 * len(bounds) + sum(map(len, bounds)) // 50))
     if is_pod:
         for limit in ranges:
             if limit["type"] == CONTAINER:
@@ -39,7 +45,7 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
     violations = [
         violation
         for limit in ranges
-        for violation in (pod_violations if is_pod else claim_violations)(document["spec"], limit)
+        for violation in (pod_violations if is_pod else claim_violations)(document.get("spec") or {}, limit)
     ]
     if violations:
         message = violations[0] if len(violations) == 1 else f"[{', '.join(dict.fromkeys(violations))}]"
@@ -60,6 +66,7 @@ def with_defaults(pod: Document, limit: Document) -> Document:
                     name: value for name, value in (limit.get(defaults) or {}).items() if name not in own
                 }
                 if missing:
+                    charge((len(own) + len(container["name"])) // 50)
                     resources[part] = {**own, **missing}
                     notes.append(
                         f"{', '.join(sorted(missing))} {part[:-1]} for {kind}container {container['name']}"

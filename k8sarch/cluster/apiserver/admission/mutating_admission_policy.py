@@ -9,14 +9,15 @@ the object.
 
 from typing import Any
 
-from ...api.cel import Evaluation
+from ...api.cel import COST_MAX, Evaluation
 from ...api.document import Document
 from ...api.errors import DeniedByPolicy, StatusError
 from ...api.patches import json_patched
 from ...api.resource import Resource
+from ...kernel.cost import budget
 from ..managed_fields import merge, shape_for
 from .attempt import Attempt, Objects
-from .bound_policies import STEPS_MAX, bound_policies, scopes
+from .bound_policies import bound_policies, scopes
 from .mutation import accepted
 from .request_matching import Broken, computed
 
@@ -30,13 +31,14 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
     for policy, binding in bound_policies(attempt, objects, *KINDS):
         if attempt.is_repeated and policy["spec"].get("reinvocationPolicy") != "IfNeeded":
             continue
-        evaluation = Evaluation(STEPS_MAX)
+        evaluation = Evaluation()
         try:
-            for names in scopes(policy["spec"], binding["spec"], attempt, objects, evaluation):
-                for mutation in policy["spec"].get("mutations") or ():
-                    document = mutated(attempt.kind, attempt.document, mutation, names, evaluation)
-                    attempt = attempt._replace(document=document)
-                    names["object"] = document
+            with budget(COST_MAX):
+                for names in scopes(policy["spec"], binding["spec"], attempt, objects, evaluation):
+                    for mutation in policy["spec"].get("mutations") or ():
+                        document = mutated(attempt.kind, attempt.document, mutation, names, evaluation)
+                        attempt = attempt._replace(document=document)
+                        names["object"] = document
         except (Broken, StatusError) as error:
             if policy["spec"].get("failurePolicy") != "Ignore":
                 named = f"'{policy['metadata']['name']}' with binding '{binding['metadata']['name']}'"

@@ -4,14 +4,17 @@ from ...api.custom_kinds import CustomResource
 from ...api.document import Document
 from ...api.resource import Resource
 from ...api.schema import conformed
+from ...api.sizes import charge_document
 from ..managed_fields import UNOWNED, UNOWNED_METADATA
 
 
 def accepted(kind: type[Resource], document: Document, new: Document) -> Document:
     """The changed object with its default values. Fields that the server controls do not change. A removed
-    struct becomes empty. Raises StatusError."""
+    struct becomes empty. Raises StatusError, TooExpensive."""
     new = {**new, **{field: document[field] for field in UNOWNED if field in document}}
+    charge_document(new, 3)
     decoded = kind.decoded(new) if issubclass(kind, CustomResource) else conformed(kind.kind, new, document)
+    kind.check_decoded(decoded[0])
     emptied: Document = {field: {} for field, value in document.items() if isinstance(value, dict)}
     old, metadata = document["metadata"], decoded[0].get("metadata") or {}
     ours = {field: old[field] for field in UNOWNED_METADATA if field in old}

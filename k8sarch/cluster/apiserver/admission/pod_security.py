@@ -11,6 +11,8 @@ from ...api.document import Document, get
 from ...api.errors import Forbidden, Invalid
 from ...api.pod_security import PRIVILEGED, Level, details_of, findings, policy_of
 from ...api.resources import CronJob, Namespace, Pod
+from ...api.sizes import size_of
+from ...kernel.cost import EVENT_COST_MAX, charge, units_left
 from .attempt import Attempt, Objects
 
 VERBS = ("create", "update")
@@ -25,7 +27,6 @@ WORKLOADS = (
     "statefulsets",
 )
 RESOURCES = ("namespaces", "pods", "pods/ephemeralcontainers", *WORKLOADS)
-PODS_MAX = 3000  # pods that are checked when a namespace gets a stricter level
 
 
 def admit(attempt: Attempt, objects: Objects) -> Document:
@@ -90,14 +91,20 @@ def warnings_for(namespace: str, level: Level, objects: Objects) -> list[str]:
     """How the pods in a namespace violate a level. Pods with the same violations share a sentence."""
     pods = [pod for pod in objects.all("pods") if pod["metadata"]["namespace"] == namespace]
     names: dict[str, list[str]] = {}
-    for pod in pods[:PODS_MAX]:
+    warnings = []
+    for place, pod in enumerate(pods):
+        if units_left() < EVENT_COST_MAX // 4:  # upstream stops after a second
+            checked = f"the first {place} of {len(pods)} existing pods"
+            warnings.append(f"new PodSecurity enforce level only checked against {checked}")
+            break
+        charge(size_of([pod["metadata"].get("annotations"), pod["spec"]]).values // 2 + 40)
         found = findings(level, pod["metadata"], pod["spec"])
         if found:
             names.setdefault(", ".join(reason for reason, _ in found), []).append(pod["metadata"]["name"])
     if not names:
-        return []
+        return warnings
     start = f'existing pods in namespace "{namespace}" violate the new PodSecurity enforce level "{level}"'
-    return [start, *sorted(f"{those(found)}: {reasons}" for reasons, found in names.items())]
+    return [*warnings, start, *sorted(f"{those(found)}: {reasons}" for reasons, found in names.items())]
 
 
 def those(pods: list[str]) -> str:

@@ -8,14 +8,17 @@ matches only the version in the request.
 
 from typing import Any
 
-from ...api.cel import Evaluation, Failure, TooExpensive, parsed
+from ...api.cel import Evaluation, Failure
 from ...api.document import Document
+from ...api.errors import shortened
 from ...api.resources import Namespace
 from ...api.selectors import Selector, from_label_selector, selects
+from ...kernel.cost import TooExpensive, charge
 from .attempt import Attempt, Objects
 
 # These kinds are exempt, so that nobody locks themselves out.
 EXEMPT = "admissionregistration.k8s.io"
+OUT_OF_BUDGET = "validation failed due to running out of cost budget"
 
 
 def matches(attempt: Attempt, objects: Objects, target: Document, rules: str = "resourceRules") -> bool:
@@ -23,6 +26,7 @@ def matches(attempt: Attempt, objects: Objects, target: Document, rules: str = "
     with its rules. Without rules it covers everything."""
     if attempt.kind.group() == EXEMPT:
         return False
+    charge(6)
     wanted = target.get(rules)
     if any(covers(rule, attempt) for rule in target.get("excludeResourceRules") or ()):
         return False
@@ -50,6 +54,7 @@ def namespace_labels(attempt: Attempt, objects: Objects) -> Document:
 
 def covers(rule: Document, attempt: Attempt) -> bool:
     """Whether a rule covers a write."""
+    charge(4 + sum(map(len, rule.values())) // 4)
     kind = attempt.kind
     group, _, version = kind.api_version.rpartition("/")
     scope = "Namespaced" if kind.namespaced else "Cluster"
@@ -77,6 +82,7 @@ def variables_for(attempt: Attempt, objects: Objects) -> dict[str, Any]:
     kind = attempt.kind
     group, _, version = kind.api_version.rpartition("/")
     is_deleted = attempt.verb == "delete"
+    charge(3 + len(attempt.user.groups) // 50)
     new, place = None if is_deleted else attempt.document, {"group": group, "version": version}
     request = {
         "kind": {**place, "kind": kind.kind},
@@ -99,11 +105,13 @@ class Broken(Exception):
 def computed(expression: str, names: dict[str, Any], evaluation: Evaluation) -> Any:
     """The value of an expression, as JSON has it. Raises Broken."""
     try:
-        return evaluation.plain(evaluation.value(parsed(expression), names))
+        return evaluation.plain(evaluation.result(expression, names))
     except Failure as error:
-        raise Broken(f"expression '{expression}' resulted in error: {error}") from error
+        raise Broken(
+            f"expression '{shortened(expression)}' resulted in error: {shortened(str(error))}"
+        ) from error
     except TooExpensive as error:
-        raise Broken("validation failed due to running out of cost budget") from error
+        raise Broken(OUT_OF_BUDGET) from error
 
 
 def conditions_hold(target: Document, names: dict[str, Any], evaluation: Evaluation) -> bool:

@@ -9,10 +9,11 @@ checked.
 from collections.abc import Iterable
 
 from ...api.amounts import ZERO, Amounts, amounts_of, total
-from ...api.document import Document
+from ...api.document import Document, get
 from ...api.errors import Forbidden
 from ...api.quota_usage import counted_plural, in_scope, missing_resources, usage, used_by
 from ...api.resources import ResourceQuota
+from ...kernel.cost import charge
 from .attempt import Attempt, Objects
 
 VERBS = ("create",)
@@ -32,6 +33,7 @@ def check(quota: Document, attempt: Attempt, objects: Objects, counted: dict[str
     """Raise Forbidden when the object exceeds the quota, or does not specify a resource that the quota
     limits. `counted` caches what the namespace uses, by the scopes of the quotas."""
     kind, document = attempt.kind, attempt.document
+    charge(20)
     hard = {
         name: amount
         for name, amount in amounts_of(ResourceQuota.status_hard.of(quota)).items()
@@ -48,10 +50,11 @@ def check(quota: Document, attempt: Attempt, objects: Objects, counted: dict[str
     asked = {each: amount for each, amount in usage(kind, document).items() if each in hard and amount.size}
     if not asked:
         return
-    scopes = str([quota["spec"].get("scopes"), quota["spec"].get("scopeSelector")])
+    scopes = str([get(quota, "spec.scopes"), get(quota, "spec.scopeSelector")])
     if scopes not in counted:
         there = objects.newest(kind.plural)
         there = [each for each in there if each["metadata"]["namespace"] == attempt.namespace]
+        charge(len(there))
         counted[scopes] = used_by(kind, there, quota)
     used = counted[scopes]
     after = total(used, asked)

@@ -6,13 +6,14 @@ Source: apiserver `pkg/admission/plugin/policy/validating`.
 Simplified: there is no audit log, so the action Audit and `auditAnnotations` have no effect.
 """
 
-from collections.abc import Iterator
+from typing import Any
 
-from ...api.cel import Evaluation
+from ...api.cel import COST_MAX, Evaluation
 from ...api.document import Document
-from ...api.errors import DeniedByPolicy
+from ...api.errors import DeniedByPolicy, shortened
+from ...kernel.cost import budget, charge_bytes
 from .attempt import Attempt, Objects
-from .bound_policies import STEPS_MAX, bound_policies, scopes
+from .bound_policies import bound_policies, scopes
 from .request_matching import Broken, computed
 
 VERBS = ("create", "update", "delete")
@@ -34,17 +35,23 @@ def admit(attempt: Attempt, objects: Objects) -> Document:
     return attempt.document
 
 
-def broken(
-    policy: Document, binding: Document, attempt: Attempt, objects: Objects
-) -> Iterator[tuple[str, str]]:
-    """Yield what each broken rule says, and its reason."""
-    evaluation = Evaluation(STEPS_MAX)
+def broken(policy: Document, binding: Document, attempt: Attempt, objects: Objects) -> list[tuple[str, str]]:
+    """Return what each broken rule says, and its reason. Raises TooExpensive."""
+    evaluation, found = Evaluation(), []
     try:
-        for names in scopes(policy, binding, attempt, objects, evaluation):
-            for rule in policy.get("validations") or ():
-                if computed(rule["expression"], names, evaluation) is not True:
-                    why = rule.get("message") or f"failed expression: {rule['expression'].strip()}"
-                    yield evaluation.message(rule, names) or why.strip(), rule.get("reason") or "Invalid"
+        with budget(COST_MAX):
+            for names in scopes(policy, binding, attempt, objects, evaluation):
+                for rule in policy.get("validations") or ():
+                    if computed(rule["expression"], names, evaluation) is not True:
+                        found.append((message_of(rule, names, evaluation), rule.get("reason") or "Invalid"))
     except Broken as error:
         if policy.get("failurePolicy") != "Ignore":
-            yield str(error), "Invalid"
+            found.append((str(error), "Invalid"))
+    return found
+
+
+def message_of(rule: Document, names: dict[str, Any], evaluation: Evaluation) -> str:
+    """What a broken rule says. Raises TooExpensive."""
+    why = shortened(rule.get("message") or f"failed expression: {shortened(rule['expression']).strip()}")
+    charge_bytes(len(why))
+    return evaluation.message(rule, names) or why.strip()

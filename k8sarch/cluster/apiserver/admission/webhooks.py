@@ -7,20 +7,23 @@ that is not known here allows everything. A webhook with a `url` never answers. 
 it is asked, and its answer arrives later.
 """
 
+import re
 from collections.abc import Iterator
-from urllib.parse import urlsplit
 
 import orjson
 
-from ...api.cel import Evaluation
-from ...api.document import Document, get, thawed
+from ...api.cel import COST_MAX, Evaluation
+from ...api.document import Document, get
 from ...api.errors import DeniedByWebhook, InternalError
+from ...api.sizes import charge_document
 from ...kernel.clock import seconds
+from ...kernel.cost import budget, charge
 from ..proxied import pod_behind
 from .attempt import Attempt, Objects
 from .request_matching import Broken, conditions_hold, matches, variables_for
 
 VERSION = "admission.k8s.io/v1"
+HOST = re.compile(r"\w+://([^/:?#]*)")
 WARNING_MAX = 256  # characters
 
 
@@ -32,6 +35,7 @@ def webhooks_in(objects: Objects, plural: str) -> Iterator[tuple[str, Document]]
     """Yield the webhooks of all configurations in order, each with a unique key."""
     for configuration in sorted(objects.all(plural), key=lambda each: each["metadata"]["name"]):
         for webhook in configuration.get("webhooks") or ():
+            charge(1)
             if webhook.get("rules"):
                 yield f"{plural}/{configuration['metadata']['name']}/{webhook['name']}", webhook
 
@@ -48,6 +52,7 @@ def ask(
         key = f"{key} again" if attempt.is_repeated else key
         if key not in objects.answers:
             objects.answers[key] = answer_of(webhook, attempt, objects)
+        charge(10 + len(objects.answers[key]) // 20)
         response = response_in(objects.answers[key], may_patch)
     except CallFailed as error:
         if webhook.get("failurePolicy") == "Ignore":
@@ -62,9 +67,10 @@ def ask(
 def applies(webhook: Document, attempt: Attempt, objects: Objects) -> bool:
     """Whether a webhook is asked about a write. Raises CallFailed."""
     try:
-        return matches(attempt, objects, webhook, "rules") and conditions_hold(
-            webhook, variables_for(attempt, objects), Evaluation()
-        )
+        if not matches(attempt, objects, webhook, "rules"):
+            return False
+        with budget(COST_MAX):
+            return conditions_hold(webhook, variables_for(attempt, objects), Evaluation())
     except Broken as error:
         raise CallFailed(str(error)) from error
 
@@ -84,13 +90,18 @@ def posted(webhook: Document, attempt: Attempt, objects: Objects) -> str:
     if service:
         path = service.get("path") or "/"
         url = f"https://{service['name']}.{service['namespace']}.svc:{service.get('port', 443)}{path}"
+    charge(len(url) // 20)
     failed = f'failed to call webhook: Post "{url}?timeout={timeout}s": '
     if not service:
-        raise CallFailed(f"{failed}dial tcp: lookup {urlsplit(url).hostname}: no such host")
+        host = HOST.match(url)
+        raise CallFailed(f"{failed}dial tcp: lookup {host and host[1]}: no such host")
     pod, port = backend_of(service, objects, failed)
     request = {**variables_for(attempt, objects)["request"], "uid": objects.new_uid()}
     request["dryRun"] = attempt.is_dry_run
-    review = {"kind": "AdmissionReview", "apiVersion": VERSION, "request": thawed(request)}
+    charge(100)
+    for document in (attempt.document, attempt.old):
+        charge(charge_document(document).bytes // 200)
+    review = {"kind": "AdmissionReview", "apiVersion": VERSION, "request": request}
     reply = objects.post(pod, port, path, orjson.dumps(review).decode(), seconds(timeout))
     if reply is None:
         raise CallFailed(f"{failed}context deadline exceeded")
@@ -128,6 +139,10 @@ def response_in(text: str, may_patch: bool) -> Document:
     response = review.get("response")
     if not isinstance(response, dict):
         raise CallFailed("received invalid webhook response: webhook response was absent")
+    if not isinstance(response.get("warnings") or [], list) or not isinstance(
+        response.get("status") or {}, dict
+    ):
+        raise CallFailed("received invalid webhook response: cannot unmarshal its warnings or status")
     if response.get("patch") and not may_patch:
         why = "validating webhook may not return response.patch"
         raise CallFailed(f"received invalid webhook response: {why}")

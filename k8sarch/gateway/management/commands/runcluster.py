@@ -5,10 +5,9 @@ import sys
 from pathlib import Path
 from typing import Any
 
-import orjson
 from django.core.management.base import BaseCommand, CommandError, CommandParser
 
-from k8sarch.cluster import Cluster, RequestEntityTooLarge, SpecError, seconds, spec_from
+from k8sarch.cluster import Cluster, SpecError, seconds, spec_from
 from k8sarch.gateway.kubeconfig import kubeconfig_for
 from k8sarch.gateway.system_services import system_services
 from k8sarch.sandbox.limits import API_BODY_BYTES_MAX
@@ -57,14 +56,14 @@ class Command(BaseCommand):
             )
         except SpecError as error:
             raise CommandError(str(error)) from error
-        cluster = Cluster(spec, max(spec.workers, QUOTA_WORKERS_MIN))
+        cluster = Cluster(spec, max(spec.workers, QUOTA_WORKERS_MIN), keeps_history=False)
         cluster.run(WARM_UP)
         _serve(cluster, speed, options["port"], options["kubeconfig"])
 
 
 def _serve(cluster: Cluster, speed: str, port: int, kubeconfig: str | None) -> None:
     """Serve until the process ends. Prints `Ready` and the URL once the server listens."""
-    from k8sarch.gateway.kubernetes_api import Gateway
+    from k8sarch.gateway.kubernetes_api import Gateway, too_large_status
     from k8sarch.site.limits import OPEN_FILES
     from k8sarch.site.open_files import allow_open_files
     from k8sarch.site.web_server import Server  # installs Twisted's reactor, which other commands do not need
@@ -76,7 +75,6 @@ def _serve(cluster: Cluster, speed: str, port: int, kubeconfig: str | None) -> N
         sys.stdout.write(f"Ready {address}\n")
         sys.stdout.flush()
 
-    too_large = RequestEntityTooLarge(f"limit is {API_BODY_BYTES_MAX}")
     server = Server(
         application=Gateway(cluster, speed),
         endpoints=[f"tcp:port={port}:interface=127.0.0.1"],
@@ -84,7 +82,7 @@ def _serve(cluster: Cluster, speed: str, port: int, kubeconfig: str | None) -> N
         signal_handlers=True,
         verbosity=0,
         body_bytes_max=API_BODY_BYTES_MAX,
-        body_refusal=("application/json", orjson.dumps(too_large.status())),
+        body_refusal=lambda _: ("application/json", too_large_status(API_BODY_BYTES_MAX)),
     )
     allow_open_files(OPEN_FILES)
     server.run()

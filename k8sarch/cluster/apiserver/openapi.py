@@ -99,7 +99,9 @@ def index(custom: Customs) -> Document:
     """/openapi/v3. Clients cache each document until its hash changes, with the release or a definition."""
     versions = dict.fromkeys((kind.api_version for kind in SERVED), RELEASE)
     for kind in custom:
-        content = orjson.dumps([versions.get(kind.api_version), kind.definition["spec"]])
+        content = orjson.dumps(
+            [versions.get(kind.api_version), kind.definition["spec"]["names"], kind.version]
+        )
         versions[kind.api_version] = str(crc32(content))
     return {
         "paths": {
@@ -112,16 +114,16 @@ def index(custom: Customs) -> Document:
 def group_version_document(group_version: str, kinds: Kinds) -> Document:
     """All operations and schemas of a group and version."""
     paths: Document = {}
-    schemas = definitions()
+    custom: Document = {}
     for kind in kinds_in(group_version, kinds):
         paths |= paths_of(kind)
         if issubclass(kind, CustomResource):
-            schemas |= custom_schemas(kind)
+            custom |= custom_schemas(kind)
     return {
         "openapi": "3.0.0",
         "info": {"title": "Kubernetes", "version": RELEASE},
         "paths": paths,
-        "components": {"schemas": schemas_for(paths, schemas)},
+        "components": {"schemas": schemas_for(paths, custom)},
     }
 
 
@@ -209,22 +211,23 @@ def custom_schemas(kind: type[CustomResource]) -> Document:
         **(schema.get("properties") or {}),
         "apiVersion": text,
         "kind": text,
-        "metadata": {"$ref": f"{PREFIX}{META}ObjectMeta"},
+        "metadata": {"$ref": f"{SCHEMAS}{META}ObjectMeta"},
     }
     group, _, version = kind.api_version.rpartition("/")
     known = {"group": group, "version": version, "kind": kind.kind}
-    items = {"type": "array", "items": {"$ref": PREFIX + name}}
-    fields_of_list = {"metadata": {"$ref": f"{PREFIX}{META}ListMeta"}, "items": items}
+    items = {"type": "array", "items": {"$ref": SCHEMAS + name}}
+    fields_of_list = {"metadata": {"$ref": f"{SCHEMAS}{META}ListMeta"}, "items": items}
     return {
         name: {**schema, "properties": fields, "x-kubernetes-group-version-kind": [known]},
         f"{name}List": {"type": "object", "properties": fields_of_list},
     }
 
 
-def schemas_for(paths: Document, raw: Document) -> Document:
-    """The definitions in `raw` that the paths refer to, directly or through other definitions."""
-    schemas: Document = {}
-    waiting = sorted(references_in(paths))
+def schemas_for(paths: Document, custom: Document) -> Document:
+    """The `custom` schemas as their authors wrote them, and the published definitions that the paths refer
+    to, directly or through other definitions."""
+    schemas, raw = dict(custom), definitions()
+    waiting = sorted(references_in(paths)) + [f"{META}ObjectMeta", f"{META}ListMeta"] * bool(custom)
     while waiting:
         name = waiting.pop()
         if name not in schemas:

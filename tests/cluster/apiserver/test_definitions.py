@@ -170,6 +170,14 @@ def test_a_definition_is_discovered_and_explained(context):
     assert b"home.example.com" not in openapi("/openapi/v3")
 
 
+def test_a_default_that_looks_like_a_schema_is_published_as_it_is():
+    spec = {"x-kubernetes-preserve-unknown-fields": True, "default": {"$ref": "nowhere", "a": {"type": []}}}
+    versions = [version("v1", True, schema={"openAPIV3Schema": {"properties": {"spec": spec}}})]
+    kind = custom_kind({**DEFINITION, "spec": {**DEFINITION["spec"], "versions": versions}})
+
+    assert b'{"$ref":"nowhere"' in openapi("/openapi/v3/apis/home.example.com/v1", (kind,))
+
+
 def test_a_definition_must_be_sound(context):
     def refused(**spec):
         body = {"metadata": {"name": "b.example.com"}, "spec": {**DEFINITION["spec"], **spec}}

@@ -294,6 +294,12 @@ def many_node_ports(api):
     return api.post("Service", spec={"type": "NodePort", "ports": ports})
 
 
+@case(422)
+def pod_with_many_volumes(api):
+    volumes = [{"name": name} for name in numbered(101)]
+    return api.post("Pod", spec={"containers": [CONTAINER], "volumes": volumes})
+
+
 @case(413)
 def network_policy_with_many_peers(api):
     rule = {"from": [{"podSelector": {}}] * 1_000}

@@ -1,6 +1,7 @@
 """The rules of workloads, autoscalers, roles, webhooks and custom resource definitions.
 
 Source: the `validation` packages in `pkg/apis` and in apiextensions-apiserver.
+Simplified: a StatefulSet has at most 20 claim templates, and an autoscaler at most 20 metrics.
 """
 
 from collections.abc import Iterator
@@ -14,6 +15,7 @@ from .rule import (
     WHOLE,
     Required,
     Rules,
+    at_most,
     between,
     check,
     each,
@@ -91,7 +93,9 @@ WEBHOOK: Rules = {
     "admissionReviewVersions": (unique(), each(word)),
 }
 RULES: dict[str, Rules] = {
-    "StatefulSetSpec": {"serviceName": (optional(label),)},
+    "StatefulSetSpec": {"serviceName": (optional(label),), "volumeClaimTemplates": (at_most(20),)},
+    "PodFailurePolicy": {"rules": (at_most(20),)},
+    "SuccessPolicy": {"rules": (at_most(20),)},
     "PodFailurePolicyOnExitCodesRequirement": {"values": (unique(),)},
     "PodFailurePolicyOnPodConditionsPattern": {
         "type": (qualified_name,),
@@ -104,7 +108,7 @@ RULES: dict[str, Rules] = {
     "ScopedResourceSelectorRequirement": {WHOLE: (scope_values,)},
     "LimitRangeItem": {"type": (limit_type,)},
     # Autoscalers
-    "HorizontalPodAutoscalerSpec": {"scaleTargetRef": (IMPLIED, scale_target)},
+    "HorizontalPodAutoscalerSpec": {"scaleTargetRef": (IMPLIED, scale_target), "metrics": (at_most(20),)},
     "CrossVersionObjectReference": dict.fromkeys(("kind", "name"), (REQUIRED, path_segment)),
     "ResourceMetricSource": {"name": (Required("must specify a resource name"),)},
     "PodsMetricSource": {"metric": (IMPLIED,)},

@@ -1,6 +1,7 @@
 """The rules of Services, their endpoints, Ingresses and NetworkPolicies.
 
 Source: the `validation` packages in `pkg/apis/core`, `pkg/apis/discovery` and `pkg/apis/networking`.
+Simplified: an Endpoints object has at most 100 subsets.
 """
 
 from collections.abc import Iterator
@@ -16,6 +17,7 @@ from .rule import (
     Required,
     Rules,
     address,
+    at_most,
     between,
     check,
     each,
@@ -123,6 +125,7 @@ RULES: dict[str, Rules] = {
     "EndpointAddress": ENDPOINT,
     "Endpoint": ENDPOINT,
     "EndpointSlice": {"ports": (unique("name"),)},
+    "Endpoints": {"subsets": (at_most(100),)},
     "EndpointSubset": {"ports": (each(lambda port, path: port_number(port["port"], f"{path}.port")),)},
     # Endpoints and EndpointSlices each have a struct of this name.
     "EndpointPort": {

@@ -1,6 +1,8 @@
 """The rules of pods and their containers.
 
 Source: `pkg/apis/core/validation/validation.go`.
+Simplified: a pod has at most 100 volumes and 10 topology spread constraints. A container has at most 100
+ports and 30 entries in `envFrom`, and a selector at most 30 expressions. Upstream has no such limits.
 """
 
 import re
@@ -19,6 +21,7 @@ from .rule import (
     Rule,
     Rules,
     address,
+    at_most,
     between,
     check,
     config_key,
@@ -284,7 +287,8 @@ CONTAINER: Rules = {
     "imagePullPolicy": (one_of(*PULL_POLICIES),),
     "terminationMessagePolicy": (one_of("File", "FallbackToLogsOnError"),),
     "restartPolicy": (one_of(*sorted(RESTART_POLICIES)),),
-    "ports": (unique("name"),),
+    "ports": (at_most(100), unique("name")),
+    "envFrom": (at_most(30),),
     "resizePolicy": (unique("resourceName"),),
     "livenessProbe": (one_success,),
     "startupProbe": (one_success,),
@@ -298,7 +302,8 @@ RULES: dict[str, Rules] = {
         "nodeSelector": (label_problems,),
         "activeDeadlineSeconds": (between(1, INT32_MAX),),
         "schedulingGates": (unique("name"),),
-        "topologySpreadConstraints": (spread_constraints,),
+        "topologySpreadConstraints": (at_most(10), spread_constraints),
+        "volumes": (at_most(100),),
         "preemptionPolicy": (one_of("PreemptLowerPriority", "Never"),),
         **dict.fromkeys(("hostname", "subdomain"), (label,)),
         **dict.fromkeys(
@@ -375,7 +380,7 @@ RULES: dict[str, Rules] = {
     },
     "LabelSelector": {
         "matchLabels": (label_problems,),
-        "matchExpressions": (each(requirement, label_values),),
+        "matchExpressions": (at_most(30), each(requirement, label_values)),
     },
     "NodeSelector": {
         "nodeSelectorTerms": (Required("must have at least one node selector term"), each(required_term))

@@ -6,7 +6,7 @@ from ipaddress import ip_address, ip_network
 from typing import Any, NamedTuple
 
 from ..document import Document
-from ..errors import Problem, duplicate, forbidden, invalid, required, unsupported
+from ..errors import Problem, duplicate, forbidden, invalid, required, too_many, unsupported
 from ..validation import config_key_name_problems, label_value_problems, name_problem, qualified_name_problems
 
 Rule = Callable[[Any, str], Iterable[Problem]]
@@ -41,6 +41,11 @@ def between(least: int, most: int, detail: str = "") -> Rule:
     """Return a rule that accepts `least`, `most` and the numbers between them."""
     detail = detail or f"must be between {least} and {most}, inclusive"
     return check(lambda value: least <= value <= most, detail)
+
+
+def at_most(count: int) -> Rule:
+    """Return a rule that limits the items of a list or a map."""
+    return lambda items, path: () if len(items) <= count else (too_many(path, len(items), count),)
 
 
 def named(name_rule: str) -> Rule:

@@ -4,11 +4,14 @@ import asyncio
 from collections import Counter
 from uuid import UUID
 
-from k8sarch.cluster import ClusterSpec, Tape, seconds
+import pytest
+
+from k8sarch.cluster import ClusterSpec, Say, Tape, seconds
 from k8sarch.sandbox.engine.cpu_shares import CpuShares
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.limits import CPU_BURST, LONG_SLICE
+from tests.sandbox.test_host import sandbox_of
 from tests.support.faults import compute_for
 
 SPEC = ClusterSpec(workers=2, zones=1)
@@ -89,3 +92,17 @@ async def test_member_is_served_while_requests_of_a_network_wait():
     assert not any(task.done() for task in waiting)
     for task in waiting:
         task.cancel()
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_saved_command_waits_if_its_network_has_used_its_time_meanwhile():
+    sandbox = await host.open((await sandbox_of("a")).id, network="10.0.0.0")
+    await host.turn(sandbox)
+    command = asyncio.create_task(host.act(sandbox.id, Say("hello")))
+    while not sandbox.is_saving:
+        await asyncio.sleep(0)
+
+    host.worker.cpu.charge("10.0.0.0", CPU_BURST + 0.1)
+    await command
+
+    assert sandbox.tape.lines and host.worker.cpu._budgets["10.0.0.0"].spent < CPU_BURST + 0.05

@@ -207,7 +207,9 @@ class Host:
                 if sandbox.undone:  # the clock was stopped only because of that command
                     sandbox.undone = ""
                     sandbox.playback.play(sandbox.cluster.now)
-                await self.worker.cpu.pause()
+                await self.turn(
+                    sandbox
+                )  # again: the commands of a whole network may have been saved together
                 number = self.worker.change(sandbox, self.worker.give, sandbox, command, request_id)
             except WriterFailed as error:
                 raise RequestError(str(error)) from error

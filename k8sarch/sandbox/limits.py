@@ -86,6 +86,7 @@ SNAPSHOTS_DENSE_UP_TO = 50
 # Snapshots up to twice this size have that spacing. It grows with the size, because a snapshot of a cluster
 # with 880 pods takes a third of a second.
 SNAPSHOT_USUAL_BYTES = 512 * 1024
+SNAPSHOT_LARGE_BYTES = 2 * 1024 * 1024  # about 400 pods; copying such a cluster takes 0.2 s
 SNAPSHOTS_BYTES_MAX = 192 * 1024 * 1024  # all snapshots in the memory of this process
 SNAPSHOT_FILE_BYTES_MAX = 2 * 1024 * 1024 * 1024  # those on disk: an hour of 70 busy clusters
 DISK_RESERVE = 1024 * 1024 * 1024  # free bytes that snapshots leave to the database
@@ -126,6 +127,7 @@ CLOSED_MAX = 50  # sandboxes closed before a full collection, even if somebody w
 # Real seconds after which a closed sandbox is freed without a collection. Requests that wait for the database
 # may still use it until then.
 DISPOSED_AFTER = 5.0
+DISPOSED_APART = 0.2  # real seconds between two clusters of such a sandbox
 START_OVER_PERIOD = 1.0  # real seconds between two restarts of one sandbox: each leaves a cluster to free
 COLLECTIONS_WHEN_IDLE = 200  # collections of new objects before a full one while nobody watches a sandbox
 IDLE_COLLECTION_MEMORY_MAX = 32 * 1024 * 1024  # in clusters; with more, it would delay pages for too long
@@ -159,6 +161,7 @@ VISITORS_ALIVE_MAX = max(1, SANDBOXES_ALIVE_MAX // 2)
 NETWORK_ALIVE_MAX = max(1, SANDBOXES_ALIVE_MAX // 4)
 # Bytes as engine/memory.py estimates them. A new cluster has 3 MiB, and one with 880 pods 50 MiB.
 CLUSTER_MEMORY_MAX = 128 * 1024 * 1024
+SANDBOX_MEMORY_KEPT = 100 * 1024 * 1024  # with more, the ends of other branches are replayed when needed
 NETWORK_MEMORY_MAX = max(200, 4 * NETWORK_ALIVE_MAX) * 1024 * 1024  # all sandboxes of its visitors
 VISITORS_MEMORY_MAX = 2 * NETWORK_MEMORY_MAX
 # real seconds that a full server keeps the place of a page that left, because it may be reloading

@@ -9,7 +9,7 @@ import pytest
 
 from k8sarch.cluster import Cluster, ClusterSpec, Tape, WorldSnapshot, command_from, seconds
 from k8sarch.cluster.kernel.rng import Rng
-from k8sarch.sandbox.engine import travel_requests
+from k8sarch.sandbox.engine import memory, travel_requests
 from k8sarch.sandbox.engine import worker as worker_module
 from k8sarch.sandbox.engine.frames import branches_of
 from k8sarch.sandbox.limits import WARM_UP
@@ -485,6 +485,21 @@ def test_clock_runs_without_room_for_a_snapshot(fresh, monkeypatch, viewers):
         fresh.worker.run_slice(sandbox, float("inf"))
 
     assert not fresh.worker.lags(sandbox)
+
+
+def test_large_sandbox_replays_the_end_of_another_branch(fresh, monkeypatch):
+    sandbox, first = fresh.sandbox, fresh.sandbox.branch
+    end, digest = fresh.now, sandbox.cluster.digest
+    fresh.move(Go(end - seconds(5)))
+    fresh.act("fault isolate machine=worker-1")
+    monkeypatch.setattr(memory, "SANDBOX_MEMORY_KEPT", 0)
+
+    memory.check(sandbox)
+
+    assert first.head is None
+    fresh.move(ToBranch("A"))
+    fresh.move(Go(end))
+    assert sandbox.cluster.digest == digest
 
 
 def test_compared_branch_follows_the_current_instant(fresh):

@@ -452,7 +452,7 @@ class Host:
     def _bound_memory(self) -> None:
         """Stop the clusters that are too large, and start to close the sandboxes that do not fit."""
         for sandbox in self.worker.sandboxes.values():
-            if sandbox.is_moving and sandbox.timeline.is_live and not sandbox.is_saving:
+            if sandbox.is_moving and not sandbox.is_saving:
                 self.worker.run_guarded(sandbox, memory.check, sandbox)
         if (self._unloading is None or self._unloading.done()) and memory.surplus(
             self.worker.sandboxes.values()

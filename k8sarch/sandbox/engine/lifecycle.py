@@ -30,6 +30,7 @@ from k8sarch.sandbox.engine.streams import Streams
 from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import (
     DISPOSED_AFTER,
+    DISPOSED_APART,
     IDLE_MAX,
     PLACE_KEPT,
     SANDBOXES_ALIVE_MAX,
@@ -311,8 +312,12 @@ class Lifecycle:
         asyncio.get_running_loop().call_later(DISPOSED_AFTER, self._dispose, sandbox)
 
     def _dispose(self, sandbox: Sandbox) -> None:
-        """Free the memory of a closed sandbox now, so that no full collection has to."""
-        sandbox.timeline.dispose()
+        """Free the memory of a closed sandbox now, so that no full collection has to. A large cluster takes
+        a tenth of a second, so its other clusters follow one by one."""
+        shown, *others = sandbox.timeline.clusters()
+        shown.dispose()
+        for number, cluster in enumerate(others, start=1):
+            asyncio.get_running_loop().call_later(number * DISPOSED_APART, cluster.dispose)
         self._worker.closed -= 1
 
     def _drop_state(self, sandbox_id: UUID) -> None:

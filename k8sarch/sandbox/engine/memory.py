@@ -10,7 +10,12 @@ from collections.abc import Iterable
 from k8sarch.cluster import Cluster
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.engine.sandbox import Sandbox
-from k8sarch.sandbox.limits import CLUSTER_MEMORY_MAX, NETWORK_MEMORY_MAX, VISITORS_MEMORY_MAX
+from k8sarch.sandbox.limits import (
+    CLUSTER_MEMORY_MAX,
+    NETWORK_MEMORY_MAX,
+    SANDBOX_MEMORY_KEPT,
+    VISITORS_MEMORY_MAX,
+)
 from k8sarch.sandbox.timeline.branches import Branch
 from k8sarch.sandbox.watchdog import StepFailed, watchdog
 
@@ -22,17 +27,13 @@ class TooLarge(StepFailed):
     """A cluster takes more than CLUSTER_MEMORY_MAX."""
 
 
-def _own_bytes(cluster: Cluster, branch: Branch) -> int:
-    """Return the bytes that a copy of the cluster would not share with it, as of its last snapshot."""
-    snapshot = branch.snapshots.best(cluster.now)
-    return PER_SNAPSHOT_BYTE * snapshot.pickled if snapshot is not None else 0
-
-
 def of_cluster(cluster: Cluster, branch: Branch) -> int:
-    """Estimate the bytes of a cluster of `branch`."""
+    """Estimate the bytes of a cluster of `branch`. Its state counts as of its last snapshot."""
+    snapshot = branch.snapshots.best(cluster.now)
+    state = PER_SNAPSHOT_BYTE * snapshot.pickled if snapshot is not None else 0
     store, journal = ClusterView(cluster).store(), cluster.world.journal
     changes = (journal.routine_size + journal.decisions_size) // 2
-    return _own_bytes(cluster, branch) + PER_STORED_BYTE * (store.in_use if store else 0) + changes
+    return state + PER_STORED_BYTE * (store.in_use if store else 0) + changes
 
 
 def of_sandbox(sandbox: Sandbox) -> int:
@@ -43,15 +44,17 @@ def of_sandbox(sandbox: Sandbox) -> int:
         for branch in timeline.branches.values()
         if branch.head is not None and branch.head[0] is not timeline.cluster
     ]
-    copies = sum(each is not None for each in (timeline.seek, timeline.comparison, sandbox.output.messages))
+    copies = (timeline.seek is not None) + (timeline.comparison is not None)
     copies += sandbox.look_ahead is not None and not sandbox.look_ahead.is_done
-    shown = timeline.cluster, timeline.branch
-    return of_cluster(*shown) + sum(ends) + copies * _own_bytes(*shown)
+    return (1 + copies) * of_cluster(timeline.cluster, timeline.branch) + sum(ends)
 
 
 def check(sandbox: Sandbox) -> None:
-    """Raise TooLarge if the cluster that is shown has outgrown its limit. Call it in a step."""
-    if of_cluster(sandbox.cluster, sandbox.branch) > CLUSTER_MEMORY_MAX:
+    """Free what a large sandbox can compute again. Raises TooLarge if its live cluster has outgrown its
+    limit. Call it in a step."""
+    if len(sandbox.timeline.branches) > 1 and of_sandbox(sandbox) > SANDBOX_MEMORY_KEPT:
+        sandbox.timeline.drop_other_ends()
+    if sandbox.timeline.is_live and of_cluster(sandbox.cluster, sandbox.branch) > CLUSTER_MEMORY_MAX:
         raise TooLarge(watchdog.place)
 
 

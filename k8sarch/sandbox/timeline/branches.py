@@ -13,6 +13,7 @@ from typing import Any
 from k8sarch.cluster import Cluster, Tape, WorldSnapshot, command_from
 from k8sarch.sandbox.limits import (
     BRANCHES_MAX,
+    SNAPSHOT_LARGE_BYTES,
     SNAPSHOT_SPACING,
     SNAPSHOT_USUAL_BYTES,
     SNAPSHOTS_DENSER,
@@ -49,6 +50,10 @@ class Snapshot:
     work: int
     world: World
     pickled: int = 0  # bytes of `world` before it was compressed, without what it shares
+
+    @property
+    def is_large(self) -> bool:
+        return self.pickled > SNAPSHOT_LARGE_BYTES
 
     @property
     def position(self) -> tuple[int, int]:

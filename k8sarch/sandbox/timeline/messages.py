@@ -33,6 +33,8 @@ class Ring:
         begins = max(cluster.now - RING_WINDOW, 0)
         # Start of the replay: a snapshot before the window, or, early in a sandbox's life, one within it.
         self.snapshot: Snapshot | None = branch.snapshots.best(begins) or branch.snapshots.best(cluster.now)
+        if self.snapshot is not None and self.snapshot.is_large:  # not worth a copy of the cluster
+            self.snapshot = None
         self.begins = begins if self.snapshot is None else max(begins, self.snapshot.at)
         self.past: Cluster | None = None  # the cluster of the replay
 

@@ -199,8 +199,21 @@ class Timeline:
         if cluster is not None and cluster is not self.cluster and not any(cluster is end for end in ends):
             cluster.dispose()
 
+    def drop_other_ends(self) -> None:
+        """Free the clusters at the ends of the branches that are not in use."""
+        used = (self.branch, self.destination, self.comparison and self.comparison.branch)
+        for branch in self.branches.values():
+            if branch.head is not None and not any(branch is each for each in used):
+                (cluster, _projection), branch.head = branch.head, None
+                self.free(cluster)
+
     def dispose(self) -> None:
         """Free the memory of the whole timeline."""
+        for cluster in self.clusters():
+            cluster.dispose()
+
+    def clusters(self) -> list[Cluster]:
+        """Return all its clusters, the one that is shown first."""
         clusters = [
             self.cluster,
             *(branch.head[0] for branch in self.branches.values() if branch.head is not None),
@@ -209,8 +222,7 @@ class Timeline:
             clusters.append(self.seek.cluster)
         if self.comparison is not None:
             clusters.append(self.comparison.cluster)
-        for cluster in {id(each): each for each in clusters}.values():
-            cluster.dispose()
+        return list({id(each): each for each in clusters}.values())
 
     # Branches
 
@@ -244,7 +256,7 @@ class Timeline:
         """Show `branch` beside the current one. `follow` brings it to the same instant."""
         now = self.cluster.now
         snapshot = branch.snapshots.best(now)
-        if branch.head is not None and branch.end <= now:
+        if branch.head is not None and branch.end <= now and not (snapshot and snapshot.is_large):
             cluster, projection = restore(take_snapshot(*branch.head))
         else:
             cluster, projection = restore(snapshot.world) if snapshot is not None else beginning()

@@ -130,7 +130,8 @@ DISPOSED_AFTER = 5.0
 DISPOSED_APART = 0.2  # real seconds between two clusters of such a sandbox
 START_OVER_PERIOD = 1.0  # real seconds between two restarts of one sandbox: each leaves a cluster to free
 COLLECTIONS_WHEN_IDLE = 200  # collections of new objects before a full one while nobody watches a sandbox
-IDLE_COLLECTION_MEMORY_MAX = 32 * 1024 * 1024  # in clusters; with more, it would delay pages for too long
+# Blocks of memory added since the last full collection. With more, an idle one delays pages too long.
+IDLE_BLOCKS_MAX = 500_000
 COLLECTIONS_MAX = 30_000  # the limit while a sandbox is watched: an hour of a class of a hundred
 
 TEMPLATES_KEPT = 24  # warmed-up clusters kept for cloning, one for each spec; the course has about twenty

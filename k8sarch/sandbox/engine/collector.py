@@ -7,11 +7,12 @@ closed since the last one: a closed cluster is a reference cycle, which only a f
 """
 
 import gc
+import sys
 import threading
 from collections.abc import Iterator
 from contextlib import contextmanager
 
-from k8sarch.sandbox.limits import CLOSED_MAX, COLLECTIONS_MAX, COLLECTIONS_WHEN_IDLE
+from k8sarch.sandbox.limits import CLOSED_MAX, COLLECTIONS_MAX, COLLECTIONS_WHEN_IDLE, IDLE_BLOCKS_MAX
 
 # One entry for each open `disabled` block of any thread. The first says whether the collector was enabled.
 BLOCKS: list[bool] = []
@@ -48,11 +49,13 @@ class Collector:
     def __init__(self) -> None:
         self.collections = 0  # value of collections_so_far() at the last full collection
         self.closed = 0  # sandboxes that had been closed by then
+        self.blocks = sys.getallocatedblocks()  # likewise
 
     def collect(self, closed: int, *, is_idle: bool) -> None:
         """Run a full collection if it is worth the time, else freeze the present objects. When `is_idle`,
         nobody waits, so it runs sooner. `closed`: how many sandboxes were closed so far."""
         collections = collections_so_far()
+        is_idle = is_idle and sys.getallocatedblocks() - self.blocks <= IDLE_BLOCKS_MAX
         is_long_ago = collections - self.collections >= (
             COLLECTIONS_WHEN_IDLE if is_idle else COLLECTIONS_MAX
         )
@@ -62,4 +65,4 @@ class Collector:
         gc.unfreeze()
         gc.collect()
         gc.freeze()
-        self.collections, self.closed = collections, closed
+        self.collections, self.closed, self.blocks = collections, closed, sys.getallocatedblocks()

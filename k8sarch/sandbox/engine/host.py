@@ -39,7 +39,6 @@ from k8sarch.sandbox.limits import (
     APPROACH_SECONDS,
     CLOCK_PERIOD,
     FRAME_PERIOD,
-    IDLE_COLLECTION_MEMORY_MAX,
     RESTART_DELAY,
     START_OVER_PERIOD,
     TAPE_LINES_MAX,
@@ -432,10 +431,7 @@ class Host:
         await self.lifecycle.unload_idle()
         await self.lifecycle.unload_surplus()
         if not self.failover.postpones_collection:
-            is_small = (
-                sum(map(memory.of_sandbox, self.worker.sandboxes.values())) <= IDLE_COLLECTION_MEMORY_MAX
-            )
-            self.collector.collect(self.worker.closed, is_idle=is_small)
+            self.collector.collect(self.worker.closed, is_idle=True)
 
     async def _each_second(self, now: float) -> None:
         meter.flush()

@@ -489,15 +489,15 @@ def test_clock_runs_without_room_for_a_snapshot(fresh, monkeypatch, viewers):
 
 def test_large_sandbox_replays_the_end_of_another_branch(fresh, monkeypatch):
     sandbox, first = fresh.sandbox, fresh.sandbox.branch
-    end, digest = fresh.now, sandbox.cluster.digest
-    fresh.move(Go(end - seconds(5)))
+    fresh.move(Go(fresh.now - seconds(5)))
     fresh.act("fault isolate machine=worker-1")
+    end, digest = first.end, first.digest
     monkeypatch.setattr(memory, "SANDBOX_MEMORY_KEPT", 0)
 
     memory.check(sandbox)
 
     assert first.head is None
-    fresh.move(ToBranch("A"))
+    fresh.move(ToBranch(first.letter))
     fresh.move(Go(end))
     assert sandbox.cluster.digest == digest
 

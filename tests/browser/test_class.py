@@ -212,11 +212,12 @@ def test_class_runs_from_joining_to_the_gradebook(
         "All replacements are ready",
     ):
         console.next_event(sentence)
+    console.page.get_by_role("button", name="Curves").click()
     curves = projector.locator(".projector-curves")
     expect(curves).to_contain_text("tolerations of 30 to 300 s")  # his db is as it was
     expect(curves).to_contain_text("tolerations of 300 s")
     expect(curves).to_contain_text(re.compile(r"3 of 4, recovered after"))
-    expect(curves).to_contain_text(re.compile(r"1 of 4, (not )?recovered after"))
+    expect(curves).to_contain_text(re.compile(r"1 of 4, (not recovered yet|recovered after)"))
     expect(projector.locator("body")).not_to_contain_text(re.compile("|".join(GUESSES)))
     take_pictures(projector, "class-projector-curves", at_own_size=True)
     take_pictures(console.page, "class-console", at_own_size=True)

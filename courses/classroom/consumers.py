@@ -133,7 +133,7 @@ class LiveClassConsumer(PromptConsumer):
 
 
 def without_indentation(html: str) -> str:
-    """Remove the line breaks and the indentation of templates, which are a third of a page's updates. No
+    """Remove the line breaks and the indentation of templates, which are a fifth of a page's updates. No
     part that a socket sends has text in which they matter."""
     return LINE_BREAK.sub(lambda match: match[1] or " ", html).strip()
 

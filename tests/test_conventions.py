@@ -45,6 +45,7 @@ FORBIDDEN_MODULES = {
 ALLOWED = {
     ("k8sarch/cluster/kernel/rng.py", "random"),  # where the seeded streams are made
     ("k8sarch/cluster/snapshot.py", "io"),  # bytes in memory
+    ("k8sarch/cluster/kernel/cost.py", "threading"),  # each thread has a meter of its own
     ("k8sarch/cluster/kubectl/printers.py", "io"),  # text in memory, which PyYAML's emitter wants
     ("k8sarch/cluster/tape.py", "pathlib"),  # reads its own source once, whose digest names the release
 }

@@ -1,0 +1,283 @@
+"""Every control of every kind of page has a visible effect, and stays inside the window with what it opens.
+
+controls.py finds the controls, and the pages come from the URL configuration, so new ones are covered without a
+change here. Add a `View` for a state that no press leads to while the cluster stands still.
+"""
+
+import re
+import sqlite3
+from collections.abc import Callable, Iterator
+from contextlib import closing
+from functools import cache, partial
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from k8sarch.cli import backup
+from tests.browser.conftest import DESKTOP, PHONE
+from tests.browser.controls import Crawler, View
+from tests.browser.people import sign_in
+from tests.browser.stage import LESSON, Stage, explain
+from tests.browser.test_axe import NAMED, PLAIN, is_page
+from tests.browser.test_lesson import Lesson, answer_quizzes
+from tests.browser.test_sandbox import open_new
+from tests.support.servers import Server
+
+pytestmark = pytest.mark.browser
+
+INCIDENT = "/lessons/on-call/the-names-are-gone/"
+CLASS = "teach/classes/<int:class_id>/"
+MINUTE = 60_000_000  # microseconds
+CUT = {"do": "inject", "fault": "power_off", "machine": "worker-2"}
+# The same in every stage, and each press needs a new cluster. They are pressed in the sandbox on a desktop.
+COMMANDS = "[role=menuitem], [data-more] .sheet button, .depth-body, .depth-head .aside"
+
+
+@pytest.fixture(scope="module")
+def site(tmp_path_factory: pytest.TempPathFactory) -> Iterator[Server]:
+    """A server of their own, because these tests press Delete too. The instructor is an operator."""
+    server = Server(tmp_path_factory.mktemp("controls")).start()
+    with closing(sqlite3.connect(server.data / backup.DATABASE, timeout=20)) as database:
+        database.executescript("UPDATE auth_user SET is_staff = 1")
+    yield server
+    server.stop()
+
+
+@pytest.fixture(params=[DESKTOP, PHONE], ids=["desktop", "phone"])
+def crawler(request: pytest.FixtureRequest, new_page: Callable[..., Page]) -> Crawler:
+    return Crawler(new_page(viewport=request.param))
+
+
+def send(page: Page, *requests: dict) -> int:
+    """Send requests to the cluster, and return its instant in microseconds."""
+    return page.evaluate("requests => controls.send(requests)", requests)["at"]
+
+
+def move(page: Page, at: int, **request: str) -> None:
+    """Run to an instant (microseconds), unless `request` names another way to get there."""
+    send(page, {**(request or {"do": "run_until", "what": "instant"}), "at": at})
+    Stage(page).until("at => Number(document.querySelector('[data-clock]').dataset.at) === at", at)
+
+
+def visit(page: Page, address: str) -> None:
+    if page.url != address:
+        page.goto(address)
+    page.locator("[data-stage]:not(.loading)").wait_for()
+
+
+def restart(page: Page, address: str) -> None:
+    """Give the page a new cluster, paused at a full minute: at the same one, however late the pause came."""
+    visit(page, address)
+    move(page, (send(page, {"do": "start_over"}, {"do": "pause"}) // MINUTE + 1) * MINUTE)
+
+
+def pause(page: Page, address: str) -> None:
+    visit(page, address)
+    send(page, {"do": "pause"})
+
+
+@cache
+def turning_points(page: Page, address: str) -> list[dict]:
+    """What follows when a worker dies in the cluster of that page."""
+    restart(page, address)
+    move(page, send(page, CUT) + 7 * MINUTE)
+    return page.evaluate("controls.send([])")["points"]
+
+
+def cut_the_power(page: Page, address: str, event: str = "request_failed") -> None:
+    """Stop at a turning point after the death of a worker."""
+    at = next(point["at"] for point in turning_points(page, address) if point["event"] == event)
+    restart(page, address)
+    send(page, CUT)
+    move(page, at)
+
+
+def fork(page: Page, address: str) -> None:
+    """Compare branch A, in which a worker dies, with branch B, in which it dies earlier."""
+    restart(page, address)
+    at = send(page, CUT) + MINUTE // 6
+    move(page, at)
+    move(page, at - MINUTE // 2, do="go")
+    send(page, CUT)
+    move(page, at)
+    send(page, {"do": "compare", "with": "A"})
+    page.locator("[data-act='side-by-side']").first.wait_for(state="attached")
+
+
+def explore_pages(crawler: Crawler, site: Server, paths: list[str], set_up=lambda: None) -> None:
+    """Explore those of the paths that are pages for this person."""
+    for path in paths:
+        if is_page(crawler.page, f"{site.address}/{path}"):
+            crawler.explore(View(f"/{path}", f"{site.address}/{path}", set_up))
+
+
+def assert_sound(crawler: Crawler, *pressed: str) -> None:
+    """`pressed` names some controls that must have been reached, so that the test cannot pass by finding none."""
+    assert not crawler.problems, "\n".join(crawler.report())
+    assert not [name for name in pressed if not any(name in kind for kind in crawler.pressed)]
+
+
+def test_crawler_finds_a_dead_control_and_a_menu_outside_the_window(page: Page, static_address):
+    body = """
+        <p id="said"></p>
+        <button onclick="said.append('Hello')">Greet</button>
+        <details style="position: relative">
+          <summary>Menu</summary>
+          <div style="position: absolute; left: -40px; width: 200px; text-align: end"><button>Dead</button></div>
+        </details>
+        <a href="/nowhere">Lost</a>"""
+    page.route("**/planted", lambda route: route.fulfill(body=body, content_type="text/html"))
+    crawler = Crawler(page, patience=2)
+    crawler.explore(View("planted", f"{static_address}/planted"))
+
+    assert [re.sub(r" \(.*\)|http\S+", "", problem) for problem in crawler.problems] == [
+        "details div is cut off by the window",
+        "'Dead' has no visible effect",
+        "'Lost' leads to  with status 404",
+    ]
+
+
+def test_pages_of_a_visitor(crawler: Crawler, site: Server):
+    page, home = crawler.page, f"{site.address}/"
+    crawler.explore(View("home", home, partial(restart, page, home), skip=COMMANDS))
+    crawler.explore(View("home at a turning point", home, partial(cut_the_power, page, home), skip=COMMANDS))
+    at_the_end = partial(cut_the_power, page, home, "shop_complete")
+    crawler.explore(View("home with the answer", home, at_the_end, within=".home-text"))
+    others = ["search/?q=etcd", "skip/etcd/", "handouts/etcd/"]
+    explore_pages(crawler, site, [*filter(None, PLAIN), *others])
+
+    assert_sound(crawler, "depth map", "/join/", "/sign-in/", "/search/")
+
+
+def test_sandbox(crawler: Crawler, site: Server):
+    page = crawler.page
+    open_new(page, site)
+    address = page.url
+    skip = COMMANDS if page.viewport_size == PHONE else ""
+    crawler.explore(View("sandbox", address, partial(restart, page, address), skip=skip))
+
+    assert_sound(crawler, "tab raft", "depth bytes", "dialog.moment", *([] if skip else ["inject power_off"]))
+
+
+def test_sandbox_with_a_history_and_its_moment(crawler: Crawler, site: Server):
+    page = crawler.page
+    open_new(page, site)
+    address = page.url
+    after_a_fault = partial(cut_the_power, page, address, "node_unknown")
+    new = "[data-part=turning], [data-part=because], [data-part=timers], [data-belief], .heal, .knob.lost"
+    crawler.explore(View("sandbox after a fault", address, after_a_fault, within=new))
+    new = "[data-compare-head], [data-branch] .machine, [data-act*='branch'], [data-act^=compare]"
+    crawler.explore(View("comparison", address, partial(fork, page, address), within=new))
+
+    after_a_fault()
+    send(page, {"do": "moment", "of": "machines/worker-2"})
+    moment = page.locator("[data-field='link']").input_value()
+    crawler.pressed.clear()  # a moment has no cluster behind the same controls
+    for name in ("", "embed/", "print/"):
+        crawler.explore(View(f"moment/{name}", moment + name))
+    explore_pages(crawler, site, ["sandboxes/"])
+
+    assert_sound(crawler, "/continue/", "/delete/", "tab events")
+
+
+def test_lesson_at_each_step(crawler: Crawler, site: Server):
+    page, address = crawler.page, site.address + LESSON
+    crawler.explore(View("predict", address, partial(restart, page, address), skip=COMMANDS))
+    crawler.explore(
+        View("act", address, partial(cut_the_power, page, address, "node_unknown"), skip=COMMANDS)
+    )
+
+    restart(page, address)
+    move(page, send(page, CUT) + 7 * MINUTE)
+    move(page, send(page, {**CUT, "do": "heal"}) + MINUTE)
+    lesson = Lesson(page, site, LESSON)
+    lesson.wait_for_step(4)
+    story = {"set_up": partial(pause, page, address), "within": "#story"}
+    crawler.explore(View("explain", address, **story, skip="[type=submit]"))
+    page.goto(address)
+    explain(lesson.strip)
+    answer_quizzes(lesson.strip)
+    lesson.wait_for_step(6)
+    crawler.explore(View("end", address, **story))
+    crawler.explore(View("again", f"{address}again/", within=".story"))
+    explore_pages(crawler, site, ["review/", "certificates/"])
+
+    assert_sound(crawler, "/predict/", "gloss", "depth map", "card")
+
+
+def test_incident(crawler: Crawler, site: Server):
+    address = site.address + INCIDENT
+    terminal = "#story, .stage-place, .drawer, [data-part=because]"
+    crawler.explore(View("incident", address, partial(restart, crawler.page, address), within=terminal))
+
+    assert_sound(crawler, "tab events")
+
+
+class Classroom:
+    """A new class with one learner, who has opened a lesson and raised a hand."""
+
+    def __init__(self, site: Server, teacher: Page, learner: Page) -> None:
+        self.site, self.teacher, self.learner = site, teacher, learner
+        sign_in(teacher, site)
+        teacher.goto(f"{site.address}/teach/classes/new/")
+        teacher.get_by_label("Name of the class").fill("Controls")
+        teacher.get_by_role("button", name="Create the class").click()
+        self.code = teacher.locator(".wall-side .code").first.inner_text()
+        self.address = teacher.url.partition("?")[0]
+        self.joined = 0
+        self.stay_in_class()
+        Lesson(learner, site, LESSON).wait_until_live().stage.pause()
+        learner.locator(".raise-hand summary").click()
+        learner.keyboard.press("Enter")
+        teacher.locator("#wall [data-learner]").wait_for()
+
+    def stay_in_class(self) -> None:
+        learner = self.learner
+        if "raise-hand" in learner.request.get(f"{self.site.address}/lessons/").text():
+            return
+        self.joined += 1
+        learner.goto(f"{self.site.address}/join/")
+        learner.get_by_label("Join code").fill(self.code)
+        learner.get_by_label("Nickname").fill(f"Amara {self.joined}")
+        learner.get_by_role("button", name="Join", exact=True).click()
+        expect(learner.locator(".notice.success")).to_contain_text("Amara")
+
+    def stay_signed_in(self) -> None:
+        if not is_page(self.teacher, self.address):
+            sign_in(self.teacher, self.site)
+
+
+def test_pages_of_an_instructor(crawler: Crawler, site: Server, new_page):
+    classroom = Classroom(site, crawler.page, new_page())
+    path = classroom.address.removeprefix(f"{site.address}/")
+    member = crawler.page.request.get(f"{classroom.address}list/").text()
+    # A rehearsal starts learners who never stand still; tests/courses/rehearsal/ covers it.
+    console = {"set_up": classroom.stay_signed_in, "skip": "[action*=rehearsal] *"}
+    learner = crawler.page.locator("#wall [data-learner]").get_attribute("data-learner")
+    crawler.explore(View("a learner in the console", f"{classroom.address}?learner={learner}", **console))
+    crawler.explore(View("console", classroom.address, **console))
+    of_the_class = [each.replace(CLASS, path) for each in NAMED if each.startswith(CLASS) and each != CLASS]
+    paths = [
+        *(each for each in of_the_class if "<" not in each),
+        f"{path}plans/two-hours/",
+        *re.findall(
+            rf"{path}sessions/\d+/(?=\")", crawler.page.request.get(f"{classroom.address}sessions/").text()
+        ),
+        *re.findall(rf"{path}members/\d+/(?=\")", member),
+        f"{LESSON[1:]}notes/",
+        *(each for each in PLAIN if each.startswith(("teach/", "password/", "operators/", "me/"))),
+    ]
+    explore_pages(crawler, site, paths, classroom.stay_signed_in)
+
+    assert_sound(crawler, "/pace/", "/assignments/", "/people/add/", "/sign-out/")
+
+
+def test_pages_of_a_learner_in_a_class(crawler: Crawler, site: Server, new_page):
+    classroom = Classroom(site, new_page(), crawler.page)
+    address = site.address + LESSON
+    crawler.explore(
+        View("class bar", address, partial(pause, crawler.page, address), within=".head, .under-head")
+    )
+    explore_pages(crawler, site, ["join/", "me/"], classroom.stay_in_class)
+
+    assert_sound(crawler, "raise-hand", "/join/leave/")

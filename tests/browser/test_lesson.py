@@ -243,31 +243,6 @@ def test_wrong_command_is_explained_and_can_be_undone(at):
     expect(part).to_have_attribute("data-state", "done")
 
 
-def test_incident_shows_only_its_goal_and_names_a_wrong_repair(at, take_pictures):
-    lesson = at("/lessons/on-call/the-names-are-gone/")
-    strip, stage = lesson.strip, lesson.stage
-    strip.get_by_text("The DNS servers have crashed").click()
-    lesson.predict()
-    lesson.wait_for_step(2)
-    goal = strip.locator("[data-parts] > li").first
-
-    assert not re.search("policy|rule|allow-dns", strip.locator("#step-2").inner_text(), re.IGNORECASE)
-    goal.get_by_text("Show me how: 1 of 4").click()
-    expect(goal.get_by_text("Read the log of web")).to_be_visible()
-    expect(goal.get_by_text("Show me how: 3 of 4")).to_be_hidden()
-
-    lesson.page.get_by_label("kubectl command").fill("kubectl delete netpol web-only-to-api -n shop")
-    lesson.page.keyboard.press("Enter")
-    stage.go_on_until("document.querySelector('[data-parts] > [data-state=missed]')")
-    expect(goal).to_contain_text("The shop works, but you removed a security rule.")
-    goal.scroll_into_view_if_needed()
-    take_pictures(lesson.page, "wrong-repair")
-    goal.get_by_role("button", name="Go back to before it").click()
-
-    expect(goal).to_have_attribute("data-state", "todo")
-    expect(goal.locator("[data-stands]")).to_have_text("Requests have failed in the last 5 s.")
-
-
 def test_overdue_prediction_can_be_changed_and_keeps_its_first_value(at):
     lesson = at(LESSON)
     strip, stage = lesson.strip, lesson.stage

@@ -1,3 +1,3 @@
 """Teaches the architecture of Kubernetes with a simulated cluster."""
 
-__version__ = "1.0.0"
+__version__ = "1.1.0"

@@ -11,7 +11,7 @@ from django.utils.html import strip_tags
 
 from courses import catalogue
 from courses.catalogue import simplifications
-from courses.catalogue.lesson import Lesson, Prose, Word
+from courses.catalogue.lesson import Lesson, Part, Prose, Word
 from k8sarch.cluster import KINDS_WITHOUT_EFFECT
 
 LETTERS_MAX = 100  # of a query
@@ -86,13 +86,19 @@ def texts_of(lesson: Lesson) -> dict[int, str]:
         TITLE: lesson.title,
         SUMMARY: f"{lesson.goal} {lesson.remember}",
         COMMAND: " ".join(part.details for part in lesson.task.parts) if lesson.task else "",
-        TEXT: unescape(" ".join(strip_tags(part.html) for part in lesson.parts if isinstance(part, Prose))),
+        TEXT: _prose_of(lesson.parts),
     }
 
 
+def _prose_of(parts: tuple[Part, ...]) -> str:
+    return unescape(" ".join(strip_tags(part.html) for part in parts if isinstance(part, Prose)))
+
+
 def _mention(lesson: Lesson, query: Query) -> str:
-    """The first sentence of the lesson's text that has most words of the query."""
-    sentences = SENTENCE_END.split(texts_of(lesson)[TEXT])
+    """The first sentence of the lesson's text that has most words of the query. Of an incident, only the
+    opening is quoted."""
+    is_hidden = lesson.hides_cause(is_passed=False)
+    sentences = SENTENCE_END.split(_prose_of(lesson.opening) if is_hidden else texts_of(lesson)[TEXT])
     return max(sentences, key=lambda sentence: sum(_has(sentence, words) for words in query))
 
 

@@ -72,19 +72,19 @@ def follow_plan(*, classroom: Classroom, plan: Plan | None) -> None:
 
 
 def start_step(*, classroom: Classroom, plan: Plan, index: int) -> None:
-    """Start a step of a plan: set its lesson and its pace, and hold the class until it has predicted. All
-    happens at once, so that nobody acts in between. Starting the current step again changes nothing.
+    """Start a step of a plan: set its lesson and its pace, and hold the class before Act. All happens at
+    once, so that nobody acts in between. Nothing changes if the class is at that step, with its pace.
     """
     presence.mark_present(classroom.pk)
     step, lesson = plan.steps[index], plan.steps[index].lesson
+    pace = Pace.FREE if lesson is None else Pace.LOCKED if step.is_locked else Pace.GATHERED
     with editing(classroom):
-        if (classroom.plan, classroom.plan_step) == (plan.slug, index):
+        if (classroom.plan, classroom.plan_step, classroom.pace) == (plan.slug, index, pace):
             return
         classroom.plan, classroom.plan_step = plan.slug, index
-        classroom.pace, classroom.is_paused, classroom.held_before = Pace.FREE, False, None
+        classroom.pace, classroom.is_paused, classroom.held_before = pace, False, None
         if lesson is not None:
             classroom.lesson, classroom.called = lesson.number, timezone.now()
-            classroom.pace = Pace.LOCKED if step.is_locked else Pace.GATHERED
             # The cause of an incident is named after the learner has acted.
             classroom.held_before = Step.BREAK if lesson.predict and not lesson.incident else None
     sessions.record(classroom_id=classroom.pk, kind=events.PACE, message=classroom.pace)

@@ -101,6 +101,10 @@ def answer(request: HtmxRequest, module: str, slug: str, quiz: str) -> HttpRespo
         raise Http404(f"There is no quiz {quiz} in this lesson.")
     if progress.is_held_before_explaining(owner_of(request.session), lesson):
         return strip_response(request, lesson)
+    if lesson.incident and lesson.hides_cause(
+        is_passed=reports.strip_of(owner_of(request.session), lesson).is_passed
+    ):
+        return strip_response(request, lesson)
     form = AnswerForm(request.POST, quiz=asked)
     if not form.is_valid():
         return strip_response(request, lesson, quiz_forms={quiz: form})

@@ -10,6 +10,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.cache import never_cache
 from django.views.decorators.http import require_POST, require_safe
 
+from courses import rights
 from courses.accounts import merging
 from courses.accounts.forms import ConfirmForm, MergeForm, NicknameForm
 from courses.classroom import classes
@@ -69,8 +70,8 @@ def rename(request: HttpRequest, class_id: int, member_id: int) -> HttpResponse:
 @login_required
 @require_POST
 def replace_code(request: HttpRequest, class_id: int, member_id: int) -> HttpResponse:
-    """Replace the code. Only the learner sees the new one, because whoever knows it can act as the
-    learner.
+    """Replace the code. Whoever knows it can act as the learner, so the instructor sees the new one only for
+    a learner who is locked out.
     """
     membership = member_or_404(own_class_or_404(request, class_id), member_id)
     if membership.learner.user_id is not None:
@@ -78,6 +79,8 @@ def replace_code(request: HttpRequest, class_id: int, member_id: int) -> HttpRes
             request,
             _("%(nickname)s has an account and no personal code.") % {"nickname": membership.nickname},
         )
+    elif "locked_out" in request.POST:
+        let_in_again(request, membership)
     else:
         personal_codes.replace_code(membership.learner_id)
         messages.success(
@@ -89,6 +92,23 @@ def replace_code(request: HttpRequest, class_id: int, member_id: int) -> HttpRes
             % {"nickname": membership.nickname},
         )
     return redirect("courses:member", class_id=class_id, member_id=member_id)
+
+
+def let_in_again(request: HttpRequest, membership: Membership) -> None:
+    """End the access of every browser, and show the new code. It opens all classes of the learner, so only an
+    instructor of all of them may see it.
+    """
+    assert isinstance(request.user, User), "login_required lets nobody else in"
+    words = {"nickname": membership.nickname}
+    taught = rights.taught_by(request.user).values("id")
+    if Membership.objects.filter(learner=membership.learner_id).exclude(classroom__in=taught).exists():
+        message = _("%(nickname)s is also in a class that you do not teach. Nothing was changed.")
+        messages.error(request, message % words)
+        return
+    personal_codes.end_other_access(membership.learner_id)
+    words["code"] = personal_codes.personal_code(membership.learner_id)
+    message = _("Give the new personal code %(code)s only to %(nickname)s. You will not see it again.")
+    messages.success(request, message % words)
 
 
 @login_required

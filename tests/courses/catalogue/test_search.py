@@ -68,3 +68,11 @@ def test_the_page_escapes_what_was_searched_for():
     page = Client().get("/search/", {"q": "<script>"}).content.decode()
 
     assert 'value="&lt;script&gt;"' in page
+
+
+@pytest.mark.django_db
+def test_search_does_not_quote_the_cause_of_an_incident():
+    page = Client().get("/search/", {"q": "port 53"}).content.decode()
+
+    assert "The names are gone" in page
+    assert "No policy allowed" not in page

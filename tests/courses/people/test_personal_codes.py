@@ -246,6 +246,27 @@ def test_an_instructor_ends_the_access_of_browsers_that_entered_the_code(room, s
     assert [nicknames(each) for each in (before, after, thief)] == [["Amara"], ["Amara"], []]
 
 
+def test_an_instructor_lets_in_a_learner_whom_a_thief_has_locked_out(room, signed_in, join):
+    learner, thief = join(room, "Amara"), Client()
+    restore(thief, code_on(learner, "/join/"))
+    thief.post("/join/personal-code/new/")
+    assert nicknames(learner) == []
+
+    page = signed_in.post(url(room, "Amara", "code/"), {"locked_out": ""}, follow=True).content.decode()
+    restore(learner, CODE.search(page)[0])
+
+    assert [nicknames(each) for each in (learner, thief)] == [["Amara"], []]
+
+
+def test_an_instructor_never_sees_a_code_that_opens_another_class(room, other_room, signed_in, join):
+    learner = join(room, "Amara")
+    learner.post("/join/", {"code": other_room.join_code, "nickname": "Amara"})
+
+    page = signed_in.post(url(room, "Amara", "code/"), {"locked_out": ""}, follow=True).content.decode()
+
+    assert "a class that you do not teach" in page and not CODE.search(page)
+
+
 def test_replaced_codes_stay_invalid_after_merge(room, signed_in, join):
     first, second = join(room, "One"), join(room, "Two")
     leaked = code_on(first, "/join/")

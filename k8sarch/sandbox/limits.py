@@ -163,7 +163,7 @@ NETWORK_ALIVE_MAX = max(1, SANDBOXES_ALIVE_MAX // 4)
 # Bytes as engine/memory.py estimates them. A new cluster has 3 MiB, and one with 880 pods 50 MiB.
 CLUSTER_MEMORY_MAX = 128 * 1024 * 1024
 SANDBOX_MEMORY_KEPT = 100 * 1024 * 1024  # with more, the ends of other branches are replayed when needed
-NETWORK_MEMORY_MAX = max(200, 4 * NETWORK_ALIVE_MAX) * 1024 * 1024  # all sandboxes of its visitors
+NETWORK_MEMORY_MAX = max(200, 8 * NETWORK_ALIVE_MAX) * 1024 * 1024  # all sandboxes of its visitors
 VISITORS_MEMORY_MAX = 2 * NETWORK_MEMORY_MAX
 # real seconds that a full server keeps the place of a page that left, because it may be reloading
 PLACE_KEPT = 5.0

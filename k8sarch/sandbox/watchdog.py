@@ -28,6 +28,7 @@ from types import FrameType
 from typing import ClassVar, NamedTuple
 from uuid import UUID
 
+from k8sarch.cluster import cost
 from k8sarch.sandbox import stuck_step
 from k8sarch.sandbox.limits import REPORT_AFTER, STEP_SECONDS_MAX
 from k8sarch.sandbox.stuck_step import MARK
@@ -191,6 +192,7 @@ class Watchdog:
         _wake_after(min(max(left, AGAIN_AFTER), self.seconds_max))  # Python ignores errors in finalizers
         if left <= 0 and (frame is None or frame.f_globals is not globals()):  # never while a step ends
             self.begun += AGAIN_AFTER - left
+            cost.end_budgets()
             raise TooMuchWork(self.place)
 
 

@@ -2,6 +2,7 @@
 
 import asyncio
 from contextlib import suppress
+from math import inf
 
 import orjson
 import pytest
@@ -77,6 +78,23 @@ async def test_failure_that_outlasts_the_undo_costs_no_more_commands():
     await host.undo_failed_command(record.id)
 
     assert "bug" in sandbox.stopped and await saved_lines(record) == [FIRST]
+
+
+async def test_failure_in_the_past_costs_no_later_commands():
+    record = await sandbox_of("a")
+    for at in (31_000_000, 32_000_000, 33_000_000):
+        branch = (await sync_to_async(store.load)(record.id)).branches["A"]
+        await sync_to_async(store.append)(record.id, branch, at, FIRST)
+    sandbox = await host.open(record.id)
+    host.worker.go(sandbox, 32_500_000)
+    while sandbox.timeline.seek is not None:
+        host.worker.travel(sandbox, inf)
+
+    host.worker.run_guarded(sandbox, int, "x")
+    await host.undo_failed_command(record.id)
+
+    assert await saved_lines(record) == [FIRST] * 3
+    assert not host.worker.sandboxes[record.id].stopped
 
 
 async def test_failed_question_leaves_the_cluster_alone():

@@ -8,7 +8,7 @@ from uuid import UUID
 import pytest
 from django.utils import timezone
 
-from k8sarch.cluster import ClusterSpec
+from k8sarch.cluster import ClusterSpec, cost
 from k8sarch.sandbox.models import SandboxRecord, StuckStep
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.stuck_step import BEGUN
@@ -54,6 +54,19 @@ def test_long_step_is_interrupted(tmp_path):
         while True:
             pass
     assert interrupted.value.place == Place(ID, "A", 3, 41)
+
+
+def test_interrupted_step_leaves_no_budget_behind(tmp_path):
+    dog, unfinished = Watchdog(seconds_max=0.05), cost.budget(5)
+    dog.open(tmp_path)
+
+    with pytest.raises(TooMuchWork), dog.step(ID, "A", 2, 0), cost.budget(10):
+        unfinished.__enter__()  # as if the interrupt came before its block began
+        while True:
+            pass
+    unfinished.__exit__(None, None, None)
+
+    cost.charge(1_000_000)
 
 
 def test_snapshots_and_collections_do_not_count_against_a_step(tmp_path):

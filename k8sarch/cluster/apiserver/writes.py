@@ -159,11 +159,16 @@ class Writes(Part):
         charge(size.cost // 2)
         if is_from_outside:
             check_values(operation.kind, new, size)
-        known = (
-            0 if is_from_outside else max(size_of(each).cost for each in (request.body, operation.current))
+        sent, before = size_of(request.body).cost, size_of(operation.current).cost
+        # A small patch of a large object is a small write.
+        written = (
+            max(min(sent, size.cost), size.cost - before)
+            if is_from_outside
+            else size.cost - max(sent, before)
         )
-        if not request.options.get("dryRun"):
-            server.quota.count_written(operation.kind, new, size.cost - known, server.world)
+        is_duplicate = operation.current is None and server.cache.find(operation.kind.plural, key_of(new))
+        if not request.options.get("dryRun") and not is_duplicate:
+            server.quota.count_written(operation.kind, new, written, server.world)
 
     def under_way(self) -> Iterable[Operation]:
         """The operations whose result is not in the cache yet."""

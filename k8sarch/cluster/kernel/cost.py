@@ -28,6 +28,7 @@ class CostMeter(threading.local):
 
     spent: Cost = 0
     limit: Cost = maxsize
+    resets = 0  # how often `end_budgets` was called
 
 
 meter = CostMeter()
@@ -58,20 +59,28 @@ def budget(units: Cost) -> Iterator[None]:
 
     A budget must not span events, because the meter is shared by all clusters of a thread.
     """
-    outer = meter.limit
+    outer, resets = meter.limit, meter.resets
     meter.limit = min(outer, meter.spent + units)
     try:
         yield
     finally:
-        meter.limit = outer
+        if meter.resets == resets:
+            meter.limit = outer
 
 
 @contextmanager
 def unmetered() -> Iterator[None]:
-    """Do not count the work of the block, which fills a cache and was paid for earlier."""
-    spent, limit = meter.spent, meter.limit
+    """Do not count the work of the block, which was paid for earlier: it fills a cache, or must not fail."""
+    spent, limit, resets = meter.spent, meter.limit, meter.resets
     meter.limit = maxsize
     try:
         yield
     finally:
-        meter.spent, meter.limit = spent, limit
+        if meter.resets == resets:
+            meter.spent, meter.limit = spent, limit
+
+
+def end_budgets() -> None:
+    """End all open budgets, before the work is interrupted from outside. An exception that a signal handler
+    raises can skip the end of a `with` block, which then runs much later, or never."""
+    meter.limit, meter.resets = maxsize, meter.resets + 1

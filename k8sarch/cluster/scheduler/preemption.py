@@ -15,12 +15,12 @@ from typing import NamedTuple
 from ..api.document import Document, get
 from ..api.selectors import from_label_selector, selects
 from ..api.times import instant_of
-from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget, charge, meter
+from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget, charge, meter, unmetered
 from .framework import Cycle, Framework, Verdict, no_fit_message
 from .snapshot import NodeInfo, PodInfo
 
 CANDIDATES_MAX = 100  # minCandidateNodesAbsolute
-TRIAL_COST = 20  # of putting one pod back, besides what the plugins charge
+TRIAL_COST = 40  # of taking one pod away and putting it back, besides what the plugins charge
 PRIORITY_OFFSET = 2**31  # makes every priority positive, so that fewer victims have a smaller sum
 NEVER = "not eligible due to preemptionPolicy=Never."
 WAITING = "not eligible due to a terminating pod on the nominated node."
@@ -74,24 +74,28 @@ def select_victims(
     lower = sorted((each for each in before.values() if each.priority < pod.priority), key=importance)
     if not lower:
         return NO_VICTIMS
-    for each in lower:
-        snapshot.remove(each.key)
     victims: list[PodInfo] = []
     violations = 0
+    charge(TRIAL_COST * len(lower))
+    with unmetered():  # here and below: a budget must not end while the snapshot is being changed
+        for each in lower:
+            snapshot.remove(each.key)
     try:
         reasons = framework.reasons_against(pod, node, cycle)
         is_protected = {} if reasons else protected(lower, budgets)
         for each in () if reasons else sorted(lower, key=lambda each: not is_protected[each.key]):
-            charge(TRIAL_COST)
-            snapshot.place(each, node.name)
+            with unmetered():
+                snapshot.place(each, node.name)
             if framework.reasons_against(pod, node, cycle):
-                snapshot.remove(each.key)
+                with unmetered():
+                    snapshot.remove(each.key)
                 victims.append(each)
                 violations += is_protected[each.key]
     finally:
-        for each in lower:
-            if each.key not in node.pods:
-                snapshot.place(each, node.name)
+        with unmetered():
+            for each in lower:
+                if each.key not in node.pods:
+                    snapshot.place(each, node.name)
         snapshot.assumed.update(assumed)
         node.pods = before
     return reasons or Candidate(node.name, tuple(victims), violations)

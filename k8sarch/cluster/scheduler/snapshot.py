@@ -369,7 +369,7 @@ class Snapshot:
         if counts is None:
             if len(self.counts) >= COUNTS_MAX:
                 del self.counts[next(iter(self.counts))]
-            counts = self.counts[namespace, selector] = {}
+            counts = {}
             for name, node in self.nodes.items():
                 for pod in node.pods.values():
                     if (
@@ -378,4 +378,5 @@ class Snapshot:
                         and selects(selector, pod.labels)
                     ):
                         counts[name] = counts.get(name, 0) + 1
+            self.counts[namespace, selector] = counts  # only now, because `selects` can raise TooExpensive
         return counts

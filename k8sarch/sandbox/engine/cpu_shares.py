@@ -2,7 +2,7 @@
 
 Time is charged to an account: the network of a visitor who is in no class, so that a new cookie brings no new
 time, or else the sandbox. An account that has used up its budget waits. All visitors together have a budget,
-too. Members of a class never wait for either, whatever network they use.
+too. Members of a class wait only for the budget of their own sandbox, whatever network they use.
 
 Requests are always charged. The clocks have their own budget in each tick, so only their long steps are.
 """

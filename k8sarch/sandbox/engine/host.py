@@ -235,9 +235,12 @@ class Host:
             sandbox = self.worker.sandboxes.get(sandbox_id)
             if sandbox is None or sandbox.failed_at is None:
                 return
+            # An undo in the past costs all later commands, and they have worked before. So try again first.
+            branch = sandbox.timeline.branches.get(sandbox.failed_at.branch, sandbox.branch)
+            tries_again = sandbox.failed_at.commands < len(branch.tape.lines) and not sandbox.is_second_try
             try:
                 async with self.saver.one_write:  # an earlier position must not be written later
-                    is_undone = await sync_to_async(store.undo_command)(sandbox.failed_at)
+                    is_undone = tries_again or await sync_to_async(store.undo_command)(sandbox.failed_at)
             except DatabaseError:
                 await asyncio.sleep(CLOCK_PERIOD)  # the next tick tries again
                 raise
@@ -252,6 +255,7 @@ class Host:
             except (RequestError, DatabaseError):
                 await self.connections.close_all(sandbox_id)  # the pages learn the reason when they reconnect
                 raise
+            fresh.is_second_try = tries_again
             fresh.rests_until, fresh.turning_points = sandbox.rests_until, sandbox.turning_points
             fresh.viewers, fresh.is_revealed = len(self.connections.of(sandbox_id)), sandbox.is_revealed
             if fresh.viewers:

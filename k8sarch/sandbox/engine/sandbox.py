@@ -101,6 +101,7 @@ class Sandbox:
     is_saving: bool = False  # a command is being saved: the clock does not run
     stopped: str = ""  # why it cannot run any more, as a sentence
     failed_at: Place | None = None  # the step that failed, until the host has undone its command
+    is_second_try: bool = False  # it was opened again after a step had failed in its past
     undone: str = ""  # the command that was undone, until the learner continues
     differs: Difference | None = None  # from the history that another release saved, until the next command
     client_api: ClientApi | None = None  # once a program such as kubectl has connected

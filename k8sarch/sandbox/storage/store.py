@@ -332,8 +332,8 @@ def _check_limits(record: SandboxRecord, line: str, *, opens_branch: bool) -> No
 
 
 def undo_command(place: StepPlace) -> bool:
-    """Undo the last command at `place`, which this server could not finish, and pause the sandbox there.
-    Returns whether there is such a command.
+    """Undo the last command at `place`, which this server could not finish, and all later ones. Pause the
+    sandbox there. Returns whether there is such a command.
 
     Nothing is deleted: the branch with the command stays as a dropped one.
     """

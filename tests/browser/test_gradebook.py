@@ -56,7 +56,7 @@ def repeat_lesson(page: Page) -> None:
     strip, stage = page.locator("#strip"), Stage(page).wait_until_live()
     expect(strip).not_to_contain_text("Hint")
     stage.inject("power_off", "worker-2")
-    expect(strip.locator("[data-parts] > li").nth(1)).to_contain_text("Requests still fail.")
+    expect(strip.locator("[data-parts] > li").nth(1)).to_contain_text("Requests have failed in the last")
     stage.power_on_after_the_long_wait()
     stage.go_on_until(
         "document.querySelector('#strip').textContent.includes('You passed in a different cluster')"

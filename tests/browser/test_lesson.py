@@ -130,7 +130,7 @@ def test_lesson_can_be_completed_by_mouse(at):
         "you said 5 min 50 s"
     )
     lesson.wait_for_step(3)
-    expect(strip.locator("[data-parts] > li").nth(1)).to_contain_text("Requests still fail.")
+    expect(strip.locator("[data-parts] > li").nth(1)).to_contain_text("Requests have failed in the last")
     while happened[-1] != "All replacements are ready.":
         happened.append(lesson.stage.go_on())
     expect(strip.locator("[data-happened] button:not(.you) span")).to_have_text(happened)

@@ -5,8 +5,9 @@ at each turning point. An instruction that cannot be followed fails here.
 """
 
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from functools import partial
+from itertools import groupby
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
@@ -356,10 +357,21 @@ def explain(reader: Reader, lesson: Written) -> None:
         expect(reader.strip.locator(".quiz .holds").last).to_be_visible()
 
 
+def with_joined_waits(answer: Iterable[str]) -> list[str]:
+    """The lines of an answer, with one `run` for several in a row. A learner does not stop between them."""
+    lines: list[str] = []
+    for is_wait, group in groupby(answer, key=lambda line: line.startswith("run ")):
+        if is_wait:
+            lines.append(f"run {sum(parse_duration(line.removeprefix('run ')) for line in group)}us")
+        else:
+            lines += group
+    return lines
+
+
 def follow(reader: Reader, lesson: Written) -> None:
     """Do what the text of the task says: type its commands, break and repair by the menus, and continue at
     each turning point until the parts are done that should be."""
-    answer = lesson.task.answer
+    answer = with_joined_waits(lesson.task.answer)
     written = " ".join(part.details for part in lesson.task.parts)
     # Play the answer without a browser too, to learn how many parts each line completes.
     trial = Trial(catalogue.current().clusters[lesson.cluster], questions_of(lesson), (), lesson.files)

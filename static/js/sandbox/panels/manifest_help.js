@@ -69,6 +69,8 @@ export function createManifestHelp(page) {
   const editor = () =>
     /** @type {HTMLTextAreaElement | null} */ (page.root.querySelector('[data-manifest] textarea'));
   const before = () => editor()?.value.slice(0, editor()?.selectionStart) ?? '';
+  /** @param {{name: string}} value */
+  const isUnwritten = ({ name }) => !before().endsWith(` ${name}`);
 
   /** Ask soon, unless the cursor stands where it stood. */
   function ask() {
@@ -87,6 +89,8 @@ export function createManifestHelp(page) {
   document.addEventListener('selectionchange', ask);
   page.root.addEventListener('sandbox:fields', (event) => {
     help = /** @type {CustomEvent} */ (event).detail;
+    // A value that is written already needs no button.
+    if (help.is_value) help.fields = help.fields.filter(isUnwritten);
     if (page.terminal.editor)
       page.terminal.editor.help = (help.fields.length > 0 || help.about) && helpTrees(help);
   });

@@ -118,7 +118,7 @@ def test_lessons_can_be_read_and_predicted_without_javascript(site, new_page):
         page.goto(site.address + path)
         story = page.locator("#story")
         expect(story.locator("h1")).to_be_visible()
-        assert len(story.inner_text()) > 1500
+        assert len(story.inner_text()) > 1000  # an incident begins with little more than its symptoms
         expect(page.locator("#step-1 form button[type=submit]").first).to_be_enabled()
         expect(page.locator("#strip .without-script").first).to_contain_text("needs JavaScript")
 

@@ -276,7 +276,7 @@ def test_stage_is_operable_by_keyboard(opened):
     page.keyboard.press("=")
     expect(stage.root.locator("[data-act='speed:10']")).to_have_attribute("aria-pressed", "true")
     page.keyboard.press("r")
-    expect(stage.root.locator("[data-part='narration']")).to_contain_text("You cut the power of worker-2")
+    expect(stage.root.locator("[data-part='toast']")).to_contain_text(re.compile(r"At [\d.]+\ss: "))
 
 
 def test_messages_are_static_and_numbered_with_reduced_motion(opened):

@@ -97,8 +97,8 @@ document.addEventListener('sandbox:frame', (event) => {
   const act = frame.rows.find(([table, , fields]) => table === 'events' && fields?.kind === 'act');
   if (act && step() <= 2) refresh();
 });
-// A click on the thumb chooses its number, too.
-for (const name of ['input', 'click'])
+// A click or a tap on the thumb chooses its number, too. A tap there fires no click.
+for (const name of ['input', 'click', 'pointerup'])
   document.addEventListener(name, ({ target }) => {
     if (!(target instanceof HTMLInputElement && target.type === 'range')) return;
     delete target.dataset.unset;

@@ -124,7 +124,7 @@ async def test_reconnect_does_not_rewrite_saved_results(choice_lesson):
     await again.disconnect()
 
     assert projection["verdict"]["passed"]
-    assert [sql for sql in statements if not sql.startswith("SELECT")] == []
+    assert [sql for sql in statements if not sql.lstrip("(").startswith("SELECT")] == []
     assert len(statements) <= 8
 
 

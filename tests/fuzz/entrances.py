@@ -9,7 +9,7 @@ from typing import Any
 import orjson
 import yaml
 
-from k8sarch.cluster import StatusError, Tape, TapeError, spec_from, tape_from, typed_in
+from k8sarch.cluster import StatusError, Tape, TapeError, cost, spec_from, tape_from, typed_in
 from k8sarch.cluster.api.resources import BY_KIND
 from k8sarch.cluster.api.schema import shapes
 from k8sarch.explain.completion import completions
@@ -202,7 +202,7 @@ def protobuf_bodies(target: Target, random: Random) -> None:
         damaged[random.randrange(len(damaged))] = random.randrange(256)
         for content in (body("v1", "Pod", pod), bytes(damaged)):
             target.inputs.append(f"protobuf {content[:200].hex()}")
-            with suppress(StatusError):
+            with suppress(StatusError, cost.TooExpensive), cost.budget(cost.EVENT_COST_MAX):  # as the gateway
                 target.step("reading protobuf", protobuf.decoded, content)
 
 

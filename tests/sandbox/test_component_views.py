@@ -187,7 +187,7 @@ async def test_failing_view_does_not_stop_the_sandbox(monkeypatch):
         response = await viewer.receive("component_view")
         frame = await viewer.receive("frame")
 
-    assert "bug" in response["view"]["absent"] and frame["at"] > 0
+    assert "could not finish" in response["view"]["absent"] and frame["at"] > 0
     assert not host.worker.sandboxes[record.id].stopped
 
 

@@ -350,6 +350,7 @@ def conform(shape: Shape, value: Any, old: Any, path: str, struct: str, decoding
         ):
             raise wrong_type(shape, value, path, struct)
         if kind == "quantity":
+            assert isinstance(value, str | int | float), "SCALARS allows nothing else"
             return canonical_quantity(value)
     return value
 

@@ -25,7 +25,7 @@ class Failover:
         self,
         worker: Worker,
         lifecycle: Lifecycle,
-        run_in_background: Callable[[Coroutine[Any, Any, None]], None],
+        run_in_background: Callable[[Coroutine[Any, Any, None]], object],
     ) -> None:
         self._worker, self._lifecycle, self._run_in_background = worker, lifecycle, run_in_background
         self._releasing: set[UUID] = set()

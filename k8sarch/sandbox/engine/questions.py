@@ -51,7 +51,7 @@ async def explain(host: Host, sandbox: Sandbox, of: str) -> dict[str, Any]:
     if not asked or not host.worker.may_replay(sandbox):
         return answer
     older: list[Change] = []
-    steps = (older.extend(changes) for changes in host.worker.replay(sandbox, *asked[0]))
+    steps = map(older.extend, host.worker.replay(sandbox, *asked[0]))
     await host.slicer.run(steps, sandbox.network)
     await host.turn(sandbox)
     # During the replay, the sandbox may have been closed, or moved to another instant or branch.

@@ -33,13 +33,13 @@ export function render(parent, list, isVerbatim = parent.namespaceURI === SVG) {
   if (isEqual(shown.get(parent), list)) return;
   shown.set(parent, list);
   const isButton = parent.getAttribute('role') === 'button';
-  const trees = /** @type {(Tree | string)[]} */ (
-    list
-      .filter((tree) => tree !== null && tree !== false && tree !== undefined)
+  const present = /** @type {(Tree | string)[]} */ (
+    list.filter((tree) => tree !== null && tree !== false && tree !== undefined)
+  );
+  const trees = present
       .map((tree) => (typeof tree === 'string' && !isVerbatim ? withWholeQuantities(tree) : tree))
       // Without a space, the texts of a button would run together for a screen reader.
-      .flatMap((tree) => (isButton && typeof tree !== 'string' && tree.children.length ? [tree, ' '] : tree))
-  );
+      .flatMap((tree) => (isButton && typeof tree !== 'string' && tree.children.length ? [tree, ' '] : tree));
   if (trees.length === 1 && typeof trees[0] === 'string') {
     if (parent.textContent !== trees[0] || parent.firstElementChild) parent.textContent = trees[0];
     return;

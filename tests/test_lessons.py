@@ -212,7 +212,9 @@ def test_expected_prediction_is_graded_as_right(lesson):
         value = measured[question.kind]["value"]
         if question.kind == "number":
             assert grade(question, question.nominal, value) == (True, "")
-            assert all(grade(question, guess, value)[1] for guess in (question.smallest, question.largest))
+            assert not any(grade(question, end, value)[0] for end in (question.smallest, question.largest))
+            for guess, misconception in question.misconceptions:
+                assert grade(question, guess, value) == (False, misconception)
         elif question.kind == "choice":
             grades = {choice.is_right: grade(question, choice.text, value) for choice in question.choices}
             assert grades[True] == (True, "") and grades[False][0] is False and grades[False][1]

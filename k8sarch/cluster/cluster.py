@@ -5,6 +5,7 @@ The same spec and the same commands at the same instants produce the same change
 """
 
 import pickle
+import re
 import sys
 from contextlib import suppress
 from sys import maxsize
@@ -118,10 +119,8 @@ class Cluster:
     def check_new_worker(self, name: str, zone: str) -> None:
         """Raise CommandError unless a worker with this name and zone can be added."""
         workers = [machine for machine in self.world.machines.values() if machine.role == "worker"]
-        number = name.removeprefix("worker-")
-        if name in self.world.machines or not (
-            name.startswith("worker-") and number.isascii() and number.isdigit() and 1 <= int(number) <= 250
-        ):
+        numbered = re.fullmatch(r"worker-([1-9][0-9]{0,2})", name)
+        if name in self.world.machines or not numbered or int(numbered[1]) > 250:
             raise CommandError(
                 f"{name[:40]!r} cannot be added: workers are named worker-1, worker-2, …, "
                 "and each name is used once."

@@ -217,7 +217,7 @@ class Shell:
             line, self.line = self.line.strip(), ""
             if line == "exit" or line.startswith("exit "):
                 code = line.removeprefix("exit").strip()
-                self.exit_code = int(code) % 256 if code.isascii() and code.isdigit() else self.exit_code
+                self.exit_code = int(code[-8:]) % 256 if code.isascii() and code.isdigit() else self.exit_code
                 return True
             if line:
                 await self.run(line)

@@ -174,3 +174,8 @@ def autoscaler_with_many_metrics(target: Target) -> None:
     create(target, "autoscaling/v2", "HorizontalPodAutoscaler", spec)
     for _ in range(4):
         target.run(8)
+
+
+@case
+def worker_with_5000_digits(target: Target) -> None:
+    target.command(f"machine add worker-{'9' * 5_000} zone=a")

@@ -9,7 +9,7 @@ from typing import Any
 import orjson
 import yaml
 
-from k8sarch.cluster import StatusError, Tape, TapeError, cost, spec_from, tape_from, typed_in
+from k8sarch.cluster import StatusError, Tape, TapeError, cost, spec_from, typed_in
 from k8sarch.cluster.api.resources import BY_KIND
 from k8sarch.cluster.api.schema import shapes
 from k8sarch.explain.completion import completions
@@ -23,6 +23,7 @@ from k8sarch.sandbox.limits import (
     TAPE_FILE_BYTES_MAX,
     TAPE_FILE_LINE_BYTES_MAX,
 )
+from k8sarch.sandbox.storage.tape_files import tape_of
 from tests.cluster.apiserver.upstream.cases import MANIFESTS
 from tests.gateway.test_protobuf import RECORDED, body
 
@@ -214,7 +215,7 @@ def tapes(target: Target, random: Random) -> None:
         changed = mutated_text(text, random, TAPE_FILE_BYTES_MAX)
         target.inputs.append(f"tape {orjson.dumps(changed).decode()}")
         with suppress(TapeError):
-            target.step("reading a tape", tape_from, changed)
+            target.step("reading a tape", tape_of, changed.encode(errors="replace"))
         target.command(mutated_text(filled(target, random.choice(lines)), random, TAPE_FILE_LINE_BYTES_MAX))
         target.command(f"machine add worker-{random.choice(NUMERALS)} zone=a")
     target.run(2)

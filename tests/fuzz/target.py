@@ -114,7 +114,8 @@ class Target:
         self._give(line)
 
     def _give(self, line: str) -> None:
-        self.run(0)
+        while self.step("an event", self._next_event, self.cluster.now):  # as the host does before a command
+            pass
         with suppress(CommandError):
             command = self.step("reading a command", command_from, line)
             self.step("a command", self.worker.give, self.sandbox, command, "a")

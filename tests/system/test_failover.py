@@ -184,7 +184,8 @@ async def test_killing_the_owner_loses_no_acknowledged_command(site, request):
         learner = await room.join()
         await learner.act("fault power_off machine=worker-2")
         for _kill in range(request.config.getoption("--kills") or KILLS):
-            await learner.stage.send({"do": "pace", "speed": 10, "paused": False})
+            await learner.stage.send({"do": "pace", "speed": 10})
+            await learner.stage.send({"do": "play"})
             assert await learner.click()
             await learner.send_click()  # this one may or may not arrive
             owner.stop()
@@ -458,8 +459,6 @@ async def test_class_fault_survives_termination_of_the_owner(site_to_reconfigure
     await site.revive()
     async with taught(site, owner=owner, entry=entry) as room:
         learners = [await room.join() for _ in range(3)]
-        for learner in learners:
-            await learner.disconnect()
         states = f"""select state from courses_faultoutcome
             join courses_classfault fault on fault.id = fault_id where classroom_id = {room.id}"""
         fault = {"fault": "power_off", "where": "worker-2", "at": "600", "is_confirmed": "on"}
@@ -467,6 +466,8 @@ async def test_class_fault_survives_termination_of_the_owner(site_to_reconfigure
         owner.process.terminate()
         assert await ended(owner) == 0
         assert ("waiting",) in site.postgresql.rows(states)
+        for learner in learners:
+            await learner.disconnect()
 
         await room.console()
         await until(lambda: site.postgresql.rows(states) == [("done",)] * 3)

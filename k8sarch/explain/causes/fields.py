@@ -47,7 +47,7 @@ def value_at(document: Any, parts: list[str]) -> Any:
         elif isinstance(here, list):
             items = named(here)
             here = items.get(part, MISSING)
-            if here is MISSING and part.isascii() and part.isdigit() and int(part) < len(items):
+            if here is MISSING and part.isascii() and part.isdigit() and int(part[:10]) < len(items):
                 here = list(items.values())[int(part)]
         else:
             return MISSING

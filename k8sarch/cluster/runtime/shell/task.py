@@ -176,7 +176,7 @@ class Task:
         """Return a variable or a special parameter; None if it is not set."""
         if name in self.variables:
             return self.variables[name]
-        if name.isdigit():
+        if name.isdecimal():
             place = int(name[:4])
             return None if place > len(self.arguments) else self.arguments[place - 1] if place else self.name
         if name in ("@", "*"):

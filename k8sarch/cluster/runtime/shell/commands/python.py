@@ -9,6 +9,7 @@ Simplified: no functions, classes, exceptions or libraries besides os, sys, time
 import ast
 import builtins
 import re
+import warnings
 from typing import Any
 
 from ....kernel.clock import Duration
@@ -60,7 +61,8 @@ class Script:
     def __init__(self, text: str, arguments: list[str]) -> None:
         """Raises SyntaxError, and Unknown if the script is nested too deeply."""
         charge(4 * len(text))
-        tree = ast.parse(text)
+        with warnings.catch_warnings(action="ignore"):  # they would go to the server's log
+            tree = ast.parse(text)
         level: list[ast.AST] = [tree]
         self.code_size = 0
         for _ in range(DEPTH_MAX):

@@ -179,3 +179,19 @@ def autoscaler_with_many_metrics(target: Target) -> None:
 @case
 def worker_with_5000_digits(target: Target) -> None:
     target.command(f"machine add worker-{'9' * 5_000} zone=a")
+
+
+@case
+def job_with_negative_completions(target: Target) -> None:
+    template = workload(restartPolicy="Never")["template"]
+    create(target, "batch/v1", "Job", {"completionMode": "Indexed", "completions": -1, "template": template})
+
+
+@case
+def requests_beyond_64_bits(target: Target) -> None:
+    amounts = dict.fromkeys(("cpu", "memory", "ephemeral-storage"), "1e30")
+    containers = [{"name": "c", "image": "nginx", "resources": {"requests": amounts, "limits": amounts}}]
+    create(target, "apps/v1", "Deployment", workload(containers=containers))
+    create(target, "v1", "Pod", {"containers": containers, "nodeName": "worker-1"})
+    target.run(3)
+    target.type("kubectl describe nodes")

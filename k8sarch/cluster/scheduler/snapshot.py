@@ -152,7 +152,7 @@ class PodInfo:
         """Return every field that plugins with `looks_at_one_node` read from a pod. For pods with the same
         signature, their results are the same."""
         read = (
-            tuple(self.requests),
+            str(tuple(self.requests)),  # the numbers can be too large for JSON
             self.host_ports,
             self.tolerations,
             self.node_selector,

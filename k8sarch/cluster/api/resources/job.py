@@ -182,7 +182,7 @@ class Job(Resource):
         elif self.is_indexed:
             if self.completions is None:
                 yield required("spec.completions", f"when completion mode is {INDEXED}")
-            elif spec.get("maxFailedIndexes", 0) > self.completions:
+            elif spec.get("maxFailedIndexes", self.completions) > self.completions:
                 detail = "must be less than or equal to completions"
                 yield invalid("spec.maxFailedIndexes", spec["maxFailedIndexes"], detail)
             if "maxFailedIndexes" in spec and "backoffLimitPerIndex" not in spec:

@@ -145,3 +145,9 @@ class Requeue(NamedTuple):
 # steps that send requests to the API server
 RequestStep = Create | Delete | Update | Patch | Empty | VerifyGone | Read | InParallel
 Step = RequestStep | Why | WriteEvent | Record | StartTimer | StopTimer | Requeue
+
+
+def is_denial(message: str) -> bool:
+    """Return whether an error comes from admission or validation. Unlike a lost connection, these can refuse
+    a step for hours while all other requests succeed."""
+    return any(words in message for words in (" is forbidden: ", " is invalid: ", ' webhook "'))

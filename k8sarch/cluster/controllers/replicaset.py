@@ -31,7 +31,7 @@ from .ownership import (
     refused_pod_event,
     release_pods,
 )
-from .plan import Create, Delete, InParallel, Requeue, Step, Update, Why, WriteEvent
+from .plan import Create, Delete, InParallel, Requeue, Step, Update, Why, WriteEvent, is_denial
 
 BURST_MAX = 500
 PHASE_RANK = {"Pending": 0, "Unknown": 1, "Running": 2}
@@ -222,7 +222,7 @@ class ReplicaSetController(Controller):
         owner = owner_of_step(self.resource, step, cache) if isinstance(step, Create) else None
         if owner is None:
             return None
-        if " is forbidden: " in message:  # and not just a lost connection
+        if is_denial(message):
             self.refusals[key_of(owner)] = message
         return refused_pod_event(self.resource, step, message, cache)
 

@@ -44,6 +44,7 @@ from .plan import (
     VerifyGone,
     Why,
     WriteEvent,
+    is_denial,
 )
 
 EXPECTATIONS_TIMEOUT = minutes(5)
@@ -67,6 +68,7 @@ class Plan:
     sent: int = 0  # for InParallel: the number of steps already sent
     answers_due: int = 0
     refusal: str = ""
+    is_denied: bool = False
     is_moot: bool = False  # its namespace is being deleted, so the rest is skipped
     # (resource, document) of the objects that the plan deleted and that finalizers keep
     kept: list[tuple[str, Document]] = field(default_factory=list)
@@ -394,6 +396,7 @@ class Runner:
             plan.is_moot = True
         elif not self.can_continue(reply, step):
             plan.refusal = plan.refusal or reply.reason or "Unknown"  # an error of etcd has no reason
+            plan.is_denied |= is_denial(reply.message)
             note = self.controller.on_refusal(step, reply.message, self.cache)
             if note is not None:
                 self.events.record(note.about, note.type, note.reason, note.message, plan.because)
@@ -409,7 +412,7 @@ class Runner:
         if plan.answers_due:
             return
         if plan.refusal:
-            if plan.refusal == "Forbidden" and not isinstance(step, Update):
+            if plan.is_denied and not isinstance(step, Update):
                 self.write_status(plan)
             self.retry_later(plan)
             return
@@ -432,8 +435,8 @@ class Runner:
         )
 
     def write_status(self, plan: Plan) -> None:
-        """Write the status that the rest of a dropped plan would have written. A quota can refuse pods for
-        hours, and the status must be up to date meanwhile."""
+        """Write the status that the rest of a dropped plan would have written. A quota or a webhook can
+        refuse pods for hours, and the status must be up to date meanwhile."""
         for step in plan.steps[plan.place + 1 :]:
             if isinstance(step, Update) and step.subresource == "status":
                 self.client.update(step.resource, step.document, "status", because=plan.because)

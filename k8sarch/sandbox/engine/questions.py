@@ -2,7 +2,7 @@
 inside. Each sandbox has a budget of computing time for them."""
 
 import time
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
 from contextlib import contextmanager
 from typing import Any
 from uuid import UUID
@@ -51,8 +51,13 @@ async def explain(host: Host, sandbox: Sandbox, of: str) -> dict[str, Any]:
     if not asked or not host.worker.may_replay(sandbox):
         return answer
     older: list[Change] = []
-    steps = map(older.extend, host.worker.replay(sandbox, *asked[0]))
-    await host.slicer.run(steps, sandbox.network)
+
+    def replay() -> Generator[None, None, None]:
+        for changes in host.worker.replay(sandbox, *asked[0]):
+            older.extend(changes)
+            yield
+
+    await host.slicer.run(replay(), sandbox.network)
     await host.turn(sandbox)
     # During the replay, the sandbox may have been closed, or moved to another instant or branch.
     is_shown = sandbox.cluster is cluster and host.worker.has(sandbox)

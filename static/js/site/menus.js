@@ -50,7 +50,7 @@ function keepInside(menu) {
 }
 
 /** @param {HTMLElement} menu */
-function close(menu) {
+function closeMenu(menu) {
   const details = /** @type {HTMLDetailsElement} */ (menu.parentElement);
   if (menu.contains(document.activeElement)) details.querySelector('summary')?.focus({ preventScroll: true });
   details.open = false;
@@ -65,7 +65,7 @@ addEventListener(
   'click',
   ({ target }) => {
     for (const menu of openMenus())
-      if (!menu.parentElement?.contains(/** @type {Node} */ (target))) close(menu);
+      if (!menu.parentElement?.contains(/** @type {Node} */ (target))) closeMenu(menu);
   },
   true,
 );
@@ -74,7 +74,7 @@ addEventListener(
   (event) => {
     for (const menu of event.key === 'Escape' ? openMenus() : []) {
       event.stopPropagation();
-      close(menu);
+      closeMenu(menu);
     }
   },
   true,

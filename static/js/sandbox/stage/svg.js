@@ -37,9 +37,9 @@ export function render(parent, list, isVerbatim = parent.namespaceURI === SVG) {
     list.filter((tree) => tree !== null && tree !== false && tree !== undefined)
   );
   const trees = present
-      .map((tree) => (typeof tree === 'string' && !isVerbatim ? withWholeQuantities(tree) : tree))
-      // Without a space, the texts of a button would run together for a screen reader.
-      .flatMap((tree) => (isButton && typeof tree !== 'string' && tree.children.length ? [tree, ' '] : tree));
+    .map((tree) => (typeof tree === 'string' && !isVerbatim ? withWholeQuantities(tree) : tree))
+    // Without a space, the texts of a button would run together for a screen reader.
+    .flatMap((tree) => (isButton && typeof tree !== 'string' && tree.children.length ? [tree, ' '] : tree));
   if (trees.length === 1 && typeof trees[0] === 'string') {
     if (parent.textContent !== trees[0] || parent.firstElementChild) parent.textContent = trees[0];
     return;

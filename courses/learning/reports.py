@@ -175,8 +175,8 @@ class StripState:
 
     @property
     def current_tab(self) -> Step:
-        """The step that the bar names. The learner acts until the task is passed."""
-        return {Step.WATCH: Step.BREAK, Step.DONE: Step.CHECK}.get(self.step, self.step)
+        """The step that the bar names."""
+        return min(self.step.shown, Step.CHECK)
 
     @property
     def reached(self) -> frozenset[Step]:
@@ -544,7 +544,7 @@ def _row(
         learner_id=owner,
         nickname=nickname,
         lesson=lesson,
-        step=Step(latest.step) if latest and lesson else None,
+        step=Step(latest.step).shown if latest and lesson else None,
         progressed=latest.progressed if latest and lesson else None,
         misconceptions=misconceptions,
         prediction=prediction,
@@ -567,7 +567,7 @@ def aggregates(rows: list[LearnerRow]) -> Aggregates:
     steps = Counter(row.step for row in here)
     return Aggregates(
         learners=len(rows),
-        at_step=tuple((step, steps[step]) for step in STRIP),
+        at_step=tuple((step, steps[step]) for step in STRIP if step.shown == step),
         finished=steps[Step.DONE],
         lesson=lesson,
         predictions=_most_common(row.prediction for row in here),

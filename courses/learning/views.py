@@ -137,11 +137,8 @@ def strip_context(request: HtmxRequest, lesson: Lesson) -> dict[str, object]:
         "spec": catalogue.current().clusters[lesson.cluster],
         "mark_kinds": MarkKind.choices,
         "step_names": [
-            (Step.PREDICT, _("Cause") if lesson.incident else _("Predict")),
-            (Step.BREAK, _("Act")),
-            (Step.WATCH, _("Result")),
-            (Step.EXPLAIN, _("Explain")),
-            (Step.CHECK, _("Complete")),
+            (step, _("Cause") if lesson.incident and step == Step.PREDICT else step.label)
+            for step in reports.STRIP
         ],
     }
 

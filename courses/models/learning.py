@@ -16,8 +16,13 @@ class Step(models.IntegerChoices):
     BREAK = 2, _("Act")
     WATCH = 3, _("Result")
     EXPLAIN = 4, _("Explain")
-    CHECK = 5, _("Check")
+    CHECK = 5, _("Complete")
     DONE = 6, _("Done")
+
+    @property
+    def shown(self) -> "Step":
+        """The step that pages name. The learner acts until the task is passed."""
+        return Step.BREAK if self == Step.WATCH else self
 
 
 class MarkKind(models.TextChoices):

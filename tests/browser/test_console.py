@@ -65,7 +65,7 @@ def test_activity_in_the_full_sandbox_shows_on_the_console(site, new_page):
         re.compile("typed `kubectl get pods`, 4 times")
     )
     stage.inject("power_off", "worker-2")
-    expect(tile).to_contain_text("Result")
+    expect(tile).to_contain_text("Act")
     nuru.get_by_role("link", name="Back to the lesson").click()
     expect(nuru).to_have_url(site.address + LESSON)
 

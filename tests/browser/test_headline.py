@@ -57,7 +57,7 @@ def test_worker_dies_and_its_pods_are_replaced(site, new_page, take_pictures):
     cut = int(learner.locator("[data-happened] .you").get_attribute("data-go")) / 1e6
     unknown = stage.now
     assert GRACE[0] <= unknown - cut <= GRACE[1]
-    expect(tile).to_contain_text("Result")
+    expect(tile).to_contain_text("Act")
     take_pictures(learner, "lesson-unknown", phone_at="#stage")
 
     while "300 s are over" not in stage.go_on():

@@ -29,7 +29,7 @@ def describe_progress(progress: LessonProgress | None, class_lesson: str) -> str
     values = {"lesson": progress.lesson, "time": time_since(progress.progressed)}
     if progress.step == Step.DONE:
         return _("Finished %(lesson)s %(time)s ago.") % values
-    values["step"] = str(Step(progress.step).label)
+    values["step"] = str(Step(progress.step).shown.label)
     if progress.lesson == class_lesson:
         return _("At %(step)s for %(time)s.") % values
     return _("At %(step)s of %(lesson)s for %(time)s.") % values

@@ -138,7 +138,7 @@ def _tile(state: MemberState, member: Membership, frame: SessionFrame, *, is_stu
         nickname=member.nickname,
         learner_id=member.learner_id,
         lesson=lesson.number if lesson else "",
-        step=str(Step(state.step).label) if state.step else "",
+        step=str(Step(state.step).shown.label) if state.step else "",
         progress_age=describe_progress_age(seconds, is_done=state.step == Step.DONE, is_stuck=is_stuck),
         is_stuck=is_stuck,
         boxes=tuple(boxes(state.control_planes, state.workers)) if machines else (),

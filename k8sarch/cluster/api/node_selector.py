@@ -9,6 +9,7 @@ Source: component-helpers, scheduling/corev1/nodeaffinity/nodeaffinity.go.
 import re
 from collections.abc import Mapping
 
+from ..kernel.cost import charge
 from .document import Document
 
 INT64 = re.compile(r"[+-]?[0-9]{1,19}")
@@ -18,6 +19,7 @@ def holds(expression: Document, labels: Mapping[str, str]) -> bool:
     """Return whether `labels` satisfy one expression {key, operator, values}."""
     value = labels.get(expression["key"])
     values: list[str] = expression.get("values") or []
+    charge(len(values) // 40)
     match expression["operator"]:
         case "In":
             return value in values
@@ -43,6 +45,7 @@ def whole(text: str | None) -> int | None:
 def term_matches(term: Document, name: str, labels: Mapping[str, str]) -> bool:
     """Return whether the node `name` with `labels` satisfies all expressions of a term."""
     expressions, fields = term.get("matchExpressions") or (), term.get("matchFields") or ()
+    charge(1 + (len(expressions) + len(fields)) // 3)
     if not expressions and not fields:
         return False
     for expression in expressions:
@@ -55,6 +58,7 @@ def matches(
     node_selector: Mapping[str, str], required: Document | None, name: str, labels: Mapping[str, str]
 ) -> bool:
     """Return whether a node satisfies both the nodeSelector and the required node affinity."""
+    charge(len(node_selector) // 20)
     for key, value in node_selector.items():
         if labels.get(key) != value:
             return False

@@ -87,6 +87,22 @@ def from_label_selector(selector: Document | None) -> Selector:
     return equal + expressions
 
 
+def has_labels(labels: Mapping[str, str] | None, wanted: Mapping[str, str]) -> bool:
+    """Whether all wanted labels are among `labels`. Raises TooExpensive."""
+    labels = labels or {}
+    charge(2 + min(len(labels), len(wanted)) // 20)
+    return wanted.items() <= labels.items()
+
+
+def document_selects(selector: Document | None, labels: Mapping[str, str] | None) -> bool:
+    """Whether a metav1.LabelSelector matches. For a single object, this is much faster than to convert the
+    selector first. Raises TooExpensive."""
+    if selector is None or not has_labels(labels, selector.get("matchLabels") or {}):
+        return False
+    expressions = selector.get("matchExpressions")
+    return not expressions or selects(from_label_selector({"matchExpressions": expressions}), labels)
+
+
 def selector_of(workload: Document) -> Selector:
     """The pod selector of a workload. A ReplicationController has a plain map of labels."""
     selector = workload["spec"].get("selector")

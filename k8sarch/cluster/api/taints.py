@@ -6,6 +6,7 @@ Source: api/core/v1/toleration.go; pkg/apis/core/v1/helper/helpers.go.
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from ..kernel.cost import charge
 from .document import Document
 
 
@@ -34,17 +35,32 @@ def tolerates(toleration: Document, taint: Taint) -> bool:
     return bool(key) and (toleration.get("value") or "") == taint.value
 
 
+def is_tolerated(tolerations: Sequence[Document], taint: Taint) -> bool:
+    """Return whether any toleration matches `taint`. Raises TooExpensive."""
+    charge(1 + len(tolerations) // 6)
+    return any(tolerates(toleration, taint) for toleration in tolerations)
+
+
 def tolerated_for(tolerations: Sequence[Document], taints: Sequence[Document]) -> int | None:
     """Return for how many seconds all taints are tolerated: 0 if one is not tolerated, None for no limit.
 
     If several tolerations match a taint, the first one counts (`GetMatchingTolerations`).
     """
+    # An index, because all pods of a node are checked in one event: key → (value, effect) → first place.
+    by_key: dict[str, dict[tuple[str | None, str], int]] = {}
+    for place, each in enumerate(tolerations):
+        value = None if each.get("operator") == "Exists" else each.get("value") or ""
+        by_key.setdefault(each.get("key") or "", {}).setdefault((value, each.get("effect") or ""), place)
     shortest: int | None = None
-    for taint in map(taint_of, taints):
-        first = next((toleration for toleration in tolerations if tolerates(toleration, taint)), None)
-        if first is None:
+    for taint in taints:
+        effect, value = taint["effect"], taint.get("value") or ""
+        first = len(tolerations)
+        for key, wanted in (("", None), (taint["key"], None), (taint["key"], value)):
+            if places := by_key.get(key):
+                first = min(first, places.get((wanted, ""), first), places.get((wanted, effect), first))
+        if first == len(tolerations):
             return 0
-        wait = first.get("tolerationSeconds")
+        wait = tolerations[first].get("tolerationSeconds")
         if wait is not None and (shortest is None or wait < shortest):
             shortest = max(wait, 0)
     return shortest

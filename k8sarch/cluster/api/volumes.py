@@ -5,6 +5,7 @@ Source: component-helpers `storage/volume/helpers.go`, `pkg/controller/volume/pe
 
 from collections.abc import Iterable, Mapping
 
+from ..kernel.cost import charge
 from .document import Document, get
 from .node_selector import matches
 from .quantity import thousandths
@@ -24,6 +25,7 @@ PROVISIONER = "volume.kubernetes.io/storage-provisioner"
 LOCAL_PATH = "rancher.io/local-path"
 NETWORK_DISK = "disk.csi.cloud.example"  # the CSI driver of the class network-disk
 NO_PROVISIONER = "kubernetes.io/no-provisioner"
+VOLUME_COST = 4  # of comparing one volume with one claim
 IS_DEFAULT = "storageclass.kubernetes.io/is-default-class"
 PROTECTION = {
     "persistentvolumes": "kubernetes.io/pv-protection",
@@ -82,8 +84,9 @@ def mismatch(volume: Document, claim: Document) -> str:
         return "requested PV is too small"
     if get(volume, "spec.volumeMode", "Filesystem") != get(claim, "spec.volumeMode", "Filesystem"):
         return "incompatible volumeMode"
-    offered = get(volume, "spec.accessModes", ())
-    if any(mode not in offered for mode in get(claim, "spec.accessModes", ())):
+    offered, wanted = get(volume, "spec.accessModes", ()), get(claim, "spec.accessModes", ())
+    charge((len(offered) + len(wanted)) // 40)
+    if not frozenset(offered).issuperset(wanted):
         return "incompatible accessMode"
     return ""
 
@@ -96,6 +99,7 @@ def best_volume(
     selector = from_label_selector(get(claim, "spec.selector") or {})
     found: list[Document] = []
     for volume in volumes:
+        charge(VOLUME_COST)
         if "deletionTimestamp" in volume["metadata"] or mismatch(volume, claim):
             continue
         if node is not None and not reaches(volume, *node):

@@ -15,9 +15,10 @@ from ..api.pod_state import is_ready
 from ..api.resources import DaemonSet, Node
 from ..api.resources.daemonset import ROLLING
 from ..api.resources.deployment import resolve_int_or_percent
-from ..api.taints import taint_of, tolerates
+from ..api.taints import is_tolerated, taint_of
 from ..client.informer import Event
 from ..kernel.clock import Instant, seconds
+from ..kernel.cost import charge
 from .controller import Cache, Controller, Watch, itself
 from .deployment import template_hash
 from .facts import counted_in_words
@@ -106,6 +107,7 @@ class Fit(NamedTuple):
 def fit_of(node: Document, spec: Document) -> Fit:
     """Return whether a pod with this spec fits on a node: name, labels, and taints."""
     view = Node(node)
+    charge(3 + len(view.taints) // 2)
     wanted = spec.get("nodeName")
     required = get(spec, f"affinity.nodeAffinity.{REQUIRED}")
     if (wanted and wanted != view.name) or not matches(
@@ -115,8 +117,7 @@ def fit_of(node: Document, spec: Document) -> Fit:
     refused = [
         taint
         for taint in map(taint_of, view.taints)
-        if taint.effect in ("NoSchedule", "NoExecute")
-        and not any(tolerates(toleration, taint) for toleration in spec["tolerations"])
+        if taint.effect in ("NoSchedule", "NoExecute") and not is_tolerated(spec["tolerations"], taint)
     ]
     return Fit(not refused, all(taint.effect != "NoExecute" for taint in refused))
 

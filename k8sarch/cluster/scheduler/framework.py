@@ -240,9 +240,10 @@ class Framework:
         for place in chain(range(start, len(nodes)), range(start)):
             verdict = known[place]
             if verdict is UNKNOWN:
-                verdict = known[place] = first_refusal(pod, nodes[place], cycle, lone)
+                verdict = first_refusal(pod, nodes[place], cycle, lone)
                 for plugin, scores in zip(self.lone_scorers, results.scores, strict=True):
                     scores[place] = plugin.score(pod, nodes[place], cycle)
+                known[place] = verdict  # only now, because a plugin can raise TooExpensive
             if others and verdict is None:
                 verdict = first_refusal(pod, nodes[place], cycle, others)
             if verdict is not None:

@@ -77,6 +77,7 @@ def select_victims(
     victims: list[PodInfo] = []
     violations = 0
     charge(TRIAL_COST * len(lower))
+    snapshot.forget_counts()
     with unmetered():  # here and below: a budget must not end while the snapshot is being changed
         for each in lower:
             snapshot.remove(each.key)

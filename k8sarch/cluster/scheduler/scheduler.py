@@ -7,13 +7,14 @@ can run in parallel. The scheduler writes only bindings (pods/binding), conditio
 Source: pkg/scheduler/schedule_one.go, eventhandlers.go (v1.34).
 
 Simplified: the informers run only on the leader (upstream: DelayCacheUntilActive); each decision takes one
-millisecond.
+millisecond. A pod stays unschedulable if its decision needs more than about 0.1 s of computing.
 """
 
 from typing import NamedTuple
 
 from ..api.conditions import find_condition, with_condition
 from ..api.document import Document, get, key_of, replaced, split_key
+from ..api.errors import shortened
 from ..api.pod_state import is_finished
 from ..api.times import timestamp
 from ..api.volumes import claim_names
@@ -23,6 +24,7 @@ from ..client.informer import Event, Informer
 from ..client.leader_election import LeaderElection
 from ..kernel.clock import minutes, ms, seconds
 from ..kernel.component import Component
+from ..kernel.cost import EVENT_COST_MAX, TooExpensive, budget
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
 from .facts import BindingFailed, PodScheduledTo, PodsPreempted, PodUnschedulable
@@ -38,6 +40,8 @@ NAME = "default-scheduler"
 # roughly the time of one decision of the upstream scheduler in a small cluster
 CYCLE_TIME = ms(1)
 FLUSH_PERIOD = seconds(30)
+TOO_EXPENSIVE = "Finding a node for this pod takes too long to simulate."
+REASONS_MAX = 500  # characters that are recorded for each node
 THEN_FLUSH = "Then pods that were unschedulable for five minutes are tried again."
 WATCHED = ("nodes", "pods", "services", "replicasets")
 BUDGETS = "poddisruptionbudgets"
@@ -242,7 +246,11 @@ class Scheduler(Component):
                 self.volumes,
             )
             held = self.reserve_nominated(pod) if self.nominated else []
-            outcome = self.framework.choose(pod, cycle)
+            try:
+                with budget(EVENT_COST_MAX):
+                    outcome = self.framework.choose(pod, cycle)
+            except TooExpensive:
+                outcome = NoFit(TOO_EXPENSIVE, ())
             addition = "" if isinstance(outcome, Choice) else self.preempt(pod, queued, outcome, cycle)
             for key in held:
                 self.snapshot.remove(key)
@@ -400,6 +408,7 @@ class Scheduler(Component):
             if key not in self.informers["pods"].cache or key in self.snapshot.placed:
                 del self.nominated[key]
             elif key != pod.key and other.priority >= pod.priority and node in self.snapshot.nodes:
+                self.snapshot.forget_counts()
                 self.snapshot.place(other, node)
                 held.append(key)
         return held
@@ -504,7 +513,10 @@ class Scheduler(Component):
 
 def refusals(verdicts: tuple[Verdict, ...]) -> tuple[tuple[str, str, str], ...]:
     """Return (node, plugin, reasons) for each verdict, as the facts store them."""
-    return tuple((verdict.node, verdict.plugin, ", ".join(verdict.reasons)) for verdict in verdicts)
+    return tuple(
+        (verdict.node, verdict.plugin, shortened(", ".join(verdict.reasons), REASONS_MAX))
+        for verdict in verdicts
+    )
 
 
 def differs(old: Document, new: Document) -> bool:

@@ -18,6 +18,7 @@ from ..api.document import Document, get, key_of
 from ..api.quantity import thousandths, units
 from ..api.selectors import Selector, selects
 from ..api.taints import Taint, taint_of
+from ..kernel.cost import charge
 from .pod_terms import PREFERRED, REQUIRED, terms_of
 
 # values used for scoring when a container has no requests
@@ -78,16 +79,19 @@ def requests_of(spec: Document) -> Requests:
         pod_request(spec, "memory", 0),
         pod_request(spec, "cpu", DEFAULT_CPU),
         pod_request(spec, "memory", DEFAULT_MEMORY),
-        tuple((name, pod_request(spec, name, 0)) for name in other_resources(spec)),
+        other_requests(spec),
     )
 
 
-def other_resources(spec: Document) -> list[str]:
-    """Return the resources besides CPU and memory that a pod requests."""
+def other_requests(spec: Document) -> tuple[tuple[str, int], ...]:
+    """Return what a pod requests besides CPU and memory, sorted by name. Raises TooExpensive."""
+    containers = (*(spec.get("containers") or ()), *(spec.get("initContainers") or ()))
     found: dict[str, None] = {}
-    for container in (*(spec.get("containers") or ()), *(spec.get("initContainers") or ())):
+    for container in containers:
         found.update(dict.fromkeys((container.get("resources") or {}).get("requests") or ()))
-    return sorted(found.keys() - {"cpu", "memory"})
+    names = sorted(found.keys() - {"cpu", "memory"})
+    charge(len(names) * (4 + len(containers)) // 4)
+    return tuple((name, pod_request(spec, name, 0)) for name in names)
 
 
 def host_ports(spec: Document) -> list[tuple[str, str, int]]:
@@ -353,6 +357,10 @@ class Snapshot:
             yield node.pods[key], node
 
     # Matching pods per node
+
+    def forget_counts(self) -> None:
+        """Drop the counts before many pods are moved, because each move updates all of them."""
+        self.counts.clear()
 
     def count(self, pod: PodInfo, name: str, difference: int) -> None:
         """Update the cached counts of `matching`."""

@@ -22,6 +22,7 @@ from ..api.volumes import (
     reference_to,
 )
 from ..client.informer import Informer
+from ..kernel.cost import charge
 from .snapshot import NodeInfo, PodInfo
 
 CLAIMS, VOLUMES, CLASSES = "persistentvolumeclaims", "persistentvolumes", "storageclasses"
@@ -70,7 +71,8 @@ class Volumes:
 
     def free_volume(self, claim: Document, node: NodeInfo, decisions: list[Decision]) -> Document | None:
         """Return the best volume that was not chosen for another claim."""
-        taken = [decision.volume["metadata"]["name"] for decision in decisions if decision.volume is not None]
+        charge(len(self.cached(VOLUMES)) + len(decisions) // 5)
+        taken = {each.volume["metadata"]["name"] for each in decisions if each.volume is not None}
         free = [
             volume
             for name, volume in self.cached(VOLUMES).items()

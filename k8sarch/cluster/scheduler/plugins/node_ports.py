@@ -3,6 +3,7 @@
 Source: pkg/scheduler/framework/plugins/nodeports.
 """
 
+from ...kernel.cost import charge
 from ..framework import Cycle, Plugin, Refusal
 from ..snapshot import EVERY_ADDRESS, NodeInfo, PodInfo
 
@@ -17,15 +18,16 @@ class NodePorts(Plugin):
     retry_on = ("node added", "pod left")
 
     def prepare_filter(self, pod: PodInfo, cycle: Cycle) -> bool:
-        wanted: dict[tuple[str, int], list[str]] = {}  # (protocol, port) → addresses
+        wanted: dict[tuple[str, int], dict[str, None]] = {}  # (protocol, port) → addresses
         for address, protocol, port in pod.host_ports:
-            wanted.setdefault((protocol, port), []).append(address)
+            wanted.setdefault((protocol, port), {})[address] = None
         cycle.prepared["host ports"] = wanted
         return bool(wanted)
 
     def filter(self, pod: PodInfo, node: NodeInfo, cycle: Cycle) -> Refusal | None:
         wanted = cycle.prepared["host ports"]
         for other in node.pods.values():
+            charge(len(other.host_ports) // 5)
             for address, protocol, port in other.host_ports:
                 addresses = wanted.get((protocol, port))
                 if addresses and (

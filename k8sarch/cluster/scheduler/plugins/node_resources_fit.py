@@ -3,11 +3,16 @@
 Only requests count, not the actual usage.
 
 Source: pkg/scheduler/framework/plugins/noderesources/fit.go and least_allocated.go.
+
+Simplified: a node names at most ten resources that it lacks.
 """
 
 from ...api.quantity import units
+from ...kernel.cost import charge
 from ..framework import SCORE_MAX, Cycle, Plugin, Refusal
 from ..snapshot import NodeInfo, PodInfo
+
+REASONS_MAX = 10  # the scheduler keeps them for each node
 
 
 def least_allocated(wanted: int, allocatable: int) -> int:
@@ -33,6 +38,7 @@ class NodeResourcesFit(Plugin):
             and not requests.others
         ):
             return None
+        charge(3 * len(requests.others))
         reasons = []
         if len(node.pods) + 1 > node.pods_max:
             reasons.append("Too many pods")
@@ -49,7 +55,7 @@ class NodeResourcesFit(Plugin):
             and requests.memory <= node.memory
             and all(amount <= units(node.allocatable.get(name, 0)) for name, amount in requests.others)
         )
-        return Refusal(tuple(reasons), is_resolvable) if reasons else None
+        return Refusal(tuple(reasons[:REASONS_MAX]), is_resolvable) if reasons else None
 
     def score(self, pod: PodInfo, node: NodeInfo, cycle: Cycle) -> int:
         requests = pod.requests

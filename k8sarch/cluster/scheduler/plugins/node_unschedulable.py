@@ -3,10 +3,9 @@
 Source: pkg/scheduler/framework/plugins/nodeunschedulable.
 """
 
-from ...api.taints import Taint
+from ...api.taints import Taint, is_tolerated
 from ..framework import Cycle, Plugin, Refusal
 from ..snapshot import NodeInfo, PodInfo
-from .taint_toleration import is_tolerated
 
 CORDONED = Taint("node.kubernetes.io/unschedulable", "", "NoSchedule")
 REFUSAL = Refusal(("node(s) were unschedulable",))
@@ -20,6 +19,6 @@ class NodeUnschedulable(Plugin):
     retry_on = ("node added", "node taints changed")
 
     def filter(self, pod: PodInfo, node: NodeInfo, cycle: Cycle) -> Refusal | None:
-        if node.unschedulable and not is_tolerated(pod, CORDONED):
+        if node.unschedulable and not is_tolerated(pod.tolerations, CORDONED):
             return REFUSAL
         return None

@@ -13,7 +13,16 @@ from math import log
 from typing import NamedTuple
 
 from ...api.node_selector import matches
-from ...api.selectors import NOTHING, Requirement, Selector, from_label_selector, from_map, selects
+from ...api.selectors import (
+    NOTHING,
+    Requirement,
+    Selector,
+    from_label_selector,
+    from_map,
+    has_labels,
+    selects,
+)
+from ...kernel.cost import charge
 from ..framework import SCORE_MAX, Cycle, Plugin, Refusal
 from ..snapshot import ZONE, NodeInfo, PodInfo
 from .taint_toleration import untolerated_taint
@@ -79,9 +88,10 @@ def default_constraints(pod: PodInfo, cycle: Cycle) -> list[Constraint]:
     found: dict[Requirement, None] = {}
     for service in cycle.services.values():
         if service["metadata"]["namespace"] == pod.namespace:
-            selected = from_map(service["spec"].get("selector"))
-            if selects(selected, pod.labels):
-                found.update(dict.fromkeys(selected))
+            wanted = service["spec"].get("selector")
+            if wanted and has_labels(pod.labels, wanted):
+                charge(len(wanted))
+                found.update(dict.fromkeys(from_map(wanted)))
     for reference in pod.document["metadata"].get("ownerReferences") or ():
         owner = cycle.replica_sets.get(f"{pod.namespace}/{reference['name']}")
         if owner is not None and reference["kind"] == "ReplicaSet":

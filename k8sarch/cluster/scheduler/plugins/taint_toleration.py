@@ -3,22 +3,19 @@
 Source: pkg/scheduler/framework/plugins/tainttoleration; component-helpers scheduling/corev1/helpers.go.
 """
 
-from ...api.taints import Taint, tolerates
+from ...api.taints import Taint, is_tolerated
+from ...kernel.cost import charge
 from ..framework import SCORE_MAX, Cycle, Plugin, Refusal
 from ..snapshot import NodeInfo, PodInfo
 
 REFUSAL = Refusal(("node(s) had untolerated taint(s)",))
 
 
-def is_tolerated(pod: PodInfo, taint: Taint) -> bool:
-    """Return whether the pod tolerates `taint`."""
-    return any(tolerates(toleration, taint) for toleration in pod.tolerations)
-
-
 def untolerated_taint(pod: PodInfo, node: NodeInfo) -> Taint | None:
     """Return the first taint that keeps the pod off the node, or None."""
+    charge(len(node.taints) // 10)
     for taint in node.taints:
-        if taint.effect != "PreferNoSchedule" and not is_tolerated(pod, taint):
+        if taint.effect != "PreferNoSchedule" and not is_tolerated(pod.tolerations, taint):
             return taint
     return None
 
@@ -37,7 +34,9 @@ class TaintToleration(Plugin):
 
     def score(self, pod: PodInfo, node: NodeInfo, cycle: Cycle) -> int:
         return sum(
-            1 for taint in node.taints if taint.effect == "PreferNoSchedule" and not is_tolerated(pod, taint)
+            1
+            for taint in node.taints
+            if taint.effect == "PreferNoSchedule" and not is_tolerated(pod.tolerations, taint)
         )
 
     def normalize(self, scores: list[int], cycle: Cycle) -> list[int]:

@@ -9,6 +9,8 @@ from functools import lru_cache
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
+from ..kernel.cost import charge
+
 LENGTH_MAX = 1_000  # characters; all minutes, hours and days in a row take 400
 DAYS_MAX = 5 * 366  # how far to search; a schedule with no match in five years has none
 MONTHS = {
@@ -63,6 +65,7 @@ class Schedule(NamedTuple):
         local = after.astimezone(ZoneInfo(zone))
         midnight = local.replace(hour=0, minute=0, second=0, microsecond=0, tzinfo=None)
         for number in range(DAYS_MAX):
+            charge(1)
             day = midnight + timedelta(days=number)
             if not self.includes(day):
                 continue

@@ -22,6 +22,7 @@ from ..api.resources import BY_KIND, BY_PLURAL
 from ..apiserver.messages import WatchEvent
 from ..kernel.clock import ms, seconds
 from ..kernel.component import Part
+from ..kernel.cost import meter
 from ..kernel.journal import Causes
 from ..kernel.rng import Rng
 from ..kernel.structs import struct
@@ -33,6 +34,7 @@ ADDED, MODIFIED, DELETED = "ADDED", "MODIFIED", "DELETED"
 BACK_OFF_FIRST = ms(800)
 BACK_OFF_MAX = seconds(30)
 GONE = 410
+HANDLERS_COST_MAX = 50_000  # after this much work in one event, the remaining changes have to wait
 # Resources whose status changes often, so that only the last change of the spec explains what a controller
 # does: a heartbeat does not explain a taint of the node, nor the last Job of a CronJob the next one.
 SPEC_EXPLAINS = ("nodes", "cronjobs", "horizontalpodautoscalers")
@@ -246,9 +248,19 @@ class Informer(Part):
         component = self.client.component
         component.record(Relisted(component.address, self.resource, self.why), because=())
         self.back_off = BACK_OFF_FIRST
+        self.apply_list((reply, attempt))
+
+    def apply_list(self, entry: tuple[Reply, int]) -> None:
+        """Take over a list, in several events if its handlers need much work. Then start to watch."""
+        reply, attempt = entry
+        if attempt != self.attempt:
+            return
+        component = self.client.component
+        if not self.replace(reply):
+            component.after(0, self.apply_list, entry, ())
+            return
         self.must_list = False
         self.version = reply.body["metadata"]["resourceVersion"]
-        self.replace(reply)
         if not self.synced:
             self.synced = True
             if self.then_synced is not None:
@@ -257,29 +269,40 @@ class Informer(Part):
         if attempt == self.attempt:
             self.go_on(attempt)
 
-    def replace(self, reply: Reply) -> None:
-        """Update the cache to match the list, and call the handlers for every difference."""
+    def replace(self, reply: Reply) -> bool:
+        """Update the cache to match the list, and call the handlers for every difference. Returns False if it
+        stopped early, because this event has done enough."""
+        limit = meter.spent + HANDLERS_COST_MAX
         listed = {key_of(document): document for document in reply.body["items"]}
         if not self.synced:
             self.removals = {key: because for key, because in reply.causes.items() if key not in listed}
         for key in [key for key in self.cache if key not in listed]:
+            if meter.spent > limit:
+                return False
             # the deletion was missed: use its causes, or else the last known ones
             self.put(DELETED, key, self.cache[key], reply.causes.get(key) or self.because.get(key, ()))
         for key, document in listed.items():
             old = self.cache.get(key)
             if old is None or old["metadata"]["resourceVersion"] != document["metadata"]["resourceVersion"]:
+                if meter.spent > limit:
+                    return False
                 if old is not None and old["metadata"].get("uid") != document["metadata"].get("uid"):
                     self.put(DELETED, key, old, self.because.get(key, ()))
                     old = None
                 self.put(ADDED if old is None else MODIFIED, key, document, reply.causes.get(key, ()))
+        return True
 
     # Called by the client for events of the watch
 
     def take(self, events: tuple[WatchEvent, ...]) -> None:
         """Handle the events of the watch."""
         self.back_off = BACK_OFF_FIRST
-        attempt = self.attempt
+        attempt, limit = self.attempt, meter.spent + HANDLERS_COST_MAX
         for type_, document, because in events:
+            if meter.spent > limit:  # a new watch delivers the rest
+                self.client.close_watch(self)
+                self.ended("its handlers fell behind")
+                return
             if self.sleepers and document["kind"] in self.sleepers:
                 self.sleepers.pop(document["kind"]).begin()
                 continue

@@ -14,7 +14,7 @@ from ..api.pod_state import is_active, is_ready
 from ..api.resource import Resource
 from ..api.resources import BY_KIND, PodDisruptionBudget
 from ..api.resources.deployment import resolve_int_or_percent
-from ..api.selectors import format_selector, from_label_selector, selects
+from ..api.selectors import document_selects, format_selector, from_label_selector, selects
 from ..client.informer import Event
 from .controller import Cache, Controller, Watch, itself, transition_time
 from .facts import counted_in_words
@@ -35,7 +35,7 @@ def budgets_of_pod(event: Event, cache: Cache) -> Iterable[str]:
     return [
         key
         for key, budget in cache.group(BUDGETS, "namespace", namespace).items()
-        if any(selects(from_label_selector(budget["spec"].get("selector")), labels) for labels in versions)
+        if any(document_selects(budget["spec"].get("selector"), labels) for labels in versions)
     ]
 
 

@@ -12,7 +12,7 @@ from typing import Any
 from ..api.document import Document, get, key_of
 from ..api.resource import Resource, owner_reference
 from ..api.resources import Pod, Service
-from ..api.selectors import from_map, selects
+from ..api.selectors import has_labels
 from ..client.informer import Event
 from ..kernel.cost import charge
 from .controller import Cache, Controller, Watch, itself, service_of
@@ -55,7 +55,8 @@ def endpoint_fields(pod: Document) -> tuple[object, ...]:
 
 def is_selected(service: Document, pod: Document) -> bool:
     """Return whether the Service's selector matches the pod."""
-    return selects(from_map(service["spec"].get("selector")), pod["metadata"].get("labels"))
+    selector = service["spec"].get("selector")
+    return bool(selector) and has_labels(pod["metadata"].get("labels"), selector)
 
 
 def is_managed(endpoint_slice: Document) -> bool:

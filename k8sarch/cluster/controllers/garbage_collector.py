@@ -17,6 +17,7 @@ from ..api.document import Document, get
 from ..api.resources import BY_KIND, BY_PLURAL
 from ..client.informer import Event
 from ..kernel.clock import seconds
+from ..kernel.cost import charge
 from .controller import DEFINITIONS, Cache, Controller, Watch
 from .facts import counted_in_words
 from .plan import Delete, InParallel, Patch, Requeue, Step, VerifyGone, Why
@@ -76,6 +77,7 @@ def owner_key(reference: Document, document: Document, cache: Cache) -> tuple[st
         if kind.plural not in COLLECTED or (kind.namespaced and not namespace):
             return None
         return kind.plural, f"{namespace}/{name}" if kind.namespaced else name
+    charge(1 + len(cache.all(DEFINITIONS)) // 2)
     for resource in defined(cache):
         spec = cache.all(DEFINITIONS)[resource]["spec"]
         known = (spec["group"], spec["names"]["kind"])
@@ -116,7 +118,9 @@ def owned_by_kind(kind: str, cache: Cache) -> Iterator[str]:
     assumed to exist."""
     for resource in cache.informers:
         for key, document in cache.all(resource).items():
-            if any(each["kind"] == kind for each in document["metadata"].get("ownerReferences") or ()):
+            references = document["metadata"].get("ownerReferences") or ()
+            charge(1 + len(references) // 10)
+            if any(each["kind"] == kind for each in references):
                 yield f"{resource} {key}"
 
 

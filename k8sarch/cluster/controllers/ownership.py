@@ -10,7 +10,7 @@ from ..api.document import Document
 from ..api.pod_state import is_active
 from ..api.resource import Resource, owner_reference
 from ..api.resources import BY_PLURAL
-from ..api.selectors import selector_of, selects
+from ..api.selectors import document_selects, has_labels
 from ..client.informer import Event
 from .controller import Cache, controller_of
 from .plan import Create, Delete, Patch, Step, Why, WriteEvent
@@ -18,7 +18,10 @@ from .plan import Create, Delete, Patch, Step, Why, WriteEvent
 
 def is_selected(owner: Document, document: Document) -> bool:
     """Return whether the selector of a workload matches the object."""
-    return selects(selector_of(owner), document["metadata"].get("labels"))
+    selector, labels = owner["spec"].get("selector"), document["metadata"].get("labels")
+    if owner.get("kind") == "ReplicationController":
+        return bool(selector) and has_labels(labels, selector)
+    return document_selects(selector, labels)
 
 
 def new_pod(owner: Resource, template: Document, spec: Document | None = None, **metadata: Any) -> Document:

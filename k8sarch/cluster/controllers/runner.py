@@ -497,4 +497,5 @@ class Handler:
         """Enqueue the keys that the event affects."""
         runner = self.runner
         for key in self.keys(event, runner.cache):
+            charge(1)
             runner.queue.add(key, event.because, event.key, runner.controller.is_important(event))

@@ -106,6 +106,7 @@ class Members:
         for template in view.claim_templates:
             metadata = template["metadata"]
             labels = {**(metadata.get("labels") or {}), **((view.selector or {}).get("matchLabels") or {})}
+            charge(len(labels) // 3)
             name = f"{metadata['name']}-{view.name}-{ordinal}"
             found[metadata["name"]] = {
                 "apiVersion": "v1",

@@ -4,7 +4,8 @@ Source: pkg/kubelet/kubelet_pods.go (GenerateRunContainerOptions, makeEnvironmen
 pkg/kubelet/envvars, third_party/forked/golang/expansion.
 
 Simplified: the values that replace the references `$(NAME)` of a container are limited to 256 KiB in total;
-Linux accepts more. A container has at most 2,500 variables and mounted files.
+Linux accepts more. A container has at most 2,500 variables and mounted files. Those that are made for all
+containers of a node take at most about 10 MB.
 """
 
 from __future__ import annotations
@@ -17,7 +18,7 @@ from typing import TYPE_CHECKING
 from ..api.document import Document, get
 from ..api.pod_spec import quality_of_service
 from ..api.quantity import thousandths
-from ..kernel.cost import BYTES_PER_UNIT, charge
+from ..kernel.cost import BYTES_PER_UNIT, charge, meter
 from ..runtime.container_config import DEFAULT, ContainerConfig, User
 from ..runtime.containers import MACHINE_MEMORY
 from ..runtime.images import image_named
@@ -33,6 +34,8 @@ if TYPE_CHECKING:
 
 REFERENCE = re.compile(r"\$(?:\$|\(([^()]*)\))")
 HOSTNAME_MAX = 63
+NODE_COST_MAX = 60_000  # of the configurations of all containers of a node
+ENVIRONMENT_MAX = 2 * 1024 * 1024  # characters of all variables: ARG_MAX of Linux
 ROOTLESS = {  # part of an image's name → the user and the group of its USER
     "unprivileged": (101, 101),
     "nonroot": (65532, 65532),
@@ -69,13 +72,29 @@ class Expansion:
         return "".join((*parts, text[end:]))
 
 
-@bounded("argument list too long")
 def config_of(kubelet: Kubelet, worker: PodWorker, container: ContainerWorker) -> ContainerConfig:
-    """Return how to run a container. Raises Unavailable."""
-    spec, pod, expansion = container.spec, worker.pod["spec"], Expansion()
+    """Return how to run a container, and count it against the limit of the node. Raises Unavailable."""
+    container.config_cost, expansion, begun = 0, Expansion(), meter.spent
+    config = built_config(kubelet, worker, container, expansion)
+    cost = meter.spent - begun + (EXPANDED_MAX - expansion.room) // BYTES_PER_UNIT
+    alive = (each for each in kubelet.pods.workers.values() if each.requests)
+    if cost + sum(other.config_cost for each in alive for other in each.containers.values()) > NODE_COST_MAX:
+        raise Unavailable("cannot allocate memory")
+    container.config_cost = cost
+    return config
+
+
+@bounded("argument list too long")
+def built_config(
+    kubelet: Kubelet, worker: PodWorker, container: ContainerWorker, expansion: Expansion
+) -> ContainerConfig:
+    """Resolve the command, the variables and the mounts of a container. Raises Unavailable."""
+    spec, pod = container.spec, worker.pod["spec"]
     check_user(worker, container)
     values = service_variables(kubelet.sources.services(), worker)
     values.update(environment_of(kubelet.sources, worker, container, values, expansion))
+    if sum(map(len, values.values())) > ENVIRONMENT_MAX:
+        raise Unavailable("argument list too long")
     hostname = pod.get("hostname") or worker.pod["metadata"]["name"]
     return ContainerConfig(
         tuple(expansion.of(word, values) for word in spec.get("command") or ()),

@@ -8,6 +8,7 @@ import json
 from ..api.document import Document, get
 from ..api.quantity import thousandths
 from ..cni.address_plan import node_address
+from ..kernel.cost import charge, charge_bytes
 from .node_status import CAPACITY
 from .pod_actions import PodWorker
 
@@ -27,6 +28,8 @@ def field_value(worker: PodWorker, path: str) -> str:
     if bracket:
         return (found or {}).get(key.removesuffix("']"), "")
     if isinstance(found, dict):
+        charge(len(found))
+        charge_bytes(sum(map(len, found)) + sum(map(len, found.values())))
         return "\n".join(
             f"{name}={json.dumps(value, ensure_ascii=False)}" for name, value in sorted(found.items())
         )

@@ -5,6 +5,7 @@ A preStop hook uses up the grace period of its pod. If it takes longer, the cont
 Source: pkg/kubelet/lifecycle/handlers.go, pkg/kubelet/kuberuntime/kuberuntime_container.go.
 
 Simplified: a container counts as started while its postStart hook still runs. HTTP hooks always succeed.
+Once the hooks of a node have needed about 50 ms of computing at one instant, further ones fail.
 """
 
 from __future__ import annotations
@@ -12,6 +13,7 @@ from __future__ import annotations
 from typing import TYPE_CHECKING, NamedTuple
 
 from ..kernel.clock import Duration, seconds
+from ..kernel.cost import EVENT_COST_MAX, meter
 from ..runtime.container_states import RUNNING
 from ..runtime.containers import containers_of
 from .pod_actions import ContainerWorker, PodWorker
@@ -40,6 +42,12 @@ def run_hook(kubelet: Kubelet, worker: PodWorker, container: ContainerWorker, na
         _, process = containers.find(worker.uid, container.name)
         if process is not None and process.state == RUNNING:
             command = tuple(hook["exec"].get("command") or ())
+            instant, spent = kubelet.hook_work
+            spent = spent if instant == kubelet.now else 0
+            if spent > EVENT_COST_MAX // 2:
+                return HookResult(is_ok=False)
+            begun = meter.spent
             output = containers.exec(worker.uid, container.name, command)
+            kubelet.hook_work = kubelet.now, spent + meter.spent - begun
             return HookResult(output.took, output.exit_code == 0)
     return HookResult()

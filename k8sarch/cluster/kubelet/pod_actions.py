@@ -74,6 +74,7 @@ class ContainerWorker:
     pull_back_off: BackOff = field(default_factory=BackOff)
     probes: dict[str, ProbeState] = field(default_factory=dict)
     because: Causes = ()  # causes of its last change
+    config_cost: int = 0  # the size of its variables and files, in units of the cost meter
 
     def apply(self, move: str) -> None:
         """Apply an event. It must be valid in the current stage."""

@@ -16,7 +16,8 @@ from ..api.document import Document, key_of
 from ..api.pod_state import is_finished
 from ..api.times import instant_of
 from ..client.informer import Event, Informer
-from ..kernel.clock import seconds
+from ..kernel.clock import ms, seconds
+from ..kernel.cost import meter
 from ..kernel.journal import Causes, merge
 from ..runtime.containers import containers_of as containers_of_machine
 from ..runtime.messages import (
@@ -84,6 +85,7 @@ WRITTEN = (
 )
 DEADLINE = "DeadlineExceeded", "Pod was active on the node longer than the specified deadline"
 OVERDUE = "it was active longer than its activeDeadlineSeconds"
+SYNC_COST_MAX = 50_000  # after this much work at one instant, further pods have to wait
 RETRY_PERIOD = seconds(10)  # backOffPeriod in pkg/kubelet/pod_workers.go
 
 
@@ -98,6 +100,7 @@ class PodWorkers:
         self.is_listed = False  # whether the runtime has sent its list
         self.used: dict[str, int] = {}
         self.is_open = False
+        self.work = 0, 0  # when the last pod was synced, and what all syncs of that instant cost
 
     def find(self, uid: str, container: str) -> tuple[PodWorker | None, ContainerWorker | None]:
         """Return the worker of a pod, and its container of this name."""
@@ -352,9 +355,15 @@ class PodWorkers:
         kubelet = self.kubelet
         if not kubelet.runtime_answers or worker.uid not in self.workers:
             return
+        instant, spent = self.work
+        spent, begun = spent if instant == kubelet.now else 0, meter.spent
+        if spent > SYNC_COST_MAX:
+            kubelet.after(ms(1), self.wake, worker)
+            return
         steps = plan(worker, kubelet.now)
         for step in steps:
             self.execute(worker, step)
+        self.work = kubelet.now, spent + meter.spent - begun
         if any(isinstance(step, Restart) for step in steps):
             self.sync(worker)
 

@@ -2,7 +2,7 @@
 
 Source: `k8s.io/kubectl/pkg/cmd/set/set_image.go`, `set_env.go`, `set_resources.go`, `set_selector.go`,
 `set_serviceaccount.go`, `env/env_resolve.go`.
-Simplified: `set subject` is missing.
+Simplified: `set subject` is missing. One command sets at most about 100,000 values in all its objects.
 """
 
 import re
@@ -11,7 +11,7 @@ from ...api.custom_kinds import CustomResource
 from ...api.document import Document
 from ...api.resource import Resource
 from ...client.client import Reply
-from ...kernel.cost import charge
+from ...kernel.cost import TooExpensive, charge
 from ..parser import UsageError, target_of
 from ..verb import Verb
 
@@ -23,6 +23,7 @@ RESULT_MESSAGES = {
     "selector": "selector updated",
     "serviceaccount": "serviceaccount updated",
 }
+WORK_MAX = 300_000  # units of the cost meter for all objects of a command
 SOURCES = {"ConfigMap": "configMapKeyRef", "Secret": "secretKeyRef"}  # of variables
 VARIABLE = re.compile(r"[-._a-zA-Z][-._a-zA-Z0-9]*(=.*|-)", re.DOTALL)
 
@@ -55,6 +56,7 @@ class Set(Verb):
             *words, self.value = words
             self.set_targets(words)
             return
+        self.work = 0  # the cost of all patches so far, which stay in memory until they are sent
         self.taken: list[Document] = []  # variables whose values are in a ConfigMap or a Secret
         is_change = VARIABLE.fullmatch if self.what == "env" else lambda word: "=" in word
         self.changes = [word for word in words if is_change(word)]
@@ -130,7 +132,11 @@ class Set(Verb):
             return
         wanted = len(self.changes) + len(self.taken) + sum(map(len, self.amounts.values()))
         prefix = self.arguments.flags.get("prefix", "")
-        charge((1 + len(containers)) * wanted * (3 + len(prefix) // 100))
+        work = (1 + len(containers)) * wanted * (3 + len(prefix) // 100)
+        self.work += work
+        if self.work > WORK_MAX:
+            raise TooExpensive
+        charge(work)
         change = {"image": self.with_image, "env": self.with_variables, "resources": self.with_amounts}
         named = self.arguments.flags.get("containers", "*")
         if self.what == "image" and not self.knows_all(containers):

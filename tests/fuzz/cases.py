@@ -195,3 +195,21 @@ def requests_beyond_64_bits(target: Target) -> None:
     create(target, "v1", "Pod", {"containers": containers, "nodeName": "worker-1"})
     target.run(3)
     target.type("kubectl describe nodes")
+
+
+@case
+def endless_hooks_in_many_containers(target: Target) -> None:
+    hook = {"preStop": {"exec": {"command": ["sh", "-c", "while :; do seq 9999 | sort; done"]}}}
+    container = {"image": "busybox", "command": ["sleep", "999"], "lifecycle": hook}
+    create(target, "v1", "Pod", {"containers": [container | {"name": f"c{each}"} for each in range(20)]})
+    target.run(30)
+    target.type("kubectl delete pod a")
+    target.run(1)
+
+
+@case
+def pod_and_many_large_selectors(target: Target) -> None:
+    selector = {"matchLabels": {f"k{number}": "v" for number in range(1_000)}}
+    for number in range(100):
+        create(target, "policy/v1", "PodDisruptionBudget", {"selector": selector}, f"b{number}")
+    create(target, "v1", "Pod", workload()["template"]["spec"])

@@ -137,15 +137,18 @@ class Target:
 
     def show(self) -> None:
         """Do what the server does for a page that shows the cluster."""
-        sandbox = self.sandbox
+        sandbox, explain = self.sandbox, self.worker.explain
         self.step("the projection", lambda: encoded(projection_of(sandbox)))
         self.step("a snapshot", WorldSnapshot, (self.cluster, sandbox.projection))
         for address in VIEWS:
             request = ComponentView("inside", f"components/{address}")
-            encoded(self.step(f"the view of {address}", view_of, sandbox, request))
+            with suppress(RequestError):
+                encoded(self.step(f"the view of {address}", explain, sandbox, view_of, sandbox, request))
         for key in list(sandbox.projection.tables["pods"])[-2:]:
             with suppress(RequestError):
-                self.step("a question", self.worker.because, sandbox, f"pods/{key}")
+                # without older history, which the server replays in many small steps
+                question = self.worker.because, sandbox, f"pods/{key}", lambda *_: []
+                self.step("a question", explain, sandbox, *question)
 
     def close(self) -> None:
         self.sandbox.timeline.dispose()

@@ -284,3 +284,12 @@ def test_a_restarted_kubelet_prepares_its_pods_in_several_events(target):
     assert len(kubelet.pods.workers) > 100
     assert all(worker.are_volumes_ready for worker in kubelet.pods.workers.values())
     assert target.costliest.cost < 60_000
+
+
+def test_the_containers_of_a_node_share_equal_variables(target):
+    create(target, "apps/v1", "ReplicaSet", {"replicas": 2, **workload(nodeName="worker-1")})
+    target.run(10)
+    sandboxes = target.view.processes("containers")[0].sandboxes.values()
+    first, second = (each.processes["c"].config.env for each in sandboxes if "c" in each.processes)
+    assert first
+    assert all(one is other for one, other in zip(first, second, strict=True))

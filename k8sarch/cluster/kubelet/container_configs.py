@@ -81,7 +81,10 @@ def config_of(kubelet: Kubelet, worker: PodWorker, container: ContainerWorker) -
     if cost + sum(other.config_cost for each in alive for other in each.containers.values()) > NODE_COST_MAX:
         raise Unavailable("cannot allocate memory")
     container.config_cost = cost
-    return config
+    # Most variables are those of the Services, so a snapshot is much smaller if containers share them.
+    known = {pair: pair for pair in kubelet.last_environment}
+    kubelet.last_environment = tuple(known.get(pair, pair) for pair in config.env)
+    return config._replace(env=kubelet.last_environment)
 
 
 @bounded("argument list too long")

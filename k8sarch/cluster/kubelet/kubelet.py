@@ -70,6 +70,7 @@ class Kubelet(Component):
         self.sources = Sources(self)
         self.disks = Disks(self)
         self.volumes = Volumes(self)
+        self.last_environment: tuple[tuple[str, str], ...] = ()  # of the container that started last
         self.hook_work = 0, 0  # when the last hook ran, and what all hooks of that instant cost
         self.pods = PodWorkers(self)
         self.runtime_events = RuntimeEvents(self)

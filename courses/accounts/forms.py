@@ -15,6 +15,7 @@ from django.utils.translation import gettext_lazy as _
 from courses.form_fields import printable_text
 from courses.models import Classroom, Membership
 
+ID_DIGITS_MAX = 18  # so that it fits into 64 bits
 # Keep browsers from completing or correcting a code.
 CODE_ATTRIBUTES = {
     "autocomplete": "off",
@@ -113,10 +114,19 @@ class MergeForm(ConfirmForm):
         field.queryset = others
 
 
+class LearnersField(forms.ModelMultipleChoiceField):  # type: ignore[type-arg]  # generic only in the stubs
+    """Several learners. Django would pass an ID of any size to the database, and SQLite raises an error."""
+
+    def clean(self, value: Any) -> Any:
+        if any(len(str(each)) > ID_DIGITS_MAX for each in value or ()):
+            raise forms.ValidationError(self.error_messages["invalid_choice"])
+        return super().clean(value)
+
+
 class RemoveMembersForm(forms.Form):
     """Some members of a class."""
 
-    members = forms.ModelMultipleChoiceField(
+    members = LearnersField(
         queryset=Membership.objects.none(),
         error_messages={
             "required": _("Nobody was removed. Select at least one learner."),

@@ -5,7 +5,7 @@ from threading import BoundedSemaphore
 from django.conf import settings
 from django.contrib.auth import login, logout
 from django.contrib.auth.models import User
-from django.http import HttpRequest, HttpResponse
+from django.http import HttpRequest, HttpResponse, HttpResponseRedirect
 from django.shortcuts import redirect, render
 from django.utils.http import url_has_allowed_host_and_scheme
 from django.views.decorators.cache import never_cache
@@ -45,8 +45,10 @@ def sign_in(request: HttpRequest) -> HttpResponse:
     if not is_valid:
         return render(request, "courses/accounts/sign_in.html", {"form": form, "next": target}, status=400)
     sign_in_user(request, form.get_user())
+    if target:  # `redirect` would take a word for the name of a view
+        return HttpResponseRedirect(target)
     teaches = request.user.has_perm(users.CREATE_CLASSES) or rights.classrooms_of(request.user).exists()
-    return redirect(target or ("courses:teach" if teaches else "courses:lessons"))
+    return redirect("courses:teach" if teaches else "courses:lessons")
 
 
 def sign_in_user(request: HttpRequest, user: User) -> None:

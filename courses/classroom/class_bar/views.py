@@ -7,7 +7,7 @@ from uuid import UUID
 
 from asgiref.sync import sync_to_async
 from django.contrib import messages
-from django.http import Http404, HttpResponse
+from django.http import Http404, HttpResponse, HttpResponseRedirect
 from django.shortcuts import get_object_or_404, redirect, render
 from django.urls import reverse
 from django.utils.http import url_has_allowed_host_and_scheme
@@ -110,7 +110,8 @@ def redirect_back(request: HtmxRequest) -> HttpResponse:
     """Redirect to the page of this site that the form was on."""
     referer = request.headers.get("Referer", "")
     is_ours = url_has_allowed_host_and_scheme(referer, {request.get_host()}, request.is_secure())
-    return redirect(referer if is_ours else "courses:lessons")
+    # `redirect` would take a word for the name of a view.
+    return HttpResponseRedirect(referer) if is_ours else redirect("courses:lessons")
 
 
 @require_POST

@@ -33,8 +33,8 @@ from k8sarch.site.htmx import HtmxRequest
 
 
 def own_help_or_404(request: HtmxRequest, class_id: int, help_id: int) -> Help:
-    copy = copies.helps_of(request.user).filter(membership__classroom=class_id, pk=help_id).first()
-    if copy is None:
+    copy = copies.helps_of(request.user).filter(pk=help_id).first()
+    if copy is None or copy.membership.classroom_id != class_id:
         raise Http404(_("There is no such moment of this class, or another instructor opened it."))
     return copy
 

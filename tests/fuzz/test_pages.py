@@ -1,0 +1,92 @@
+"""No odd value in a URL or a form causes a server error. The pages are those of the access matrix."""
+
+import logging
+import re
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Any
+from urllib.parse import quote, urlencode
+
+import pytest
+from asgiref.sync import sync_to_async
+from django import forms
+from django.db import transaction
+from django.test import Client
+from django.urls import get_resolver
+
+from tests.support.access import PAGES, PERSONS, YES, Page, Who
+from tests.test_access import PASSWORD, World, copy_of, filled, url_patterns, whole_world
+
+pytestmark = pytest.mark.slow
+
+ODD = ("\0", "-1", "9" * 30, "nan", "²", "%s{0}<\r\n\u202e" * 50, "0001-01-01T00:00+23:59")
+GAP = re.compile(r"<[^>]+>")
+READ_DIRECTLY = re.compile(r"""request\.(?:GET|POST)(?:\.get\(|\[)"(\w+)"|"(\w+)" in request\.(?:GET|POST)""")
+DYNAMIC_FIELDS = ("as", "choice", "number", "where", "process")  # forms add them in __init__
+
+
+def field_names() -> list[str]:
+    """The fields of all forms, and the parameters that views read without a form."""
+    names = set(DYNAMIC_FIELDS)
+    for name, module in list(sys.modules.items()):
+        if name.startswith(("courses.", "k8sarch.")) and ("views" in name or "forms" in name):
+            names.update("".join(found) for found in READ_DIRECTLY.findall(Path(module.__file__).read_text()))
+            for each in vars(module).values():
+                if isinstance(each, type) and issubclass(each, forms.Form):
+                    names.update(each.base_fields)
+    return sorted(names)
+
+
+def persons_for(who: Who) -> list[str]:
+    """The persons with the fewest and with the most rights among those who get the page."""
+    allowed = [person for person in PERSONS[:5] if who[person] == YES] or ["instructor"]
+    return list(dict.fromkeys((allowed[0], allowed[-1])))
+
+
+def odd_requests(route: str, page: Page, world: World, names: list[str]) -> Iterator[tuple[str, Any]]:
+    """Yield (URL, data). A form stops at an invalid field, so some requests keep the usual fields valid."""
+    address = filled(route, page, world)
+    sends = {"username": "ines", "password": PASSWORD} if route == "/sign-in/" else page.sends
+    for value in ODD:
+        everywhere = dict.fromkeys(names, value)
+        yield address, everywhere
+        if sends:
+            yield address, {**everywhere, **sends}
+    for gap in GAP.findall(route):
+        for value in ("0", "9" * 30) if gap.startswith(("<int:", "<slug:", "<uuid:")) else ODD:
+            yield filled(route.replace(gap, quote(value)), page, world), sends
+
+
+def send(client: Client, verb: str, address: str, data: dict[str, Any]) -> Any:
+    headers = {"Referer": "no-url"}  # some forms lead back to it
+    if verb == "get":
+        return client.get(address, data, headers=headers)
+    return client.post(address, urlencode(data), "application/x-www-form-urlencoded", headers=headers)
+
+
+def server_errors(world: World) -> Iterator[str]:
+    routes, names = dict(url_patterns(get_resolver())), field_names()
+    for name, page in PAGES.items():
+        for verb, who in (("get", page.get), ("post", page.post)):
+            if who is None or page.replays:  # these read no parameter but the token
+                continue
+            for person in persons_for(who):
+                for address, data in odd_requests(routes[name], page, world, names):
+                    client = copy_of(world.clients[person])
+                    client.raise_request_exception = False
+                    with transaction.atomic():
+                        response = send(client, verb, address, data)
+                        transaction.set_rollback(True)
+                    if response.status_code >= 500:
+                        yield f"{verb} {address[:80]} as {person}: {response.exc_info[1]!r:.200}"
+
+
+@pytest.mark.django_db(transaction=True)
+async def test_odd_values_cause_no_server_error(caplog):
+    caplog.set_level(logging.CRITICAL, "django.request")
+    world = await whole_world()
+
+    errors = await sync_to_async(lambda: list(server_errors(world)))()
+
+    assert not errors, "\n".join(errors)

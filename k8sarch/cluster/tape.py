@@ -100,6 +100,8 @@ def tape_from(text: str) -> Tape:
                 raise TapeError("a line of a tape begins with cluster, release, end, digest or @")
         except (SpecError, CommandError, ValueError) as error:
             raise TapeError(f"line {place}: {error}") from error
+        except RecursionError:  # orjson reads more levels than Python can describe in a message
+            raise TapeError(f"line {place}: its values are nested too deeply") from None
         if len(lines) > LINES_MAX:
             raise TapeError(f"line {place}: a tape has at most {LINES_MAX} commands")
     if end and lines and end < lines[-1][0]:

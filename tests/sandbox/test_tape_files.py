@@ -388,3 +388,11 @@ async def test_upload_requires_post_and_a_csrf_token():
 
 async def test_last_allowed_instant_is_formatted_as_on_a_tape():
     assert format_instant(limits.TAPE_FILE_INSTANT_MAX) == "86400.000000s"
+
+
+@pytest.mark.parametrize("key", ["seed", "past", "app"])
+async def test_deeply_nested_cluster_line_is_refused(key):
+    content = f'cluster {{"{key}": {"[" * 1020}{"]" * 1020}}}'.encode()
+
+    with pytest.raises(TapeError, match="line 1: its values are nested too deeply"):
+        tape_of(content)

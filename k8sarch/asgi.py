@@ -30,6 +30,7 @@ from k8sarch.sharding.router import Router  # noqa: E402
 from k8sarch.site.asgi_types import Application, Receive, Scope, Send  # noqa: E402
 from k8sarch.site.fair_queue import limit_connecting_sockets  # noqa: E402
 from k8sarch.site.handlers import Pages, StaticFiles  # noqa: E402
+from k8sarch.site.held_bodies import limit_held_bodies  # noqa: E402
 from k8sarch.site.limits import WEB_BODY_BYTES_MAX  # noqa: E402
 from k8sarch.site.monitoring import with_monitoring  # noqa: E402
 from k8sarch.site.socket_language import with_language  # noqa: E402
@@ -117,5 +118,5 @@ router = (
     Router(_serve_locally, static_files.has) if settings.IS_SHARDED and settings.PROCESS_ADDRESS else None
 )
 application = with_monitoring(
-    with_early_heartbeat(router or _serve_locally), is_ready=lambda: not process.is_leaving
+    limit_held_bodies(with_early_heartbeat(router or _serve_locally)), is_ready=lambda: not process.is_leaving
 )

@@ -7,23 +7,25 @@ stays open. If all threads are busy, the networks of the clients take turns. Whi
 without Django.
 """
 
+import re
 from collections.abc import AsyncIterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import asynccontextmanager
 from pathlib import Path
-from typing import Any
+from typing import IO, Any
 
 from asgiref.sync import ThreadSensitiveContext, iscoroutinefunction, sync_to_async
 from django.conf import settings
 from django.core.handlers.asgi import ASGIHandler
 from django.core.handlers.base import BaseHandler
-from django.http import HttpRequest
+from django.http import HttpRequest, HttpResponseBadRequest
 from django.http.response import HttpResponseBase
 from django.urls import Resolver404, resolve
 from whitenoise.middleware import WhiteNoiseMiddleware
 
 from k8sarch.site.asgi_types import Message, Receive, Scope, Send
 from k8sarch.site.fair_queue import FairQueue
+from k8sarch.site.limits import FORM_PARTS_MAX
 from k8sarch.site.proxies import network_in
 
 PAGES_AT_ONCE = 4  # threads; more would only wait for Python's interpreter lock and for each other's writes
@@ -34,6 +36,7 @@ SLOW_FORMS_AT_ONCE = 4
 # Async views wait for a cluster, some for 20 s. The middleware keeps a thread until they have ended.
 ASYNC_VIEWS_AT_ONCE = 32
 
+BOUNDARY = re.compile(rb'; *boundary="?([\w\'()+,./:=?-]{1,70})', re.IGNORECASE)  # RFC 2046
 CONDITIONAL_HEADERS = (b"if-none-match", b"if-modified-since")
 
 SECURITY_HEADERS = (
@@ -88,6 +91,25 @@ class Pages(ASGIHandler):
         if scope["method"] == "POST" and scope["path"].startswith(SLOW_FORMS):
             return self.slow_forms
         return self.async_views if _is_async(scope["path"]) else self.pages
+
+    def create_request(self, scope: Any, body_file: IO[bytes]) -> Any:
+        """Return (request, None), or (None, response) for a form with too many parts.
+
+        Of the parameters of `Content-Type`, only the boundary is kept. Django would decode the request with
+        any codec that `charset` names, and some of them produce text that cannot be saved or sent.
+        """
+        headers = [(name, value) for name, value in scope["headers"] if name != b"content-type"]
+        if named := dict(scope["headers"]).get(b"content-type"):
+            content_type = named.partition(b";")[0]
+            if boundary := BOUNDARY.search(named):
+                content_type += b'; boundary="%b"' % boundary[1]
+                parts = body_file.read().count(b"--" + boundary[1]) - 1
+                body_file.seek(0)
+                if parts > FORM_PARTS_MAX:
+                    why = f"A form has {FORM_PARTS_MAX} parts at most. Nothing was changed.\n"
+                    return None, HttpResponseBadRequest(why, content_type="text/plain; charset=utf-8")
+            headers.append((b"content-type", content_type))
+        return super().create_request({**scope, "headers": headers}, body_file)
 
     async def run_get_response(self, request: HttpRequest) -> HttpResponseBase:
         response = await sync_to_async(self.get_response)(request)

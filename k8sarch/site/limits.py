@@ -21,7 +21,9 @@ FRAMES_BURST = 300
 # Messages of one WebSocket that wait for the application, which handles them one by one. One can take many
 # seconds, in which a client would fill the memory.
 MESSAGES_WAITING_MAX = 64
+WAITING_BYTES_MAX = MESSAGE_BYTES_READ_MAX  # of these together; compressed, 150 bytes can hold that many
 WEB_BODY_BYTES_MAX = 1088 * 1024  # the largest form of the site uploads a tape file
+FORM_PARTS_MAX = 20  # of a multipart form; that one has three, and the headers of a part can take 1 ms
 # Twisted needs as long for a chunk of one byte as for one of 10 kB. Clients send chunks of some kilobytes,
 # and proxies may split them into packets.
 CHUNK_BYTES_MIN = 256  # on average
@@ -38,6 +40,10 @@ CLUSTERS_MAX = env.number("K8SARCH_CLUSTERS", 300)
 SOCKETS_CONNECTING = 16
 IDLE_CONNECTIONS_MAX = 2_000  # without a complete request; a class of 120 has about 700 open
 BODIES_AT_ONCE_MAX = 100  # request bodies that are still arriving: about 100 MiB at most
+# Complete bodies of the requests that wait or are being served, and of those from one network
+HELD_BYTES_MAX = 96 * 1024 * 1024
+HELD_BYTES_A_NETWORK = 24 * 1024 * 1024
+SMALL_BODY_BYTES = 8 * 1024  # usual forms are smaller, and are served beyond these limits
 # Answers that clients have not read yet, all together. One answer of runcluster can have 130 MB.
 UNSENT_BYTES_MAX = 256 * 1024 * 1024
 # kept by the system until the server accepts them, because a class connects at once

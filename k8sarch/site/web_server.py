@@ -15,7 +15,9 @@ The sockets that show a cluster are compressed (RFC 7692) if the client offers i
 """
 
 import time
+from collections import deque
 from collections.abc import Callable, Iterable
+from itertools import islice
 from typing import Any
 
 import daphne.server  # first: it installs Twisted's reactor
@@ -41,6 +43,7 @@ from k8sarch.site.limits import (
     REFUSED_BYTES_MAX,
     REFUSED_SECONDS_MAX,
     UNSENT_BYTES_MAX,
+    WAITING_BYTES_MAX,
     Bucket,
 )
 
@@ -154,6 +157,11 @@ class Connection(HTTPChannel):
 
     def allHeadersReceived(self) -> None:
         self.chunked_bytes = 0
+        headers = self.requests[-1].requestHeaders
+        # Daphne would let any client move the site to another path with this header.
+        headers.removeHeader(b"daphne-root-path")
+        if not b"".join(headers.getRawHeaders(b"sec-websocket-protocol", [])).isascii():  # Daphne would raise
+            headers.removeHeader(b"sec-websocket-protocol")
         if self.length is not None and self.length > self.factory.server.body_bytes_max:
             self.refuse_body()
             return
@@ -169,6 +177,9 @@ class Connection(HTTPChannel):
 
     def requestDone(self, request: Request) -> None:
         self.factory.idle.add(self)
+        # Daphne itself has refused it. Thousands of such requests in a row would be answered without a break.
+        if request.application_queue is None:
+            self.persistent = False
         super().requestDone(request)  # starts the next request, if it has already arrived
 
     def rawDataReceived(self, data: bytes) -> None:
@@ -277,6 +288,7 @@ class Socket(WebSocketProtocol):
         super().__init__()
         self.frames = Bucket(FRAMES_A_SECOND, FRAMES_BURST)
         self.is_paused = False
+        self.sizes: deque[int] = deque(maxlen=MESSAGES_WAITING_MAX)  # of the latest messages, newest first
 
     def onConnect(self, request: Any) -> Any:
         if request.path.startswith(COMPRESSED_PATHS):
@@ -291,7 +303,7 @@ class Socket(WebSocketProtocol):
         if (
             self.current_frame is None
             and self.data
-            and (self.waiting() >= MESSAGES_WAITING_MAX or not self.frames.takes(time.monotonic()))
+            and (self.is_behind() or not self.frames.takes(time.monotonic()))
         ):
             self.is_paused = True
             self.transport.pauseProducing()
@@ -299,9 +311,14 @@ class Socket(WebSocketProtocol):
             return False
         return super().processData()
 
-    def waiting(self) -> int:
-        """Return how many messages the application has not handled yet."""
-        return self.application_queue.qsize() if hasattr(self, "application_queue") else 0
+    def onMessage(self, payload: bytes, isBinary: bool) -> None:
+        self.sizes.appendleft(len(payload))
+        super().onMessage(payload, isBinary)
+
+    def is_behind(self) -> bool:
+        """Whether the messages that the application has not handled yet are too many or too large."""
+        waiting = self.application_queue.qsize() if hasattr(self, "application_queue") else 0
+        return waiting >= MESSAGES_WAITING_MAX or sum(islice(self.sizes, waiting)) >= WAITING_BYTES_MAX
 
     def read_on(self) -> None:
         """Continue to read after a pause."""

@@ -5,16 +5,19 @@ import select
 import socket
 import subprocess
 import sys
-from contextlib import ExitStack
+from collections.abc import Iterator
+from contextlib import ExitStack, contextmanager
 
-from k8sarch.site.limits import UNSENT_BYTES_MAX
+from websockets.sync.client import connect
+
+from k8sarch.site.limits import UNSENT_BYTES_MAX, WAITING_BYTES_MAX
+from tests.support.patience import PATIENCE
 from tests.support.servers import ROOT
 
 MESSAGE = 1024 * 1024
 # An application that sends each WebSocket more than the server may keep.
 TALKATIVE = f"""
 import asyncio
-from k8sarch.site.web_server import Server
 
 async def application(scope, receive, send):
     await receive()
@@ -23,6 +26,18 @@ async def application(scope, receive, send):
         await send({{"type": "websocket.send", "bytes": bytes({MESSAGE})}})
         await asyncio.sleep(0)
     await receive()
+"""
+# An application that accepts a WebSocket, and reads nothing.
+BUSY = """
+import asyncio
+
+async def application(scope, receive, send):
+    await receive()
+    await send({"type": "websocket.accept"})
+    await asyncio.Event().wait()
+"""
+SERVER = """
+from k8sarch.site.web_server import Server
 
 def print_port():
     print(server.listening_addresses[0][1], flush=True)
@@ -42,16 +57,31 @@ HANDSHAKE = (
 )
 
 
+@contextmanager
+def serving(application: str) -> Iterator[int]:
+    """Run a server with the source of an application, and yield its port."""
+    command = [sys.executable, "-c", application + SERVER]
+    with subprocess.Popen(command, cwd=ROOT, env=os.environ, stdout=subprocess.PIPE, text=True) as process:
+        try:
+            yield int(process.stdout.readline())
+        finally:
+            process.kill()
+
+
+def test_server_stops_reading_when_large_messages_wait():
+    with serving(BUSY) as port, connect(f"ws://127.0.0.1:{port}/ws/home/", close_timeout=0) as client:
+        client.send(bytes(WAITING_BYTES_MAX - 1))
+        assert client.ping().wait(PATIENCE)
+
+        client.send(bytes(1))
+
+        assert not client.ping().wait(0.5)
+
+
 def test_unread_websocket_is_closed_above_the_buffer_limit():
     """A page acknowledges messages, but a client can acknowledge what it has not read."""
     with ExitStack() as stack:
-        process = stack.enter_context(
-            subprocess.Popen(
-                [sys.executable, "-c", TALKATIVE], cwd=ROOT, env=os.environ, stdout=subprocess.PIPE, text=True
-            )
-        )
-        stack.callback(process.kill)
-        port = int(process.stdout.readline())
+        port = stack.enter_context(serving(TALKATIVE))
         client = stack.enter_context(socket.create_connection(("127.0.0.1", port)))
         client.sendall(HANDSHAKE.encode())
         closed = select.poll()

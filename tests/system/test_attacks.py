@@ -30,6 +30,7 @@ from k8sarch.site.limits import (
     BODIES_AT_ONCE_MAX,
     CHUNK_BYTES_MIN,
     CHUNKS_UNCHECKED,
+    FORM_PARTS_MAX,
     IDLE_CONNECTIONS_MAX,
     LOG_LINES_BURST,
     MESSAGE_BYTES_READ_MAX,
@@ -44,6 +45,7 @@ from tests.support.servers import Server, answer_to
 LESSON = "a-worker-dies/the-long-wait"
 DEEP = 50_000
 HUGE = 8 * 1024 * 1024
+CSRF_COOKIE = f"{settings.CSRF_COOKIE_NAME}={'a' * 32}"  # without it, no form is read
 
 GARBAGE: list[str | bytes] = [
     b"",
@@ -459,12 +461,60 @@ def test_odd_urls_cause_no_server_error(path, server):
         {"Accept_Language": "x" * 4000},
         {"Content_Type": "multipart/form-data"},
         {"Content_Type": "text/x; charset=no-such"},
+        {"Content_Type": "text/x; name*=no-such''%41"},
+        {"Content_Type": "application/x-www-form-urlencoded; charset=utf-16", "Cookie": CSRF_COOKIE},
+        {"Daphne_Root_Path": "\xff"},
     ],
 )
 def test_odd_headers_cause_no_server_error(headers, server):
     for path in ("/", "/join/", "/sandboxes/"):
         assert status_of(server, "GET", path, **headers) < 500
         assert status_of(server, "POST", path, b"a=1", **headers) < 500
+
+
+@pytest.mark.parametrize("header", ["Daphne-Root-Path: /other", "Sec-WebSocket-Protocol: é"])
+def test_odd_headers_of_a_socket_are_ignored(header, server):
+    handshake = (
+        f"GET /ws/class/ HTTP/1.1\r\nHost: 127.0.0.1:{server.port}\r\nOrigin: {server.address}\r\n"
+        "Upgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n"
+        f"Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n{header}\r\n\r\n"
+    )
+    with plain.create_connection(("127.0.0.1", server.port), timeout=PATIENCE) as connection:
+        connection.sendall(handshake.encode())
+
+        assert connection.recv(1024).startswith(b"HTTP/1.1 101 ")
+
+
+def test_connection_is_closed_after_an_invalid_header(server):
+    invalid = "GET / HTTP/1.1\r\nHost: 127.0.0.1\r\nName: a\x1cb\r\n"
+
+    response = answer_to(server.port, f"{invalid}\r\n{invalid}Connection: close\r\n")
+
+    assert response.count(b"HTTP/1.1 400 ") == 1
+
+
+def multipart(*fields: tuple[str, str]) -> bytes:
+    part = '--B\r\nContent-Disposition: form-data; name="{}"\r\n\r\n{}\r\n'
+    return "".join([*(part.format(*field) for field in fields), "--B--\r\n"]).encode()
+
+
+def test_form_is_read_as_utf_8_whatever_charset_it_names(visitor):
+    visitor.get("/sign-in/")
+    kind = {"Content-Type": "multipart/form-data; charset=unicode_escape; boundary=B"}
+
+    status, text, _ = visitor.post("/sign-in/", multipart(("username", r"\ud800"), ("password", "x")), **kind)
+
+    assert status == 400 and r"\ud800" in text
+
+
+@pytest.mark.parametrize("parts", [FORM_PARTS_MAX, FORM_PARTS_MAX + 1])
+def test_form_with_too_many_parts_is_refused(parts, visitor):
+    visitor.get("/join/")
+    kind = {"Content-Type": 'multipart/form-data; boundary="B"'}
+
+    _, text, _ = visitor.post("/join/", multipart(*[("code", "x")] * parts), **kind)
+
+    assert (f"{FORM_PARTS_MAX} parts at most" in text) == (parts > FORM_PARTS_MAX)
 
 
 FORMS = ("/join/", "/sandboxes/", f"/lessons/{LESSON}/predict/")

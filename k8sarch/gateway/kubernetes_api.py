@@ -226,7 +226,9 @@ class Gateway:
                 await respond(send, 200, None, NO_SCHEMAS, OPENAPI_PROTOBUF)
                 return
             if path.startswith("/openapi/"):
-                await respond(send, 200, None, openapi(path, self.cluster.custom_kinds()), JSON)
+                async with self.computing():
+                    schemas = openapi(path, self.cluster.custom_kinds())
+                await respond(send, 200, None, schemas, JSON)
                 return
         kind = _media_type(headers)
         document = await self.parsed(await _whole_body(receive), method, kind)
@@ -255,6 +257,11 @@ class Gateway:
                     else:
                         await respond(send, code, await self.served(document, other), warnings=warnings)
                     await asyncio.sleep(0)  # lets Twisted free the buffer before the next answer
+
+    @asynccontextmanager
+    async def computing(self) -> AsyncIterator[None]:
+        """Hook for subclasses: the block computes for a client, outside the cluster, and does not wait."""
+        yield
 
     async def served(self, answer: Document, other: OtherVersion | None) -> Document:
         """Return an answer as the client gets it. A long list is encoded in parts, between which other

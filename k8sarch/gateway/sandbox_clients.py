@@ -77,6 +77,7 @@ class SandboxGateway(Gateway):
         self.sandbox = sandbox
         self.commands = Bucket(COMMANDS_A_SECOND, COMMANDS_BURST)
         self.reading = reasons_budget()
+        self._computing = asyncio.Lock()
         self.ends: dict[int, asyncio.Task[None]] = {}  # number of a watch → the task that ends it in time
         self._socket_limits: set[asyncio.Timeout] = set()  # the time limits of open WebSockets
 
@@ -105,12 +106,20 @@ class SandboxGateway(Gateway):
         for reading. Raises StatusError."""
         if len(body) > CLIENT_BODY_BYTES_MAX:
             raise RequestEntityTooLarge(f"limit is {CLIENT_BODY_BYTES_MAX}")
-        await self._room_to_read()
-        begun = time.thread_time()
-        try:
+        async with self.computing():
             return await super().parsed(body, method, kind)
-        finally:
-            self.reading.spend(time.thread_time() - begun)
+
+    @asynccontextmanager
+    async def computing(self) -> AsyncIterator[None]:
+        """Count the block against the budget for reading."""
+        async with self._computing:
+            await asyncio.sleep(0)  # otherwise many requests would use the whole budget without a break
+            await self._room_to_read()
+            begun = time.thread_time()
+            try:
+                yield
+            finally:
+                self.reading.spend(time.thread_time() - begun)
 
     async def _room_to_read(self) -> None:
         """Wait until the budget for reading allows more."""

@@ -1,5 +1,6 @@
 """A real client uses a learner's sandbox: the whole way from its request, through the ASGI application."""
 
+import asyncio
 from contextlib import asynccontextmanager
 
 import orjson
@@ -69,6 +70,27 @@ async def open_page(owner: str):
 
 async def lines() -> list[str]:
     return await sync_to_async(list)(TapeLine.objects.values_list("line", flat=True))
+
+
+async def test_other_work_runs_between_two_bodies():
+    gateway = sandbox_clients.SandboxGateway(await host.open((await sandbox_of("a")).id))
+    order = []
+
+    async def parse() -> None:
+        await gateway.parsed(b"{}", "POST", "application/json")
+        order.append("body")
+        asyncio.get_running_loop().call_soon(order.append, "other")
+
+    await asyncio.gather(parse(), parse())
+
+    assert order == ["body", "other", "body", "other"]
+
+
+async def test_openapi_documents_count_against_the_budget_for_reading():
+    async with open_page("a") as (record, server):
+        status, _ = await call("GET", server, "/openapi/v3")
+
+        assert status == 200 and (await host.open(record.id)).client_api.reading.seen
 
 
 async def test_only_writes_go_on_the_tape_and_without_the_key():

@@ -203,6 +203,9 @@ MEMBER_ATTEMPTS_MAX = 200
 # Argo CD have 0.6 million.
 MANIFESTS_LETTERS_MAX = 12_000_000
 BRANCHES_PER_ATTEMPT = 100  # branches between two restarts, including dropped ones, whose commands stay
+# Characters of whole tapes in the export of a person's data. Each branch repeats the commands before its
+# fork, so further branches list only their own.
+EXPORTED_TAPES_LETTERS_MAX = 4_000_000
 
 REFERENCE_LETTERS_MAX = 600  # a kind, a namespace and a name of 253 letters at most each
 GRAPH_BOXES_MAX = 60  # of one ownership graph; the rest is counted in a sentence

@@ -33,6 +33,9 @@ PAGES_AT_ONCE = 4  # threads; more would only wait for Python's interpreter lock
 # pages.
 SLOW_FORMS = ("/sign-in/", "/password/", "/admin/login/")
 SLOW_FORMS_AT_ONCE = 4
+EXPORT = "/me/export/"  # one can have tens of megabytes, so they are made one at a time
+TAPE = re.compile(r"/sandboxes/[^/]+/tape/")
+TAPES_AT_ONCE = 4  # one can have 12 MB
 # Async views wait for a cluster, some for 20 s. The middleware keeps a thread until they have ended.
 ASYNC_VIEWS_AT_ONCE = 32
 
@@ -81,6 +84,8 @@ class Pages(ASGIHandler):
         self.load_middleware(is_async=False)
         self.pages = Threads("pages", PAGES_AT_ONCE)
         self.slow_forms = Threads("slow-forms", SLOW_FORMS_AT_ONCE)
+        self.exports = Threads("exports", 1)
+        self.tapes = Threads("tapes", TAPES_AT_ONCE)
         self.async_views = Threads("async-views", ASYNC_VIEWS_AT_ONCE)
 
     async def __call__(self, scope: Any, receive: Any, send: Any) -> None:
@@ -90,6 +95,10 @@ class Pages(ASGIHandler):
     def threads_for(self, scope: Scope) -> Threads:
         if scope["method"] == "POST" and scope["path"].startswith(SLOW_FORMS):
             return self.slow_forms
+        if scope["path"] == EXPORT:
+            return self.exports
+        if TAPE.fullmatch(scope["path"]):
+            return self.tapes
         return self.async_views if _is_async(scope["path"]) else self.pages
 
     def create_request(self, scope: Any, body_file: IO[bytes]) -> Any:

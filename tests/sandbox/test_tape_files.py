@@ -21,7 +21,7 @@ from k8sarch.cluster import (
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.engine import replays
 from k8sarch.sandbox.engine.host import host
-from k8sarch.sandbox.models import SandboxRecord, TapeLine
+from k8sarch.sandbox.models import BranchRecord, SandboxRecord, TapeLine
 from k8sarch.sandbox.storage import store
 from k8sarch.sandbox.storage.tape_files import tape_of
 from tests.sandbox.test_moments import client_of, post_and_wait
@@ -62,6 +62,30 @@ async def test_downloaded_tape_uploads_to_an_identical_sandbox():
     assert (again.cluster.now, again.cluster.digest) == (90_000_000, sandbox.cluster.digest)
     assert again.projection.tables == sandbox.projection.tables
     assert "Recorded with the running release" in page and sandbox.cluster.digest in page
+
+
+def add_forks(record: SandboxRecord, count: int, shared: str) -> None:
+    """Give the first branch one command, and add branches that continue after it with one of their own."""
+    first, _ = BranchRecord.objects.get_or_create(sandbox=record, attempt=1, letter="A")
+    TapeLine.objects.create(branch=first, place=0, at=1, line=shared)
+    for _ in range(count):
+        fork = first.forks.create(sandbox=record, attempt=1, letter="B", shared=1, dropped=True)
+        TapeLine.objects.create(branch=fork, place=1, at=2, line=CUT)
+
+
+async def test_export_does_not_repeat_large_commands_for_every_branch():
+    record = await sync_to_async(store.create)(
+        owner="a", kind=SandboxRecord.OWN, name="Mine", spec=ClusterSpec()
+    )
+    await sync_to_async(add_forks)(record, 10, "say " + "x" * (limits.EXPORTED_TAPES_LETTERS_MAX // 2))
+
+    response = await (await client_of("a")).get("/me/export/")
+
+    branches = response.json()["sandboxes"][0]["branches"]
+    assert len(response.content) < 1.1 * limits.EXPORTED_TAPES_LETTERS_MAX
+    assert branches[1]["tape"].endswith(f"{CUT}\n")
+    assert branches[-1]["continues"] == {"branch": branches[0]["id"], "after_commands": 1}
+    assert branches[-1]["own_commands"] == [[2, CUT]]
 
 
 def record_spec(record: SandboxRecord) -> ClusterSpec:

@@ -2,6 +2,7 @@
 
 import asyncio
 import threading
+from uuid import uuid4
 
 import pytest
 from asgiref.testing import ApplicationCommunicator
@@ -10,13 +11,13 @@ from django.conf import settings as site
 from django.db import connection, transaction
 from django.http import HttpResponse
 from django.test import override_settings
-from django.urls import path
+from django.urls import path, reverse
 
 from courses.accounts.views import sign_in
 from courses.limits import PASSWORD_CHECKS_AT_ONCE
 from k8sarch.asgi import application
 from k8sarch.database import transactions
-from k8sarch.site.handlers import PAGES_AT_ONCE, Pages, StaticFiles
+from k8sarch.site.handlers import PAGES_AT_ONCE, TAPES_AT_ONCE, Pages, StaticFiles
 from tests.support.patience import PATIENCE
 
 
@@ -69,6 +70,20 @@ async def test_sync_views_reuse_a_thread_and_async_views_run_on_the_loop():
     assert first == second == (200, "pages-0_0")
     assert later == (200, threading.current_thread().name)
     assert len(pages.pages.free) == PAGES_AT_ONCE
+
+
+def test_few_tapes_are_downloaded_at_a_time():
+    threads = Pages().threads_for({"method": "GET", "path": reverse("sandbox:tape", args=[uuid4()])})
+
+    assert len(threads.free) == TAPES_AT_ONCE
+
+
+def test_exports_are_made_one_at_a_time_and_apart_from_pages():
+    pages = Pages()
+
+    threads = pages.threads_for({"method": "GET", "path": reverse("courses:export")})
+
+    assert threads is not pages.pages and len(threads.free) == 1
 
 
 @override_settings(ROOT_URLCONF="tests.site.test_handlers")

@@ -1,8 +1,10 @@
 """The page about a visitor's own data: view, download and delete it."""
 
+import orjson
 from django.contrib import messages
 from django.contrib.auth import logout
-from django.http import HttpRequest, HttpResponse, JsonResponse
+from django.core.serializers.json import DjangoJSONEncoder
+from django.http import HttpRequest, HttpResponse
 from django.shortcuts import redirect, render
 from django.utils import timezone
 from django.utils.translation import gettext as _
@@ -42,7 +44,10 @@ def page(request: HttpRequest, confirm: ConfirmForm) -> HttpResponse:
 def export(request: HttpRequest) -> HttpResponse:
     """Download the data as one JSON file."""
     content = own_data.export_data(owner=known_owner(request.session) or "", user=request.user)
-    response = JsonResponse(content, json_dumps_params={"indent": 2, "ensure_ascii": False})
+    # One emoji would make the text of `json.dumps` take four bytes for every character.
+    options = orjson.OPT_INDENT_2 | orjson.OPT_PASSTHROUGH_DATETIME | orjson.OPT_NON_STR_KEYS
+    text = orjson.dumps(content, default=DjangoJSONEncoder().default, option=options)
+    response = HttpResponse(text, content_type="application/json")
     response["Content-Disposition"] = f'attachment; filename="k8sarch-{timezone.now():%Y-%m-%d}.json"'
     return response
 

@@ -11,6 +11,7 @@ from uuid import UUID
 from django.db import transaction
 
 from k8sarch.cluster import SpecError, Tape, spec_from
+from k8sarch.sandbox.limits import EXPORTED_TAPES_LETTERS_MAX
 from k8sarch.sandbox.models import BranchRecord, Moment, SandboxRecord, TapeLine
 from k8sarch.sandbox.projection.disclosure import disclosure_of
 from k8sarch.sandbox.storage import moments, store
@@ -55,9 +56,14 @@ def change(record: SandboxRecord, **fields: str) -> None:
 
 def export_data(owner: str) -> dict[str, Any]:
     """Return all stored data about the owner's sandboxes and moments as plain data. A branch is exported as a
-    tape file, which `sandboxes/bring/` can import. While a cause is hidden, it lacks what would tell that."""
+    tape file, which `sandboxes/bring/` can import, up to EXPORTED_TAPES_LETTERS_MAX. While a cause is hidden,
+    it lacks what would tell that."""
+    sandboxes, room = [], EXPORTED_TAPES_LETTERS_MAX
+    for record in SandboxRecord.objects.filter(owner=owner):
+        sandboxes.append(data := _sandbox_data(record, room))
+        room -= sum(len(branch.get("tape", "")) for branch in data["branches"])
     return {
-        "sandboxes": [_sandbox_data(record) for record in SandboxRecord.objects.filter(owner=owner)],
+        "sandboxes": sandboxes,
         "moments": [
             {
                 "name": moment.name,
@@ -72,24 +78,29 @@ def export_data(owner: str) -> dict[str, Any]:
     }
 
 
-def _sandbox_data(record: SandboxRecord) -> dict[str, Any]:
-    """Return the data of one sandbox, with every branch of every attempt."""
-    branches = BranchRecord.objects.filter(sandbox=record).select_related("parent")
+def _sandbox_data(record: SandboxRecord, room: int) -> dict[str, Any]:
+    """Return the data of one sandbox, with every branch of every attempt. `room`: characters for tapes."""
     disclosure = disclosure_of(record.spec.get("hidden", ""), is_revealed=record.is_revealed)
     spec = disclosure.spec(record.spec)
     lines: dict[int, tuple[tuple[int, str], ...]] = {}
     exported = []
-    for branch in branches:
-        shared = lines[branch.parent_id][: branch.shared] if branch.parent_id else ()
-        lines[branch.id] = (*shared, *branch.lines.values_list("at", "line"))
-        exported.append(
-            {
-                "attempt": branch.attempt,
-                "letter": branch.letter,
-                "dropped": branch.dropped,
-                "tape": _tape_text(spec, disclosure.commands(lines[branch.id]), record.release, branch.end),
-            }
-        )
+    for branch in BranchRecord.objects.filter(sandbox=record).defer("digests"):
+        own = tuple(branch.lines.values_list("at", "line"))
+        data: dict[str, Any] = {
+            "id": branch.id,
+            "attempt": branch.attempt,
+            "letter": branch.letter,
+            "dropped": branch.dropped,
+        }
+        if room > 0:
+            shared = lines[branch.parent_id][: branch.shared] if branch.parent_id else ()
+            lines[branch.id] = (*shared, *own)
+            data["tape"] = _tape_text(spec, disclosure.commands(lines[branch.id]), record.release, branch.end)
+            room -= len(data["tape"])
+        else:
+            data["continues"] = {"branch": branch.parent_id, "after_commands": branch.shared}
+            data["own_commands"] = disclosure.commands(own)
+        exported.append(data)
     return {
         "id": record.id,
         "kind": record.kind,

@@ -183,12 +183,14 @@ async def sandbox_tape(request: HtmxRequest, sandbox_id: UUID) -> HttpResponse:
     if right is None:
         raise Http404(_("This sandbox does not exist, or you do not have access to it."))
     try:
-        await host.open(sandbox_id, network=await network_of_visitor(request))
+        sandbox = await host.open(sandbox_id, network=await network_of_visitor(request))
         tape = await engine_moments.tape_now(host, sandbox_id)
     except RequestError as error:  # or the server is full, or the cluster is moving to another instant
         status = 403 if isinstance(error, Hidden) else 503
         return HttpResponse(str(error), status=status, content_type="text/plain; charset=utf-8")
-    return _tape_answer(tape.text(), f"sandbox-{tape.end / 1_000_000:.0f}s")
+    await host.worker.cpu.turn(sandbox.account)
+    with host.worker.cpu.charging(sandbox.account):  # a tape can have megabytes
+        return _tape_answer(tape.text(), f"sandbox-{tape.end / 1_000_000:.0f}s")
 
 
 @require_POST

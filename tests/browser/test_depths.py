@@ -268,3 +268,17 @@ def test_back_button_closes_the_view_before_leaving_the_sandbox(opened):
     expect(stage.depth).to_be_hidden()
     page.go_back()
     expect(page).not_to_have_url(address)
+
+
+def test_open_menu_stays_in_view_while_new_lifelines_move_its_button(opened):
+    stage = opened()
+    stage.pause()
+    stage.thing("components/cp-1/api-server").dblclick()
+    stage.page.locator("[data-depth='messages']").first.click()
+    chips, menu = stage.depth.locator(".lines .chip"), stage.depth.locator(".add > div")
+    expect(chips.first).to_be_visible()
+    stage.depth.locator(".add summary").click()
+    for count in range(chips.count(), 7):
+        menu.get_by_role("button").first.click()
+        expect(chips).to_have_count(count + 1)
+        expect(menu).to_be_in_viewport(ratio=0.99)

@@ -56,7 +56,23 @@ function closeMenu(menu) {
   details.open = false;
 }
 
-const placeAll = () => openMenus().forEach(keepInside);
+/** Where the buttons of the open menus are, and how much the menus hold. */
+const layout = () =>
+  JSON.stringify(
+    openMenus().map((menu) => [menu.parentElement?.getBoundingClientRect(), menu.childElementCount]),
+  );
+
+let placed = '';
+// A redraw can move the button of an open menu. Placing resets the menu's scrolling, so it needs a reason.
+const redraws = new MutationObserver(() => layout() !== placed && placeAll());
+
+function placeAll() {
+  const menus = openMenus();
+  menus.forEach(keepInside);
+  placed = layout();
+  if (menus.length) redraws.observe(document.body, { childList: true, characterData: true, subtree: true });
+  else redraws.disconnect();
+}
 
 // In the capture phase, "toggle" arrives although it does not bubble, and Escape closes nothing but the menu.
 addEventListener('toggle', placeAll, true);

@@ -213,3 +213,16 @@ def pod_and_many_large_selectors(target: Target) -> None:
     for number in range(100):
         create(target, "policy/v1", "PodDisruptionBudget", {"selector": selector}, f"b{number}")
     create(target, "v1", "Pod", workload()["template"]["spec"])
+
+
+@case
+def attached_volume_whose_claim_has_no_name(target: Target) -> None:
+    claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
+    create(target, "v1", "PersistentVolumeClaim", claim | {"storageClassName": "network-disk"})
+    volumes = [{"name": "data", "persistentVolumeClaim": {"claimName": "a"}}]
+    create(target, "v1", "Pod", workload(volumes=volumes)["template"]["spec"])
+    target.run(8)
+    (volume,) = (each for key, each in target.view.stored().items() if "/persistentvolumes/pvc-" in key)
+    path = f"/api/v1/persistentvolumes/{volume['metadata']['name']}"
+    target.call("PATCH", path, {"spec": {"claimRef": {"name": None}}}, "application/merge-patch+json")
+    target.run(3)

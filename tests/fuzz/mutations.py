@@ -11,6 +11,7 @@ from typing import Any
 
 from k8sarch.cluster.api.schema import ITEMS_MAX, Shape
 
+LIST_LETTERS_MAX = 4_000_000  # no entrance takes more, and the copies would count as the cluster's memory
 NUMBERS = (0, -1, 1, 2, 1_000, 65_536, 100_000, 2**31 - 1, -(2**31), 2**63 - 1)
 NUMERALS = (
     *map(str, NUMBERS),
@@ -131,6 +132,7 @@ def mutated_value(value: Any, random: Random) -> Any:
         case str():
             return mutated_text(value, random, random.choice((63, 253, 5_000, 200_000, 900_000)))
         case list([first, *_]):
+            count = min(count, LIST_LETTERS_MAX // len(repr(first)))
             return [*value, *(numbered(first, number) for number in range(count - len(value)))]
         case dict() if value:
             key, item = next(iter(value.items()))

@@ -41,8 +41,9 @@ RESIZE_PENDING = {
 
 def disk_of(name: str, cache: Cache) -> str:
     """Return a readable name for a volume, such as "the disk of shop/data"."""
-    reference = get(cache.find(VOLUMES, name) or {}, "spec.claimRef")
-    return f"the disk of {reference['namespace']}/{reference['name']}" if reference else name
+    reference = get(cache.find(VOLUMES, name) or {}, "spec.claimRef") or {}
+    namespace, claim = reference.get("namespace"), reference.get("name")
+    return f"the disk of {namespace}/{claim}" if namespace and claim else name
 
 
 def volume_of_attachment(event: Event, cache: Cache) -> Iterable[str]:

@@ -18,6 +18,9 @@ DEFLATE_MEMORY_LEVEL = 5
 # would block the event loop.
 FRAMES_A_SECOND = 40
 FRAMES_BURST = 300
+# The bursts of many sockets would add up, so each is read in parts.
+FRAMES_IN_A_ROW = 8
+SHORT_PAUSE = 0.05  # seconds between two parts
 # Messages of one WebSocket that wait for the application, which handles them one by one. One can take many
 # seconds, in which a client would fill the memory.
 MESSAGES_WAITING_MAX = 64

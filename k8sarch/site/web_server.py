@@ -37,11 +37,14 @@ from k8sarch.site.limits import (
     DEFLATE_WINDOW_BITS,
     FRAMES_A_SECOND,
     FRAMES_BURST,
+    FRAMES_IN_A_ROW,
     IDLE_CONNECTIONS_MAX,
     MESSAGE_BYTES_READ_MAX,
     MESSAGES_WAITING_MAX,
     REFUSED_BYTES_MAX,
     REFUSED_SECONDS_MAX,
+    SHORT_PAUSE,
+    SMALL_BODY_BYTES,
     UNSENT_BYTES_MAX,
     WAITING_BYTES_MAX,
     Bucket,
@@ -288,6 +291,7 @@ class Socket(WebSocketProtocol):
         super().__init__()
         self.frames = Bucket(FRAMES_A_SECOND, FRAMES_BURST)
         self.is_paused = False
+        self.in_a_row = 0  # frames since the event loop last served others; a long message counts as several
         self.sizes: deque[int] = deque(maxlen=MESSAGES_WAITING_MAX)  # of the latest messages, newest first
 
     def onConnect(self, request: Any) -> Any:
@@ -295,30 +299,38 @@ class Socket(WebSocketProtocol):
             self.perMessageCompressionAccept = _accept_deflate
         return super().onConnect(request)
 
+    def consumeData(self) -> None:
+        self.in_a_row = 0
+        super().consumeData()
+
     def processData(self) -> bool:
-        """Process the next frame. After too many frames, or if too many messages wait for the application,
-        reading pauses for a second."""
+        """Process the next frame. After a few in a row, others are served first. After too many, or if too
+        many messages wait for the application, reading pauses for a second."""
         if self.is_paused:
             return False
-        if (
-            self.current_frame is None
-            and self.data
-            and (self.is_behind() or not self.frames.takes(time.monotonic()))
-        ):
-            self.is_paused = True
-            self.transport.pauseProducing()
-            self.factory.reactor.callLater(1, self.read_on)
-            return False
-        return super().processData()
+        if self.current_frame is None and self.data:
+            if self.in_a_row >= FRAMES_IN_A_ROW:
+                self.pause(SHORT_PAUSE)
+            elif self.is_behind() or not self.frames.takes(time.monotonic()):
+                self.pause(1)
+            self.in_a_row += 1
+        return not self.is_paused and super().processData()
 
     def onMessage(self, payload: bytes, isBinary: bool) -> None:
         self.sizes.appendleft(len(payload))
+        self.in_a_row += len(payload) // SMALL_BODY_BYTES
         super().onMessage(payload, isBinary)
 
     def is_behind(self) -> bool:
         """Whether the messages that the application has not handled yet are too many or too large."""
         waiting = self.application_queue.qsize() if hasattr(self, "application_queue") else 0
         return waiting >= MESSAGES_WAITING_MAX or sum(islice(self.sizes, waiting)) >= WAITING_BYTES_MAX
+
+    def pause(self, seconds: float) -> None:
+        """Read nothing for a while."""
+        self.is_paused = True
+        self.transport.pauseProducing()
+        self.factory.reactor.callLater(seconds, self.read_on)
 
     def read_on(self) -> None:
         """Continue to read after a pause."""

@@ -10,7 +10,7 @@ from contextlib import ExitStack, contextmanager
 
 from websockets.sync.client import connect
 
-from k8sarch.site.limits import UNSENT_BYTES_MAX, WAITING_BYTES_MAX
+from k8sarch.site.limits import FRAMES_IN_A_ROW, UNSENT_BYTES_MAX, WAITING_BYTES_MAX
 from tests.support.patience import PATIENCE
 from tests.support.servers import ROOT
 
@@ -35,6 +35,15 @@ async def application(scope, receive, send):
     await receive()
     await send({"type": "websocket.accept"})
     await asyncio.Event().wait()
+"""
+# An application that answers the first message.
+ANSWERING = """
+async def application(scope, receive, send):
+    await receive()
+    await send({"type": "websocket.accept"})
+    await receive()
+    await send({"type": "websocket.send", "text": "answer"})
+    await receive()
 """
 SERVER = """
 from k8sarch.site.web_server import Server
@@ -76,6 +85,20 @@ def test_server_stops_reading_when_large_messages_wait():
         client.send(bytes(1))
 
         assert not client.ping().wait(0.5)
+
+
+def test_application_runs_during_a_burst_of_frames():
+    text, ping, pong = b"\x81\x80" + bytes(4), b"\x89\x80" + bytes(4), b"\x8a\x00"
+    pings = 4 * FRAMES_IN_A_ROW
+    with serving(ANSWERING) as port, socket.create_connection(("127.0.0.1", port), PATIENCE) as client:
+        client.sendall(HANDSHAKE.encode())
+        answers = client.makefile("rb")
+        while answers.readline().strip():
+            pass
+        client.sendall(text + ping * pings)
+        received = answers.read(len(b"..answer" + pong * pings))
+
+    assert received.count(pong) == pings and received.endswith(pong)
 
 
 def test_unread_websocket_is_closed_above_the_buffer_limit():

@@ -13,6 +13,7 @@ the journal at that point (both optional), then the commands.
 Only a line feed ends a line. Commands may contain any other character.
 """
 
+from collections.abc import Iterator
 from dataclasses import dataclass
 
 import orjson
@@ -62,15 +63,18 @@ class Tape:
         return playing
 
     def text(self) -> str:
-        return "".join(
-            [
-                f"cluster {orjson.dumps(self.spec.plain()).decode()}\n",
-                f"release {self.release}\n",
-                *([f"end {format_instant(self.end)}\n"] if self.end else []),
-                *([f"digest {self.digest}\n"] if self.digest else []),
-                *(f"@{format_instant(at)} {line}\n" for at, line in self.lines),
-            ]
-        )
+        return "".join(self.text_lines())
+
+    def text_lines(self) -> Iterator[str]:
+        """The text in parts. As one string, a single emoji makes every character take four bytes."""
+        yield f"cluster {orjson.dumps(self.spec.plain()).decode()}\n"
+        yield f"release {self.release}\n"
+        if self.end:
+            yield f"end {format_instant(self.end)}\n"
+        if self.digest:
+            yield f"digest {self.digest}\n"
+        for at, line in self.lines:
+            yield f"@{format_instant(at)} {line}\n"
 
 
 def tape_from(text: str) -> Tape:

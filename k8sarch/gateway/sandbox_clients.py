@@ -111,15 +111,16 @@ class SandboxGateway(Gateway):
 
     @asynccontextmanager
     async def computing(self) -> AsyncIterator[None]:
-        """Count the block against the budget for reading."""
+        """Count the block against the budget for reading, and against the sandbox's share of the CPU."""
         async with self._computing:
             await asyncio.sleep(0)  # otherwise many requests would use the whole budget without a break
             await self._room_to_read()
-            begun = time.thread_time()
-            try:
-                yield
-            finally:
-                self.reading.spend(time.thread_time() - begun)
+            async with sandboxes.computing(self.sandbox):
+                begun = time.thread_time()
+                try:
+                    yield
+                finally:
+                    self.reading.spend(time.thread_time() - begun)
 
     async def _room_to_read(self) -> None:
         """Wait until the budget for reading allows more."""

@@ -1,8 +1,8 @@
 """The interface of the sandboxes for other apps."""
 
 import asyncio
-from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import asynccontextmanager, suppress
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
@@ -547,6 +547,14 @@ def execute_in_background(sandbox_id: UUID, command: Command) -> None:
 async def read(sandbox: Sandbox, call: ApiCall, budget: limits.Budget) -> Fact | None:
     """Let a copy of the cluster respond to a read-only call (engine/reads.py). Raises RequestError."""
     return await reads.read(host, sandbox, call, budget)
+
+
+@asynccontextmanager
+async def computing(sandbox: Sandbox) -> AsyncIterator[None]:
+    """Wait for the turn of a sandbox, and charge the block to it. The block must not wait for anything."""
+    await host.worker.cpu.turn(sandbox.account)
+    with host.worker.cpu.charging(sandbox.account):
+        yield
 
 
 async def disconnect_clients(sandbox_ids: Iterable[UUID]) -> None:

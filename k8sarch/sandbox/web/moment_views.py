@@ -19,7 +19,7 @@ from django.views.decorators.clickjacking import xframe_options_exempt
 from django.views.decorators.http import require_GET, require_POST
 from django_htmx.http import HttpResponseClientRedirect
 
-from k8sarch.cluster import SpecError, release
+from k8sarch.cluster import SpecError, Tape, release
 from k8sarch.sandbox.engine import moments as engine_moments
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.moment_replays import MomentReplay, NewSandbox, describe_outcome
@@ -80,7 +80,7 @@ def embed(request: HtmxRequest, token: str) -> HttpResponse:
 def tape(request: HtmxRequest, token: str) -> HttpResponse:
     """Return the tape that leads to the moment, as a text file."""
     moment = _moment_or_404(token)
-    return _tape_answer(moments.tape_of(moment).text(), f"moment-{moment.at / 1_000_000:.0f}s")
+    return _tape_answer(moments.tape_of(moment), f"moment-{moment.at / 1_000_000:.0f}s")
 
 
 @require_GET
@@ -91,9 +91,9 @@ async def printed(request: HtmxRequest, token: str) -> HttpResponse:
     return await printed_answer(request, tables, moment.at, moment, reverse("sandbox:moment", args=[token]))
 
 
-def _tape_answer(text: str, name: str) -> HttpResponse:
+def _tape_answer(tape: Tape, name: str) -> HttpResponse:
     """Return a tape as a download. `name` must not need quoting."""
-    answer = HttpResponse(text, content_type="text/plain; charset=utf-8")
+    answer = HttpResponse(tape.text_lines(), content_type="text/plain; charset=utf-8")
     answer["Content-Disposition"] = f'attachment; filename="{name}.tape.txt"'
     return answer
 
@@ -190,7 +190,7 @@ async def sandbox_tape(request: HtmxRequest, sandbox_id: UUID) -> HttpResponse:
         return HttpResponse(str(error), status=status, content_type="text/plain; charset=utf-8")
     await host.worker.cpu.turn(sandbox.account)
     with host.worker.cpu.charging(sandbox.account):  # a tape can have megabytes
-        return _tape_answer(tape.text(), f"sandbox-{tape.end / 1_000_000:.0f}s")
+        return _tape_answer(tape, f"sandbox-{tape.end / 1_000_000:.0f}s")
 
 
 @require_POST

@@ -6,6 +6,7 @@ import { route } from '../../static/js/sandbox/stage/routes.js';
 import { matchesReference, scene } from '../../static/js/sandbox/stage/scene.js';
 import { assignSlots } from '../../static/js/sandbox/stage/slots.js';
 import { podState } from '../../static/js/sandbox/stage/states.js';
+import { tag } from '../../static/js/sandbox/stage/tag.js';
 import { elementsOf, HEALTHY, NODE_LOST, readJson, textsOf, withTables } from './support.js';
 
 const [POD] = Object.values(HEALTHY.tables.pods);
@@ -184,4 +185,11 @@ test('a comparison reduces a cluster of up to eight workers until it fits', () =
     const { height, scale } = fitLayout(machines, 700, 360);
     assert.ok(height * scale <= 360, `${count} workers`);
   }
+});
+
+test('a shape whose text is shortened keeps the whole text in its name', () => {
+  const label = 'etcd: MsgApp, no entry, after 174';
+  const shape = tag('g', { role: 'button', 'aria-label': label }, 'MsgApp, no entry, af…');
+
+  assert.equal(shape.attributes['aria-label'], `MsgApp, no entry, af…, ${label}`);
 });

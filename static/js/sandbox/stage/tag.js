@@ -45,7 +45,8 @@ function withVisibleText(label, tree) {
   const texts = textsOf(tree).filter(Boolean);
   const visible = texts.join(' ');
   if (label.includes(visible)) return label;
-  const parts = texts.flatMap((text) => text.split(', '));
+  // A shortened text replaces nothing, or words would be missing from the middle of the whole one.
+  const parts = texts.filter((text) => !text.includes('…')).flatMap((text) => text.split(', '));
   return joinLabel(visible, ...label.split(', ').filter((part) => !parts.includes(part)));
 }
 

@@ -8,7 +8,6 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.stage import Stage
 from tests.browser.test_sandbox import open_new
-from tests.support.patience import PATIENCE
 from tests.support.servers import Server
 
 pytestmark = pytest.mark.browser
@@ -47,7 +46,7 @@ def opened(site: Server, page: Page) -> Callable[..., Depths]:
 def test_isolated_etcd_leader_shows_its_uncommitted_entry(opened, take_pictures):
     stage = opened(seed=7)
     depth = stage.depth
-    start = 30 + PATIENCE  # the clock runs from 30 s while the page loads
+    start = 150  # late, because the clock runs from 30 s while the page loads
     stage.stand_at(start)
     leader = stage.thing("components/cp-1/etcd").or_(stage.thing("components/cp-2/etcd"))
     leader = leader.or_(stage.thing("components/cp-3/etcd")).filter(has_text="leader")

@@ -115,7 +115,7 @@ class MergeForm(ConfirmForm):
 
 
 class LearnersField(forms.ModelMultipleChoiceField):  # type: ignore[type-arg]  # generic only in the stubs
-    """Several learners. Django would pass an ID of any size to the database, and SQLite raises an error."""
+    """A choice of several learners. Rejects IDs that would overflow an integer in SQLite."""
 
     def clean(self, value: Any) -> Any:
         if any(len(str(each)) > ID_DIGITS_MAX for each in value or ()):

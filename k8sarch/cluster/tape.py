@@ -66,7 +66,7 @@ class Tape:
         return "".join(self.text_lines())
 
     def text_lines(self) -> Iterator[str]:
-        """The text in parts. As one string, a single emoji makes every character take four bytes."""
+        """Yield the lines of `text()`. For a large tape, encoding them one by one is cheaper."""
         yield f"cluster {orjson.dumps(self.spec.plain()).decode()}\n"
         yield f"release {self.release}\n"
         if self.end:

@@ -260,7 +260,7 @@ class Gateway:
 
     @asynccontextmanager
     async def computing(self) -> AsyncIterator[None]:
-        """Hook for subclasses: the block computes for a client, outside the cluster, and does not wait."""
+        """Hook for subclasses to meter work done outside the cluster. The block must not wait."""
         yield
 
     async def served(self, answer: Document, other: OtherVersion | None) -> Document:

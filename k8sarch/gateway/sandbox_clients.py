@@ -113,7 +113,7 @@ class SandboxGateway(Gateway):
     async def computing(self) -> AsyncIterator[None]:
         """Count the block against the budget for reading, and against the sandbox's share of the CPU."""
         async with self._computing:
-            await asyncio.sleep(0)  # otherwise many requests would use the whole budget without a break
+            await asyncio.sleep(0)  # lets other tasks run between two queued requests
             await self._room_to_read()
             async with sandboxes.computing(self.sandbox):
                 begun = time.thread_time()

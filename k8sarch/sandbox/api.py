@@ -1,8 +1,8 @@
 """The interface of the sandboxes for other apps."""
 
 import asyncio
-from collections.abc import AsyncIterator, Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
-from contextlib import asynccontextmanager, suppress
+from collections.abc import Awaitable, Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import AbstractAsyncContextManager, suppress
 from dataclasses import dataclass
 from datetime import datetime
 from functools import partial
@@ -549,12 +549,9 @@ async def read(sandbox: Sandbox, call: ApiCall, budget: limits.Budget) -> Fact |
     return await reads.read(host, sandbox, call, budget)
 
 
-@asynccontextmanager
-async def computing(sandbox: Sandbox) -> AsyncIterator[None]:
-    """Wait for the turn of a sandbox, and charge the block to it. The block must not wait for anything."""
-    await host.worker.cpu.turn(sandbox.account)
-    with host.worker.cpu.charging(sandbox.account):
-        yield
+def computing(sandbox: Sandbox) -> AbstractAsyncContextManager[None]:
+    """Wait for the sandbox's turn, and charge the block to it. The block must not wait for anything."""
+    return host.worker.cpu.computing(sandbox.account)
 
 
 async def disconnect_clients(sandbox_ids: Iterable[UUID]) -> None:

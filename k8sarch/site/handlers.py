@@ -33,9 +33,9 @@ PAGES_AT_ONCE = 4  # threads; more would only wait for Python's interpreter lock
 # pages.
 SLOW_FORMS = ("/sign-in/", "/password/", "/admin/login/")
 SLOW_FORMS_AT_ONCE = 4
-EXPORT = "/me/export/"  # one can have tens of megabytes, so they are made one at a time
+EXPORT = "/me/export/"  # exports can be tens of megabytes, so they are built one at a time
 TAPE = re.compile(r"/sandboxes/[^/]+/tape/")
-TAPES_AT_ONCE = 4  # one can have 12 MB
+TAPES_AT_ONCE = 4  # a tape can be 12 MB long
 # Async views wait for a cluster, some for 20 s. The middleware keeps a thread until they have ended.
 ASYNC_VIEWS_AT_ONCE = 32
 

@@ -1,7 +1,7 @@
-"""Limits the memory for the bodies of requests that have arrived and wait for their response.
+"""Limits the memory used by the bodies of pending requests.
 
-web_server.py limits those that are still arriving. A complete one can wait for seconds, even after its client
-has gone.
+A request can stay pending for seconds, even after its client disconnects. Bodies that are still arriving are
+limited in web_server.py.
 """
 
 from collections import Counter, deque

@@ -18,15 +18,15 @@ DEFLATE_MEMORY_LEVEL = 5
 # would block the event loop.
 FRAMES_A_SECOND = 40
 FRAMES_BURST = 300
-# The bursts of many sockets would add up, so each is read in parts.
+# Frames are read in batches, so that bursts on many sockets do not block the event loop.
 FRAMES_IN_A_ROW = 8
-SHORT_PAUSE = 0.05  # seconds between two parts
+SHORT_PAUSE = 0.05  # seconds between two batches
 # Messages of one WebSocket that wait for the application, which handles them one by one. One can take many
 # seconds, in which a client would fill the memory.
 MESSAGES_WAITING_MAX = 64
-WAITING_BYTES_MAX = MESSAGE_BYTES_READ_MAX  # of these together; compressed, 150 bytes can hold that many
+WAITING_BYTES_MAX = MESSAGE_BYTES_READ_MAX  # total size of those messages after decompression
 WEB_BODY_BYTES_MAX = 1088 * 1024  # the largest form of the site uploads a tape file
-FORM_PARTS_MAX = 20  # of a multipart form; that one has three, and the headers of a part can take 1 ms
+FORM_PARTS_MAX = 20  # in a multipart form; parsing the headers of one part can take 1 ms
 # Twisted needs as long for a chunk of one byte as for one of 10 kB. Clients send chunks of some kilobytes,
 # and proxies may split them into packets.
 CHUNK_BYTES_MIN = 256  # on average
@@ -43,10 +43,10 @@ CLUSTERS_MAX = env.number("K8SARCH_CLUSTERS", 300)
 SOCKETS_CONNECTING = 16
 IDLE_CONNECTIONS_MAX = 2_000  # without a complete request; a class of 120 has about 700 open
 BODIES_AT_ONCE_MAX = 100  # request bodies that are still arriving: about 100 MiB at most
-# Complete bodies of the requests that wait or are being served, and of those from one network
+# Memory for the bodies of pending requests: in total, and per network
 HELD_BYTES_MAX = 96 * 1024 * 1024
 HELD_BYTES_A_NETWORK = 24 * 1024 * 1024
-SMALL_BODY_BYTES = 8 * 1024  # usual forms are smaller, and are served beyond these limits
+SMALL_BODY_BYTES = 8 * 1024  # bodies up to this size, such as most forms, are exempt from both limits
 # Answers that clients have not read yet, all together. One answer of runcluster can have 130 MB.
 UNSENT_BYTES_MAX = 256 * 1024 * 1024
 # kept by the system until the server accepts them, because a class connects at once

@@ -44,7 +44,6 @@ from k8sarch.site.limits import (
     REFUSED_BYTES_MAX,
     REFUSED_SECONDS_MAX,
     SHORT_PAUSE,
-    SMALL_BODY_BYTES,
     UNSENT_BYTES_MAX,
     WAITING_BYTES_MAX,
     Bucket,
@@ -163,7 +162,8 @@ class Connection(HTTPChannel):
         headers = self.requests[-1].requestHeaders
         # Daphne would let any client move the site to another path with this header.
         headers.removeHeader(b"daphne-root-path")
-        if not b"".join(headers.getRawHeaders(b"sec-websocket-protocol", [])).isascii():  # Daphne would raise
+        # Daphne raises an exception if this header is not ASCII.
+        if not b"".join(headers.getRawHeaders(b"sec-websocket-protocol", [])).isascii():
             headers.removeHeader(b"sec-websocket-protocol")
         if self.length is not None and self.length > self.factory.server.body_bytes_max:
             self.refuse_body()
@@ -180,7 +180,7 @@ class Connection(HTTPChannel):
 
     def requestDone(self, request: Request) -> None:
         self.factory.idle.add(self)
-        # Daphne itself has refused it. Thousands of such requests in a row would be answered without a break.
+        # Close the connection if Daphne rejected the request. Many pipelined ones would block the event loop.
         if request.application_queue is None:
             self.persistent = False
         super().requestDone(request)  # starts the next request, if it has already arrived
@@ -291,8 +291,8 @@ class Socket(WebSocketProtocol):
         super().__init__()
         self.frames = Bucket(FRAMES_A_SECOND, FRAMES_BURST)
         self.is_paused = False
-        self.in_a_row = 0  # frames since the event loop last served others; a long message counts as several
-        self.sizes: deque[int] = deque(maxlen=MESSAGES_WAITING_MAX)  # of the latest messages, newest first
+        self.in_a_row = 0  # frames read since control last returned to the event loop
+        self.sizes: deque[int] = deque(maxlen=MESSAGES_WAITING_MAX)  # bytes per message, newest first
 
     def onConnect(self, request: Any) -> Any:
         if request.path.startswith(COMPRESSED_PATHS):
@@ -304,8 +304,8 @@ class Socket(WebSocketProtocol):
         super().consumeData()
 
     def processData(self) -> bool:
-        """Process the next frame. After a few in a row, others are served first. After too many, or if too
-        many messages wait for the application, reading pauses for a second."""
+        """Process the next frame. Pause briefly after FRAMES_IN_A_ROW frames. Pause for a second if the
+        client exceeds its rate limit, or if the application's queue is full."""
         if self.is_paused:
             return False
         if self.current_frame is None and self.data:
@@ -318,11 +318,10 @@ class Socket(WebSocketProtocol):
 
     def onMessage(self, payload: bytes, isBinary: bool) -> None:
         self.sizes.appendleft(len(payload))
-        self.in_a_row += len(payload) // SMALL_BODY_BYTES
         super().onMessage(payload, isBinary)
 
     def is_behind(self) -> bool:
-        """Whether the messages that the application has not handled yet are too many or too large."""
+        """Whether the application's queue has reached its limit of messages or bytes."""
         waiting = self.application_queue.qsize() if hasattr(self, "application_queue") else 0
         return waiting >= MESSAGES_WAITING_MAX or sum(islice(self.sizes, waiting)) >= WAITING_BYTES_MAX
 

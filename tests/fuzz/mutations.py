@@ -11,7 +11,7 @@ from typing import Any
 
 from k8sarch.cluster.api.schema import ITEMS_MAX, Shape
 
-LIST_LETTERS_MAX = 4_000_000  # no entrance takes more, and the copies would count as the cluster's memory
+LIST_LETTERS_MAX = 4_000_000  # larger lists are refused anyway, and would distort the memory figure
 NUMBERS = (0, -1, 1, 2, 1_000, 65_536, 100_000, 2**31 - 1, -(2**31), 2**63 - 1)
 NUMERALS = (
     *map(str, NUMBERS),

@@ -1,4 +1,4 @@
-"""No odd value in a URL or a form causes a server error. The pages are those of the access matrix."""
+"""Sends invalid URL and form values to the pages of the access matrix, and checks for server errors."""
 
 import logging
 import re

@@ -86,6 +86,15 @@ async def test_other_work_runs_between_two_bodies():
     assert order == ["body", "other", "body", "other"]
 
 
+async def test_bodies_count_against_the_share_of_the_cpu():
+    sandbox = await host.open((await sandbox_of("a")).id)
+    host.worker.cpu._budgets.clear()
+
+    await sandbox_clients.SandboxGateway(sandbox).parsed(b"{}", "POST", "application/json")
+
+    assert sandbox.account in host.worker.cpu._budgets
+
+
 async def test_openapi_documents_count_against_the_budget_for_reading():
     async with open_page("a") as (record, server):
         status, _ = await call("GET", server, "/openapi/v3")

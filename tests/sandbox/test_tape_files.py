@@ -65,7 +65,7 @@ async def test_downloaded_tape_uploads_to_an_identical_sandbox():
 
 
 def add_forks(record: SandboxRecord, count: int, shared: str) -> None:
-    """Give the first branch one command, and add branches that continue after it with one of their own."""
+    """Create `count` branches that share the command `shared` and add one command each."""
     first, _ = BranchRecord.objects.get_or_create(sandbox=record, attempt=1, letter="A")
     TapeLine.objects.create(branch=first, place=0, at=1, line=shared)
     for _ in range(count):

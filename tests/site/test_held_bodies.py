@@ -1,4 +1,4 @@
-"""The limit on the bodies of requests that wait for their response."""
+"""The memory limit for the bodies of pending requests."""
 
 import asyncio
 

@@ -44,7 +44,7 @@ def page(request: HttpRequest, confirm: ConfirmForm) -> HttpResponse:
 def export(request: HttpRequest) -> HttpResponse:
     """Download the data as one JSON file."""
     content = own_data.export_data(owner=known_owner(request.session) or "", user=request.user)
-    # One emoji would make the text of `json.dumps` take four bytes for every character.
+    # orjson writes bytes directly. A str that contains an emoji needs four bytes per character.
     options = orjson.OPT_INDENT_2 | orjson.OPT_PASSTHROUGH_DATETIME | orjson.OPT_NON_STR_KEYS
     text = orjson.dumps(content, default=DjangoJSONEncoder().default, option=options)
     response = HttpResponse(text, content_type="application/json")

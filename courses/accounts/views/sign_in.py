@@ -45,7 +45,7 @@ def sign_in(request: HttpRequest) -> HttpResponse:
     if not is_valid:
         return render(request, "courses/accounts/sign_in.html", {"form": form, "next": target}, status=400)
     sign_in_user(request, form.get_user())
-    if target:  # `redirect` would take a word for the name of a view
+    if target:  # redirect() would treat a value such as "x" as a view name
         return HttpResponseRedirect(target)
     teaches = request.user.has_perm(users.CREATE_CLASSES) or rights.classrooms_of(request.user).exists()
     return redirect("courses:teach" if teaches else "courses:lessons")

@@ -110,7 +110,7 @@ def redirect_back(request: HtmxRequest) -> HttpResponse:
     """Redirect to the page of this site that the form was on."""
     referer = request.headers.get("Referer", "")
     is_ours = url_has_allowed_host_and_scheme(referer, {request.get_host()}, request.is_secure())
-    # `redirect` would take a word for the name of a view.
+    # redirect() would treat a value such as "x" as a view name.
     return HttpResponseRedirect(referer) if is_ours else redirect("courses:lessons")
 
 

@@ -33,6 +33,7 @@ from k8sarch.site.htmx import HtmxRequest
 
 
 def own_help_or_404(request: HtmxRequest, class_id: int, help_id: int) -> Help:
+    # The class is compared in Python, because a huge ID in this query would overflow in SQLite.
     copy = copies.helps_of(request.user).filter(pk=help_id).first()
     if copy is None or copy.membership.classroom_id != class_id:
         raise Http404(_("There is no such moment of this class, or another instructor opened it."))

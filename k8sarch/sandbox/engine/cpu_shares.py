@@ -94,6 +94,13 @@ class CpuShares:
                         return
 
     @asynccontextmanager
+    async def computing(self, account: Account) -> AsyncIterator[None]:
+        """Wait for the account's turn, and charge the block to it. The block must not wait for anything."""
+        await self.turn(account)
+        with self.charging(account):
+            yield
+
+    @asynccontextmanager
     async def slot(self, queue: FairQueue, network: str) -> AsyncIterator[None]:
         """Hold a slot of `queue` for a visitor whose network may compute. With the network "", do nothing."""
         while network:

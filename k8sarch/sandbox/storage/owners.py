@@ -56,8 +56,8 @@ def change(record: SandboxRecord, **fields: str) -> None:
 
 def export_data(owner: str) -> dict[str, Any]:
     """Return all stored data about the owner's sandboxes and moments as plain data. A branch is exported as a
-    tape file, which `sandboxes/bring/` can import, up to EXPORTED_TAPES_LETTERS_MAX. While a cause is hidden,
-    it lacks what would tell that."""
+    tape file, which `sandboxes/bring/` can import, until EXPORTED_TAPES_LETTERS_MAX is reached. Later
+    branches list only their own commands. Anything that would reveal a hidden cause is left out."""
     sandboxes, room = [], EXPORTED_TAPES_LETTERS_MAX
     for record in SandboxRecord.objects.filter(owner=owner):
         sandboxes.append(data := _sandbox_data(record, room))

@@ -77,8 +77,7 @@ async def printed_answer(
     """Show the drawing of a sandbox or of a moment at the instant `at` for printing, or return it as a
     file. `back` is the URL of the normal page."""
     account = await network_of_visitor(request) or shown.id
-    await host.worker.cpu.turn(account)
-    with host.worker.cpu.charging(account):
+    async with host.worker.cpu.computing(account):
         drawing = moment_drawing(tables, at, shown.name)
     svg = await _laid_out(account, drawing, "moment", {})
     if request.GET.get("file") == "svg":

@@ -188,8 +188,7 @@ async def sandbox_tape(request: HtmxRequest, sandbox_id: UUID) -> HttpResponse:
     except RequestError as error:  # or the server is full, or the cluster is moving to another instant
         status = 403 if isinstance(error, Hidden) else 503
         return HttpResponse(str(error), status=status, content_type="text/plain; charset=utf-8")
-    await host.worker.cpu.turn(sandbox.account)
-    with host.worker.cpu.charging(sandbox.account):  # a tape can have megabytes
+    async with host.worker.cpu.computing(sandbox.account):  # a tape can be several megabytes long
         return _tape_answer(tape, f"sandbox-{tape.end / 1_000_000:.0f}s")
 
 

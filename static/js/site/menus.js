@@ -63,7 +63,7 @@ const layout = () =>
   );
 
 let placed = '';
-// A redraw can move the button of an open menu. Placing resets the menu's scrolling, so it needs a reason.
+// A redraw can move a menu's button. Reposition the menu only then, because that resets its scroll position.
 const redraws = new MutationObserver(() => layout() !== placed && placeAll());
 
 function placeAll() {

@@ -45,7 +45,7 @@ function withVisibleText(label, tree) {
   const texts = textsOf(tree).filter(Boolean);
   const visible = texts.join(' ');
   if (label.includes(visible)) return label;
-  // A shortened text replaces nothing, or words would be missing from the middle of the whole one.
+  // Remove duplicates only for text that is shown in full, so that truncated text stays complete in the name.
   const parts = texts.filter((text) => !text.includes('…')).flatMap((text) => text.split(', '));
   return joinLabel(visible, ...label.split(', ').filter((part) => !parts.includes(part)));
 }

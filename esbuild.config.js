@@ -54,7 +54,8 @@ await build({
   // Modules that several entry points import go into shared chunks, so each module runs once on a page.
   splitting: true,
   chunkNames: 'js/chunks/[name]-[hash]', // see WHITENOISE_IMMUTABLE_FILE_TEST
-  loader: { '.svg': 'copy' },
+  assetNames: 'fonts/[name]',
+  loader: { '.svg': 'copy', '.woff2': 'file' },
   logLevel: 'warning',
   plugins: [oneChunkForTheMap],
 }).catch(exit);

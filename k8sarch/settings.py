@@ -102,6 +102,7 @@ INSTALLED_APPS = [
     "axes",
     "csp",
     "django_htmx",
+    "lucide",
     "k8sarch.sharding",
     "k8sarch.sandbox",
     "k8sarch.gateway",

@@ -113,20 +113,20 @@ export const setLetterWidths = (widths) => {
 export function textWidth(words, size, bold = false) {
   const known = letterWidths[bold ? 1 : 0];
   let ems = 0;
-  for (const letter of words) ems += known[letter] ?? guessWidth(letter) * (bold ? 1.07 : 1);
+  for (const letter of words) ems += known[letter] ?? guessWidth(letter) * (bold ? 1.04 : 1);
   return ems * size;
 }
 
 const guessWidth = (letter) =>
   /[ijl.,:;' |!()]/.test(letter)
-    ? 0.28
+    ? 0.27
     : /[frtI-]/.test(letter)
-      ? 0.33
+      ? 0.38
       : /[mwMW]/.test(letter)
-        ? 0.82
+        ? 0.86
         : /[A-Z=]/.test(letter)
           ? 0.68
-          : 0.54;
+          : 0.6;
 
 /**
  * Join class names and skip empty ones.

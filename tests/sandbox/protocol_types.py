@@ -58,6 +58,8 @@ class PodRow(TypedDict):
     nickname: str
     app: str
     shape: int
+    version: str
+    hue: int
     node: str
     phase: str
     ready: bool

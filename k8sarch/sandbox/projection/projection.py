@@ -52,6 +52,7 @@ class Projection:
         self.at = 0
         self.number = 0
         self.shapes = dict(SHAPES)  # of each application, by namespace and name
+        self.first_images: dict[str, str] = {}  # application → the image of its first pod
         self.named: dict[int, int] = {}  # shape → how many nicknames were given
         self.nicknames: dict[str, str] = {}  # key of a pod, existing or gone → its nickname
         self.answers: list[

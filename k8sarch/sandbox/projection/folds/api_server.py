@@ -144,12 +144,25 @@ def _pod_stored(
     _count_ready(projection)
 
 
+def _version_of(image: str) -> str:
+    """Return the tag of an image, such as "2.0" for "shop/web:2.0"."""
+    return image.partition("@")[0].rpartition("/")[2].partition(":")[2] or "latest"
+
+
+def _hue_of(projection: Projection, group: str, image: str) -> int:
+    """Return the colour (1 to 8) of a new pod. Each version of an application has its own."""
+    first = projection.first_images.setdefault(group, image)
+    key = group if image == first else f"{group} {image}"
+    return projection.shapes.setdefault(key, len(projection.shapes) % 8 + 1)
+
+
 def _add_pod(projection: Projection, change: Change, fact: ObjectStored, key: str, metadata: Document) -> Row:
     """Add a new pod. It may replace a pod that is being deleted. One that runs an image of
     the shop gets a nickname."""
     app = shortened(app_of(metadata))
     group = f"{metadata['namespace']}/{app}"
     shape = projection.shapes.setdefault(group, len(projection.shapes) % 8 + 1)
+    image = fact.document["spec"]["containers"][0]["image"]
     called = fact.name
     if fact.document["spec"]["containers"][0]["image"].startswith("shop/"):
         called = projection.nicknames[key] = nickname(shape, projection.named.get(shape, 0))
@@ -177,6 +190,8 @@ def _add_pod(projection: Projection, change: Change, fact: ObjectStored, key: st
         nickname=called,
         app=app,
         shape=shape,
+        version=_version_of(image),
+        hue=_hue_of(projection, group, image),
         node="",
         phase="Pending",
         ready=False,

@@ -38,6 +38,8 @@ export interface PodRow {
   nickname: string;
   app: string;
   shape: number;
+  version: string;
+  hue: number;
   node: string;
   phase: string;
   ready: boolean;

@@ -1,0 +1,59 @@
+/**
+ * The scenes. Each is a pure function from an `Input` to a `Drawing`, built with the modules in kit/. Its code
+ * is loaded when it is first shown.
+ */
+import { Database, LayoutGrid, Route, Server, Signpost, Workflow } from 'lucide';
+import { t } from '../i18n.js';
+
+/** @import { Projection } from '../state/projection.js' */
+/** @import { Tree } from '../stage/tag.js' */
+/** @import { Box, Point } from './kit/boxes.js' */
+
+/**
+ * @typedef {object} Input
+ * @property {Projection} projection
+ * @property {Record<string, Record<string, any>> | null} tables The rows that only this scene needs, from
+ *   k8sarch/explain/scenes/. Null until they have arrived.
+ * @property {string} focus What the scene is about: a reference that may contain *, or "".
+ * @property {number} now The instant in microseconds.
+ * @property {number} width In px. The drawing is never wider.
+ * @property {number} height In px. A drawing that needs more says so, and the stage scrolls.
+ * @property {Viewer} viewer
+ */
+
+/**
+ * What the user does and may do, as far as it is drawn.
+ *
+ * @typedef {object} Viewer
+ * @property {string | null} [selected] A reference.
+ * @property {string | null} [highlighted] A pattern of references, for the word under the pointer.
+ * @property {string[]} [named] Patterns of what the caption names. These things are marked, and never dimmed.
+ * @property {{among: string[], picked: string | null, right?: string[]} | null} [picks] For a prediction.
+ * @property {{machine: string, act: string, words: string, short: string, lang: string | null} | null}
+ *   [invitation] The suggested first action.
+ * @property {boolean} [mayAct] Whether machines have a power button.
+ * @property {boolean} [isMoving] Whether the clock runs and the user allows motion.
+ */
+
+/**
+ * @typedef {object} Drawing
+ * @property {Tree[]} trees
+ * @property {number} height
+ * @property {Record<string, Box>} places Where each thing is, by its reference.
+ * @property {(Box & {text: string})[]} texts
+ * @property {Box[]} occupied What a caption must not cover.
+ * @property {Record<string, Point[]>} routes The paths of messages, by "sender>receiver".
+ * @property {string[]} description The same content in sentences, for screen readers.
+ */
+
+/** @typedef {{draw: (input: Input) => Drawing}} Scene */
+
+/** @type {Record<string, {title: string, icon: any, load: () => Promise<Scene>}>} */
+export const SCENES = {
+  cluster: { title: t('Cluster'), icon: LayoutGrid, load: () => import('./cluster/index.js') },
+  objects: { title: t('Objects'), icon: Workflow, load: () => import('./objects/index.js') },
+  node: { title: t('Node'), icon: Server, load: () => import('./node/index.js') },
+  scheduler: { title: t('Scheduler'), icon: Signpost, load: () => import('./scheduler/index.js') },
+  network: { title: t('Network'), icon: Route, load: () => import('./network/index.js') },
+  etcd: { title: 'etcd', icon: Database, load: () => import('./etcd/index.js') },
+};

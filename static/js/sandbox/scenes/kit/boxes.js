@@ -1,0 +1,135 @@
+/** Rectangles, points and curves, in px. */
+
+/** @typedef {{x: number, y: number, width: number, height: number}} Box */
+/** @typedef {number[]} Point x and y. */
+/** @typedef {'top' | 'right' | 'bottom' | 'left'} Side */
+
+/** @type {(box: Box) => number} */
+export const rightOf = (box) => box.x + box.width;
+
+/** @type {(box: Box) => number} */
+export const bottomOf = (box) => box.y + box.height;
+
+/** @type {(box: Box) => Point} */
+export const centreOf = (box) => [box.x + box.width / 2, box.y + box.height / 2];
+
+/** @type {(value: number, least: number, most: number) => number} */
+export const clamp = (value, least, most) => Math.max(least, Math.min(value, most));
+
+/** @type {(box: Box, across: number, down?: number) => Box} */
+export const inset = (box, across, down = across) => ({
+  x: box.x + across,
+  y: box.y + down,
+  width: box.width - 2 * across,
+  height: box.height - 2 * down,
+});
+
+/** @type {(one: Box, other: Box) => boolean} */
+export const overlaps = (one, other) =>
+  one.x < rightOf(other) && other.x < rightOf(one) && one.y < bottomOf(other) && other.y < bottomOf(one);
+
+/**
+ * The smallest box around some boxes.
+ *
+ * @param {Box[]} boxes
+ * @returns {Box}
+ */
+export function around(boxes) {
+  const x = Math.min(...boxes.map((box) => box.x));
+  const y = Math.min(...boxes.map((box) => box.y));
+  return { x, y, width: Math.max(...boxes.map(rightOf)) - x, height: Math.max(...boxes.map(bottomOf)) - y };
+}
+
+/**
+ * Equal cells in rows, from the top left corner of `area`.
+ *
+ * @param {{x: number, y: number, width: number}} area
+ * @param {number} count
+ * @param {{columns?: number, height: number, gap?: number}} options
+ * @returns {Box[]}
+ */
+export function grid(area, count, { columns = count, height, gap = 12 }) {
+  const width = (area.width - gap * (columns - 1)) / columns;
+  return Array.from({ length: count }, (_, index) => ({
+    x: Math.round(area.x + (index % columns) * (width + gap)),
+    y: area.y + Math.floor(index / columns) * (height + gap),
+    width: Math.floor(width),
+    height,
+  }));
+}
+
+/**
+ * How many columns of at least `least` px to use for `count` cells, so that the rows are about equally full.
+ *
+ * @param {number} width
+ * @param {number} count
+ * @param {number} least
+ */
+export function columnsFor(width, count, least, gap = 12) {
+  const most = Math.max(Math.floor((width + gap) / (least + gap)), 1);
+  return Math.max(Math.ceil(count / Math.ceil(count / most)) || 1, 1);
+}
+
+/**
+ * A point on a side of a box, and the direction in which a curve leaves it.
+ *
+ * @param {Box} box
+ * @param {Side} side
+ * @param {number} [along] From 0 to 1.
+ * @returns {{point: Point, direction: Point}}
+ */
+export function port(box, side, along = 0.5) {
+  const [x, y] = [box.x + along * box.width, box.y + along * box.height];
+  return {
+    top: { point: [x, box.y], direction: [0, -1] },
+    right: { point: [rightOf(box), y], direction: [1, 0] },
+    bottom: { point: [x, bottomOf(box)], direction: [0, 1] },
+    left: { point: [box.x, y], direction: [-1, 0] },
+  }[side];
+}
+
+const CURVE_POINTS = 24;
+
+/**
+ * The points of a smooth curve between two ports.
+ *
+ * @param {{point: Point, direction: Point}} from
+ * @param {{point: Point, direction: Point}} to
+ * @returns {Point[]}
+ */
+export function curve(from, to) {
+  const distance = [0, 1].map((axis) => Math.abs(to.point[axis] - from.point[axis]));
+  const handle = ({ point, direction }) =>
+    point.map((value, axis) => value + direction[axis] * Math.max(distance[axis] * 0.55, 8));
+  const [a, b, c, d] = [from.point, handle(from), handle(to), to.point];
+  return Array.from({ length: CURVE_POINTS + 1 }, (_, index) => {
+    const v = index / CURVE_POINTS;
+    const u = 1 - v;
+    return [0, 1].map(
+      (axis) => u ** 3 * a[axis] + 3 * u * u * v * b[axis] + 3 * u * v * v * c[axis] + v ** 3 * d[axis],
+    );
+  });
+}
+
+/**
+ * The point after a part of a path's length.
+ *
+ * @param {Point[]} points
+ * @param {number} part From 0 to 1.
+ * @returns {Point}
+ */
+export function pointAlong(points, part) {
+  const lengths = points
+    .slice(1)
+    .map(([x, y], index) => Math.hypot(x - points[index][0], y - points[index][1]));
+  let rest = part * lengths.reduce((sum, length) => sum + length, 0);
+  for (const [index, length] of lengths.entries()) {
+    if (length && rest <= length)
+      return points[index].map((value, axis) => value + ((points[index + 1][axis] - value) * rest) / length);
+    rest -= length;
+  }
+  return points[points.length - 1];
+}
+
+/** @type {(points: Point[]) => string} */
+export const pathOf = (points) => `M${points.map(([x, y]) => `${x.toFixed(1)} ${y.toFixed(1)}`).join('L')}`;

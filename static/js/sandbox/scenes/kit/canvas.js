@@ -1,0 +1,261 @@
+/**
+ * Collects the shapes of one drawing, and remembers where its things and texts are.
+ *
+ * Every shape has a key. A shape with the same key in the next drawing, also of another scene, is the same
+ * element: if it has moved, it glides to its new place. Styles are in css/scenes/shapes.css.
+ */
+import { classes, joinLabel, pickLabel, tag, textWidth } from '../../stage/tag.js';
+import { matchesReference } from './references.js';
+
+/** @import { Tree } from '../../stage/tag.js' */
+/** @import { Drawing, Input } from '../index.js' */
+/** @import { Box, Point } from './boxes.js' */
+
+/**
+ * @typedef {object} TextStyle
+ * @property {number} [size] In px, at least 12.
+ * @property {boolean} [bold]
+ * @property {boolean} [mono]
+ * @property {'ink' | 'soft' | 'tone' | 'wait' | 'fail' | 'ok' | 'inverse'} [color]
+ * @property {'start' | 'middle' | 'end'} [anchor]
+ * @property {number} [width] The room in px.
+ */
+
+/**
+ * @typedef {object} ShapeOptions
+ * @property {'back' | 'lines' | 'front'} [layer] Cards that contain other shapes are at the back.
+ * @property {string} [tone] A component, "app1" to "app8", "you", "ok", "wait", "fail" or "plain".
+ * @property {string} [className]
+ * @property {string} [reference] Makes it a thing that can be selected, which asks for its causes.
+ * @property {string[]} [aliases] Other references that it stands for.
+ * @property {string} [act] Makes it a button with this action, such as "scene:node:pods/shop/web-x".
+ * @property {string} [label] For screen readers. A thing or a button needs one.
+ * @property {boolean} [dimmed] Whether the scene is not about it.
+ * @property {string} [motion] How it appears; see stage/motion.js.
+ * @property {number} [radius]
+ * @property {Record<string, any>} [attributes]
+ */
+
+export const MARGIN = 20; // px around a drawing
+export const PHONE_BELOW = 560; // px of width
+const MONO_WIDTH = 0.6; // em
+
+/** @type {(text: string, style?: TextStyle) => number} */
+export const widthOf = (text, { size = 13, bold = false, mono = false } = {}) =>
+  mono ? [...text].length * size * MONO_WIDTH : textWidth(text, size, bold);
+
+/**
+ * The first of some wordings that fits into `style.width`, or else the last one, cut short.
+ *
+ * @param {string | string[]} wordings Longest first.
+ * @param {TextStyle} style
+ */
+export function fitted(wordings, style) {
+  const all = [wordings].flat();
+  const fits = (text) => widthOf(text, style) <= (style.width ?? Infinity);
+  let text = all.find(fits) ?? all[all.length - 1];
+  if (fits(text)) return text;
+  while (text && !fits(`${text}…`)) text = text.slice(0, -1);
+  return text && `${text.trimEnd()}…`;
+}
+
+/**
+ * Break a text into lines of at most `style.width`.
+ *
+ * @param {string} text
+ * @param {TextStyle} style
+ */
+export function wrapped(text, style) {
+  const lines = [];
+  for (const word of text.split(' ')) {
+    const longer = `${lines.at(-1)} ${word}`;
+    if (lines.length && widthOf(longer, style) <= (style.width ?? Infinity)) lines[lines.length - 1] = longer;
+    else lines.push(word);
+  }
+  return lines;
+}
+
+export class Canvas {
+  /** @type {Record<string, Tree[]>} */
+  layers = { back: [], lines: [], front: [] };
+  /** @type {Drawing['places']} */
+  places = {};
+  /** @type {Drawing['texts']} */
+  texts = [];
+  /** @type {Box[]} */
+  occupied = [];
+  /** @type {Drawing['routes']} */
+  routes = {};
+  /** @type {string[]} */
+  description = [];
+  /** The origin of the shape that is being built. */
+  #origin = [0, 0];
+
+  /** @param {Input} input */
+  constructor(input) {
+    this.input = input;
+    this.isPhone = input.width < PHONE_BELOW;
+    const margin = this.isPhone ? 10 : MARGIN;
+    /** The room inside the margins. */
+    this.area = { x: margin, y: 8, width: input.width - 2 * margin, height: input.height - 8 - margin / 2 };
+  }
+
+  /**
+   * Add a shape. `content` returns its parts, in coordinates that start at the corner of `box`.
+   *
+   * @param {string} key
+   * @param {Box} box
+   * @param {ShapeOptions} options
+   * @param {() => any[]} content
+   */
+  shape(key, box, options, content) {
+    const { layer = 'front', reference, act, radius = 10 } = options;
+    const references = reference ? [reference, ...(options.aliases ?? [])] : (options.aliases ?? []);
+    const marks = this.#marksOf(references);
+    const isButton = Boolean(reference || act);
+    const { width, height } = box;
+    this.#origin = [box.x, box.y];
+    const parts = content();
+    this.#origin = [0, 0];
+    for (const each of references) this.places[each] ??= box;
+    if (layer === 'front') this.occupied.push(box);
+    const attributes = {
+      key,
+      at: [Math.round(box.x), Math.round(box.y)],
+      motion: options.motion ?? 'fade',
+      class: classes(
+        'shape',
+        options.className,
+        options.tone && `tone-${options.tone}`,
+        isButton && 'thing',
+        options.dimmed && !marks.named && !marks.lit && !marks.pick && 'dimmed',
+        marks.selected && 'selected',
+        marks.lit && 'lit',
+        marks.named && 'named',
+        marks.pick,
+      ),
+      ...(isButton && {
+        'data-see': act ? null : reference,
+        'data-act': act,
+        'data-walk': Boolean(act),
+        role: 'button',
+        tabindex: -1,
+        'aria-label': joinLabel(options.label, pickLabel(marks.pick)),
+      }),
+      ...options.attributes,
+    };
+    const ring = { x: -4, y: -4, width: width + 8, height: height + 8, rx: radius + 4 };
+    this.layers[layer].push(
+      tag(
+        'g',
+        attributes,
+        (isButton || references.length > 0) && tag('rect', { class: 'ring', ...ring }),
+        parts,
+      ),
+    );
+  }
+
+  /** @param {string[]} references */
+  #marksOf(references) {
+    const { selected, highlighted, named = [], picks } = this.input.viewer;
+    const isAny = (patterns) =>
+      patterns.some((each) => references.some((one) => matchesReference(each, one)));
+    const pick = !picks
+      ? ''
+      : isAny(picks.right ?? [])
+        ? 'right'
+        : isAny([picks.picked])
+          ? 'picked'
+          : isAny(picks.among) && 'pickable';
+    return {
+      selected: references.includes(selected ?? ''),
+      lit: isAny([highlighted]),
+      named: isAny(named),
+      pick,
+    };
+  }
+
+  /**
+   * A line of text for the `content` of a shape. `y` is its middle.
+   *
+   * @param {number} x
+   * @param {number} y
+   * @param {string | string[]} wordings See `fitted`.
+   * @param {TextStyle} [style]
+   * @returns {Tree | null}
+   */
+  text(x, y, wordings, style = {}) {
+    const { size = 13, anchor = 'start', color = 'ink' } = style;
+    const text = fitted(wordings, style);
+    if (!text) return null;
+    const width = widthOf(text, style);
+    const left = x - { start: 0, middle: width / 2, end: width }[anchor];
+    this.texts.push({
+      text,
+      x: this.#origin[0] + left,
+      y: this.#origin[1] + y - size / 2,
+      width,
+      height: size,
+    });
+    const attributes = {
+      x: Math.round(x),
+      y: Math.round(y + size * 0.36),
+      'font-size': size,
+      'text-anchor': anchor === 'start' ? null : anchor,
+      class: classes(style.bold && 'bold', style.mono && 'mono', color !== 'ink' && `in-${color}`) || null,
+    };
+    return tag('text', attributes, text);
+  }
+
+  /**
+   * Add a line of text that belongs to no other shape.
+   *
+   * @param {string} key
+   * @param {Point} point
+   * @param {string | string[]} wordings
+   * @param {TextStyle & {tone?: string}} [style]
+   */
+  label(key, [x, y], wordings, style = {}) {
+    this.shape(key, { x, y, width: 0, height: 0 }, { tone: style.tone, className: 'label' }, () => [
+      this.text(0, 0, wordings, style),
+    ]);
+  }
+
+  /**
+   * Let the messages between two addresses ("cp-1/etcd") travel along a path, in both directions.
+   *
+   * @param {string} sender
+   * @param {string} receiver
+   * @param {Point[]} points
+   */
+  route(sender, receiver, points) {
+    this.routes[`${sender}>${receiver}`] = points;
+    this.routes[`${receiver}>${sender}`] ??= points.toReversed();
+  }
+
+  /**
+   * Add sentences to the text form of the scene.
+   *
+   * @param {...(string | false | null | undefined)} sentences
+   */
+  describe(...sentences) {
+    for (const sentence of sentences) if (sentence) this.description.push(sentence);
+  }
+
+  /**
+   * @param {number} bottom Where the lowest shape ends.
+   * @returns {Drawing}
+   */
+  finish(bottom) {
+    const { layers, places, texts, routes, description } = this;
+    return {
+      trees: [...layers.back, ...layers.lines, ...layers.front],
+      height: Math.ceil(bottom + this.area.x / 2),
+      places,
+      texts,
+      occupied: [...this.occupied, ...texts],
+      routes,
+      description,
+    };
+  }
+}

@@ -1,0 +1,45 @@
+/** Lucide icons as trees, and the name and icon of each component. Its colour is the tone of the same name. */
+import { Container, Database, DoorOpen, HeartPulse, RefreshCw, Signpost, Split } from 'lucide';
+import { classes, tag } from '../../stage/tag.js';
+
+/** @type {Record<string, {name: string, icon: any}>} */
+export const COMPONENTS = {
+  'api-server': { name: 'API server', icon: DoorOpen },
+  etcd: { name: 'etcd', icon: Database },
+  scheduler: { name: 'scheduler', icon: Signpost },
+  'controller-manager': { name: 'controller manager', icon: RefreshCw },
+  kubelet: { name: 'kubelet', icon: HeartPulse },
+  runtime: { name: 'containerd', icon: Container },
+  'kube-proxy': { name: 'kube-proxy', icon: Split },
+};
+
+const pathsOf = (shape) => shape.map(([name, attributes]) => tag(name, attributes));
+
+/**
+ * An icon inside a drawing, with its top left corner at x, y.
+ *
+ * @param {any} shape An export of "lucide".
+ * @param {number} x
+ * @param {number} y
+ */
+export const icon = (shape, x, y, size = 16, className = '') =>
+  tag(
+    'g',
+    {
+      class: classes('glyph', className),
+      transform: `translate(${x} ${y}) scale(${(size / 24).toFixed(3)})`,
+    },
+    pathsOf(shape),
+  );
+
+/**
+ * An icon in HTML, beside a text or in a button with a label.
+ *
+ * @param {any} shape An export of "lucide".
+ */
+export const inlineIcon = (shape, size = 16) =>
+  tag(
+    'svg',
+    { class: 'glyph', viewBox: '0 0 24 24', width: size, height: size, 'aria-hidden': 'true' },
+    pathsOf(shape),
+  );

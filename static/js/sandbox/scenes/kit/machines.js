@@ -1,0 +1,137 @@
+/** Machines and the components that run on them. */
+import { CircleOff, Crown, Power, Server, Snowflake, Unplug, ZapOff } from 'lucide';
+import { t } from '../../i18n.js';
+import { componentState, machineState } from '../../stage/states.js';
+import { classes, joinLabel, tag } from '../../stage/tag.js';
+import { rowOf, rowsOf } from '../../state/projection.js';
+import { rightOf } from './boxes.js';
+import { widthOf } from './canvas.js';
+import { COMPONENTS, icon } from './icons.js';
+import { byName } from './references.js';
+import { card, tile } from './shapes.js';
+
+/** @import { Projection } from '../../state/projection.js' */
+/** @import { Box } from './boxes.js' */
+/** @import { Canvas, ShapeOptions, TextStyle } from './canvas.js' */
+
+export const MACHINE_HEADER = 40; // px
+export const MACHINE_PADDING = 10;
+
+/**
+ * The names of the machines with a role, in order.
+ *
+ * @param {Projection} projection
+ * @param {'worker' | 'control-plane'} role
+ */
+export const machinesOf = (projection, role) =>
+  rowsOf(projection, 'machines')
+    .filter(([, row]) => row.role === role)
+    .map(([name]) => name)
+    .sort(byName);
+
+/**
+ * A machine: a card with its name, its state and its power button. Without power it is dark, and so is what
+ * lies on it. Returns the room for its content.
+ *
+ * @param {Canvas} canvas
+ * @param {string} name
+ * @param {Box} box
+ * @param {ShapeOptions & {note?: string}} [options] `note` replaces the state while all is well.
+ * @returns {Box}
+ */
+export function machine(canvas, name, box, options = {}) {
+  const { projection, viewer } = canvas.input;
+  const row = rowOf(projection, 'machines', name) ?? { role: 'worker', power: true, cable: true };
+  const { word, lost } = machineState(projection, name, row);
+  const isWell = !lost && ['Ready', t('runs'), ''].includes(word);
+  const hasIcon = box.width >= 170;
+  const left = hasIcon ? 36 : MACHINE_PADDING;
+  const right = box.width - (viewer.mayAct ? 34 : MACHINE_PADDING);
+  const nameStyle = { size: hasIcon ? 15 : 13, bold: true, width: right - left };
+  const state = isWell ? (options.note ?? (row.role === 'worker' ? word : '')) : word;
+  /** @type {TextStyle} */
+  const stateStyle = {
+    size: 12,
+    bold: !isWell,
+    color: lost ? 'fail' : isWell ? 'soft' : 'wait',
+    anchor: 'end',
+  };
+  const fits = widthOf(name, nameStyle) + 6 + widthOf(state, stateStyle) <= right - left;
+  const role = row.role === 'worker' ? t('worker machine') : t('control-plane machine');
+  const shape = {
+    ...options,
+    layer: /** @type {const} */ ('back'),
+    reference: `machines/${name}`,
+    label: joinLabel(name, role, word),
+    className: classes('host', lost && 'lost', !row.power && 'unpowered', options.className),
+    dimmed: options.dimmed && isWell,
+  };
+  card(canvas, `machines/${name}`, box, shape, () => [
+    hasIcon && icon(!row.power ? ZapOff : row.cable ? Server : Unplug, 12, 12, 17),
+    canvas.text(left, 21, name, nameStyle),
+    fits && canvas.text(right, 21, state, stateStyle),
+  ]);
+  if (viewer.mayAct) powerButton(canvas, name, box, lost);
+  return {
+    x: box.x + MACHINE_PADDING,
+    y: box.y + MACHINE_HEADER,
+    width: box.width - 2 * MACHINE_PADDING,
+    height: box.height - MACHINE_HEADER - MACHINE_PADDING,
+  };
+}
+
+/** Opens the menu of faults. The keyboard has the key F for it. */
+function powerButton(canvas, name, box, isLost) {
+  const place = { x: rightOf(box) - 34, y: box.y + 5, width: 30, height: 30 };
+  const attributes = { 'data-act': `menu:${name}`, 'aria-hidden': 'true' };
+  canvas.shape(
+    `menu/${name}`,
+    place,
+    { className: 'power', tone: isLost ? 'fail' : 'plain', attributes },
+    () => [tag('rect', { class: 'frame', width: 30, height: 30, rx: 8 }), icon(Power, 7, 7, 16)],
+  );
+}
+
+/**
+ * A component as a tile. If it does not run, that replaces `detail`.
+ *
+ * @param {Canvas} canvas
+ * @param {string} address Such as "worker-2/kubelet".
+ * @param {Box} box
+ * @param {ShapeOptions & {key?: string, title?: string | string[], detail?: string | string[],
+ *   detailColor?: TextStyle['color'], active?: boolean}} [options] `active`: it has just done something.
+ */
+export function component(canvas, address, box, options = {}) {
+  const { projection, now } = canvas.input;
+  const [host, program] = address.split('/');
+  const row = rowOf(projection, 'components', address);
+  const { word, on } = row ? componentState(projection, now, row) : { word: '', on: true };
+  const hasPower = rowOf(projection, 'machines', host)?.power ?? true;
+  const isBroken = !on || Boolean(row?.frozen);
+  const { name, icon: ownIcon } = COMPONENTS[program];
+  const detail = isBroken ? word : (options.detail ?? '');
+  const leads = !isBroken && row?.leads && !options.aliases;
+  tile(canvas, options.key ?? `components/${address}`, box, {
+    title: program === 'controller-manager' ? [name, t('controllers')] : name,
+    ...options,
+    icon: !on ? CircleOff : row?.frozen ? Snowflake : ownIcon,
+    tone: !isBroken ? program : !hasPower ? 'plain' : on ? 'wait' : 'fail',
+    detail,
+    detailColor: isBroken ? 'tone' : options.detailColor,
+    reference: `components/${address}`,
+    label: joinLabel(t('{program} on {machine}', { program: name, machine: host }), word, [detail].flat()[0]),
+    className: classes(
+      isBroken && 'dashed',
+      !hasPower && 'unpowered',
+      options.active && !isBroken && 'active',
+    ),
+    dimmed: options.dimmed && !isBroken,
+  });
+  if (leads) {
+    const place = { x: rightOf(box) - 17, y: box.y - 6, width: 20, height: 20 };
+    canvas.shape(`leader/${address}`, place, { tone: program, className: 'marker' }, () => [
+      tag('circle', { cx: 10, cy: 10, r: 10 }),
+      icon(Crown, 4, 4, 12, 'on-badge'),
+    ]);
+  }
+}

@@ -1,0 +1,223 @@
+/** Pods, alone or in groups. A pod is labelled with its workload and the last part of its name. */
+import {
+  Box as Cube,
+  Boxes,
+  Check,
+  CircleHelp,
+  CircleOff,
+  Clock,
+  Hourglass,
+  LoaderCircle,
+  TriangleAlert,
+} from 'lucide';
+import { t } from '../../i18n.js';
+import { podState } from '../../stage/states.js';
+import { classes, joinLabel, tag } from '../../stage/tag.js';
+import { rowOf, rowsOf } from '../../state/projection.js';
+import { grid } from './boxes.js';
+import { widthOf } from './canvas.js';
+import { icon } from './icons.js';
+
+/** @import { Projection } from '../../state/projection.js' */
+/** @import { Box } from './boxes.js' */
+/** @import { Canvas, ShapeOptions, TextStyle } from './canvas.js' */
+
+export const POD_WIDTH = 104; // px; the usual size
+export const POD_HEIGHT = 48;
+export const POD_HEIGHT_WITH_STATE = 62;
+const POD_HEIGHT_SMALL = 26;
+const GAP = 6;
+
+/** @type {Record<string, {icon: any, tone?: string, color: TextStyle['color']}>} */
+const LOOKS = {
+  ready: { icon: Cube, color: 'soft' },
+  starting: { icon: LoaderCircle, tone: 'wait', color: 'wait' },
+  notready: { icon: TriangleAlert, tone: 'wait', color: 'wait' },
+  backoff: { icon: TriangleAlert, tone: 'fail', color: 'fail' },
+  completed: { icon: Check, tone: 'plain', color: 'soft' },
+  ending: { icon: Hourglass, tone: 'plain', color: 'soft' },
+  stopped: { icon: CircleOff, tone: 'plain', color: 'soft' },
+  unknown: { icon: CircleHelp, tone: 'plain', color: 'soft' },
+};
+
+/**
+ * What tells a pod from the others of its workload: "x7k2p" for "shop/web-5cc768c749-x7k2p".
+ *
+ * @param {string} key
+ * @param {{app: string}} row
+ */
+export function suffixOf(key, { app }) {
+  const name = key.slice(key.indexOf('/') + 1);
+  return name === app ? '' : name.slice(name.lastIndexOf('-') + 1);
+}
+
+/**
+ * The pods of a node, or with "" those without one, oldest first: [key, row].
+ *
+ * @param {Projection} projection
+ * @param {string} node
+ */
+export const podsOn = (projection, node) =>
+  rowsOf(projection, 'pods')
+    .filter(([, row]) => row.node === node)
+    .sort(([, one], [, other]) => one.born - other.born);
+
+/**
+ * A pod. From POD_HEIGHT_WITH_STATE on, it has a line for its state; below POD_HEIGHT, only one line. Its
+ * version is shown if it is not the first of its workload, or if another one runs beside it.
+ *
+ * @param {Canvas} canvas
+ * @param {string} key Of its row: "shop/web-5cc768c749-x7k2p".
+ * @param {Box} box
+ * @param {ShapeOptions & {key?: string, detail?: string | string[]}} [options] A scene that draws a pod twice
+ *   gives the second one another `key`. `detail` replaces the state.
+ */
+export function pod(canvas, key, box, options = {}) {
+  const { projection, now } = canvas.input;
+  const row = rowOf(projection, 'pods', key);
+  if (!row) return;
+  const { state, word, believed } = podState(projection, now, row);
+  const look = LOOKS[state];
+  const { width, height } = box;
+  const suffix = suffixOf(key, row);
+  const isRollingOut =
+    row.hue !== row.shape ||
+    rowsOf(projection, 'pods').some(([, other]) => other.app === row.app && other.version !== row.version);
+  const restarts = row.restarts ? t('{count} restarts', { count: row.restarts }) : '';
+  const stateText =
+    options.detail ?? (state === 'ready' ? (restarts ? [restarts, word] : word) : shorter(word));
+  const shape = {
+    motion: 'pod',
+    ...options,
+    tone: look.tone ?? `app${row.hue ?? row.shape}`,
+    reference: `pods/${key}`,
+    className: classes('pod', `is-${state}`, options.className),
+    label: joinLabel(
+      row.node ? t('Pod {name} on {node}', { name: key, node: row.node }) : t('Pod {name}', { name: key }),
+      word,
+      believed && t('the cluster believes {state}', { state: believed }),
+    ),
+    attributes: { 'data-state': state, ...options.attributes },
+  };
+  const shown = !row.node && state === 'starting' ? Clock : look.icon;
+  canvas.shape(options.key ?? `pods/${key}`, box, shape, () => {
+    const frame = tag('rect', { class: 'frame', width, height, rx: height < 40 ? 7 : 10 });
+    const mono = /** @type {TextStyle} */ ({ size: 12, mono: true, color: 'soft' });
+    if (height < 40) {
+      const names = [`${row.app} ${suffix}`, row.app];
+      const style = { size: 12, bold: true, width: width - 27 };
+      return [frame, icon(shown, 6, height / 2 - 6.5, 13), canvas.text(23, height / 2, names, style)];
+    }
+    const hasState = height >= POD_HEIGHT_WITH_STATE;
+    const top = height / 2 - (hasState ? 18 : 9);
+    const title = { size: widthOf(row.app, { size: 14, bold: true }) <= width - 32 ? 14 : 12, bold: true };
+    const versionRoom = width - 22 - widthOf(suffix, mono);
+    return [
+      frame,
+      icon(shown, 8, top - 7, 14),
+      canvas.text(27, top, row.app, { ...title, width: width - 32 }),
+      canvas.text(9, top + 19, suffix, { ...mono, width: width - 14 }),
+      isRollingOut &&
+        tag(
+          'g',
+          { class: `tone-app${row.hue}` },
+          canvas.text(width - 8, top + 19, row.version, {
+            size: 12,
+            bold: true,
+            color: 'tone',
+            anchor: 'end',
+            width: versionRoom,
+          }),
+        ),
+      hasState && canvas.text(9, top + 36, stateText, { size: 12, color: look.color, width: width - 14 }),
+    ];
+  });
+}
+
+/** A status of kubectl, and shorter forms of it. */
+const shorter = (word) => [
+  word,
+  word.replace(/^(CrashLoop|ImagePull)BackOff$/, '$1'),
+  word.split(/(?=[A-Z])|,/)[0],
+];
+
+/**
+ * Fill a box with pods, as large as they fit. If they do not fit even at the smallest size, pods of one
+ * workload and state are drawn as one group. Returns the height that was used.
+ *
+ * @param {Canvas} canvas
+ * @param {string} name Tells the groups of this box from those of others.
+ * @param {[string, any][]} pods Keys and rows.
+ * @param {Box} box
+ * @param {{isDimmed?: (key: string, row: any) => boolean, prefix?: string}} [options] `prefix` is put before
+ *   the keys, in a scene that draws these pods twice.
+ */
+export function podGrid(canvas, name, pods, box, { isDimmed = () => false, prefix = '' } = {}) {
+  const { projection, now } = canvas.input;
+  const longest = Math.max(0, ...pods.map(([, row]) => widthOf(row.app, { size: 12, bold: true })));
+  const columnsOf = (least) => Math.max(Math.floor((box.width + GAP) / (least + GAP)), 1);
+  const rowsIn = (height) => Math.floor((box.height + GAP) / (height + GAP));
+  const sizes = [
+    { columns: columnsOf(Math.max(88, longest + 33)), height: POD_HEIGHT_WITH_STATE },
+    { columns: columnsOf(Math.max(66, longest + 33)), height: POD_HEIGHT },
+    { columns: columnsOf(Math.max(60, longest + 28)), height: POD_HEIGHT_SMALL },
+  ];
+  const size = sizes.find(({ columns, height }) => pods.length <= columns * rowsIn(height));
+  const groups = size ? pods.map((each) => [each]) : groupsOf(projection, now, pods);
+  const { columns, height } = size ?? { columns: columnsOf(longest + 54), height: POD_HEIGHT_SMALL };
+  const room = Math.max(columns * rowsIn(height), 1);
+  if (groups.length > room) groups.splice(room - 1, Infinity, groups.slice(room - 1).flat());
+  const cells = grid(box, groups.length, { columns, height, gap: GAP });
+  groups.forEach((group, index) => {
+    const [key, row] = group[0];
+    const dimmed = group.every((each) => isDimmed(each[0], each[1]));
+    if (group.length === 1) pod(canvas, key, cells[index], { dimmed, key: `${prefix}pods/${key}` });
+    else podGroup(canvas, `${prefix}groups/${name}/${index}/${row.app}`, group, cells[index], dimmed);
+  });
+  return cells.length ? cells[cells.length - 1].y + height - box.y : 0;
+}
+
+/** Pods by workload, version and state. Those in trouble come first. */
+function groupsOf(projection, now, pods) {
+  const stateOf = (row) => podState(projection, now, row).state;
+  const groups = new Map();
+  for (const [key, row] of pods) {
+    const name = `${row.app} ${row.version} ${stateOf(row)}`;
+    groups.set(name, [...(groups.get(name) ?? []), [key, row]]);
+  }
+  const isReady = (group) => Number(stateOf(group[0][1]) === 'ready');
+  return [...groups.values()].sort((one, other) => isReady(one) - isReady(other));
+}
+
+/**
+ * Several pods as one shape with their number. Selecting it selects the first.
+ *
+ * @param {Canvas} canvas
+ * @param {string} key
+ * @param {[string, any][]} pods
+ * @param {Box} box
+ */
+export function podGroup(canvas, key, pods, box, dimmed = false) {
+  const { projection, now } = canvas.input;
+  const [first, row] = pods[0];
+  const { state, word } = podState(projection, now, row);
+  const isMixed = pods.some(
+    ([, other]) => other.app !== row.app || podState(projection, now, other).state !== state,
+  );
+  const count = pods.length;
+  const names = isMixed ? [t('{count} more', { count }), `+${count}`] : [`${count} × ${row.app}`];
+  const options = {
+    tone: isMixed ? 'plain' : (LOOKS[state].tone ?? `app${row.hue ?? row.shape}`),
+    reference: `pods/${first}`,
+    aliases: pods.slice(1).map(([other]) => `pods/${other}`),
+    className: classes('pod', `is-${isMixed ? 'ready' : state}`),
+    label: joinLabel(t('{count} pods', { count }), !isMixed && word),
+    attributes: { 'data-count': count },
+    dimmed,
+  };
+  canvas.shape(key, box, options, () => [
+    tag('rect', { class: 'frame', width: box.width, height: box.height, rx: 7 }),
+    icon(isMixed || state === 'ready' ? Boxes : LOOKS[state].icon, 6, box.height / 2 - 6.5, 13),
+    canvas.text(23, box.height / 2, names, { size: 12, bold: true, width: box.width - 27 }),
+  ]);
+}

@@ -1,0 +1,184 @@
+/** The general shapes of all scenes: cards, tiles, chips, bars, arrows and numbers. */
+import { X } from 'lucide';
+import { classes, tag } from '../../stage/tag.js';
+import { clamp, pathOf, pointAlong } from './boxes.js';
+import { widthOf } from './canvas.js';
+import { icon } from './icons.js';
+
+/** @import { Box, Point } from './boxes.js' */
+/** @import { Canvas, ShapeOptions, TextStyle } from './canvas.js' */
+
+export const CHIP_HEIGHT = 22;
+
+/**
+ * A white card. With `layer: 'back'` other shapes can lie on it. The class "outlined" gives it a border in
+ * its tone, "tinted" also a background, and "dashed" says that it does not exist or run yet.
+ *
+ * @param {Canvas} canvas
+ * @param {string} key
+ * @param {Box} box
+ * @param {ShapeOptions} [options]
+ * @param {() => any[]} [content]
+ */
+export function card(canvas, key, box, options = {}, content = () => []) {
+  const { radius = 12 } = options;
+  canvas.shape(key, box, { ...options, radius, className: classes('panel', options.className) }, () => [
+    tag('rect', { class: 'frame', width: box.width, height: box.height, rx: radius }),
+    ...content(),
+  ]);
+}
+
+/**
+ * A tinted tile with an icon, a title and one line about what it does now. Below 44 px of height that line
+ * stands beside the title, if there is room.
+ *
+ * @param {Canvas} canvas
+ * @param {string} key
+ * @param {Box} box
+ * @param {ShapeOptions & {icon: any, title: string | string[], detail?: string | string[],
+ *   detailColor?: TextStyle['color']}} options
+ */
+export function tile(canvas, key, box, options) {
+  const { width, height } = box;
+  const { title, detail = '', detailColor = 'soft' } = options;
+  const isTall = height >= 44;
+  const side = isTall && width >= 150 ? 28 : 20;
+  const pad = width >= 150 ? 9 : 6;
+  const left = side + 2 * pad;
+  const room = width - left - 6;
+  const style = { size: isTall && width >= 150 ? 14 : 13, bold: true, width: room };
+  const rest = room - widthOf([title].flat()[0], style) - 10;
+  const beside = !isTall && [detail].flat().find((text) => widthOf(text, { size: 12 }) <= rest);
+  const hasTwoLines = isTall && detail.length > 0;
+  canvas.shape(key, box, { ...options, className: classes('tinted-tile', options.className) }, () => [
+    tag('rect', { class: 'frame', width, height, rx: 10 }),
+    tag('rect', { class: 'badge', x: pad, y: (height - side) / 2, width: side, height: side, rx: side / 4 }),
+    icon(options.icon, pad + side * 0.19, height / 2 - side * 0.31, side * 0.62, 'on-badge'),
+    canvas.text(left, height / 2 - (hasTwoLines ? 9 : 0), title, style),
+    hasTwoLines && canvas.text(left, height / 2 + 9, detail, { size: 12, color: detailColor, width: room }),
+    beside && canvas.text(width - 8, height / 2, beside, { size: 12, color: detailColor, anchor: 'end' }),
+  ]);
+}
+
+/**
+ * A small tinted label, as wide as its text. Returns its box.
+ *
+ * @param {Canvas} canvas
+ * @param {string} key
+ * @param {Point} corner
+ * @param {string | string[]} wordings
+ * @param {ShapeOptions & {icon?: any, mono?: boolean, width?: number}} [options] `width` is the most it takes.
+ */
+export function chip(canvas, key, [x, y], wordings, options = {}) {
+  const left = options.icon ? 24 : 8;
+  const room = (options.width ?? Infinity) - left - 8;
+  /** @type {TextStyle} */
+  const style = { size: 12, bold: true, mono: options.mono, color: 'tone', width: room };
+  const widths = [wordings].flat().map((text) => widthOf(text, style));
+  const box = { x, y, width: left + 8 + (widths.find((each) => each <= room) ?? room), height: CHIP_HEIGHT };
+  const className = classes('tinted-chip', options.className);
+  canvas.shape(key, box, { tone: 'plain', ...options, radius: 6, className }, () => [
+    tag('rect', { class: 'frame', width: box.width, height: box.height, rx: 6 }),
+    options.icon && icon(options.icon, 6, 4, 14),
+    canvas.text(left, CHIP_HEIGHT / 2, wordings, style),
+  ]);
+  return box;
+}
+
+/**
+ * A small title above a part of a scene.
+ *
+ * @param {Canvas} canvas
+ * @param {string} key
+ * @param {Point} point
+ * @param {string} text
+ */
+export const heading = (canvas, key, point, text) =>
+  canvas.label(key, point, text.toLocaleUpperCase(), { size: 12, bold: true, color: 'soft' });
+
+/**
+ * A bar that is partly filled, for the `content` of a shape.
+ *
+ * @param {Box} box
+ * @param {number} part From 0 to 1.
+ * @param {string} [tone]
+ */
+export const bar = ({ x, y, width, height }, part, tone) =>
+  tag(
+    'g',
+    { class: classes('meter', tone && `tone-${tone}`) },
+    tag('rect', { class: 'track', x, y, width, height, rx: height / 2 }),
+    tag('rect', {
+      class: 'level',
+      x,
+      y,
+      width: Math.round(clamp(part, 0, 1) * width),
+      height,
+      rx: height / 2,
+    }),
+  );
+
+/**
+ * A filled circle with a number, or with a cross if there is none.
+ *
+ * @param {Canvas} canvas
+ * @param {string} key
+ * @param {Point} centre
+ * @param {number | null} number
+ * @param {string} tone
+ */
+export function marker(canvas, key, [x, y], number, tone) {
+  canvas.shape(key, { x: x - 11, y: y - 11, width: 22, height: 22 }, { tone, className: 'marker' }, () => [
+    tag('circle', { cx: 11, cy: 11, r: 11 }),
+    number === null
+      ? icon(X, 4, 4, 14, 'on-badge')
+      : canvas.text(11, 11, String(number), { size: 12, bold: true, color: 'inverse', anchor: 'middle' }),
+  ]);
+}
+
+/**
+ * A line along a path. It ends in a head, in a cross (the message is lost), or in nothing.
+ *
+ * @param {Canvas} canvas
+ * @param {string} key
+ * @param {Point[]} points From `curve`, or the corners of a straight line.
+ * @param {object} [options]
+ * @param {string} [options.tone] Without one, the line is thin and grey.
+ * @param {'head' | 'cross' | 'none'} [options.end]
+ * @param {boolean} [options.dashed]
+ * @param {number} [options.number] Its place in a chain of events.
+ * @param {number} [options.numberAt] Where the number stands, from 0 to 1.
+ * @param {boolean} [options.flows] Whether dots travel along it while the clock runs.
+ * @param {string} [options.act] What a click does, such as "depth:messages:components/cp-1/etcd".
+ */
+export function arrow(canvas, key, points, options = {}) {
+  const { tone, end = 'head', number, act } = options;
+  const [tip, before] = [points[points.length - 1], points[points.length - 2]];
+  const turn = (Math.atan2(tip[1] - before[1], tip[0] - before[0]) * 180) / Math.PI;
+  const d = pathOf(points);
+  const className = classes('arrow', tone && `toned tone-${tone}`, options.dashed && 'dashed');
+  canvas.layers.lines.push(
+    tag(
+      'g',
+      { key, class: className, motion: 'fade', 'data-act': act, 'aria-hidden': 'true' },
+      act && tag('path', { key: 'hit', class: 'hit', d }),
+      tag('path', { key: 'line', class: 'line', d }),
+      options.flows && canvas.input.viewer.isMoving && tag('path', { key: 'flow', class: 'flow', d }),
+      end === 'head' &&
+        tag('path', {
+          key: 'head',
+          class: 'tip',
+          d: 'M0 0L-9 -4.5V4.5Z',
+          transform: `translate(${tip[0].toFixed(1)} ${tip[1].toFixed(1)}) rotate(${turn.toFixed()})`,
+        }),
+    ),
+  );
+  if (tone)
+    for (let step = 0; step <= 10; step += 1) {
+      const [x, y] = pointAlong(points, step / 10);
+      canvas.occupied.push({ x: x - 3, y: y - 3, width: 6, height: 6 });
+    }
+  if (end === 'cross') marker(canvas, `${key}/cross`, tip, null, 'fail');
+  if (number)
+    marker(canvas, `${key}/number`, pointAlong(points, options.numberAt ?? 0.5), number, tone ?? 'plain');
+}

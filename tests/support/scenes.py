@@ -1,0 +1,52 @@
+"""Samples for the tests of the scenes: what a page has at an instant, as the input of a scene's `draw`."""
+
+import copy
+from collections.abc import Iterator
+from typing import Any
+
+from courses import catalogue
+from courses.learning.consumers import questions_of
+from k8sarch.cluster import parse_duration
+from k8sarch.explain.scenes import SCENES
+from k8sarch.sandbox.engine.frames import projection_of
+from k8sarch.sandbox.projection.turning_points import COMMAND
+from k8sarch.sandbox.web.trial import Trial
+
+
+def sample(trial: Trial, scene: str, focus: str = "") -> dict[str, Any]:
+    """Return the input of a scene for the present instant of a trial, without its size."""
+    sandbox = trial.sandbox
+    message = projection_of(sandbox)
+    found = {
+        "scene": scene,
+        "focus": focus,
+        "now": message["at"],
+        "projection": {key: message[key] for key in ("tables", "at", "number")},
+        "tables": SCENES[scene](sandbox.cluster, focus, hides=sandbox.hides),
+    }
+    return copy.deepcopy(found)
+
+
+def lesson_stops(number: str) -> Iterator[tuple[Trial, dict[str, Any]]]:
+    """Play the answer of a lesson. Yields the trial at its start, at each turning point and at its end, with
+    the row of that turning point."""
+    course = catalogue.current()
+    lesson = course.numbered(number)
+    given = (course.clusters[lesson.cluster], questions_of(lesson))
+    whole = Trial(*given, lesson.task.answer, lesson.files)
+    points = [point for point in whole.turning_points() if point["event"] != COMMAND]
+    trial = Trial(*given, [], lesson.files)
+    cluster = trial.sandbox.cluster
+    points = [point for point in points if point["at"] >= cluster.now]
+    yield trial, {"message": "start", "of": ""}
+    for line in lesson.task.answer:
+        if not line.startswith("run "):
+            trial.play([line])
+            continue
+        end = cluster.now + parse_duration(line.removeprefix("run "))
+        while points and points[0]["at"] <= end:
+            point = points.pop(0)
+            trial.play([f"run {max(point['at'] - cluster.now, 0)}us"])
+            yield trial, point
+        trial.play([f"run {end - cluster.now}us"])
+    yield trial, {"message": "end", "of": ""}

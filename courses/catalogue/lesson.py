@@ -241,8 +241,9 @@ class Lesson:
     """One lesson. Two are equal only if they are the same object.
 
     `number` is the number of the module's folder and of the file, such as "6.1". `slug` is the rest of the
-    file name. `remember` sums the lesson up in one or two sentences. `reading` lists pages of the
-    official documentation: (title, URL). `chain` is for the handout; see `chains.py`.
+    file name. `title` names the topic, unless the lesson is an incident. `remember` sums the lesson up in one
+    or two sentences. `reading` lists pages of the official documentation: (title, URL). `chain` is
+    for the handout; see `chains.py`.
     """
 
     number: str
@@ -255,6 +256,7 @@ class Lesson:
     parts: tuple[Part, ...] = field(repr=False)
     module_slug: str = ""
     words: tuple[Word, ...] = ()
+    subtitle: str = ""
     remember: str = ""
     reading: tuple[tuple[str, str], ...] = ()
     chain: tuple[tuple[str, str], ...] = field(default=(), repr=False)

@@ -18,7 +18,18 @@ from courses.catalogue.lesson import Lesson, LessonError, Part, Prose
 from courses.catalogue.yaml_text import Mapping, YamlError
 from courses.limits import LESSON_CHARACTERS_MAX
 
-FRONT_MATTER = {"title", "number", "minutes", "cluster", "goal", "remember", "reading", "sources", "speaks"}
+FRONT_MATTER = {
+    "title",
+    "subtitle",
+    "number",
+    "minutes",
+    "cluster",
+    "goal",
+    "remember",
+    "reading",
+    "sources",
+    "speaks",
+}
 FRONT_MATTER_NEEDED = ("title", "minutes", "cluster", "goal", "sources")
 NO_WORDS = Glossary()
 
@@ -60,6 +71,7 @@ def parse(
             slug=slug,
             module_slug=module_slug,
             title=keys.text(front_matter, "title", path, 1),
+            subtitle=keys.optional_text(front_matter, "subtitle", path, 1),
             minutes=keys.number(front_matter, "minutes", path, 1),
             cluster=keys.text(front_matter, "cluster", path, 1),
             goal=keys.text(front_matter, "goal", path, 1),

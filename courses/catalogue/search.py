@@ -84,7 +84,7 @@ def texts_of(lesson: Lesson) -> dict[int, str]:
     """The texts of a lesson, by their weight."""
     return {
         TITLE: lesson.title,
-        SUMMARY: f"{lesson.goal} {lesson.remember}",
+        SUMMARY: f"{lesson.subtitle} {lesson.goal} {lesson.remember}",
         COMMAND: " ".join(part.details for part in lesson.task.parts) if lesson.task else "",
         TEXT: _prose_of(lesson.parts),
     }

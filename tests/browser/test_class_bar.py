@@ -20,8 +20,8 @@ def console(new_page: Callable[..., Page], site: Server) -> Iterator[Page]:
     page = new_page()
     sign_in(page, site)
     page.locator(".lesson-pop summary").click()
-    page.locator(".lesson-pop button", has_text="The long wait").click()
-    expect(page.locator(".lesson-pop summary")).to_contain_text("The long wait")
+    page.locator(".lesson-pop button", has_text="Node failure and pod eviction").click()
+    expect(page.locator(".lesson-pop summary")).to_contain_text("Node failure and pod eviction")
     yield page
     page.goto(re.sub(r"\?.*", "", page.url))
     for close in (
@@ -64,14 +64,18 @@ def hand_out(console: Page, kind: str, button: str, **fields: str) -> None:
 def test_gathering_redirects_each_page_to_the_lesson_once(console, learner, site):
     amara = learner("Gathered")
     amara.goto(f"{site.address}/sandboxes/")
-    expect(amara.locator("#class-bar-pace")).to_contain_text("Your class is at 6.1 The long wait")
+    expect(amara.locator("#class-bar-pace")).to_contain_text(
+        "Your class is at 6.1 Node failure and pod eviction"
+    )
 
     pace(console, "Gather here")
     amara.wait_for_url(f"**{LESSON}")
     expect(amara.locator("#class-bar-pace")).to_contain_text("Your instructor brought the class here.")
 
     amara.goto(f"{site.address}/lessons/")
-    expect(amara.locator("#class-bar-pace")).to_contain_text("Your class is gathered at 6.1 The long wait")
+    expect(amara.locator("#class-bar-pace")).to_contain_text(
+        "Your class is gathered at 6.1 Node failure and pod eviction"
+    )
     expect(amara).to_have_url(f"{site.address}/lessons/")
     pace(console, "Gather here")
     amara.wait_for_url(f"**{LESSON}")

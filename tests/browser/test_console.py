@@ -134,11 +134,11 @@ def test_class_lesson_is_chosen_in_the_header(site, new_page):
     lesson = instructor.locator("#class-lesson")
 
     lesson.locator("summary").click()
-    lesson.get_by_role("button", name="The long wait").click()
+    lesson.get_by_role("button", name="Node failure and pod eviction").click()
 
-    expect(lesson.locator("summary")).to_have_text("6.1 The long wait")
+    expect(lesson.locator("summary")).to_have_text("6.1 Node failure and pod eviction")
     instructor.reload()
-    expect(lesson.locator("summary")).to_have_text("6.1 The long wait")
+    expect(lesson.locator("summary")).to_have_text("6.1 Node failure and pod eviction")
 
 
 def test_console_links_to_the_class_pages(site, new_page):

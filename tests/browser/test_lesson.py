@@ -171,7 +171,7 @@ def test_lesson_can_be_completed_by_mouse(at):
     expect(strip).to_contain_text("Lesson complete")
 
     page.goto(page.url.replace(LESSON, "/lessons/"))
-    row = page.locator(".lesson-list li", has_text="The long wait")
+    row = page.locator(".lesson-list li", has_text="Node failure and pod eviction")
     assert row.locator(".is-earned").all_inner_texts() == ["predicted", "experiment checked", "explained"]
 
 

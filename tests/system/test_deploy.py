@@ -1,5 +1,5 @@
 """The files in deploy/: the published schemas and our own API server accept the manifests, and the lesson
-"How this site runs" shows the same ones. No test builds the image or starts a container."""
+7.5 shows the same ones. No test builds the image or starts a container."""
 
 import json
 import os

@@ -49,26 +49,27 @@ def test_page_shows_a_class_moving_from_a_dead_server(
     page.get_by_role("link", name="Servers").click()
     summary, text = page.locator("[data-summary]"), page.locator("[data-text]")
     expect(summary).to_have_text("1 server is ready.")
-    expect(page.locator("[data-process] .pod").first).to_be_visible()
+    expect(page.locator("[data-class]").first).to_be_visible()
     take_pictures(page, "operators-sqlite")
 
     write(TWO_SERVERS + DEMO_CLASS_GOES_TO.format("one"))
     page.reload()
     one, two = page.locator("[data-process='one']"), page.locator("[data-process='<i>two']")
-    expect(one.locator(".pod.ready")).to_have_count(1)
+    expect(one.locator("[data-class]")).to_have_count(1)
 
     page.route("**/operators/state/", lambda route: route.abort())
     expect(summary).to_contain_text("Connection lost.")
     write("UPDATE homes_process SET until = datetime('now') WHERE name = 'one'")
     page.unroute("**/operators/state/")
     expect(summary).to_have_text("1 server is ready. one: heartbeat late.")
-    expect(one.locator(".pod.unknown")).to_have_count(1)
+    expect(one.locator("[data-class].is-unknown")).to_have_count(1)
 
     write(DEMO_CLASS_GOES_TO.format("<i>two") + "DELETE FROM homes_process WHERE name = 'one'")
-    expect(one.locator(".machine.lost")).to_contain_text("dead")
-    expect(two).to_contain_text("Demo classwas on one")
+    expect(one.locator(".host.lost")).to_contain_text("dead")
+    expect(two.locator("[data-class]")).to_contain_text("was on one")
+    take_pictures(page, "operators-moved")
     page.get_by_text("The picture as text").click()
-    expect(text.locator("section", has_text="<i>two, Ready")).to_contain_text("Demo class, members: ")
+    expect(text.locator("section", has_text="<i>two, Ready")).to_contain_text("Demo class, ")
 
     page.set_viewport_size(PHONE)
     assert page.evaluate("document.documentElement.scrollWidth") <= PHONE["width"]

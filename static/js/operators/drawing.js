@@ -1,21 +1,26 @@
-/** Draws processes and classes with the shapes of the stage, and says the same as text. Pure. */
-import { patterns } from '../sandbox/stage/shapes/background.js';
-import { draw as drawMachine } from '../sandbox/stage/shapes/machine.js';
-import { aggregate, draw as drawPod } from '../sandbox/stage/shapes/pod.js';
-import { inMinutes, inSeconds, joinLabel, tag, textLine, textWidth, truncate } from '../sandbox/stage/tag.js';
+/** Draws processes and classes with the shapes of the scenes, and says the same as text. Pure. */
+import { CircleHelp, CircleOff, Server, Users, ZapOff } from 'lucide';
 import { t, whole } from '../sandbox/i18n.js';
+import { grid } from '../sandbox/scenes/kit/boxes.js';
+import { Canvas, widthOf } from '../sandbox/scenes/kit/canvas.js';
+import { icon } from '../sandbox/scenes/kit/icons.js';
+import { bar, card, tile } from '../sandbox/scenes/kit/shapes.js';
+import { classes, inMinutes, inSeconds, joinLabel, tag } from '../sandbox/stage/tag.js';
+
+/** @import { TextStyle } from '../sandbox/scenes/kit/canvas.js' */
 
 // Sizes in px before a machine is scaled to its column.
-const WIDTH = 340;
-const PAD = 12;
+const WIDTH = 356;
+const PAD = 14;
 const INNER = WIDTH - 2 * PAD;
-const HEAD = 140; // above the pods
-const ROW = 96;
-const COLUMNS = 3;
-const ROWS_MIN = 2; // so that a machine seldom grows when classes arrive
-const PITCH = INNER / COLUMNS;
-const FIGURES = [0, 62, 128, 230]; // where each begins; the last two have long names
-const LINES = 3; // under a pod
+const HEAD = 154; // above the classes
+const TILE = 46;
+const GAP = 6;
+const ROWS_MIN = 3; // so that a machine seldom grows when classes arrive
+const FIGURES = [0, 60, 126, 232]; // where each begins; the last two have long names
+
+/** @type {TextStyle} */
+const NOTE = { size: 12, color: 'soft' };
 
 const WORDS = {
   ready: 'Ready',
@@ -24,7 +29,12 @@ const WORDS = {
   dead: t('dead'),
   ended: t('ended'),
 };
-const POD_STATES = { late: 'unknown', dead: 'stopped', ended: 'stopped' };
+/** How the classes of a process look if it does not serve them. */
+const UNSERVED = {
+  late: { icon: CircleHelp, className: 'is-unknown' },
+  dead: { icon: CircleOff, className: 'is-stopped' },
+  ended: { icon: CircleOff, className: 'is-stopped' },
+};
 
 /**
  * The machines that are not ready, or else the number of machines. It changes seldom, because screen readers
@@ -49,83 +59,89 @@ export function summary(machines, notDrawn) {
  */
 export function pictures(machines, lease, servedBy) {
   const slots = Math.max(...machines.map((machine) => machine.classes.length + (hidden(machine) ? 1 : 0)));
-  const rows = Math.max(ROWS_MIN, Math.ceil(slots / COLUMNS));
-  return [
-    tag('svg', { key: 'patterns', class: 'patterns' }, patterns()),
-    ...machines.map((machine) => drawProcess(machine, rows, lease, machine.id === servedBy)),
-  ];
+  const rows = Math.max(ROWS_MIN, slots);
+  return machines.map((machine) => drawProcess(machine, rows, lease, machine.id === servedBy));
 }
 
 function drawProcess(machine, rows, lease, isYours) {
   const { address, state, ended } = machine;
-  const height = HEAD + rows * ROW + 28;
-  const slots = Array.from({ length: rows * COLUMNS }, (_, slot) => ({
-    x: PAD + PITCH * ((slot % COLUMNS) + 0.5),
-    y: HEAD + ROW * Math.floor(slot / COLUMNS) + 28,
-    r: 23,
-    big: true,
-    labelY: 0,
-  }));
-  const free = slots.slice(machine.classes.length);
+  const box = { x: 0, y: 0, width: WIDTH, height: HEAD + rows * (TILE + GAP) + 30 };
+  const canvas = new Canvas(/** @type {any} */ ({ ...box, viewer: {} }));
+  const color = ended ? 'fail' : state === 'ready' ? 'soft' : 'wait';
+  const className = classes('host', ended && 'lost unpowered', state === 'late' && 'dashed tone-wait');
+  const foot = box.height - 19;
+  card(canvas, 'process', box, { layer: 'back', className }, () => [
+    icon(ended ? ZapOff : Server, PAD, 14, 17),
+    canvas.text(PAD + 25, 23, shortened(machine.name, INNER - 125), { size: 15, bold: true }),
+    canvas.text(WIDTH - PAD, 23, WORDS[state], { size: 12, bold: state !== 'ready', color, anchor: 'end' }),
+    canvas.text(PAD, 46, origin(machine), { ...NOTE, width: INNER }),
+    machine.lease_left !== null && leaseBar(canvas, machine, lease),
+    ...(ended ? [] : figures(machine)).map(([name, value], column) => [
+      canvas.text(PAD + FIGURES[column], 114, value, { size: 17, bold: true }),
+      canvas.text(PAD + FIGURES[column], 133, name, NOTE),
+    ]),
+    !ended && canvas.text(PAD, foot, people(machine), NOTE),
+    isYours &&
+      tag(
+        'g',
+        { key: 'yours', class: 'tone-you' },
+        canvas.text(WIDTH - PAD, foot, t('served you this page'), {
+          size: 12,
+          bold: true,
+          color: 'tone',
+          anchor: 'end',
+        }),
+      ),
+  ]);
+  const cells = grid({ x: PAD, y: HEAD, width: INNER }, rows, { columns: 1, height: TILE, gap: GAP });
+  machine.classes.forEach((each, row) => drawClass(canvas, each, machine, cells[row]));
+  if (hidden(machine) > 0)
+    tile(canvas, 'more', cells[machine.classes.length], {
+      icon: Users,
+      title: t('{rest} more', { rest: hidden(machine) }),
+    });
   return tag(
     'svg',
     {
       key: address,
-      class: `picture ${state}`,
-      viewBox: `-1 -1 ${WIDTH + 2} ${height + 2}`,
+      class: 'scene',
+      viewBox: `-1 -1 ${WIDTH + 2} ${box.height + 2}`,
       'data-process': machine.name,
     },
-    drawMachine({
-      name: shortened(machine.name, INNER - 100, 14, true),
-      row: { role: 'worker' },
-      place: { x: 0, y: 0, width: WIDTH, height, headY: 23, nameX: PAD },
-      word: WORDS[state],
-      lost: Boolean(ended),
-    }),
-    textLine(PAD, 41, truncate(origin(machine), INNER, 11), 'caption'),
-    machine.lease_left !== null && leaseBar(machine, lease),
-    !ended &&
-      figures(machine).flatMap(([name, value], column) => [
-        textLine(PAD + FIGURES[column], 111, value, 'figure'),
-        textLine(PAD + FIGURES[column], 125, name, 'caption'),
-      ]),
-    machine.classes.flatMap((each, slot) => pod(each, machine, slots[slot])),
-    hidden(machine) > 0 && aggregate({ node: address, count: hidden(machine), place: free.shift() }),
-    free.map(({ x, y }) => tag('circle', { class: 'slot', cx: x, cy: y, r: 1.5 })),
-    !ended && textLine(PAD, height - 12, people(machine), 'caption'),
-    isYours && textLine(WIDTH - PAD, height - 12, t('served you this page'), 'yours end'),
+    canvas.finish(box.height).trees,
   );
 }
 
-function leaseBar(machine, lease) {
+function leaseBar(canvas, machine, lease) {
   const [name, left] = leaseWords(machine);
-  const part = machine.ended ? 0 : Math.min(machine.lease_left / lease, 1);
+  const isLate = machine.state === 'late';
+  const style = { size: 12, color: isLate ? 'wait' : 'ink' };
   return tag(
     'g',
-    { key: 'lease', class: 'lease' },
-    textLine(PAD, 67, name),
-    textLine(WIDTH - PAD, 67, left, 'strong end'),
-    tag('rect', { class: 'bar-track', x: PAD, y: 73, width: INNER, height: 6 }),
-    tag('rect', { class: 'part', x: PAD, y: 73, width: part * INNER, height: 6 }),
+    { key: 'lease' },
+    canvas.text(PAD, 73, name, style),
+    canvas.text(WIDTH - PAD, 73, left, { ...style, bold: true, anchor: 'end' }),
+    bar(
+      { x: PAD, y: 85, width: INNER, height: 6 },
+      machine.ended ? 0 : machine.lease_left / lease,
+      isLate ? 'wait' : 'ok',
+    ),
   );
 }
 
-function pod({ id, name, members, from }, machine, place) {
-  const state = POD_STATES[machine.state] ?? 'ready';
-  const row = { shape: (id % 8) + 1, nickname: String(members), app: '', node: machine.name };
-  const hasMoved = from && state === 'ready';
-  const lines = wrapped(name, PITCH - 6, hasMoved ? LINES - 1 : LINES);
-  const below = (line, words, kind) => textLine(place.x, place.y + 38 + 13 * line, words, `middle ${kind}`);
-  return [
-    drawPod({ key: `${machine.id}/${id}`, row, place, state, word: '', motion: 'appear' }),
-    tag(
-      'g',
-      { key: `name/${id}`, 'data-class': id },
-      lines.map((words, line) => below(line, words, state === 'stopped' ? 'caption' : 'strong')),
-      hasMoved &&
-        below(lines.length, t('was on {name}', { name: shortened(from, PITCH - 46, 11) }), 'caption'),
+function drawClass(canvas, { id, name, members, from }, machine, box) {
+  const unserved = UNSERVED[machine.state];
+  tile(canvas, `${machine.id}/${id}`, box, {
+    icon: Users,
+    title: name,
+    detail: joinLabel(
+      memberCount(members),
+      from && !unserved && t('was on {name}', { name: shortened(from, INNER / 2) }),
     ),
-  ];
+    tone: unserved ? 'plain' : `app${(id % 8) + 1}`,
+    attributes: { 'data-class': id },
+    ...unserved,
+  });
 }
 
 /** The text alternative of the pictures. */
@@ -156,11 +172,7 @@ export const asText = (machines, servedBy) =>
             tag(
               'li',
               { key: id },
-              joinLabel(
-                name,
-                t('members: {members}', { members }),
-                from && t('was on {name}', { name: from }),
-              ),
+              joinLabel(name, memberCount(members), from && t('was on {name}', { name: from })),
             ),
           ),
           hidden(machine) > 0 && tag('li', { key: 'more' }, t('{rest} more', { rest: hidden(machine) })),
@@ -169,6 +181,8 @@ export const asText = (machines, servedBy) =>
   );
 
 const hidden = (machine) => machine.class_count - machine.classes.length;
+
+const memberCount = (count) => (count === 1 ? t('1 member') : t('{count} members', { count }));
 
 const origin = ({ address, release, age, ended }) =>
   joinLabel(
@@ -202,20 +216,8 @@ function roughly(seconds) {
 }
 
 /** The names of a Deployment's pods differ at the end, so keep that. */
-function shortened(name, width, size, bold = false) {
+function shortened(name, width) {
   let rest = name;
-  while (rest.length > 1 && textWidth(rest, size, bold) > width) rest = `…${rest.slice(2)}`;
+  while (rest.length > 1 && widthOf(rest, { size: 15, bold: true }) > width) rest = `…${rest.slice(2)}`;
   return rest;
-}
-
-function wrapped(name, width, lines) {
-  if (lines === 1) return [truncate(name, width, 11, true)];
-  const words = name.split(' ');
-  let count = words.length;
-  while (count > 1 && textWidth(words.slice(0, count).join(' '), 11, true) > width) count -= 1;
-  const rest = words.slice(count).join(' ');
-  return [
-    truncate(words.slice(0, count).join(' '), width, 11, true),
-    ...(rest ? wrapped(rest, width, lines - 1) : []),
-  ];
 }

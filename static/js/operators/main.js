@@ -50,6 +50,6 @@ async function refresh() {
   setTimeout(refresh, begun + PERIOD - Date.now());
 }
 
-setLetterWidths(measureLetters(root));
 show(first);
+document.fonts.ready.then(() => setLetterWidths(measureLetters(root)));
 setTimeout(refresh, PERIOD);

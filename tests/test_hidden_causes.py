@@ -24,6 +24,7 @@ from courses import catalogue
 from courses.catalogue.lesson import Lesson, Prose
 from courses.learning import progress
 from k8sarch.cluster import ClusterSpec, command_from, seconds, spec_from
+from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox import api as sandboxes
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.sandbox import Sandbox
@@ -183,6 +184,8 @@ async def socket_text(socket: WebsocketCommunicator, sandbox: Sandbox) -> str:
     )
     things = ("machines/worker-2", "nodes/worker-2", "machines/worker-3", "components/cp-1/etcd")
     text += await responses_to(socket, *({"do": "why", "of": of} for of in things))
+    scenes = ({"do": "scene", "name": name, "focus": of} for name in SCENES for of in ("", *things))
+    text += await responses_to(socket, *scenes)
     # In a branch that begins before the colleague's commands, these run while the page is open.
     text += await responses_to(socket, {"do": "go", "at": seconds(5)}, look)
     text += await run_to(socket, sandbox, seconds(31))
@@ -218,6 +221,7 @@ async def test_no_page_socket_or_export_tells_a_hidden_cause(monkeypatch):
                 text += await responses_to(other, {"do": "hello"})
                 await other.disconnect()
         assert sandbox.hides and '"kind":"because"' in text and '"kind":"printed"' in text
+        assert all(f'"kind":"scene","name":"{name}"' in text for name in SCENES)
         leaks += [f"the socket of {lesson.number} tells: {answer}" for answer in told(text, [lesson])]
 
     leaks += await sync_to_async(lambda: list(page_leaks(world, records)))()

@@ -159,6 +159,14 @@ class ComponentView:
 
 
 @dataclass(frozen=True, slots=True)
+class ShowScene:
+    """Send the rows of a scene from now on. The name "" ends that."""
+
+    name: str
+    focus: str = ""
+
+
+@dataclass(frozen=True, slots=True)
 class KeepMoment:
     """Save the instant that is shown as a moment, for a link. `of`: what is selected, or None."""
 
@@ -217,6 +225,7 @@ Request = (
     | Why
     | Caused
     | ComponentView
+    | ShowScene
     | Read
     | KeepMoment
     | Complete

@@ -40,6 +40,7 @@ MESSAGES = (
     {"do": "say", "line": "The network"},
     {"do": "interrupt", "line": "get pods -w"},
     {"do": "component_view", "level": "messages", "of": "components/cp-1/etcd", "between": ["a"], "last": 1},
+    {"do": "scene", "name": "node", "focus": "pods/shop/web-*"},
     {"do": "read", "id": "a", "what": "object", "of": "pods/shop/web"},
     {"do": "run_until", "condition": "change", "at": 1},
     {"do": "go", "at": 1},

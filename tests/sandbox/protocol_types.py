@@ -393,6 +393,15 @@ class CausedMessage(TypedDict):
     missing: str | None
 
 
+class SceneMessage(TypedDict):
+    kind: Literal["scene"]
+    name: str
+    focus: str
+    rows: list[tuple[str, str, dict[str, Any] | None]]
+    whole: bool
+    tables: NotRequired[list[str] | None]
+
+
 class ComponentViewMessage(TypedDict):
     kind: Literal["component_view"]
     level: Literal["map", "inside", "messages", "bytes"]
@@ -487,6 +496,7 @@ _REQUEST_KEYS: dict[str, dict[str, Any]] = {
     "drop_branch": {"branch": str},
     "why": {"of": str, "unasked": NotRequired[bool]},
     "caused": {"of": str},
+    "scene": {"name": str, "focus": str},
     "component_view": {
         "level": Literal["map", "inside", "messages", "bytes"],
         "of": str,

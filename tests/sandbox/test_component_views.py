@@ -56,18 +56,18 @@ async def test_socket_has_one_view_until_it_leaves_or_closes():
         await viewer.receive("component_view")
         await viewer.send({"do": "component_view", "level": "messages", "of": "components/cp-1/api-server"})
         await viewer.receive("component_view")
-        second = dict(host.views.requests[record.id])
+        second = list(host.views.opened[record.id])
         await viewer.send({"do": "component_view", "level": "map"})
         await viewer.send({"do": "why", "of": "nodes/worker-1"})
         await viewer.receive("because")
-        after = dict(host.views.requests)
+        after = dict(host.views.opened)
         await viewer.send(ETCD)
         await viewer.receive("component_view")
         sandbox = host.worker.sandboxes[record.id]
 
-    assert [view.level for view in second.values()] == ["messages"]
+    assert [view.level for view in second] == ["messages"]
     assert record.id not in after
-    assert not host.views.requests and not host.views.shown and sandbox.output.messages is None
+    assert not host.views.opened and sandbox.output.messages is None
 
 
 async def test_view_shared_by_two_viewers_is_computed_once(monkeypatch):

@@ -316,6 +316,7 @@ MESSAGES: dict[str, tuple[dict[str, Any], str]] = {
     "attend": ({"level": "map"}, WATCH),
     "why": ({"of": "nodes/worker-1"}, WATCH),
     "caused": ({"of": "change/1"}, WATCH),
+    "scene": ({"name": "node", "focus": "machines/worker-1"}, WATCH),
     "component_view": ({"level": "map"}, WATCH),
     "read": ({"what": "document", "of": "nodes/worker-1"}, WATCH),
     "inject": ({"fault": "power_off", "machine": "worker-1"}, DRIVE),

@@ -23,7 +23,6 @@ from k8sarch.cluster import ApiCall, ByInstructor, Command, HangUp, Tape, releas
 from k8sarch.sandbox.engine import collector, memory, travel_requests
 from k8sarch.sandbox.engine.admission import Admission, Notify
 from k8sarch.sandbox.engine.collector import Collector
-from k8sarch.sandbox.engine.component_views import ComponentViews
 from k8sarch.sandbox.engine.connection import CLOSER, Connection
 from k8sarch.sandbox.engine.connections import Connections
 from k8sarch.sandbox.engine.failover import Failover
@@ -34,6 +33,7 @@ from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.saving import Saver
 from k8sarch.sandbox.engine.slicer import Slicer
 from k8sarch.sandbox.engine.verdicts import Verdicts
+from k8sarch.sandbox.engine.views import Views
 from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import (
     APPROACH_SECONDS,
@@ -76,7 +76,7 @@ class Host:
         self.worker = Worker()
         self.connections = Connections(self.leave)
         self.verdicts = Verdicts(self.worker)
-        self.views = ComponentViews(self.worker)
+        self.views = Views(self.worker)
         self._publisher = Publisher(self.worker, self.connections, self.verdicts, self.views)
         self.saver = Saver(self.worker)
         self.slicer = Slicer(self.worker)

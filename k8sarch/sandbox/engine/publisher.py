@@ -1,15 +1,15 @@
-"""Sends the frames, verdicts and component views of the sandboxes to their connections."""
+"""Sends the frames, verdicts and views of the sandboxes to their connections."""
 
 import time
 from typing import Any
 from uuid import UUID
 
-from k8sarch.sandbox.engine.component_views import ComponentViews
 from k8sarch.sandbox.engine.connection import CLOSER
 from k8sarch.sandbox.engine.connections import Connections
 from k8sarch.sandbox.engine.frames import branches_of, comparison_of
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.verdicts import Verdicts
+from k8sarch.sandbox.engine.views import Views
 from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.requests import encoded
 
@@ -17,9 +17,7 @@ from k8sarch.sandbox.requests import encoded
 class Publisher:
     """Turns what `worker` has computed into messages."""
 
-    def __init__(
-        self, worker: Worker, connections: Connections, verdicts: Verdicts, views: ComponentViews
-    ) -> None:
+    def __init__(self, worker: Worker, connections: Connections, verdicts: Verdicts, views: Views) -> None:
         self._worker, self._connections, self._verdicts, self._views = worker, connections, verdicts, views
 
     async def send_everything(self, sandbox_id: UUID) -> None:
@@ -61,7 +59,7 @@ class Publisher:
                 await self._connections.send_frames(sandbox.id, now)
 
     async def send_due(self, now: float) -> None:
-        """Send the frames that are due at `now` (monotonic), and what is new in the component views."""
+        """Send the frames that are due at `now` (monotonic), and what is new in the views."""
         for sandbox_id in self._connections.with_due_frames(now):
             await self._connections.send_frames(sandbox_id, now)
         for sandbox_id, text, connections in self._views.due():

@@ -3,17 +3,18 @@ inside. Each sandbox has a budget of computing time for them."""
 
 import time
 from collections.abc import Generator, Iterator
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext
 from typing import Any
 from uuid import UUID
 
 from django.utils.translation import gettext as _
 
 from k8sarch.cluster import Change
+from k8sarch.explain import components
 from k8sarch.sandbox.engine.connection import Connection
 from k8sarch.sandbox.engine.host import Host
 from k8sarch.sandbox.engine.sandbox import Sandbox
-from k8sarch.sandbox.requests import ComponentView, RequestError
+from k8sarch.sandbox.requests import ComponentView, RequestError, ShowScene
 
 
 async def open_component_view(
@@ -21,15 +22,39 @@ async def open_component_view(
 ) -> None:
     """Open the inside of a component for a connection that has joined, or return it to the map. Raises
     RequestError."""
-    if connection not in host.connections.of(sandbox_id):
-        raise RequestError(_("Send hello first: it asks for the projection of the cluster."))
-    sandbox = await host.open(sandbox_id)
+    sandbox = await _joined(host, sandbox_id, connection)
     if request.level == "map":
-        host.views.close(sandbox, connection)
+        host.views.close(sandbox, connection, ComponentView)
         return
+    try:
+        components.check(sandbox.cluster, request.level, request.of, request.between)
+    except components.UnknownPlace as error:
+        raise RequestError(str(error)) from error
     with _reasoning(sandbox):
         text = host.views.open(sandbox, connection, request)
-    await connection.send(text)
+    if text is not None:
+        await connection.send(text)
+
+
+async def open_scene(host: Host, sandbox_id: UUID, connection: Connection, request: ShowScene) -> None:
+    """Send the rows of a scene to a connection from now on. If the budget is spent, the first ones come with
+    the next round of views. Raises RequestError."""
+    sandbox = await _joined(host, sandbox_id, connection)
+    if not request.name:
+        host.views.close(sandbox, connection, ShowScene)
+        return
+    has_room = sandbox.reasons.has_room(time.monotonic())
+    with _reasoning(sandbox) if has_room else nullcontext():
+        text = host.views.open(sandbox, connection, request, computes=has_room)
+    if text is not None:
+        await connection.send(text)
+
+
+async def _joined(host: Host, sandbox_id: UUID, connection: Connection) -> Sandbox:
+    """Return the sandbox of a connection. Raises RequestError if it has not joined."""
+    if connection not in host.connections.of(sandbox_id):
+        raise RequestError(_("Send hello first: it asks for the projection of the cluster."))
+    return await host.open(sandbox_id)
 
 
 async def because(host: Host, sandbox_id: UUID, of: str) -> dict[str, Any]:

@@ -63,6 +63,7 @@ from k8sarch.sandbox.requests import (
     RequestError,
     RunUntil,
     Seen,
+    ShowScene,
     StartOver,
     Step,
     ToBranch,
@@ -92,9 +93,8 @@ HOME_TURNING_POINTS = (
 )
 LONG_MESSAGE = 32 * 1024  # characters; compressing them takes about a millisecond
 GONE = 4404
-WATCHES = (
-    Hello | Seen | Attend | Why | Caused | ComponentView | Read
-)  # the requests of a viewer who only watches
+# the requests of a viewer who only watches
+WATCHES = Hello | Seen | Attend | Why | Caused | ComponentView | ShowScene | Read
 BEFORE_HELLO = Hello | Seen | Attend | Other  # the requests that need no running cluster
 # the requests of a viewer of a copy
 TRAVELS = WATCHES | Pace | Go | Step | RunUntil | Approach | Live | ToBranch | Compare
@@ -304,6 +304,8 @@ class SandboxConsumer(PromptConsumer):
                 await self.send(text_data=protocol.encoded(effects))
             case ComponentView():
                 await questions.open_component_view(host, self.sandbox_id, self.connection, request)
+            case ShowScene():
+                await questions.open_scene(host, self.sandbox_id, self.connection, request)
             case KeepMoment(of):
                 await self._keep_moment(of)
             case Read() | Complete() | Fields():

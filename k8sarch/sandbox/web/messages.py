@@ -132,6 +132,11 @@ REQUESTS: dict[str, tuple[Request, ...]] = {
         ),
         Request({"do": "caused", "of": "change/812"}, "Asks for everything that a change has caused."),
         Request(
+            {"do": "scene", "name": "node", "focus": "pods/shop/web-*"},
+            "Asks for the rows of a scene, now and whenever they change. `focus` is a reference that may "
+            "contain `*`, or empty. It replaces the earlier scene of this socket; an empty `name` ends that.",
+        ),
+        Request(
             {"do": "component_view", "level": "inside", "of": "components/cp-1/etcd"},
             "Opens the inside of a component. The server sends the view again whenever it changes. `level` "
             "is `map`, `inside`, `messages` or `bytes`; `map` closes the view. `between` and `kinds` choose "
@@ -271,6 +276,16 @@ ANSWERS: dict[str, Answer] = {
             "counts": "`[kind, number]`, the most frequent first",
             "tree": "the changes as a tree, or null",
             "missing": "a sentence if there is no such change, else null",
+        },
+    ),
+    "scene": Answer(
+        "The rows of a scene, from `explain/scenes/`: all of them after the request, then those that change.",
+        {
+            "name": "as in the request",
+            "focus": "as in the request",
+            "rows": "`[table, key, row]`; a row replaces the earlier one, and null removes it",
+            "whole": "whether these are all rows",
+            "tables": "only with `whole`: the names of all tables, or null if the rows could not be computed",
         },
     ),
     "component_view": Answer(

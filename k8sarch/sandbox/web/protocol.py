@@ -20,6 +20,7 @@ from k8sarch.cluster import (
     needs_shell,
 )
 from k8sarch.explain import OF_MAX
+from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.engine import connection
 from k8sarch.sandbox.limits import (
     APPROACH_SECONDS,
@@ -53,6 +54,7 @@ from k8sarch.sandbox.requests import (
     RequestError,
     RunUntil,
     Seen,
+    ShowScene,
     StartOver,
     Step,
     ToBranch,
@@ -169,6 +171,8 @@ def request_from(content: dict[str, Any], files: Mapping[str, str] = NO_FILES) -
             return Caused(_word(content, "of", most=OF_MAX))
         case "component_view":
             return _component_view(content)
+        case "scene":
+            return _scene(content)
         case "moment":
             return KeepMoment(None if content.get("of") is None else _word(content, "of", most=300))
         case "read":
@@ -256,6 +260,14 @@ def _component_view(content: dict[str, Any]) -> ComponentView:
         raise RequestError(_("The last index of a log is a number. Nothing was changed."))
     between, kinds = _words(content, "between"), _words(content, "kinds")
     return ComponentView(content["level"], _word(content, "of", most=300), between, kinds, last)
+
+
+def _scene(content: dict[str, Any]) -> ShowScene:
+    """Raises RequestError."""
+    name, focus = content.get("name"), content.get("focus", "")
+    if name not in ("", *SCENES):
+        raise RequestError(_("The scenes are {names}.").format(names=", ".join(SCENES)))
+    return ShowScene(name, "" if focus == "" else _word(content, "focus", most=OF_MAX))
 
 
 def _words(content: dict[str, Any], key: str) -> tuple[str, ...]:

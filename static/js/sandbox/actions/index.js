@@ -9,6 +9,7 @@ import { drawerActions } from './drawer.js';
 import { openMenu } from './fault_menu.js';
 import { machineActions } from './machines.js';
 import { playbackActions } from './playback.js';
+import { sceneActions } from './scenes.js';
 import { selectionActions } from './selection.js';
 import { terminalActions } from './terminal.js';
 
@@ -28,6 +29,7 @@ const ACTIONS = {
   ...drawerActions,
   ...machineActions,
   ...playbackActions,
+  ...sceneActions,
   ...selectionActions,
   ...terminalActions,
 };

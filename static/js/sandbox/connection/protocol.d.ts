@@ -399,6 +399,15 @@ export interface CausedMessage {
   missing: string | null;
 }
 
+export interface SceneMessage {
+  kind: 'scene';
+  name: string;
+  focus: string;
+  rows: [string, string, Record<string, any> | null][];
+  whole: boolean;
+  tables?: string[] | null;
+}
+
 export interface ComponentViewMessage {
   kind: 'component_view';
   level: 'map' | 'inside' | 'messages' | 'bytes';
@@ -467,6 +476,7 @@ export type ServerMessage =
   | PrintedMessage
   | BecauseMessage
   | CausedMessage
+  | SceneMessage
   | ComponentViewMessage
   | ReadMessage
   | CompletionsMessage
@@ -505,6 +515,7 @@ export type Request =
   | { do: 'drop_branch'; branch: string }
   | { do: 'why'; of: string; unasked?: boolean }
   | { do: 'caused'; of: string }
+  | { do: 'scene'; name: string; focus: string }
   | { do: 'component_view'; level: 'map' | 'inside' | 'messages' | 'bytes'; of: string; last?: number; between?: string[]; kinds?: string[] }
   | { do: 'read'; what: string; of: string; before?: number }
   | { do: 'complete'; line: string }

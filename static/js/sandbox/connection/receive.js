@@ -56,6 +56,8 @@ export function receive(page, message, effects) {
     case 'caused':
       if (causes.consequences?.of === message.of) causes.consequences.answer = message;
       return;
+    case 'scene':
+      return page.scene.receive(message);
     case 'component_view':
       return effects.showComponentView(message);
     case 'read':
@@ -211,6 +213,7 @@ function onNewSocket(page) {
   );
   page.connection.detailLevel = 'map';
   page.connection.minDelay = Infinity;
+  page.send(page.scene.request);
   if (page.depths.isOpen) page.send(page.depths.request);
 }
 

@@ -6,6 +6,7 @@ import { Depths } from './depths.js';
 import { Drawer } from './drawer.js';
 import { Playback } from './playback.js';
 import { EMPTY } from './projection.js';
+import { Scene } from './scene.js';
 import { Selection } from './selection.js';
 import { Terminal } from './terminal.js';
 import { Timeline } from './timeline.js';
@@ -19,6 +20,7 @@ export class Page {
   playback = new Playback();
   timeline = new Timeline();
   branches = new Branches();
+  scene = new Scene();
   selection = new Selection();
   causes = new Causes();
   depths = new Depths();

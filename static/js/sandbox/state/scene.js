@@ -1,0 +1,58 @@
+/** @import { Request, SceneMessage } from '../connection/protocol.js' */
+
+/** The scene that the stage shows, and the rows that only this scene needs. */
+export class Scene {
+  /** A key of SCENES in scenes/index.js. */
+  name = 'cluster';
+  /** What the scene is about: a reference that may contain *, or "". */
+  focus = '';
+  /**
+   * The rows by table and key. Null until they have arrived. A table is replaced, never modified.
+   *
+   * @type {Record<string, Record<string, any>> | null}
+   */
+  tables = null;
+
+  /**
+   * The request that tells the server which rows to send.
+   *
+   * @returns {Request}
+   */
+  get request() {
+    return { do: 'scene', name: this.name, focus: this.focus };
+  }
+
+  /**
+   * Change the scene. While only the focus changes, the old rows stay until the new ones arrive.
+   *
+   * @param {string} name
+   * @param {string} focus
+   * @returns {boolean} Whether it is another scene or focus.
+   */
+  set(name, focus) {
+    if (name === this.name && focus === this.focus) return false;
+    if (name !== this.name) this.tables = null;
+    Object.assign(this, { name, focus });
+    return true;
+  }
+
+  /**
+   * Apply rows from the server, unless the scene has changed meanwhile.
+   *
+   * @param {SceneMessage} message
+   */
+  receive({ name, focus, rows, whole, tables: names }) {
+    if (name !== this.name || focus !== this.focus) return;
+    if (whole) this.tables = names ? Object.fromEntries(names.map((table) => [table, {}])) : null;
+    if (!this.tables) return;
+    // Users choose the keys. A Map takes "__proto__" like any other.
+    const changed = new Map();
+    for (const [table, key, row] of rows) {
+      if (!changed.has(table)) changed.set(table, new Map(Object.entries(this.tables[table] ?? {})));
+      if (row === null) changed.get(table).delete(key);
+      else changed.get(table).set(key, row);
+    }
+    this.tables = { ...this.tables };
+    for (const [table, all] of changed) this.tables[table] = Object.fromEntries(all);
+  }
+}

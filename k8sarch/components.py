@@ -5,13 +5,20 @@ The browser has the same table in static/js/sandbox/scenes/kit/icons.js.
 
 import re
 from dataclasses import dataclass
+from functools import cache
 
 from lucide import _render_icon  # its public functions need Django or Jinja
 
 BUILT_IN = (
     "Deployment|ReplicaSet|StatefulSet|DaemonSet|Job|CronJob|EndpointSlice|[Nn]amespace"
-    "|[Nn]ode[ -]lifecycle|[Tt]aint[ -]eviction|[Aa]ttach[/ -]detach"
+    "|[Nn]ode(?:[ -]lifecycle)?|[Tt]aint[ -]eviction|[Aa]ttach[/ -]detach"
 )
+
+
+@cache
+def icon_svg(name: str, size: int = 14) -> str:
+    """A Lucide icon as an `<svg>` element in the colour of the text, hidden from screen readers."""
+    return re.sub(r">\s+<", "><", _render_icon(name, size, aria_hidden="true")).strip()
 
 
 @dataclass(frozen=True, slots=True)
@@ -22,8 +29,7 @@ class Component:
     words: str  # a regular expression for its names in a text
 
     def icon_svg(self, size: int = 14) -> str:
-        """The icon as an `<svg>` element in the colour of the text, hidden from screen readers."""
-        return re.sub(r">\s+<", "><", _render_icon(self.icon, size, aria_hidden="true")).strip()
+        return icon_svg(self.icon, size)
 
 
 COMPONENTS = {

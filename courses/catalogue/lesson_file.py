@@ -117,6 +117,7 @@ def _tokens(body: str, path: Path | str, first_line: int, speaks: Mapping) -> li
     for token in tokens:
         prose.check_token(token, path, first_line)
     prose.link_shapes(tokens, speaks)
+    prose.link_components(tokens)
     return tokens
 
 

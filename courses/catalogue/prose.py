@@ -16,10 +16,12 @@ from pygments.lexers import get_lexer_by_name
 from pygments.util import ClassNotFound
 
 from courses.catalogue.lesson import LessonError
+from k8sarch import components
 
 SHAPE = re.compile(r"[a-zA-Z0-9*][a-zA-Z0-9./>*_-]*", re.ASCII)
 HYPHENATED = re.compile(r"(?<!\S)(?:(?=\S*-)\S{2,24}(?!\S)|-[^\s=]{1,22})")
 BEFORE_UNIT = re.compile(r"(?<=\d) (?=(?:ms|s|min|h|[kMG]i?B)\b|%)")
+COMPONENTS_IN_PARAGRAPH_MAX = 3  # more colours than this make a paragraph hard to read
 SAFE_LINK = re.compile(r"(https://|/(?!/)|#)[^\s\"'<>\\]*", re.ASCII)
 
 
@@ -65,6 +67,13 @@ def _header_cell(renderer: RendererHTML, tokens: Sequence[Token], index: int, *m
     return renderer.renderToken(tokens, index, *more)
 
 
+def _link(renderer: RendererHTML, tokens: Sequence[Token], index: int, *more: Any) -> str:
+    """Begin a link. One to a component begins with its icon."""
+    component = components.referred_to(str(tokens[index].attrs.get("data-shape", "")))
+    return renderer.renderToken(tokens, index, *more) + (component.icon_svg() if component else "")
+
+
+MARKDOWN.add_render_rule("link_open", _link)
 MARKDOWN.add_render_rule("code_inline", _code)
 MARKDOWN.add_render_rule("text", _text)
 MARKDOWN.add_render_rule("th_open", _header_cell)
@@ -78,6 +87,24 @@ def link_shapes(tokens: list[Token], words: Mapping[str, str]) -> None:
     for word, shape in words.items():
         if shape not in linked:
             next((token for token in inlines if _link_first(token, word, shape)), None)
+
+
+def link_components(tokens: list[Token]) -> None:
+    """Link the first name of each component in each section. A section begins at a heading or a fence."""
+    linked: set[components.Component | None] = set()
+    for before, token in zip(tokens, tokens[1:], strict=False):
+        if before.type in ("heading_open", "fence"):
+            linked = set()
+        if before.type != "paragraph_open":
+            continue
+        shapes = [str(child.attrs.get("data-shape", "")) for child in token.children or ()]
+        here = {component for shape in shapes if (component := components.referred_to(shape))}
+        for match in components.NAMES.finditer(token.content):
+            component = components.named_by(match)
+            is_wanted = component not in linked | here and len(here) < COMPONENTS_IN_PARAGRAPH_MAX
+            if is_wanted and _link_first(token, match[0], f"components/*/{component.key}"):
+                here.add(component)
+        linked |= here
 
 
 def _link_first(token: Token, word: str, shape: str) -> bool:
@@ -99,6 +126,10 @@ def _link_first(token: Token, word: str, shape: str) -> bool:
 
 
 def _shape_attributes(shape: str) -> dict[str, str | int | float]:
+    """Without a stage, the name of a component leads to its reference page."""
+    if component := components.referred_to(shape):
+        address = f"/components/{component.key}/"
+        return {"class": f"component-name tone-{component.key}", "href": address, "data-shape": shape}
     return {"class": "shape", "href": "#stage", "data-shape": shape}
 
 

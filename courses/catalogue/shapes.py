@@ -9,22 +9,13 @@ from fnmatch import fnmatchcase
 from itertools import chain
 
 from courses.catalogue.lesson import Question
+from k8sarch.components import COMPONENTS, NAMES, named_by
 
 PROGRAMS = {
     "cp": ("etcd", "api-server", "scheduler", "controller-manager"),
     "worker": ("kubelet", "runtime", "kube-proxy"),
 }
-PROGRAM_WORDS = {
-    "API server": "api-server",
-    "controller": "controller-manager",
-    "etcd": "etcd",
-    "kube-proxy": "kube-proxy",
-    "kubelet": "kubelet",
-    "runtime": "runtime",
-    "scheduler": "scheduler",
-}
 MACHINE = re.compile(r"\b(cp|worker)-\d+\b")
-PROGRAM_NAMES = {"api-server": "API server", "kube-proxy": "kube-proxy", "etcd": "etcd"}
 
 
 def all_shapes(spec: Mapping[str, object]) -> Iterable[str]:
@@ -54,16 +45,16 @@ def name_of(shape: str) -> str:
     if kind == "machines":
         return rest
     machine, _, program = rest.partition("/")
-    return f"{PROGRAM_NAMES.get(program, program)} of {machine}"
+    return f"{COMPONENTS[program].name if program in COMPONENTS else program} of {machine}"
 
 
 def in_sentence(message: str) -> str:
     """A pattern for the component that a sentence names first, or for its machine; "" if it names neither."""
-    program = min((word for word in PROGRAM_WORDS if word in message), key=message.index, default="")
+    program = NAMES.search(message)
     machine = MACHINE.search(message)
     if not program:
         return f"machines/{machine[0]}" if machine else ""
-    name = PROGRAM_WORDS[program]
+    name = named_by(program).key
     is_there = machine is not None and name in PROGRAMS[machine[1]]
     return f"components/{machine[0] if machine and is_there else '*'}/{name}"
 

@@ -8,7 +8,7 @@ from django import template
 from django.core.cache import caches
 from django.template.loader import render_to_string
 from django.urls import reverse
-from django.utils.html import escape
+from django.utils.html import escape, format_html
 from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
@@ -18,6 +18,7 @@ from courses.catalogue import Module, prose, shapes
 from courses.catalogue.lesson import Figure, Lesson, Question, Task
 from courses.learning.reports import Score
 from courses.models import Step
+from k8sarch import components
 from k8sarch.cluster import command_from, typed_in
 from k8sarch.diagrams import figure_svg
 from k8sarch.explain.story import PLACEHOLDER
@@ -182,6 +183,20 @@ register.filter("shape_in", shapes.in_sentence)
 
 
 @register.filter
+def actor_icon(message: str) -> SafeString:
+    """The icon of the learner, or of the component that a sentence names first, in its colour."""
+    name = components.NAMES.search(message)
+    if message.startswith("You "):
+        tone, icon = "you", "user"
+    elif name:
+        component = components.named_by(name)
+        tone, icon = component.key, component.icon
+    else:
+        tone, icon = "plain", "activity"
+    return format_html('<span class="actor tone-{}">{}</span>', tone, mark_safe(components.icon_svg(icon)))
+
+
+@register.filter
 def as_json(value: object) -> str:
     """JSON for an HTML attribute; the template escapes it."""
     return json.dumps(value)
@@ -213,8 +228,8 @@ def describe_look(target: str) -> str:
         return _("a pod of %(app)s") % {"app": name}
     if kind == "services":
         return _("Service %(name)s") % {"name": name}
-    if kind == "components" and "*" in target:
-        return _("a box labelled %(program)s") % {"program": shapes.PROGRAM_NAMES.get(name, name)}
+    if "*" in target and (component := components.referred_to(target)):
+        return _("a box labelled %(program)s") % {"program": component.name}
     return shapes.name_of(target) if kind in ("machines", "components") else name
 
 

@@ -9,7 +9,7 @@ from courses.catalogue.glossary import Glossary
 from courses.catalogue.lesson import LessonError, Word
 
 POD, NODE = Word("pod", "It runs."), Word("node", "It carries.")
-NODE_CONTROLLER = Word("node controller", "It looks.")
+NODE_SELECTOR = Word("node selector", "It looks.")
 LOG = Word("log", "A list.")
 FRONT = "---\ntitle: T\nminutes: 5\ncluster: small\ngoal: G\nsources: S\n---\n"
 
@@ -30,10 +30,10 @@ def test_the_first_use_of_a_term_is_a_button_and_later_ones_are_not():
 
 
 def test_longest_term_is_marked_whole():
-    lesson = parse_lesson("The node controller sees a node.", NODE, NODE_CONTROLLER)
+    lesson = parse_lesson("The node selector sees a node.", NODE, NODE_SELECTOR)
 
-    assert ">node controller</button> sees a <button" in lesson.parts[0].html
-    assert lesson.words == (NODE, NODE_CONTROLLER)
+    assert ">node selector</button> sees a <button" in lesson.parts[0].html
+    assert lesson.words == (NODE, NODE_SELECTOR)
 
 
 @pytest.mark.parametrize("body", ["## A pod", "`pod`", "[pod](shape:pods/shop/web)", "a pod-like thing"])

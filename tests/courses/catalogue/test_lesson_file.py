@@ -63,7 +63,7 @@ def test_one_choice_is_right_and_wrong_ones_name_misconceptions():
 def test_shape_link_highlights_shape():
     html = parse_lesson("See the [kubelet](shape:components/worker-2/kubelet).").parts[0].html
 
-    assert '<a class="shape" href="#stage" data-shape="components/worker-2/kubelet">kubelet</a>' in html
+    assert 'href="/components/kubelet/" data-shape="components/worker-2/kubelet"><svg' in html
 
 
 def test_html_in_prose_is_escaped():
@@ -200,10 +200,8 @@ def test_speaks_links_first_use_of_word():
     )
 
     assert html.count("data-shape") == 1
-    assert (
-        '</strong> <a class="shape" href="#stage" data-shape="components/worker-1/kubelet">kubelet</a> and'
-        in html
-    )
+    assert '</strong> <a class="component-name tone-kubelet"' in html
+    assert 'data-shape="components/worker-1/kubelet"' in html
 
 
 def test_a_shape_that_the_prose_links_itself_is_not_linked_twice():

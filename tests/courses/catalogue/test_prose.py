@@ -1,5 +1,7 @@
 """What the Markdown of a lesson becomes, beyond CommonMark."""
 
+import re
+
 from courses.catalogue import prose
 
 
@@ -13,3 +15,25 @@ def test_empty_header_of_a_table_is_an_ordinary_cell():
     html = prose.render(prose.MARKDOWN.parse("| | free |\n|---|---|\n| CPU | 3 |"))
 
     assert "<td></td>\n<th>free</th>" in html
+
+
+def linked_components(text):
+    tokens = prose.MARKDOWN.parse(text)
+    prose.link_components(tokens)
+    return re.findall(r'href="/components/([\w-]+)/".*?</svg>(.*?)</a>', prose.render(tokens))
+
+
+def test_component_is_linked_once_in_a_section_and_never_in_headings_or_code():
+    text = "`etcd` and the kubelets.\n\nThe kubelet.\n\n## The scheduler\n\nA kubelet, a Job controller."
+
+    assert linked_components(text) == [
+        ("kubelet", "kubelets"),
+        ("kubelet", "kubelet"),
+        ("controller-manager", "Job controller"),
+    ]
+
+
+def test_fourth_component_of_a_paragraph_waits_for_the_next_one():
+    text = "etcd, scheduler, kubelet and the container runtime.\n\nThe runtime."
+
+    assert [word for _, word in linked_components(text)] == ["etcd", "scheduler", "kubelet", "runtime"]

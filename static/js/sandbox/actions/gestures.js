@@ -5,6 +5,7 @@
  * data-see ("pods/shop/web-x").
  */
 
+import { matchesReference } from '../scenes/kit/references.js';
 import { hasView } from '../state/depths.js';
 import { chooseInTab } from './drawer.js';
 import { closeMenu } from './fault_menu.js';
@@ -260,11 +261,12 @@ function linkWordsToShapes(page) {
   document.addEventListener('click', (event) => {
     const word = /** @type {Element} */ (event.target).closest('a[data-shape]');
     const pattern = word?.getAttribute('data-shape');
-    if (!pattern) return;
-    event.preventDefault();
-    const thing = [...root.querySelectorAll('[data-see]')].find(
-      (each) => each.getAttribute('data-see') === pattern,
+    if (!pattern || event.ctrlKey || event.metaKey) return;
+    const things = [...root.querySelectorAll('[data-see]')].filter((each) =>
+      matchesReference(pattern, each.getAttribute('data-see') ?? ''),
     );
-    if (thing) select(page, pattern, { origin: thing });
+    // The name of a component that is not in the picture leads to its reference page.
+    if (things.length || word?.matches('.shape')) event.preventDefault();
+    if (things.length === 1) select(page, things[0].getAttribute('data-see') ?? '', { origin: things[0] });
   });
 }

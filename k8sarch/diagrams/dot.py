@@ -13,9 +13,15 @@ from html import escape
 
 import graphviz
 
+from k8sarch.components import COMPONENTS
+
 POINTS_AN_INCH = 72
 NAME_SIZE = 13
 FACT_SIZE = 11
+PADDING = 9  # pixels between a box and its text
+BADGE = 22  # pixels: the side of the square behind an icon
+INDENT = BADGE + 5  # how far it moves the text
+LETTER_WIDTH = 0.58  # em, on average in Inter. Graphviz measures in Helvetica, which is narrower.
 
 
 @dataclass(frozen=True, slots=True)
@@ -92,7 +98,7 @@ def as_dot(drawing: Drawing, links: Mapping[str, str]) -> str:
         splines="line" if drawing.placed else "true",
     )
     graph.attr(
-        "node", shape="box", fontname="Helvetica", fontsize=str(NAME_SIZE), margin="0.19,0.11", height="0.3"
+        "node", shape="box", fontname="Helvetica", fontsize=str(NAME_SIZE), margin="0.14,0.11", height="0.3"
     )
     graph.attr("edge", fontname="Helvetica", fontsize=str(FACT_SIZE), arrowsize="0.65")
     framed = {key for frame in drawing.frames for key in frame.boxes}
@@ -135,12 +141,22 @@ def put_box(graph: graphviz.Digraph, box: Box, links: Mapping[str, str]) -> None
     if box.size:
         width, height = box.size
         attributes |= {"width": inches(width), "height": inches(height), "fixedsize": "true"}
+    elif box.shape == "box":
+        attributes["width"] = inches(least_width(box))
     if box.at:
         across, down = box.at
         attributes["pos"] = f"{inches(across)},{inches(-down)}!"
     if box.lesson in links:
         attributes["href"] = links[box.lesson]
     graph.node(box.key, label=label(box.name, box.fact), **attributes)
+
+
+def least_width(box: Box) -> int:
+    """Return the pixels that a box needs for its icon and its text."""
+    widths = [len(line) * NAME_SIZE for line in box.name.splitlines()]
+    widths += [len(line) * FACT_SIZE * 0.9 for line in box.fact.splitlines()]  # not bold
+    indent = INDENT if box.kind in COMPONENTS else 0
+    return round(max(widths, default=0) * LETTER_WIDTH) + 2 * PADDING + indent
 
 
 def label(name: str, fact: str = "") -> str:

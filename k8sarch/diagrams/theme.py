@@ -12,12 +12,13 @@ import re
 from dataclasses import dataclass, replace
 from xml.etree import ElementTree
 
-from k8sarch.diagrams.dot import FACT_SIZE, NAME_SIZE, Drawing
+from k8sarch.components import COMPONENTS, icon_svg
+from k8sarch.diagrams.dot import BADGE, FACT_SIZE, INDENT, NAME_SIZE, PADDING, Drawing
 from k8sarch.paths import STATIC
 
 SVG = "http://www.w3.org/2000/svg"
 XLINK = "http://www.w3.org/1999/xlink"
-PADDING = 9  # pixels between a box and its text
+ICON = 14  # pixels
 LINE_HEIGHTS: dict[float, float] = {NAME_SIZE: 17.0, FACT_SIZE: 14.0}
 DESCENT = 0.27  # the part of a line's height that is below the baseline
 COLUMN = 432  # pixels: the text column of a lesson; a narrower figure is centred in it
@@ -32,9 +33,11 @@ class Style:
     stroke: str = "none"
     width: str = "1.3"
     dash: str = ""
-    radius: str = "4"
+    radius: str = "9"
     name: str = "ink"
-    fact: str = "ink3"
+    fact: str = "ink2"
+    icon: str = ""  # of Lucide; it stands before the text, on a square in the colour `badge`
+    badge: str = "none"
     hatch: bool = False  # for things that are unknown or being deleted
     struck: bool = False  # its name is struck through
     keeps: bool = False  # keep the outline from Graphviz instead of drawing a rectangle
@@ -65,26 +68,43 @@ def pod_styles() -> dict[str, Style]:
     return styles
 
 
+def component_styles() -> dict[str, Style]:
+    """Return three styles for each component, such as "etcd": the component itself, a step or a role in it
+    ("in-etcd"), and an arrow from it ("from-etcd")."""
+    styles: dict[str, Style] = {}
+    for key, component in COMPONENTS.items():
+        styles |= {
+            key: Style(f"{key}-tint", icon=component.icon, badge=key),
+            f"in-{key}": Style(f"{key}-tint", name=key),
+            f"from-{key}": Style(key, key, "1.5", fact=key),
+        }
+    return styles
+
+
 STYLES = {
-    "component": Style("surface", "ink2"),
+    "component": Style("surface", "line2", "1"),
     "standby": Style("none", "line2", "1", "3 3", name="ink2"),
-    "object": Style("sunken", "line2", "1", radius="0"),
+    "object": Style("paper", "line", "1"),
     "unknown": Style("unkbg", "unk", "1.3", "4 3"),
     "waiting": Style("waitbg", "wait", "1.3", "4 3", name="wait", fact="ink2"),
     "lost": Style("failbg", "fail", "1.75", name="fail", fact="ink2"),
-    "you": Style("youbg", "you", "1.3", name="you", fact="ink2"),
-    "span": Style("sunken", "line2", "1", radius="0"),
+    "you": Style("youbg", name="you"),
+    "span": Style("unkbg", "line2", "1", radius="0"),
+    "waiting-span": Style("waitbg", "wait", "1", radius="0"),
+    "refusal": Style("failbg", name="fail"),
     "tick": Style("ink", "ink", "1", radius="0"),
     "plain": Style(name="ink2"),
-    "frame": Style("none", "line2", "1.25", radius="6"),
+    "frame": Style("none", "line", "1.25", radius="12"),
     "machine": Style("surface", "line2", "1.25", radius="6"),
     "machine-lost": Style("paper", "fail", "1.75", radius="6", fact="fail"),
     "stopped": Style("none", "off", "1.3", name="ink3", struck=True),
     "zone": Style("none", "line", "1", radius="8"),
     "asks": Style("ink2", "ink2", "1.3", fact="ink2"),
+    "from-you": Style("you", "you", "1.5", fact="you"),
     "watches": Style("ink2", "ink2", "1.3", "4 3", fact="ink2"),
     "axis": Style("line2", "line2", "1", fact="ink3"),
     "loses": Style("fail", "fail", "1.3", "4 3", fact="fail"),
+    **component_styles(),
     **pod_styles(),
 }
 FRAMED = ("frame", "machine", "machine-lost")  # their text is at the top
@@ -97,7 +117,7 @@ def tokens() -> dict[str, str]:
     return {name: light for name, light, _dark in TOKEN.findall(TOKENS.read_text())}
 
 
-def as_file(svg: str, face: str = "Arial, Helvetica, sans-serif") -> str:
+def as_file(svg: str, face: str = "Inter, Arial, Helvetica, sans-serif") -> str:
     """Return a drawing as a separate file, black on white, with fixed colours and a font. The custom
     properties of the page do not exist there, so everything would be black."""
     colours = tokens() | {"paper": "#FFFFFF", "surface": "#FFFFFF", "ink": "#000000"}
@@ -192,26 +212,43 @@ def with_style(group: ElementTree.Element, name: str) -> ElementTree.Element:
                 over.set("fill", f"url(#{name}-hatch)")
     outlines = [part for part in target if part.tag.removeprefix(f"{{{SVG}}}") in OUTLINES]
     if role != "edge" and sides and (box := next(iter(outlines), None)) is not None:
-        align_text(target.findall(f"{{{SVG}}}text"), box, sides[0], framed=kind in FRAMED)
+        lines = target.findall(f"{{{SVG}}}text")
+        align_text(lines, box, sides[0], framed=kind in FRAMED, indent=INDENT if style.icon else 0)
+        if style.icon:
+            target.append(badge(box, style))
     return result
 
 
+def badge(box: ElementTree.Element, style: Style) -> ElementTree.Element:
+    """Draw the icon of a style at the left side of a box."""
+    left, top, _width, height = extent(box)
+    corner = f"translate({left + PADDING - 2:.2f} {top + (height - BADGE) / 2:.2f})"
+    group = ElementTree.Element(f"{{{SVG}}}g", {"transform": corner})
+    square = {"width": str(BADGE), "height": str(BADGE), "rx": "6", "fill": colour(style.badge)}
+    ElementTree.SubElement(group, f"{{{SVG}}}rect", square)
+    icon = ElementTree.fromstring(icon_svg(style.icon, ICON).replace("<svg ", f'<svg xmlns="{SVG}" ', 1))
+    margin = str((BADGE - ICON) // 2)
+    icon.attrib |= {"x": margin, "y": margin, "stroke": colour("surface")}
+    group.append(icon)
+    return group
+
+
 def align_text(
-    lines: list[ElementTree.Element], box: ElementTree.Element, side: str, *, framed: bool
+    lines: list[ElementTree.Element], box: ElementTree.Element, side: str, *, framed: bool, indent: int
 ) -> None:
     """Align a box's text: vertically in the middle, or at the top of a frame.
 
     Graphviz guesses the size of text without knowing the page's font, so the positions are computed here.
     """
     left, top, width, height = extent(box)
-    padding = 0 if box.attrib["stroke"] == "none" else PADDING
+    padding = 0 if box.attrib["stroke"] == box.attrib["fill"] == "none" else PADDING
     across, anchor = {
-        "left": (left + padding, "start"),
+        "left": (left + padding + indent, "start"),
         "centre": (left + width / 2, "middle"),
         "right": (left + width - padding, "end"),
     }[side]
     heights = [LINE_HEIGHTS[float(line.attrib["font-size"])] for line in lines]
-    base = top + (4 if framed else (height - sum(heights)) / 2)
+    base = top + (6 if framed else (height - sum(heights)) / 2)
     for line, line_height in zip(lines, heights, strict=True):
         base += line_height
         line.set("x", f"{across:.2f}")
@@ -285,7 +322,7 @@ def words(part: ElementTree.Element, style: Style, role: str) -> ElementTree.Ele
         },
     )
     if part.attrib.get("font-weight") == "bold":
-        result.set("font-weight", "700")
+        result.set("font-weight", "600")
     if is_name and style.struck:
         result.set("text-decoration", "line-through")
     result.text = (part.text or "").strip()

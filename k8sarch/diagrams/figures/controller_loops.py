@@ -17,21 +17,25 @@ PITCH = 44
 
 def drawing(data: Mapping[str, object]) -> Drawing:
     boxes = [
-        Box(f"head-{key}", text, "", kind="plain", size=(120, 24), at=(across, 0))
-        for key, text, across in (("reads", "reads", 62), ("loop", "loop", 216), ("writes", "writes", 370))
+        Box(f"head-{key}", text, "", kind="plain", size=(108, 24), at=(across, 0), side="centre")
+        for key, text, across in (
+            ("reads", "reads", 56),
+            ("loop", "controller", 212),
+            ("writes", "writes", 372),
+        )
     ]
     lines = []
     for number, (loop, reads, writes) in enumerate(LOOPS, start=1):
         down = number * PITCH - 8
         key = loop.replace(" ", "-")
         boxes += [
-            Box(f"reads-{key}", "", reads, kind="object", size=(118, 26), at=(62, down), side="centre"),
-            Box(f"loop-{key}", loop, "", "4.1", size=(136, 30), at=(216, down), side="centre"),
-            Box(f"writes-{key}", "", writes, kind="object", size=(118, 26), at=(370, down), side="centre"),
+            Box(f"reads-{key}", "", reads, kind="object", size=(108, 28), at=(56, down), side="centre"),
+            Box(f"loop-{key}", loop, "", "4.1", "controller-manager", (156, 34), (212, down)),
+            Box(f"writes-{key}", "", writes, kind="object", size=(116, 28), at=(372, down), side="centre"),
         ]
         lines += [
             Line(f"reads-{key}:e", f"loop-{key}:w", kind="watches"),
-            Line(f"loop-{key}:e", f"writes-{key}:w"),
+            Line(f"loop-{key}:e", f"writes-{key}:w", kind="from-controller-manager"),
         ]
     return Drawing(
         title="Six of the loops in the controller-manager",

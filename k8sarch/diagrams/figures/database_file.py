@@ -22,7 +22,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
         boxes.append(Box(f"step-{row}", name, fact, kind="plain", size=(424, 36), at=(217, down)))
         if row < len(ROWS) - 1:
             at = 5 + OBJECTS // 2, down + 36
-            boxes.append(Box(f"objects-{row}", "", "objects", size=(OBJECTS, 30), at=at))
+            boxes.append(Box(f"objects-{row}", "", "objects", kind="in-etcd", size=(OBJECTS - 3, 30), at=at))
         if rest:
             across = 5 + OBJECTS + REPORTS // 2
             lesson = "2.1" if rest == "history" else ""

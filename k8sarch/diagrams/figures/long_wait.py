@@ -19,7 +19,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
         LEFT + round((RIGHT - LEFT) * at / whole) for at in (0, grace, grace + toleration, whole)
     )
     boxes = [
-        Box("grace", "", kind="waiting", size=(unknown - cut, 26), at=((cut + unknown) // 2, BAR)),
+        Box("grace", "", kind="waiting-span", size=(unknown - cut, 26), at=((cut + unknown) // 2, BAR)),
         Box("toleration", "", kind="span", size=(deleted - unknown, 26), at=((unknown + deleted) // 2, BAR)),
         *(
             Box(f"tick-{number}", "", kind="tick", size=(2, 42), at=(across, BAR + 4))

@@ -18,7 +18,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
             "the kubelet sees a pod",
             "spec.nodeName is its own name",
             "5.1",
-            "object",
+            "kubelet",
             (230, 42),
             (118, 0),
         ),
@@ -28,7 +28,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
             "over the Container\nRuntime Interface",
             kind="plain",
             size=(136, 34),
-            at=(360, 22),
+            at=(350, 26),
         ),
     ]
     lines = []
@@ -36,17 +36,19 @@ def drawing(data: Mapping[str, object]) -> Drawing:
     for number, (key, asks, gets) in enumerate(STEPS, start=1):
         down = number * 70
         boxes += [
-            Box(key, f"{number}  {key}", asks, "5.1", size=(230, 42), at=(118, down)),
-            Box(f"runtime-{key}", "runtime", gets, "5.2", size=(136, 42), at=(360, down)),
+            Box(key, f"{number}. {key}", asks, "5.1", "in-kubelet", size=(230, 42), at=(118, down)),
+            Box(f"runtime-{key}", "runtime", gets, "5.2", "runtime", size=(148, 42), at=(354, down)),
         ]
-        lines += [Line(f"{above}:s", f"{key}:n"), Line(f"{key}:e", f"runtime-{key}:w")]
+        lines += [Line(f"{above}:s", f"{key}:n"), Line(f"{key}:e", f"runtime-{key}:w", kind="from-kubelet")]
         above = key
     down = (len(STEPS) + 1) * 70
     boxes += [
-        Box("status", "4  status", "Running, then Ready", "5.1", size=(230, 42), at=(118, down)),
-        Box("api", "API server", "stores the report", "1.1", size=(136, 42), at=(360, down)),
+        Box(
+            "status", "4. status", "Running, then Ready", "5.1", "in-kubelet", size=(230, 42), at=(118, down)
+        ),
+        Box("api", "API server", "stores the report", "1.1", "api-server", size=(148, 42), at=(354, down)),
     ]
-    lines += [Line(f"{above}:s", "status:n"), Line("status:e", "api:w")]
+    lines += [Line(f"{above}:s", "status:n"), Line("status:e", "api:w", kind="from-kubelet")]
     return Drawing(
         title="From bound to running",
         message="The kubelet sees a pod that carries the name of its node. It asks the container runtime "

@@ -14,7 +14,15 @@ def drawing(data: Mapping[str, object]) -> Drawing:
         "those it raises the term and is a candidate. With a majority of votes it leads. A leader "
         "that hears of a later term, or no longer hears a majority, is a follower again.",
         boxes=(
-            Box("follower", "follower", "copies the leader's log", "2.2", size=(190, 42), at=(130, 0)),
+            Box(
+                "follower",
+                "follower",
+                "copies the leader's log",
+                "2.2",
+                "in-etcd",
+                size=(190, 42),
+                at=(130, 0),
+            ),
             Box(
                 "asking",
                 "pre-candidate",
@@ -33,7 +41,7 @@ def drawing(data: Mapping[str, object]) -> Drawing:
                 (190, 42),
                 (130, 184),
             ),
-            Box("leader", "leader", "a heartbeat every 100 ms", "2.2", size=(190, 42), at=(130, 276)),
+            Box("leader", "leader", "a heartbeat every 100 ms", "2.2", "etcd", size=(190, 42), at=(130, 276)),
             Box("to-asking", "", f"silence for {silence}", kind="plain", size=(160, 24), at=(230, 46)),
             Box("to-candidate", "", "a majority would vote", kind="plain", size=(160, 24), at=(230, 138)),
             Box("to-leader", "", "a majority votes", kind="plain", size=(160, 24), at=(230, 230)),

@@ -14,18 +14,22 @@ STAGES = (
 
 
 def drawing(data: Mapping[str, object]) -> Drawing:
-    boxes = [Box("request", "kubectl", "a write", "0.2", "you", size=(200, 40), at=(120, 0))]
+    boxes = [Box("request", "kubectl", "a write", "0.2", "you", size=(210, 42), at=(120, 0))]
     lines = []
     above = "request"
     for number, (name, question, code, reason) in enumerate(STAGES, start=1):
         down = number * 62
-        boxes.append(Box(name, name, question, "1.1", size=(200, 40), at=(120, down)))
-        boxes.append(Box(f"no-{name}", f"{code} {reason}", "", kind="plain", size=(130, 30), at=(345, down)))
+        boxes.append(Box(name, name, question, "1.1", "in-api-server", size=(210, 42), at=(120, down)))
+        boxes.append(
+            Box(f"no-{name}", f"{code} {reason}", "", kind="refusal", size=(136, 30), at=(345, down))
+        )
         lines += [Line(f"{above}:s", f"{name}:n"), Line(f"{name}:e", f"no-{name}:w", kind="loses")]
         above = name
     down = (len(STAGES) + 1) * 62
-    boxes.append(Box("etcd", "etcd", "the object has a new revision", "2.2", size=(200, 40), at=(120, down)))
-    boxes.append(Box("watchers", "watchers", "hear of it", "4.1", "object", size=(130, 40), at=(345, down)))
+    boxes.append(
+        Box("etcd", "etcd", "the object has a new revision", "2.2", "etcd", size=(210, 42), at=(120, down))
+    )
+    boxes.append(Box("watchers", "watchers", "hear of it", "4.1", "object", size=(136, 42), at=(345, down)))
     lines += [Line(f"{above}:s", "etcd:n"), Line("etcd:e", "watchers:w", kind="watches")]
     return Drawing(
         title="The path of one write through the API server",

@@ -29,9 +29,17 @@ def drawing(data: Mapping[str, object]) -> Drawing:
             (230, 42),
             (216, 0),
         ),
-        Box("filter", "filter", "which nodes can?", "3.1", size=(150, 42), at=(216, 70)),
-        Box("score", "score", "which is best?", "3.1", size=(150, 42), at=(216, 236)),
-        Box("bind", "bind", f"spec.nodeName: {best['node']}", "3.1", size=(190, 42), at=(216, 306)),
+        Box("filter", "filter", "which nodes can?", "3.1", "scheduler", size=(150, 42), at=(216, 70)),
+        Box("score", "score", "which is best?", "3.1", "scheduler", size=(150, 42), at=(216, 236)),
+        Box(
+            "bind",
+            "bind",
+            f"spec.nodeName: {best['node']}",
+            "3.1",
+            "scheduler",
+            size=(190, 42),
+            at=(216, 306),
+        ),
     ]
     lines = [Line("queue:s", "filter:n"), Line("score:s", "bind:n")]
     pitch = 424 // len(nodes)

@@ -16,8 +16,12 @@ def drawing(data: Mapping[str, object]) -> Drawing:
             Box("slice", "EndpointSlice", "addresses of ready pods", "4.1", "object", (196, 42), (216, 22)),
             Box("worker-1", "worker-1", kind="frame", size=(196, 206), at=(102, 176)),
             Box("worker-2", "worker-2", kind="frame", size=(196, 206), at=(330, 176), side="right"),
-            Box("proxy-1", "kube-proxy", "watches, writes", "5.7", size=(148, 42), at=(102, 126)),
-            Box("proxy-2", "kube-proxy", "watches, writes", "5.7", size=(148, 42), at=(330, 126)),
+            Box(
+                "proxy-1", "kube-proxy", "watches, writes", "5.7", "kube-proxy", size=(148, 42), at=(102, 126)
+            ),
+            Box(
+                "proxy-2", "kube-proxy", "watches, writes", "5.7", "kube-proxy", size=(148, 42), at=(330, 126)
+            ),
             Box("rules-1", "rules", "web: .11 .12 .13", "5.7", "object", (148, 42), (102, 190)),
             Box("rules-2", "rules", "web: .11 .12 .13", "5.7", "object", (148, 42), (330, 190)),
             Box("packet", "a packet", "to Service web", "5.7", "you", (148, 42), (102, 250)),
@@ -26,10 +30,10 @@ def drawing(data: Mapping[str, object]) -> Drawing:
         lines=(
             Line("proxy-1:n", "slice:s", kind="watches"),
             Line("proxy-2:n", "slice:s", kind="watches"),
-            Line("proxy-1:s", "rules-1:n"),
-            Line("proxy-2:s", "rules-2:n"),
-            Line("packet:n", "rules-1:s"),
-            Line("rules-1:e", "pod:w"),
+            Line("proxy-1:s", "rules-1:n", kind="from-kube-proxy"),
+            Line("proxy-2:s", "rules-2:n", kind="from-kube-proxy"),
+            Line("packet:n", "rules-1:s", kind="from-you"),
+            Line("rules-1:e", "pod:w", kind="from-you"),
         ),
         placed=True,
     )

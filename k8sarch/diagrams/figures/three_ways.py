@@ -28,13 +28,13 @@ def drawing(data: Mapping[str, object]) -> Drawing:
     boxes = []
     for row, (name, lesson, rule, words) in enumerate(ROWS):
         down = 20 + row * PITCH
-        key = name.replace(" ", "-")
+        key = name.replace(" ", "-").lower()
         boxes.append(Box(f"{key}-rule", name, rule, kind="plain", size=(424, 36), at=(217, down)))
         for number, (across, word) in enumerate(zip(COLUMNS, words, strict=True), start=1):
-            kind = "standby" if word == "stands by" else "component"
+            kind = "standby" if word == "stands by" else key
             boxes.append(
                 Box(
-                    f"{key}-{number}", "", f"cp-{number} {word}", lesson, kind, (134, 30), (across, down + 38)
+                    f"{key}-{number}", "", f"cp-{number} {word}", lesson, kind, (134, 34), (across, down + 40)
                 )
             )
     return Drawing(

@@ -40,6 +40,8 @@ accounts = [
 ]
 
 learners = [
+    path("course/", views.course_page, name="course"),
+    path("components/<slug:component>/", views.component_page, name="component"),
     path("lessons/", views.lessons, name="lessons"),
     path("search/", views.search_lessons, name="search"),
     path("glossary/", views.glossary, name="glossary"),

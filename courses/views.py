@@ -1,4 +1,6 @@
-"""Public pages: home, all lessons, what is not simulated."""
+"""Public pages: home, the course and its lessons, the components, search, what is not simulated."""
+
+from typing import Any
 
 from django.contrib.auth.decorators import login_required
 from django.core.exceptions import PermissionDenied
@@ -12,32 +14,61 @@ from courses import catalogue, rights
 from courses.catalogue import search, simplifications
 from courses.classroom.faults.forms import fault_buttons
 from courses.gradebook import assignments
-from courses.learning import incidents, known, reports, reviews
+from courses.learning import course_map, incidents, known, reports, reviews
 from courses.models import Step
 from k8sarch.cluster import KINDS_WITHOUT_EFFECT
 from k8sarch.sandbox.web.identity import owner_of
 
 
+def _progress(request: HttpRequest) -> dict[str, Any]:
+    """How far the visitor is, on the whole course and on the path that was last chosen in this browser."""
+    course, owner = catalogue.current().course, owner_of(request.session)
+    path = course.path(request.session.get("path", ""))
+    steps, skipped = reports.steps_of(owner), known.known_lessons(owner)
+    following = reports.lesson_to_continue(course, path.slug if path else "", steps, skipped)
+    return {
+        "course": course,
+        "path": path,
+        "steps": steps,
+        "known": skipped,
+        "is_begun": bool(steps or skipped),
+        "next_lesson": following,
+        "map": course_map.map_of(course, steps, skipped, following),
+        "due_reviews": reviews.due_questions(owner, timezone.now()),
+    }
+
+
 @require_safe
 def home(request: HttpRequest) -> HttpResponse:
-    course = catalogue.current().course
-    owner = owner_of(request.session)
+    return render(request, "courses/catalogue/home.html", _progress(request))
+
+
+@require_safe
+def course_page(request: HttpRequest) -> HttpResponse:
+    """The course as a map of the architecture."""
+    context = _progress(request)
+    context["finished"] = sum(tile.done for tile in context["map"].tiles)
+    context["asked"] = assignments.assigned_lessons(owner_of(request.session))
+    return render(request, "courses/catalogue/course.html", context)
+
+
+@require_safe
+def component_page(request: HttpRequest, component: str) -> HttpResponse:
+    """The reference page of a component."""
+    course, owner = catalogue.current().course, owner_of(request.session)
+    page = course.components.get(component)
+    if page is None:
+        raise Http404(f"There is no component {component}.")
     steps, skipped = reports.steps_of(owner), known.known_lessons(owner)
-    first = reports.lesson_to_continue(course, request.session.get("path", ""), steps, skipped)
-    return render(
-        request,
-        "courses/catalogue/home.html",
-        {
-            "course": course,
-            "modules": course.modules,
-            "next_lesson": first,
-            "next_module": course.module_of(first) if first else None,
-            "is_begun": bool(steps or skipped),
-            "steps": steps,
-            "known": skipped,
-            "due_reviews": reviews.due_questions(owner, timezone.now()),
-        },
-    )
+    context = {
+        "course": course,
+        "component": page,
+        "talks": [(course.components[key], text) for key, text in page.talks],
+        "lessons": course_map.states_of(page.lessons, steps, skipped),
+        "related": course_map.states_of(page.related, steps, skipped),
+        "socket": f"/ws/home/{page.key}/",
+    }
+    return render(request, "courses/catalogue/component.html", context)
 
 
 @require_safe
@@ -47,22 +78,14 @@ def lessons(request: HttpRequest) -> HttpResponse:
     if "path" in request.GET:
         chosen = course.path(request.GET["path"])
         request.session["path"] = chosen.slug if chosen else ""
-    path = course.path(request.session.get("path", ""))
-    owner = owner_of(request.session)
-    steps, skipped = reports.steps_of(owner), known.known_lessons(owner)
+    context, owner = _progress(request), owner_of(request.session)
+    path = context["path"]
     on_path = path.lessons if path else course.lessons
-    context = {
-        "course": course,
-        "path": path,
+    context |= {
         "on_path": on_path,
-        "finished": sum(steps.get(lesson.number) == Step.DONE for lesson in on_path),
-        "next_lesson": reports.lesson_to_continue(course, path.slug if path else "", steps, skipped),
-        "is_begun": bool(steps or skipped),
+        "finished": sum(context["steps"].get(lesson.number) == Step.DONE for lesson in on_path),
         "modules": [path] if path else course.modules,
         "asked": assignments.assigned_lessons(owner),
-        "steps": steps,
-        "known": skipped,
-        "due_reviews": reviews.due_questions(owner, timezone.now()),
         "mark_kinds": reports.MarkKind.choices,
         "marks": reports.marks_of(owner),
         "incidents": incidents.earned_marks(owner),

@@ -1,6 +1,7 @@
 """Read all lessons and courses. Folder names give the order, `course.yaml` the titles.
 
-    content/COURSE/course.yaml          title, modules: folder, title; paths: slug, title, lessons
+    content/COURSE/course.yaml          title, modules (folder, title, icon, topics) and paths
+    content/COURSE/components.yaml      the reference pages of the components; can be missing
     content/COURSE/what-next.yaml       topics of exams, and projects; can be missing
     content/COURSE/plans.yaml           plans for instructors; can be missing
     content/COURSE/chains.yaml          the causal chains, for handouts; can be missing
@@ -13,7 +14,7 @@ The result is immutable. An invalid file raises LessonError with its line.
 """
 
 from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from functools import cache
 from pathlib import Path
 from typing import Any
@@ -21,8 +22,9 @@ from typing import Any
 from django.conf import settings
 from django.http import Http404
 
-from courses.catalogue import chains, glossary, keys, lesson_file, plans, what_next
+from courses.catalogue import chains, components, glossary, keys, lesson_file, plans, what_next
 from courses.catalogue.chains import Chain
+from courses.catalogue.components import ComponentPage
 from courses.catalogue.glossary import Glossary
 from courses.catalogue.lesson import Lesson, LessonError
 from courses.catalogue.lesson_file import FILE_NAME
@@ -32,19 +34,21 @@ from courses.catalogue.yaml_text import Mapping
 from k8sarch.cluster import NotYaml, SpecError, documents_in_yaml, spec_from
 
 CONTENT = Path(__file__).parent.parent / "content"
-MODULE_KEYS = {"folder", "title"}
+MODULE_KEYS = {"folder", "title", "icon", "topics"}
 PATH_KEYS = {"slug", "title", "about", "lessons"}
 _catalogues: dict[Path, "Catalogue"] = {}  # by the folder of the content
 
 
 @dataclass(frozen=True, slots=True)
 class Module:
-    """A folder with at least one lesson."""
+    """A folder with at least one lesson. `icon` (a name in Lucide) and `topics` are for the course map."""
 
     number: int
     slug: str
     title: str
     lessons: tuple[Lesson, ...]
+    icon: str
+    topics: str
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,6 +74,7 @@ class Course:
     paths: tuple[LearningPath, ...] = ()
     what_next: WhatNext | None = None
     plans: tuple[Plan, ...] = ()
+    components: dict[str, ComponentPage] = field(default_factory=dict, compare=False)
 
     @property
     def lessons(self) -> tuple[Lesson, ...]:
@@ -232,6 +237,7 @@ def _course(folder: Path, terms: Glossary) -> Course:
         tuple(_paths(path, data, by_number)),
         what_next.read(folder / "what-next.yaml", by_number),
         plans.read(folder / "plans.yaml", by_number),
+        components.read(folder / "components.yaml", by_number),
     )
 
 
@@ -263,7 +269,14 @@ def _modules(
         lessons = tuple(_lessons(path.parent / data["folder"], terms, chains_by_lesson))
         if not lessons:
             raise LessonError(path, line, f"there is no lesson in {data['folder']}")
-        yield Module(number=int(match[1]), slug=match[2], title=data["title"], lessons=lessons)
+        yield Module(
+            number=int(match[1]),
+            slug=match[2],
+            title=data["title"],
+            lessons=lessons,
+            icon=keys.optional_text(data, "icon", path, 0) or "book-open",
+            topics=keys.optional_text(data, "topics", path, 0),
+        )
 
 
 def _lessons(folder: Path, terms: Glossary, chains_by_lesson: dict[str, Chain]) -> Iterator[Lesson]:

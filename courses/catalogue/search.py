@@ -1,8 +1,9 @@
-"""Find lessons, glossary terms and passages of the other pages by their words."""
+"""Find components, lessons, glossary terms and passages of the other pages by their words."""
 
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
+from difflib import get_close_matches
 from functools import cache
 from html import unescape
 
@@ -11,6 +12,7 @@ from django.utils.html import strip_tags
 
 from courses import catalogue
 from courses.catalogue import simplifications
+from courses.catalogue.components import ComponentPage
 from courses.catalogue.lesson import Lesson, Part, Prose, Word
 from k8sarch.cluster import KINDS_WITHOUT_EFFECT
 
@@ -18,6 +20,10 @@ LETTERS_MAX = 100  # of a query
 WORDS_MAX = 10  # of a query
 PASSAGES_MAX = 8  # of each page
 WORD = re.compile(r"[\w.-]+")
+STOP_WORDS = {
+    "a", "an", "and", "are", "can", "do", "does", "how", "i", "in", "is", "my", "of", "on", "the", "to",
+    "what", "when", "why", "with", "work", "works",
+}  # fmt: skip
 SENTENCE_END = re.compile(r"(?<=[.?])\s+|\n")
 TITLE, SUMMARY, COMMAND, TEXT = 8, 4, 3, 1  # the weight of a word, by where it is found
 
@@ -44,14 +50,42 @@ class Found:
     terms: tuple[Word, ...] = ()
     what_next: tuple[Passage, ...] = ()
     not_simulated: tuple[Passage, ...] = ()
+    components: tuple[Passage, ...] = ()
 
     def __bool__(self) -> bool:
-        return bool(self.lessons or self.terms or self.what_next or self.not_simulated)
+        return bool(self.lessons or self.terms or self.what_next or self.not_simulated or self.components)
 
 
 def find(text: str) -> Found:
-    """Search the course. Words may be incomplete: "taint" finds "tainted"."""
-    query = [_with_synonyms(word) for word in WORD.findall(text.lower())[:WORDS_MAX]]
+    """Search the course. Words may be incomplete: "taint" finds "tainted". If nothing is found, typing
+    errors are corrected."""
+    words = _words_of(text)
+    found = _find([_with_synonyms(word) for word in words])
+    if found:
+        return found
+    corrected = [(get_close_matches(word, _vocabulary(), n=1, cutoff=0.85) or [word])[0] for word in words]
+    return found if corrected == words else _find([_with_synonyms(word) for word in corrected])
+
+
+def _words_of(text: str) -> list[str]:
+    """The words that count. Two that have synonyms as a phrase, such as "split brain", count as one."""
+    words: list[str] = []
+    for word in WORD.findall(text.lower())[:WORDS_MAX]:
+        if words and f"{words[-1]} {word}".removesuffix("s") in catalogue.current().synonyms:
+            words[-1] += f" {word}"
+        else:
+            words.append(word)
+    return [word for word in words if word not in STOP_WORDS] or words
+
+
+def _vocabulary() -> set[str]:
+    """The words that a typing error is corrected to."""
+    current = catalogue.current()
+    names = [lesson.title for lesson in current.lessons] + [term.term for term in terms()]
+    return {*WORD.findall(" ".join(names).lower()), *current.synonyms}
+
+
+def _find(query: Query) -> Found:
     if not query:
         return Found({})
     scores = {lesson: [score_of(lesson, words) for words in query] for lesson in catalogue.current().lessons}
@@ -61,6 +95,7 @@ def find(text: str) -> Found:
         tuple(term for term in terms() if any(_has(term.term, words) for words in query)),
         _matching(_what_next(), query),
         _matching(_not_simulated(), query),
+        _components(query),
     )
 
 
@@ -71,8 +106,13 @@ def _with_synonyms(word: str) -> tuple[str, ...]:
 
 
 def _has(text: str, words: Iterable[str]) -> bool:
-    text = text.lower()
-    return any(word in text for word in words)
+    """Whether a word of the text, or a part of one in CamelCase, begins with one of the words. So "oom" is
+    not found in "room", but "backoff" is in "ImagePullBackOff"."""
+    lower = text.lower()
+    return any(
+        word in lower and re.search(rf"(?:(?<![A-Za-z])|(?=[A-Z]))(?i:{re.escape(word)})", text)
+        for word in words
+    )
 
 
 def score_of(lesson: Lesson, words: tuple[str, ...]) -> int:
@@ -112,6 +152,27 @@ def _matching(passages: Iterable[Passage], query: Query) -> tuple[Passage, ...]:
     found = [each for each in passages if all(_has(f"{each.title} {each.text}", words) for words in query)]
     found.sort(key=lambda each: -sum(_has(each.title, words) for words in query))
     return tuple(found[:PASSAGES_MAX])
+
+
+def _components(query: Query) -> tuple[Passage, ...]:
+    """The components that the query names. If it names none, the best passage of each reference page."""
+    pages = catalogue.current().course.components.values()
+    named = _matching((Passage(page.title, page.program, page.url) for page in pages), query)
+    if named:
+        urls = {each.url for each in named}
+        return tuple(Passage(page.title, page.summary, page.url) for page in pages if page.url in urls)
+    return tuple(best for page in pages for best in _matching(_passages_of(page), query)[:1])
+
+
+def _passages_of(page: ComponentPage) -> Iterator[Passage]:
+    sections = {
+        "does": (page.summary, *page.does, page.runs),
+        "ports": [f"Port `{port}`: {text}" for port, text in page.ports],
+        "flags": [f"`{flag.name}`: {flag.about}" for flag in page.flags],
+        "stores": [page.stores],
+    }
+    for section, texts in sections.items():
+        yield from (Passage(page.title, text, f"{page.url}#{section}") for text in texts)
 
 
 def _what_next() -> Iterator[Passage]:

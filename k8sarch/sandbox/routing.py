@@ -2,9 +2,10 @@
 
 from django.urls import path
 
-from k8sarch.sandbox.web.consumers import HomeConsumer, SandboxConsumer
+from k8sarch.sandbox.web.consumers import ComponentConsumer, HomeConsumer, SandboxConsumer
 
 websocket_urlpatterns = [
     path("ws/home/", HomeConsumer.as_asgi()),
+    path("ws/home/<slug:component>/", ComponentConsumer.as_asgi()),
     path("ws/sandboxes/<uuid:sandbox_id>/", SandboxConsumer.as_asgi()),
 ]

@@ -23,6 +23,7 @@ pytestmark = pytest.mark.browser
 FOREIGN = ("admin/",)  # Django's own pages
 # Pages that need a longer set-up, and the file that checks each.
 ELSEWHERE = {
+    "components/<slug:component>/": "test_course",
     "password/new/<uidb64>/<token>/": "test_people",
     "certificates/<str:token>/": "test_gradebook",
     "lessons/<slug:module>/<slug:slug>/post-mortem/": "test_lessons_as_written",

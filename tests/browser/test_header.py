@@ -23,8 +23,9 @@ def test_header_names_the_cluster_and_shows_each_action_once(site, page):
         expect(page.locator(f".toolbar [data-act='{act}']")).to_be_visible()
     expect(page.locator(".stage-head [data-depth='map']")).to_have_attribute("aria-pressed", "true")
     page.get_by_label("Menu", exact=True).first.click()
-    expect(page.get_by_role("link", name="Lessons")).to_be_visible()
-    expect(page.locator(".head-menu [data-pin='dark']")).to_be_visible()
+    expect(page.get_by_role("link", name="Course")).to_be_visible()
+    page.get_by_role("button", name="Dark theme").click()
+    expect(page.locator("html")).to_have_attribute("data-theme", "dark")
 
 
 def test_header_actions_move_into_the_menu_on_a_phone(site, new_page):

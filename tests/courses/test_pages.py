@@ -20,6 +20,7 @@ pytestmark = pytest.mark.django_db
 
 PAGES = [
     "/",
+    "/course/",
     "/lessons/",
     "/lessons/first/one-choice/",
     "/lessons/second/a-number/",

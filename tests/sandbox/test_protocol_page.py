@@ -30,7 +30,7 @@ INTRODUCTION = f"""\
 
 Generated from `k8sarch/sandbox/web/messages.py` by `pytest tests/sandbox/test_protocol_page.py --rewrite`.
 
-A page that shows a cluster opens a WebSocket: `/ws/home/`, `/ws/sandboxes/ID/` or
+A page that shows a cluster opens a WebSocket: `/ws/home/`, `/ws/home/COMPONENT/`, `/ws/sandboxes/ID/` or
 `/ws/lessons/MODULE/LESSON/`. Each message is one JSON object. The page names its request in `do`,
 the server its answer in `kind`.
 

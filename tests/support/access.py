@@ -71,6 +71,7 @@ class Page:
 # URL parameter → its value in the world of tests/test_access.py (see `World` there).
 FILLINGS: dict[str, Callable[[Any], Any]] = {
     "class_id": lambda world: world.room.pk,
+    "component": lambda world: "etcd",
     "learner_id": lambda world: world.amara,
     "module": lambda world: world.module,
     "slug": lambda world: world.lesson.slug,
@@ -157,6 +158,8 @@ PAGES: dict[str, Page] = {
     "courses:export": Page(get=EVERYBODY),
     "courses:remove_mine": Page(post=EVERYBODY),
     # learners
+    "courses:course": Page(get=EVERYBODY),
+    "courses:component": Page(get=EVERYBODY),
     "courses:lessons": Page(get=EVERYBODY),
     "courses:search": Page(get=EVERYBODY),
     "courses:glossary": Page(get=EVERYBODY),
@@ -292,6 +295,7 @@ OWN_SANDBOX = dict.fromkeys(PERSONS, DRIVE)
 # Route of a socket → what each gets. Whoever never loaded a page has no cookie, thus no sandbox of a lesson.
 SOCKETS: dict[str, Who] = {
     "ws/home/": OWN_SANDBOX,
+    "ws/home/<slug:component>/": OWN_SANDBOX,
     "ws/sandboxes/<uuid:sandbox_id>/": {
         **dict.fromkeys(PERSONS, CLOSED),
         "learner": DRIVE,

@@ -3,6 +3,8 @@ title: Kubernetes architecture
 modules:
   - folder: 00-the-loop    # Ship an application, change it, repair it.
     title: First steps
+    icon: footprints
+    topics: Desired state, rollouts, image pulls, restarts
   - folder: 01-api-server    # The only way to the objects, and the checks on it.
     title: API server
   - folder: 02-etcd    # Three copies of all objects, and how they agree.
@@ -15,10 +17,16 @@ modules:
     title: Worker node
   - folder: 06-a-worker-dies    # How the cluster notices it, and replaces the pods.
     title: A worker dies
+    icon: unplug
+    topics: Eviction, volumes, drain
   - folder: 07-high-availability    # Three machines, and three ways to replace what fails.
     title: HA control plane
+    icon: shield-check
+    topics: Failover, Leases, zones
   - folder: 08-on-call    # The cause is hidden, and the shop loses visitors.
     title: On call
+    icon: siren
+    topics: Incidents with a hidden cause
 paths:
   - slug: first-weeks
     title: First weeks

@@ -14,6 +14,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import gettext_noop
 
 from k8sarch.cluster import AddMachine, ByInstructor, ClusterSpec, Command
+from k8sarch.components import COMPONENTS
 from k8sarch.explain.completion import completions
 from k8sarch.explain.manifest_fields import fields_at
 from k8sarch.sandbox.engine import moments as engine_moments
@@ -437,15 +438,32 @@ class SandboxConsumer(PromptConsumer):
 class HomeConsumer(SandboxConsumer):
     """The cluster on the home page. Each browser has its own, created at the first visit."""
 
+    def page_name(self) -> str:
+        """Tells this cluster from the visitor's clusters on other pages."""
+        return ""
+
     async def sandbox_and_right(self) -> tuple[UUID, str]:
-        session = self.scope["session"]
+        session, name = self.scope["session"], self.page_name()
         owner = owner_of(session)
         if session.modified:
             await sync_to_async(session.save)()
         record = await sync_to_async(store.get_or_create)(
-            owner=owner, kind=SandboxRecord.HOME, name="Shop", spec=ClusterSpec(seed=7)
+            owner=owner, kind=SandboxRecord.HOME, lesson=name, name="Shop", spec=ClusterSpec(seed=7)
         )
         return record.id, DRIVE
 
     async def before_projection(self, sandbox: Sandbox) -> None:
         sandbox.turning_points = HOME_TURNING_POINTS
+
+
+class ComponentConsumer(HomeConsumer):
+    """The cluster on the reference page of a component. It has the usual turning points."""
+
+    def page_name(self) -> str:
+        name: str = self.scope["url_route"]["kwargs"]["component"]
+        if name not in COMPONENTS:
+            raise RequestError(_("There is no such component."))
+        return name
+
+    async def before_projection(self, sandbox: Sandbox) -> None:
+        pass

@@ -30,12 +30,8 @@
     root.dataset.theme ?? (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');
 
   const paint = () => {
-    for (const button of document.querySelectorAll('[data-pin]')) {
-      button.setAttribute(
-        'aria-pressed',
-        String(/** @type {HTMLElement} */ (button).dataset.pin === shown()),
-      );
-    }
+    for (const button of document.querySelectorAll('.theme-switch'))
+      button.setAttribute('aria-pressed', String(shown() === 'dark'));
   };
 
   const first = pinned();
@@ -46,9 +42,8 @@
     paint();
     matchMedia('(prefers-color-scheme: dark)').addEventListener('change', paint);
     document.addEventListener('click', (event) => {
-      const button = event.target instanceof Element ? event.target.closest('[data-pin]') : null;
-      if (!(button instanceof HTMLElement) || !button.dataset.pin) return;
-      pin(button.dataset.pin);
+      if (!(event.target instanceof Element && event.target.closest('.theme-switch'))) return;
+      pin(shown() === 'dark' ? 'light' : 'dark');
       paint();
     });
   });

@@ -28,10 +28,31 @@ def test_a_word_from_an_error_message_finds_its_lesson(query, number):
         ("rbac", {"1.2"}),
         ("rollback", {"0.3"}),
         ("tls", {"8.6"}),
+        ("zero downtime", {"0.3", "5.6"}),
+        ("why is my pod pending", {"3.2"}),
+        ("kublet", {"5.1"}),
     ],
 )
 def test_a_synonym_finds_the_lessons(query, numbers):
     assert numbers <= {lesson.number for lesson in list(find(query).lessons)[:4]}
+
+
+@pytest.mark.parametrize(
+    ("query", "url"),
+    [
+        ("kube-apiserver", "/components/api-server/"),
+        ("what is etcd?", "/components/etcd/"),
+        ("10250", "/components/kubelet/#ports"),
+        ("--node-monitor-grace-period", "/components/controller-manager/#flags"),
+    ],
+)
+def test_a_name_a_port_or_a_flag_finds_the_component(query, url):
+    assert [passage.url for passage in find(query).components] == [url]
+
+
+def test_a_word_is_not_found_in_the_middle_of_another():
+    assert next(iter(find("oom").lessons)).number == "5.4", "not “Room for everybody”"
+    assert "0.4" in [lesson.number for lesson in find("pullbackoff").lessons]
 
 
 def test_every_synonym_leads_somewhere():

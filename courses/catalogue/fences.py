@@ -13,7 +13,7 @@ from inspect import signature
 from pathlib import Path
 from typing import Any
 
-from courses.catalogue import keys, prose
+from courses.catalogue import keys, prose, scenes
 from courses.catalogue.lesson import (
     Choice,
     Explain,
@@ -57,10 +57,11 @@ QUESTION_KEYS = {"ask", "kind", "measure", "with", "right", "wrong"}
 NUMBER_KEYS = {"from", "to", "unit", "within", "yet"}
 PREDICT_KEYS = QUESTION_KEYS | NUMBER_KEYS | {"among", "also", "because", "again"}
 TASK_KEYS = {"parts", "watch", "hint", "invite", "another", "wrong", "stops", "seeds", "decisive"}
+SCENE_KEYS = {"scene", "focus"}
 CHECK_KEYS = {"check", "with", "early", "keep", "instead"}
 DECISIVE_KEYS = {"say", "check", "with"}
-PART_KEYS = {"say", "how", "steps", "status", "done", "answer", "mistakes", "within"} | CHECK_KEYS
-STOP_KEYS = {"on", "of", "say", "after", "command", "wait", "disproves"}
+PART_KEYS = {"say", "how", "steps", "status", "done", "answer", "mistakes", "within"} | CHECK_KEYS | SCENE_KEYS
+STOP_KEYS = {"on", "of", "say", "after", "command", "wait", "disproves", "names"} | SCENE_KEYS
 HINT_KEYS = {"say", "look"}
 INVITE_KEYS = {"act", "message"}
 EXPLAIN_KEYS = {"ask", "of", "with", "facts", "links", "wrong"}
@@ -257,6 +258,8 @@ def _task_parts(data: Mapping, path: Path | str, line: int) -> Iterable[TaskPart
             judged=_judged(part, path, line),
             steps=keys.prose_lines(part, "steps", path, line) if "steps" in part else (),
             mistakes=keys.lines(part, "mistakes", path, line) if "mistakes" in part else (),
+            scene=scenes.scene_of(part, path, line),
+            focus=scenes.focus_of(part, path, line),
         )
 
 
@@ -324,12 +327,18 @@ def _turning_point(stop: Mapping, path: Path | str, line: int) -> Named:
         events = ", ".join(sorted(POD_EVENTS))
         raise LessonError(path, line + stop.lines["say"], f"only these events have a {POD}: {events}")
     of = keys.optional_text(stop, "of", path, line)
+    picture: dict[str, Any] = {
+        "scene": scenes.scene_of(stop, path, line),
+        "focus": scenes.focus_of(stop, path, line),
+        "names": " ".join(scenes.patterns_of(stop, "names", path, line)),
+    }
     if "after" in stop:
         seconds, command = keys.number(stop, "after", path, line), keys.text(stop, "command", path, line)
-        return Named(TIME, of, message, seconds, command)
+        return Named(TIME, of, message, seconds, command, **picture)
     event = keys.text(stop, "on", path, line)
     wait, command = (keys.optional_text(stop, key, path, line) for key in ("wait", "command"))
-    return Named(_event(event, path, line + stop.lines["on"]), of or "*", message, command=command, wait=wait)
+    event = _event(event, path, line + stop.lines["on"])
+    return Named(event, of or "*", message, command=command, wait=wait, **picture)
 
 
 def _event(name: str, path: Path | str, line: int) -> str:

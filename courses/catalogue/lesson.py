@@ -147,6 +147,8 @@ class TaskPart:
     judged: JudgedPart
     steps: tuple[str, ...] = ()
     mistakes: tuple[str, ...] = ()
+    scene: str = ""
+    focus: str = ""
 
     @property
     def details(self) -> str:
@@ -188,6 +190,11 @@ class Task:
     def judged(self) -> tuple[JudgedPart, ...]:
         """What the sandbox judges."""
         return tuple(part.judged for part in self.parts)
+
+    @property
+    def scenes(self) -> tuple[tuple[str, str], ...]:
+        """The scene and focus of each part."""
+        return tuple((part.scene, part.focus) for part in self.parts)
 
     @property
     def answer(self) -> tuple[str, ...]:
@@ -257,6 +264,8 @@ class Lesson:
     module_slug: str = ""
     words: tuple[Word, ...] = ()
     subtitle: str = ""
+    scene: str = "cluster"
+    focus: str = ""
     remember: str = ""
     reading: tuple[tuple[str, str], ...] = ()
     chain: tuple[tuple[str, str], ...] = field(default=(), repr=False)

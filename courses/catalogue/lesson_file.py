@@ -11,10 +11,10 @@ from pathlib import Path
 
 from markdown_it.token import Token
 
-from courses.catalogue import keys, prose
+from courses.catalogue import keys, prose, scenes
 from courses.catalogue.fences import FENCES
 from courses.catalogue.glossary import Glossary, mark_terms
-from courses.catalogue.lesson import Lesson, LessonError, Part, Prose
+from courses.catalogue.lesson import Lesson, LessonError, Part, Prose, Task
 from courses.catalogue.yaml_text import Mapping, YamlError
 from courses.limits import LESSON_CHARACTERS_MAX
 
@@ -24,13 +24,15 @@ FRONT_MATTER = {
     "number",
     "minutes",
     "cluster",
+    "scene",
+    "focus",
     "goal",
     "remember",
     "reading",
     "sources",
     "speaks",
 }
-FRONT_MATTER_NEEDED = ("title", "minutes", "cluster", "goal", "sources")
+FRONT_MATTER_NEEDED = ("title", "minutes", "cluster", "scene", "goal", "sources")
 NO_WORDS = Glossary()
 
 FILE_NAME = re.compile(r"(\d\d)-([a-z0-9]+(?:-[a-z0-9]+)*)", re.ASCII)
@@ -66,6 +68,12 @@ def parse(
             )
         tokens = _tokens(body, path, first_line, _speaks(front_matter, path))
         words = mark_terms(tokens, glossary)
+        scene = scenes.scene_of(front_matter, path, 1)
+        focus = scenes.focus_of(front_matter, path, 1)
+        parts = (
+            scenes.with_scenes(part, scene, focus) if isinstance(part, Task) else part
+            for part in _parts(tokens, path, first_line)
+        )
         return Lesson(
             number=number,
             slug=slug,
@@ -78,7 +86,9 @@ def parse(
             remember=keys.optional_text(front_matter, "remember", path, 1),
             reading=keys.links(front_matter, "reading", path, 1),
             sources=keys.lines(front_matter, "sources", path, 1),
-            parts=tuple(_parts(tokens, path, first_line)),
+            parts=tuple(parts),
+            scene=scene,
+            focus=focus,
             words=words,
         )
     except YamlError as error:

@@ -257,6 +257,7 @@ def questions_of(lesson: Lesson) -> Asked | None:
         measures={each.kind: (each.measure, dict(each.arguments)) for each in questions if each.measure},
         explained=lesson.explain.asked if lesson.explain else None,
         turning_points=lesson.task.turning_points,
+        scenes=lesson.task.scenes,
     )
 
 
@@ -285,7 +286,7 @@ class MasteryConsumer(LessonConsumer):
         task = self.lesson.task
         if task is None:
             return None
-        return Asked(task.judged, turning_points=task.turning_points)
+        return Asked(task.judged, turning_points=task.turning_points, scenes=task.scenes)
 
     async def on_verdict(self, verdict: dict[str, Any]) -> None:
         if verdict["passed"] and not self.is_passed:

@@ -190,6 +190,9 @@ class TurningPointRow(TypedDict):
     message: str
     line: NotRequired[str]
     wait: NotRequired[str]
+    scene: NotRequired[str]
+    focus: NotRequired[str]
+    names: NotRequired[list[str]]
     pod: NotRequired[str]
 
 
@@ -237,6 +240,7 @@ class Verdict(TypedDict):
     begun: int | None
     undecided: int
     explained: bool
+    scene: NotRequired[tuple[str, str]]
 
 
 Resumed = TypedDict("Resumed", {"changes": int, "from": int})

@@ -14,6 +14,7 @@ from k8sarch.sandbox.engine.tasks import Asked
 from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import ANSWERED_WITHIN
 from k8sarch.sandbox.projection.projection import Projection
+from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.turning_points import EVENTS, KEPT, TIME, USUAL, Named, stops_in
 from k8sarch.sandbox.requests import Approach, Go
 
@@ -176,7 +177,7 @@ def test_own_sentence_is_told_once_after_a_command_and_names_its_pod():
         clock.act(f"kubectl set image deployment/web web={image} -n shop")
         clock.approach()
         pod = clock.sandbox.projection.tables["pods"][clock.point["of"].removeprefix("pods/")]
-        assert clock.point["message"] == f"{pod['nickname']} is the first."
+        assert clock.point["message"] == f"{short_name(clock.point['of'])} is the first."
         clock.approach()
         assert clock.sandbox.playback.is_over
         clock.worker.run_folding(clock.sandbox, clock.sandbox.cluster.now + seconds(20))

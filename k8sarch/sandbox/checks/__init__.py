@@ -21,6 +21,8 @@ from k8sarch.sandbox.checks.measures import MEASURES
 from k8sarch.sandbox.checks.parts import CHECKS, Judge, Part
 from k8sarch.sandbox.checks.status import is_subject
 from k8sarch.sandbox.projection.turning_points import EVENTS as EVENTS
+from k8sarch.explain.scenes import SCENES as SCENES
+from k8sarch.sandbox.projection.turning_points import OF as OF
 from k8sarch.sandbox.projection.turning_points import POD as POD
 from k8sarch.sandbox.projection.turning_points import POD_EVENTS as POD_EVENTS
 from k8sarch.sandbox.projection.turning_points import TIME as TIME

@@ -21,12 +21,13 @@ from k8sarch.sandbox.timeline.look_ahead import Forecast
 class Asked:
     """What a lesson wants to know about a sandbox: the parts of its task, the measures for each kind of
     question ("number", "shape", "choice"), each with arguments, the causal chain to explain, if any, and the
-    turning points at which the clock stops."""
+    turning points at which the clock stops. `scenes` has the (scene, focus) of each part."""
 
     parts: tuple[Part, ...]
     measures: dict[str, tuple[str, dict[str, Any]]] = field(default_factory=dict)
     explained: Explained | None = None
     turning_points: tuple[Named, ...] = ()
+    scenes: tuple[tuple[str, str], ...] = ()
 
 
 @dataclass(slots=True)
@@ -57,7 +58,7 @@ class OpenTask:
         """Return the verdict as plain data. `parts`: the states of the parts that are done and of the next
         one. `measured`: the results, by kind of question. `begun`: from when the predicted number counts.
         `undecided`: the last turning point at which that number was not decided, as an instant. `explained`:
-        whether the question about causes can be asked."""
+        whether the question about causes can be asked. `scene`: the scene and focus of the last of `parts`."""
         self.evidence.look(cluster, projection)
         parts = [state.plain() for state in self.judge.look(self.evidence)]
         for kind, (name, arguments) in self.asked.measures.items():
@@ -77,7 +78,7 @@ class OpenTask:
             "begun": self.begun,
             "undecided": 0 if "number" in self.measured else latest,
             "explained": self.has_chain,
-        }
+        } | ({"scene": list(self.asked.scenes[len(parts) - 1])} if self.asked.scenes else {})
 
     def forecast(self, cluster: Cluster) -> Forecast:
         """Return a function that judges a future of the present history. It does not change this task."""

@@ -8,7 +8,9 @@
     after   microseconds since the last command that changed the cluster
     message a sentence of at most 12 words
     line    that command, without its objects
-    pod     what the pod is called, if it happened to one
+    pod     the key of the pod, if it happened to one
+
+Pages get no `pod`. In a lesson they get the `scene` and `focus`, and the `names` of the things to mark.
 
 An event counts once after each such command. The learner's commands have rows too, with the event COMMAND.
 Commands that a colleague gave earlier have none, nor do those that failed at once and changed nothing, for
@@ -56,12 +58,14 @@ from k8sarch.cluster import (
 )
 from k8sarch.sandbox.limits import LINE_LETTERS_MAX
 from k8sarch.sandbox.projection.commands import is_read_only
+from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.rows import Row, shortened
 
 COMMAND = "command"
 TIME = "time"
 KEPT = 100  # rows of one cluster; a command has about ten
 POD = "{pod}"  # in the sentence of a lesson, it stands for the pod of the event
+OF = "{of}"  # in a focus or in names, it stands for the subject of the event
 AT_ONCE = seconds(1)  # a command that fails later, for example after a time-out, is part of the story
 
 
@@ -72,6 +76,9 @@ class Named(NamedTuple):
 
     It counts only after a command with the words of `command`. With the event TIME it is the instant
     `seconds` after such a command, for tasks in which something has to last. Then `of` is a reference.
+
+    The page shows `scene` with `focus`, and marks the things in `names`, which are patterns with spaces
+    between them. POD and OF stand for references there.
     """
 
     event: str
@@ -80,6 +87,9 @@ class Named(NamedTuple):
     seconds: int = 0
     command: str = ""
     wait: str = ""
+    scene: str = ""
+    focus: str = ""
+    names: str = ""
 
 
 def stops_in(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, Named]:
@@ -117,7 +127,17 @@ def told(rows: dict[str, Row], named: tuple[Named, ...], until: int) -> dict[str
 def _as_told(row: Row, stop: Named) -> Row:
     shown = row | ({"wait": stop.wait} if stop.wait else {})
     pod = shown.pop("pod", "")
-    return shown | {"message": stop.message.replace(POD, pod) or row["message"]}
+    message = stop.message.replace(POD, short_name(pod)) or row["message"]
+    return shown | {"message": message} | _picture_of(stop, row["of"], pod)
+
+
+def _picture_of(stop: Named, of: str, pod: str = "") -> Row:
+    """Return the `scene`, `focus` and `names` of a stop whose subject is `of`, with the key of its pod."""
+    own = {OF: of, POD: f"pods/{pod}" if pod else ""}
+    names = [name for each in stop.names.split() or [OF] if (name := own.get(each, each))]
+    if not stop.scene:
+        return {"names": names} if stop.names else {}
+    return {"scene": stop.scene, "focus": own.get(stop.focus, stop.focus), "names": names}
 
 
 def clock_start(rows: dict[str, Row], spec: ClusterSpec) -> int:
@@ -139,6 +159,7 @@ def timed(rows: dict[str, Row], named: tuple[Named, ...]) -> dict[str, Row]:
             "of": each.of,
             "after": each.seconds * 1_000_000,
             "message": each.message,
+            **_picture_of(each, each.of),
         }
         for number, row in commands.items()
         for each in named
@@ -244,14 +265,10 @@ class TurningPoints:
             "after": change.at - self.begun,
             "message": shortened(found.message),
             "line": self.line,
-        } | ({"pod": self._called(pod)} if pod else {})
+        } | ({"pod": pod} if pod else {})
         if len(self.rows) > KEPT:
             first = next((number for number, row in self.rows.items() if row["event"] == COMMAND), None)
             del self.rows[next(number for number in self.rows if number != first)]  # see clock_start
-
-    def _called(self, key: str) -> str:
-        """Return the nickname of a pod, or its name."""
-        return self.tables["pods"].get(key, {}).get("nickname") or key.partition("/")[2]
 
     def _leading(self, program: str) -> str:
         """Return a reference to the scheduler or controller-manager that leads, or ""."""
@@ -344,7 +361,7 @@ class TurningPoints:
 
     def _pod_stored(self, fact: ObjectStored) -> Found | None:
         key = f"{fact.namespace}/{fact.name}"
-        node, pod = fact.document.get("spec", {}).get("nodeName", ""), self._called(key)
+        node, pod = fact.document.get("spec", {}).get("nodeName", ""), short_name(key)
         if fact.verb == "created":
             message = f"A new pod is created: {pod}."
             return Found("pod_created", self._leading("controller-manager"), message, pod=key)
@@ -453,21 +470,21 @@ class TurningPoints:
         return Found("disk_short", f"machines/{fact.node}", message, fact.node)
 
     def _pod_unschedulable(self, fact: PodUnschedulable) -> Found:
-        message = f"No node fits {self._called(fact.pod)}: it waits."
+        message = f"No node fits {short_name(fact.pod)}: it waits."
         return Found("pod_unschedulable", self._leading("scheduler"), message)
 
     def _container_started(self, fact: ContainerStarted) -> Found:
         return Found(
-            "container_started", f"pods/{fact.pod}", f"The container of {self._called(fact.pod)} runs."
+            "container_started", f"pods/{fact.pod}", f"The container of {short_name(fact.pod)} runs."
         )
 
     def _container_stopped(self, fact: ContainerStopped) -> Found:
-        message = f"The container of {self._called(fact.pod)} ended with code {fact.exit_code}."
+        message = f"The container of {short_name(fact.pod)} ended with code {fact.exit_code}."
         return Found("container_stopped", f"pods/{fact.pod}", message, f"{fact.pod} {fact.exit_code}")
 
     def _container_backed_off(self, fact: ContainerBackedOff) -> Found:
         wait = fact.delay // 1_000_000
-        message = f"The container of {self._called(fact.pod)} stopped again: its kubelet waits {wait} s."
+        message = f"The container of {short_name(fact.pod)} stopped again: its kubelet waits {wait} s."
         return Found("container_backed_off", f"pods/{fact.pod}", message, str(wait))
 
     def _name_looked_up(self, fact: NameLookedUp) -> Found:

@@ -212,7 +212,7 @@ ANSWERS: dict[str, Answer] = {
             **STATE,
             "verdict": "the new state of the lesson's task: `passed`, `parts` (`state`, `message`, `at` and "
             "`restart` of those that are done and of the next one), `measured`, `begun`, `undecided`, "
-            "`explained`",
+            "`explained`, and `scene` (name and focus)",
             "beside": "changes of the compared branch: `branch`, `rows`, `at`, `number`",
             "sent": "real milliseconds since the stream began; from it the page computes its delay",
             "resumed": "as in `projection`",

@@ -11,7 +11,7 @@ from courses.catalogue.lesson import LessonError, Word
 POD, NODE = Word("pod", "It runs."), Word("node", "It carries.")
 NODE_SELECTOR = Word("node selector", "It looks.")
 LOG = Word("log", "A list.")
-FRONT = "---\ntitle: T\nminutes: 5\ncluster: small\ngoal: G\nsources: S\n---\n"
+FRONT = "---\ntitle: T\nminutes: 5\ncluster: small\nscene: cluster\ngoal: G\nsources: S\n---\n"
 
 
 def parse_lesson(body: str, *terms: Word, everyday: tuple[Word, ...] = ()):

@@ -14,6 +14,7 @@ FRONT = """---
 title: T
 minutes: 5
 cluster: small
+scene: cluster
 goal: G
 sources: S
 ---
@@ -211,3 +212,36 @@ def test_a_shape_that_the_prose_links_itself_is_not_linked_twice():
 
     assert html.count("data-shape") == 1
     assert ">kubelet</a>" in html
+
+
+SCENES_TASK = """```task t
+parts:
+  - {say: a, check: c, answer: kubectl get pods}
+  - {say: b, check: c, answer: kubectl delete pod a, scene: node, focus: pods/shop/a}
+stops:
+  - pod_ready
+  - {on: pod_marked, command: delete}
+  - {on: pod_created, scene: objects}
+  - {on: pod_bound, focus: "{pod}", names: ["{of}", machines/worker-*]}
+```"""
+
+
+def test_parts_and_stops_inherit_scene_and_focus():
+    task = parse_lesson(SCENES_TASK, FRONT.replace("goal:", "focus: api-server\ngoal:")).task
+
+    assert task.scenes == (("cluster", "api-server"), ("node", "pods/shop/a"))
+    assert [(stop.scene, stop.focus, stop.names) for stop in task.turning_points] == [
+        ("cluster", "api-server", ""),
+        ("node", "pods/shop/a", ""),
+        ("objects", "", ""),
+        ("cluster", "{pod}", "{of} machines/worker-*"),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "error"),
+    [("scene: node", "scene: map", "unknown scene"), ("pod_bound", "node_ready", "not a reference")],
+)
+def test_invalid_scene_or_focus_is_refused(old, new, error):
+    with pytest.raises(LessonError, match=error):
+        parse_lesson(SCENES_TASK.replace(old, new))

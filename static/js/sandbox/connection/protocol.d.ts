@@ -168,6 +168,9 @@ export interface TurningPointRow {
   message: string;
   line?: string;
   wait?: string;
+  scene?: string;
+  focus?: string;
+  names?: string[];
   pod?: string;
 }
 
@@ -212,6 +215,7 @@ export interface Verdict {
   begun: number | null;
   undecided: number;
   explained: boolean;
+  scene?: [string, string];
 }
 
 export interface Resumed {

@@ -1,4 +1,5 @@
 /** Applies messages from the server to the state of the page. Nothing is drawn here. */
+import { followLesson } from '../actions/lesson_scene.js';
 import { t } from '../i18n.js';
 import { applyFrame, latestEvents, readProjection } from '../state/projection.js';
 import { addSample } from '../state/samples.js';
@@ -140,6 +141,7 @@ function receiveProjection(page, message) {
   if (!playback.isPast) showTurningPoints(page, turningPointsOf(page.projection));
   page.emit('sandbox:projection', message);
   if (message.verdict) page.emit('sandbox:verdict', message.verdict);
+  followLesson(page, message.verdict);
 }
 
 /**
@@ -168,6 +170,7 @@ function receiveFrame(page, frame, effects) {
   if (frame.verdict) page.emit('sandbox:verdict', frame.verdict);
   if (frame.rows.some(([table]) => table === 'turning_points'))
     showTurningPoints(page, turningPointsOf(page.projection));
+  followLesson(page, frame.verdict);
   page.emit('sandbox:frame', frame);
 }
 

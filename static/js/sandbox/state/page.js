@@ -97,6 +97,7 @@ export class Page {
     this.mayAct = !this.isWatching;
     /** Whether the user has the right to move in time, which a read-only copy also gives. */
     this.mayMove = !this.isWatching;
+    this.scene.set(root.dataset.lessonScene ?? 'cluster', root.dataset.lessonFocus ?? '');
     this.projection = placeholderProjection(root.dataset);
   }
 

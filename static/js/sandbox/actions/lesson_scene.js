@@ -1,0 +1,48 @@
+/**
+ * Shows the scene that a lesson names: that of a prediction, of the stop at which the clock stands, or of the
+ * open part. Each is shown once, when it begins, so the learner can always switch to another.
+ */
+import { pointNow } from '../state/turning_points.js';
+import { setScene } from './scenes.js';
+
+/** @import { Verdict } from '../connection/protocol.js' */
+/** @import { Page } from '../state/page.js' */
+
+/**
+ * @param {Page} page
+ * @param {Verdict | null} [verdict] A new verdict, which names the scene of the open part.
+ */
+export function followLesson(page, verdict) {
+  const { cues } = page.scene;
+  if (verdict?.scene) cues.part = [String(verdict.parts.length), ...verdict.scene];
+  const among = page.selection.picks?.among ?? [];
+  const point = pointNow(page);
+  if (among.length) {
+    const [, name = page.scene.name, focus = page.scene.focus] = cues.part;
+    if (cues.moment !== 'pick') setScene(page, ...sceneToPick(among, name, focus));
+    Object.assign(cues, { moment: 'pick', shownPart: '' });
+  } else if (point?.scene) {
+    if (cues.moment !== point.number) setScene(page, point.scene, point.focus ?? '');
+    cues.moment = point.number;
+  } else {
+    const [number = '', name, focus] = cues.part;
+    if (number && number !== cues.shownPart) setScene(page, name, focus);
+    Object.assign(cues, { moment: '', shownPart: number });
+  }
+}
+
+/**
+ * A scene that draws all candidates of a prediction: the given one if it does, or else the cluster.
+ *
+ * @param {string[]} among References of machines or components.
+ * @param {string} name
+ * @param {string} focus
+ * @returns {[string, string]}
+ */
+export function sceneToPick(among, name, focus) {
+  const areAll = (/** @type {string} */ start) => among.every((each) => each.startsWith(start));
+  if (name === 'scheduler' && areAll('machines/worker-')) return [name, focus];
+  if (name === 'etcd' && areAll('machines/cp-')) return [name, focus];
+  const controlPlanes = new Set(among.map((each) => /\/cp-\d+/.exec(each)?.[0]).filter(Boolean));
+  return ['cluster', controlPlanes.size > 1 ? 'control-plane' : ''];
+}

@@ -1,6 +1,6 @@
 /**
  * Builds static/ into the folder that is given as the argument. `collectstatic`, the wheel and the image run
- * this through k8sarch/frontend.py. With K8SARCH_DEBUG=1 the site serves the sources, and nothing is built.
+ * this through k8sarch/frontend.py. With K8SARCH_DEBUG=1 the site runs it whenever a source has changed.
  */
 import { globSync, readFileSync } from 'node:fs';
 import { relative, resolve, sep } from 'node:path';

@@ -4,12 +4,14 @@ import json
 import re
 import shutil
 import socket
+from pathlib import Path
 
 import pytest
 
 from k8sarch import frontend
 from k8sarch.diagrams import theme
 from k8sarch.paths import ROOT, STATIC, TEMPLATES
+from k8sarch.site.static_files import BuildFinder
 
 
 @pytest.fixture
@@ -81,3 +83,17 @@ def test_figures_can_read_their_colours_from_the_built_sheet(built):
 def test_no_module_depends_on_its_own_url():
     """The build moves modules into chunks. A template passes URLs in data attributes instead."""
     assert [path for path in STATIC.rglob("*.js") if "import.meta" in path.read_text(encoding="utf-8")] == []
+
+
+def test_debug_mode_serves_the_build_and_renews_it_when_a_source_changes(settings, tmp_path, monkeypatch):
+    settings.DEBUG, settings.DATA_DIR = True, tmp_path
+    monkeypatch.setattr("k8sarch.paths.TEMPLATES", tmp_path / "templates")  # a watched folder of our own
+    (tmp_path / "templates").mkdir()
+    finder, name = BuildFinder(), "js/sandbox/main.js"
+
+    built = Path(finder.find(name))
+    assert built.is_relative_to(tmp_path)
+    built.unlink()
+    assert not finder.find(name)
+    (tmp_path / "templates" / "new.html").touch()
+    assert finder.find(name) == str(built)

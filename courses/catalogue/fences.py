@@ -60,7 +60,9 @@ TASK_KEYS = {"parts", "watch", "hint", "invite", "another", "wrong", "stops", "s
 SCENE_KEYS = {"scene", "focus"}
 CHECK_KEYS = {"check", "with", "early", "keep", "instead"}
 DECISIVE_KEYS = {"say", "check", "with"}
-PART_KEYS = {"say", "how", "steps", "status", "done", "answer", "mistakes", "within"} | CHECK_KEYS | SCENE_KEYS
+PART_KEYS = (
+    {"say", "how", "steps", "status", "done", "answer", "mistakes", "within"} | CHECK_KEYS | SCENE_KEYS
+)
 STOP_KEYS = {"on", "of", "say", "after", "command", "wait", "disproves", "names"} | SCENE_KEYS
 HINT_KEYS = {"say", "look"}
 INVITE_KEYS = {"act", "message"}

@@ -1,7 +1,10 @@
-"""Gives `collectstatic` the built static files, and compresses them. With DEBUG, the sources are served."""
+"""Gives `collectstatic` the built static files, and compresses them. With DEBUG, they are built on demand."""
 
+import logging
 import shutil
+import threading
 from collections.abc import Iterable, Iterator
+from pathlib import Path
 from typing import Any
 
 from django.conf import settings
@@ -12,11 +15,35 @@ from whitenoise.storage import CompressedManifestStaticFilesStorage
 
 from k8sarch import frontend, paths
 
+log = logging.getLogger(__name__)
 COMPRESSED = ("js/", "css/", "django_htmx/htmx-2.min.", "django_htmx/ext/hx-ws-2.min.")
 
 
 class BuildFinder(FileSystemFinder):
-    """Finds single files among the sources, but lists the output of esbuild for `collectstatic`."""
+    """Finds the output of esbuild: all of it for `collectstatic`, and with DEBUG single files."""
+
+    _lock = threading.Lock()
+    _built_from: frozenset[tuple[Path, int]] = frozenset()
+
+    def find_location(self, root: str, path: str, prefix: str | None = None) -> str | None:
+        if settings.DEBUG and not paths.IS_PREBUILT:
+            root = str(self._current_build())
+        return super().find_location(root, path, prefix)
+
+    def _current_build(self) -> Path:
+        """Build again if a source has changed. If that fails, the earlier build is served."""
+        folder = settings.DATA_DIR / "debug-build"
+        with self._lock:
+            # The templates name the entry points.
+            files = (*paths.STATIC.rglob("*"), *paths.TEMPLATES.rglob("*"), frontend.CONFIG, frontend.LOCK)
+            sources = frozenset((file, file.stat().st_mtime_ns) for file in files if file.is_file())
+            if sources != self._built_from:
+                self._built_from = sources
+                try:
+                    frontend.build(folder)
+                except SystemExit as error:
+                    log.warning("%s", error)
+        return folder
 
     def list(self, ignore_patterns: Iterable[str] | None) -> Iterator[tuple[str, Any]]:
         folder = paths.STATIC

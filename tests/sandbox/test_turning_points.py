@@ -13,8 +13,8 @@ from k8sarch.sandbox.engine.scheduled_faults import lead
 from k8sarch.sandbox.engine.tasks import Asked
 from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import ANSWERED_WITHIN
-from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.pod_names import short_name
+from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.projection.turning_points import EVENTS, KEPT, TIME, USUAL, Named, stops_in
 from k8sarch.sandbox.requests import Approach, Go
 
@@ -176,7 +176,6 @@ def test_own_sentence_is_told_once_after_a_command_and_names_its_pod():
     for image in ("shop/web:2", "shop/web:3"):
         clock.act(f"kubectl set image deployment/web web={image} -n shop")
         clock.approach()
-        pod = clock.sandbox.projection.tables["pods"][clock.point["of"].removeprefix("pods/")]
         assert clock.point["message"] == f"{short_name(clock.point['of'])} is the first."
         clock.approach()
         assert clock.sandbox.playback.is_over

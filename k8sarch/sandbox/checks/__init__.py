@@ -4,6 +4,7 @@ A check says where one part of the task stands. A measure decides whether a pred
 the question how an effect came about. An incident is compared with the same one without the learner.
 """
 
+from k8sarch.explain.scenes import SCENES as SCENES
 from k8sarch.sandbox.checks.chains import (
     LINKS_MAX,
     LINKS_MIN,
@@ -21,7 +22,6 @@ from k8sarch.sandbox.checks.measures import MEASURES
 from k8sarch.sandbox.checks.parts import CHECKS, Judge, Part
 from k8sarch.sandbox.checks.status import is_subject
 from k8sarch.sandbox.projection.turning_points import EVENTS as EVENTS
-from k8sarch.explain.scenes import SCENES as SCENES
 from k8sarch.sandbox.projection.turning_points import OF as OF
 from k8sarch.sandbox.projection.turning_points import POD as POD
 from k8sarch.sandbox.projection.turning_points import POD_EVENTS as POD_EVENTS

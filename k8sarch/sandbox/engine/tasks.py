@@ -58,7 +58,7 @@ class OpenTask:
         """Return the verdict as plain data. `parts`: the states of the parts that are done and of the next
         one. `measured`: the results, by kind of question. `begun`: from when the predicted number counts.
         `undecided`: the last turning point at which that number was not decided, as an instant. `explained`:
-        whether the question about causes can be asked. `scene`: the scene and focus of the last of `parts`."""
+        whether the question about causes can be asked. `scene`: that of the last of `parts`."""
         self.evidence.look(cluster, projection)
         parts = [state.plain() for state in self.judge.look(self.evidence)]
         for kind, (name, arguments) in self.asked.measures.items():

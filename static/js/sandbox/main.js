@@ -19,7 +19,7 @@ import { requestCauses, toggleConsequences } from './actions/causes.js';
 import { followDeepLink, parseDeepLink } from './actions/deep_link.js';
 import { ensureTabStop, listen, restoreFocus } from './actions/gestures.js';
 import { act } from './actions/index.js';
-import { followLesson } from './actions/lesson_scene.js';
+import { followLesson } from './state/lesson_scene.js';
 import { listenForScrubbing } from './actions/scrub.js';
 import { select } from './actions/selection.js';
 import { openEditor, typeCommand } from './actions/terminal.js';

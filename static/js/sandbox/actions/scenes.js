@@ -1,5 +1,6 @@
 /** Chooses the scene that the stage shows. */
 import { SCENES } from '../scenes/index.js';
+import { setScene } from '../state/scene.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */
@@ -17,18 +18,5 @@ export const sceneActions = {
  * @param {string} [focus]
  */
 export function showScene(page, name, focus = '') {
-  setScene(page, name, focus || (page.selection.reference ?? ''));
-}
-
-/**
- * Show a scene with exactly this focus, which may be empty.
- *
- * @param {Page} page
- * @param {string} name
- * @param {string} focus
- */
-export function setScene(page, name, focus) {
-  if (!Object.hasOwn(SCENES, name) || !page.scene.set(name, focus)) return;
-  if (page.hasProjection) page.send(page.scene.request); // otherwise it follows the first projection
-  page.redraw();
+  if (Object.hasOwn(SCENES, name)) setScene(page, name, focus || (page.selection.reference ?? ''));
 }

@@ -1,5 +1,5 @@
 /** Applies messages from the server to the state of the page. Nothing is drawn here. */
-import { followLesson } from '../actions/lesson_scene.js';
+import { followLesson } from '../state/lesson_scene.js';
 import { t } from '../i18n.js';
 import { applyFrame, latestEvents, readProjection } from '../state/projection.js';
 import { addSample } from '../state/samples.js';

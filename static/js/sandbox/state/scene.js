@@ -1,4 +1,5 @@
 /** @import { Request, SceneMessage } from '../connection/protocol.js' */
+/** @import { Page } from './page.js' */
 
 /** The scene that the stage shows, and the rows that only this scene needs. */
 export class Scene {
@@ -13,7 +14,7 @@ export class Scene {
    */
   tables = null;
   /**
-   * How far the lesson's scenes were followed; see actions/lesson_scene.js. `part` is the number, scene and
+   * How far the lesson's scenes were followed; see lesson_scene.js. `part` is the number, scene and
    * focus of the open part, and `moment` the stop or prediction whose scene was shown.
    */
   cues = { part: /** @type {string[]} */ ([]), shownPart: '', moment: '' };
@@ -60,4 +61,17 @@ export class Scene {
     this.tables = { ...this.tables };
     for (const [table, all] of changed) this.tables[table] = Object.fromEntries(all);
   }
+}
+
+/**
+ * Show a scene with exactly this focus, which may be empty.
+ *
+ * @param {Page} page
+ * @param {string} name
+ * @param {string} focus
+ */
+export function setScene(page, name, focus) {
+  if (!page.scene.set(name, focus)) return;
+  if (page.hasProjection) page.send(page.scene.request); // otherwise it follows the first projection
+  page.redraw();
 }

@@ -2,11 +2,11 @@
  * Shows the scene that a lesson names: that of a prediction, of the stop at which the clock stands, or of the
  * open part. Each is shown once, when it begins, so the learner can always switch to another.
  */
-import { pointNow } from '../state/turning_points.js';
-import { setScene } from './scenes.js';
+import { setScene } from './scene.js';
+import { pointNow } from './turning_points.js';
 
 /** @import { Verdict } from '../connection/protocol.js' */
-/** @import { Page } from '../state/page.js' */
+/** @import { Page } from './page.js' */
 
 /**
  * @param {Page} page

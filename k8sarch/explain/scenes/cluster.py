@@ -1,8 +1,128 @@
-"""The rows of a scene."""
+"""The rows of the Cluster scene.
+
+steps   what each part has done because of the learner's last command. The key is "kubectl", "etcd",
+        "controller-manager", "scheduler" or "kubelet". A row has `number` (who acted first), `address`,
+        `request` (a few words for its arrow), `result` (a few for its tile), and `change`.
+leases  by program, the machine that the Lease names as the leader (`holder`)
+"""
+
+from collections.abc import Iterator
+from itertools import islice
+from typing import Any
 
 from k8sarch.cluster.cluster import Cluster
-from k8sarch.explain.scenes.rows import Tables
+from k8sarch.cluster.kernel.journal import Change
+from k8sarch.explain.knowledge import is_known
+from k8sarch.explain.scenes.rows import Row, Tables
+from k8sarch.explain.view import ClusterView
+
+CHANGES_MAX = 1_500  # a command that is further back has no steps
+NAME_MAX = 40
+LEASES = {"scheduler": "kube-scheduler", "controller-manager": "kube-controller-manager"}
+WORKLOADS = ("deployments", "replicasets", "statefulsets", "daemonsets", "jobs", "pods")
+PAST = {"create": "created", "delete": "deleted", "scale": "scaled", "taint": "tainted"}
+ELECTIONS = {
+    "LeadershipAcquired": ("take the Lease", "took the Lease"),
+    "LeadershipLost": ("renew the Lease", "lost the Lease"),
+}
+FAULTS = ("fault ", "heal ")
+
+Step = tuple[str, str, str, str]  # key, address, request, result
 
 
 def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
-    return {}
+    """Return the tables that the docstring of the module describes."""
+    view = ClusterView(cluster)
+    holders = {program: view.holder(lease) for program, lease in LEASES.items()}
+    return {
+        "steps": _steps(_effects_of_last_command(cluster, hides)),
+        "leases": {program: {"holder": each.partition("/")[0]} for program, each in holders.items() if each},
+    }
+
+
+def _effects_of_last_command(cluster: Cluster, hides: bool) -> list[Change]:
+    """Return the changes that go back to the last command which was a fault or stored an object."""
+    later: list[Change] = []
+    writers: set[int] = set()
+    for change in islice(cluster.world.journal.backwards(), CHANGES_MAX):
+        if change.at < cluster.spec.arrival:
+            break
+        name = type(change.fact).__name__
+        if name == "ObjectStored" and _client_of(change.fact).startswith("workstation/"):
+            writers.update(change.because)
+        is_command = name == "CommandGiven" and is_known(change)
+        if is_command and (change.number in writers or change.fact.line.startswith(FAULTS)):
+            effects = {change.number: change}
+            for each in reversed(later):
+                if not effects.keys().isdisjoint(each.because) and (not hides or is_known(each)):
+                    effects[each.number] = each
+            return list(effects.values())
+        later.append(change)
+    return []
+
+
+def _client_of(fact: Any) -> str:
+    return fact.request[0] if fact.request else ""
+
+
+def _steps(effects: list[Change]) -> dict[str, Row]:
+    """Return the latest step of each part. Scheduler and kubelet are followed for the first pod only."""
+    steps: dict[str, Row] = {}
+    followed = ""
+    for change in effects:
+        fact = change.fact
+        if type(fact).__name__ == "ObjectStored" and fact.request and fact.request[3] == "pods/binding":
+            followed = followed or f"{fact.namespace}/{fact.name}"
+        for key, address, request, result in _steps_of(fact, followed):
+            number = steps[key]["number"] if key in steps else len(steps) + 1
+            steps[key] = {
+                "number": number,
+                "address": address,
+                "request": request,
+                "result": result,
+                "change": change.number,
+            }
+    return steps
+
+
+def _steps_of(fact: Any, followed: str) -> Iterator[Step]:
+    name = type(fact).__name__
+    if name == "ObjectStored":
+        step = _write_of(fact, followed)
+        if step is not None:
+            yield step
+            yield "etcd", "", "store", f"stored revision {fact.revision}"
+    elif name == "PodAccepted" and fact.pod == followed:
+        yield "kubelet", f"{fact.node}/kubelet", "a pod for this node", "sets up the new pod"
+    elif name == "ContainerStarted" and fact.pod == followed:
+        yield "kubelet", f"{fact.node}/kubelet", "a pod for this node", f"started {fact.container[:NAME_MAX]}"
+    elif name in ELECTIONS and fact.lease in LEASES.values():
+        yield fact.leader.partition("/")[2], fact.leader, *ELECTIONS[name]
+    elif name == "PodKilled" and not followed:
+        yield "kubelet", f"{fact.node}/kubelet", "a pod to stop", "stops the pod"
+
+
+def _write_of(fact: Any, followed: str) -> Step | None:
+    """Return the step for a stored object, or None if it is only bookkeeping."""
+    address = _client_of(fact)
+    if not address:
+        return None
+    program, (verb, resource) = address.partition("/")[2], fact.request[2:4]
+    kind = fact.document["kind"][:NAME_MAX]
+    if address.startswith("workstation/"):
+        return "kubectl", address, f"{verb} {kind}", ""
+    if resource == "pods/binding" and f"{fact.namespace}/{fact.name}" == followed:
+        node = fact.document["spec"]["nodeName"][:NAME_MAX]
+        return "scheduler", address, f"bind to {node}", f"chose {node}"
+    if program != "controller-manager":
+        return None
+    node = fact.name[:NAME_MAX]
+    if resource == "nodes/status":
+        return program, address, f"mark {node} Unknown", f"marked {node} Unknown"
+    if resource == "nodes" and fact.document["spec"].get("taints"):
+        verb, kind = "taint", node
+    elif resource in WORKLOADS and fact.what.startswith("scaled"):
+        verb = "scale"
+    elif resource not in WORKLOADS or verb not in ("create", "delete"):
+        return None
+    return program, address, f"{verb} {kind}", f"{PAST[verb]} {kind}"

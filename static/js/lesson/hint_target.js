@@ -2,7 +2,7 @@
  * Reports when the learner looks at what a hint asks for: a selected thing, or a part of the page under the
  * pointer or with the focus.
  */
-import { matchesReference } from '../sandbox/stage/scene.js';
+import { matchesReference } from '../sandbox/scenes/kit/references.js';
 
 const REST = 800; // milliseconds the pointer must rest on a part
 

@@ -2,7 +2,7 @@
  * On a phone, shows the part of the cluster that the lesson's text is about. One button shows the whole
  * cluster, another opens kubectl. The part of the task that is due stands there too.
  */
-import { matchesReference } from '../sandbox/stage/scene.js';
+import { matchesReference } from '../sandbox/scenes/kit/references.js';
 import { t } from '../sandbox/i18n.js';
 
 const AFTER_POINT = 300; // milliseconds; a new turning point scrolls the stage first

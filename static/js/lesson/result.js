@@ -21,7 +21,9 @@ export function paintResult(root, place, isInStory) {
   const shown = /** @type {any} */ ({});
   root.dispatchEvent(new CustomEvent('sandbox:where', { detail: shown }));
   const target = isInStory ? place : line;
-  const width = isInStory ? (place?.clientWidth ?? 0) : root.clientWidth - 56; // the margins of the stage
+  const width = isInStory
+    ? (place?.clientWidth ?? 0)
+    : line.clientWidth || root.querySelector('.timeline').clientWidth;
   const drawn =
     place && !shown.past && width > 0
       ? resultLine(shown.projection, JSON.parse(place.dataset.result ?? ''), width)

@@ -30,18 +30,12 @@ import { receive } from './connection/receive.js';
 import { connect as connectSocket } from './connection/socket.js';
 import { t } from './i18n.js';
 import { drawPanels } from './panels/index.js';
-import * as legend from './panels/legend.js';
 import { showToast } from './panels/notices.js';
-import { computeLayout } from './stage/layout.js';
 import { measureLetters } from './stage/letter_widths.js';
+import { animateMessages } from './stage/messages.js';
 import * as motion from './stage/motion.js';
-import { podsOrTiles, SINGLE_MAX } from './stage/pod_tiles.js';
-import { route, trafficRoute } from './stage/routes.js';
-import { scene } from './stage/scene.js';
-import { assignSlots } from './stage/slots.js';
-import { render } from './stage/svg.js';
+import { clearStage, drawStage } from './stage/stage.js';
 import { setClockStart, setLetterWidths } from './stage/tag.js';
-import * as turningPoint from './stage/turning_point.js';
 import { Page } from './state/page.js';
 import { instantAt } from './state/playhead.js';
 import { rowOf } from './state/projection.js';
@@ -57,8 +51,8 @@ const REDRAW_LEAST = 40,
   REDRAW_REAL_TIME = 200,
   REDRAW_QUIET = 1000,
   REDRAW_LOST = 250;
-const SIZED = ['scroller', 'timers', 'timeline', 'legend']; // parts whose size decides what is drawn
-const STEPS_SHOWN = 2000; // milliseconds
+const SIZED = ['viewport', 'timers', 'timeline']; // parts whose size decides what is drawn
+const CROWD = 60; // pods
 
 /**
  * @param {HTMLElement} root
@@ -67,51 +61,13 @@ const STEPS_SHOWN = 2000; // milliseconds
 function startStage(root, connect) {
   const page = new Page(root);
   const { part, connection, playback, selection } = page;
-  let slots = {},
-    drawn = /** @type {any} */ (null),
-    laidOut = '',
-    drawnAt = 0,
+  let drawnAt = 0,
     dueAt = Infinity,
-    timer = 0,
-    steppedAt = -Infinity;
-
-  /** Animate messages. They are not part of the projection. */
-  function animateMessages(messages) {
-    if (!drawn || document.hidden) return;
-    const flights = messages
-      .slice(-motion.AT_ONCE_MAX)
-      .flatMap(([kind, from, to, sent, arrives, outcome, label]) => {
-        const way =
-          kind === 'traffic'
-            ? trafficRoute(drawn, from, to)
-            : { hue: 0, points: route(page.geometry, kind, from, to) };
-        return way?.points
-          ? [
-              {
-                kind,
-                outcome,
-                description: `${t('{from} to {to}', { from: addressText(from), to: addressText(to) })}${label ? `: ${label}` : ''}`,
-                points: way.points,
-                hue: way.hue,
-                lasts: Math.max(arrives - sent, 0),
-              },
-            ]
-          : [];
-      });
-    if (!motion.isQuiet()) motion.fly(part('messages'), flights, playback.playhead.speed);
-    else if (flights.length && performance.now() - steppedAt > STEPS_SHOWN) {
-      // the list stays as long as the numbers on the stage
-      steppedAt = performance.now();
-      motion.fly(part('messages'), flights, playback.playhead.speed);
-      part('steps').textContent = flights
-        .map(({ description }, index) => `${index + 1} ${description}.`)
-        .join(' ');
-    }
-  }
+    timer = 0;
 
   /** @type {Effects} */
   const effects = {
-    animateMessages,
+    animateMessages: (messages) => animateMessages(page, messages),
     showError: (text) => showToast(page, text, { isError: true }),
     toggleConsequences: () => toggleConsequences(page),
     showComponentView: (message) => receiveView(page, message),
@@ -175,7 +131,6 @@ function startStage(root, connect) {
     page.redraw();
   });
   root.addEventListener('toggle', () => page.redraw(), true);
-  render(part('legend'), legend.trees());
   new ResizeObserver(() => page.redraw()).observe(root);
   // Reading a size while drawing would compute the layout once more.
   const sizes = Object.fromEntries(SIZED.map((name) => [name, sizeOf(part(name))]));
@@ -185,55 +140,6 @@ function startStage(root, connect) {
     page.redraw();
   });
   for (const name of SIZED) resized.observe(part(name));
-
-  function drawStage(now) {
-    const { width, height } = sizes.scroller;
-    if (!width || !height) return; // hidden, or printing
-    const machines = Object.entries(page.projection.tables.machines ?? {})
-      .map(([name, row]) => ({ name, role: row.role, zone: row.zone }))
-      .sort((one, other) => order.compare(one.name, other.name));
-    const wanted = `${width}x${height}:${machines.map(({ name, zone }) => name + zone)}`;
-    if (wanted !== laidOut) {
-      laidOut = wanted;
-      page.geometry = computeLayout(machines, width, height);
-      part('messages').replaceChildren(); // their routes no longer match the layout
-      part('picture').setAttribute('width', String(width));
-      part('picture').setAttribute('height', String(Math.max(page.geometry.height, height)));
-      // Beside a large drawer there is room only for the workers.
-      if (root.classList.contains('raised')) part('scroller').scrollTop = page.geometry.bus.y;
-    }
-    const { geometry } = page;
-    const mayAct = page.mayChange && page.hasProjection;
-    slots = assignSlots(podsOrTiles(page.projection, now), slots);
-    drawn = scene(page.projection, now, geometry, slots, {
-      selected: selection.reference,
-      lit: selection.highlighted,
-      open: selection.openTile,
-      pace:
-        playback.playhead.speed <= 1 && !playback.playhead.paused && !motion.isQuiet()
-          ? playback.playhead.speed
-          : 0, // at higher speeds, only rates
-      picks: selection.picks,
-      invitation: invitationOf(page),
-      mayAct,
-      mayBuild: mayAct && page.variant === 'full',
-    });
-    const point = page.hasProjection && !selection.menu ? pointNow(page) : null;
-    playback.currentPoint = point?.number ?? '';
-    if (!point) playback.hiddenPoint = '';
-    const isHidden = point?.number === playback.hiddenPoint;
-    const place = point && !isHidden && turningPoint.placeOf(point, geometry, page.projection);
-    render(part('things'), [
-      ...drawn.trees,
-      place && turningPoint.veil(place, width, Math.max(geometry.height, height)),
-    ]);
-    turningPoint.show(part('turning'), isHidden ? null : point, place, {
-      mayMove: page.mayTravel,
-      isHeld: playback.isHeld,
-      scroller: part('scroller'),
-    });
-    if (page.hasProjection) ensureTabStop(root);
-  }
 
   /**
    * Draw at the time `wall`, or earlier if a drawing is due earlier. Without a due drawing the page runs no
@@ -255,11 +161,9 @@ function startStage(root, connect) {
     if (wall > playback.confirmUntil) playback.confirmUntil = 0;
     const now = instantAt(playback.playhead, wall);
     setClockStart(page.clockStart);
-    if (drawComparison(page, now)) {
-      render(part('things'), []);
-      part('turning').hidden = true;
-      ensureTabStop(root);
-    } else drawStage(now);
+    if (drawComparison(page, now)) clearStage(page);
+    else drawStage(page, now, sizes.viewport);
+    if (page.hasProjection) ensureTabStop(root);
     root.classList.toggle('is-held', playback.isHeld);
     root.classList.toggle('is-read-only', playback.isReadOnly);
     drawDepth(page, now);
@@ -276,43 +180,16 @@ function startStage(root, connect) {
   }
 
   page.redraw = (wall = 0) => {
-    const isCrowded = Object.keys(page.projection.tables.pods ?? {}).length > SINGLE_MAX;
+    const isCrowded = Object.keys(page.projection.tables.pods ?? {}).length > CROWD;
     // At most 25 drawings per second, 10 with many pods.
     drawAt(Math.max(wall, drawnAt + (isCrowded ? REDRAW : REDRAW_LEAST)));
   };
+  setLetterWidths(measureLetters(root));
+  document.fonts.load('1em Inter').then(() => {
+    setLetterWidths(measureLetters(root));
+    page.redraw();
+  });
   page.redraw();
-}
-
-/**
- * The highlighted first action, until the user has done something.
- *
- * @param {Page} page
- */
-function invitationOf(page) {
-  const { projection, root, variant } = page;
-  const isDown = (row) => !row.power && row.role !== 'outside' && row.since > 0;
-  const acted =
-    page.hasActed ||
-    rowOf(projection, 'metrics', 'shop')?.act !== undefined ||
-    Object.values(projection.tables.machines ?? {}).some(isDown);
-  root.classList.toggle('acted', acted);
-  const isLesson = variant === 'lesson';
-  const [fault, name, process] = (root.dataset.invitation ?? (isLesson ? '' : 'power_off:worker-2')).split(
-    ':',
-  );
-  if (acted || !fault || !page.hasProjection || !page.mayChange) return null;
-  const machine = rowOf(projection, 'machines', name) ? name : 'worker-1';
-  if (isLesson && root.dataset.step === '1') return null; // the prediction comes first
-  const message = root.dataset.invitationMessage || t('Cut the power');
-  return {
-    machine,
-    act: ['inject', fault, machine, process].filter(Boolean).join(':'),
-    words: isLesson ? message : t('Cut the power of {machine}', { machine }),
-    short: message,
-    lang: root.dataset.invitationMessage ? 'en' : null, // text of the lesson
-    isPower: fault === 'power_off',
-    ring: variant === 'home',
-  };
 }
 
 /**
@@ -329,20 +206,8 @@ function firstQuestion(projection) {
   return acted || !ready.length ? '' : `pods/${ready.sort().at(-1)}`;
 }
 
-/**
- * "worker-3/kubelet" as "kubelet of worker-3".
- *
- * @param {string} address
- */
-function addressText(address) {
-  const [machine, program] = address.split('/');
-  return program ? t('{program} of {machine}', { program, machine }) : address;
-}
-
 /** @param {Element} element */
 const sizeOf = ({ clientWidth, clientHeight }) => ({ width: clientWidth, height: clientHeight });
-
-const order = new Intl.Collator('en', { numeric: true });
 
 // The server's disk is full, so no cluster can start.
 const isReadOnly = document.querySelector('[data-read-only]') !== null;
@@ -353,7 +218,6 @@ for (const root of /** @type {NodeListOf<HTMLElement>} */ (document.querySelecto
     waiting.hidden = false;
     continue;
   }
-  setLetterWidths(measureLetters(root));
   if (root.dataset.still)
     import('./connection/moment_source.js').then((still) => startStage(root, still.connect));
   else startStage(root, connectSocket);

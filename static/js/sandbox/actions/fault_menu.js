@@ -31,7 +31,11 @@ export function openMenu(page, machine, origin = null) {
   page.redraw();
   render(box, faultmenu.trees(page.projection, page.faults, machine, page.variant === 'full'));
   box.hidden = false;
-  placeMenu(box, page.geometry.machines[machine], page.part('scroller'));
+  placeMenu(
+    box,
+    page.drawing?.places[`machines/${machine}`] ?? { x: 0, y: 0, width: 0 },
+    page.part('scroller'),
+  );
   box.scrollIntoView({ block: 'nearest' }); // on the home page, the stage may end below the window
   focus(box.querySelector('[role="menuitem"]'));
 }

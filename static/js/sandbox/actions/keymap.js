@@ -9,7 +9,6 @@ export const LETTERS = {
   b: 'because',
   f: 'faults',
   r: 'recent',
-  g: 'legend',
   t: 'timers',
   '/': 'kubectl',
   '-': 'slower',

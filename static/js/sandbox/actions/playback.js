@@ -18,7 +18,7 @@ export const playbackActions = {
   live: (page) => send(page, { do: 'live' }),
   speed(page, speed) {
     if (send(page, { do: 'pace', speed: Number(speed) }) && page.playback.playhead.paused)
-      showToast(page, t('The clock runs at x{speed} when you resume.', { speed: plain(Number(speed)) }));
+      showToast(page, t('The clock runs at {speed}× when you resume.', { speed: plain(Number(speed)) }));
   },
   go(page, at) {
     const isThere = page.playback.playhead.paused && page.projection.at === Number(at);

@@ -2,7 +2,7 @@
 import { moveWindow, openDepth, toggleKind, toggleLine } from '../components/depth.js';
 import { t } from '../i18n.js';
 import { showToast } from '../panels/notices.js';
-import { matchesReference } from '../stage/scene.js';
+import { matchesReference } from '../scenes/kit/references.js';
 import { hasView } from '../state/depths.js';
 import { showOnly } from './branches.js';
 import { requestCauses, toggleConsequences } from './causes.js';
@@ -42,7 +42,6 @@ export const selectionActions = {
  */
 export function select(page, reference, { origin, extendsTrail = false } = {}) {
   const { causes, drawer } = page;
-  if (reference.startsWith('tiles/')) return toggleTile(page, reference.slice('tiles/'.length));
   const event = new CustomEvent('sandbox:see', {
     detail: { of: reference },
     bubbles: true,
@@ -67,17 +66,6 @@ export function select(page, reference, { origin, extendsTrail = false } = {}) {
   }
   if (page.variant === 'full' && drawer.tab === 'kubectl') drawer.tab = '';
   page.root.dataset.sheet = 'because';
-}
-
-/**
- * Expand or collapse a tile of many pods.
- *
- * @param {Page} page
- * @param {string} name
- */
-export function toggleTile(page, name) {
-  page.selection.openTile = page.selection.openTile === name ? null : name;
-  page.redraw();
 }
 
 /**

@@ -9,7 +9,7 @@ import { rowByReference } from '../state/projection.js';
 import { toggleTab } from './drawer.js';
 import { closeMenu, openMenu } from './fault_menu.js';
 import { act } from './index.js';
-import { select, toggleTile } from './selection.js';
+import { select } from './selection.js';
 
 /** @import { Page } from '../state/page.js' */
 
@@ -38,7 +38,6 @@ export function runShortcut(page, name) {
     case 'kubectl':
       return toggleTab(page, name);
     case 'timers':
-    case 'legend':
       return page.isPhone() ? toggleTab(page, name) : page.part(name).scrollIntoView({ block: 'nearest' });
     default:
       return page.mayMove && controlClock(page, name);
@@ -58,7 +57,6 @@ function closeTopmost(page) {
   else if (page.depths.isOpen && isInDrawer) toggleTab(page, drawer.tab);
   else if (page.depths.isOpen) leaveDepth(page);
   else if (!page.part('turning').hidden) act(page, 'hide-point');
-  else if (selection.openTile) toggleTile(page, selection.openTile);
   else if (causes.trail.length) act(page, 'back');
   else if (drawer.tab) toggleTab(page, drawer.tab);
   else selection.reference = null;

@@ -1,8 +1,6 @@
 /** Compares two branches: two small stages, a table of differences, a summary, and a shared time axis. */
-import { computeLayout, fitLayout } from '../stage/layout.js';
+import { draw as drawCluster } from '../scenes/cluster/index.js';
 import { rowOf } from '../state/projection.js';
-import { scene } from '../stage/scene.js';
-import { assignSlots } from '../stage/slots.js';
 import { render } from '../stage/svg.js';
 import { inSeconds, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
@@ -15,12 +13,7 @@ import { forkOf, sentences } from './sentences.js';
 
 const order = new Intl.Collator('en', { numeric: true });
 const STAGE_LEAST = 300; // px
-/**
- * Slots of the pods, by branch.
- *
- * @type {Record<string, any>}
- */
-const slots = {};
+const SCALES = [1, 0.9, 0.8, 0.7];
 
 /**
  * Both branches, in alphabetical order.
@@ -77,9 +70,9 @@ export function draw(page, now) {
   const box = page.part('compare'),
     halves = halvesOf(page),
     isPhone = page.isPhone();
-  const stages = halves.map((half, index) => {
+  const stages = halves.map((half) => {
     const room = box.querySelector(`[data-branch="${half.letter}"] .half-scroller`);
-    return stage(page, half, now, room?.clientWidth ?? 0, room?.clientHeight ?? 0, index, forkOf(...halves));
+    return stage(page, half, now, room?.clientWidth ?? 0, room?.clientHeight ?? 0, forkOf(...halves));
   });
   render(box, [
     tag('h2', { key: 'title', class: 'visually-hidden' }, t('Two branches side by side')),
@@ -103,7 +96,7 @@ export function clear(page) {
 }
 
 /** @param {Page} page */
-function stage(page, half, now, width, height, index, fork) {
+function stage(page, half, now, width, height, fork) {
   const metrics = rowOf(half.projection, 'metrics', 'shop');
   const isWhole = (metrics?.ready ?? 0) >= (metrics?.desired ?? 0);
   return tag(
@@ -130,7 +123,7 @@ function stage(page, half, now, width, height, index, fork) {
     tag(
       'div',
       { key: 'scroller', class: 'half-scroller' },
-      width > 0 ? [drawScene(page, half, now, width, Math.max(height, STAGE_LEAST), index)] : [],
+      width > 0 ? [drawScene(page, half, now, width, Math.max(height, STAGE_LEAST))] : [],
     ),
   );
 }
@@ -142,40 +135,38 @@ function whichOf({ letter, branch }, fork) {
   return t('your first branch');
 }
 
-/** @param {Page} page */
-function drawScene(page, half, now, width, height, index) {
-  const machines = Object.entries(half.projection.tables.machines ?? {})
-    .map(([name, row]) => ({ name, role: row.role, zone: row.zone }))
-    .sort((one, other) => order.compare(one.name, other.name));
-  // On a phone the two stages are below each other, and as high as they need.
-  const geometry = (page.isPhone() ? computeLayout : fitLayout)(machines, width, height),
-    { scale = 1 } = geometry;
-  slots[half.letter] = assignSlots(
-    Object.entries(half.projection.tables.pods ?? {}),
-    slots[half.letter] ?? {},
-  );
-  const options = {
-    selected: null,
-    lit: page.selection.highlighted,
-    picks: null,
-    invitation: null,
-    mayAct: false,
-    mayBuild: false,
-  };
-  const drawn = scene(half.projection, now, geometry, slots[half.letter], options);
-  // Pattern ids must be unique on a page.
-  const trees = index === 0 ? drawn.trees : drawn.trees.filter((tree) => tree && tree.tag !== 'defs');
+/**
+ * The Cluster scene of a branch. On a wide screen it is scaled down until all machines are in view.
+ *
+ * @param {Page} page
+ */
+function drawScene(page, { projection, letter }, now, width, height) {
+  const viewer = { highlighted: page.selection.highlighted };
+  const drawAt = (scale) =>
+    drawCluster({
+      projection,
+      tables: null,
+      focus: '',
+      now,
+      width: width / scale,
+      height: height / scale,
+      viewer,
+    });
+  const scale = page.isPhone()
+    ? 1
+    : (SCALES.find((each) => drawAt(each).height * each <= height) ?? SCALES.at(-1));
+  const drawing = drawAt(scale);
   return tag(
     'svg',
     {
       key: 'picture',
-      class: 'picture',
+      class: 'picture scene',
       width,
-      height: Math.max(geometry.height * scale, height),
+      height: Math.max(drawing.height * scale, height),
       role: 'group',
-      'aria-label': t('Branch {branch}: machines, components and pods.', { branch: half.letter }),
+      'aria-label': t('Branch {branch}: machines, components and pods.', { branch: letter }),
     },
-    tag('g', { class: 'things', transform: `scale(${scale})` }, trees),
+    tag('g', { class: 'things', transform: `scale(${scale})` }, drawing.trees),
   );
 }
 

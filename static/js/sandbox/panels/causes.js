@@ -3,10 +3,7 @@
  * sentence asks for its own causes, clicking a time moves the timeline there. evidence.js draws evidence and
  * consequences. Pure.
  */
-import { nameInside } from '../stage/pod_names.js';
-import { rowByReference } from '../state/projection.js';
 import { link } from '../stage/glyphs.js';
-import { nick, outline } from '../stage/shapes/pod.js';
 import { formatInstant, tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
@@ -63,7 +60,7 @@ export function trees(causes, projection, mayGo, isStill, drawing) {
 function explanation(causes, projection, mayGo, isStill, drawing) {
   const { answer: because, openEvidence: opened } = causes;
   return [
-    question(because, projection),
+    question(because),
     ...(drawing?.before(because, mayGo) ?? []),
     tag(
       'ol',
@@ -101,22 +98,10 @@ function explanation(causes, projection, mayGo, isStill, drawing) {
   ];
 }
 
-function question(because, projection) {
-  const pod = because.of.startsWith('pods/') ? rowByReference(projection, because.of) : null;
+function question(because) {
   return tag(
     'div',
-    { key: 'question', class: pod ? 'question withface' : 'question' },
-    pod &&
-      tag(
-        'svg',
-        {
-          class: `pod ${pod.stopped ? 'stopped' : 'ready'} app${((pod.shape - 1) % 8) + 1}`,
-          viewBox: '-24 -24 48 48',
-          'aria-hidden': 'true',
-        },
-        tag('path', { class: 'face', d: outline(pod.shape, 20) }),
-        nick(nameInside(pod), 20),
-      ),
+    { key: 'question', class: 'question' },
     tag(
       'div',
       null,

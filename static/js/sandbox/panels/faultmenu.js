@@ -3,11 +3,13 @@
  * Pure.
  */
 import { rowsOf } from '../state/projection.js';
-import { PROGRAMS } from '../stage/layout.js';
+import { COMPONENTS } from '../scenes/kit/icons.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
 /** @import { Projection } from '../state/projection.js' */
+
+const PROGRAMS = Object.keys(COMPONENTS);
 
 /**
  * Tells from a machine's state whether a fault is active. Fault names come from the server.

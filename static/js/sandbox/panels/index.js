@@ -15,7 +15,6 @@ import * as timers from './timers.js';
 import * as events from './events.js';
 import * as terminal from './terminal.js';
 import * as manifest from './manifest.js';
-import * as legend from './legend.js';
 import * as timeline from './timeline.js';
 import * as transport from './transport.js';
 import * as faultmenu from './faultmenu.js';
@@ -67,7 +66,7 @@ export function drawPanels(page, wall, now, sizes) {
     part('because'),
     because.trees(causes, projection, page.mayTravel && !page.isStill, page.isStill, evidenceModule(page)),
   );
-  drawTabs(page, now, isPhone, sizes.legend.width > 0);
+  drawTabs(page, now, isPhone);
   drawDrawer(page, isPhone, wall, now);
   drawDock(page, wall, now, isPhone, sizes.timeline);
   if (page.selection.menu)
@@ -114,6 +113,10 @@ function drawDock(page, wall, now, isPhone, { width, height }) {
   const { part, projection, variant } = page,
     target = page.timeline.dragAt ?? page.playback.seekTarget ?? now;
   page.root.classList.toggle('past', page.playback.isPast);
+  page.root.style.setProperty(
+    '--branches',
+    String(page.branches.all.length > 1 ? page.branches.all.length : 0),
+  );
   if (width > 0) {
     const past = page.playback.isPast || target < now;
     const options = {
@@ -159,12 +162,13 @@ function drawDock(page, wall, now, isPhone, { width, height }) {
       current: page.branches.current,
       beside: page.branches.compared?.letter ?? null,
       whole: page.timeline.showsAll,
+      hasTerminal: variant === 'lesson',
     }),
   );
 }
 
 /** @param {Page} page */
-function drawTabs(page, now, isPhone, hasLegend) {
+function drawTabs(page, now, isPhone) {
   const { part, projection, variant } = page,
     open = isPhone ? page.root.dataset.sheet : page.drawer.tab,
     isRaised = page.root.classList.contains('raised');
@@ -186,15 +190,8 @@ function drawTabs(page, now, isPhone, hasLegend) {
         ['events', t('Events')],
         ['table', t('Table')],
         ...records,
-        ['legend', t('Legend')],
       ]
-    : [
-        ...prompt,
-        ...records,
-        ['events', t('Events')],
-        ['table', t('Table')],
-        ...(hasLegend ? [] : [['legend', t('Legend')]]),
-      ];
+    : [...prompt, ...records, ['events', t('Events')], ['table', t('Table')]];
   render(part('tabs'), [
     !isPhone && tag('b', { key: 'title' }, t('Open below')),
     ...names.map(([name, label]) =>
@@ -292,9 +289,7 @@ function drawDrawer(page, isPhone, wall, now) {
     if (isAtEnd && body.textContent !== before) body.scrollTop = body.scrollHeight;
     const wrong = /** @type {HTMLElement | null} */ (body.querySelector('.editor .wrong'));
     if (wrong && !marked) wrong.offsetParent?.scrollTo(0, wrong.offsetTop - 2 * LINE_HEIGHT);
-  } else if (open === 'legend')
-    render(body, [tag('div', { key: 'legend', class: 'legend folded' }, legend.trees())]);
-  else render(body, events.trees(page.projection, page.drawer.eventFilter));
+  } else render(body, events.trees(page.projection, page.drawer.eventFilter));
 }
 
 /**

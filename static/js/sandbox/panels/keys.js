@@ -34,7 +34,6 @@ const rows = () => [
   [['R'], t('read the last ten seconds aloud'), true],
   [['/'], t('kubectl'), true],
   [['C'], t('compare two branches'), true],
-  [['G'], t('legend'), true],
   [['H'], t('raise a hand in your class'), true],
   [['?'], t('this list'), true],
 ];

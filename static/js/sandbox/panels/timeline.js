@@ -4,10 +4,11 @@
  *
  * What was recorded after the shown instant remains visible, but dimmed. scrub.js handles dragging and keys.
  */
-import { clock, formatInstant, tag, truncate } from '../stage/tag.js';
+import { classes, clock, formatInstant, tag, truncate } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { isAt } from '../state/turning_points.js';
 import { placeOf, span, ticksOf } from './axis.js';
+import { EVENTS } from './event_names.js';
 import { SIZE, placeLabels } from './labels.js';
 import { knownOf, visitorMarks } from './tracks.js';
 
@@ -50,7 +51,7 @@ export function trees(projection, now, width, height, phone, about = {}) {
   const branchRows = branches.length > 1 && !phone ? branches : [];
   const foot = height - (phone ? 4 : 10), // of the labels below the line
     line = foot - 18 - branchRows.length * BRANCH_PITCH,
-    tall = Math.max(Math.min(line - 32, 30), 12),
+    tall = Math.max(Math.min(line - 32, 16), 10),
     top = line - (phone ? 5 : 8) - tall;
   const acts = known.acts.filter(({ at }) => at >= from && at <= to),
     begun = acts[0]?.at === from ? acts[0] : null; // the command that the timeline begins with
@@ -65,9 +66,14 @@ export function trees(projection, now, width, height, phone, about = {}) {
     : [
         ...predicted,
         ...acts
-          .filter((act) => act !== begun)
-          .reverse()
-          .map(({ at, message }) => ({ words: message, x: x(at), kind: 'yours' })),
+          .toReversed()
+          .map(({ at, message }) => ({
+            words: message,
+            x: x(at),
+            kind: 'yours',
+            side: at === from ? -1 : 0,
+            isCut: at === from,
+          })),
       ];
   const below = isRecent
     ? [
@@ -76,8 +82,10 @@ export function trees(projection, now, width, height, phone, about = {}) {
       ]
     : [
         { words: since(now), x: x(now), kind: 'now' },
+        ...known.points
+          .filter(({ at, event }) => at >= from && at <= to && event in EVENTS)
+          .map(({ at, event }) => ({ words: EVENTS[event].name, x: x(at), kind: 'event' })),
         { words: since(to), x: right, side: 1 },
-        { words: begun?.message ?? since(from), x: left, side: -1, isCut: true },
         ...ticksOf(axis, 150, start).map((at) => ({ words: since(at), x: x(at) })),
       ];
   return [
@@ -128,7 +136,7 @@ export function trees(projection, now, width, height, phone, about = {}) {
       tag('path', {
         key: 'head',
         class: 'playhead',
-        d: `M${x(now)} ${line}V${top}M${x(now) - 5} ${top - 5}h10v6l-5 5-5-5z`,
+        d: `M${x(now)} ${line + 6}V${top}`,
       }),
       acts.map(({ at, message }) =>
         tag(
@@ -141,11 +149,17 @@ export function trees(projection, now, width, height, phone, about = {}) {
         .filter(({ at }) => at >= from && at <= to)
         .map((point) =>
           tag(
-            'path',
+            'circle',
             {
               key: `point ${point.number}`,
-              class: isAt(point, now) ? 'point here' : 'point',
-              d: `M${x(point.at)} ${line - 6}l6 6-6 6-6-6z`,
+              class: classes(
+                'point',
+                `tone-${EVENTS[point.event]?.tone ?? 'plain'}`,
+                isAt(point, now) && 'here',
+              ),
+              cx: x(point.at),
+              cy: line,
+              r: 6,
               'data-at': point.at,
             },
             tag('title', { lang: 'en' }, `${since(point.at)} ${point.message}`),
@@ -187,7 +201,7 @@ export function axisOf(projection, now, width, phone, about) {
       end: last,
       whole,
     });
-  const margin = phone ? 14 : 28;
+  const margin = phone ? 14 : 12;
   return { from, to, left: branches.length > 1 && !phone ? 98 : margin, right: width - margin };
 }
 

@@ -1,11 +1,10 @@
 /** The playback controls: play, pause, steps, speed, clock and status. Pure. */
+import { ChevronUp, Pause, Play, SkipBack, SkipForward, SquareTerminal } from 'lucide';
+import { inlineIcon } from '../scenes/kit/icons.js';
 import { formatInstant, tag } from '../stage/tag.js';
 import { plain, t } from '../i18n.js';
 
 export const SPEEDS = [0.1, 0.5, 1, 10, 60, 300, 1000];
-const PLAY = 'M-4-7L7 0L-4 7Z',
-  PAUSE = 'M-5-7h3.4v14h-3.4zM1.6-7h3.4v14h-3.4z',
-  BACK = 'M5-6L-3 0L5 6ZM-6-6h2.4v12H-6z';
 
 /**
  * @typedef {{
@@ -26,6 +25,7 @@ const PLAY = 'M-4-7L7 0L-4 7Z',
  *   current?: string,
  *   beside?: string | null,
  *   whole?: boolean,
+ *   hasTerminal?: boolean,
  * }} Transport `full`: where the same cluster stands in full, or nothing; keeps: its branches stay, for it is
  *   a copy to look at.
  */
@@ -40,10 +40,10 @@ export function trees(transport) {
     tag(
       'div',
       { key: 'buttons', class: 'buttons' },
-      button('previous', BACK, t('Previous event (Alt+left)'), off, 'square'),
+      button('previous', SkipBack, t('Previous event (Alt+left)'), off, 'square'),
       button(
         paused ? 'play' : 'pause',
-        paused ? PLAY : PAUSE,
+        paused ? Play : Pause,
         paused ? t('Play (Space)') : t('Pause (Space)'),
         off,
         'round',
@@ -51,7 +51,6 @@ export function trees(transport) {
       ),
       nextButton(running, seconds, off),
     ),
-    seconds > 0 && paces(seconds, off),
     tag(
       'div',
       { key: 'menus', class: 'menus' },
@@ -68,6 +67,13 @@ export function trees(transport) {
           t('Details'),
         ),
       moreMenu(transport, off, mayAct ? null : true),
+      transport.hasTerminal &&
+        tag(
+          'button',
+          { key: 'terminal', type: 'button', 'data-act': 'terminal' },
+          inlineIcon(SquareTerminal, 18),
+          tag('span', null, t('Terminal')),
+        ),
     ),
     tag(
       'p',
@@ -108,7 +114,7 @@ export function trees(transport) {
   ];
 }
 
-const button = (act, path, words, off, className, key = act) =>
+const button = (act, shape, words, off, className, key = act) =>
   tag(
     'button',
     {
@@ -120,7 +126,7 @@ const button = (act, path, words, off, className, key = act) =>
       'aria-label': words,
       title: words,
     },
-    tag('svg', { viewBox: '-10 -10 20 20', 'aria-hidden': 'true' }, tag('path', { d: path })),
+    inlineIcon(shape, 18),
   );
 
 const nextButton = (running, seconds, off) =>
@@ -136,14 +142,15 @@ const nextButton = (running, seconds, off) =>
         ? t('Run to the next turning point, and show it slowly (Alt+right)')
         : t('Jump to the next turning point (Alt+right)'),
     },
-    running ? t('Running…') : t('Next event'),
+    inlineIcon(SkipForward, 18),
+    tag('span', null, running ? t('Running…') : t('Next event')),
   );
 
 /** How long the way to the next event takes. */
 const paces = (seconds, off) =>
   tag(
     'div',
-    { key: 'paces', class: 'paces', role: 'group', 'aria-label': t('Pace') },
+    { key: 'paces', class: 'speeds', role: 'group', 'aria-label': t('Pace') },
     [
       [4, t('Normal'), t('At most 4 seconds to the next event')],
       [2, t('Fast'), t('At most 2 seconds to the next event')],
@@ -178,14 +185,24 @@ const speeds = (speed, off) =>
           'aria-pressed': String(each === speed),
           title: t('1 s shown = {speed} s in the cluster', { speed: plain(each) }),
         },
-        `x${plain(each)}`,
+        `${plain(each)}×`,
       ),
     ),
   );
 
 /** The menu with less frequent actions: speeds, run until something happens, axis, branches, start over. */
 function moreMenu(
-  { speed, asking, keeps = false, branches = [], current = 'A', beside = null, whole = false, full = '' },
+  {
+    speed,
+    asking,
+    keeps = false,
+    branches = [],
+    current = 'A',
+    beside = null,
+    whole = false,
+    full = '',
+    seconds = 4,
+  },
   off,
   mayNot,
 ) {
@@ -195,11 +212,13 @@ function moreMenu(
   return tag(
     'details',
     { key: 'more', class: 'more', 'data-more': '' },
-    tag('summary', { 'aria-label': t('More about time'), title: t('More about time') }, t('More')),
+    tag('summary', { title: t('Speed, branches and more') }, t('More'), inlineIcon(ChevronUp, 14)),
     tag(
       'div',
       { class: 'sheet' },
       full !== '' && tag('a', { key: 'full', href: full, 'data-full': '' }, t('Open the full sandbox')),
+      seconds > 0 && tag('h3', { key: 'pace' }, t('Way to the next event')),
+      seconds > 0 && paces(seconds, off),
       tag('h3', { key: 'speed' }, t('Speed of the clock')),
       speeds(speed, off),
       tag('h3', { key: 'until' }, t('Run as fast as possible until')),

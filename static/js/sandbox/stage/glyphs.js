@@ -4,7 +4,6 @@
  */
 import { tag } from './tag.js';
 
-export const power = () => tag('path', { class: 'glyph', d: 'M-3.7-3.7A5.3 5.3 0 1 0 3.7-3.7M0-6.6V-1' });
 export const crown = (x, y) =>
   tag('path', {
     class: 'crown',
@@ -13,13 +12,6 @@ export const crown = (x, y) =>
     at: [x, y],
     d: 'M0 1l3.6 3.4L7.5 0l3.9 4.4L15 1l-1.5 9h-12z',
   });
-export const eye = (x, y) =>
-  tag(
-    'g',
-    { class: 'eye', transform: `translate(${x} ${y})` },
-    tag('path', { d: 'M-7 0Q0-8.4 7 0Q0 8.4-7 0Z' }),
-    tag('circle', { r: 2.2 }),
-  );
 export const cross = (size) => `M${-size}${-size}L${size} ${size}M${size}${-size}L${-size} ${size}`;
 
 /** Outlines of messages by kind, 10 px wide, pointing right. */

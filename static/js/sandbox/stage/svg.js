@@ -69,8 +69,6 @@ export function render(parent, list, isVerbatim = parent.namespaceURI === SVG) {
   });
 }
 
-motion.setRenderer(render);
-
 /**
  * Whether two trees, or parts of them, are equal. Comparing plain data is much cheaper than looking at the
  * page.
@@ -112,7 +110,7 @@ function setAttributes(element, attributes) {
     if (name[0] !== '$' && !(name in attributes)) set(element, name, null);
   }
   for (const [name, value] of Object.entries(attributes)) {
-    if (name === 'key' || name === 'motion') continue;
+    if (name === 'key' || name === 'motion' || name === 'from') continue;
     if (name === 'at') {
       const old = before.at;
       if (old && old[0] === value[0] && old[1] === value[1]) continue;

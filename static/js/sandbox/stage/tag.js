@@ -69,17 +69,6 @@ export const withWholeQuantities = (text) =>
 export const textLine = (x, y, words, className = '') => tag('text', { x, y, class: className }, words);
 
 /**
- * The first text that fits into a width in px. If none fits, the last one is truncated.
- *
- * @param {string[]} ways Longest first.
- * @param {number} width
- * @param {number} size
- */
-export const firstThatFits = (ways, width, size, bold = false) =>
-  ways.find((words) => textWidth(words, size, bold) <= width) ??
-  truncate(ways[ways.length - 1], width, size, bold);
-
-/**
  * Truncate a text to a width in px.
  *
  * @param {string} words

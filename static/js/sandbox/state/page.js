@@ -50,11 +50,12 @@ export class Page {
   /** Whether the user has changed the cluster. */
   hasActed = false;
   /**
-   * The layout of the stage as it was drawn last; see stage/layout.js.
+   * The scene as it was drawn last.
    *
-   * @type {any}
+   * @type {{places: Record<string, {x: number, y: number, width: number, height: number}>,
+   *   routes: Record<string, number[][]>} | null}
    */
-  geometry = null;
+  drawing = null;
   /** The panel of timers. While it is expanded, it loads the routine ones of the instant `at`. */
   timers = { isExpanded: false, routine: /** @type {object[] | null} */ (null), requestedAt: 0, at: -1 };
   /** The last event that was announced to screen readers, and when. */

@@ -26,15 +26,9 @@ export class Selection {
    */
   menuOrigin = null;
   /**
-   * The expanded tile of pods, such as "worker-1/web/ready".
-   *
-   * @type {string | null}
-   */
-  openTile = null;
-  /**
    * What the user is asked to pick from, and what is picked.
    *
-   * @type {{among: string[], picked: string | null} | null}
+   * @type {{among: string[], picked: string | null, right?: string[]} | null}
    */
   picks = null;
 }

@@ -1,25 +1,72 @@
+/**
+ * The Cluster scene: the control plane above, the workers below, and the visitors at the bottom. Numbered
+ * arrows show what each part has done because of the learner's last command.
+ */
+import { t } from '../../i18n.js';
+import { bottomOf, clamp, curve, port } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
-import { grid, curve, port } from '../kit/boxes.js';
-import { component, machine, machinesOf } from '../kit/machines.js';
-import { podGrid, podsOn } from '../kit/pods.js';
-import { arrow } from '../kit/shapes.js';
+import { POD_HEIGHT, POD_WIDTH, podGrid, podsOn } from '../kit/pods.js';
+import { arrow, heading } from '../kit/shapes.js';
+import { drawControlPlane } from './control_plane.js';
+import { drawReplicas, showsReplicas } from './replicas.js';
+import { drawVisitors, heightOfVisitors } from './visitors.js';
+import { drawWorkers } from './workers.js';
 
-/** @param {import('../index.js').Input} input */
+/** @import { Drawing, Input } from '../index.js' */
+/** @import { Box } from '../kit/boxes.js' */
+
+/**
+ * @param {Input} input
+ * @returns {Drawing}
+ */
 export function draw(input) {
   const canvas = new Canvas(input);
-  const workers = machinesOf(input.projection, 'worker');
-  const api = { x: 350, y: 40, width: 240, height: 64 };
-  component(canvas, 'cp-1/api-server', api, { detail: 'tells all who watch' });
-  grid({ ...canvas.area, y: 200 }, workers.length, { height: 280 }).forEach((box, index) => {
-    const name = workers[index];
-    const room = machine(canvas, name, box);
-    component(canvas, `${name}/kubelet`, { ...room, height: 46 }, { detail: 'nothing to do' });
-    component(canvas, `${name}/runtime`, { ...room, y: room.y + 52, height: 30 });
-    podGrid(canvas, name, podsOn(input.projection, name), { ...room, y: room.y + 90, height: 140 });
-    arrow(canvas, `watch/${name}`, curve(port(api, 'bottom'), port(box, 'top')), {
-      tone: 'kubelet',
-      number: index + 1,
-    });
+  const { area, isPhone } = canvas;
+  const steps = input.tables?.steps ?? {};
+  const plane = showsReplicas(input) ? drawReplicas(canvas, steps) : drawControlPlane(canvas, steps);
+  const waiting = podsOn(input.projection, '');
+  // The caption usually stands between the control plane and the workers.
+  const usual = isPhone ? 26 : clamp(input.height - 560, 30, plane.gap);
+  const top = plane.bottom + Math.max(usual, waiting.length ? POD_HEIGHT + 38 : 0);
+  const height = bottomOf(area) - top - heightOfVisitors(canvas);
+  const workers = drawWorkers(canvas, { ...area, y: top, height }, steps);
+  connectWorkers(canvas, plane.entrance, workers, steps.kubelet);
+  if (waiting.length) {
+    const width = Math.min(waiting.length * (POD_WIDTH + 6) - 6, plane.entrance.x - 20, area.width / 2);
+    heading(canvas, 'waiting', [area.x, plane.bottom + 18], t('Pods without a node'));
+    const box = { x: area.x, y: plane.bottom + 30, width: Math.max(width, POD_WIDTH), height: POD_HEIGHT };
+    podGrid(canvas, 'waiting', waiting, box);
+    canvas.describe(t('Pods without a node: {count}.', { count: waiting.length }));
+  }
+  for (const { number, address, request } of Object.values(steps).sort((a, b) => a.number - b.number))
+    canvas.describe(t('Step {number}, {who}: {request}.', { number, who: address || 'etcd', request }));
+  return canvas.finish(drawVisitors(canvas, workers));
+}
+
+/**
+ * The connection of each worker to the API server. Workers in several rows share one line.
+ *
+ * @param {Canvas} canvas
+ * @param {Box} entrance The API server, or the load balancer in front of them.
+ * @param {import('./workers.js').Workers} workers
+ * @param {any} step What a kubelet has done.
+ */
+function connectWorkers(canvas, entrance, { boxes, frame }, step) {
+  const all = Object.entries(boxes);
+  const { machines = {} } = canvas.input.projection.tables;
+  const look = { tone: 'kubelet', number: step?.number, numberAt: 0.6 };
+  all.forEach(([name, box], index) => {
+    const along = frame ? 0.5 : 0.25 + (0.5 * (index + 0.5)) / all.length;
+    const path = curve(port(entrance, 'bottom', along), port(box, 'top'));
+    for (const program of ['kubelet', 'kube-proxy']) canvas.route('*/api-server', `${name}/${program}`, path);
+    if (frame) return;
+    const act = `depth:messages:components/${name}/kubelet`;
+    if (!machines[name].power || !machines[name].cable)
+      arrow(canvas, `watch/${name}`, path, { tone: 'fail', dashed: true, end: 'cross', act });
+    else if (step?.address === `${name}/kubelet`) arrow(canvas, `watch/${name}`, path, { ...look, act });
+    else arrow(canvas, `watch/${name}`, path, { dashed: true, end: 'none', act });
   });
-  return canvas.finish(480);
+  if (!frame) return;
+  const { point } = port(entrance, 'bottom');
+  arrow(canvas, 'watch', [point, [point[0], frame.y]], step ? look : { dashed: true, end: 'none' });
 }

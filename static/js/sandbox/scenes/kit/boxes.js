@@ -28,6 +28,14 @@ export const inset = (box, across, down = across) => ({
 export const overlaps = (one, other) =>
   one.x < rightOf(other) && other.x < rightOf(one) && one.y < bottomOf(other) && other.y < bottomOf(one);
 
+/** @type {(box: Box) => Box[]} */
+export const edgesOf = (box) => [
+  { ...box, height: 0 },
+  { ...box, y: bottomOf(box), height: 0 },
+  { ...box, width: 0 },
+  { ...box, x: rightOf(box), width: 0 },
+];
+
 /**
  * The smallest box around some boxes.
  *

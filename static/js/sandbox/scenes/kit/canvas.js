@@ -5,6 +5,7 @@
  * element: if it has moved, it glides to its new place. Styles are in css/scenes/shapes.css.
  */
 import { classes, joinLabel, pickLabel, tag, textWidth } from '../../stage/tag.js';
+import { edgesOf } from './boxes.js';
 import { matchesReference } from './references.js';
 
 /** @import { Tree } from '../../stage/tag.js' */
@@ -88,6 +89,12 @@ export class Canvas {
   routes = {};
   /** @type {string[]} */
   description = [];
+  /**
+   * Where new pods come from, if the scene shows who creates them.
+   *
+   * @type {Point | null}
+   */
+  birthplace = null;
   /** The origin of the shape that is being built. */
   #origin = [0, 0];
 
@@ -118,7 +125,7 @@ export class Canvas {
     const parts = content();
     this.#origin = [0, 0];
     for (const each of references) this.places[each] ??= box;
-    if (layer === 'front') this.occupied.push(box);
+    this.occupied.push(...(layer === 'front' ? [box] : edgesOf(box)));
     const attributes = {
       key,
       at: [Math.round(box.x), Math.round(box.y)],
@@ -223,6 +230,7 @@ export class Canvas {
 
   /**
    * Let the messages between two addresses ("cp-1/etcd") travel along a path, in both directions.
+   * "*" in place of the machine stands for all.
    *
    * @param {string} sender
    * @param {string} receiver

@@ -110,7 +110,7 @@ export function component(canvas, address, box, options = {}) {
   const isBroken = !on || Boolean(row?.frozen);
   const { name, icon: ownIcon } = COMPONENTS[program];
   const detail = isBroken ? word : (options.detail ?? '');
-  const leads = !isBroken && row?.leads && !options.aliases;
+  const leads = on && row?.leads && !options.aliases;
   tile(canvas, options.key ?? `components/${address}`, box, {
     title: program === 'controller-manager' ? [name, t('controllers')] : name,
     ...options,
@@ -128,7 +128,7 @@ export function component(canvas, address, box, options = {}) {
     dimmed: options.dimmed && !isBroken,
   });
   if (leads) {
-    const place = { x: rightOf(box) - 17, y: box.y - 6, width: 20, height: 20 };
+    const place = { x: rightOf(box) - 11, y: box.y - 9, width: 20, height: 20 };
     canvas.shape(`leader/${address}`, place, { tone: program, className: 'marker' }, () => [
       tag('circle', { cx: 10, cy: 10, r: 10 }),
       icon(Crown, 4, 4, 12, 'on-badge'),

@@ -27,6 +27,9 @@ export const POD_HEIGHT = 48;
 export const POD_HEIGHT_WITH_STATE = 62;
 const POD_HEIGHT_SMALL = 26;
 const GAP = 6;
+// In microseconds.
+const NEW_FOR = 3e6;
+const REPLACEMENT_FOR = 120e6;
 
 /** @type {Record<string, {icon: any, tone?: string, color: TextStyle['color']}>} */
 const LOOKS = {
@@ -83,21 +86,21 @@ export function pod(canvas, key, box, options = {}) {
   const isRollingOut =
     row.hue !== row.shape ||
     rowsOf(projection, 'pods').some(([, other]) => other.app === row.app && other.version !== row.version);
-  const restarts = row.restarts ? t('{count} restarts', { count: row.restarts }) : '';
   const stateText =
-    options.detail ?? (state === 'ready' ? (restarts ? [restarts, word] : word) : shorter(word));
+    options.detail ?? [state === 'ready' && remarkOn(row, now), ...shorter(word)].flat().filter(Boolean);
+  const isNew = now - row.created < NEW_FOR;
   const shape = {
     motion: 'pod',
     ...options,
     tone: look.tone ?? `app${row.hue ?? row.shape}`,
     reference: `pods/${key}`,
-    className: classes('pod', `is-${state}`, options.className),
+    className: classes('pod', `is-${state}`, row.stopped && 'unpowered', options.className),
     label: joinLabel(
       row.node ? t('Pod {name} on {node}', { name: key, node: row.node }) : t('Pod {name}', { name: key }),
       word,
       believed && t('the cluster believes {state}', { state: believed }),
     ),
-    attributes: { 'data-state': state, ...options.attributes },
+    attributes: { 'data-state': state, from: isNew ? canvas.birthplace : null, ...options.attributes },
   };
   const shown = !row.node && state === 'starting' ? Clock : look.icon;
   canvas.shape(options.key ?? `pods/${key}`, box, shape, () => {
@@ -132,6 +135,12 @@ export function pod(canvas, key, box, options = {}) {
       hasState && canvas.text(9, top + 36, stateText, { size: 12, color: look.color, width: width - 14 }),
     ];
   });
+}
+
+/** What is worth more than "Running": that the pod is new, or was restarted. */
+function remarkOn({ restarts, replaces, created }, now) {
+  if (restarts) return restarts === 1 ? t('1 restart') : t('{count} restarts', { count: restarts });
+  return replaces && now - created < REPLACEMENT_FOR && [t('replacement'), t('new')];
 }
 
 /** A status of kubectl, and shorter forms of it. */

@@ -1,0 +1,172 @@
+/** The control plane, drawn as one machine: every other component talks only to the API server. */
+import { Maximize2, Power } from 'lucide';
+import { t } from '../../i18n.js';
+import { joinLabel } from '../../stage/tag.js';
+import { rowOf, rowsOf } from '../../state/projection.js';
+import { bottomOf, centreOf, clamp, curve, port, rightOf } from '../kit/boxes.js';
+import { COMPONENTS } from '../kit/icons.js';
+import { component, machine, machinesOf } from '../kit/machines.js';
+import { arrow, card, chip } from '../kit/shapes.js';
+import { isLatest, kubectl } from './steps.js';
+
+/** @import { Box } from '../kit/boxes.js' */
+/** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Steps } from './steps.js' */
+
+/**
+ * @typedef {object} Plane
+ * @property {number} bottom
+ * @property {Box} entrance What the workers connect to.
+ * @property {number} gap The usual room below it, in px.
+ */
+
+const ROLES = {
+  'controller-manager': [t('runs the control loops'), ''],
+  etcd: [t('stores every object'), t('stores objects'), ''],
+  scheduler: [t('chooses a node for each pod'), t('chooses nodes'), ''],
+  'api-server': [t('tells all who watch'), ''],
+};
+
+/**
+ * @param {Canvas} canvas
+ * @param {Steps} steps
+ * @returns {Plane}
+ */
+export function drawControlPlane(canvas, steps) {
+  const { area, isPhone, input } = canvas;
+  const names = machinesOf(input.projection, 'control-plane');
+  const isLow = isPhone || input.height < 560;
+  const tall = isPhone ? 34 : isLow ? 44 : 54;
+  const between = isLow ? 32 : clamp(input.height - 610, 40, 64);
+  const pad = isPhone ? 8 : 18;
+  const box = { ...area, height: 44 + 2 * tall + between + (isLow ? 12 : 18) };
+  if (names.length === 1) machine(canvas, names[0], box, { note: t('control plane') });
+  else drawHeader(canvas, names, box);
+
+  const width = Math.min((box.width - 2 * pad - (isPhone ? 12 : 40)) / 3, 236);
+  const at = (x, row) => ({ x, y: box.y + 44 + row * (tall + between), width, height: tall });
+  const middle = box.x + (box.width - width) / 2;
+  const boxes = {
+    'controller-manager': at(box.x + pad, 0),
+    etcd: at(middle, 0),
+    scheduler: at(rightOf(box) - pad - width, 0),
+    'api-server': at(middle, 1),
+  };
+  for (const [program, place] of Object.entries(boxes)) drawMerged(canvas, program, names, place, steps);
+  canvas.birthplace = [boxes['controller-manager'].x, boxes['controller-manager'].y];
+  const api = boxes['api-server'];
+  const you = {
+    x: box.x + pad,
+    y: centreOf(api)[1] + tall * 0.2 - 15,
+    width: isPhone ? 88 : 108,
+    height: 30,
+  };
+  kubectl(canvas, you);
+
+  const connect = (key, sender, path, labelAt, anchor, room) => {
+    const step = steps[key];
+    const tone = key === 'kubectl' ? 'you' : key;
+    const act = `depth:messages:components/${key === 'kubectl' ? `${names[0]}/api-server` : addressOf(canvas, key, names)}`;
+    canvas.route(sender, '*/api-server', key === 'etcd' ? path.toReversed() : path);
+    const numberAt = key === 'etcd' ? 0.38 : key === 'kubectl' ? 0.3 : 0.16;
+    const look = step ? { tone, number: step.number, numberAt } : { dashed: true, end: 'none' };
+    arrow(canvas, `link/${key}`, path, { .../** @type {any} */ (look), act });
+    if (step && room >= 100) {
+      const wordings = [step.request, step.request.split(' ')[0]];
+      canvas.label(`request/${key}`, labelAt, wordings, {
+        size: 12,
+        bold: true,
+        color: 'tone',
+        tone,
+        anchor,
+        width: room,
+      });
+    }
+  };
+  const labelY = api.y - between / 2 + 2;
+  const [manager, scheduler] = [boxes['controller-manager'], boxes.scheduler].map((each) =>
+    port(each, 'bottom'),
+  );
+  const room = centreOf(api)[0] - manager.point[0] - 64;
+  const toLeft = curve(manager, port(api, 'left', 0.25));
+  const toRight = curve(scheduler, port(api, 'right', 0.25));
+  connect(
+    'controller-manager',
+    '*/controller-manager',
+    toLeft,
+    [manager.point[0] + 42, labelY],
+    'start',
+    room,
+  );
+  connect('scheduler', '*/scheduler', toRight, [scheduler.point[0] - 42, labelY], 'end', room);
+  connect('etcd', '*/etcd', [port(api, 'top').point, port(boxes.etcd, 'bottom').point], null, 'start', 0);
+  const from = port(you, 'right').point;
+  const toApi = [from, [api.x, from[1]]];
+  connect('kubectl', 'workstation/kubectl', toApi, [api.x - 10, from[1] + 19], 'end', api.x - from[0] - 14);
+  return { bottom: bottomOf(box), entrance: api, gap: 84 };
+}
+
+/** The card, with a button for each of its machines. */
+function drawHeader(canvas, names, box) {
+  const { viewer } = canvas.input;
+  const each = viewer.mayAct ? 68 : 52;
+  const isWide = box.width >= 330 + 100 * names.length;
+  const start = rightOf(box) - 6 - names.length * each - (isWide ? 104 : 0);
+  const room = start - box.x - 16;
+  card(canvas, 'control-plane', box, { layer: 'back' }, () => [
+    canvas.text(14, 21, [t('Control plane'), ''], {
+      size: canvas.isPhone ? 13 : 15,
+      bold: true,
+      width: room,
+    }),
+    canvas.text(122, 21, [t('{count} machines, drawn as one', { count: names.length }), ''], {
+      size: 12,
+      color: 'soft',
+      width: room - 112,
+    }),
+  ]);
+  names.forEach((name, index) =>
+    chip(canvas, `machine-chip/${name}`, [start + index * each, box.y + 10], name, {
+      icon: viewer.mayAct ? Power : null,
+      reference: `machines/${name}`,
+      label: joinLabel(name, t('control-plane machine')),
+    }),
+  );
+  if (isWide)
+    chip(canvas, 'show-replicas', [rightOf(box) - 108, box.y + 10], t('Show each'), {
+      icon: Maximize2,
+      tone: 'you',
+      act: 'scene:cluster:control-plane',
+      label: t('Show each machine'),
+    });
+  canvas.describe(t('The control plane has {count} machines.', { count: names.length }));
+}
+
+/** The instance of a program that stands for all: the leader, or else the first. */
+function addressOf(canvas, program, names) {
+  const leader = rowsOf(canvas.input.projection, 'components').find(
+    ([, row]) => row.program === program && row.leads,
+  );
+  return leader?.[0] ?? `${names[0]}/${program}`;
+}
+
+function drawMerged(canvas, program, names, box, steps) {
+  const { projection } = canvas.input;
+  const address = addressOf(canvas, program, names);
+  const refuses = program === 'api-server' && rowOf(projection, 'metrics', 'shop')?.writable === false;
+  const result = steps[program]?.result;
+  const detail = refuses
+    ? [t('cannot write'), '']
+    : result
+      ? [result, result.split(' ')[0], '']
+      : ROLES[program];
+  component(canvas, address, box, {
+    key: `merged/${program}`,
+    aliases: names.map((name) => `components/${name}/${program}`),
+    detail,
+    detailColor: refuses ? 'fail' : 'soft',
+    active: isLatest(steps, program),
+  });
+  const row = rowOf(projection, 'components', address);
+  if (row && !row.running) canvas.describe(t('The {name} does not run.', { name: COMPONENTS[program].name }));
+}

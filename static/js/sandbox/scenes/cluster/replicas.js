@@ -1,0 +1,165 @@
+/** The control plane with each of its machines, the load balancer in front of them, and who holds each Lease. */
+import { KeyRound, Minimize2, Scale } from 'lucide';
+import { t } from '../../i18n.js';
+import { rowOf, rowsOf } from '../../state/projection.js';
+import { bottomOf, centreOf, columnsFor, curve, grid, port, rightOf } from '../kit/boxes.js';
+import { COMPONENTS } from '../kit/icons.js';
+import { component, MACHINE_HEADER, machine, machinesOf } from '../kit/machines.js';
+import { arrow, chip, tile } from '../kit/shapes.js';
+import { isLatest, kubectl } from './steps.js';
+
+/** @import { Input } from '../index.js' */
+/** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Steps } from './steps.js' */
+
+const PROGRAMS = ['controller-manager', 'scheduler', 'etcd', 'api-server']; // from the top
+const NARROW = 150; // px of a machine's width
+
+/**
+ * Whether the machines of the control plane must be told apart: the scene is about them, one is to be picked,
+ * or they differ.
+ *
+ * @param {Input} input
+ */
+export function showsReplicas({ projection, focus, viewer }) {
+  const names = machinesOf(projection, 'control-plane');
+  if (names.length < 2) return false;
+  if (focus === 'control-plane' || focus.startsWith('machines/cp-')) return true;
+  const among = viewer.picks?.among ?? [];
+  return (
+    (among.length > 0 && among.every((each) => each.startsWith('machines/cp-'))) || differ(projection, names)
+  );
+}
+
+function differ(projection, names) {
+  const machines = names.map((name) => rowOf(projection, 'machines', name));
+  if (machines.some((row) => !row.power || !row.cable || row.slow)) return true;
+  const states = rowsOf(projection, 'components')
+    .filter(([, row]) => PROGRAMS.includes(row.program))
+    .map(([, row]) => `${row.program} ${row.running} ${row.frozen}`);
+  return new Set(states).size > PROGRAMS.length;
+}
+
+/**
+ * @param {Canvas} canvas
+ * @param {Steps} steps
+ * @returns {import('./control_plane.js').Plane}
+ */
+export function drawReplicas(canvas, steps) {
+  const { area, isPhone, input } = canvas;
+  const { projection } = input;
+  const names = machinesOf(projection, 'control-plane');
+  const gap = isPhone ? 6 : 24;
+  const columns = columnsFor(area.width, names.length, 104, gap);
+  const pitch = isPhone || input.height < 620 ? 30 : 36;
+  const boxes = grid(area, names.length, { columns, gap, height: MACHINE_HEADER + 4 * pitch + 6 });
+  const zones = new Set(names.map((name) => rowOf(projection, 'machines', name).zone));
+  const top = bottomOf(boxes.at(-1)) + (pitch > 30 ? 44 : 30);
+  const width = isPhone ? 150 : 200;
+  const entrance = { x: area.x + (area.width - width) / 2, y: top, width, height: isPhone ? 34 : 46 };
+  const tiles = {};
+  let used = 0;
+  names.forEach((name, index) => {
+    const note = zones.size > 1 ? t('zone {zone}', { zone: rowOf(projection, 'machines', name).zone }) : '';
+    const room = machine(canvas, name, boxes[index], { note });
+    const isNarrow = boxes[index].width < NARROW;
+    const inner = isNarrow ? { ...room, x: room.x - 6, width: room.width + 12 } : room;
+    PROGRAMS.forEach((program, row) => {
+      const address = `${name}/${program}`;
+      tiles[address] = { ...inner, y: room.y + row * pitch, height: pitch - 5 };
+      drawReplica(canvas, address, tiles[address], steps);
+    });
+    const server = rowOf(projection, 'components', `${name}/api-server`);
+    const row = rowOf(projection, 'machines', name);
+    const answers = row.power && row.cable && server?.running !== false && !server?.frozen;
+    const path = curve(port(entrance, 'top', (index + 1) / (names.length + 1)), port(boxes[index], 'bottom'));
+    const look = server?.left_out
+      ? { dashed: true, end: 'none' }
+      : answers
+        ? { tone: 'api-server' }
+        : { tone: 'fail', dashed: true, end: 'cross' };
+    const act = `depth:messages:components/${name}/api-server`;
+    if (columns === names.length)
+      arrow(canvas, `backend/${name}`, path, { .../** @type {any} */ (look), act });
+    canvas.route('workstation/kubectl', `${name}/api-server`, path);
+    if (!server?.left_out) used += 1;
+  });
+  connectMembers(canvas, names.slice(0, columns), tiles);
+
+  const detail = t('uses {used} of {count} API servers', { used, count: names.length });
+  tile(canvas, 'load-balancer', entrance, {
+    icon: Scale,
+    title: t('load balancer'),
+    tone: 'plain',
+    detail: [detail, `${used}/${names.length}`],
+    detailColor: used < names.length ? 'wait' : 'soft',
+  });
+  canvas.describe(`${t('load balancer')}: ${detail}.`);
+  const you = { x: area.x, y: centreOf(entrance)[1] - 15, width: isPhone ? 88 : 108, height: 30 };
+  kubectl(canvas, you);
+  const path = [port(you, 'right').point, port(entrance, 'left').point];
+  arrow(canvas, 'link/kubectl', path, steps.kubectl ? { tone: 'you' } : { dashed: true, end: 'none' });
+  if (steps.kubectl && !isPhone)
+    canvas.label('request/kubectl', [entrance.x - 14, path[0][1] - 12], [steps.kubectl.request, ''], {
+      size: 12,
+      bold: true,
+      color: 'tone',
+      tone: 'you',
+      anchor: 'end',
+      width: entrance.x - rightOf(you) - 20,
+    });
+  drawLeases(canvas, rightOf(entrance) + 16, top - 2);
+  if (input.focus === 'control-plane' && !differ(projection, names) && !isPhone && !steps.kubectl)
+    chip(canvas, 'show-replicas', [area.x, top - 26], t('Draw as one'), {
+      icon: Minimize2,
+      tone: 'you',
+      act: 'scene:cluster:machines/worker-*',
+      label: t('Draw as one machine'),
+    });
+  return { bottom: bottomOf(entrance), entrance, gap: 76 };
+}
+
+function drawReplica(canvas, address, box, steps) {
+  const { projection } = canvas.input;
+  const [name, program] = address.split('/');
+  const row = rowOf(projection, 'components', address);
+  const holder = canvas.input.tables?.leases?.[program]?.holder;
+  const isDeposed = row?.leads && holder && holder !== name;
+  const word = row?.left_out ? t('left out') : isDeposed ? t('believes it leads') : (row?.word ?? '');
+  const step = steps[program]?.address === address ? steps[program] : null;
+  component(canvas, address, box, {
+    detail: step && !isDeposed ? [step.result, word] : word,
+    detailColor: row?.left_out || isDeposed || word === 'candidate' ? 'wait' : 'soft',
+    dimmed: word === 'stands by' && !step,
+    active: Boolean(step) && isLatest(steps, program),
+  });
+  if (!row?.leads) return;
+  canvas.describe(t('The {name} on {machine} leads.', { name: COMPONENTS[program].name, machine: name }));
+  if (program === 'controller-manager') canvas.birthplace = [box.x, box.y];
+}
+
+/** Raft between the members of etcd. */
+function connectMembers(canvas, names, tiles) {
+  names.forEach((name, index) => {
+    for (const other of names.slice(index + 1)) {
+      const path = [port(tiles[`${name}/etcd`], 'right').point, port(tiles[`${other}/etcd`], 'left').point];
+      canvas.route(`${name}/etcd`, `${other}/etcd`, path);
+      if (other !== names[index + 1]) continue;
+      const isCut = [name, other]
+        .map((each) => rowOf(canvas.input.projection, 'machines', each))
+        .some((row) => !row.power || !row.cable);
+      const act = `depth:messages:components/${name}/etcd`;
+      arrow(canvas, `raft/${name}`, path, { tone: isCut ? 'fail' : 'etcd', dashed: isCut, end: 'none', act });
+    }
+  });
+}
+
+function drawLeases(canvas, x, y) {
+  const width = rightOf(canvas.area) - x;
+  Object.entries(canvas.input.tables?.leases ?? {}).forEach(([program, { holder }], index) => {
+    const words = t('Lease of the {name}: {holder}', { name: COMPONENTS[program].name, holder });
+    const wordings = [words, t('Lease: {holder}', { holder }), holder];
+    chip(canvas, `lease/${program}`, [x, y + index * 26], wordings, { icon: KeyRound, tone: program, width });
+    canvas.describe(`${words}.`);
+  });
+}

@@ -1,0 +1,34 @@
+/** What the parts of the Cluster scene share about the steps after a command (explain/scenes/cluster.py). */
+import { SquareTerminal } from 'lucide';
+import { tag } from '../../stage/tag.js';
+import { icon } from '../kit/icons.js';
+
+/** @import { Box } from '../kit/boxes.js' */
+/** @import { Canvas } from '../kit/canvas.js' */
+
+/** @typedef {Record<string, {number: number, address: string, request: string, result: string, change: number}>} Steps */
+
+/**
+ * Whether this part was the last to act.
+ *
+ * @param {Steps} steps
+ * @param {string} key
+ */
+export const isLatest = (steps, key) =>
+  key in steps && key !== 'etcd' && Object.values(steps).every(({ change }) => change <= steps[key].change);
+
+/**
+ * The learner's kubectl.
+ *
+ * @param {Canvas} canvas
+ * @param {Box} box
+ */
+export function kubectl(canvas, box) {
+  const { width, height } = box;
+  const left = (width - 74) / 2;
+  canvas.shape('kubectl', box, { tone: 'you' }, () => [
+    tag('rect', { class: 'frame', width, height, rx: height / 2 }),
+    icon(SquareTerminal, left, height / 2 - 8),
+    canvas.text(left + 23, height / 2, 'kubectl', { size: 14, bold: true, color: 'tone' }),
+  ]);
+}

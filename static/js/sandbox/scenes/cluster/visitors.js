@@ -1,0 +1,77 @@
+/** The requests of visitors, and the workers whose pods answer them or fail to. */
+import { Users } from 'lucide';
+import { t } from '../../i18n.js';
+import { formatRate } from '../../stage/tag.js';
+import { rowOf, rowsOf } from '../../state/projection.js';
+import { bottomOf, centreOf, rightOf } from '../kit/boxes.js';
+import { arrow, chip } from '../kit/shapes.js';
+
+/** @import { Canvas } from '../kit/canvas.js' */
+
+/**
+ * The px that the visitors take. The room stays while no request is answered, so nothing jumps.
+ *
+ * @param {Canvas} canvas
+ */
+export const heightOfVisitors = ({ input }) =>
+  rowOf(input.projection, 'metrics', 'shop')?.answered === undefined ? 0 : 44;
+
+/**
+ * Returns where the drawing ends.
+ *
+ * @param {Canvas} canvas
+ * @param {import('./workers.js').Workers} workers
+ */
+export function drawVisitors(canvas, { boxes, frame, bottom }) {
+  if (!heightOfVisitors(canvas)) return bottom;
+  const { projection } = canvas.input;
+  const success = rowOf(projection, 'metrics', 'shop').success ?? 100;
+  const y = bottom + 31;
+  const source = chip(canvas, 'visitors', [canvas.area.x, y - 11], t('traffic'), { icon: Users });
+  const loads = loadsOf(projection);
+  const fails = Object.values(loads).some(({ failed }) => failed) || success < 100;
+  const targets = frame
+    ? [{ name: 'all', box: frame, rate: rowOf(projection, 'traffic', 'users>web')?.rate ?? 0, failed: fails }]
+    : Object.entries(boxes).map(([name, box]) => ({ name, box, rate: 0, failed: 0, ...loads[name] }));
+  // Failing ones are drawn last, so that they lie on top.
+  for (const { name, box, rate, failed } of targets.toSorted(
+    (one, other) => Number(one.failed) - Number(other.failed),
+  )) {
+    if (!rate && !failed) continue;
+    const x = Math.max(centreOf(box)[0], rightOf(source) + 20);
+    const path = [
+      [rightOf(source), y],
+      [x - 8, y],
+      [x - 2, y - 2],
+      [x, y - 8],
+      [x, bottomOf(box)],
+    ];
+    const look = failed ? { tone: 'fail', end: 'cross' } : { tone: 'plain', flows: true };
+    arrow(canvas, `requests/${name}`, path, { flows: true, .../** @type {any} */ (look) });
+    const wordings = failed
+      ? [frame ? t('{percent} % fail', { percent: 100 - success }) : t('failed requests'), t('failed')]
+      : [formatRate(rate)];
+    const width = rightOf(box) - x - 12;
+    canvas.label(`rate/${name}`, [x + 14, bottom + 16], wordings, {
+      size: 12,
+      bold: Boolean(failed),
+      color: failed ? 'fail' : 'soft',
+      width,
+    });
+  }
+  canvas.describe(t('{percent} % of the requests of visitors succeed.', { percent: success }));
+  return y + 11;
+}
+
+/** The requests per second that the pods of each node answer, and those that fail there. */
+function loadsOf(projection) {
+  /** @type {Record<string, {rate: number, failed: number}>} */
+  const loads = {};
+  for (const [, hop] of rowsOf(projection, 'traffic'))
+    for (const [key, { rate, failed = 0 }] of Object.entries(hop.per_pod ?? {})) {
+      const load = (loads[rowOf(projection, 'pods', key)?.node ?? ''] ??= { rate: 0, failed: 0 });
+      load.rate += rate;
+      load.failed += failed;
+    }
+  return loads;
+}

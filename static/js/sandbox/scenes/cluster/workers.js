@@ -1,0 +1,180 @@
+/** The workers: their components and pods, and what the cluster believes of one that is in trouble. */
+import { Ban, Eye, Power } from 'lucide';
+import { t } from '../../i18n.js';
+import { beliefAndTaints, componentState, machineState } from '../../stage/states.js';
+import { inMinutes, tag } from '../../stage/tag.js';
+import { rowOf, rowsOf } from '../../state/projection.js';
+import { around, bottomOf, clamp, columnsFor, grid, inset } from '../kit/boxes.js';
+import { widthOf } from '../kit/canvas.js';
+import { COMPONENTS, icon } from '../kit/icons.js';
+import { component, MACHINE_HEADER, machine, machinesOf } from '../kit/machines.js';
+import { POD_HEIGHT, podGrid, podsOn } from '../kit/pods.js';
+import { bar, card, chip, CHIP_HEIGHT } from '../kit/shapes.js';
+import { isLatest } from './steps.js';
+
+/** @import { Box } from '../kit/boxes.js' */
+/** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Steps } from './steps.js' */
+
+/** @typedef {{boxes: Record<string, Box>, frame: Box | null, bottom: number}} Workers `frame`: if in rows. */
+
+const PROGRAMS = ['kubelet', 'runtime', 'kube-proxy'];
+// In px.
+const GAP = 6;
+const ROW = 28; // of components beside each other
+const STACK = 46 + 2 * (ROW + GAP); // of components above each other
+const BELIEF = 54;
+const HEIGHT_MAX = 380;
+
+/**
+ * @param {Canvas} canvas
+ * @param {Box} room
+ * @param {Steps} steps
+ * @returns {Workers}
+ */
+export function drawWorkers(canvas, room, steps) {
+  const { projection } = canvas.input;
+  const names = machinesOf(projection, 'worker');
+  if (!names.length) return { boxes: {}, frame: null, bottom: room.y };
+  const gap = canvas.isPhone || names.length > 4 ? 8 : 14;
+  const columns = columnsFor(room.width, names.length, 136, gap);
+  const rows = Math.ceil(names.length / columns);
+  const inner = rows > 1 ? inset(room, 6) : room;
+  const least = MACHINE_HEADER + ROW + POD_HEIGHT + 2 * GAP + 10;
+  const needed = least + Math.max(...names.map((name) => heightOfNotes(canvas, name)));
+  const height = Math.floor(clamp((inner.height - gap * (rows - 1)) / rows, needed, HEIGHT_MAX));
+  const cells = grid(inner, names.length, { columns, height, gap });
+  const frame = rows > 1 ? inset(around(cells), -6) : null;
+  if (frame) card(canvas, 'workers', frame, { layer: 'back', className: 'group', radius: 16 });
+  const crowd = Math.max(...names.map((name) => podsOn(projection, name).length));
+  const podRows = Math.ceil(crowd / Math.max(Math.floor(cells[0].width / 100), 1));
+  const isStacked = height - MACHINE_HEADER - STACK - 16 >= Math.max(podRows * 32, POD_HEIGHT);
+  names.forEach((name, index) => drawWorker(canvas, name, cells[index], isStacked, steps));
+  const boxes = Object.fromEntries(names.map((name, index) => [name, cells[index]]));
+  return { boxes, frame, bottom: bottomOf(frame ?? cells[0]) };
+}
+
+const notesOf = ({ input: { projection } }, name) =>
+  beliefAndTaints(projection, name, rowOf(projection, 'machines', name));
+
+function heightOfNotes(canvas, name) {
+  const { belief, chips } = notesOf(canvas, name);
+  const isInvited = canvas.input.viewer.invitation?.machine === name && !belief;
+  return (belief ? BELIEF + GAP : 0) + (chips.length ? CHIP_HEIGHT + GAP : 0) + (isInvited ? 32 + GAP : 0);
+}
+
+function drawWorker(canvas, name, box, mayStack, steps) {
+  const { projection, viewer } = canvas.input;
+  const row = rowOf(projection, 'machines', name);
+  const { belief, chips } = notesOf(canvas, name);
+  const step = steps.kubelet?.address === `${name}/kubelet` ? steps.kubelet : null;
+  const room = machine(canvas, name, box);
+  const pods = podsOn(projection, name);
+  const notes = heightOfNotes(canvas, name);
+  const isStacked = mayStack && room.height - STACK - notes >= POD_HEIGHT + GAP && !(belief && !row.power);
+  let y = room.y + drawComponents(canvas, name, room, isStacked, step, isLatest(steps, 'kubelet')) + GAP;
+  if (belief) {
+    drawBelief(canvas, name, { ...room, y, height: BELIEF });
+    y += BELIEF + GAP;
+  } else if (viewer.invitation?.machine === name) {
+    drawInvitation(canvas, { ...room, y, height: 32 });
+    y += 32 + GAP;
+  }
+  if (chips.length) {
+    const more = chips.length > 1 ? ` +${chips.length - 1}` : '';
+    const wordings = chips[0].words.map((words) => words + more);
+    const options = { icon: Ban, tone: 'wait', width: room.width, attributes: { 'data-taints': name } };
+    chip(canvas, `taints/${name}`, [room.x, y], wordings, options);
+    y += CHIP_HEIGHT + GAP;
+  }
+  podGrid(canvas, name, pods, { ...room, y: y + 2, height: bottomOf(room) - y - 2 });
+  const state = machineState(projection, name, row).word;
+  canvas.describe(
+    t('{name}: {state}. Pods: {count}.', { name, state, count: pods.length }),
+    ...chips.map(({ words }) => `${name}: ${words[0]}.`),
+  );
+}
+
+/** Returns the height that they take. In a narrow row, only the icons are shown. */
+function drawComponents(canvas, name, room, isStacked, step, isActive) {
+  const { projection, now } = canvas.input;
+  const cells = grid(room, 3, { columns: isStacked ? 1 : 3, height: ROW, gap: GAP });
+  const hasNames = isStacked || cells[0].width >= 116;
+  if (!hasNames) {
+    const rest = room.width - 2 * (32 + GAP);
+    cells.forEach((cell, index) =>
+      Object.assign(
+        cell,
+        index ? { x: room.x + rest + GAP + (index - 1) * (32 + GAP), width: 32 } : { width: rest },
+      ),
+    );
+  }
+  if (isStacked) cells.forEach((cell, index) => (index ? (cell.y += 46 - ROW) : (cell.height = 46)));
+  PROGRAMS.forEach((program, index) => {
+    const address = `${name}/${program}`;
+    const row = rowOf(projection, 'components', address);
+    const { word, behind } = row ? componentState(projection, now, row) : { word: '', behind: false };
+    const renewed = rowOf(projection, 'nodes', name)?.renewed;
+    const ago = inMinutes(Math.max(now - (renewed ?? now), 0) / 1e6);
+    const heartbeat = renewed ? [t('heartbeat {duration} ago', { duration: ago }), ago] : [word];
+    const details = {
+      kubelet: step ? [step.result, ''] : heartbeat,
+      runtime: [word],
+      'kube-proxy': behind ? [t('stale rules'), t('stale')] : [],
+    };
+    component(canvas, address, cells[index], {
+      title: [COMPONENTS[program].name, ''],
+      detail: details[program],
+      detailColor: behind ? 'wait' : 'soft',
+      active: program === 'kubelet' && Boolean(step) && isActive,
+    });
+  });
+  return isStacked ? STACK : ROW;
+}
+
+/** The Node object, and the timer that will change it or evict its pods. */
+function drawBelief(canvas, name, box) {
+  const { projection, now } = canvas.input;
+  const { ready, renewed } = rowOf(projection, 'nodes', name);
+  const state = { True: 'Ready', False: 'NotReady' }[ready] ?? 'Unknown';
+  const isOn = (about) => rowOf(projection, 'pods', about?.slice('pods/'.length))?.node === name;
+  const timer = rowsOf(projection, 'timers').find(([key, { about }]) =>
+    ready === 'True' ? key.endsWith(`silence of ${name}`) : key.includes('eviction') && isOn(about),
+  )?.[1];
+  const duration = inMinutes(Math.ceil(Math.max(timer ? timer.due - now : now - (renewed ?? now), 0) / 1e6));
+  const next = !timer
+    ? [t('last heartbeat {duration} ago', { duration }), t('silent for {duration}', { duration }), '']
+    : ready === 'True'
+      ? [t('Unknown in {duration}', { duration }), duration]
+      : [t('evicts pods in {duration}', { duration }), t('evicts in {duration}', { duration }), duration];
+  const believes = [t('The cluster believes: {state}', { state }), t('Believed: {state}', { state }), state];
+  const options = {
+    radius: 10,
+    tone: 'wait',
+    className: 'tinted',
+    reference: `nodes/${name}`,
+    label: t('The cluster believes node {name} is {state}', { name, state }),
+    attributes: { 'data-belief': name },
+  };
+  const width = box.width - 16;
+  card(canvas, `belief/${name}`, box, options, () => [
+    icon(Eye, 8, 7, 14),
+    canvas.text(27, 14, believes, { size: 12, bold: true, width: width - 17 }),
+    canvas.text(8, timer ? 32 : 36, next, { size: 12, color: 'tone', width }),
+    timer && bar({ x: 8, y: 43, width, height: 5 }, (now - timer.armed) / (timer.due - timer.armed)),
+  ]);
+  canvas.describe(`${options.label}; ${next[0]}.`);
+}
+
+/** The button with the suggested first action. */
+function drawInvitation(canvas, box) {
+  const { act, words, short, lang } = canvas.input.viewer.invitation;
+  const style = /** @type {const} */ ({ size: 13, bold: true, color: 'inverse' });
+  const left = act.includes('power_off') && widthOf(short, style) + 38 <= box.width ? 30 : 8;
+  const attributes = { 'data-invitation': '', tabindex: 0, lang };
+  canvas.shape('invitation', box, { act, label: words, tone: 'you', className: 'filled', attributes }, () => [
+    tag('rect', { class: 'frame', width: box.width, height: box.height, rx: 10 }),
+    left > 8 && icon(Power, 9, 8, 16, 'on-badge'),
+    canvas.text(left, 16, [words, short], { ...style, width: box.width - left - 4 }),
+  ]);
+}

@@ -1,0 +1,108 @@
+/**
+ * The sentence of the turning point at which the clock stands. It is placed in free room near what it names.
+ * If there is none, it gets a row of its own below the picture.
+ */
+import { ArrowRight, RotateCcw, X } from 'lucide';
+import { t } from '../i18n.js';
+import { inlineIcon } from '../scenes/kit/icons.js';
+import { freeRoomNear } from './free_room.js';
+import { render } from './svg.js';
+import { tag } from './tag.js';
+
+/** @import { Drawing } from '../scenes/index.js' */
+/** @import { Box } from '../scenes/kit/boxes.js' */
+/** @import { Page } from '../state/page.js' */
+/** @import { TurningPoint } from '../state/turning_points.js' */
+
+const WIDTHS = [560, 440, 320]; // px that are tried
+const BELOW_MARGIN = 12; // px around a caption in its own row
+
+/**
+ * The sizes that each caption can have, and the text for which they were measured.
+ *
+ * @type {WeakMap<Element, {text: string, sizes: {width: number, height: number}[]}>}
+ */
+const measured = new WeakMap();
+
+const iconButton = (act, label, shape) =>
+  tag(
+    'button',
+    { key: act, type: 'button', class: 'icon-button', 'data-act': act, 'aria-label': label, title: label },
+    inlineIcon(shape),
+  );
+
+/**
+ * Show the caption of a turning point, or hide it. Returns whether it is a new one.
+ *
+ * @param {Page} page
+ * @param {TurningPoint | null} point
+ */
+export function showCaption(page, point) {
+  const box = page.part('turning');
+  const isNew = point !== null && box.dataset.point !== point.number;
+  box.hidden = point === null;
+  box.dataset.point = point?.number ?? '';
+  if (!point) return false;
+  const { mayTravel } = page;
+  render(box, [
+    tag(
+      'p',
+      { key: 'message', class: 'message-text', lang: 'en' },
+      point.message.replace(/\b-(?=\d)/g, '\u2011'), // worker-2 stays in one line
+    ),
+    page.playback.isHeld &&
+      tag('p', { key: 'held', class: 'held' }, t('Your instructor continues with the whole class.')),
+    tag(
+      'p',
+      { key: 'buttons', class: 'ways' },
+      mayTravel &&
+        tag(
+          'button',
+          { key: 'next', type: 'button', class: 'continue', 'data-act': 'next', 'data-continue': '' },
+          t('Continue'),
+          inlineIcon(ArrowRight),
+        ),
+      mayTravel && iconButton('again', t('See it again, slowly'), RotateCcw),
+      iconButton('hide-point', t('Hide this sentence'), X),
+    ),
+  ]);
+  // The focus is not taken from a text that is being typed.
+  if (isNew && (document.activeElement === document.body || document.activeElement instanceof SVGElement))
+    /** @type {HTMLElement | null} */ (box.querySelector('[data-continue]'))?.focus({ preventScroll: true });
+  return isNew;
+}
+
+/**
+ * Returns the px that the caption takes from the height of the picture.
+ *
+ * @param {HTMLElement} box
+ * @param {Drawing} drawing
+ * @param {Box | null} subject
+ * @param {{width: number, height: number}} room
+ */
+export function placeCaption(box, drawing, subject, room) {
+  // A style sheet has hidden it, or given it a place outside the picture.
+  if (!box.offsetParent) return 0;
+  const middle = { x: room.width / 2, y: room.height / 2, width: 0, height: 0 };
+  const place =
+    drawing.height <= room.height && freeRoomNear(drawing.occupied, subject ?? middle, sizesOf(box), room);
+  box.dataset.place = place ? 'beside' : 'below';
+  const inPx = (name) => (place ? `${place[name]}px` : '');
+  Object.assign(box.style, { left: inPx('x'), top: inPx('y'), width: inPx('width') });
+  return place ? 0 : box.offsetHeight + BELOW_MARGIN;
+}
+
+/** @param {HTMLElement} box */
+function sizesOf(box) {
+  const text = box.textContent;
+  if (measured.get(box)?.text !== text) {
+    box.dataset.place = 'beside';
+    const sizes = WIDTHS.map((most) => {
+      Object.assign(box.style, { left: '0', width: 'max-content', maxWidth: `${most}px` });
+      return { width: box.offsetWidth + 1, height: box.offsetHeight };
+    });
+    box.style.maxWidth = '';
+    measured.set(box, { text, sizes });
+  }
+  return measured.get(box).sizes;
+}

@@ -1,0 +1,105 @@
+/**
+ * Lets the messages of a frame travel along the routes of the scene. They are not part of the projection. With
+ * reduced motion they are listed as numbered steps instead.
+ */
+import { t } from '../i18n.js';
+import { pointAlong } from '../scenes/kit/boxes.js';
+import { widthOf } from '../scenes/kit/canvas.js';
+import { COMPONENTS } from '../scenes/kit/icons.js';
+import { isQuiet } from './motion.js';
+import { render } from './svg.js';
+import { classes, tag, truncate } from './tag.js';
+
+/** @import { Point } from '../scenes/kit/boxes.js' */
+/** @import { Page } from '../state/page.js' */
+
+const AT_ONCE_MAX = 12;
+const LABEL_MAX = 150; // px
+const FRAMES = 12;
+// In milliseconds.
+const TRAVELS = 900;
+const STEPS_SHOWN = 2000;
+
+let steppedAt = -Infinity;
+
+const anyMachine = (address) => address.replace(/^[^/]+/, '*');
+
+/**
+ * @param {Record<string, Point[]>} routes
+ * @param {string} from
+ * @param {string} to
+ */
+export const routeBetween = (routes, from, to) =>
+  [from, anyMachine(from)]
+    .flatMap((one) => [to, anyMachine(to)].map((other) => routes[`${one}>${other}`]))
+    .find(Boolean);
+
+/**
+ * @param {Page} page
+ * @param {[string, string, string, number, number, string, string][]} messages As in a frame.
+ */
+export function animateMessages(page, messages) {
+  if (!page.drawing || document.hidden) return;
+  const flights = messages
+    .map(([kind, from, to, , , outcome, label]) => {
+      return { kind, from, to, outcome, label, points: routeBetween(page.drawing.routes, from, to) };
+    })
+    .filter(({ points }) => points);
+  if (isQuiet()) return listSteps(page, flights);
+  const layer = page.part('messages');
+  for (const flight of flights) if (layer.childElementCount < AT_ONCE_MAX) travel(layer, flight);
+}
+
+function listSteps(page, flights) {
+  if (!flights.length || performance.now() - steppedAt < STEPS_SHOWN) return;
+  steppedAt = performance.now();
+  page.part('steps').textContent = flights
+    .map(({ from, to, label }, index) => {
+      const way = t('{from} to {to}', { from: addressText(from), to: addressText(to) });
+      return `${index + 1} ${way}${label ? `: ${label}` : ''}.`;
+    })
+    .join(' ');
+}
+
+/** "worker-3/kubelet" as "kubelet of worker-3". */
+function addressText(address) {
+  const [machine, program] = address.split('/');
+  return program ? t('{program} of {machine}', { program, machine }) : address;
+}
+
+function travel(layer, { kind, from, to, outcome, label, points }) {
+  const program = from.split('/')[1];
+  const tone = outcome !== 'done' ? 'fail' : program in COMPONENTS ? program : 'you';
+  // One label at a time is readable on a route. Further messages there are dots.
+  const route = [from, to]
+    .map((address) => (/^cp-/.test(address) && kind !== 'raft' ? anyMachine(address) : address))
+    .sort()
+    .join(' ');
+  const isTaken = [...layer.children].some((each) => each.getAttribute('data-route') === route);
+  const text =
+    isTaken || (kind === 'response' && outcome === 'done')
+      ? ''
+      : truncate(label.split('/')[0], LABEL_MAX, 12, true);
+  const width = widthOf(text, { size: 12, bold: true }) + 16;
+  const group = document.createElementNS('http://www.w3.org/2000/svg', 'g');
+  group.setAttribute('class', classes('flight', `tone-${tone}`));
+  group.setAttribute('data-message', kind);
+  if (text) group.setAttribute('data-route', route);
+  layer.append(group);
+  render(
+    group,
+    text
+      ? [
+          tag('rect', { x: -width / 2, y: -10, width, height: 20, rx: 10 }),
+          tag('text', { y: 4, 'font-size': 12, 'text-anchor': 'middle', class: 'bold in-inverse' }, text),
+        ]
+      : [tag('circle', { r: 5 })],
+  );
+  const reach = outcome === 'lost' ? 0.85 : 1;
+  const frames = Array.from({ length: FRAMES + 1 }, (_, index) => {
+    const [x, y] = pointAlong(points, (reach * index) / FRAMES);
+    return { transform: `translate(${x}px,${y}px)`, opacity: index % FRAMES ? 1 : 0 };
+  });
+  const flight = group.animate(frames, { duration: text ? 1.5 * TRAVELS : TRAVELS, easing: 'ease-in-out' });
+  flight.onfinish = flight.oncancel = () => group.remove();
+}

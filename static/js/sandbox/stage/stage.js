@@ -1,0 +1,172 @@
+/** Draws the open scene with its tabs, its caption and its text form. */
+import { t } from '../i18n.js';
+import { SCENES } from '../scenes/index.js';
+import { around } from '../scenes/kit/boxes.js';
+import { inlineIcon } from '../scenes/kit/icons.js';
+import { matchesReference } from '../scenes/kit/references.js';
+import { rowOf } from '../state/projection.js';
+import { pointNow } from '../state/turning_points.js';
+import { placeCaption, showCaption } from './caption.js';
+import { isQuiet } from './motion.js';
+import { render } from './svg.js';
+import { tag } from './tag.js';
+
+/** @import { Drawing, Scene, Viewer } from '../scenes/index.js' */
+/** @import { Page } from '../state/page.js' */
+
+const RETRY_AFTER = 3000; // milliseconds
+
+/** @type {Record<string, Scene | null>} */
+const loaded = {};
+
+/**
+ * The code of a scene, or null until it is loaded.
+ *
+ * @param {Page} page
+ * @param {string} name
+ */
+export function sceneCode(page, name) {
+  if (!(name in loaded)) {
+    loaded[name] = null;
+    SCENES[name].load().then(
+      (scene) => {
+        loaded[name] = scene;
+        page.redraw();
+      },
+      () => setTimeout(() => delete loaded[name], RETRY_AFTER),
+    );
+  }
+  return loaded[name];
+}
+
+/**
+ * @param {Page} page
+ * @param {number} now
+ * @param {{width: number, height: number}} size Of the room for the picture and its caption.
+ */
+export function drawStage(page, now, { width, height }) {
+  const { part, playback, selection, projection } = page;
+  const { name, focus, tables } = page.scene;
+  render(part('scenes'), tabs(name));
+  const scene = sceneCode(page, name);
+  if (!width || !height || !scene) return; // hidden, or not loaded yet
+  const point = page.hasProjection && !selection.menu ? pointNow(page) : null;
+  playback.currentPoint = point?.number ?? '';
+  if (!point) playback.hiddenPoint = '';
+  const told = point?.number === playback.hiddenPoint ? null : point;
+  const named = told ? (told.names ?? [told.of]).filter(Boolean) : [];
+  const input = { projection, tables, focus, now, width, height, viewer: viewerOf(page, named) };
+
+  const isNew = showCaption(page, told);
+  let drawing = scene.draw(input);
+  const taken = told ? placeCaption(part('turning'), drawing, boxAround(drawing, named), input) : 0;
+  if (taken) drawing = scene.draw({ ...input, height: height - taken });
+  const [scroller, picture] = [part('scroller'), part('picture')];
+  scroller.style.bottom = `${taken}px`;
+  picture.setAttribute('width', String(width));
+  picture.setAttribute('height', String(Math.max(drawing.height, height - taken)));
+  const subject = `${name} ${focus} ${width} ${tables !== null}`;
+  const hasChanged = picture.dataset.subject !== subject;
+  if (hasChanged) part('messages').replaceChildren(); // their routes no longer match
+  Object.assign(picture.dataset, { scene: name, subject });
+  page.drawing = drawing;
+  render(part('things'), drawing.trees);
+  render(
+    part('description'),
+    drawing.description.map((sentence) => tag('li', null, sentence)),
+  );
+  if (isNew || hasChanged) bringIntoView(scroller, boxAround(drawing, named) ?? boxAround(drawing, [focus]));
+}
+
+/**
+ * Remove the picture while something else takes its place.
+ *
+ * @param {Page} page
+ */
+export function clearStage(page) {
+  render(page.part('things'), []);
+  showCaption(page, null);
+}
+
+/** @param {string} open */
+const tabs = (open) =>
+  Object.entries(SCENES).map(([name, { title, icon }]) =>
+    tag(
+      'button',
+      {
+        key: name,
+        type: 'button',
+        'data-act': `scene:${name}`,
+        'aria-pressed': String(name === open),
+        title,
+      },
+      inlineIcon(icon),
+      tag('span', null, title),
+    ),
+  );
+
+/**
+ * @param {Page} page
+ * @param {string[]} named
+ * @returns {Viewer}
+ */
+const viewerOf = (page, named) => ({
+  selected: page.selection.reference,
+  highlighted: page.selection.highlighted,
+  named,
+  picks: page.selection.picks,
+  invitation: invitationOf(page),
+  mayAct: page.mayChange && page.hasProjection,
+  isMoving: !page.playback.playhead.paused && !isQuiet(),
+});
+
+/**
+ * The box around the things that match some patterns, or null if none is drawn.
+ *
+ * @param {Drawing} drawing
+ * @param {string[]} patterns
+ */
+function boxAround({ places }, patterns) {
+  const boxes = Object.entries(places)
+    .filter(([reference]) => patterns.some((pattern) => matchesReference(pattern, reference)))
+    .map(([, box]) => box);
+  return boxes.length ? around(boxes) : null;
+}
+
+function bringIntoView(scroller, box) {
+  if (!box) return;
+  const { scrollTop, clientHeight } = scroller;
+  if (box.y < scrollTop || box.y + box.height > scrollTop + clientHeight)
+    scroller.scrollTop = box.y - Math.max((clientHeight - box.height) / 2, 6);
+}
+
+/**
+ * The suggested first action, until the user has done something.
+ *
+ * @param {Page} page
+ */
+function invitationOf(page) {
+  const { projection, root, variant } = page;
+  const isDown = (row) => !row.power && row.role !== 'outside' && row.since > 0;
+  const acted =
+    page.hasActed ||
+    rowOf(projection, 'metrics', 'shop')?.act !== undefined ||
+    Object.values(projection.tables.machines ?? {}).some(isDown);
+  root.classList.toggle('acted', acted);
+  const isLesson = variant === 'lesson';
+  const [fault, name, process] = (root.dataset.invitation ?? (isLesson ? '' : 'power_off:worker-2')).split(
+    ':',
+  );
+  // The home page has a button of its own, and in a lesson the prediction comes first.
+  const mustWait = variant === 'home' || (isLesson && root.dataset.step === '1');
+  if (acted || mustWait || !fault || !page.hasProjection || !page.mayChange) return null;
+  const machine = rowOf(projection, 'machines', name) ? name : 'worker-1';
+  const message = root.dataset.invitationMessage || t('Cut the power');
+  return {
+    machine,
+    act: ['inject', fault, machine, process].filter(Boolean).join(':'),
+    words: isLesson ? message : t('Cut the power of {machine}', { machine }),
+    short: message,
+    lang: root.dataset.invitationMessage ? 'en' : null, // text of the lesson
+  };
+}

@@ -65,15 +65,13 @@ export function trees(projection, now, width, height, phone, about = {}) {
     ? [{ words: steadyLabel(known.visitors, from), x: left, side: -1 }]
     : [
         ...predicted,
-        ...acts
-          .toReversed()
-          .map(({ at, message }) => ({
-            words: message,
-            x: x(at),
-            kind: 'yours',
-            side: at === from ? -1 : 0,
-            isCut: at === from,
-          })),
+        ...acts.toReversed().map(({ at, message }) => ({
+          words: message,
+          x: x(at),
+          kind: 'yours',
+          side: at === from ? -1 : 0,
+          isCut: at === from,
+        })),
       ];
   const below = isRecent
     ? [

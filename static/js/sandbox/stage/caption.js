@@ -14,7 +14,7 @@ import { tag } from './tag.js';
 /** @import { Page } from '../state/page.js' */
 /** @import { TurningPoint } from '../state/turning_points.js' */
 
-const WIDTHS = [560, 440, 320]; // px that are tried
+const WIDTHS = [640, 540, 460, 360]; // px that are tried
 const BELOW_MARGIN = 12; // px around a caption in its own row
 
 /**

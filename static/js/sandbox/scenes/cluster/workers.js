@@ -101,11 +101,11 @@ function drawComponents(canvas, name, room, isStacked, step, isActive) {
   const cells = grid(room, 3, { columns: isStacked ? 1 : 3, height: ROW, gap: GAP });
   const hasNames = isStacked || cells[0].width >= 116;
   if (!hasNames) {
-    const rest = room.width - 2 * (32 + GAP);
+    const rest = room.width - 2 * (32 + 3);
     cells.forEach((cell, index) =>
       Object.assign(
         cell,
-        index ? { x: room.x + rest + GAP + (index - 1) * (32 + GAP), width: 32 } : { width: rest },
+        index ? { x: room.x + rest + 3 + (index - 1) * (32 + 3), width: 32 } : { width: rest },
       ),
     );
   }

@@ -44,7 +44,7 @@ export function machine(canvas, name, box, options = {}) {
   const row = rowOf(projection, 'machines', name) ?? { role: 'worker', power: true, cable: true };
   const { word, lost } = machineState(projection, name, row);
   const isWell = !lost && ['Ready', t('runs'), ''].includes(word);
-  const hasIcon = box.width >= 170;
+  const hasIcon = box.width >= (isWell ? 170 : 204);
   const left = hasIcon ? 36 : MACHINE_PADDING;
   const right = box.width - (viewer.mayAct ? 34 : MACHINE_PADDING);
   const nameStyle = { size: hasIcon ? 15 : 13, bold: true, width: right - left };

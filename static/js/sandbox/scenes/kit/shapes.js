@@ -45,7 +45,7 @@ export function tile(canvas, key, box, options) {
   const side = isTall && width >= 150 ? 28 : 20;
   const pad = width >= 150 ? 9 : 6;
   const left = side + 2 * pad;
-  const room = width - left - 6;
+  const room = width - left - (width < 100 ? 2 : 6);
   const style = { size: isTall && width >= 150 ? 14 : 13, bold: true, width: room };
   const rest = room - widthOf([title].flat()[0], style) - 10;
   const beside = !isTall && [detail].flat().find((text) => widthOf(text, { size: 12 }) <= rest);

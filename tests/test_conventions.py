@@ -12,6 +12,7 @@ from pathlib import Path
 
 import pytest
 from django.contrib.staticfiles import finders
+from pygments.token import STANDARD_TYPES
 
 from k8sarch.cluster.apiserver.admission import PLUGINS as ADMISSION_PLUGINS
 from k8sarch.cluster.controllers import CONTROLLERS
@@ -378,6 +379,29 @@ def test_every_style_sheet_in_a_folder_is_imported():
     }
 
     assert imported == set(root.glob("*/*.css"))
+
+
+def test_every_class_in_a_style_sheet_is_used():
+    """A class is used if the code has it as a word, or builds it from a prefix and a word: `is-${state}`."""
+    files = [*(ROOT / "templates").rglob("*.*"), *(ROOT / "static" / "js").rglob("*.js")]
+    files += python_files("courses", "k8sarch/diagrams", "k8sarch/explain", "k8sarch/sandbox")
+    code = " ".join(path.read_text(encoding="utf-8") for path in files)
+    words = {*re.findall(r"[\w-]+", code), *STANDARD_TYPES.values()}
+    prefixes = set(re.findall(r"(?<![\w-])([a-z][\w-]*)\$?\{", code))
+
+    def is_used(name: str) -> bool:
+        rests = (name.removeprefix(prefix) for prefix in prefixes if name.startswith(prefix))
+        return name in words or any(rest.isdigit() or is_used(rest) for rest in rests)
+
+    unused = {
+        f"{path.relative_to(ROOT)}: .{name}"
+        for path in (ROOT / "static" / "css").rglob("*.css")
+        for selector in re.findall(r"([^{};]+)\{", re.sub(r"(?s)/\*.*?\*/", "", path.read_text("utf-8")))
+        for name in re.findall(r"\.([a-z][\w-]*)", selector)
+        if not is_used(name)
+    }
+
+    assert sorted(unused) == []
 
 
 def test_no_resource_is_loaded_from_another_host():

@@ -193,7 +193,7 @@ def _explained(key: Key, lesson: Lesson, records: Records) -> Iterator[Fact]:
         else:
             yield Fact(_("The chain of causes has not been explained yet."))
         if chain.is_shown:
-            yield Fact(_("The solution of the chain was shown."))
+            yield Fact(_("The right order was shown."))
     answers = {answer.quiz: answer for answer in records.answers.get(key, [])}
     for quiz in lesson.quizzes:
         answer = answers.get(quiz.name)

@@ -32,7 +32,7 @@ class PredictionForm(forms.Form):
                 error_messages={
                     "required": _("Choose one answer first.")
                     if question.kind == "choice"
-                    else _("First pick one, in the picture or here."),
+                    else _("Choose one first, in the picture or here."),
                     "invalid_choice": _("Choose one of the offered answers."),
                 },
             )

@@ -212,12 +212,12 @@ def offered(question: Question, spec: Mapping[str, object]) -> list[tuple[str, s
 def describe_look(target: str) -> str:
     """What a hint asks to look at, or a raised hand is about, in words."""
     parts = {
-        "part:metrics": _("the figures above the picture"),
+        "part:metrics": _("the numbers above the picture"),
         "part:timeline": _("the timeline at the bottom"),
         "part:timers": _("the timers"),
-        "part:because": _("the Because panel"),
+        "part:because": _("the “Why?” panel"),
         "part:events": _("the Events tab"),
-        "part:kubectl": _("the kubectl tab"),
+        "part:kubectl": _("the terminal"),
         "part:legend": _("the legend"),
     }
     if target in parts:

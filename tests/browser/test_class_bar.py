@@ -193,7 +193,7 @@ def test_class_bar_collapses_to_one_row_on_a_phone(console, learner, site):
     expect(amara.locator("#class-bar-offer")).to_be_visible()
     expect(amara.locator("#class-bar-pace")).to_be_hidden()
     expect(opener).to_have_text("2 more")
-    amara.get_by_role("button", name="I have read it").click()
+    amara.get_by_role("button", name="Got it").click()
     expect(amara.locator("#class-bar-pace")).to_be_visible()
     opener.click()
     amara.get_by_role("button", name="Lower hand").click()

@@ -198,7 +198,7 @@ def test_the_right_answer_is_shown_only_after_the_last_try(choice_lesson):
         "Not quite." in first and " checked" not in first.partition('class="quiz"')[2].partition("</form>")[0]
     )
     assert quiz.because not in first
-    assert "The right answer is selected now." in last and f'value="{right}" required checked' in last
+    assert "The right answer is now selected." in last and f'value="{right}" required checked' in last
     assert quiz.because in accepted and "Right." not in accepted
 
 

@@ -239,7 +239,7 @@ def withdraw_all(*, classroom: Classroom) -> None:
 def choose(*, offer: Offer, membership: Membership, choice: int) -> None:
     """Answer a question, once. Raises Refused if it is revealed or closed, or has no such choice."""
     if offer.withdrawn is not None or offer.revealed is not None:
-        raise Refused(_("This question is closed. Your answer came too late."))
+        raise Refused(_("This question is closed. It no longer accepts answers."))
     if offer.kind != OfferKind.QUESTION or not 0 <= choice < len(offer.content["choices"]):
         raise Refused(_("Choose one of the offered answers."))
     _save_answer(offer, membership, OfferAnswer.CHOSEN, choice)

@@ -38,7 +38,7 @@ def describe(shown: content.Content) -> str:
             else _("It shows the question without the votes.")
         )
     if shown.mode == content.CURVES and not getattr(shown.row, "shows_curves", True):
-        return _("It shows the curves, because no cluster can stand for the class now.")
+        return _("It shows the curves, because no single cluster is typical of the class right now.")
     return {
         content.JOIN: _("It shows how to join, and how far the class is."),
         content.CLUSTER: _("It shows one cluster of the class, without a name."),

@@ -332,7 +332,7 @@ const DRAWERS = {
     return [picture(400, 64, '-6 0 400 64', shapes.lane.draw(lane))];
   },
   timers: () => timers.trees(TIMES, NOW, 9, false),
-  link: (kind) => [picture(18, 18, '-9 -9 18 18', link(kind))],
+  link: (kind) => [picture(18, 18, '-9 -9 18 18', link({ glyph: kind, message: '' }))],
   bands: (_, box) => timeline.trees(TIMES, NOW, box.clientWidth, box.clientHeight, false),
   focus: (look) =>
     component(

@@ -33,7 +33,7 @@ export function trees(causes, projection, mayGo, isStill, drawing) {
         'p',
         { class: 'empty', 'data-because': '' },
         causes.of
-          ? t('Searching the record.')
+          ? t('Looking for the causes…')
           : t(
               'Select a machine, a component or a pod to see the causes of its state, step by step back to what you did.',
             ),
@@ -50,7 +50,7 @@ export function trees(causes, projection, mayGo, isStill, drawing) {
     ),
     ...(tree
       ? (drawing?.caused(tree.answer, mayGo) ?? [
-          tag('p', { key: 'wait', class: 'empty' }, t('Searching the record.')),
+          tag('p', { key: 'wait', class: 'empty' }, t('Looking for the causes…')),
         ])
       : explanation(causes, projection, mayGo, isStill, drawing)),
   ];
@@ -134,7 +134,7 @@ function chainLink(each, asked, isOpen, mayGo, isStill, drawing) {
         'data-link': each.number,
         'aria-current': asked === `change/${each.number}` && 'true',
       },
-      tag('svg', { viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, link(each.glyph)),
+      tag('svg', { viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, link(each)),
       tag('span', { class: 'message-text' }, each.message),
       each.detail && tag('span', { class: 'detail' }, each.detail),
     ),
@@ -183,7 +183,7 @@ export const instantButton = (at, mayGo) =>
           type: 'button',
           class: 'at',
           'data-act': `go:${at}`,
-          title: t('Show this instant'),
+          title: t('Show this moment'),
           'aria-label': t('Show the cluster at {instant}', { instant: formatInstant(at) }),
         },
         formatInstant(at),
@@ -194,7 +194,7 @@ export const instantButton = (at, mayGo) =>
 function announcement({ title, message, links, missing }) {
   const last = links.at(-1);
   if (!last) return `${title} ${missing ?? ''}`;
-  return `${title} ${message ?? ''} ${t('{count} links, back to: {end}', { count: links.length, end: last.message })}`;
+  return `${title} ${message ?? ''} ${t('{count} steps. The first cause: {end}', { count: links.length, end: last.message })}`;
 }
 
 const heading = (depth, number = 0, isTree = false) =>

@@ -60,7 +60,7 @@ const sentence = (each, hasDetail = true) =>
   tag(
     'button',
     { type: 'button', class: 'sentence', 'data-act': `why:change/${each.number}` },
-    tag('svg', { viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, link(each.glyph)),
+    tag('svg', { viewBox: '-8 -8 16 16', 'aria-hidden': 'true' }, link(each)),
     tag('span', { class: 'message-text' }, each.message),
     hasDetail && each.detail && tag('span', { class: 'detail' }, each.detail),
   );

@@ -20,7 +20,7 @@ document.head.append(sheet);
 export async function open(url, reference, select) {
   const dialog = box(select);
   const address = `${url}graph/?of=${encodeURIComponent(reference)}`;
-  draw(dialog, t('Owners'), t('Loading the drawing.'), '');
+  draw(dialog, t('Owners'), t('Loading…'), '');
   if (!dialog.open) dialog.showModal();
   try {
     const answer = await fetch(address),

@@ -37,7 +37,8 @@ export function statusLine({ connection, playback, hasProjection, isStill, varia
       kind: 'seek',
       message: t('Going to the cluster at {instant}.', { instant: formatInstant(seekTarget) }),
     };
-  if (isOver && variant === 'lesson') return { kind: 'over', message: t('Paused. Go on with the lesson.') };
+  if (isOver && variant === 'lesson')
+    return { kind: 'over', message: t('Paused. Continue with the lesson.') };
   if (isOver) return { kind: 'over', message: t('Nothing more will happen by itself.') };
   if (isPast && !isRunning) return { kind: 'past', message: t('Past. Press L to go live.') };
   const lag = lagText(connection, wall, isPhone);

@@ -2,6 +2,8 @@
  * Small symbols: power, crown, eye, the six kinds of messages, and the links of a causal chain. All are
  * centred on 0,0.
  */
+import { Box, Clock, Send, Server, User, X } from 'lucide';
+import { COMPONENTS, icon } from '../scenes/kit/icons.js';
 import { tag } from './tag.js';
 
 export const crown = (x, y) =>
@@ -41,16 +43,23 @@ export const message = (kind, outcome, turn = 0) =>
     outcome === 'lost' && tag('path', { class: 'lostcross', d: cross(5.5) }),
   );
 
+const LINK_ICONS = { asked: Send, object: Box, clock: Clock, machine: Server, gone: X, you: User };
+const LINK_TONES = { you: 'you', gone: 'fail' };
+const COMPONENT_WORD = /API server|etcd|scheduler|controller|kubelet|runtime|kube-proxy/i;
+
 /**
- * The symbol of a link in a causal chain: asked, object, clock, machine, gone, you.
+ * The symbol of a link in a causal chain: that of the component that its sentence names first, or else that
+ * of its kind.
  *
- * @param {string} kind
+ * @param {{glyph: string, message: string}} change
  */
-export function link(kind) {
-  if (kind === 'object') return tag('rect', { class: 'link', x: -4.5, y: -4.5, width: 9, height: 9 });
-  if (kind === 'clock')
-    return tag('g', { class: 'link' }, tag('circle', { r: 5 }), tag('path', { d: 'M0-3V0H2.4' }));
-  if (kind === 'machine') return tag('path', { class: 'link', d: 'M0-6L6 0L0 6L-6 0Z' });
-  if (kind === 'gone') return tag('path', { class: 'link gone', d: cross(4.5) });
-  return tag('circle', { class: kind === 'you' ? 'link you' : 'link asked', r: 5 });
+export function link({ glyph, message: sentence }) {
+  const word = glyph !== 'you' && sentence.match(COMPONENT_WORD)?.[0].toLowerCase().replace(' ', '-');
+  const key = word && Object.keys(COMPONENTS).find((each) => each.startsWith(word));
+  return tag(
+    'g',
+    { class: `link-symbol tone-${key || (LINK_TONES[glyph] ?? 'plain')}` },
+    tag('rect', { x: -8, y: -8, width: 16, height: 16, rx: 4 }),
+    icon(key ? COMPONENTS[key].icon : (LINK_ICONS[glyph] ?? Send), -5.5, -5.5, 11),
+  );
 }

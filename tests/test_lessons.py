@@ -26,6 +26,7 @@ from k8sarch.sandbox.checks.chains import chains
 from k8sarch.sandbox.checks.history import is_inspection
 from k8sarch.sandbox.engine.frames import verdict_of
 from k8sarch.sandbox.engine.tasks import OpenTask
+from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.web.trial import Trial
 
 pytestmark = pytest.mark.slow
@@ -61,11 +62,6 @@ def cards_of(lesson, lines, seed=SEED):
     """The cards of the causal chain after `lines`."""
     sandbox = sandbox_after(lesson, tuple(lines))
     return sandbox.task.cards(sandbox.cluster, sandbox.projection, seed)
-
-
-def without_real_names(sentence):
-    """The sentence without the names of pods that stand in brackets beside their nicknames."""
-    return re.sub(r"\b[a-z]+ \([a-z0-9-]+\)", "", sentence)
 
 
 def nothing():
@@ -201,7 +197,6 @@ def test_answer_measures_every_prediction_and_idling_none(lesson):
     for found in measured.values():
         assert found["begun"] <= found["at"]
         assert len(found["message"].split()) >= 4
-        assert not re.search(r"-[0-9a-z]{5}\b", without_real_names(found["message"])), found
 
 
 def test_expected_prediction_is_graded_as_right(lesson):
@@ -376,12 +371,13 @@ def test_independent_links_may_be_swapped():
     assert first_mistake(cards, [fault, removed, command, kept, stopped, failed]) == removed
 
 
-def test_cards_use_pod_nicknames(lesson):
-    nicknamed = sandbox_after(lesson, lesson.task.answer).projection.nicknames
+def test_cards_use_short_names_of_pods(lesson):
+    pods = sandbox_after(lesson, lesson.task.answer).projection.shop_pods
+    long_names = [name for key, name in pods.items() if name != short_name(key)]
 
     for card in cards_of(lesson, lesson.task.answer):
         if not card["message"].startswith("You typed: "):
-            assert not any(key.partition("/")[2] in card["message"] for key in nicknamed), card
+            assert not any(name in card["message"] for name in long_names), card
 
 
 def test_cards_are_stable_per_learner_and_need_an_experiment(lesson):
@@ -487,11 +483,11 @@ def test_figures_are_registered():
 
 def test_no_sentence_is_repeated_after_one_command(lesson):
     trial = trial_after(lesson, lesson.task.answer)
-    nicknames = set(trial.sandbox.projection.nicknames.values())
+    pods = set(map(short_name, trial.sandbox.projection.shop_pods))
     told = []
 
     for point in trial.turning_points():
-        words = [word for word in point["message"].split() if word.strip(".,:") not in nicknames]
+        words = [word for word in point["message"].split() if word.strip(".,:") not in pods]
         assert words not in told, point["message"]
         told = [] if point["event"] == "command" else [*told, words]
 

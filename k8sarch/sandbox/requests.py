@@ -155,7 +155,6 @@ class ComponentView:
     of: str = ""
     between: tuple[str, ...] = ()  # for messages: the chosen lifelines; empty: the usual ones for `of`
     kinds: tuple[str, ...] = ()  # for messages: the kinds to show; empty: all
-    last: int = 0  # for etcd: the last index of the window; 0 follows the log
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,7 +8,7 @@ from tests.browser.people import join
 from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
-ACTIONS = ("depth:map", "depth:inside", "depth:messages", "depth:bytes", "recent", "keys")
+ACTIONS = ("recent", "keys")
 TOOLS = ("add", "break", "terminal", "history", "compare", "moment")
 
 
@@ -21,7 +21,6 @@ def test_header_names_the_cluster_and_shows_each_action_once(site, page):
         expect(page.locator(f".menu-actions [data-act='{act}']")).to_be_hidden()
     for act in TOOLS:
         expect(page.locator(f".toolbar [data-act='{act}']")).to_be_visible()
-    expect(page.locator(".stage-head [data-depth='map']")).to_have_attribute("aria-pressed", "true")
     page.get_by_label("Menu", exact=True).first.click()
     expect(page.get_by_role("link", name="Course")).to_be_visible()
     page.get_by_role("button", name="Dark theme").click()

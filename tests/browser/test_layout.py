@@ -38,10 +38,13 @@ def test_component_view_takes_the_place_of_the_picture(address, viewport, site, 
         stage.press("details")
         stage.press("tab:kubectl")
     etcd, view = stage.thing("components/cp-1/etcd"), stage.root.locator("[data-part='depth']")
-    etcd.dblclick()
-    back = view.get_by_role("button", name="Map")
+    stage.root.evaluate(
+        "(root, detail) => root.dispatchEvent(new CustomEvent('sandbox:act', {detail}))",
+        "depth:messages:components/cp-1/etcd",
+    )
+    back = view.get_by_role("button", name="Back to the scene")
     expect(back).to_be_in_viewport(ratio=1)
-    take_pictures(page, f"inside-{address.count('/')}", at_own_size=True)
+    take_pictures(page, f"messages-{address.count('/')}", at_own_size=True)
 
     assert view.bounding_box()["y"] == stage.root.bounding_box()["y"] and height_of(view) > 300
     if address == LESSON:
@@ -143,7 +146,6 @@ def test_comparison_replaces_a_component_view_and_shows_all_workers(site, page, 
     expect(page.locator("[data-future='B']")).to_be_visible()
     found = axe_violations(page)  # the timeline is a slider, and its branches are buttons
     assert not found, "\n".join(found)
-    page.get_by_role("button", name="Inside", exact=True).click()
     page.get_by_role("button", name="Compare", exact=True).click()
 
     for letter in "AB":

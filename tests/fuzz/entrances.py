@@ -39,7 +39,7 @@ MESSAGES = (
     {"do": "remove_worker", "machine": "worker-2"},
     {"do": "say", "line": "The network"},
     {"do": "interrupt", "line": "get pods -w"},
-    {"do": "component_view", "level": "messages", "of": "components/cp-1/etcd", "between": ["a"], "last": 1},
+    {"do": "component_view", "level": "messages", "of": "components/cp-1/etcd", "between": ["a"]},
     {"do": "scene", "name": "node", "focus": "pods/shop/web-*"},
     {"do": "read", "id": "a", "what": "object", "of": "pods/shop/web"},
     {"do": "run_until", "condition": "change", "at": 1},

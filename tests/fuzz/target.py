@@ -19,19 +19,16 @@ from k8sarch.cluster import (
     spec_from,
 )
 from k8sarch.explain import ClusterView
-from k8sarch.sandbox.engine.component_views import view_of
+from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.engine.frames import projection_of
+from k8sarch.sandbox.engine.scene_feed import tables_of
 from k8sarch.sandbox.engine.template import Template
 from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.limits import CLIENT_BODY_BYTES_MAX, CLIENT_NODES_MAX, size_problem
-from k8sarch.sandbox.requests import Act, ComponentView, RequestError, encoded
+from k8sarch.sandbox.requests import Act, RequestError, ShowScene, encoded
 from k8sarch.sandbox.web.protocol import content_of, request_from
 
 SPEC = {"control_planes": 1, "workers": 2, "zones": 2, "seed": 7}
-VIEWS = (
-    *(f"cp-1/{name}" for name in ("etcd", "api-server", "scheduler", "controller-manager")),
-    *(f"worker-1/{name}" for name in ("kubelet", "runtime", "kube-proxy")),
-)
 # An input that keeps a cluster busy only slows down its own clock, so a run ends after this much work.
 EVENTS_MAX = 3_000
 COST_MAX = 600_000
@@ -140,10 +137,9 @@ class Target:
         sandbox, explain = self.sandbox, self.worker.explain
         self.step("the projection", lambda: encoded(projection_of(sandbox)))
         self.step("a snapshot", WorldSnapshot, (self.cluster, sandbox.projection))
-        for address in VIEWS:
-            request = ComponentView("inside", f"components/{address}")
+        for name in SCENES:
             with suppress(RequestError):
-                encoded(self.step(f"the view of {address}", explain, sandbox, view_of, sandbox, request))
+                self.step(f"the scene {name}", explain, sandbox, tables_of, sandbox, ShowScene(name))
         for key in list(sandbox.projection.tables["pods"])[-2:]:
             with suppress(RequestError):
                 # without older history, which the server replays in many small steps

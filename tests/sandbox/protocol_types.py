@@ -408,7 +408,7 @@ class SceneMessage(TypedDict):
 
 class ComponentViewMessage(TypedDict):
     kind: Literal["component_view"]
-    level: Literal["map", "inside", "messages", "bytes"]
+    level: Literal["map", "messages", "bytes"]
     of: str
     at: int
     view: dict[str, Any]
@@ -502,9 +502,8 @@ _REQUEST_KEYS: dict[str, dict[str, Any]] = {
     "caused": {"of": str},
     "scene": {"name": str, "focus": str},
     "component_view": {
-        "level": Literal["map", "inside", "messages", "bytes"],
+        "level": Literal["map", "messages", "bytes"],
         "of": str,
-        "last": NotRequired[int],
         "between": NotRequired[list[str]],
         "kinds": NotRequired[list[str]],
     },

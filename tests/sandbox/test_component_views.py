@@ -15,7 +15,7 @@ from k8sarch.sandbox.storage import store
 from tests.sandbox.test_host import Viewer, cookie_of, everybody, sandbox_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
-ETCD = {"do": "component_view", "level": "inside", "of": "components/cp-2/etcd"}
+ETCD = {"do": "component_view", "level": "messages", "of": "components/cp-2/etcd"}
 
 
 async def send_hello(viewer: Viewer) -> dict:
@@ -31,8 +31,8 @@ async def test_view_is_sent_at_once_and_again_on_change():
         first = await viewer.receive("component_view")
         later = await viewer.receive("component_view")
 
-    assert (first["level"], first["of"]) == ("inside", "components/cp-2/etcd")
-    assert [member["name"] for member in first["view"]["members"]][-1] in ("cp-1", "cp-2", "cp-3")
+    assert (first["level"], first["of"]) == ("messages", "components/cp-2/etcd")
+    assert first["view"]["lifelines"]
     assert later["at"] > first["at"] and later["view"] != first["view"]
 
 
@@ -44,7 +44,7 @@ async def test_watcher_can_open_a_view_without_changing_the_tape(monkeypatch):
         await viewer.send(ETCD)
         response = await viewer.receive("component_view")
 
-    assert projection["rights"] == "watch" and response["view"]["members"]
+    assert projection["rights"] == "watch" and response["view"]["lifelines"]
     assert not await sync_to_async(TapeLine.objects.exists)()
 
 
@@ -108,27 +108,22 @@ async def test_view_is_refused_before_hello():
     "fields",
     [
         {},
-        {"level": "inside"},
-        {"level": "cellar", "of": "components/cp-1/etcd"},
-        {"level": ["inside"], "of": "components/cp-1/etcd"},
-        {"level": "inside", "of": 7},
-        {"level": "inside", "of": "components/cp-9/etcd"},
-        {"level": "inside", "of": "components/cp-1/systemd"},
-        {"level": "inside", "of": "components/cp-1/__class__"},
-        {"level": "inside", "of": "components/cp-1/etcd/../../x"},
-        {"level": "inside", "of": "components/../etcd"},
-        {"level": "inside", "of": "components"},
-        {"level": "inside", "of": "components/worker-1/containers"},
-        {"level": "inside", "of": "links/cp-1|cp-9"},
-        {"level": "inside", "of": "links/cp-1|cp-1"},
-        {"level": "inside", "of": "links/cp-1|cp-2|cp-3"},
-        {"level": "inside", "of": "links/"},
-        {"level": "inside", "of": "pods/shop/web-1"},
-        {"level": "inside", "of": "x" * 301},
-        {"level": "inside", "of": "components/cp-1/etcd", "last": -1},
-        {"level": "inside", "of": "components/cp-1/etcd", "last": True},
-        {"level": "inside", "of": "components/cp-1/etcd", "last": 2**53},
-        {"level": "inside", "of": "components/cp-1/etcd", "last": "7"},
+        {"level": "messages"},
+        {"level": "inside", "of": "components/cp-1/etcd"},
+        {"level": ["messages"], "of": "components/cp-1/etcd"},
+        {"level": "messages", "of": 7},
+        {"level": "messages", "of": "components/cp-9/etcd"},
+        {"level": "messages", "of": "components/cp-1/systemd"},
+        {"level": "messages", "of": "components/cp-1/__class__"},
+        {"level": "messages", "of": "components/cp-1/etcd/../../x"},
+        {"level": "messages", "of": "components/../etcd"},
+        {"level": "messages", "of": "components"},
+        {"level": "messages", "of": "links/cp-1|cp-9"},
+        {"level": "messages", "of": "links/cp-1|cp-1"},
+        {"level": "messages", "of": "links/cp-1|cp-2|cp-3"},
+        {"level": "messages", "of": "links/"},
+        {"level": "messages", "of": "pods/shop/web-1"},
+        {"level": "messages", "of": "x" * 301},
         {"level": "messages", "of": "components/cp-1/etcd", "between": "cp-1/etcd"},
         {"level": "messages", "of": "components/cp-1/etcd", "between": ["cp-1/etcd"] * (LIFELINES_MAX + 1)},
         {"level": "messages", "of": "components/cp-1/etcd", "between": ["cp-9/etcd"]},
@@ -167,7 +162,7 @@ async def test_view_requests_are_rate_limited():
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await send_hello(viewer)
         for last in range(10 * COMMANDS_BURST):  # quicker than a slow machine lets through
-            await viewer.send({**ETCD, "last": last})
+            await viewer.send({**ETCD, "kinds": [str(last)]})
         error = await viewer.receive("error")
 
     # On a slow machine the budget for questions is used up before the limit on messages.
@@ -177,10 +172,10 @@ async def test_view_requests_are_rate_limited():
 async def test_failing_view_does_not_stop_the_sandbox(monkeypatch):
     record = await sandbox_of("a")
 
-    def broken(cluster, of, last):
+    def broken(*_):
         raise ZeroDivisionError
 
-    monkeypatch.setattr(component_views.components, "view", broken)
+    monkeypatch.setattr(component_views.components, "between", broken)
     async with Viewer(f"/ws/sandboxes/{record.id}/", await cookie_of("a")) as viewer:
         await send_hello(viewer)
         await viewer.send(ETCD)

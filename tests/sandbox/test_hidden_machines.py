@@ -10,14 +10,16 @@ from uuid import UUID
 import pytest
 
 from k8sarch.cluster import ClusterSpec, Tape, command_from, seconds
+from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.checks import Part
 from k8sarch.sandbox.engine import frames
 from k8sarch.sandbox.engine.component_views import view_of
 from k8sarch.sandbox.engine.sandbox import Sandbox
+from k8sarch.sandbox.engine.scene_feed import tables_of
 from k8sarch.sandbox.engine.tasks import Asked
 from k8sarch.sandbox.engine.worker import Worker
 from k8sarch.sandbox.projection.reading import answer_to
-from k8sarch.sandbox.requests import ComponentView, Read
+from k8sarch.sandbox.requests import ComponentView, Read, ShowScene
 
 pytestmark = pytest.mark.slow
 
@@ -70,7 +72,9 @@ def sent_after(cause: str) -> tuple[dict[str, Any], list[Any], list[Any]]:
     answers += [
         answer_to(sandbox, Read(what, "components/cp-1/etcd")) for what in ("timers", "watch", "raft")
     ]
-    answers.append(view_of(sandbox, ComponentView("inside", "components/worker-2/kubelet")))
+    answers.append(view_of(sandbox, ComponentView("messages", "components/worker-2/kubelet")))
+    focuses = ("", "machines/worker-2")
+    answers += [tables_of(sandbox, ShowScene(name, focus)) for name in SCENES for focus in focuses]
     tables = frames.projection_of(sandbox)["tables"]
     return (
         without_numbers(tables),

@@ -1,6 +1,5 @@
-"""Responses to `why` and `caused`: causal chains with pod nicknames, as of the instant shown."""
+"""Responses to `why` and `caused`: causal chains, as of the instant shown."""
 
-import re
 from uuid import UUID
 
 import pytest
@@ -33,25 +32,9 @@ def text_of(part) -> str:
     return part if isinstance(part, str) else ""
 
 
-def test_pod_nickname_always_comes_with_the_pod_name(lost):
-    worker, sandbox = lost
-    keys = list(sandbox.projection.nicknames)
-    nicknames = {key.removeprefix("shop/"): name for key, name in sandbox.projection.nicknames.items()}
-    command = worker.because(sandbox, "machines/worker-2")["command"]
-    answers = [worker.because(sandbox, f"pods/{key}") for key in sandbox.projection.tables["pods"]]
-    answers.append(worker.because(sandbox, "services/shop/web"))
-    answers.append(worker.caused(sandbox, f"change/{command}"))
-
-    for answer in answers:
-        assert not [key for key in keys if key in text_of(answer)]
-        for name, nickname in nicknames.items():
-            alone = rf"\b{nickname}\b(?! \({name}\))"
-            assert not re.search(alone, text_of(answer))
-
-
-def test_typed_commands_are_quoted_without_nicknames(lost):
+def test_typed_commands_are_quoted_unchanged(lost):
     _, sandbox = lost
-    key = next(key for key in sandbox.projection.nicknames if key.startswith("shop/web-"))
+    key = next(key for key in sandbox.projection.shop_pods if key.startswith("shop/web-"))
     typed = f"You typed: kubectl delete pod {key}"
 
     assert sandbox.projection.called(typed) == typed
@@ -62,9 +45,7 @@ def test_chain_of_a_replacement_names_old_and_new_pod(lost):
     worker, sandbox = lost
     pods = sandbox.projection.tables["pods"]
     key = next(key for key, pod in pods.items() if pod["replaces"])
-    new, old = (
-        f"{pods[each]['nickname']} ({each.removeprefix('shop/')})" for each in (key, pods[key]["replaces"])
-    )
+    new, old = (each.removeprefix("shop/") for each in (key, pods[key]["replaces"]))
     answer = worker.because(sandbox, f"pods/{key}")
     sentences = [link["message"] for link in answer["links"]]
 

@@ -91,7 +91,7 @@ def test_event_list_omits_repeated_request_failures(lost_worker):
     assert len(listed) < failed / 4
 
 
-def test_pods_of_a_dead_worker_get_replacements_with_new_nicknames(lost_worker):
+def test_pods_of_a_dead_worker_get_replacements(lost_worker):
     _, sandbox = lost_worker
     pods = sandbox.projection.tables["pods"]
     replaced = {key: pod for key, pod in pods.items() if pod["deleting"] is not None}
@@ -100,8 +100,6 @@ def test_pods_of_a_dead_worker_get_replacements_with_new_nicknames(lost_worker):
     for key in replaced:
         successor = pods[pods[key]["replaced"]]
         assert successor["replaces"] == key and successor["ready"] and successor["node"] != "worker-2"
-    names = [pod["nickname"] for pod in pods.values()]
-    assert len(names) == len(set(names))
 
 
 def test_chain_of_a_replacement_pod_reaches_the_command(lost_worker):

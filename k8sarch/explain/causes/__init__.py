@@ -1,7 +1,7 @@
 """Finds the recorded causes of anything in a cluster, and the consequences of a change.
 
 Every sentence is built from facts of the journal and from the current state, and every link is a change of
-the journal. Pods appear with their keys ("shop/web-7"); the caller can add nicknames. See references.py for
+the journal. Pods appear with their keys ("shop/web-7"); the caller can shorten them. See references.py for
 how to refer to things.
 """
 

@@ -83,7 +83,7 @@ def bytes_of(cluster: Cluster, of: str, messages: list[Message]) -> dict[str, An
             if of.startswith(REFERENCE)
             else "No message has passed here yet."
         )
-        return {"title": "Bytes", "facts": [], "believes": [], "absent": why}
+        return {"title": "Bytes", "facts": [], "absent": why}
     text, fields = written(lines_of(found.content))
     shown = text.encode()[:BYTES_MAX].decode(errors="ignore")
     return {
@@ -93,7 +93,6 @@ def bytes_of(cluster: Cluster, of: str, messages: list[Message]) -> dict[str, An
             ["To", found.to, ""],
             ["Bytes", str(len(text.encode())), "as JSON"],
         ],
-        "believes": [],
         "row": row(found),
         **beside(found, messages),
         "text": shown,

@@ -25,20 +25,6 @@ WINDOW = seconds(10)  # how far back a diagram goes
 ROWS_MAX = 48
 PEERS_MAX = 3  # lifelines beside the program itself, unless the user chooses
 LINES_MAX = 8
-QUIET = ("raft", "probe", "traffic")  # kinds that a program's own diagram leaves out, except for etcd
-
-
-def around(cluster: Cluster, address: str, messages: list[Message]) -> dict[str, Any]:
-    """Return the messages between a program and those it talks to most; for etcd, the interesting messages of
-    Raft."""
-    if address.endswith("/etcd"):
-        lines = members_in_order(cluster, address)
-        between = [each for each in messages if each.sender in lines and each.to in lines]
-        return sequence(cluster, lines, wire.significant(between), address)
-    own = [each for each in messages if address in (each.sender, each.to)]
-    own = [each for each in own if wire.kind_of(each.content) not in QUIET]
-    lines = (address, *peers_of(address, own))
-    return sequence(cluster, lines, among(own, lines), address)
 
 
 def between(
@@ -58,21 +44,10 @@ def between(
             ["Kept", f"{len(found)} messages", ""],
             ["First", f"at {min([each.sent for each in found], default=cluster.now) / 1e6:.1f} s", ""],
         ],
-        "believes": [],
         "choices": choices(cluster),
         "kinds": {kind: counts.get(kind, 0) for kind in wire.KINDS},
         **sequence(cluster, lines, kept, here, min(since, cluster.now - WINDOW)),
     }
-
-
-def over(cluster: Cluster, ends: tuple[str, ...], messages: list[Message]) -> dict[str, Any]:
-    """Return the messages over a cable, or between two machines, for the programs with the most messages."""
-    passed = [each for each in messages if touches(each.sender, each.to, ends)]
-    raft = wire.significant([each for each in passed if wire.kind_of(each.content) == "raft"])
-    own = raft + [each for each in passed if wire.kind_of(each.content) != "raft"]
-    own.sort(key=lambda each: each.sent)
-    lines = busiest(own)
-    return sequence(cluster, lines, among(own, lines))
 
 
 def busiest(messages: list[Message]) -> tuple[str, ...]:

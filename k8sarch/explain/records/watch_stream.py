@@ -15,7 +15,7 @@ from k8sarch.cluster.proxy.kube_proxy import KubeProxy
 from k8sarch.cluster.scheduler.scheduler import Scheduler
 
 from ..components.reference import UnknownPlace
-from ..components.watching import events_for, freshest
+from .watching import events_for, freshest
 
 WINDOW = 60
 CLIENTS = ("scheduler", "controller-manager", "kubelet", "kube-proxy")

@@ -24,7 +24,7 @@ EFFECTS_TRIED_MAX = 2_000
 PLACEHOLDERS = ("pod", "node")
 PLACEHOLDER = re.compile(r"\{([^}]*)\}")
 
-Called = Callable[[str], str]  # replaces the names of pods in a text by their nicknames
+Called = Callable[[str], str]  # replaces the keys of pods in a text by their short names
 
 
 @dataclass(frozen=True, slots=True)

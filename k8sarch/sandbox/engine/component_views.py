@@ -1,4 +1,4 @@
-"""The views that open from the stage: the inside of a component, its messages, and their bytes."""
+"""The views that open from the stage: the messages of a component, and their bytes."""
 
 from collections.abc import Callable
 from typing import Any
@@ -12,7 +12,7 @@ from k8sarch.sandbox.timeline.messages import Ring
 
 View = dict[str, Any]
 TOO_FAST = "The cluster is running too fast to show individual messages. Slow down or pause to see them."
-# texts in which pods appear with their nicknames
+# texts in which pods appear by their names
 SPOKEN = ("what", "message", "so", "believed", "title", "words")
 
 
@@ -41,9 +41,7 @@ class ComponentFeed:
         return self.text
 
     def record_messages(self, sandbox: Sandbox) -> None:
-        """Record the cluster's messages if the view shows some and the clock is slow enough."""
-        if not needs_messages(self.request):
-            return
+        """Record the cluster's messages if the clock is slow enough."""
         playback, output = sandbox.playback, sandbox.output
         if playback.speed > RING_SPEED_MAX and not (playback.stands and playback.search is None):
             output.messages = None
@@ -52,22 +50,13 @@ class ComponentFeed:
             sandbox.cluster.world.wire, sandbox.cluster.world.records_heartbeats = [], True
 
 
-def needs_messages(request: ComponentView) -> bool:
-    """Whether the view shows messages."""
-    return request.level != "inside" or components.has_sequence(request.of)
-
-
 def view_of(sandbox: Sandbox, request: ComponentView) -> View:
     if sandbox.hides:
         return absent(request.of, UNTIL)
     cluster, ring = sandbox.cluster, sandbox.output.messages
     messages = [] if ring is None else ring.messages()
     try:
-        if request.level == "inside":
-            view = components.view(cluster, request.of, request.last)
-            if ring is not None:
-                view["sequence"] = components.messages_around(cluster, request.of, messages)
-        elif ring is None:
+        if ring is None:
             view = absent(request.of, TOO_FAST)
         elif request.level == "messages":
             view = components.between(cluster, request.of, request.between, request.kinds, messages)
@@ -75,18 +64,18 @@ def view_of(sandbox: Sandbox, request: ComponentView) -> View:
             view = components.bytes_of(cluster, request.of, messages)
     except components.UnknownPlace as error:  # the machine does not exist in this branch, or not yet
         view = absent(request.of, str(error))
-    return _with_nicknames(view, sandbox.projection.called)
+    return _with_pod_names(view, sandbox.projection.called)
 
 
 def absent(of: str, why: str) -> View:
     """An empty view with the reason why there is nothing to show."""
-    return {"title": of.partition("/")[2], "facts": [], "believes": [], "absent": why}
+    return {"title": of.partition("/")[2], "facts": [], "absent": why}
 
 
-def _with_nicknames(value: Any, called: Callable[[str], str], key: str = "") -> Any:
-    """Return the view with pods replaced by their nicknames in all texts that people read."""
+def _with_pod_names(value: Any, called: Callable[[str], str], key: str = "") -> Any:
+    """Return the view with the keys of pods replaced by their names in all texts that people read."""
     if isinstance(value, dict):
-        return {name: _with_nicknames(each, called, name) for name, each in value.items()}
+        return {name: _with_pod_names(each, called, name) for name, each in value.items()}
     if isinstance(value, list | tuple):
-        return [_with_nicknames(each, called, key) for each in value]
+        return [_with_pod_names(each, called, key) for each in value]
     return called(value) if key in SPOKEN and isinstance(value, str) and "/" in value else value

@@ -1,5 +1,5 @@
-"""Answers the questions of a page: why something is so, what a change has caused, and what a component does
-inside. Each sandbox has a budget of computing time for them."""
+"""Answers the questions of a page: why something is so, what a change has caused, and what a scene
+shows. Each sandbox has a budget of computing time for them."""
 
 import time
 from collections.abc import Generator, Iterator
@@ -20,14 +20,14 @@ from k8sarch.sandbox.requests import ComponentView, RequestError, ShowScene
 async def open_component_view(
     host: Host, sandbox_id: UUID, connection: Connection, request: ComponentView
 ) -> None:
-    """Open the inside of a component for a connection that has joined, or return it to the map. Raises
+    """Open a view of messages for a connection that has joined, or close it. Raises
     RequestError."""
     sandbox = await _joined(host, sandbox_id, connection)
     if request.level == "map":
         host.views.close(sandbox, connection, ComponentView)
         return
     try:
-        components.check(sandbox.cluster, request.level, request.of, request.between)
+        components.check(sandbox.cluster, request.of, request.between)
     except components.UnknownPlace as error:
         raise RequestError(str(error)) from error
     with _reasoning(sandbox):

@@ -126,4 +126,4 @@ class OpenTask:
             return None
         find, asked = cluster.world.journal.find, self.asked.explained
         start = clock_start(projection.turning_points.rows, cluster.spec)
-        return question(find, self.evidence, asked, projection.nicknamed, seed, start, self.tried)
+        return question(find, self.evidence, asked, projection.with_short_names, seed, start, self.tried)

@@ -9,7 +9,7 @@ import time
 from dataclasses import dataclass, field
 from uuid import UUID
 
-from k8sarch.sandbox.engine.component_views import ComponentFeed, needs_messages
+from k8sarch.sandbox.engine.component_views import ComponentFeed
 from k8sarch.sandbox.engine.connection import HIDDEN, Connection
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.engine.scene_feed import SceneFeed
@@ -74,7 +74,7 @@ class Views:
         """Close the connection's view of this kind of request, or all its views."""
         self._leave(sandbox.id, connection, kind)
         requests = self.opened.get(sandbox.id, {})
-        if not any(isinstance(each, ComponentView) and needs_messages(each) for each in requests):
+        if not any(isinstance(each, ComponentView) for each in requests):
             sandbox.output.messages = None
 
     def _leave(self, sandbox_id: UUID, connection: Connection, kind: type | None) -> None:

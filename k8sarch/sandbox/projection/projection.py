@@ -11,6 +11,7 @@ from typing import Any
 
 from k8sarch.cluster import Change
 from k8sarch.sandbox.projection.folds import FOLDS
+from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.recovery import Recovery
 from k8sarch.sandbox.projection.rows import Patch, Row, Segment, Tables, shortened
 from k8sarch.sandbox.projection.tally import Tally
@@ -53,8 +54,7 @@ class Projection:
         self.number = 0
         self.shapes = dict(SHAPES)  # of each application, by namespace and name
         self.first_images: dict[str, str] = {}  # application → the image of its first pod
-        self.named: dict[int, int] = {}  # shape → how many nicknames were given
-        self.nicknames: dict[str, str] = {}  # key of a pod, existing or gone → its nickname
+        self.shop_pods: dict[str, str] = {}  # key of a pod of the shop, existing or gone → its name
         self.answers: list[
             tuple[int, bool, int, tuple[str, ...]]
         ] = []  # (at, answered, latency, path) of the last 10 s
@@ -137,19 +137,20 @@ class Projection:
             self.remove("events", next(iter(events)))
 
     def called(self, sentence: str) -> str:
-        """Add the nickname of each pod to its name. Typed commands stay unchanged."""
+        """Replace the keys of the shop's pods by their names. Typed commands stay unchanged."""
         if "/" not in sentence or TYPED.match(sentence):  # a key has a slash; most sentences have none
             return sentence
         return POD_KEY.sub(lambda found: self.name_of(found[0]), sentence)
 
-    def nicknamed(self, sentence: str) -> str:
-        """Replace the names of pods by their nicknames, for places where the name is shown elsewhere."""
-        return POD_KEY.sub(lambda found: self.nicknames.get(found[0], found[0]), sentence)
+    def with_short_names(self, sentence: str) -> str:
+        """Replace the keys of the shop's pods by their short names, for places with little room."""
+        return POD_KEY.sub(
+            lambda found: short_name(found[0]) if found[0] in self.shop_pods else found[0], sentence
+        )
 
     def name_of(self, key: str) -> str:
-        """Return `wren (web-6d4b-x7k2p)` for the key of a pod, existing or gone; any other key unchanged."""
-        nickname = self.nicknames.get(key)
-        return f"{nickname} ({key.partition('/')[2]})" if nickname else key
+        """Return the name of a pod of the shop, existing or gone; any other key unchanged."""
+        return self.shop_pods.get(key, key)
 
     def set_band(self, track: str, at: int, state: str, text: str = "") -> None:
         """Set the state of a track from `at` on."""

@@ -207,7 +207,7 @@ def routine_rows(cluster: Cluster, projection: Projection) -> list[dict[str, Any
 
 
 def _row_of(projection: Projection, timer: Timer, is_tied: bool) -> Row:
-    """Return a timer as the page shows it, with pods by their nicknames."""
+    """Return a timer as the page shows it, with pods by their names."""
     return {
         "owner": timer.owner,
         "text": projection.called(_text_of(timer)),

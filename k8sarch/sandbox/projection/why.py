@@ -1,4 +1,4 @@
-"""Adds the nicknames of pods to the explanations of `k8sarch.explain`."""
+"""Puts the names of pods into the explanations of `k8sarch.explain`."""
 
 from collections.abc import Callable
 from typing import Any
@@ -40,7 +40,7 @@ def caused(cluster: Cluster, projection: Projection, of: str, hides: bool = Fals
 
 
 def _named(content: Any, projection: Projection) -> Any:
-    """Add the nickname of each pod to its name in all texts, and cut those that are very long."""
+    """Replace the keys of pods by their names in all texts, and cut those that are very long."""
     if isinstance(content, str):
         return projection.called(shortened(content, 2 * LINE_LETTERS_MAX))
     if isinstance(content, list):

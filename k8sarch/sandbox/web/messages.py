@@ -137,10 +137,10 @@ REQUESTS: dict[str, tuple[Request, ...]] = {
             "contain `*`, or empty. It replaces the earlier scene of this socket; an empty `name` ends that.",
         ),
         Request(
-            {"do": "component_view", "level": "inside", "of": "components/cp-1/etcd"},
-            "Opens the inside of a component. The server sends the view again whenever it changes. `level` "
-            "is `map`, `inside`, `messages` or `bytes`; `map` closes the view. `between` and `kinds` choose "
-            "programs and kinds of messages, `last` the last index of the log that is shown.",
+            {"do": "component_view", "level": "messages", "of": "components/cp-1/etcd"},
+            "Opens the messages of a component. The server sends the view again whenever it changes. `level` "
+            "is `messages` or `bytes`; `map` closes the view. `between` and `kinds` choose programs and "
+            "kinds of messages.",
         ),
         Request(
             {"do": "read", "what": "document", "of": "pods/shop/web-1", "before": 0},
@@ -289,7 +289,7 @@ ANSWERS: dict[str, Answer] = {
         },
     ),
     "component_view": Answer(
-        "The inside of a component, whole, whenever it has changed.",
+        "A view of messages or bytes, whole, whenever it has changed.",
         {
             "level": "as in the request",
             "of": "as in the request",

@@ -68,7 +68,7 @@ from k8sarch.sandbox.web.manifest import command_line, with_documents
 NO_FILES: Mapping[str, str] = MappingProxyType({})
 ID = re.compile(r"[a-z0-9]{1,20}")
 KUBECTL = re.compile(rf'{{"do":"(?:kubectl|apply)","id":"({ID.pattern})"')  # how a page starts such a message
-LEVELS = ("map", "inside", "messages", "bytes")
+LEVELS = ("map", "messages", "bytes")
 
 
 def content_of(text: str | None, data: bytes | None) -> dict[str, Any]:
@@ -255,11 +255,8 @@ def _component_view(content: dict[str, Any]) -> ComponentView:
         raise RequestError(_("The levels of a component view are {names}.").format(names=", ".join(LEVELS)))
     if content["level"] == "map":
         return ComponentView("map")
-    last = content.get("last", 0)
-    if not isinstance(last, int) or isinstance(last, bool) or not 0 <= last < 2**53:
-        raise RequestError(_("The last index of a log is a number. Nothing was changed."))
     between, kinds = _words(content, "between"), _words(content, "kinds")
-    return ComponentView(content["level"], _word(content, "of", most=300), between, kinds, last)
+    return ComponentView(content["level"], _word(content, "of", most=300), between, kinds)
 
 
 def _scene(content: dict[str, Any]) -> ShowScene:

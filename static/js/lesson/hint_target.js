@@ -20,7 +20,6 @@ export function watchHintTarget(root, wanted, onViewed) {
   root.addEventListener('click', (event) => {
     const act = /** @type {Element} */ (event.target).closest('[data-act]')?.getAttribute('data-act') ?? '';
     if (act.startsWith('tab:')) report(`part:${act.slice(4)}`);
-    if (act.startsWith('depth:inside:')) report(act.slice('depth:inside:'.length));
   });
   root.addEventListener('focusin', (event) => report(partOf(event.target)));
   let resting = 0;

@@ -6,7 +6,7 @@ import re
 from typing import TYPE_CHECKING
 
 from k8sarch.cluster import Change, Document, ObjectStored, find_condition
-from k8sarch.sandbox.projection.nicknames import nickname
+from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.recovery import EVICTED, SILENT
 from k8sarch.sandbox.projection.rows import Fold, Row, shortened
 
@@ -157,16 +157,13 @@ def _hue_of(projection: Projection, group: str, image: str) -> int:
 
 
 def _add_pod(projection: Projection, change: Change, fact: ObjectStored, key: str, metadata: Document) -> Row:
-    """Add a new pod. It may replace a pod that is being deleted. One that runs an image of
-    the shop gets a nickname."""
+    """Add a new pod. It may replace a pod that is being deleted."""
     app = shortened(app_of(metadata))
     group = f"{metadata['namespace']}/{app}"
     shape = projection.shapes.setdefault(group, len(projection.shapes) % 8 + 1)
     image = fact.document["spec"]["containers"][0]["image"]
-    called = fact.name
-    if fact.document["spec"]["containers"][0]["image"].startswith("shop/"):
-        called = projection.nicknames[key] = nickname(shape, projection.named.get(shape, 0))
-        projection.named[shape] = projection.named.get(shape, 0) + 1
+    if image.startswith("shop/"):
+        projection.shop_pods[key] = fact.name
     owner = next(
         (
             f"{owner['kind']} {owner['name']}"
@@ -187,7 +184,7 @@ def _add_pod(projection: Projection, change: Change, fact: ObjectStored, key: st
     projection.set(
         "pods",
         key,
-        nickname=called,
+        nickname=short_name(key),
         app=app,
         shape=shape,
         version=_version_of(image),

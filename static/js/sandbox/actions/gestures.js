@@ -6,7 +6,7 @@
  */
 
 import { matchesReference } from '../scenes/kit/references.js';
-import { hasView } from '../state/depths.js';
+import { sceneActionOf } from './scenes.js';
 import { chooseInTab } from './drawer.js';
 import { closeMenu } from './fault_menu.js';
 import { act } from './index.js';
@@ -48,7 +48,8 @@ export function listen(page) {
     });
   root.addEventListener('dblclick', (event) => {
     const thing = /** @type {Element} */ (event.target).closest('[data-see]')?.getAttribute('data-see') ?? '';
-    if (hasView(thing)) act(page, `depth:inside:${thing}`, /** @type {Element} */ (event.target));
+    const action = sceneActionOf(thing);
+    if (action) act(page, action, /** @type {Element} */ (event.target));
   });
   root.addEventListener('submit', (event) => {
     const form = /** @type {HTMLFormElement} */ (event.target);
@@ -174,7 +175,8 @@ function onKey(page, event) {
     event.preventDefault();
     const reference = thing?.getAttribute('data-see') ?? '';
     if (target.matches('[data-act]')) act(page, target.getAttribute('data-act') ?? '', target);
-    else if (hasView(reference)) act(page, `depth:inside:${reference}`, target);
+    else if (sceneActionOf(reference) && !page.selection.picks?.among.includes(reference))
+      act(page, sceneActionOf(reference), target);
     else if (thing) select(page, reference, { origin: thing });
     else act(page, target.getAttribute('data-act') ?? '', target);
   } else if (event.key === ' ' && !target.matches('button')) {

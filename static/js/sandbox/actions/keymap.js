@@ -21,10 +21,12 @@ export const LETTERS = {
 /** Single characters that run an action, written as in data-act. */
 export const ACTS = {
   B: 'because-turn',
-  1: 'depth:map',
-  2: 'depth:inside',
-  3: 'depth:messages',
-  4: 'depth:bytes',
+  1: 'scene:cluster',
+  2: 'scene:objects',
+  3: 'scene:node',
+  4: 'scene:scheduler',
+  5: 'scene:network',
+  6: 'scene:etcd',
   c: 'compare',
 };
 

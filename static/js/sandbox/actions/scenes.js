@@ -1,4 +1,5 @@
 /** Chooses the scene that the stage shows. */
+import { openDepth } from '../components/depth.js';
 import { SCENES } from '../scenes/index.js';
 import { setScene } from '../state/scene.js';
 
@@ -18,5 +19,27 @@ export const sceneActions = {
  * @param {string} [focus]
  */
 export function showScene(page, name, focus = '') {
-  if (Object.hasOwn(SCENES, name)) setScene(page, name, focus || (page.selection.reference ?? ''));
+  if (!Object.hasOwn(SCENES, name)) return;
+  if (page.depths.isOpen && !page.depths.returning) openDepth(page, 'map', '');
+  setScene(page, name, focus || (page.selection.reference ?? ''));
+}
+
+/**
+ * The action that opens the scene of a component, or "" if the reference names none.
+ *
+ * @param {string} reference Such as "components/worker-2/kubelet".
+ */
+export function sceneActionOf(reference) {
+  const [kind, machine, program] = reference.split('/');
+  /** @type {Record<string, string>} */
+  const actions = {
+    'api-server': 'scene:cluster:api-server',
+    etcd: `scene:etcd:${reference}`,
+    scheduler: 'scene:scheduler',
+    'controller-manager': 'scene:objects',
+    kubelet: `scene:node:machines/${machine}`,
+    runtime: `scene:node:machines/${machine}`,
+    'kube-proxy': `scene:network:machines/${machine}`,
+  };
+  return kind === 'components' && Object.hasOwn(actions, program) ? actions[program] : '';
 }

@@ -1,5 +1,5 @@
 /** Actions that select, highlight and open the things on the stage. */
-import { moveWindow, openDepth, toggleKind, toggleLine } from '../components/depth.js';
+import { openDepth, toggleKind, toggleLine } from '../components/depth.js';
 import { t } from '../i18n.js';
 import { showToast } from '../panels/notices.js';
 import { matchesReference } from '../scenes/kit/references.js';
@@ -28,7 +28,6 @@ export const selectionActions = {
   depth: selectDepth,
   'depth-line': toggleLine,
   'depth-kind': toggleKind,
-  'depth-window': (page, last) => moveWindow(page, Number(last)),
 };
 
 /**
@@ -77,7 +76,7 @@ export function select(page, reference, { origin, extendsTrail = false } = {}) {
  */
 function selectDepth(page, level, ...words) {
   if (page.isStill)
-    return showToast(page, t('A saved moment shows only the map. Continue from it to look inside.'));
+    return showToast(page, t('A saved moment has no messages. Continue from it to see them.'));
   if (page.depths.returning) return void page.depths.returning.then(() => selectDepth(page, level, ...words));
   closeMenu(page);
   openDepth(page, level, words.join(':'));

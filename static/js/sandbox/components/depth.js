@@ -1,5 +1,5 @@
 /**
- * The levels below the map: inside a component, messages between components, and the bytes of a message.
+ * The levels below the scene: messages between components, and the bytes of a message.
  * page.depths.current holds the current level. The server sends its content as "component_view" messages. The
  * drawing code (index.js) is loaded when first needed.
  *
@@ -45,7 +45,7 @@ async function load(page) {
  * @param {string} of
  */
 export function openDepth(page, level, of) {
-  if (!['map', 'inside', 'messages', 'bytes'].includes(level)) return;
+  if (!['map', 'messages', 'bytes'].includes(level)) return;
   const wanted =
     level === 'map'
       ? MAP
@@ -154,16 +154,6 @@ function focusOpener(page) {
   /** @type {HTMLElement | null} */ (
     thing || page.root.querySelector('.stage [data-see][tabindex="0"]')
   )?.focus({ preventScroll: true });
-}
-
-/**
- * Show other entries of the log. 0 follows the newest ones.
- *
- * @param {Page} page
- * @param {number} last
- */
-export function moveWindow(page, last) {
-  updateDepth(page, { last });
 }
 
 /** Reference of the focused message, or an empty string. */

@@ -1,40 +1,13 @@
-/**
- * Draws the current depth. Each component has a file that exports `draw(view, {now, width, height, page}) →
- * trees` and optionally `aside(view)`, shown to the right of the facts.
- */
+/** Draws the current depth. Each level has a file that exports `draw(view, {now, width, height, page})`. */
 import { tag } from '../stage/tag.js';
-import { crumbsOf } from './crumbs.js';
-import * as apiServer from './api_server.js';
 import * as bytes from './bytes.js';
-import * as controllerManager from './controller_manager.js';
-import * as etcd from './etcd.js';
-import * as kubeProxy from './kube_proxy.js';
-import * as kubelet from './kubelet.js';
-import * as link from './link.js';
+import { crumbsOf } from './crumbs.js';
 import * as messages from './messages.js';
-import { switchOf } from './widgets.js';
-import * as runtime from './runtime.js';
-import * as scheduler from './scheduler.js';
-import { beliefs, head } from './parts.js';
+import { head } from './parts.js';
 
 /** @import { Page } from '../state/page.js' */
 
-/**
- * Drawing code by component.
- *
- * @type {Record<string, {draw: (view: any, eye: any) => any[], aside?: (view: any) => any, believesFirst?:
- *   boolean}>}
- */
-const INSIDE = {
-  etcd,
-  'api-server': apiServer,
-  scheduler,
-  'controller-manager': controllerManager,
-  kubelet,
-  runtime,
-  'kube-proxy': kubeProxy,
-};
-
+/** @type {Record<string, {draw: (view: any, input: any) => any[], aside?: (view: any) => any}>} */
 const LEVELS = { messages, bytes };
 
 /**
@@ -81,22 +54,15 @@ export function focusKeeper(box) {
  */
 export function trees(page, now, width, height) {
   const { view, of, level, at } = page.depths.componentView;
-  const drawing =
-    level !== 'inside' ? LEVELS[level] : of.startsWith('links/') ? link : INSIDE[of.split('/')[2]];
-  const isThere = drawing && !view.absent;
+  const drawing = LEVELS[level];
   return [
-    head(view, crumbsOf({ level, of }), [
-      isThere && drawing.aside?.(view),
-      level === 'inside' && of.startsWith('components/') && switchOf(page, of.split('/')[2]),
-    ]),
-    drawing?.believesFirst && beliefs(view),
+    head(view, crumbsOf({ level, of }), !view.absent && drawing.aside?.(view)),
     tag(
       'div',
       { key: `${level}:${of}`, class: `depth-body ${level}` },
       view.absent
         ? tag('p', { key: 'absent', class: 'absent' }, view.absent)
-        : (drawing?.draw(view, { now: at, time: now, width, height, page }) ?? []),
+        : drawing.draw(view, { now: at, time: now, width, height, page }),
     ),
-    !drawing?.believesFirst && beliefs(view),
   ];
 }

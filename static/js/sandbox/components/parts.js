@@ -1,4 +1,4 @@
-/** Parts that all component views share: the line of facts, and the differences between belief and fact. Pure. */
+/** Parts that the views of messages and bytes share. Pure. */
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 
@@ -23,7 +23,7 @@ export const head = (view, crumbs, aside) =>
     tag(
       'p',
       { key: 'crumbs', class: 'depth-crumbs' },
-      tag('button', { type: 'button', class: 'link-button', 'data-act': 'depth:map' }, t('Map')),
+      tag('button', { type: 'button', class: 'link-button', 'data-act': 'depth:map' }, t('Back to the scene')),
       ...(crumbs.length ? crumbs : [view.title]).map((crumb, index, all) =>
         tag(index === all.length - 1 ? 'b' : 'span', { key: `crumb${index}` }, crumb),
       ),
@@ -43,42 +43,3 @@ export const head = (view, crumbs, aside) =>
     ),
     aside && tag('div', { key: 'aside', class: 'aside' }, ...[aside].flat()),
   );
-
-/**
- * What the component believes. Wrong beliefs are listed; correct ones are folded into one line.
- *
- * @param {any} view
- */
-export function beliefs(view) {
-  const rows = view.believes ?? [],
-    wrong = rows.filter((row) => row.differs),
-    right = rows.filter((row) => !row.differs);
-  if (!rows.length) return null;
-  const rowOf = (row) =>
-    tag(
-      'li',
-      { key: row.what, class: row.differs ? 'differs' : null },
-      tag('b', { lang: 'en' }, row.what),
-      row.differs
-        ? t(': believes {believed}; actually {so}', row)
-        : tag('span', { lang: 'en' }, `: ${row.so}`),
-    );
-  return tag(
-    'section',
-    { key: 'believes', class: 'believes', 'aria-label': t('Belief and fact') },
-    wrong.length > 0 && tag('ul', { key: 'wrong' }, wrong.map(rowOf)),
-    right.length > 0 &&
-      tag(
-        'details',
-        { key: 'right' },
-        tag(
-          'summary',
-          null,
-          wrong.length
-            ? t('{count} others are right', { count: right.length })
-            : t('These beliefs are right'),
-        ),
-        tag('ul', null, right.map(rowOf)),
-      ),
-  );
-}

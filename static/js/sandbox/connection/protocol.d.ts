@@ -414,7 +414,7 @@ export interface SceneMessage {
 
 export interface ComponentViewMessage {
   kind: 'component_view';
-  level: 'map' | 'inside' | 'messages' | 'bytes';
+  level: 'map' | 'messages' | 'bytes';
   of: string;
   at: number;
   view: Record<string, any>;
@@ -520,7 +520,7 @@ export type Request =
   | { do: 'why'; of: string; unasked?: boolean }
   | { do: 'caused'; of: string }
   | { do: 'scene'; name: string; focus: string }
-  | { do: 'component_view'; level: 'map' | 'inside' | 'messages' | 'bytes'; of: string; last?: number; between?: string[]; kinds?: string[] }
+  | { do: 'component_view'; level: 'map' | 'messages' | 'bytes'; of: string; between?: string[]; kinds?: string[] }
   | { do: 'read'; what: string; of: string; before?: number }
   | { do: 'complete'; line: string }
   | { do: 'fields'; text: string }

@@ -74,11 +74,6 @@ export function drawPanels(page, wall, now, sizes) {
   drawConnection(page, wall);
   drawBranch(page);
   drawMachineCount(page);
-  for (const button of document.querySelectorAll('[data-stage-head] [data-depth]'))
-    button.setAttribute(
-      'aria-pressed',
-      String(button.getAttribute('data-depth') === page.depths.current.level),
-    );
   narrate(page, wall);
 }
 

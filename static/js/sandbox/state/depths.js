@@ -1,13 +1,12 @@
 /** @import { ComponentViewMessage, Request } from '../connection/protocol.js' */
 
 /**
- * A level of detail, and what it shows. `of` is a reference, and empty on the map. `last`, `between` and
+ * A level of detail, and what it shows. `of` is a reference, and empty on the map. `between` and
  * `kinds` are those of the request `component_view`.
  *
  * @typedef {{
  *   level: ComponentViewMessage['level'],
  *   of: string,
- *   last?: number,
  *   between?: string[],
  *   kinds?: string[],
  * }} Depth

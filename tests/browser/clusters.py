@@ -107,7 +107,6 @@ def crowded(picture: dict, pods: int, workers: int = 8) -> dict:
     grown["tables"]["pods"] = {
         f"{key}-{number}": {
             **row,
-            "nickname": f"{row['nickname'][:3]}{number}",
             "node": f"worker-{number % workers + 1}",
             "ready": number % 20 > 0,
             "word": "Running" if number % 20 else "not ready",

@@ -146,7 +146,7 @@ def test_pages_of_a_visitor(crawler: Crawler, site: Server):
     others = ["search/?q=etcd", "skip/etcd/", "handouts/etcd/"]
     explore_pages(crawler, site, [*filter(None, PLAIN), *others])
 
-    assert_sound(crawler, "depth map", "/join/", "/sign-in/", "/search/")
+    assert_sound(crawler, "scene etcd", "/join/", "/sign-in/", "/search/")
 
 
 def test_sandbox(crawler: Crawler, site: Server):
@@ -156,7 +156,7 @@ def test_sandbox(crawler: Crawler, site: Server):
     skip = COMMANDS if page.viewport_size == PHONE else ""
     crawler.explore(View("sandbox", address, partial(restart, page, address), skip=skip))
 
-    assert_sound(crawler, "tab raft", "depth bytes", "dialog.moment", *([] if skip else ["inject power_off"]))
+    assert_sound(crawler, "tab raft", "scene etcd", "dialog.moment", *([] if skip else ["inject power_off"]))
 
 
 def test_sandbox_with_a_history_and_its_moment(crawler: Crawler, site: Server):
@@ -202,7 +202,7 @@ def test_lesson_at_each_step(crawler: Crawler, site: Server):
     crawler.explore(View("again", f"{address}again/", within=".story"))
     explore_pages(crawler, site, ["review/", "certificates/"])
 
-    assert_sound(crawler, "/predict/", "gloss", "depth map", "card")
+    assert_sound(crawler, "/predict/", "gloss", "scene etcd", "card")
 
 
 def test_incident(crawler: Crawler, site: Server):

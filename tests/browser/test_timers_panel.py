@@ -1,11 +1,8 @@
 """The panel of timers."""
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import expect
 
-from tests.browser.conftest import DESKTOP, PHONE
-from tests.browser.stage import Stage
-from tests.browser.test_page_accessibility import assert_accessible
 from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
@@ -33,5 +30,3 @@ def test_timers_panel_lists_expands_and_runs_to_a_timer(site, page):
     eviction.locator("[data-act^='timer-end:']").click()
     stage.until("due => Number(document.querySelector('[data-clock]').dataset.at) >= due", due)
     assert abs(stage.now - due / 1e6) < 1
-
-

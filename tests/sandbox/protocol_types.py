@@ -55,7 +55,6 @@ class NodeRow(TypedDict):
 
 
 class PodRow(TypedDict):
-    nickname: str
     app: str
     shape: int
     version: str

@@ -14,6 +14,7 @@ from k8sarch.explain import ClusterView
 from k8sarch.sandbox.limits import GRAPH_BOXES_MAX, GRAPH_MORE_LINES_MAX
 from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.projection.ownership import NothingToDraw, ownership
+from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.pod_states import WORDS, style_of
 from k8sarch.sandbox.projection.printed import moment_drawing
 from k8sarch.sandbox.projection.projection import Projection
@@ -53,7 +54,7 @@ def test_pod_graph_shows_replicaset_and_deployment(shop):
 
     assert kinds.count("Deployment") == 1 and kinds.count("ReplicaSet") == 1 and "Node" in kinds
     assert sum("web: " in box.fact for box in drawing.boxes) == 3, "its siblings stand beside it"
-    assert row["nickname"] in [box.name for box in drawing.boxes]
+    assert short_name(name) in [box.name for box in drawing.boxes]
     assert set(lines.values()) == {"asks", "watches"}
     assert all(box.lesson or box.kind == "component" for box in drawing.boxes), "each box links to its object"
 
@@ -107,8 +108,8 @@ def test_moment_drawing_shows_machines_beliefs_and_pods():
     assert drawing.title == "Shop at 112.0 s"
     assert "worker-2: no power; the cluster believes Ready=Unknown." in drawing.message
     assert "worker-2    no power" in text and "believed Ready=Unknown NoExecute, NoSchedule" in text
-    for pod in projection.tables["pods"].values():
-        assert f"{pod['nickname']} " in text
+    for key in projection.tables["pods"]:
+        assert f"{short_name(key)} " in text
     assert text.count("stopped") >= 5, "three components and two pods"
     svg = ElementTree.fromstring(drawing_svg(drawing, "moment"))
     struck = [each.text for each in svg.iter(f"{SVG}text") if each.get("text-decoration")]

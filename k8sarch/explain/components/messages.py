@@ -231,33 +231,6 @@ DESCRIBERS: dict[type, Callable[[Any], str]] = {
 }
 
 
-def significant(messages: list[Message]) -> list[Message]:
-    """Return the interesting messages of Raft: votes, refusals, the first loss in a series, messages with
-    several entries, and the first one that gets through again. Of heartbeats and accepted single entries,
-    only the last RHYTHM_KEPT are included."""
-    kept: list[int] = []
-    rhythm: list[int] = []
-    known: dict[tuple[object, ...], tuple[object, ...]] = {}
-    for place, message in enumerate(messages):
-        kind = type(message.content)
-        if kind not in RHYTHM:
-            if kind not in NOT_TOLD:
-                kept.append(place)
-            continue
-        way = (kind, message.sender, message.to)
-        is_lost = message.outcome == "lost"
-        entries = message.content.entries if kind is etcd.AppendEntries else ()
-        several = len(entries) > 1 and not is_lost
-        news: tuple[object, ...] = (message.content.term, is_lost, getattr(message.content, "accepted", True))
-        if is_lost and entries:
-            news = (*news, entries[-1].index)  # the loss of another entry is a new loss
-        first = None if kind is etcd.PreVoteRequest else (message.content.term, False, True)
-        usual = known.get(way, first)
-        (kept if several or news != usual else rhythm).append(place)
-        known[way] = news
-    return [messages[place] for place in sorted(kept + rhythm[-RHYTHM_KEPT:])]
-
-
 RHYTHM = (etcd.Heartbeat, etcd.HeartbeatReply, etcd.AppendEntries, etcd.AppendReply, etcd.PreVoteRequest)
 RHYTHM_KEPT = 5
 NOT_TOLD = (etcd.ReadIndexRequest, etcd.ReadIndexReply, etcd.Forward)

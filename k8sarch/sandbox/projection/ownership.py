@@ -14,6 +14,7 @@ from k8sarch.cluster import Document
 from k8sarch.diagrams import Box, Drawing, Line
 from k8sarch.explain import ClusterView
 from k8sarch.sandbox.limits import GRAPH_BOXES_MAX, GRAPH_MORE_LINES_MAX
+from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.pod_states import WORDS, state_of, style_of
 from k8sarch.sandbox.projection.rows import shortened
 from k8sarch.sandbox.requests import RequestError
@@ -71,7 +72,13 @@ class Graph:
             kind, shape = style_of(pod)
             message = f"{pod['app']}: {WORDS[state_of(pod)]}"
             return Box(
-                _key_of(reference), pod["nickname"], message, reference, kind, side="centre", shape=shape
+                _key_of(reference),
+                short_name(reference),
+                message,
+                reference,
+                kind,
+                side="centre",
+                shape=shape,
             )
         fact = f"{document.get('kind') or resource[:-1].capitalize()}{_figures(document)}"
         return Box(_key_of(reference), metadata["name"], fact, reference, "object", side="centre")

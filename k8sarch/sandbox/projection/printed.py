@@ -12,6 +12,7 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from k8sarch.diagrams import Box, Drawing
+from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.pod_states import WORDS, state_of, style_of
 
 Tables = Mapping[str, Mapping[str, Any]]
@@ -46,9 +47,9 @@ def moment_drawing(tables: Tables, now: int, name: str) -> Drawing:
         for index, each in enumerate(row):
             boxes += _worker(tables, now, each, index * (width + GAP), top, width, height)
         top += height + GAP
-    waiting = [pod for _key, pod in _in_order(tables["pods"]) if not pod["node"]]
+    waiting = [key for key, pod in _in_order(tables["pods"]) if not pod["node"]]
     if waiting:
-        message = ", ".join(pod["nickname"] for pod in waiting[:30])
+        message = ", ".join(map(short_name, waiting[:30]))
         boxes += _rectangle(
             "tray",
             _("no node yet: {count}").format(count=len(waiting)),
@@ -142,14 +143,14 @@ def _worker(
 
 def _pod_boxes(tables: Tables, node: str) -> list[Box]:
     """Return a box for each pod, or for each application and state if there are too many."""
-    pods = [pod for _key, pod in _in_order(tables["pods"]) if pod["node"] == node]
+    pods = {key: pod for key, pod in _in_order(tables["pods"]) if pod["node"] == node}
     if len(pods) <= PODS_A_ROW * POD_ROWS_MAX:
         return [
-            Box("", pod["nickname"], WORDS[state_of(pod)], kind=kind, shape=shape)
-            for pod in pods
+            Box("", short_name(key), WORDS[state_of(pod)], kind=kind, shape=shape)
+            for key, pod in pods.items()
             for kind, shape in [style_of(pod)]
         ]
-    counted = Counter((pod["app"], state_of(pod), *style_of(pod)) for pod in pods)
+    counted = Counter((pod["app"], state_of(pod), *style_of(pod)) for pod in pods.values())
     room = PODS_A_ROW * POD_ROWS_MAX
     shown = counted.most_common(room if len(counted) <= room else room - 1)
     boxes = [

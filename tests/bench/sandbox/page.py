@@ -312,7 +312,6 @@ def projection_tables(pods_count: int, workers_count: int) -> dict[str, dict[str
     apps = list(SHAPES)
     pods = {
         f"shop/{apps[index % len(apps)]}-{index:03}": {
-            "nickname": f"pod{index}",
             "app": apps[index % len(apps)],
             "shape": SHAPES[apps[index % len(apps)]],
             "node": workers[index % workers_count],

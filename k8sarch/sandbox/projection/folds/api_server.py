@@ -6,7 +6,6 @@ import re
 from typing import TYPE_CHECKING
 
 from k8sarch.cluster import Change, Document, ObjectStored, find_condition
-from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.recovery import EVICTED, SILENT
 from k8sarch.sandbox.projection.rows import Fold, Row, shortened
 
@@ -184,7 +183,6 @@ def _add_pod(projection: Projection, change: Change, fact: ObjectStored, key: st
     projection.set(
         "pods",
         key,
-        nickname=short_name(key),
         app=app,
         shape=shape,
         version=_version_of(image),

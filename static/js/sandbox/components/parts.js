@@ -23,7 +23,11 @@ export const head = (view, crumbs, aside) =>
     tag(
       'p',
       { key: 'crumbs', class: 'depth-crumbs' },
-      tag('button', { type: 'button', class: 'link-button', 'data-act': 'depth:map' }, t('Back to the scene')),
+      tag(
+        'button',
+        { type: 'button', class: 'link-button', 'data-act': 'depth:map' },
+        t('Back to the scene'),
+      ),
       ...(crumbs.length ? crumbs : [view.title]).map((crumb, index, all) =>
         tag(index === all.length - 1 ? 'b' : 'span', { key: `crumb${index}` }, crumb),
       ),

@@ -35,7 +35,6 @@ export interface NodeRow {
 }
 
 export interface PodRow {
-  nickname: string;
   app: string;
   shape: number;
   version: string;

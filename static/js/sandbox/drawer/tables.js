@@ -1,5 +1,4 @@
 /** The stage as tables, for screen readers and for people who prefer text. Pure. */
-import { fullName } from '../stage/pod_names.js';
 import { latestEvents, rowsOf } from '../state/projection.js';
 import { componentState, podState, machineState } from '../stage/states.js';
 import { formatInstant, inSeconds, tag } from '../stage/tag.js';
@@ -78,7 +77,7 @@ export function trees(projection, now) {
           return [
             key,
             [
-              why(`pods/${key}`, fullName(key, row)),
+              why(`pods/${key}`, key.split('/').pop()),
               row.app,
               row.node || t('no node yet'),
               word,
@@ -107,12 +106,7 @@ export function trees(projection, now) {
         [t('Service'), t('Address'), t('Ready pods'), t('Pods not ready')],
         rowsOf(projection, 'services').map(([key, row]) => [
           key,
-          [
-            why(`services/${key}`, key),
-            row.cluster_ip ?? '',
-            named(projection, row.ready),
-            named(projection, row.not_ready),
-          ],
+          [why(`services/${key}`, key), row.cluster_ip ?? '', named(row.ready), named(row.not_ready)],
         ]),
       ),
       table(
@@ -166,6 +160,5 @@ function machine(projection, name, row) {
   ];
 }
 
-/** Nicknames of a Service's pods. */
-const named = (projection, keys) =>
-  (keys ?? []).map((key) => projection.tables.pods?.[key]?.nickname ?? key).join(', ') || t('none');
+/** The names of a Service's pods. */
+const named = (keys) => (keys ?? []).map((key) => key.split('/').pop()).join(', ') || t('none');

@@ -1,7 +1,6 @@
 /**
  * The events of one watch, newest first. Events that the watcher has not received yet are above a line. Pure.
  */
-import { fullName } from '../stage/pod_names.js';
 import { tag } from '../stage/tag.js';
 import { t } from '../i18n.js';
 import { when, why } from './links.js';
@@ -62,7 +61,7 @@ function row(event, page) {
       tag('path', { d: 'M0 -5L5 0 0 5-5 0Z' }),
     ),
     tag('code', { class: 'type' }, event.type),
-    tag('span', { class: 'key' }, pod ? fullName(event.key, pod) : event.key),
+    tag('span', { class: 'key' }, pod ? event.key.split('/').pop() : event.key),
     tag('span', { class: 'rev' }, t('rev {revision}', event)),
     when(event.at),
     why(event.change) || tag('span', null, ''),

@@ -93,7 +93,7 @@ async def test_view_shared_by_two_viewers_is_computed_once(monkeypatch):
         await second.send(ETCD)
         seen = await second.receive("component_view")
 
-    assert once >= 1 and seen["view"]["members"]
+    assert once >= 1 and seen["view"]["lifelines"]
     assert len(computed) <= once + 1, "a second viewer of a paused cluster reuses the view"
 
 

@@ -1,0 +1,116 @@
+"""The entries of the members' logs that the etcd scene shows, in words.
+
+Renewals of Leases and writes of Events are left out. They never stop, and would push everything else out of
+view within seconds.
+"""
+
+from collections.abc import Iterator
+from itertools import islice
+
+from k8sarch.cluster.api.resources import BY_PLURAL
+from k8sarch.cluster.apiserver.storage import FOLDERS, ROOT, place_of, writer_of
+from k8sarch.cluster.etcd.member import LOG_FILE
+from k8sarch.cluster.etcd.messages import Alarm, Compact, Delete, Entry, Get, Put, Snapshot, Txn
+from k8sarch.cluster.etcd.plan import LogBegin, Store
+from k8sarch.cluster.etcd.raft_log import RaftLog
+from k8sarch.cluster.kernel.machine import Machine
+from k8sarch.explain.scenes.rows import Row
+
+ENTRIES_SHOWN = 10
+ROUTINE = (FOLDERS["leases"], FOLDERS["events"])
+
+
+def log_on_disk(machine: Machine) -> RaftLog:
+    """Return the log that a stopped member will find when it starts."""
+    log, commit = RaftLog(), 0
+    file = machine.disk.files.get(LOG_FILE)
+    for record in file.synced if file else ():
+        if isinstance(record, Snapshot | LogBegin):
+            log, commit = RaftLog(record.index, record.term), max(commit, record.index)
+        elif isinstance(record, Store):
+            commit = max(commit, record.commit)
+            log.put(record.entries)
+    log.commit = min(commit, log.last_index)
+    return log
+
+
+def shown_indexes(newest: RaftLog, logs: list[RaftLog], *, is_stuck: bool) -> list[int]:
+    """Return the last indexes that are worth showing. A routine entry counts if the `newest` log has another
+    one in its place, or if it cannot be committed because the cluster `is_stuck`."""
+    notable = (entry.index for entry in reversed(newest.entries) if not is_routine(entry))
+    found = set(islice(notable, ENTRIES_SHOWN))
+    for log in logs:
+        found.update(
+            entry.index
+            for entry in islice(uncommitted(log), 2)
+            if (is_stuck and entry.index > newest.commit) or is_replaced(entry, newest)
+        )
+    return sorted(found)[-ENTRIES_SHOWN:]
+
+
+def uncommitted(log: RaftLog) -> Iterator[Entry]:
+    return map(log.entry, range(max(log.commit, log.offset) + 1, log.last_index + 1))
+
+
+def is_replaced(entry: Entry, newest: RaftLog) -> bool:
+    """Whether the `newest` log has an entry of another term at this index."""
+    return newest.term_at(entry.index) not in (None, entry.term)
+
+
+def is_routine(entry: Entry) -> bool:
+    request = entry.command and entry.command.request
+    if isinstance(request, Txn):
+        return not is_restore(entry) and main_operation(request).key.startswith(ROUTINE)
+    return isinstance(request, Alarm) and request.action == "list"
+
+
+def is_restore(entry: Entry) -> bool:
+    """Whether etcdutl wrote the entry. The API server always makes a write depend on a comparison."""
+    request = entry.command and entry.command.request
+    return isinstance(request, Txn) and not request.compares
+
+
+def main_operation(request: Txn) -> Put | Delete | Get:
+    """Return the operation on the object itself, without the claims of addresses and ports beside it."""
+    for operation in request.success:
+        if not isinstance(operation, Get) and place_of(operation.key):
+            return operation
+    return (request.success or request.failure)[0]
+
+
+def object_of(key: str) -> Row:
+    """Return {kind, name, key} for a key of etcd. The `key` of the result is "shop/web"."""
+    plural, name = place_of(key) or ("", key.removeprefix(ROOT))
+    kind = BY_PLURAL[plural].kind if plural in BY_PLURAL else plural.partition(".")[0]
+    return {"kind": kind, "name": name.rpartition("/")[2], "key": name}
+
+
+def verb_of(key: str, value: object, *, is_new: bool) -> str:
+    """Return what a write does to an object: create, bind, update, terminate or delete."""
+    if not isinstance(value, dict):
+        return "delete" if value is None else "update"
+    if is_new:
+        return "create"
+    if value.get("metadata", {}).get("deletionTimestamp"):
+        return "terminate"
+    is_scheduler = key.startswith(FOLDERS["pods"]) and writer_of(value) == "system:kube-scheduler"
+    return "bind" if is_scheduler and value["spec"].get("nodeName") else "update"
+
+
+def entry_row(entry: Entry) -> Row:
+    """Return {index, term, change, verb}, and for a write of an object the fields of `object_of`. Other verbs
+    are empty (the first entry of a leader), compact, raise, disarm and restore."""
+    row: Row = {"index": entry.index, "term": entry.term, "change": entry.because[0] if entry.because else 0}
+    if entry.command is None:
+        return row | {"verb": "empty"}
+    request = entry.command.request
+    if isinstance(request, Compact):
+        return row | {"verb": "compact"}
+    if isinstance(request, Alarm):
+        return row | {"verb": request.action}
+    if is_restore(entry):
+        return row | {"verb": "restore"}
+    operation = main_operation(request)
+    is_new = any(each.key == operation.key and each.value == 0 for each in request.compares)
+    value = operation.value if isinstance(operation, Put) else None
+    return row | {"verb": verb_of(operation.key, value, is_new=is_new)} | object_of(operation.key)

@@ -1,0 +1,85 @@
+/** A single member has no elections to show. Its place goes to the revisions, and to those who watch them. */
+import { t } from '../../i18n.js';
+import { classes, joinLabel, tag } from '../../stage/tag.js';
+import { bottomOf, clamp, port } from '../kit/boxes.js';
+import { component } from '../kit/machines.js';
+import { arrow, card } from '../kit/shapes.js';
+import { shortNames, verbName } from './model.js';
+
+/** @import { Box } from '../kit/boxes.js' */
+/** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Model } from './model.js' */
+
+const PAD = 14;
+const HEADER = 58;
+const ROW = 34;
+const WATCHER = 104; // px for the scheduler and the arrow to it
+
+/**
+ * Returns where the history ends.
+ *
+ * @param {Canvas} canvas
+ * @param {Model} model
+ * @param {Box} area
+ */
+export function drawHistory(canvas, { members: [{ name }], revisions = {} }, area) {
+  const count = clamp(Math.floor((area.height - HEADER - WATCHER - 8) / ROW), 6, 12);
+  const rows = Object.values(revisions)
+    .sort((one, other) => one.revision - other.revision)
+    .slice(-count);
+  const box = { ...area, height: HEADER + Math.max(rows.length, 1) * ROW + 8 };
+  const note = [
+    t('Each write gets the next number. Lease renewals and Events are left out.'),
+    t('without Lease renewals and Events'),
+  ];
+  card(canvas, 'etcd/history', box, { layer: 'back' }, () => [
+    canvas.text(PAD, 20, t('The latest revisions'), { size: 14, bold: true }),
+    canvas.text(PAD, 40, note, { size: 12, color: 'soft', width: box.width - 2 * PAD }),
+  ]);
+  rows.forEach((row, index) =>
+    revision(canvas, row, {
+      x: box.x + PAD,
+      y: box.y + HEADER + index * ROW,
+      width: box.width - 2 * PAD,
+      height: ROW - 4,
+    }),
+  );
+  const unread = rows.filter((row) => row.unread).length;
+  const watcher = { x: box.x, y: bottomOf(box) + WATCHER - 56, width: 200, height: 56 };
+  const path = [[port(watcher, 'top').point[0], bottomOf(box)], port(watcher, 'top').point];
+  component(canvas, `${name}/scheduler`, watcher, { detail: t('reads changes in order') });
+  arrow(canvas, 'etcd/watch', path, { tone: unread ? 'wait' : 'scheduler', dashed: unread > 0 });
+  const text = unread
+    ? [t('Changes that wait for it: {count}', { count: unread })]
+    : [t('watch, through the API server')];
+  canvas.label('etcd/watch/label', [path[0][0] + 12, path[0][1] + 24], text, {
+    bold: unread > 0,
+    color: unread ? 'wait' : 'soft',
+  });
+  return bottomOf(watcher);
+}
+
+function revision(canvas, row, box) {
+  const verb = verbName(row.verb);
+  const unread = row.unread ? t('not read by the scheduler') : '';
+  const label = joinLabel(t('revision {revision}', row), `${verb} ${row.path}`, unread);
+  const options = {
+    tone: row.unread ? 'wait' : 'etcd',
+    className: classes('entry', row.unread && 'dashed'),
+    reference: row.change ? `change/${row.change}` : undefined,
+    aliases: row.kind === 'Pod' && row.verb === 'bind' ? [`pods/${row.key}`] : [],
+    label,
+    radius: 7,
+  };
+  const y = box.height / 2;
+  const names = [row.path, ...shortNames(row.name).map((name) => `${row.kind} ${name}`), row.kind];
+  canvas.shape(`etcd/revision/${row.revision}`, box, options, () => [
+    tag('rect', { class: 'frame', width: box.width, height: box.height, rx: 7 }),
+    canvas.text(10, y, String(row.revision), { bold: true, color: 'tone' }),
+    canvas.text(54, y, verb, { size: 12, bold: true }),
+    canvas.text(120, y, names, { size: 12, mono: true, width: box.width - (unread ? 178 : 128) }),
+    unread &&
+      canvas.text(box.width - 8, y, t('unread'), { size: 12, bold: true, color: 'tone', anchor: 'end' }),
+  ]);
+  canvas.describe(`${label}.`);
+}

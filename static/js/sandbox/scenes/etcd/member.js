@@ -1,0 +1,194 @@
+/** One member of etcd on its machine: its role, its term, its election timer and its votes. */
+import { CircleHelp, CircleOff, Crown, Database, Snowflake } from 'lucide';
+import { t } from '../../i18n.js';
+import { classes, inSeconds, joinLabel, tag } from '../../stage/tag.js';
+import { rowOf } from '../../state/projection.js';
+import { bottomOf, clamp, port } from '../kit/boxes.js';
+import { icon } from '../kit/icons.js';
+import { component, machine } from '../kit/machines.js';
+import { isCandidate, zoneName } from './model.js';
+
+/** @import { Box } from '../kit/boxes.js' */
+/** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Member, Model } from './model.js' */
+
+export const FULL = { width: 256, height: 168 }; // px; with the API server of the machine
+export const COMPACT = { width: 176, height: 122 };
+const API_SERVER_HEIGHT = 28;
+
+/**
+ * @param {Canvas} canvas
+ * @param {Model} model
+ * @param {Member} member
+ * @param {Box} box
+ * @param {boolean} showsZone
+ */
+export function drawMember(canvas, model, member, box, showsZone) {
+  const { name } = member;
+  const isFull = box.height >= FULL.height;
+  const room = machine(canvas, name, box, { note: showsZone ? zoneName(member.zone) : '' });
+  const own = { ...room, y: room.y - 2, height: room.height + 2 - (isFull ? API_SERVER_HEIGHT + 6 : 0) };
+  const look = lookOf(canvas, model, member);
+  const term = member.term ? t('term {term}', { term: member.term }) : '';
+  const sentence = joinLabel(
+    t('etcd on {machine}', { machine: name }),
+    look.title[0],
+    term,
+    ...look.lines.map((line) => line[0]),
+  );
+  const options = {
+    tone: look.tone,
+    reference: `components/${name}/etcd`,
+    label: sentence,
+    className: classes('member', member.state === 'off' && 'unpowered', look.isActive && 'active'),
+  };
+  const radius = isFull ? 34 : 22;
+  const left = 2 * radius + (isFull ? 20 : 14);
+  const width = own.width - left - 6;
+  const lines = isFull ? look.lines : [[term], look.lines[0] ?? []].filter((line) => line[0]);
+  const top = own.height / 2 - lines.length * 9.5;
+  canvas.shape(`components/${name}/etcd`, own, options, () => [
+    tag('rect', { class: 'frame', width: own.width, height: own.height, rx: 10 }),
+    dial(canvas, [radius + (isFull ? 9 : 7), own.height / 2], radius, look),
+    canvas.text(
+      left,
+      top,
+      isFull && term ? [...look.title.map((each) => `${each}, ${term}`), ...look.title] : look.title,
+      {
+        size: isFull ? 15 : 13,
+        bold: true,
+        width,
+      },
+    ),
+    lines.map((line, index) =>
+      canvas.text(left, top + 20 + index * 18, line, {
+        size: 12,
+        color: line === look.lines[0] ? 'tone' : 'soft',
+        bold: isFull && index === 0,
+        width,
+      }),
+    ),
+  ]);
+  canvas.describe(`${sentence}.`);
+  if (!isFull) return;
+  const server = { ...room, y: bottomOf(own) + 6, height: API_SERVER_HEIGHT };
+  const word = rowOf(canvas.input.projection, 'components', `${name}/api-server`)?.word ?? '';
+  const isServing = word === 'serving';
+  const detail = isServing && !model.status.leader ? t('no writes') : word;
+  component(canvas, `${name}/api-server`, server, {
+    detail,
+    detailColor: detail === 'serving' ? 'soft' : 'fail',
+  });
+  canvas.route(`${name}/api-server`, `${name}/etcd`, [port(server, 'top').point, port(own, 'top').point]);
+}
+
+/**
+ * @typedef {object} Look
+ * @property {string} tone
+ * @property {string[]} title Wordings, longest first.
+ * @property {string[][]} lines The wordings of up to two lines.
+ * @property {any} [icon] It stands in the dial if there is no timer.
+ * @property {number} [left] Microseconds until the election timer expires.
+ * @property {number} [timeout]
+ * @property {boolean} [isActive]
+ */
+
+/** @type {(canvas: Canvas, model: Model, member: Member) => Look} */
+function lookOf(canvas, model, member) {
+  const { state, timeout, due } = member;
+  const kept = member.log ? [[t('its log stays on disk'), t('log on disk')]] : [];
+  if (state === 'off') return { tone: 'plain', icon: CircleOff, title: [t('Stopped')], lines: kept };
+  if (state === 'crashed') return { tone: 'fail', icon: CircleOff, title: [t('Stopped')], lines: kept };
+  if (state === 'silent') return { tone: 'wait', icon: CircleHelp, title: [t('No answer')], lines: [] };
+  if (state === 'frozen')
+    return {
+      tone: 'wait',
+      icon: Snowflake,
+      title: [t('Frozen')],
+      lines: [[t('answers nobody'), t('silent')]],
+    };
+  if (member.role === 'leader') return leaderLook(model, member);
+  const title = [member.role ? t('Follower') : 'etcd'];
+  if (!timeout) return { tone: 'etcd', icon: Database, title, lines: [] };
+  const timer = { timeout, left: due ? clamp(due - canvas.input.now, 0, timeout) : timeout };
+  if (isCandidate(member)) {
+    const votes = { count: member.votes.length, needed: model.quorum };
+    const isPreVote = member.role === 'pre-candidate';
+    const count = isPreVote
+      ? t('{count} of {needed} pre-votes', votes)
+      : t('{count} of {needed} votes', votes);
+    return {
+      ...timer,
+      tone: 'wait',
+      isActive: true,
+      title: isPreVote ? [t('Pre-candidate')] : [t('Candidate')],
+      lines: [[count, t('{count} of {needed} votes', votes)], [t('its timer ran out')]],
+    };
+  }
+  const vote = [
+    t('voted for {member}', { member: member.vote }),
+    t('vote: {member}', { member: member.vote }),
+  ];
+  if (member.vote && !member.leader && model.isJustElected)
+    return { ...timer, tone: 'etcd', title, lines: [vote, [t('its vote reset the timer')]] };
+  if (due) {
+    const lines = [[t('hears no heartbeat'), t('no heartbeat')], [t('at 0 it asks for votes')]];
+    return { ...timer, tone: 'wait', title, lines };
+  }
+  const follows = [t('follows {member}', { member: member.leader })];
+  return {
+    ...timer,
+    tone: 'etcd',
+    title,
+    lines: [follows, [t('heartbeats reset the timer'), t('heartbeats reset it')]],
+  };
+}
+
+/** @type {(model: Model, member: Member) => Look} */
+function leaderLook(model, member) {
+  const look = { tone: 'etcd', icon: Crown, isActive: true, title: [t('Leader')] };
+  if (model.status.leader !== member.name)
+    return { ...look, tone: 'wait', lines: [[t('reaches no majority'), t('no majority')]] };
+  if (model.members.length === 1) return { ...look, lines: [[t('the only member'), t('alone')]] };
+  const count = model.members.filter((each) => each.vote === member.name && each.term === member.term).length;
+  const votes = { count, all: model.members.length };
+  const won = [t('won {count} of {all} votes', votes), t('{count} of {all} votes', votes)];
+  const orders = [t('orders all writes'), t('takes writes')];
+  return { ...look, lines: model.isJustElected ? [won, orders] : [orders, [t('heartbeat every 100 ms')]] };
+}
+
+/**
+ * The election timer as a ring that empties, or an icon.
+ *
+ * @param {Canvas} canvas
+ * @param {number[]} centre
+ * @param {number} radius
+ * @param {Look} look
+ */
+function dial(canvas, [cx, cy], radius, { icon: shape, left = 0, timeout = 1, isActive }) {
+  if (shape) {
+    const size = radius;
+    return [
+      tag('circle', { class: isActive ? 'badge' : 'dial-face', cx, cy, r: radius }),
+      icon(shape, cx - size / 2, cy - size / 2, size, isActive ? 'on-badge' : ''),
+    ];
+  }
+  const isLarge = radius >= 30;
+  const ring = { cx, cy, r: radius - 3, 'stroke-width': isLarge ? 7 : 4 };
+  return [
+    tag('circle', { class: 'dial-face dial-track', ...ring }),
+    tag('circle', {
+      class: 'dial-left',
+      ...ring,
+      pathLength: 100,
+      'stroke-dasharray': `${((100 * left) / timeout).toFixed(1)} 100`,
+      transform: `rotate(-90 ${cx} ${cy})`,
+    }),
+    canvas.text(cx, cy - (isLarge ? 6 : 0), inSeconds(left), {
+      size: isLarge ? 16 : 12,
+      bold: true,
+      anchor: 'middle',
+    }),
+    isLarge && canvas.text(cx, cy + 11, t('timer'), { size: 12, color: 'soft', anchor: 'middle' }),
+  ];
+}

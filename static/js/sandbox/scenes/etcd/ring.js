@@ -1,0 +1,151 @@
+/** The members in a ring, their zones, and what they send each other. */
+import { t } from '../../i18n.js';
+import { around, bottomOf, centreOf, clamp, inset, overlaps, pointAlong } from '../kit/boxes.js';
+import { widthOf } from '../kit/canvas.js';
+import { arrow, card, chip, CHIP_HEIGHT } from '../kit/shapes.js';
+import { COMPACT, drawMember, FULL } from './member.js';
+import { isCandidate, zoneName } from './model.js';
+
+/** @import { Box, Point } from '../kit/boxes.js' */
+/** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Member, Model } from './model.js' */
+
+const ZONE_PADDING = 8;
+const ZONE_LABEL = 22;
+
+/** The corners of each ring, clockwise: how far right (0 to 1), and in which row. */
+// prettier-ignore
+const RINGS = [
+  [],
+  [[0.5, 0]],
+  [[0, 0], [1, 0]],
+  [[0, 0], [1, 0], [0.5, 1]],
+  [[0, 0], [1, 0], [1, 1], [0, 1]],
+  [[0, 1], [0.2, 0], [0.8, 0], [1, 1], [0.5, 2]],
+];
+
+/**
+ * The boxes of `count` members. They may need more height than `area` has.
+ *
+ * @param {Box} area
+ * @param {number} count
+ * @returns {Box[]}
+ */
+export function ringBoxes(area, count) {
+  const corners = RINGS[count] ?? Array.from({ length: count }, (_, index) => [index % 2, index >> 1]);
+  const rows = Math.max(0, ...corners.map(([, row]) => row)) + 1;
+  const size = count === 1 || (rows <= 2 && area.width >= 2 * FULL.width + 40) ? FULL : COMPACT;
+  const width = count === 1 ? area.width : Math.min(size.width, (area.width - 30) / 2);
+  const span = Math.min(area.width - width, 2 * width);
+  const isNarrow = span * 0.6 < width + 30;
+  const gap = clamp((area.height - rows * size.height) / Math.max(rows - 1, 1), rows > 2 ? 30 : 48, 130);
+  return corners.map(([across, row]) => ({
+    x: Math.round(
+      area.x +
+        (area.width - width - span) / 2 +
+        span * (isNarrow && across !== 0.5 ? Math.round(across) : across),
+    ),
+    y: Math.round(area.y + row * (size.height + gap)),
+    width: Math.floor(width),
+    height: size.height,
+  }));
+}
+
+/**
+ * Returns where the ring ends.
+ *
+ * @param {Canvas} canvas
+ * @param {Model} model
+ * @param {Box} area
+ */
+export function drawRing(canvas, model, area) {
+  const members = model.byZone;
+  if (!members.length) return area.y;
+  const zones = [...new Set(members.map((member) => member.zone))];
+  const hasFrames = zones.length > 1 && members.length <= 3 && !canvas.isPhone;
+  const boxes = ringBoxes(
+    hasFrames ? inset(area, ZONE_PADDING, ZONE_PADDING + ZONE_LABEL) : area,
+    members.length,
+  );
+  const frames = (hasFrames ? zones : []).map((zone) =>
+    zoneFrame(canvas, zone, around(boxes.filter((_, index) => members[index].zone === zone)), boxes),
+  );
+  members.forEach((member, index) => {
+    drawMember(canvas, model, member, boxes[index], zones.length > 1 && !frames[zones.indexOf(member.zone)]);
+    for (let other = 0; other < index; other += 1)
+      link(canvas, model, [members[other], member], between(boxes[other], boxes[index]));
+  });
+  return bottomOf(around([...boxes, ...frames.filter((frame) => frame !== null)]));
+}
+
+/** A frame around the members of a zone, unless it would take in another member. Returns its box. */
+function zoneFrame(canvas, zone, inner, boxes) {
+  const inside = boxes.filter((box) => overlaps(box, inner));
+  if (inside.length === boxes.length) return null;
+  // Links leave towards the middle of the ring, so the name stands on the outer side.
+  const isOnTop = inner.y === boxes[0].y;
+  const padded = inset(inner, -ZONE_PADDING);
+  const box = { ...padded, y: padded.y - (isOnTop ? ZONE_LABEL : 0), height: padded.height + ZONE_LABEL };
+  card(canvas, `etcd/zone/${zone}`, box, { layer: 'back', className: 'zone-frame', radius: 18 }, () => [
+    canvas.text(16, isOnTop ? 16 : box.height - 15, zoneName(zone), { size: 13, bold: true, color: 'soft' }),
+  ]);
+  return box;
+}
+
+/**
+ * The straight line between two boxes.
+ *
+ * @type {(one: Box, other: Box) => Point[]}
+ */
+function between(one, other) {
+  const edge = (box, [toX, toY]) => {
+    const [x, y] = centreOf(box);
+    const part = Math.min((box.width / 2 + 3) / Math.abs(toX - x), (box.height / 2 + 3) / Math.abs(toY - y));
+    return [x + (toX - x) * part, y + (toY - y) * part];
+  };
+  return [edge(one, centreOf(other)), edge(other, centreOf(one))];
+}
+
+/**
+ * What `sender` sends to `receiver`, if anything. The lowest rank of both directions is drawn.
+ *
+ * @type {(model: Model, sender: Member, receiver: Member) => {rank: number, text: string, tone: string} | null}
+ */
+function messageOf(model, sender, receiver) {
+  if (sender.state !== 'running' || !sender.reaches) return null;
+  const hasVoted = sender.vote === receiver.name && sender.term === receiver.term;
+  if (hasVoted && (receiver.role === 'candidate' || (model.isJustElected && receiver.role === 'leader')))
+    return { rank: 0, text: t('vote'), tone: 'ok' };
+  if (sender.role === 'leader') return { rank: 1, text: t('heartbeat'), tone: 'etcd' };
+  return isCandidate(sender) ? { rank: 2, text: t('asks for vote'), tone: 'wait' } : null;
+}
+
+/** @type {(canvas: Canvas, model: Model, pair: Member[], points: Point[]) => void} */
+function link(canvas, model, [one, other], points) {
+  const key = `etcd/link/${one.name}/${other.name}`;
+  canvas.route(`${one.name}/etcd`, `${other.name}/etcd`, points);
+  const [forth, back] = [messageOf(model, one, other), messageOf(model, other, one)];
+  const isBack = back && (!forth || back.rank < forth.rank);
+  const message = isBack ? back : forth;
+  const [sender, receiver] = isBack ? [other, one] : [one, other];
+  const act = `depth:messages:components/${sender.name}/etcd`;
+  if (!message) {
+    const isOpen = [one, other].every((member) => model.status.connected.includes(member.name));
+    if (model.members.length <= 3) arrow(canvas, key, points, { end: 'none', dashed: !isOpen, act });
+    return;
+  }
+  const path = isBack ? points.toReversed() : points;
+  const { tone, text } = message;
+  const length = Math.hypot(path[1][0] - path[0][0], path[1][1] - path[0][1]);
+  const arrives = sender.reaches.includes(receiver.name);
+  const drawn = arrives ? path : [path[0], pointAlong(path, 1 - 11 / length)];
+  const flows = arrives && sender.role === 'leader';
+  arrow(canvas, key, drawn, { tone, act, flows, dashed: !arrives, end: arrives ? 'head' : 'cross' });
+  const width = widthOf(text, { size: 12, bold: true }) + 16;
+  const isLevel = Math.abs(path[0][1] - path[1][1]) < 1;
+  if (model.members.length > 3 || length < (isLevel ? width + 4 : 70)) return;
+  const [x, y] = pointAlong(path, isLevel || arrives ? 0.5 : 0.38);
+  chip(canvas, `${key}/label`, [x - width / 2, y - (isLevel ? CHIP_HEIGHT + 13 : CHIP_HEIGHT / 2)], text, {
+    tone,
+  });
+}

@@ -1,0 +1,190 @@
+/** The nodes: upright bins side by side where they fit, and otherwise cards with bins that lie flat. */
+import { Ban, Check, Tag } from 'lucide';
+import { t } from '../../i18n.js';
+import { joinLabel } from '../../stage/tag.js';
+import { around, bottomOf, clamp, columnsFor, grid, rightOf } from '../kit/boxes.js';
+import { machine } from '../kit/machines.js';
+import { podGrid } from '../kit/pods.js';
+import { card, chip, CHIP_HEIGHT } from '../kit/shapes.js';
+import { drawBin, OVERFLOW } from './bins.js';
+import { amountOf } from './model.js';
+import { drawVerdict, verdictOf } from './verdicts.js';
+
+/** @import { Box } from '../kit/boxes.js' */
+/** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Model, Node, Resource } from './model.js' */
+
+/** @type {Resource[]} */
+const RESOURCES = ['cpu', 'memory'];
+const NAMES = { cpu: 'CPU', memory: t('Memory') };
+const UPRIGHT_WIDTH = 210; // px, at least
+const ZONE_HEIGHT = 28;
+const VERDICT_HEIGHT = 64;
+const CHIP_STEP = CHIP_HEIGHT + 4;
+const SOFT = /** @type {const} */ ({ size: 12, color: 'soft' });
+
+const zoneName = (zone) => t('Zone {zone}', { zone: zone.toUpperCase() });
+
+/**
+ * Returns where the nodes end.
+ *
+ * @type {(canvas: Canvas, model: Model, area: Box) => number}
+ */
+export function drawNodes(canvas, model, area) {
+  const { nodes } = model;
+  if (!nodes.length) return area.y;
+  const chipRows = Math.max(...nodes.map((node) => chipsOf(model, node).length));
+  const hasZones = new Set(nodes.map((node) => node.zone)).size > 1;
+  const isUpright = !canvas.isPhone && columnsFor(area.width, nodes.length, UPRIGHT_WIDTH) === nodes.length;
+  for (const node of nodes) describe(canvas, model, node);
+  if (!isUpright) return drawFlat(canvas, model, area, hasZones);
+  const top = area.y + (hasZones ? ZONE_HEIGHT : 0);
+  const height = clamp(bottomOf(area) - top - VERDICT_HEIGHT - 8, 250 + chipRows * CHIP_STEP, 560);
+  const width = Math.min(area.width, nodes.length * 480);
+  const boxes = grid({ ...area, y: top, width }, nodes.length, { height });
+  nodes.forEach((node, index) => {
+    const verdict = verdictOf(model, node);
+    const room = frame(canvas, model, node, boxes[index]);
+    upright(canvas, model, node, { ...room, height: room.height - chipRows * CHIP_STEP });
+    drawChips(canvas, model, node, { ...room, y: bottomOf(room) - chipRows * CHIP_STEP + 4 });
+    if (verdict)
+      drawVerdict(canvas, node, verdict, { ...boxes[index], y: top + height + 8, height: VERDICT_HEIGHT });
+  });
+  for (const zone of hasZones ? new Set(nodes.map((node) => node.zone)) : []) {
+    const span = around(boxes.filter((_, index) => nodes[index].zone === zone));
+    drawZone(canvas, model, zone, { ...span, y: area.y, height: ZONE_HEIGHT - 6 });
+  }
+  return top + height + 8 + VERDICT_HEIGHT;
+}
+
+function frame(canvas, { subject }, node, box, note = undefined) {
+  const isChosen = subject?.decision.node === node.name;
+  return machine(canvas, node.name, box, {
+    note,
+    ...(isChosen && { tone: 'scheduler', className: 'active' }),
+  });
+}
+
+/** A zone, with the number of its pods of the workload in question. */
+function drawZone(canvas, { nodes, subject, isInFocus }, zone, box) {
+  const app = subject?.pod.app ?? nodes.flatMap((node) => node.pods).find(([key]) => isInFocus(key))?.[1].app;
+  const count = nodes
+    .filter((node) => node.zone === zone)
+    .flatMap((node) => node.pods)
+    .filter(([, row]) => row.app === app && !row.deleting).length;
+  const text = app ? `${zoneName(zone)} · ${t('pods of {app}: {count}', { app, count })}` : zoneName(zone);
+  card(canvas, `scheduler/zone/${zone}`, box, { className: 'zone-band', radius: 6 }, () => [
+    canvas.text(box.width / 2, box.height / 2, [text, zoneName(zone)], {
+      size: 12,
+      bold: true,
+      anchor: 'middle',
+      width: box.width - 12,
+    }),
+  ]);
+  canvas.describe(`${text}.`);
+}
+
+function upright(canvas, model, node, room) {
+  const listWidth = clamp(room.width * 0.42, 94, 150);
+  const bins = grid({ ...room, y: room.y + OVERFLOW, width: room.width - listWidth - 6 }, 2, {
+    height: room.height - OVERFLOW - 52,
+    gap: 6,
+  });
+  RESOURCES.forEach((resource, index) => {
+    if (!node.row) return;
+    const bin = bins[index];
+    const [x, y] = [bin.x + bin.width / 2, bottomOf(bin) + 13];
+    const key = `scheduler/${resource}/${node.name}`;
+    const free = amountOf(resource, Math.max(node.free[resource], 0));
+    const all = amountOf(resource, node.row[resource]);
+    const style = /** @type {const} */ ({ ...SOFT, anchor: 'middle', width: bin.width + 5 });
+    drawBin(canvas, model, node, resource, bin);
+    canvas.shape(key, { x, y, width: 0, height: 0 }, { className: darkness(canvas, node) }, () => [
+      canvas.text(0, 0, NAMES[resource], { size: 12, bold: true, anchor: 'middle' }),
+      canvas.text(0, 16, [t('{free} free', { free }), free], style),
+      canvas.text(0, 31, t('of {all}', { all }), style),
+    ]);
+  });
+  const list = { ...room, x: rightOf(room) - listWidth, width: listWidth };
+  podGrid(canvas, node.name, node.pods, list, { isDimmed: model.isDimmed });
+}
+
+/** What lies on a machine without power needs the colours of the dark theme. */
+const darkness = (canvas, node) =>
+  canvas.input.projection.tables.machines?.[node.name]?.power === false ? 'unpowered' : '';
+
+function drawFlat(canvas, model, area, hasZones) {
+  const { nodes } = model;
+  const columns = columnsFor(area.width, nodes.length, 290);
+  let y = area.y;
+  for (let first = 0; first < nodes.length; first += columns) {
+    const row = nodes.slice(first, first + columns);
+    const chips = Math.max(...row.map((node) => chipsOf(model, node).length)) * CHIP_STEP;
+    const verdicts = row.map((node) => verdictOf(model, node));
+    const pods = row.some((node) => node.pods.length > 2) ? 58 : 26;
+    const height = 100 + pods + chips + (verdicts.some(Boolean) ? 52 : 0);
+    grid({ ...area, y }, row.length, { columns, height }).forEach((box, index) => {
+      const [node, verdict] = [row[index], verdicts[index]];
+      const room = frame(canvas, model, node, box, hasZones ? zoneName(node.zone) : undefined);
+      if (node.row)
+        RESOURCES.forEach((resource, line) =>
+          flatBin(canvas, model, node, resource, { ...room, y: room.y + line * 24 }),
+        );
+      podGrid(
+        canvas,
+        node.name,
+        node.pods,
+        { ...room, y: room.y + 50, height: pods },
+        { isDimmed: model.isDimmed },
+      );
+      drawChips(canvas, model, node, { ...room, y: room.y + 54 + pods });
+      if (verdict) drawVerdict(canvas, node, verdict, { ...room, y: bottomOf(room) - 46, height: 46 });
+    });
+    y += height + 10;
+  }
+  return y - 10;
+}
+
+function flatBin(canvas, model, node, resource, { x, y, width }) {
+  const free = t('{free} free', { free: amountOf(resource, Math.max(node.free[resource], 0)) });
+  const place = { x, y: y + 10, width: 0, height: 0 };
+  canvas.shape(`scheduler/${resource}/${node.name}`, place, { className: darkness(canvas, node) }, () => [
+    canvas.text(0, 0, NAMES[resource], { size: 12, bold: true }),
+    canvas.text(120, 0, free, { ...SOFT, anchor: 'end' }),
+  ]);
+  drawBin(canvas, model, node, resource, { x: x + 126, y, width: width - 126 - OVERFLOW + 6, height: 19 });
+}
+
+/** The taints and labels of a node. */
+function chipsOf({ subject }, { row }) {
+  const taints = (row?.taints ?? []).map((taint) => {
+    const isTolerated = subject?.decision.tolerates?.includes(taint);
+    const wordings = [t('taint {taint}', { taint }), taint, taint.replace(/:\w+$/, '')];
+    return { wordings, icon: isTolerated ? Check : Ban, tone: 'wait' };
+  });
+  const labels = (row?.labels ?? []).map((label) => ({
+    wordings: [t('label {label}', { label }), label],
+    icon: Tag,
+    tone: 'plain',
+  }));
+  return [...taints, ...labels].slice(0, 3);
+}
+
+function drawChips(canvas, model, node, { x, y, width }) {
+  chipsOf(model, node).forEach(({ wordings, ...options }, index) =>
+    chip(canvas, `scheduler/chip/${node.name}/${index}`, [x, y + index * CHIP_STEP], wordings, {
+      ...options,
+      width,
+    }),
+  );
+}
+
+function describe(canvas, model, node) {
+  if (!node.row) return;
+  const [cpu, memory] = RESOURCES.map((resource) => amountOf(resource, node.free[resource]));
+  const room = t('{cpu} CPUs and {memory} are not requested', { cpu, memory });
+  const marks = chipsOf(model, node).map((each) => each.wordings[0]);
+  canvas.describe(
+    `${node.name}: ${joinLabel(t('pods: {count}', { count: node.pods.length }), room, ...marks)}.`,
+  );
+}

@@ -1,0 +1,149 @@
+/** Above the nodes: the scheduler, the pods without a node, and the pod whose scheduling is explained. */
+import { Ban, CircleCheck, Clock } from 'lucide';
+import { t } from '../../i18n.js';
+import { formatInstant, joinLabel } from '../../stage/tag.js';
+import { rowOf, rowsOf } from '../../state/projection.js';
+import { grid } from '../kit/boxes.js';
+import { widthOf } from '../kit/canvas.js';
+import { icon } from '../kit/icons.js';
+import { component, machine } from '../kit/machines.js';
+import { pod, POD_HEIGHT_WITH_STATE, podGroup, suffixOf } from '../kit/pods.js';
+import { card, chip } from '../kit/shapes.js';
+import { requestWords } from './model.js';
+
+/** @import { Box } from '../kit/boxes.js' */
+/** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Model } from './model.js' */
+
+export const QUEUE_HEIGHT = 104;
+export const SUBJECT_HEIGHT = 84;
+const SOFT = /** @type {const} */ ({ size: 12, color: 'soft' });
+
+/** The scheduler that matters most: the leader, or else one that runs. `works`: it can decide now. */
+export function schedulerOf(projection) {
+  const all = rowsOf(projection, 'components').filter(([, row]) => row.program === 'scheduler');
+  const runs = (row) => row.running && rowOf(projection, 'machines', row.machine)?.power;
+  const [address, row] =
+    all.find(([, each]) => runs(each) && each.leads) ?? all.find(([, each]) => runs(each)) ?? all[0] ?? [];
+  return {
+    address,
+    host: row?.machine,
+    others: all.map(([other]) => `components/${other}`).filter((other) => other !== `components/${address}`),
+    works: Boolean(row && runs(row) && row.leads && !row.frozen),
+  };
+}
+
+/** @type {(canvas: Canvas, model: Model, box: Box) => void} */
+export function drawScheduler(canvas, { waiting }, box) {
+  const { address, host, others, works } = schedulerOf(canvas.input.projection);
+  if (!address || !host) return;
+  const detail = !works
+    ? [t('waits for the Lease'), t('stands by')]
+    : waiting.length
+      ? [t('filters, scores, binds'), t('leads')]
+      : [t('watches for new pods'), t('leads')];
+  component(canvas, address, machine(canvas, host, box), {
+    detail,
+    detailColor: works ? 'soft' : 'wait',
+    active: works && waiting.length > 0,
+    ...(others.length && { aliases: others }),
+  });
+  canvas.describe(works ? t('The scheduler on {host} leads.', { host }) : t('No scheduler is working.'));
+}
+
+/** @type {(canvas: Canvas, model: Model, box: Box) => void} */
+export function drawQueue(canvas, { waiting, requestsOf }, box) {
+  const count = waiting.length;
+  const title = count ? t('Pods without a node: {count}', { count }) : t('Pods without a node');
+  card(canvas, 'scheduler/queue', box, { layer: 'back' }, () => [
+    canvas.text(12, 18, [title, t('Waiting: {count}', { count })], { bold: true, width: box.width - 24 }),
+    !count && canvas.text(12, 62, t('Every pod has a node.'), SOFT),
+  ]);
+  const room = { x: box.x + 10, y: box.y + 33, width: box.width - 20 };
+  const columns = Math.max(Math.floor((room.width + 8) / 176), 1);
+  const cells = grid(room, Math.min(count, columns), { columns, height: POD_HEIGHT_WITH_STATE, gap: 8 });
+  cells.forEach((cell, index) => {
+    const [key] = waiting[index];
+    if (index === columns - 1 && count > columns)
+      podGroup(canvas, 'scheduler/rest', waiting.slice(index), cell);
+    else pod(canvas, key, cell, { detail: requestWords(requestsOf(key)) });
+  });
+  canvas.describe(count ? `${title}.` : t('Every pod has a node.'));
+}
+
+/** The result of a pod's scheduling so far. */
+function outcomeOf({ projection }, { pod: row, decision }) {
+  const node = row.node || decision.node;
+  if (node) {
+    const when = decision.at ? t('decided at {instant}', { instant: formatInstant(decision.at) }) : '';
+    return { tone: 'scheduler', icon: CircleCheck, text: t('goes to {node}', { node }), note: when };
+  }
+  const waits = { tone: 'wait', icon: Clock, note: t('It stays Pending.') };
+  if (decision.nominated)
+    return {
+      ...waits,
+      text: t('waits for {nominated}', decision),
+      note: t('Pods of lower priority must leave.'),
+    };
+  if (decision.unschedulable) return { ...waits, tone: 'fail', icon: Ban, text: t('fits on no node') };
+  if (schedulerOf(projection).works) return { ...waits, text: t('waits for a decision'), note: '' };
+  return { ...waits, text: t('has no scheduler'), note: t('Nobody chooses its node.') };
+}
+
+/** @type {(canvas: Canvas, model: Model, box: Box) => void} */
+export function drawSubject(canvas, { subject }, box) {
+  if (!subject) {
+    const hint = [t('Select a pod to see why it got its node.')];
+    card(canvas, 'scheduler/hint', box, { layer: 'back', className: 'placeholder' }, () => [
+      canvas.text(
+        14,
+        box.height / 2 - 10,
+        t('The scheduler filters the nodes, then scores those that are left.'),
+        {
+          size: canvas.isPhone ? 12 : 13,
+          color: 'soft',
+          width: box.width - 20,
+        },
+      ),
+      canvas.text(14, box.height / 2 + 10, hint, SOFT),
+    ]);
+    return;
+  }
+  const { key, pod: row, requests, decision } = subject;
+  const outcome = outcomeOf(canvas.input, subject);
+  const name = `${row.app} ${suffixOf(key, row)}`.trim();
+  const tolerated = (decision.tolerates ?? []).map((taint) => t('tolerates {taint}', { taint }));
+  const rules = [...(decision.rules ?? []), ...tolerated];
+  const [asked] = requestWords(requests);
+  const label = joinLabel(`${name} ${outcome.text}`, asked, ...rules);
+  const reference = row.node ? `field/pods/${key}/spec.nodeName` : `missing/schedule/${key}`;
+  const top = rules.length ? 18 : 31;
+  const width = box.width - 52;
+  const options = { tone: outcome.tone, className: 'outlined', reference, label };
+  card(canvas, 'scheduler/subject', box, options, () => [
+    icon(outcome.icon, 13, top - 10, 20),
+    canvas.text(
+      42,
+      top,
+      [name, row.app, t('The pod')].map((each) => `${each} ${outcome.text}`),
+      { size: 16, bold: true, width },
+    ),
+    canvas.text(42, top + 21, [[asked, outcome.note].filter(Boolean).join(' · '), asked], {
+      color: 'soft',
+      width,
+    }),
+  ]);
+  let x = box.x + 42;
+  rules.forEach((rule, index) => {
+    const room = box.x + box.width - 10 - x;
+    const wordings = [rule, rule.replace(/:\w+$/, '')];
+    if (index && widthOf(wordings[1], { size: 12, mono: true }) + 16 > room) return;
+    x +=
+      chip(canvas, `scheduler/rule/${index}`, [x, box.y + 54], wordings, {
+        tone: 'scheduler',
+        mono: true,
+        width: room,
+      }).width + 6;
+  });
+  canvas.describe(`${label}.`);
+}

@@ -1,0 +1,99 @@
+/** What the scheduler found about one node: the filter that rejects it, or its score. */
+import { Ban, Check, Trophy } from 'lucide';
+import { t } from '../../i18n.js';
+import { joinLabel } from '../../stage/tag.js';
+import { icon } from '../kit/icons.js';
+import { card } from '../kit/shapes.js';
+import { amountOf, inCpus } from './model.js';
+
+/** @import { Box } from '../kit/boxes.js' */
+/** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Model, Node } from './model.js' */
+
+const FILTERS = {
+  NodeName: t('the pod names another node'),
+  NodeUnschedulable: t('the node is cordoned'),
+  TaintToleration: t('a taint is not tolerated'),
+  NodeAffinity: t('its labels do not match'),
+  NodePorts: t('the host port is taken'),
+  VolumeRestrictions: t('the volume is in use'),
+  VolumeBinding: t('no volume is available here'),
+  PodTopologySpread: t('the spread would be uneven'),
+  InterPodAffinity: t('a rule about other pods fails'),
+};
+const SCORERS = {
+  NodeResourcesFit: t('free room'),
+  NodeResourcesBalancedAllocation: t('balance'),
+  PodTopologySpread: t('spread'),
+  TaintToleration: t('taints'),
+  NodeAffinity: t('labels'),
+  InterPodAffinity: t('other pods'),
+};
+
+/**
+ * The title and up to two lines, each with its wordings; null if the node was not judged.
+ *
+ * @param {Model} model
+ * @param {Node} node
+ */
+export function verdictOf({ subject }, { name, free }) {
+  if (!subject) return null;
+  const { refusals = {}, scores = {}, node: chosen } = subject.decision;
+  if (refusals[name]) {
+    const [plugin, reason] = refusals[name];
+    const lacking = /** @type {const} */ (['cpu', 'memory']).find(
+      (resource) =>
+        reason.includes(resource) && !subject.pod.node && subject.requests[resource] > free[resource],
+    );
+    const amounts = lacking && {
+      asked: lacking === 'cpu' ? inCpus(subject.requests.cpu) : amountOf(lacking, subject.requests[lacking]),
+      free: amountOf(lacking, Math.max(free[lacking], 0)),
+    };
+    const first = reason.split(', ')[0];
+    const why = amounts
+      ? [t('needs {asked}, {free} free', amounts), first]
+      : [FILTERS[plugin] ?? reason, first];
+    const title = plugin === 'NodeResourcesFit' ? [first, t('Filtered out')] : [t('Filtered out')];
+    return { tone: 'fail', icon: Ban, title, lines: [why, [t('filter {plugin}', { plugin }), plugin]] };
+  }
+  if (!scores[name]) return null;
+  const { total, parts } = scores[name];
+  const all = Object.values(scores);
+  const winner = { tone: 'scheduler', icon: Trophy };
+  if (all.length === 1) return { ...winner, title: [t('Chosen')], lines: [[t('the only node that fits')]] };
+  const points = parts.map(([plugin, value]) => `${SCORERS[plugin] ?? plugin} ${value}`);
+  const detail = points.map((_, index) => points.slice(0, points.length - index).join(' · '));
+  const behind = scores[chosen] ? scores[chosen].total - total : 0;
+  if (name !== chosen) {
+    const rank = behind ? t('fits, {behind} below the best', { behind }) : t('fits, and ties with the best');
+    return { tone: 'plain', icon: Check, title: [t('Score {total}', { total })], lines: [[rank], detail] };
+  }
+  const isTie = all.filter((each) => each.total === total).length > 1;
+  const rank = isTie ? t('a tie, decided at random') : t('the highest score');
+  return { ...winner, title: [t('Chosen: score {total}', { total })], lines: [[rank], detail] };
+}
+
+/**
+ * @param {Canvas} canvas
+ * @param {Node} node
+ * @param {NonNullable<ReturnType<typeof verdictOf>>} verdict
+ * @param {Box} box Below 60 px of height it has only one line under the title.
+ */
+export function drawVerdict(canvas, node, verdict, box) {
+  const lines = verdict.lines.filter((line) => line.length);
+  const className = verdict.tone === 'plain' ? '' : 'tinted';
+  card(canvas, `scheduler/verdict/${node.name}`, box, { tone: verdict.tone, className, radius: 10 }, () => [
+    icon(verdict.icon, 10, 8, 16),
+    canvas.text(32, 16, verdict.title, { size: 14, bold: true, color: 'tone', width: box.width - 40 }),
+    lines
+      .slice(0, box.height < 60 ? 1 : 2)
+      .map((line, index) =>
+        canvas.text(10, 35 + index * 17, line, {
+          size: 12,
+          color: index ? 'soft' : 'ink',
+          width: box.width - 16,
+        }),
+      ),
+  ]);
+  canvas.describe(`${node.name}: ${joinLabel(verdict.title[0], ...lines.map((line) => line[0]))}.`);
+}

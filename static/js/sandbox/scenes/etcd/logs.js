@@ -8,7 +8,7 @@ import { inBytes, shortNames, verbName } from './model.js';
 
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
-/** @import { Member, Model } from './model.js' */
+/** @import { Model } from './model.js' */
 
 const PAD = 14;
 const HEADER = 54;
@@ -158,7 +158,7 @@ export function drawFiles(canvas, { members, status: { quota } }, box) {
   const most = Math.max(quota, ...members.map((member) => member.size ?? 0));
   const x = PAD + NAMES;
   const widthFor = (bytes) => Math.round((room * bytes) / most);
-  const sizeOf = ({ size, in_use: used }) =>
+  const sizeOf = (/** @type {Record<string, any>} */ { size, in_use: used }) =>
     size ? t('{size}, of which {used} in use', { size: inBytes(size), used: inBytes(used) }) : t('no answer');
   card(canvas, 'etcd/files', box, {}, () => [
     canvas.text(PAD, 20, t('The database file of each member'), { size: 14, bold: true }),

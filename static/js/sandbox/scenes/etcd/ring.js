@@ -98,7 +98,7 @@ function zoneFrame(canvas, zone, inner, boxes) {
  * @type {(one: Box, other: Box) => Point[]}
  */
 function between(one, other) {
-  const edge = (box, [toX, toY]) => {
+  const edge = (box, /** @type {Point} */ [toX, toY]) => {
     const [x, y] = centreOf(box);
     const part = Math.min((box.width / 2 + 3) / Math.abs(toX - x), (box.height / 2 + 3) / Math.abs(toY - y));
     return [x + (toX - x) * part, y + (toY - y) * part];

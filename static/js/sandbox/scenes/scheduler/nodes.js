@@ -12,7 +12,7 @@ import { drawVerdict, verdictOf } from './verdicts.js';
 
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
-/** @import { Model, Node, Resource } from './model.js' */
+/** @import { Model, Resource } from './model.js' */
 
 /** @type {Resource[]} */
 const RESOURCES = ['cpu', 'memory'];

@@ -1,0 +1,118 @@
+"""The rows of the Objects scene: what the API server stores.
+
+objects      by reference: {kind, namespace, name, owner, created, deleting, finalizers} and the fields of the
+             kind (kinds.py). `was` is [count, instant] after scaling, `refusal` says why pods are missing.
+pods         by "namespace/name": {owner, status, finished, finalizers, uses, reads}
+controllers  by "controller key": {controller, key, at, steps} of its last plan
+
+The page chooses the subject from these rows, so a change of focus needs no round trip.
+"""
+
+from collections import defaultdict
+from itertools import islice
+
+from k8sarch.cluster.api.document import Document
+from k8sarch.cluster.api.resources import BY_PLURAL
+from k8sarch.cluster.api.resources.pod import Pod, status_cell
+from k8sarch.cluster.api.times import instant_of
+from k8sarch.cluster.apiserver.storage import FOLDERS, place_of
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.etcd.mvcc import Store
+from k8sarch.explain.scenes.rows import Row, Tables
+from k8sarch.explain.view import ClusterView
+
+from . import activity, kinds, links, settings
+from .documents import Stored, finalizers_of, owner_of, reference_of
+
+OBJECTS_MAX = 100  # of one kind
+KINDS_MAX = 30
+PODS_MAX = 400
+READERS_MAX = 24  # pods whose variables and files are compared with their ConfigMaps and Secrets
+
+
+def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
+    store = ClusterView(cluster).store()
+    if store is None:
+        return {}
+    stored = read(store, focus)
+    # In an incident, finding the refusal is the task. It is drawn only for somebody who asks for the webhook.
+    explains = not hides or "webhookconfigurations/" in focus
+    pods = {key: pod_row(document, cluster) for key, document in stored["pods"].items()}
+    used = {reference for row in pods.values() for reference in row["uses"]}
+    objects = {}
+    for resource, documents in stored.items():
+        for key, document in documents.items():
+            reference = reference_of(resource, key)
+            if is_drawn(resource, document, reference in used or reference == focus, explains=explains):
+                objects[reference] = object_row(resource, document, hides=hides)
+    links.add_targets(objects, stored)
+    links.add_disks(objects, stored)
+    if explains:
+        activity.add_refusals(objects, stored, store)
+    plans = activity.add_recent(objects, cluster, hides=hides)
+    if not hides:
+        for key in islice((key for key, row in pods.items() if row["uses"]), READERS_MAX):
+            pods[key]["reads"] = settings.reads_of(cluster, stored["pods"][key], stored)
+    return {"objects": objects, "pods": pods, "controllers": plans}
+
+
+def read(store: Store, focus: str) -> Stored:
+    """Return the stored objects. If there are too many of a kind, those of the focus's namespace stay."""
+    found: Stored = defaultdict(dict)
+    for etcd_key, entry in store.live.items():
+        if not etcd_key.startswith(FOLDERS["events"]) and (place := place_of(etcd_key)):
+            found[place[0]][place[1]] = entry.value
+    words = focus.split("/")
+    for resource, documents in found.items():
+        most = PODS_MAX if resource == "pods" else OBJECTS_MAX
+        if len(documents) > most:
+            keys = sorted(documents, key=lambda key: (key.partition("/")[0] not in words, key))
+            found[resource] = {key: documents[key] for key in keys[:most]}
+    for resource in sorted(each for each in found if each not in BY_PLURAL)[KINDS_MAX:]:
+        del found[resource]
+    return found
+
+
+def is_drawn(resource: str, document: Document, is_wanted: bool, *, explains: bool) -> bool:
+    if resource in kinds.WEBHOOKS:
+        return explains
+    if resource in ("pods", "nodes", "persistentvolumes", "volumeattachments", "endpointslices"):
+        return False  # they are part of other rows, or of the projection
+    is_always_drawn = resource in kinds.FIELDS and resource not in ("configmaps", "secrets")
+    return (
+        is_always_drawn
+        or is_wanted
+        or resource not in BY_PLURAL
+        or "deletionTimestamp" in document["metadata"]
+    )
+
+
+def object_row(resource: str, document: Document, *, hides: bool) -> Row:
+    metadata = document["metadata"]
+    row = {
+        "kind": document["kind"],
+        "namespace": metadata.get("namespace", ""),
+        "name": metadata["name"],
+        "owner": owner_of(document),
+        "created": instant_of(metadata.get("creationTimestamp")),
+        "deleting": instant_of(metadata.get("deletionTimestamp")),
+        "finalizers": finalizers_of(document),
+    }
+    if resource not in BY_PLURAL:
+        return row | kinds.custom(document)
+    if resource not in kinds.FIELDS or (hides and resource == "configmaps"):
+        return row  # a wrong setting can be the cause of an incident
+    return row | kinds.FIELDS[resource](document.get("spec") or {}, document.get("status") or {}, document)
+
+
+def pod_row(document: Document, cluster: Cluster) -> Row:
+    """`status` is the column of kubectl. `uses`: the references of its claims, ConfigMaps and Secrets."""
+    states = (document.get("status") or {}).get("containerStatuses") or ()
+    ends = [((each.get("state") or {}).get("terminated") or {}).get("finishedAt") or "" for each in states]
+    return {
+        "owner": owner_of(document),
+        "status": status_cell(Pod(document), cluster.now)[:40],
+        "finished": instant_of(max(ends, default="") or None),
+        "finalizers": finalizers_of(document),
+        "uses": links.used_by(document),
+    }

@@ -1,0 +1,90 @@
+"""What recently happened to the objects: changed counts, the plans of controllers, and refusals."""
+
+import re
+from itertools import islice
+
+from k8sarch.cluster.api.conditions import find_condition
+from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused
+from k8sarch.cluster.apiserver.storage import FOLDERS
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.controllers.facts import PlanMade
+from k8sarch.cluster.etcd.mvcc import Store
+from k8sarch.explain.scenes.rows import Row
+
+from .documents import ITEMS_MAX, Stored, reference_of, short
+
+DECISIONS_READ = 400  # newest first
+PLANS_MAX = 40
+MESSAGE_MAX = 240  # characters
+SCALED = re.compile(r"scaled from (\d+) to")
+# Workloads that report a refusal only in an event → the field of the status that counts their pods
+COUNTED_IN = {"statefulsets": "replicas", "daemonsets": "currentNumberScheduled", "jobs": "active"}
+
+
+def add_recent(objects: dict[str, Row], cluster: Cluster, *, hides: bool) -> dict[str, Row]:
+    """Add `was` to what was scaled, and `evictions` ({pod, at, count} of the refused ones) to budgets.
+    Returns the last plan of each controller for each key."""
+    journal = cluster.world.journal
+    plans: dict[str, Row] = {}
+    for number in islice(reversed(journal.decisions), DECISIONS_READ):
+        change = journal.kept[number]
+        fact = change.fact
+        if isinstance(fact, ObjectStored):
+            if scaled := SCALED.search(fact.what):
+                row = objects.get(reference_of(fact.resource, f"{fact.namespace}/{fact.name}"))
+                if row is not None and change.at >= (row["created"] or 0):
+                    row.setdefault("was", [int(scaled[1]), change.at])
+        elif hides:
+            continue
+        elif isinstance(fact, PlanMade) and fact.steps and len(plans) < PLANS_MAX:
+            steps = [list(step[:3]) for step in fact.steps[:ITEMS_MAX]]
+            plan = {"controller": fact.controller, "key": fact.key, "at": change.at, "steps": steps}
+            plans.setdefault(f"{fact.controller} {fact.key}", plan)
+        elif isinstance(fact, RequestRefused) and fact.resource == "pods/eviction" and fact.code == 429:
+            row = objects.get(budget_of(objects, fact))
+            if row is not None:
+                refused = row.setdefault("evictions", {"pod": fact.name, "at": change.at, "count": 0})
+                refused["count"] += refused["pod"] == fact.name
+    return plans
+
+
+def budget_of(objects: dict[str, Row], refusal: RequestRefused) -> str:
+    """Return the reference of the budget for the workload of a pod. The refusal does not name it."""
+    for reference, row in objects.items():
+        if row["kind"] == "PodDisruptionBudget" and row["namespace"] == refusal.namespace:
+            names = [target.rpartition("/")[2] for target in row.get("targets", ())]
+            if any(f"{refusal.name}-".startswith(f"{name}-") for name in names):
+                return reference
+    return ""
+
+
+def add_refusals(objects: dict[str, Row], stored: Stored, store: Store) -> None:
+    """Add `refusal` to the workloads whose pods the API server does not accept."""
+    for resource in ("replicasets", "replicationcontrollers"):
+        for key, document in stored[resource].items():
+            if failure := find_condition(document, "ReplicaFailure"):
+                objects[reference_of(resource, key)]["refusal"] = reason_in(failure.get("message", ""))
+    lacking = {}  # uid → row
+    for resource, field in COUNTED_IN.items():
+        for key, document in stored[resource].items():
+            row = objects[reference_of(resource, key)]
+            if not row.get("outcome") and (document.get("status") or {}).get(field, 0) < row["wants"]:
+                lacking[document["metadata"]["uid"]] = row
+    if not lacking:
+        return
+    last = {}  # uid → its newest event about a creation
+    for key, entry in store.live.items():
+        if key.startswith(FOLDERS["events"]) and entry.value.get("reason") in ("FailedCreate", "SuccessfulCreate"):
+            uid = (entry.value.get("involvedObject") or {}).get("uid")
+            if uid in lacking and (uid not in last or last[uid].mod_revision < entry.mod_revision):
+                last[uid] = entry
+    for uid, entry in last.items():
+        if entry.value["reason"] == "FailedCreate":
+            lacking[uid]["refusal"] = reason_in(entry.value.get("message", ""))
+
+
+def reason_in(message: str) -> str:
+    """Return a refusal without its preamble, which has the name of a pod that never existed."""
+    for preamble in ("Error creating: ", "is forbidden: ", "Internal error occurred: "):
+        message = message.split(preamble, 1)[-1]
+    return short(message, MESSAGE_MAX)

@@ -1,0 +1,91 @@
+"""Links between objects other than ownership: selectors, the objects that a pod uses, and disks."""
+
+from itertools import islice
+
+from k8sarch.cluster.api.document import Document
+from k8sarch.cluster.api.selectors import document_selects, has_labels
+from k8sarch.cluster.kubelet.sources import CONFIG_MAPS, SECRETS, sources_of
+from k8sarch.explain.scenes.rows import Row
+
+from .documents import ITEMS_MAX, PLURALS, Stored, owner_of, reference_of, short
+
+CLAIMS = "persistentvolumeclaims"
+WORKLOADS = ("deployments", "replicasets", "replicationcontrollers", "statefulsets", "daemonsets", "jobs")
+
+
+def used_by(pod: Document) -> list[str]:
+    """Return the references of the claims, ConfigMaps and Secrets that a pod names."""
+    claims = [
+        (CLAIMS, volume["persistentVolumeClaim"].get("claimName", ""))
+        for volume in pod["spec"].get("volumes") or ()
+        if volume.get("persistentVolumeClaim")
+    ]
+    sources = [(each.resource, each.name) for each in sources_of(pod) if each.resource in (CONFIG_MAPS, SECRETS)]
+    return [
+        reference_of(resource, f"{pod['metadata']['namespace']}/{short(name, 253)}")
+        for resource, name in (claims + sources)[:ITEMS_MAX]
+    ]
+
+
+def add_targets(objects: dict[str, Row], stored: Stored) -> None:
+    """Give each Service, budget and autoscaler its `targets`: the workloads and bare pods that it is for."""
+    labelled: dict[str, list[tuple[str, Document]]] = {}  # namespace → (reference, the labels of its pods)
+    for resource in (*WORKLOADS, "pods"):
+        for key, document in stored[resource].items():
+            if not owner_of(document):
+                template = document if resource == "pods" else document["spec"].get("template") or {}
+                reference = f"pods/{key}" if resource == "pods" else reference_of(resource, key)
+                labels = (template.get("metadata") or {}).get("labels") or {}
+                labelled.setdefault(key.partition("/")[0], []).append((reference, labels))
+    for resource in ("services", "poddisruptionbudgets"):
+        for key, document in stored[resource].items():
+            selector = (document.get("spec") or {}).get("selector")
+            targets = (
+                reference
+                for reference, labels in labelled.get(key.partition("/")[0], ())
+                if (selector and has_labels(labels, selector) if resource == "services" else document_selects(selector, labels))
+            )
+            objects[reference_of(resource, key)]["targets"] = sorted(islice(targets, ITEMS_MAX))
+    for key, document in stored["horizontalpodautoscalers"].items():
+        target = document["spec"].get("scaleTargetRef") or {}
+        name = f"{key.partition('/')[0]}/{short(target.get('name'), 253)}"
+        objects[reference_of("horizontalpodautoscalers", key)]["targets"] = [
+            reference_of(PLURALS.get(target.get("kind", ""), ""), name)
+        ]
+
+
+def add_disks(objects: dict[str, Row], stored: Stored) -> None:
+    """Give each bound claim its `disk`: {volume, node, state}.
+
+    `state` is "local" for storage that is part of a node, or else "attaching", "attached", "detaching" or
+    "detached". It is "" for a volume that needs no attachment and belongs to no node.
+    """
+    attachments = {
+        (each["spec"].get("source") or {}).get("persistentVolumeName"): each
+        for each in stored["volumeattachments"].values()
+    }
+    for key, claim in stored[CLAIMS].items():
+        name = claim["spec"].get("volumeName", "")
+        volume = stored["persistentvolumes"].get(name)
+        if volume is None:
+            continue
+        node, state = node_of(volume), "detached" if "csi" in volume["spec"] else ""
+        if node:
+            state = "local"
+        elif attachment := attachments.get(name):
+            node = attachment["spec"]["nodeName"]
+            state = "attached" if (attachment.get("status") or {}).get("attached") else "attaching"
+            if "deletionTimestamp" in attachment["metadata"]:
+                state = "detaching"
+        objects[reference_of(CLAIMS, key)]["disk"] = {"volume": name, "node": short(node), "state": state}
+
+
+def node_of(volume: Document) -> str:
+    """Return the only node that can reach a volume, or ""."""
+    required = (volume["spec"].get("nodeAffinity") or {}).get("required") or {}
+    for term in required.get("nodeSelectorTerms") or ():
+        for each in term.get("matchExpressions") or ():
+            is_host = each.get("key") == "kubernetes.io/hostname" and each.get("operator") == "In"
+            if is_host and len(each.get("values") or ()) == 1:
+                return each["values"][0]
+    return ""

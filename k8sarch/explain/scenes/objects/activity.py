@@ -74,7 +74,10 @@ def add_refusals(objects: dict[str, Row], stored: Stored, store: Store) -> None:
         return
     last = {}  # uid → its newest event about a creation
     for key, entry in store.live.items():
-        if key.startswith(FOLDERS["events"]) and entry.value.get("reason") in ("FailedCreate", "SuccessfulCreate"):
+        if key.startswith(FOLDERS["events"]) and entry.value.get("reason") in (
+            "FailedCreate",
+            "SuccessfulCreate",
+        ):
             uid = (entry.value.get("involvedObject") or {}).get("uid")
             if uid in lacking and (uid not in last or last[uid].mod_revision < entry.mod_revision):
                 last[uid] = entry

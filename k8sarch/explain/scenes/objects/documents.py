@@ -21,11 +21,13 @@ def short(value: object, most: int = 60) -> str:
 
 
 def owner_of(document: Document) -> str:
-    """Return the reference of the object that controls this one, or "" if there is none of a built-in kind."""
+    """Return the reference of the object that controls this one, or "" if none of a built-in kind does."""
     metadata = document["metadata"]
     for owner in metadata.get("ownerReferences") or ():
         if owner.get("controller") and owner["kind"] in PLURALS:
-            return reference_of(PLURALS[owner["kind"]], f"{metadata.get('namespace')}/{short(owner['name'], 253)}")
+            return reference_of(
+                PLURALS[owner["kind"]], f"{metadata.get('namespace')}/{short(owner['name'], 253)}"
+            )
     return ""
 
 

@@ -17,7 +17,10 @@ WEBHOOKS = ("validatingwebhookconfigurations", "mutatingwebhookconfigurations")
 
 def workload(spec: Document, status: Document, document: Document) -> Row:
     containers = ((spec.get("template") or {}).get("spec") or {}).get("containers") or [{}]
-    return {"wants": spec.get("replicas", 1), "image": short(containers[0].get("image", "").rpartition("/")[2])}
+    return {
+        "wants": spec.get("replicas", 1),
+        "image": short(containers[0].get("image", "").rpartition("/")[2]),
+    }
 
 
 def deployment(spec: Document, status: Document, document: Document) -> Row:
@@ -130,7 +133,9 @@ def webhook(spec: Document, status: Document, document: Document) -> Row:
     selector = format_selector(from_label_selector(first.get("namespaceSelector") or {}))
     return {
         "webhook": short(first.get("name", "")),
-        "checks": short(f"{', '.join(rule.get('operations') or ())} {', '.join(rule.get('resources') or ())}"),
+        "checks": short(
+            f"{', '.join(rule.get('operations') or ())} {', '.join(rule.get('resources') or ())}"
+        ),
         "service": short(f"{target.get('namespace')}/{target.get('name')}", 130) if target else "",
         "policy": short(first.get("failurePolicy", "Fail")),
         "selector": short(selector.replace("kubernetes.io/metadata.name", "name")),
@@ -141,7 +146,9 @@ def custom(document: Document) -> Row:
     """`entries`: the first plain fields of the spec, which can have any form."""
     spec = document.get("spec")
     fields = islice(spec.items(), ITEMS_MAX) if isinstance(spec, dict) else ()
-    return {"entries": [[short(name), short(value)] for name, value in fields if isinstance(value, str | int)]}
+    return {
+        "entries": [[short(name), short(value)] for name, value in fields if isinstance(value, str | int)]
+    }
 
 
 FIELDS: dict[str, Callable[[Document, Document, Document], Row]] = {

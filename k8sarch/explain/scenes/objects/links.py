@@ -20,7 +20,9 @@ def used_by(pod: Document) -> list[str]:
         for volume in pod["spec"].get("volumes") or ()
         if volume.get("persistentVolumeClaim")
     ]
-    sources = [(each.resource, each.name) for each in sources_of(pod) if each.resource in (CONFIG_MAPS, SECRETS)]
+    sources = [
+        (each.resource, each.name) for each in sources_of(pod) if each.resource in (CONFIG_MAPS, SECRETS)
+    ]
     return [
         reference_of(resource, f"{pod['metadata']['namespace']}/{short(name, 253)}")
         for resource, name in (claims + sources)[:ITEMS_MAX]
@@ -43,7 +45,11 @@ def add_targets(objects: dict[str, Row], stored: Stored) -> None:
             targets = (
                 reference
                 for reference, labels in labelled.get(key.partition("/")[0], ())
-                if (selector and has_labels(labels, selector) if resource == "services" else document_selects(selector, labels))
+                if (
+                    selector and has_labels(labels, selector)
+                    if resource == "services"
+                    else document_selects(selector, labels)
+                )
             )
             objects[reference_of(resource, key)]["targets"] = sorted(islice(targets, ITEMS_MAX))
     for key, document in stored["horizontalpodautoscalers"].items():

@@ -13,7 +13,9 @@ from .documents import ITEMS_MAX, Stored, short
 
 READS_SHOWN = 2
 COMPARED_MAX = 16  # settings of one pod
-Setting = tuple[str, str, str | None, str, str, str]  # how, name, value, and resource, name and key of its source
+Setting = tuple[
+    str, str, str | None, str, str, str
+]  # how, name, value, and resource, name and key of its source
 
 
 def reads_of(cluster: Cluster, pod: Document, stored: Stored) -> list[Row]:
@@ -45,18 +47,26 @@ def variables(container: Document, process: Process) -> Iterator[Setting]:
         for field, resource in (("configMapKeyRef", "configmaps"), ("secretKeyRef", "secrets")):
             if source := (each.get("valueFrom") or {}).get(field):
                 name = each["name"]
-                yield "variable", name, values.get(name), resource, source.get("name", ""), source.get("key", "")
+                yield (
+                    "variable",
+                    name,
+                    values.get(name),
+                    resource,
+                    source.get("name", ""),
+                    source.get("key", ""),
+                )
 
 
-def files(
-    pod: Document, container: Document, process: Process, sandbox: Sandbox
-) -> Iterator[Setting]:
+def files(pod: Document, container: Document, process: Process, sandbox: Sandbox) -> Iterator[Setting]:
     """Yield the files of volumes that are mounted whole and under the names of their keys."""
     volumes = {each["name"]: each for each in pod["spec"].get("volumes") or ()}
     mounts = {each.path: each for each in process.config.mounts}
     for each in (container.get("volumeMounts") or ())[:COMPARED_MAX]:
         mount = mounts.get(each["mountPath"])
-        for field, resource, named_by in (("configMap", "configmaps", "name"), ("secret", "secrets", "secretName")):
+        for field, resource, named_by in (
+            ("configMap", "configmaps", "name"),
+            ("secret", "secrets", "secretName"),
+        ):
             source = volumes.get(each["name"], {}).get(field)
             if mount is None or mount.sub_path or not source or source.get("items"):
                 continue

@@ -72,13 +72,15 @@ export const podsOn = (projection, node) =>
  * @param {Canvas} canvas
  * @param {string} key Of its row: "shop/web-5cc768c749-x7k2p".
  * @param {Box} box
- * @param {ShapeOptions & {key?: string, detail?: string | string[]}} [options] A scene that draws a pod twice
- *   gives the second one another `key`. `detail` replaces the state.
+ * @param {ShapeOptions & {key?: string, asStored?: boolean, detail?: string | string[]}} [options] A scene that draws a pod twice
+ *   gives the second one another `key`. `detail` replaces the state. `asStored`: as the API server has it,
+ *   whether or not it runs.
  */
 export function pod(canvas, key, box, options = {}) {
   const { projection, now } = canvas.input;
-  const row = rowOf(projection, 'pods', key);
-  if (!row) return;
+  const real = rowOf(projection, 'pods', key);
+  if (!real) return;
+  const row = options.asStored ? { ...real, stopped: false } : real;
   const { state, word, believed } = podState(projection, now, row);
   const look = LOOKS[state];
   const { width, height } = box;

@@ -1,4 +1,89 @@
-import { Canvas } from '../kit/canvas.js';
+/** The Objects scene: the controllers, what the API server stores, and what runs on the machines. */
+import { ArrowLeft, DoorOpen, Folder } from 'lucide';
+import { t } from '../../i18n.js';
+import { rowsOf } from '../../state/projection.js';
+import { rightOf } from '../kit/boxes.js';
+import { Canvas, widthOf } from '../kit/canvas.js';
+import { icon } from '../kit/icons.js';
+import { arrow, chip, heading } from '../kit/shapes.js';
+import { CONTROLLER_HEIGHT, drawControllers, managerOf } from './controllers.js';
+import { drawMachines, measureMachines } from './machines.js';
+import { modelOf, podsBelow, relatedTo, subjectOf } from './model.js';
+import { drawOverview } from './overview.js';
+import { drawTree } from './tree.js';
+
+const HEADING = 30; // px
+const DIVIDER = 42; // from the stored objects to the machines
 
 /** @param {import('../index.js').Input} input */
-export const draw = (input) => new Canvas(input).finish(0);
+export function draw(input) {
+  const canvas = new Canvas(input);
+  const { area } = canvas;
+  const model = modelOf(input);
+  const { root, namespaces } = subjectOf(model, input.focus);
+  const ending = model.items.filter((item) => item.kind === 'Namespace' && item.deleting);
+  const roots = root ? [root] : model.roots.filter((each) => namespaces?.includes(each.namespace) ?? true);
+  const related = roots.flatMap((each) => relatedTo(model, each));
+  const own = root || namespaces ? roots.flatMap(podsBelow) : null;
+  const machines = measureMachines(canvas, own, root ? related : []);
+
+  let top = area.y;
+  const manager = managerOf(input);
+  const room = input.height - area.x / 2 - machines.height - DIVIDER;
+  // A phone keeps its first screen for the objects, unless a controller is the trouble.
+  if (manager.address && (!canvas.isPhone || !manager.works || manager.off.length)) {
+    const items = [...roots, ...roots.flatMap((each) => each.children), ...related, ...ending];
+    drawControllers(canvas, manager, items, top);
+    top += CONTROLLER_HEIGHT + 10;
+  }
+  drawHeading(
+    canvas,
+    top,
+    root || namespaces,
+    root && model.byReference.get(`object/namespaces/${root.namespace}`),
+  );
+  top += HEADING;
+  const bottom = root
+    ? drawTree(canvas, model, root, top, room - top)
+    : drawOverview(canvas, model, namespaces, top, room - top);
+
+  const machinesTop = Math.max(bottom, room) + DIVIDER;
+  arrow(
+    canvas,
+    'divider',
+    [area.x, rightOf(area)].map((x) => [x, machinesTop - 30]),
+    { end: 'none', dashed: true },
+  );
+  heading(canvas, 'heading/runs', [area.x, machinesTop - 14], t('What runs on the machines'));
+  drawMachines(canvas, machines, machinesTop);
+  return canvas.finish(machinesTop + machines.height);
+}
+
+/** The heading, which stands for the API servers, and the way back to all workloads. */
+function drawHeading(canvas, y, isFocused, namespace) {
+  const { area, input } = canvas;
+  const text = t('What the API server stores').toLocaleUpperCase();
+  /** @type {import('../kit/canvas.js').TextStyle} */
+  const style = { size: 12, bold: true, color: 'tone' };
+  const box = { x: area.x, y, width: widthOf(text, style) + 26, height: 22 };
+  const aliases = rowsOf(input.projection, 'components')
+    .filter(([, row]) => row.program === 'api-server')
+    .map(([address]) => `components/${address}`);
+  canvas.shape('heading/stores', box, { tone: 'api-server', aliases, radius: 4 }, () => [
+    icon(DoorOpen, 0, 3, 16),
+    canvas.text(22, 11, text, style),
+  ]);
+  if (!isFocused) return;
+  const back = canvas.isPhone ? t('All') : t('All workloads');
+  const x = rightOf(area) - widthOf(back, style) - 32;
+  chip(canvas, 'back', [x, y], back, { icon: ArrowLeft, act: 'scene:objects:', label: t('All workloads') });
+  if (!namespace || canvas.isPhone) return;
+  const name = t('Namespace {name}', namespace) + (namespace.deleting ? ': Terminating' : '');
+  chip(canvas, 'namespace', [rightOf(box) + 14, y], name, {
+    icon: Folder,
+    tone: namespace.deleting ? 'wait' : 'plain',
+    width: x - rightOf(box) - 24,
+    act: `scene:objects:${namespace.reference}`,
+    label: name,
+  });
+}

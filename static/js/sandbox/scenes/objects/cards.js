@@ -1,0 +1,208 @@
+/** The card of a stored object, and the places of its pods. */
+import {
+  Boxes,
+  CalendarClock,
+  Copy,
+  FileCog,
+  FileText,
+  Gauge,
+  HardDrive,
+  KeyRound,
+  Layers,
+  ListChecks,
+  ListOrdered,
+  Route,
+  ServerCog,
+  ShieldCheck,
+  Webhook,
+} from 'lucide';
+import { t } from '../../i18n.js';
+import { classes, joinLabel, tag } from '../../stage/tag.js';
+import { widthOf, wrapped } from '../kit/canvas.js';
+import { icon } from '../kit/icons.js';
+import { pod } from '../kit/pods.js';
+import { card } from '../kit/shapes.js';
+import { countMissing, countReady, isActive, podsBelow } from './model.js';
+import { countsOf, linesOf } from './words.js';
+
+/** @import { TextStyle } from '../kit/canvas.js' */
+
+const PAD = 12; // px
+const LINE = 18;
+const COUNTS = 30;
+const WRAPPED_MAX = 4; // lines
+const PIPS_MAX = 8;
+
+/** kind → icon, tone, and a shorter name */
+const LOOKS = {
+  Deployment: [Layers, 'controller-manager'],
+  ReplicaSet: [Copy, 'controller-manager'],
+  StatefulSet: [ListOrdered, 'controller-manager'],
+  DaemonSet: [ServerCog, 'controller-manager'],
+  Job: [ListChecks, 'controller-manager'],
+  CronJob: [CalendarClock, 'controller-manager'],
+  Pod: [Boxes, 'plain'],
+  Service: [Route, 'kube-proxy'],
+  PersistentVolumeClaim: [HardDrive, 'etcd', 'PVC'],
+  ConfigMap: [FileCog, 'api-server'],
+  Secret: [KeyRound, 'api-server'],
+  ResourceQuota: [Gauge, 'api-server'],
+  PodDisruptionBudget: [ShieldCheck, 'api-server', 'PDB'],
+  ValidatingWebhookConfiguration: [Webhook, 'api-server'],
+  MutatingWebhookConfiguration: [Webhook, 'api-server'],
+};
+
+/** The colour of the pods of an owner, if they are of one version. */
+export const toneOf = (item) => (item.pods.length ? `app${item.pods.at(-1).row.hue}` : undefined);
+
+/** Lay out a card of some width. `lines` replace the counts and the usual lines. */
+export function measure(canvas, item, width, lines = null) {
+  const room = width - 2 * PAD;
+  const kind = item.kind === 'Pod' ? t('Pods without a controller') : item.kind;
+  const nameStyle = { size: widthOf(item.name, { size: 14, bold: true }) > room ? 12 : 14, bold: true };
+  const nameLeft = PAD + 30 + widthOf(kind);
+  const nameRight = nameLeft + widthOf(item.name, nameStyle);
+  const isStacked = item.name !== '' && nameRight > width - PAD;
+  const counts = lines ? null : countsOf(item, canvas.input.now);
+  const rows = (lines ?? linesOf(item, canvas.input)).flatMap((line) => {
+    const style = { size: 12, color: 'soft', ...line, width: room };
+    if (!line.wraps) return [style];
+    const parts = wrapped(line.text, style);
+    if (parts.length > WRAPPED_MAX)
+      parts.splice(WRAPPED_MAX - 1, Infinity, parts.slice(WRAPPED_MAX - 1).join(' '));
+    return parts.map((text) => ({ ...style, text }));
+  });
+  const header = isStacked ? 52 : 34;
+  const height = header + (counts ? COUNTS : 0) + rows.length * LINE + 8;
+  return { item, kind, width, height, header, isStacked, nameLeft, nameRight, nameStyle, counts, rows };
+}
+
+/** Draw a card that was measured. Returns its box. */
+export function objectCard(canvas, measured, [x, y], options = {}) {
+  const { item, kind, width, header, isStacked, nameLeft, nameRight, nameStyle, counts, rows } = measured;
+  const box = { x, y, width, height: options.height ?? measured.height };
+  const [shape, tone, shortKind] = (Object.hasOwn(LOOKS, item.kind) && LOOKS[item.kind]) || [
+    FileText,
+    'plain',
+  ];
+  const isFailing = rows.some((row) => row.color === 'fail');
+  const said = [counts?.wants, counts?.was, counts?.has, ...rows.map((row) => [row.text].flat()[0])];
+  const label = joinLabel(`${kind} ${item.name}`, ...said.filter(Boolean));
+  const key = `${item.namespace}/${item.name}`;
+  const alias = { Deployment: `workloads/${key}`, ReplicaSet: `workloads/ReplicaSet/${key}` }[item.kind];
+  const image = options.act ? '' : (item.image ?? '');
+  /** @type {TextStyle} */
+  const imageStyle = { size: 13, bold: true, color: 'tone', anchor: 'end' };
+  const imageRoom = width - PAD - 8 - (isStacked ? nameLeft - 6 : nameRight);
+  const version = [image, image.split(':').at(-1)].find((text) => widthOf(text, imageStyle) <= imageRoom);
+  const newest = item.children.find((child) => child.image === item.image) ?? item;
+  const shown = {
+    reference: item.kind === 'Pod' ? undefined : item.reference,
+    aliases: alias && [alias],
+    tone: isFailing ? 'fail' : item.deleting ? 'wait' : tone,
+    className: classes((isFailing || item.deleting) && 'outlined', item.deleting && 'dashed'),
+    label,
+    ...options,
+  };
+  canvas.describe(`${label}.`);
+  card(canvas, item.reference, box, shown, () =>
+    [
+      icon(shape, PAD, 11, 17),
+      canvas.text(PAD + 24, 20, [kind, shortKind ?? kind], { color: 'soft', width: width - 2 * PAD - 24 }),
+      isStacked
+        ? canvas.text(PAD, 40, item.name, { ...nameStyle, width: width - PAD - 4 })
+        : canvas.text(nameLeft, 20, item.name, nameStyle),
+      version &&
+        tag(
+          'g',
+          { class: `tone-${toneOf(newest) ?? 'plain'}` },
+          canvas.text(width - PAD, 20, version, imageStyle),
+        ),
+      ...(counts ? countLine(canvas, item, counts, width, header + 14) : []),
+      ...rows.map((row, index) =>
+        canvas.text(PAD, header + (counts ? COUNTS : 0) + 8 + index * LINE, row.text, row),
+      ),
+    ].filter(Boolean),
+  );
+  return box;
+}
+
+/** "wants 2, was 3", a square for each wanted pod, and "1 ready". */
+function countLine(canvas, item, { wants, was, has, color }, width, y) {
+  const large = { size: width < 220 ? 14 : 17, bold: true };
+  /** @type {TextStyle} */
+  const hasStyle = { size: 13, bold: color !== 'soft', color, anchor: 'end' };
+  const right = width - PAD - widthOf(has, hasStyle) - 8;
+  const wasLeft = PAD + widthOf(wants, large) + 8;
+  const showsWas = was && wasLeft + widthOf(was) <= right;
+  const pods = podsBelow(item).filter(isActive);
+  const count = item.kind === 'Job' || item.children.length || item.wants > PIPS_MAX ? 0 : item.wants;
+  const fits = wasLeft + (showsWas ? widthOf(was) : 0) + count * 19 <= right;
+  const pips = Array.from({ length: fits ? count : 0 }, (_, index) =>
+    tag('rect', {
+      class: index < countReady(pods) ? `pip full tone-${toneOf(item)}` : 'pip tone-wait',
+      x: right - (count - index) * 19,
+      y: y - 7,
+      width: 14,
+      height: 14,
+      rx: 4,
+    }),
+  );
+  return [
+    canvas.text(PAD, y, wants, { ...large, width: right - PAD }),
+    showsWas && canvas.text(wasLeft, y + 1, was, { color: 'soft' }),
+    ...pips,
+    canvas.text(width - PAD, y + 1, has, hasStyle),
+  ];
+}
+
+/**
+ * The places below an owner: {pod} for each pod, and {empty, name} where one is wanted or has left a claim.
+ * Those of a StatefulSet are in the order of their numbers.
+ */
+export function slotsOf(item, claims = []) {
+  const pods = podsBelow(item);
+  const missing = Math.min(countMissing(item), 24);
+  if (item.kind !== 'StatefulSet' || item.wants === undefined)
+    return [...pods.map((each) => ({ pod: each })), ...Array(missing).fill({ empty: 'missing' })];
+  const numberOf = (each) => Number(each.name.split('-').at(-1));
+  const wanted = Array.from({ length: Math.min(item.wants, 24) }, (_, index) => item.first + index);
+  const numbers = [...new Set([...wanted, ...pods.map(numberOf), ...claims.map(numberOf)])];
+  return numbers
+    .sort((a, b) => a - b)
+    .map((number) => ({
+      pod: pods.find((each) => numberOf(each) === number),
+      empty: wanted.includes(number) ? 'missing' : 'unwanted',
+      name: `${item.name}-${number}`,
+      claim: claims.find((each) => numberOf(each) === number),
+    }));
+}
+
+/** A pod as the API server stores it, or the outline of one that does not exist. */
+export function drawSlot(canvas, slot, box, key) {
+  if (slot.pod) {
+    const { status, row } = slot.pod;
+    // The rows can be older than the projection, whose own words are enough for a pod that starts or runs.
+    const isNews = status && !/^(Running|Pending|ContainerCreating)$/.test(status) && !row.ready;
+    const detail =
+      row.deleting !== null ? 'Terminating' : isNews ? [status, status.replace(/BackOff$/, '')] : undefined;
+    return pod(canvas, slot.pod.key, box, { asStored: true, detail });
+  }
+  const isMissing = slot.empty === 'missing';
+  const style = { size: 12, color: 'tone', anchor: 'middle', width: box.width - 6 };
+  const name = box.height > 40 && slot.name;
+  const middle = box.height / 2;
+  card(
+    canvas,
+    key,
+    box,
+    { tone: isMissing ? 'wait' : 'plain', className: 'dashed vacant', radius: 10 },
+    () => [
+      name ? canvas.text(box.width / 2, middle - 9, name, style) : null,
+      canvas.text(box.width / 2, middle + (name ? 9 : 0), isMissing ? t('missing') : t('no pod'), {
+        ...style,
+        bold: true,
+      }),
+    ],
+  );
+}

@@ -1,0 +1,79 @@
+/** The controller manager, and what the controllers of the subject did last. */
+import { CircleOff, RefreshCw } from 'lucide';
+import { t } from '../../i18n.js';
+import { componentState } from '../../stage/states.js';
+import { classes } from '../../stage/tag.js';
+import { rowsOf } from '../../state/projection.js';
+import { grid } from '../kit/boxes.js';
+import { component } from '../kit/machines.js';
+import { tile } from '../kit/shapes.js';
+
+export const CONTROLLER_HEIGHT = 46; // px
+const RECENT = 20e6; // microseconds for which a plan is shown
+const NAMES = [
+  'Deployment',
+  'ReplicaSet',
+  'StatefulSet',
+  'DaemonSet',
+  'Job',
+  'CronJob',
+  'EndpointSlice',
+  'Namespace',
+];
+
+/** The controller manager that leads, or else one that runs. `works`: whether it can act. */
+export function managerOf({ projection, now }) {
+  const all = rowsOf(projection, 'components').filter(([, row]) => row.program === 'controller-manager');
+  const runs = ([, row]) => componentState(projection, now, row).on && !row.frozen;
+  const leader = all.find((each) => runs(each) && each[1].leads);
+  const [address] = leader ?? all.find(runs) ?? all[0] ?? [];
+  const off = rowsOf(projection, 'switches')
+    .filter(([, row]) => row.process === 'controller-manager')
+    .map(([, row]) => row.part);
+  return { address, works: Boolean(leader), off, aliases: all.map(([each]) => `components/${each}`) };
+}
+
+/** The first step of a plan, such as "create 2 pods". It is a request, which may have been refused. */
+function stepWords([[count, verb, resource]]) {
+  const what = count === 1 ? resource.replace(/s(?=$|\/)/, '') : resource;
+  const request = `${verb} ${count} ${what}`;
+  return [t('asked to {request}', { request }), request, verb];
+}
+
+/** Draw the row at `top`, for the controllers of some objects. */
+export function drawControllers(canvas, manager, items, top) {
+  const { tables, now } = canvas.input;
+  const kinds = items.map(({ kind }) => (kind === 'Service' ? 'EndpointSlice' : kind));
+  const needed = NAMES.filter((name) => kinds.includes(name)).map((name) => name.toLowerCase());
+  const keys = new Set(items.map(({ namespace, name }) => (namespace ? `${namespace}/${name}` : name)));
+  const columns = Math.max(Math.floor(canvas.area.width / 215), 2);
+  const cells = grid({ ...canvas.area, y: top }, columns, { height: CONTROLLER_HEIGHT, gap: 8 });
+  const [host] = manager.address.split('/');
+  const detail = manager.works ? t('leads, on {host}', { host }) : t('waits for the Lease');
+  component(canvas, manager.address, cells[0], { detail, aliases: manager.aliases });
+  [...new Set([...manager.off, ...needed])].slice(0, columns - 1).forEach((name, index) => {
+    const plan = Object.values(tables?.controllers ?? {})
+      .filter((each) => each.controller === name && keys.has(each.key) && now - each.at < RECENT)
+      .sort((a, b) => b.at - a.at)[0];
+    const isOff = manager.off.includes(name);
+    const runs = manager.works && !isOff;
+    const kind = NAMES.find((each) => each.toLowerCase() === name) ?? name;
+    const title = [t('{kind} controller', { kind }), kind];
+    const doing = isOff
+      ? t('switched off')
+      : !runs
+        ? t('does not run')
+        : plan
+          ? stepWords(plan.steps)
+          : t('watches');
+    canvas.describe(`${title[0]}: ${[doing].flat()[0]}.`);
+    tile(canvas, `controllers/${name}`, cells[index + 1], {
+      icon: runs ? RefreshCw : CircleOff,
+      title,
+      detail: doing,
+      detailColor: runs ? 'soft' : 'fail',
+      tone: runs ? 'controller-manager' : 'fail',
+      className: classes('loop', !runs && 'dashed', runs && now - plan?.at < 2e6 && 'active'),
+    });
+  });
+}

@@ -1,0 +1,157 @@
+/** Several workloads, compact: a frame for each namespace, and in it a card for each workload. */
+import { Folder } from 'lucide';
+import { t } from '../../i18n.js';
+import { joinLabel } from '../../stage/tag.js';
+import { grid } from '../kit/boxes.js';
+import { icon } from '../kit/icons.js';
+import { podGrid } from '../kit/pods.js';
+import { card } from '../kit/shapes.js';
+import { drawSlot, measure, objectCard, slotsOf } from './cards.js';
+import { countReady, isCustom, podsBelow, relatedTo } from './model.js';
+import { countsOf, deletionLines, endpointCount, endpointsOf, linesOf, refusalLines } from './words.js';
+
+const GAP = 8; // px
+const HEADER = 32;
+const CARDS_MAX = 40; // of one namespace
+const POD_HEIGHTS = [62, 48, 26];
+
+/** The namespaces with their cards. Objects without a namespace come first. */
+function groupsOf(model, names) {
+  const isShown = (item) =>
+    item.kind !== 'Namespace' &&
+    (model.roots.includes(item) ||
+      isCustom(item) ||
+      (item.deleting && !item.owner) ||
+      (item.targets?.length === 0 && item.selector) ||
+      /^(ResourceQuota|PodDisruptionBudget|.*WebhookConfiguration)$/.test(item.kind));
+  const items = model.items.filter(isShown);
+  const ending = model.items.filter((item) => item.kind === 'Namespace' && item.deleting);
+  const all = new Set([...items.map((item) => item.namespace), ...ending.map((item) => item.name)]);
+  return (names ?? [...all]).map((name) => ({
+    name,
+    namespace: model.byReference.get(`object/namespaces/${name}`),
+    items: items.filter((item) => item.namespace === name).slice(0, CARDS_MAX),
+  }));
+}
+
+/** The short form of a workload: its count, its Service, and what is wrong. */
+function summaryOf({ input }, model, root) {
+  const ready = countReady(podsBelow(root));
+  const service = relatedTo(model, root).find((item) => item.kind === 'Service');
+  const endpoints = service && endpointsOf(input.projection, `${root.namespace}/${service.name}`).ready;
+  const count = t('{ready} of {count} ready', { ready, count: root.wants });
+  const counts = countsOf(root, input.now);
+  const line =
+    root.kind === 'Job'
+      ? counts && { text: [`${counts.wants} · ${counts.has}`, counts.has], color: counts.color }
+      : {
+          text: endpoints ? [`${count} · Service: ${endpointCount(endpoints.length)}`, count] : count,
+          color: counts?.color,
+          bold: ready < root.wants,
+        };
+  if (!counts) return linesOf(root, input);
+  const refused = [root, ...root.children].find((item) => item.refusal) ?? root;
+  return [line, ...refusalLines(refused), ...deletionLines(root, input.now)];
+}
+
+/** Place frames and cards in `columns` columns, with `podHeight` px for the pods of a workload. */
+function arrange(canvas, model, groups, columns, podHeight, top) {
+  const { area } = canvas;
+  const pitch = (area.width + GAP) / columns;
+  let [column, y, bottom] = [0, top, top];
+  const frames = groups.map((group) => {
+    const span = Math.min(Math.max(group.items.length, 1), columns);
+    if (column + span > columns) [column, y] = [0, bottom + GAP];
+    const box = { x: area.x + column * pitch, y, width: span * pitch - GAP, height: HEADER };
+    const cells = grid({ x: box.x + GAP, y, width: box.width - 2 * GAP }, span, { height: 0, gap: GAP });
+    const cards = [];
+    for (let first = 0; first < group.items.length; first += span) {
+      const row = group.items.slice(first, first + span).map((item, index) => {
+        const isRoot = model.roots.includes(item);
+        const measured = measure(
+          canvas,
+          item,
+          cells[0].width,
+          isRoot ? summaryOf(canvas, model, item) : null,
+        );
+        const height = measured.height + (isRoot ? podHeight + GAP : 0);
+        return { measured, isRoot, x: cells[index].x, y: y + box.height, height };
+      });
+      const height = Math.max(...row.map((each) => each.height));
+      cards.push(...row.map((each) => ({ ...each, height })));
+      box.height += height + GAP;
+    }
+    column += span;
+    bottom = Math.max(bottom, y + box.height);
+    return { ...group, box, cards };
+  });
+  return { frames, bottom, podHeight };
+}
+
+/** Draw some namespaces, or all, as large as `height` allows. Returns where they end. */
+export function drawOverview(canvas, model, names, top, height) {
+  const groups = groupsOf(model, names);
+  const count = groups.reduce((sum, group) => sum + Math.max(group.items.length, 1), 0);
+  const columnsOf = (least) => Math.max(Math.floor(canvas.area.width / least), 1);
+  const tries = [
+    [count <= 2 ? Math.min(columnsOf(290), 2) : columnsOf(290), POD_HEIGHTS[0]],
+    [columnsOf(290), POD_HEIGHTS[1]],
+    [columnsOf(290), POD_HEIGHTS[2]],
+    [columnsOf(220), POD_HEIGHTS[2]],
+    [columnsOf(180), POD_HEIGHTS[2]],
+  ];
+  let chosen;
+  for (const [columns, podHeight] of tries) {
+    const next = arrange(canvas, model, groups, columns, podHeight, top);
+    if (!chosen || next.bottom < chosen.bottom) chosen = next;
+    if (chosen.bottom <= top + height) break;
+  }
+  for (const frame of chosen.frames) {
+    drawFrame(canvas, frame);
+    for (const each of frame.cards) drawCard(canvas, each, chosen.podHeight);
+  }
+  if (groups.length) return chosen.bottom;
+  canvas.label('empty', [canvas.area.x, top + 14], t('No workloads yet.'), { color: 'soft' });
+  return top + 30;
+}
+
+function drawFrame(canvas, { name, namespace, box }) {
+  const titles = name ? [t('Namespace {name}', { name }), name] : [t('Whole cluster')];
+  const state = namespace?.deleting ? 'Terminating' : '';
+  const label = joinLabel(titles[0], state);
+  const options = {
+    layer: /** @type {const} */ ('back'),
+    reference: namespace?.reference,
+    label,
+    tone: state ? 'wait' : 'plain',
+    className: state ? 'tinted dashed' : 'group',
+  };
+  canvas.describe(`${label}.`);
+  card(canvas, `namespaces/${name}`, box, options, () => [
+    icon(Folder, 12, 9, 15),
+    canvas.text(34, 17, titles, { bold: true, width: box.width - (state ? 130 : 44) }),
+    canvas.text(box.width - 12, 17, state, { bold: true, color: 'wait', anchor: 'end' }),
+  ]);
+}
+
+function drawCard(canvas, { measured, isRoot, x, y, height }, podHeight) {
+  const { item, width } = measured;
+  if (!isRoot) {
+    objectCard(canvas, measured, [x, y], { height });
+    return;
+  }
+  objectCard(canvas, measured, [x, y], { height, layer: 'back', act: `scene:objects:${item.reference}` });
+  const room = { x: x + GAP, y: y + height - GAP - podHeight, width: width - 2 * GAP, height: podHeight };
+  const slots = slotsOf(item);
+  const longest = Math.max(0, ...slots.map(({ pod }) => pod?.row.app.length ?? 0));
+  const fitting = Math.floor((room.width + 6) / (Math.max(longest * 7 + 34, podHeight > 48 ? 84 : 62) + 6));
+  if (slots.length > fitting) {
+    const pods = podsBelow(item).map((pod) => /** @type {[string, any]} */ ([pod.key, pod.row]));
+    podGrid(canvas, item.reference, pods, room);
+    return;
+  }
+  const columns = Math.min(fitting, Math.max(slots.length, podHeight > 40 ? 3 : 1));
+  grid(room, slots.length, { columns, height: podHeight, gap: 6 }).forEach((box, index) =>
+    drawSlot(canvas, slots[index], box, `vacant/${item.reference}/${index}`),
+  );
+}

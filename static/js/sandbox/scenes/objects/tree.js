@@ -1,0 +1,249 @@
+/** One workload, large: its owners, its pods, and below them the objects that the pods use or serve. */
+import { Users } from 'lucide';
+import { t } from '../../i18n.js';
+import { rowOf } from '../../state/projection.js';
+import { bottomOf, centreOf, clamp, columnsFor, curve, grid, inset, port, rightOf } from '../kit/boxes.js';
+import { icon } from '../kit/icons.js';
+import { POD_HEIGHT_WITH_STATE, podGrid } from '../kit/pods.js';
+import { arrow, card } from '../kit/shapes.js';
+import { drawSlot, measure, objectCard, slotsOf } from './cards.js';
+import { podsBelow, relatedTo } from './model.js';
+import { endpointsOf } from './words.js';
+
+const GAP = 12; // px
+const SLOT_MIN = 80;
+const CROWD_HEIGHT = 104; // of the frame around pods that do not fit into a row
+const NOTE = 20;
+const CALLER_WIDTH = 130;
+/** Service of the sample shop → its hop in the table `traffic`. */
+const HOPS = { 'shop/web': 'users>web', 'shop/api': 'web>api', 'shop/db': 'api>db' };
+
+const tallest = (cards) => Math.max(0, ...cards.map((each) => each.height));
+
+/** Boxes of some widths in a row, in the middle of an area. */
+function centred(area, y, widths, height, gap) {
+  let x = area.x + (area.width - widths.reduce((sum, width) => sum + width + gap, -gap)) / 2;
+  return widths.map((width) => {
+    x += width + gap;
+    return { x: Math.round(x - width - gap), y, width: Math.floor(width), height };
+  });
+}
+
+/** The ReplicaSets or Jobs that are drawn: those with pods, then the newest. */
+function ownersOf(root, most) {
+  const rank = (item) => Number(item.pods.length > 0 || (item.kind === 'ReplicaSet' && item.wants > 0));
+  const chosen = root.children.toSorted((a, b) => rank(a) - rank(b)).slice(-most);
+  return root.children.filter((child) => chosen.includes(child));
+}
+
+/** What stands below a pod: the node of a DaemonSet's pod, the pause before the next attempt of a Job. */
+function noteOf(owner, slots, index) {
+  const { pod } = slots[index];
+  if (owner.kind === 'DaemonSet') return pod?.row.node;
+  const before = slots[index - 1]?.pod;
+  if (owner.kind !== 'Job' || before?.row.phase !== 'Failed' || !before.finished) return '';
+  const seconds = Math.floor((pod.row.created - before.finished) / 1e6);
+  return seconds > 0 ? [t('retry after {seconds} s', { seconds }), `+${seconds} s`] : '';
+}
+
+/** Draw the tree from `top`, as near to `height` as it allows. Returns where it ends. */
+export function drawTree(canvas, model, root, top, height) {
+  const { area, isPhone } = canvas;
+  const related = relatedTo(model, root);
+  const quotas = model.items.filter(
+    (item) => item.kind === 'ResourceQuota' && item.namespace === root.namespace,
+  );
+  const claims = related.filter((item) => item.kind === 'PersistentVolumeClaim');
+  const children = ownersOf(root, area.width < 860 ? 2 : 3);
+  const owners = children.length ? children : [root];
+  const slots = owners.map((owner) => slotsOf(owner, root.claims?.length ? claims : []));
+  const columnGap = isPhone ? 8 : 28;
+  const weights = slots.map((each) => clamp(each.length, 3, isPhone || owners.length > 2 ? 3 : 5));
+  const unit = (area.width - columnGap * (owners.length - 1)) / weights.reduce((a, b) => a + b);
+  const columns = centred(
+    area,
+    0,
+    weights.map((weight) => weight * unit),
+    0,
+    columnGap,
+  );
+  const pitches = columns.map((column, index) => (column.width + 6) / Math.max(slots[index].length, 1));
+  const isCrowded = pitches.map((pitch) => pitch < SLOT_MIN + 6);
+
+  // The claims of a StatefulSet stand below their pods, and leave no room for anything else there.
+  const paired = pitches[0] >= 118 ? slots[0].flatMap((slot) => slot.claim ?? []) : [];
+  const isLinked = (item) => item.kind === 'Service' || !item.targets;
+  const linked = paired.length ? paired : related.filter(isLinked).slice(0, isPhone ? 2 : 3);
+  const others = [...quotas, ...related.filter((item) => !linked.includes(item))];
+  const rootWidth = isPhone ? area.width : 340;
+  const sideWidth = Math.min((area.width - rootWidth) / 2 - 24, 290);
+  const sides = others.splice(0, sideWidth >= 220 ? 2 : 0).map((item) => measure(canvas, item, sideWidth));
+  const pitchMax = paired.length ? 226 : 144;
+  const hasCaller = !paired.length && linked.length === 1 && hopOf(canvas, linked[0]);
+  const linkedWidth = paired.length
+    ? Math.min(pitches[0], pitchMax) - 8
+    : Math.min((area.width + GAP - (hasCaller ? CALLER_WIDTH : 0)) / linked.length - GAP, 290);
+
+  const head = measure(canvas, root, rootWidth);
+  const middle = children.map((child, index) => measure(canvas, child, Math.min(columns[index].width, 340)));
+  const below = linked.map((item) => measure(canvas, item, linkedWidth));
+  const hasNotes = owners.some((owner) => /^(DaemonSet|Job)$/.test(owner.kind));
+  const podsHeight = isCrowded.includes(true) ? CROWD_HEIGHT : POD_HEIGHT_WITH_STATE + (hasNotes ? NOTE : 0);
+  const levels = [tallest([head, ...sides]), tallest(middle), podsHeight, tallest(below)].filter(Boolean);
+  const spare = height - levels.reduce((a, b) => a + b) - (others.length ? 90 : 0);
+  const gap = Math.floor(clamp(spare / (levels.length - 1), 24, 64));
+
+  const rootBox = objectCard(canvas, head, [area.x + (area.width - rootWidth) / 2, top]);
+  sides.forEach((side, index) => {
+    const box = objectCard(canvas, side, [index ? rightOf(area) - sideWidth : area.x, top]);
+    const ends = index ? [rightOf(rootBox), box.x] : [rightOf(box), rootBox.x];
+    arrow(
+      canvas,
+      `beside/${side.item.reference}`,
+      ends.map((x) => [x, top + 22]),
+      { end: 'none', dashed: true },
+    );
+  });
+  let y = top + levels[0] + gap;
+  const ownerBoxes = middle.map((each, index) => {
+    const box = objectCard(canvas, each, [centreOf(columns[index])[0] - each.width / 2, y]);
+    const from = port(rootBox, 'bottom', (index + 1) / (middle.length + 1));
+    arrow(canvas, `owns/${each.item.reference}`, curve(from, port(box, 'top')), { end: 'none' });
+    return box;
+  });
+  if (middle.length) y += tallest(middle) + gap;
+  canvas.birthplace = centreOf(ownerBoxes.at(-1) ?? rootBox);
+
+  const placed = owners.flatMap((owner, index) => {
+    const column = { ...columns[index], y, height: podsHeight };
+    const from = port(ownerBoxes[index] ?? rootBox, 'bottom');
+    return isCrowded[index]
+      ? drawCrowd(canvas, owner, from, column)
+      : drawRow(canvas, owner, from, column, slots[index], Math.min(pitches[index], pitchMax));
+  });
+  y += podsHeight;
+  if (below.length) {
+    y += gap;
+    const room = isPhone && hasCaller ? { ...area, x: area.x + CALLER_WIDTH / 2 } : area;
+    const cells = centred(
+      room,
+      y,
+      below.map(() => linkedWidth),
+      0,
+      GAP,
+    );
+    below.forEach((each, index) => {
+      const above = placed.find((slot) => slot.claim === each.item);
+      const x = paired.length ? centreOf(above.box)[0] - linkedWidth / 2 : cells[index].x;
+      const box = objectCard(canvas, each, [x, y]);
+      if (each.item.kind === 'Service') drawEndpoints(canvas, each.item, box, placed);
+      else drawUses(canvas, each.item, box, placed);
+      if (hasCaller) drawCaller(canvas, hasCaller, box);
+    });
+    y += tallest(below);
+  }
+  const perRow = columnsFor(area.width, 4, 220);
+  for (let first = 0; first < Math.min(others.length, 8); first += perRow) {
+    const cells = grid({ ...area, y: y + GAP }, perRow, { height: 0 });
+    const cards = others.slice(first, first + perRow).map((item) => measure(canvas, item, cells[0].width));
+    cards.forEach((each, index) => objectCard(canvas, each, [cells[index].x, cells[index].y]));
+    y += GAP + tallest(cards);
+  }
+  return y;
+}
+
+/** Pods side by side, each with a line from its owner. Returns the slots with their boxes. */
+function drawRow(canvas, owner, from, column, slots, pitch) {
+  const width = Math.min(pitch - 6, 132);
+  const boxes = centred(
+    column,
+    column.y,
+    slots.map(() => width),
+    POD_HEIGHT_WITH_STATE,
+    pitch - width,
+  );
+  return slots.map((slot, index) => {
+    const box = boxes[index];
+    const key = slot.pod?.key ?? `${owner.reference}/${index}`;
+    drawSlot(canvas, slot, box, `vacant/${key}`);
+    if (slot.pod || slot.empty === 'missing')
+      arrow(canvas, `owns/${key}`, curve(from, port(box, 'top')), { end: 'none', dashed: !slot.pod });
+    const note = noteOf(owner, slots, index);
+    const style = { size: 12, color: 'soft', anchor: 'middle', width: pitch - 4 };
+    if (note) canvas.label(`note/${key}`, [centreOf(box)[0], bottomOf(box) + 12], note, style);
+    return { ...slot, box: note ? { ...box, height: box.height + NOTE } : box };
+  });
+}
+
+/** Many pods in one frame. */
+function drawCrowd(canvas, owner, from, box) {
+  const pods = podsBelow(owner);
+  card(canvas, `crowd/${owner.reference}`, box, { layer: 'back', className: 'group' });
+  podGrid(
+    canvas,
+    owner.reference,
+    pods.map((pod) => [pod.key, pod.row]),
+    inset(box, 6),
+  );
+  arrow(canvas, `owns/crowd/${owner.reference}`, curve(from, port(box, 'top')), { end: 'none' });
+  return pods.map((pod) => ({ pod, box }));
+}
+
+/** The first slot of each box. */
+const distinct = (slots) => slots.filter((slot, index) => slots[index - 1]?.box !== slot.box);
+
+function drawEndpoints(canvas, service, box, placed) {
+  const { ready, stale } = endpointsOf(canvas.input.projection, `${service.namespace}/${service.name}`);
+  const lost = placed.filter((slot) => !slot.pod).slice(0, stale.length);
+  const targets = distinct(placed.filter((slot) => ready.includes(slot.pod?.key) || lost.includes(slot)));
+  targets.forEach(({ pod, box: target }, index) => {
+    const points = curve(port(box, 'top', (index + 1) / (targets.length + 1)), port(target, 'bottom'));
+    arrow(canvas, `endpoint/${service.reference}/${pod?.key ?? index}`, points, {
+      tone: pod ? `app${pod.row.hue}` : 'fail',
+      end: pod ? 'head' : 'cross',
+      flows: Boolean(hopOf(canvas, service)),
+    });
+  });
+}
+
+function drawUses(canvas, item, box, placed) {
+  for (const slot of distinct(placed.filter(({ pod }) => pod?.uses.includes(item.reference)))) {
+    const points = curve(port(slot.box, 'bottom', 0.5), port(box, 'top'));
+    arrow(canvas, `uses/${slot.pod.key}/${item.reference}`, points, {
+      end: 'none',
+      dashed: true,
+      tone: 'plain',
+    });
+  }
+}
+
+/** The hop that leads to a Service, if the shop has had requests there. */
+function hopOf(canvas, item) {
+  const hop = item.kind === 'Service' && HOPS[`${item.namespace}/${item.name}`];
+  return hop && rowOf(canvas.input.projection, 'traffic', hop) ? hop : '';
+}
+
+/** Who sends requests to a Service, and how many of the visitors' requests fail. */
+function drawCaller(canvas, hop, service) {
+  const failing = 100 - (rowOf(canvas.input.projection, 'metrics', 'shop')?.success ?? 100);
+  const name = hop.startsWith('users') ? t('visitors') : t('from {name}', { name: hop.split('>')[0] });
+  const box = { x: service.x - CALLER_WIDTH, y: service.y + 2, width: 76, height: 60 };
+  const tone = failing ? 'fail' : 'plain';
+  canvas.shape('caller', box, { tone }, () => [
+    icon(Users, 28, 2, 20),
+    canvas.text(38, 33, name, { size: 12, color: 'soft', anchor: 'middle' }),
+    failing > 0 &&
+      canvas.text(38, 50, t('{failing} % fail', { failing }), {
+        size: 12,
+        bold: true,
+        color: 'fail',
+        anchor: 'middle',
+      }),
+  ]);
+  arrow(
+    canvas,
+    'caller/requests',
+    [rightOf(box) - 8, service.x].map((x) => [x, box.y + 18]),
+    { tone, flows: true },
+  );
+}

@@ -53,8 +53,12 @@ class Stage:
 
     def wait_until_live(self) -> "Stage":
         """Return when the first picture is drawn."""
-        self.page.locator("[data-stage]:not(.loading) [data-see^='machines/worker-']").first.wait_for()
+        self.page.locator("[data-stage]:not(.loading) .things [data-see]").first.wait_for()
         return self
+
+    def wait_for_scene(self, name: str) -> None:
+        """Return when that scene is drawn with its own rows."""
+        self.root.locator(f"[data-scene='{name}'][data-subject$='true']").wait_for()
 
     @property
     def now(self) -> float:
@@ -149,6 +153,8 @@ class Stage:
     def menu(self, machine: str) -> Locator:
         """Open the fault menu of a machine by clicking its title."""
         menu = self.root.locator("[data-part='menu']")
+        if not self.thing(f"machines/{machine}").count():
+            self.press("scene:cluster")
         for _ in range(CLICKS):
             self.thing(f"machines/{machine}").locator(".frame").click(position={"x": 20, "y": 10})
             with suppress(AssertionError):

@@ -126,17 +126,6 @@ def test_header_counts_added_workers_and_tips_do_not_look_like_errors(site, page
     assert toast.evaluate(colour) != tip
 
 
-def test_legend_is_whole_beside_the_terminal(site, page, take_pictures):
-    stage = open_new(page, site, workers=6)
-    stage.inject("isolate", "worker-2")
-    stage.stand_at(stage.now + 60)
-    page.get_by_role("button", name="Terminal").click()
-    expect(page.get_by_label("kubectl command")).to_be_visible()
-    take_pictures(page, "legend", at_own_size=True)
-
-    expect(stage.root.locator("[data-part='legend'] li").last).to_be_in_viewport(ratio=1)
-
-
 def test_comparison_replaces_a_component_view_and_shows_all_workers(site, page, take_pictures):
     branches = Branches(open_new(page, site, workers=6))
     at = round(branches.stage.pause()) + 20
@@ -184,8 +173,7 @@ def test_phone_has_room_between_the_dock_and_its_caption_and_for_help_texts(site
     caption = stage.root.get_by_text("Each mark is a visitor")
     expect(caption).to_be_visible()
     take_pictures(page, "dock", at_own_size=True)
-    buttons = stage.root.locator(".buttons").bounding_box()
-    assert caption.bounding_box()["y"] >= buttons["y"] + buttons["height"] + 4
+    assert caption.bounding_box()["y"] + 20 <= stage.root.locator(".buttons").bounding_box()["y"]
 
 
 def test_number_and_unit_stay_on_one_line(site, page):

@@ -13,7 +13,7 @@ MOVING = """() => document.getAnimations().filter((one) => one.playState === 'ru
   .filter((frame) => frame.transform && frame.transform !== 'none').length"""
 
 
-def test_reduced_motion_numbers_messages_and_only_fades(site: Server, new_page):
+def test_reduced_motion_lists_messages_and_animates_nothing(site: Server, new_page):
     page = new_page(reduced_motion="reduce")
     page.add_init_script(
         """globalThis.played = [];
@@ -22,19 +22,14 @@ def test_reduced_motion_numbers_messages_and_only_fades(site: Server, new_page):
     )
     stage = open_new(page, site)
     stage.thing("components/worker-1/kubelet").click()
-    numbers = stage.root.locator(".flight text")
-    numbers.first.wait_for()
     expect(stage.root.locator("[data-part='steps']")).to_contain_text("1 ")
-    assert all(text.isdigit() for text in numbers.all_text_contents())
     stage.inject("power_off", "worker-2")
     stage.run_at(60)
     expect(stage.belief("worker-2")).to_contain_text("Unknown")
     stage.until("() => [...document.querySelectorAll('[data-see^=\"pods/\"]')].length > 7")
 
     assert page.evaluate(MOVING) == 0
-    played = page.evaluate("() => played")
-    assert played and all("transform" not in frames for frames, _ in played), "something travelled"
-    assert max(duration for _, duration in played) <= 160, "cross-fades take 150 ms"
+    assert page.evaluate("() => played") == []
 
 
 def test_forced_colours_keep_outlines_and_pressed_states(site: Server, new_page):
@@ -43,7 +38,7 @@ def test_forced_colours_keep_outlines_and_pressed_states(site: Server, new_page)
     stage.inject("power_off", "worker-2")
     expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
     painted = page.evaluate(
-        """() => [...document.querySelectorAll('.stage .machine .frame, .stage .pod .face')].map((one) => getComputedStyle(one)).every((style) =>
+        """() => [...document.querySelectorAll('.stage :is(.host, .pod) > .frame')].map((one) => getComputedStyle(one)).every((style) =>
           style.stroke !== 'none' && style.stroke !== style.fill)"""
     )
 

@@ -6,11 +6,11 @@ import { t } from '../i18n.js';
 import { pointAlong } from '../scenes/kit/boxes.js';
 import { widthOf } from '../scenes/kit/canvas.js';
 import { COMPONENTS } from '../scenes/kit/icons.js';
+import { anyMachine, routeBetween } from '../scenes/kit/routes.js';
 import { isQuiet } from './motion.js';
 import { render } from './svg.js';
 import { classes, tag, truncate } from './tag.js';
 
-/** @import { Point } from '../scenes/kit/boxes.js' */
 /** @import { Page } from '../state/page.js' */
 
 const AT_ONCE_MAX = 12;
@@ -21,18 +21,6 @@ const TRAVELS = 900;
 const STEPS_SHOWN = 2000;
 
 let steppedAt = -Infinity;
-
-const anyMachine = (address) => address.replace(/^[^/]+/, '*');
-
-/**
- * @param {Record<string, Point[]>} routes
- * @param {string} from
- * @param {string} to
- */
-export const routeBetween = (routes, from, to) =>
-  [from, anyMachine(from)]
-    .flatMap((one) => [to, anyMachine(to)].map((other) => routes[`${one}>${other}`]))
-    .find(Boolean);
 
 /**
  * @param {Page} page

@@ -1,0 +1,43 @@
+"""The steps after a command, and the holders of the Leases."""
+
+from k8sarch.explain.scenes import SCENES
+from k8sarch.sandbox.web.trial import Trial
+
+CREATE = "kubectl create deployment hello --image=shop/web"
+
+
+def tables_after(*lines: str, hides: bool = False) -> dict:
+    cluster = Trial({"seed": 7}, None, lines, {}).sandbox.cluster
+    return SCENES["cluster"](cluster, "", hides=hides)
+
+
+def requests_after(*lines: str) -> list[str]:
+    steps = sorted(tables_after(*lines)["steps"].items(), key=lambda step: step[1]["number"])
+    return [f"{key}: {row['request'].partition(' to ')[0]}" for key, row in steps]
+
+
+def test_new_cluster_has_leaders_and_no_steps():
+    tables = tables_after("run 5s")
+
+    assert tables["steps"] == {}
+    assert set(tables["leases"]) == {"scheduler", "controller-manager"}
+
+
+def test_steps_of_a_deployment_stay_while_the_learner_only_reads():
+    assert requests_after(CREATE, "run 5s", "kubectl get pods", "run 1s") == [
+        "kubectl: create Deployment",
+        "etcd: store",
+        "controller-manager: create Pod",
+        "scheduler: bind",
+        "kubelet: a pod for this node",
+    ]
+
+
+def test_fault_replaces_the_steps_of_the_command_before_it():
+    steps = requests_after(CREATE, "run 5s", "fault power_off machine=worker-2", "run 70s")
+
+    assert steps == ["controller-manager: taint worker-2", "etcd: store"]
+
+
+def test_work_of_a_kubelet_is_not_told_if_machines_are_hidden():
+    assert "kubelet" not in tables_after(CREATE, "run 5s", hides=True)["steps"]

@@ -1,0 +1,121 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import { draw } from '../../static/js/sandbox/scenes/cluster/index.js';
+import { overlaps, rightOf } from '../../static/js/sandbox/scenes/kit/boxes.js';
+import { HEALTHY, NODE_LOST, withTables } from './support.js';
+
+const [POD] = Object.values(HEALTHY.tables.pods);
+
+const drawingOf = (projection, options = {}) =>
+  draw({
+    projection,
+    tables: null,
+    focus: '',
+    now: projection.at,
+    width: 960,
+    height: 690,
+    viewer: {},
+    ...options,
+  });
+
+const wordsOf = ({ texts }) => texts.map(({ text }) => text).join(' | ');
+
+/** The recorded shop with other numbers of machines and pods. */
+function resized(controlPlanes, workers, pods = 7) {
+  const { machines } = HEALTHY.tables;
+  const copies = (count, nameOf, rowOf) =>
+    Object.fromEntries(Array.from({ length: count }, (_, index) => [nameOf(index + 1), rowOf(index)]));
+  return withTables(HEALTHY, {
+    machines: {
+      ...copies(
+        controlPlanes,
+        (number) => `cp-${number}`,
+        () => machines['cp-1'],
+      ),
+      ...copies(
+        workers,
+        (number) => `worker-${number}`,
+        () => machines['worker-1'],
+      ),
+    },
+    pods: copies(
+      pods,
+      (number) => `shop/app${number % 3}-${number}`,
+      (index) => ({ ...POD, app: `app${(index + 1) % 3}`, node: `worker-${(index % workers) + 1}` }),
+    ),
+  });
+}
+
+for (const width of [340, 390, 700, 960, 1600])
+  for (const [controlPlanes, workers, pods] of [
+    [1, 1, 0],
+    [3, 4, 7],
+    [3, 6, 40],
+    [5, 8, 200],
+  ])
+    for (const focus of ['', 'control-plane'])
+      test(`${controlPlanes} + ${workers} machines and ${pods} pods fit into ${width} px (${focus})`, () => {
+        const projection = resized(controlPlanes, workers, pods);
+        const { places, texts } = drawingOf(projection, { width, focus, viewer: { mayAct: true } });
+
+        for (const table of ['machines', 'pods'])
+          for (const key of Object.keys(projection.tables[table])) assert.ok(places[`${table}/${key}`], key);
+        for (const [index, one] of texts.entries()) {
+          assert.ok(one.x >= 0 && rightOf(one) <= width, one.text);
+          for (const other of texts.slice(index + 1))
+            assert.ok(!overlaps(one, other), `${one.text}, ${other.text}`);
+        }
+      });
+
+test('two hundred pods are drawn as groups with their numbers', () => {
+  const counts = drawingOf(resized(3, 4, 200)).trees.map(({ attributes }) => attributes['data-count'] ?? 0);
+
+  assert.equal(
+    counts.reduce((sum, count) => sum + count),
+    200,
+  );
+  assert.equal(counts.filter(Boolean).length, 12);
+});
+
+test('a lost worker shows what is true beside what the cluster believes', () => {
+  const drawing = drawingOf(NODE_LOST);
+
+  assert.match(wordsOf(drawing), /no power.*Unknown.*unreachable/);
+  assert.ok(drawing.description.includes('worker-2: no power. Pods: 2.'));
+});
+
+test('the control plane is drawn as one machine until its machines differ', () => {
+  const { machines } = HEALTHY.tables;
+  const broken = withTables(HEALTHY, {
+    machines: { ...machines, 'cp-2': { ...machines['cp-2'], power: false } },
+  });
+
+  assert.match(wordsOf(drawingOf(HEALTHY)), /drawn as one/);
+  assert.match(wordsOf(drawingOf(broken)), /cp-2 \| no power.*load balancer/);
+});
+
+test('a step is a numbered arrow with its request', () => {
+  const scheduler = {
+    number: 4,
+    address: 'cp-2/scheduler',
+    request: 'bind to worker-3',
+    result: 'chose worker-3',
+    change: 9,
+  };
+
+  assert.match(wordsOf(drawingOf(HEALTHY, { tables: { steps: { scheduler } } })), /4 \| bind to worker-3/);
+});
+
+test('a pod without a node waits above the workers', () => {
+  const pods = { 'shop/x': { ...POD, node: '', phase: 'Pending', ready: false, word: 'Pending' } };
+  const { places } = drawingOf(withTables(HEALTHY, { pods }));
+
+  assert.ok(places['pods/shop/x'].y < places['machines/worker-1'].y);
+});
+
+test('the machines are drawn before the first projection arrives', () => {
+  const projection = { at: 0, number: 0, tables: { machines: HEALTHY.tables.machines } };
+
+  assert.ok(drawingOf(projection).places['machines/worker-4']);
+});

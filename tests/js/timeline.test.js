@@ -93,7 +93,7 @@ test('the recorded future and the branches are drawn and labelled', () => {
   assert.equal(svg.attributes['aria-valuetext'], 'At 100.0 s, in the past; the record ends at 200.0 s');
   assert.equal(withClass('veil').length, 1);
   assert.deepEqual(
-    withClass('point').map((point) => textsOf(point)[0]),
+    withClass('point tone-kubelet').map((point) => textsOf(point)[0]),
     ['1:40 worker-2 is Ready again.'],
   );
   assert.deepEqual(

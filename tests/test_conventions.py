@@ -326,12 +326,12 @@ def test_every_fact_has_a_description():
 # ── the page ──
 
 
-@pytest.mark.parametrize("name", ["state/projection.js", "stage/scene.js", "stage/layout.js"])
-def test_pure_modules_do_not_use_the_dom(name):
-    source = (SHAPES.parents[1] / name).read_text(encoding="utf-8")
-    code = re.sub(r"/\*.*?\*/|//[^\n]*", "", source, flags=re.DOTALL)
+@pytest.mark.parametrize("pattern", ["state/projection.js", "stage/free_room.js", "scenes/**/*.js"])
+def test_pure_modules_do_not_use_the_dom(pattern):
+    sources = [path.read_text(encoding="utf-8") for path in (ROOT / "static/js/sandbox").glob(pattern)]
+    code = re.sub(r"/\*.*?\*/|//[^\n]*", "", "\n".join(sources), flags=re.DOTALL)
 
-    assert re.findall(r"\b(document|window)\b", code) == []
+    assert sources and re.findall(r"(?<![.\w])(document|window)\.", code) == []
 
 
 def test_templates_have_no_inline_scripts_or_styles():

@@ -1,9 +1,10 @@
 """The rows of the Cluster scene.
 
-steps   what each part has done because of the learner's last command. The key is "kubectl", "etcd",
-        "controller-manager", "scheduler" or "kubelet". A row has `number` (who acted first), `address`,
-        `request` (a few words for its arrow), `result` (a few for its tile), and `change`.
-leases  by program, the machine that the Lease names as the leader (`holder`)
+- `steps`: what each part has done because of the learner's last command. The key is "kubectl", "etcd",
+  "controller-manager", "scheduler" or "kubelet". A row has `number` (who acted first), `address`, `request`
+  (a few words for its arrow), `result` (a few for its tile), and `change`.
+- `tolerations`: by node with a NoExecute taint, the shortest time for which a pod tolerates it (`seconds`).
+- `leases`: by program, the machine that the Lease names as the leader (`holder`).
 """
 
 from collections.abc import Iterator
@@ -18,6 +19,7 @@ from k8sarch.explain.view import ClusterView
 
 CHANGES_MAX = 1_500  # a command that is further back has no steps
 NAME_MAX = 40
+TAINTS_MAX = 20
 LEASES = {"scheduler": "kube-scheduler", "controller-manager": "kube-controller-manager"}
 WORKLOADS = ("deployments", "replicasets", "statefulsets", "daemonsets", "jobs", "pods")
 PAST = {"create": "created", "delete": "deleted", "scale": "scaled", "taint": "tainted"}
@@ -36,8 +38,29 @@ def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
     holders = {program: view.holder(lease) for program, lease in LEASES.items()}
     return {
         "steps": _steps(_effects_of_last_command(cluster, hides)),
+        "tolerations": _tolerations(view),
         "leases": {program: {"holder": each.partition("/")[0]} for program, each in holders.items() if each},
     }
+
+
+def _tolerations(view: ClusterView) -> dict[str, Row]:
+    """These are known as soon as the taint is stored, before the controller starts its timers."""
+    taints = {
+        node["metadata"]["name"]: taint
+        for node in view.objects("nodes")
+        for taint in node["spec"].get("taints", ())[:TAINTS_MAX]
+        if taint["effect"] == "NoExecute"
+    }
+    found: dict[str, Row] = {}
+    for pod in view.objects("pods") if taints else ():
+        node = pod["spec"].get("nodeName", "")
+        if node not in taints or "deletionTimestamp" in pod["metadata"]:
+            continue
+        for toleration in pod["spec"].get("tolerations", ())[:TAINTS_MAX]:
+            if toleration.get("key") == taints[node]["key"] and "tolerationSeconds" in toleration:
+                own = toleration["tolerationSeconds"]
+                found[node] = {"seconds": min(own, found.get(node, {}).get("seconds", own))}
+    return found
 
 
 def _effects_of_last_command(cluster: Cluster, hides: bool) -> list[Change]:

@@ -377,7 +377,8 @@ function paint() {
   drawn = '';
   paintPrediction();
   const saved = savedPrediction();
-  dispatch('sandbox:picks', saved?.shape ? { among: [], picked: saved.shape } : picksOf(strip()));
+  const right = verdict?.measured?.shape ? [verdict.measured.shape.value] : [];
+  dispatch('sandbox:picks', saved?.shape ? { among: [], picked: saved.shape, right } : picksOf(strip()));
   clearTimeout(hintTimer);
   const wait = Number(strip()?.dataset.hintWait ?? 0);
   if (wait) hintTimer = window.setTimeout(refresh, wait * 1000);

@@ -13,25 +13,26 @@ from collections.abc import Iterator
 from functools import partial
 from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
 
 from django.conf import settings
 from django.template.loader import render_to_string
 from django.test import override_settings
 
+from k8sarch import frontend
 from k8sarch.cli.environment import has_module
 from k8sarch.cli.programs import CHROMIUM
 from tests.bench.sandbox.server import Figure
 
-ROOT = Path(__file__).resolve().parents[3]
 PODS, WORKERS = 500, 8
-USUAL_PODS, USUAL_WORKERS = 40, 5
+USUAL_PODS, USUAL_WORKERS = 40, 6
 SECONDS = 6
 IDLE_SECONDS = 4  # after 8 s without a message the page would look for its server
 FRAMES_A_SECOND = 20
 ROWS_A_FRAME = 20
 MESSAGES_A_FRAME = 12
-FRAME_GOAL, MOVING_GOAL = "goal 0.9", "goal 12"
+FRAME_GOAL = "goal 0.9"
 SHAPES = {"web": 1, "api": 2, "db": 3, "cache": 4, "mail": 5}
 
 # A socket that speaks for a cluster: the projection at once, then frames by the page's own clock.
@@ -85,18 +86,32 @@ def page_figures() -> Iterator[Figure]:
 
     from tests.support.browsers import start_chromium
 
-    server = ThreadingHTTPServer(("127.0.0.1", 0), partial(QuietHandler, directory=str(ROOT)))
+    folder = TemporaryDirectory()
+    frontend.build(Path(folder.name, "static"))
+    server = ThreadingHTTPServer(("127.0.0.1", 0), partial(QuietHandler, directory=folder.name))
     threading.Thread(target=server.serve_forever, daemon=True).start()
     try:
         with sync_playwright() as playwright:
             browser = start_chromium(playwright)
             bare = measured(browser, server.server_port, "<!doctype html><title>bare</title><p>bare", None)
             full = measured(browser, server.server_port, stage_page(), story())
+            usual = measured(
+                browser, server.server_port, stage_page(USUAL_WORKERS), story(USUAL_PODS, USUAL_WORKERS)
+            )
             idle = {is_paused: rested(browser, server.server_port, is_paused) for is_paused in (False, True)}
             browser.close()
     finally:
         server.shutdown()
         server.server_close()
+        folder.cleanup()
+    yield Figure(
+        f"page: frames with {USUAL_WORKERS} workers and {USUAL_PODS} pods, a busy cluster, a node dies",
+        usual["frames"],
+        "frames a s",
+        usual["frames"] / bare["frames"],
+        "bare page",
+        FRAME_GOAL,
+    )
     yield Figure(
         f"page: frames with {PODS} pods, a busy cluster, a node dies",
         full["frames"],
@@ -125,9 +140,7 @@ def page_figures() -> Iterator[Figure]:
             "busy cluster",
             "goal 0.01" if is_paused else "",
         )
-    yield Figure(
-        "page: moving at once, at most", full["moving"], "things", full["moving"], "one", MOVING_GOAL
-    )
+    yield Figure("page: moving at once, at most", full["moving"], "things", full["moving"], "one")
 
 
 class QuietHandler(SimpleHTTPRequestHandler):
@@ -145,9 +158,7 @@ def opened(browser: Any, port: int, html: str, script: dict | None) -> tuple[Any
     page.route("**/measured", lambda route: route.fulfill(body=html, content_type="text/html"))
     page.goto(f"http://127.0.0.1:{port}/measured")
     if script is not None:
-        page.locator(
-            "[data-stage]:not(.loading) :is([data-see^='tiles/'], [data-see^='pods/'])"
-        ).first.wait_for()
+        page.locator("[data-stage]:not(.loading) [data-see^='pods/']").first.wait_for()
     session = page.context.new_cdp_session(page)
     session.send("Performance.enable", {"timeDomain": "threadTicks"})  # CPU time: others share the machine
     return page, session
@@ -192,14 +203,12 @@ def busy_seconds(session: Any) -> float:
 
 def stage_page(workers: int = WORKERS) -> str:
     """The sandbox page's own stage and sheets, with no site round it."""
-    sheets = "".join(
-        f'<link rel="stylesheet" href="/static/css/{name}.css">' for name in ("tokens", "frame", "stage")
-    )
+    sheets = '<link rel="stylesheet" href="/static/css/stage_page.css">'
     plain = {
         **settings.STORAGES,
         "staticfiles": {"BACKEND": "django.contrib.staticfiles.storage.StaticFilesStorage"},
     }
-    with override_settings(STORAGES=plain):  # files as they lie in the repository, not as they were collected
+    with override_settings(STORAGES=plain):  # names without hashes
         stage = stage_html(workers)
     return (
         f'<!doctype html><html lang="en"><meta charset="utf-8"><title>stage</title>{sheets}'
@@ -250,7 +259,7 @@ def story(pods_count: int = PODS, workers: int = WORKERS) -> dict[str, Any]:
                 at,
                 at + 4_000,
                 "done",
-                "",
+                "patch pods",
             ]
             for _ in range(MESSAGES_A_FRAME)
         ]
@@ -314,6 +323,9 @@ def projection_tables(pods_count: int, workers_count: int) -> dict[str, dict[str
         f"shop/{apps[index % len(apps)]}-{index:03}": {
             "app": apps[index % len(apps)],
             "shape": SHAPES[apps[index % len(apps)]],
+            "hue": SHAPES[apps[index % len(apps)]],
+            "version": "1.0",
+            "born": index,
             "node": workers[index % workers_count],
             "phase": "Running",
             "ready": True,

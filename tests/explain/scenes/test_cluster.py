@@ -39,5 +39,11 @@ def test_fault_replaces_the_steps_of_the_command_before_it():
     assert steps == ["controller-manager: taint worker-2", "etcd: store"]
 
 
+def test_tainted_node_has_the_toleration_of_its_pods():
+    tables = tables_after("fault power_off machine=worker-2", "run 70s")
+
+    assert tables["tolerations"] == {"worker-2": {"seconds": 300}}
+
+
 def test_work_of_a_kubelet_is_not_told_if_machines_are_hidden():
     assert "kubelet" not in tables_after(CREATE, "run 5s", hides=True)["steps"]

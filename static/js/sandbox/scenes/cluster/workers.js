@@ -142,12 +142,17 @@ function drawBelief(canvas, name, box) {
     ready === 'True' ? key.endsWith(`silence of ${name}`) : key.includes('eviction') && isOn(about),
   )?.[1];
   const duration = inMinutes(Math.ceil(Math.max(timer ? timer.due - now : now - (renewed ?? now), 0) / 1e6));
+  const seconds = canvas.input.tables?.tolerations?.[name]?.seconds;
+  const withoutTimer =
+    seconds === undefined
+      ? [t('last heartbeat {duration} ago', { duration }), t('silent for {duration}', { duration }), '']
+      : [t('pods tolerate this for {seconds} s', { seconds }), t('pods stay {seconds} s', { seconds }), ''];
   const next = !timer
-    ? [t('last heartbeat {duration} ago', { duration }), t('silent for {duration}', { duration }), '']
+    ? withoutTimer
     : ready === 'True'
       ? [t('Unknown in {duration}', { duration }), duration]
       : [t('evicts pods in {duration}', { duration }), t('evicts in {duration}', { duration }), duration];
-  const believes = [t('The cluster believes: {state}', { state }), t('Believed: {state}', { state }), state];
+  const believes = [t('The cluster believes: {state}', { state }), t('Cluster believes: {state}', { state }), t('Believed: {state}', { state }), state];
   const options = {
     radius: 10,
     tone: 'wait',

@@ -19,10 +19,10 @@ from k8sarch.cluster.controllers import CONTROLLERS
 from k8sarch.cluster.faults import FAULTS
 from k8sarch.cluster.kubectl.verbs import VERBS
 from k8sarch.cluster.scheduler.plugins import PLUGINS as SCHEDULER_PLUGINS
+from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox.projection.folds import FOLDS, UNDRAWN
+from k8sarch.sandbox.projection.turning_points import EVENTS
 from tests.support.servers import ROOT
-
-SHAPES = ROOT / "static" / "js" / "sandbox" / "stage" / "shapes"
 
 # Folders that are lists: the list stands in __init__.py. A file that is not on it serves one that is.
 LISTS = (
@@ -285,12 +285,15 @@ def test_each_controller_plugin_fault_and_verb_has_a_story(folder):
     assert not missing, f"no story in tests/stories/{folder} for: {', '.join(missing)}"
 
 
-def test_every_shape_is_in_the_index():
-    listed = set(
-        re.findall(r"from ['\"]\./(\w+)\.js['\"]", (SHAPES / "index.js").read_text(encoding="utf-8"))
+def test_page_and_server_know_the_same_scenes_and_turning_points():
+    scripts = ROOT / "static/js/sandbox"
+    scenes, events = (
+        set(re.findall(r"^  (\w+): \{", (scripts / name).read_text(encoding="utf-8"), re.MULTILINE))
+        for name in ("scenes/index.js", "panels/event_names.js")
     )
 
-    assert listed == {path.stem for path in SHAPES.glob("*.js")} - {"index"}
+    assert scenes == set(SCENES)
+    assert events == EVENTS
 
 
 def facts_declared() -> set[str]:

@@ -152,7 +152,12 @@ function drawBelief(canvas, name, box) {
     : ready === 'True'
       ? [t('Unknown in {duration}', { duration }), duration]
       : [t('evicts pods in {duration}', { duration }), t('evicts in {duration}', { duration }), duration];
-  const believes = [t('The cluster believes: {state}', { state }), t('Cluster believes: {state}', { state }), t('Believed: {state}', { state }), state];
+  const believes = [
+    t('The cluster believes: {state}', { state }),
+    t('Cluster believes: {state}', { state }),
+    t('Believed: {state}', { state }),
+    state,
+  ];
   const options = {
     radius: 10,
     tone: 'wait',

@@ -75,6 +75,9 @@ class ContainerWorker:
     probes: dict[str, ProbeState] = field(default_factory=dict)
     because: Causes = ()  # causes of its last change
     config_cost: int = 0  # the size of its variables and files, in units of the cost meter
+    # (kind, attempt, instant, whether it passed) of each probe whose result differs from the one before; only
+    # for the Node scene
+    probe_changes: tuple[tuple[str, int, Instant, bool], ...] = ()
 
     def apply(self, move: str) -> None:
         """Apply an event. It must be valid in the current stage."""

@@ -21,6 +21,7 @@ if TYPE_CHECKING:
 
 
 CONTAINERS = "containers"
+CHANGES_KEPT = 24
 
 
 class Prober:
@@ -116,6 +117,9 @@ class Prober:
                 kubelet.record_event(worker, container, "Unhealthy", text, "Warning")
             else:
                 kubelet.events.record(worker.pod, "Warning", "Unhealthy", text, because)
+        if message.is_ok != probe.last:
+            result = probe.kind, container.attempt, kubelet.now, message.is_ok
+            container.probe_changes = (*container.probe_changes, result)[-CHANGES_KEPT:]
         changed = probe.observe(message.is_ok)
         if not (probe.is_settled and message.is_steady):
             self.plan(worker, container, probe)

@@ -46,6 +46,8 @@ SYSTEM_DISK = 8 * 1024 * MEBIBYTE  # used by the system
 SCRIPTS_MEMORY_MAX = 8 * MEBIBYTE  # what the scripts of one machine may hold in the memory of the server
 NETWORK_DISK = "disk "  # how the names of volumes begin that are not on the disk of this machine
 NAMES_KEPT = seconds(30)  # the time to live of the answers of CoreDNS
+SECOND = seconds(1)
+SAMPLES_MAX = 120  # of the memory of one container, at most one a second
 OOM_KILLED = "OOMKilled"
 IPAM_FILE = "last address"  # as in host-local; prevents reuse of the last address after a power failure
 
@@ -65,6 +67,7 @@ class Process:
     exit_code: int = 0
     is_serving: bool = False
     is_stopping: bool = False
+    signalled_at: Instant = 0  # when it got SIGTERM
     prober: str = ""  # the address to notify when `is_serving` changes
     change: int = 0
     reference: str = ""  # the name of the image as in the pod
@@ -126,6 +129,16 @@ class Sandbox:
     processes: dict[str, Process] = field(default_factory=dict)
     previous: dict[str, Log] = field(default_factory=dict)  # container → the log of its previous instance
     volumes: dict[str, Volume] = field(default_factory=dict)  # those with the lifetime of the pod
+    # container → when its memory changed, and the bytes that it then used; only for the Node scene
+    samples: dict[str, list[tuple[Instant, int]]] = field(default_factory=dict)
+
+    def sample(self, process: Process, now: Instant) -> None:
+        """Remember how much memory a container uses now."""
+        samples = self.samples.setdefault(process.container, [])
+        if samples and samples[-1][0] >= process.started_at and samples[-1][0] // SECOND == now // SECOND:
+            samples.pop()
+        samples.append((now, process.used_memory))
+        del samples[:-SAMPLES_MAX]
 
     def server(self) -> Process | None:
         """Return the process that answers at the pod's address, or None."""
@@ -269,7 +282,7 @@ class Containers(Component):
                     f"Then container {container} of {sandbox.pod} is killed.",
                 )
         if not process.is_stopping:
-            process.is_stopping = True
+            process.is_stopping, process.signalled_at = True, self.now
             if process.is_program:
                 self.programs.signal(sandbox, process, why)
             elif stops is not None:
@@ -354,6 +367,8 @@ class Containers(Component):
         """
         process.memory += size
         process.cpu.constant += cpu
+        if size:
+            sandbox.sample(process, self.now)
         limit = process.config.memory_limit
         if limit and process.memory > limit:
             because = merge(process.resized or (process.change,), because or self.world.because)

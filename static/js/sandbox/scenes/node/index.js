@@ -1,4 +1,169 @@
-import { Canvas } from '../kit/canvas.js';
+/** The Node scene: one worker opened, with its programs and one of its pods in detail. */
+import { Cpu } from 'lucide';
+import { t } from '../../i18n.js';
+import { bottomOf, centreOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
+import { Canvas, widthOf } from '../kit/canvas.js';
+import { component, machine } from '../kit/machines.js';
+import { arrow, tile } from '../kit/shapes.js';
+import { SOFT, TONED } from './marks.js';
+import { machineMemory, otherPods, otherWorkers } from './neighbours.js';
+import { isLate, lease, registry } from './outside.js';
+import { openedPod, rowsHeight } from './pod.js';
+import { activityOf } from './programs.js';
+import { subjectOf } from './subject.js';
+
+/** @import { Subject } from './subject.js' */
+
+const TILE = 56; // px of height
+const FOOT = 82; // px for the other pods, and for the memory
+const GUTTER = 76; // px between the programs and the pod, for an arrow with its label
+const WIDE_FROM = 720; // px
+
+/**
+ * The programs in a column beside the pod. Room for a caption stays below the pod.
+ *
+ * @param {Canvas} canvas
+ * @param {Subject} subject
+ */
+function wideLayout({ area }, subject) {
+  const width = clamp(Math.round(area.width * 0.26), 200, 280);
+  const x = area.x + 18;
+  const top = area.y + TILE + 34;
+  const y = top + 46;
+  const least = 268 + rowsHeight(subject);
+  const bottom = Math.max(Math.min(bottomOf(area), 860), y + least + FOOT + 30);
+  const foot = bottom - FOOT - 14;
+  const right = { x: x + width + GUTTER, width: area.width - width - GUTTER - 36 };
+  const height = Math.max(foot - y - 100, least);
+  const step = (height - rowsHeight(subject) - 64 - TILE) / 2;
+  const program = (index) => ({ x, y: y + (index && 44) + step * index, width, height: TILE });
+  return {
+    api: { x, y: area.y, width, height: TILE },
+    outside: { x: right.x, y: area.y, width: Math.min(right.width, isLate(subject) ? 600 : 320), height: TILE },
+    host: { ...area, y: top, height: bottom - top },
+    kubelet: program(0),
+    runtime: { ...program(1), y: y + 22 + step },
+    kernel: program(2),
+    proxy: { x, y: bottomOf(program(2)) + 18, width, height: 34 },
+    pod: { ...right, y, height },
+    memory: { x, y: foot, width, height: FOOT },
+    pods: { ...right, y: foot, height: FOOT },
+  };
+}
+
+/**
+ * One column. The Lease or the registry is only drawn while it matters.
+ *
+ * @param {Canvas} canvas
+ * @param {Subject} subject
+ */
+function narrowLayout({ area }, subject) {
+  const hasOutside = isLate(subject) || subject.topic === 'pull';
+  const top = area.y + 60 + (hasOutside ? TILE + 6 : 0);
+  const column = { x: area.x + 8, width: area.width - 16 };
+  const [kubelet, runtime] = grid({ ...column, y: top + 40 }, 2, { height: 46, gap: 18 });
+  const pod = { ...column, y: top + 94, height: 262 + rowsHeight(subject) };
+  const foot = bottomOf(pod) + 100;
+  return {
+    api: { ...area, y: top - 60, height: 36 },
+    outside: hasOutside ? { ...area, height: TILE } : null,
+    host: { ...area, y: top, height: foot + 2 * FOOT + 10 - top },
+    kubelet,
+    runtime,
+    kernel: { ...column, y: bottomOf(pod) + 8, height: 36 },
+    proxy: { ...column, y: bottomOf(pod) + 50, height: 34 },
+    pod,
+    memory: { ...column, y: foot, height: FOOT },
+    pods: { ...column, y: foot + FOOT, height: FOOT },
+  };
+}
 
 /** @param {import('../index.js').Input} input */
-export const draw = (input) => new Canvas(input).finish(0);
+export function draw(input) {
+  const canvas = new Canvas(input);
+  const subject = subjectOf(input);
+  if (!subject.machine) return canvas.finish(0);
+  const isWide = input.width >= WIDE_FROM;
+  const layout = (isWide ? wideLayout : narrowLayout)(canvas, subject);
+  const activity = activityOf(subject);
+  machine(canvas, subject.machine, layout.host, { note: isWide ? undefined : '' });
+  const left = 50 + widthOf(subject.machine, { size: 15, bold: true });
+  const header = { x: layout.host.x + left, y: layout.host.y + 10, width: layout.host.width - left - 120, height: 22 };
+  otherWorkers(canvas, header, subject);
+  programs(canvas, layout, subject, activity);
+  connections(canvas, layout, subject, isWide);
+  if (layout.outside) (subject.topic === 'pull' && !isLate(subject) ? registry : lease)(canvas, layout.outside, subject);
+  if (subject.pod) {
+    const container = openedPod(canvas, layout.pod, subject);
+    if (isWide && activity.actor) action(canvas, layout[activity.actor.program], container, activity.actor);
+  } else if (subject.hasRows)
+    canvas.label('empty', centreOf(layout.pod), t('No pod is on this node.'), { ...SOFT, size: 14, anchor: 'middle' });
+  machineMemory(canvas, layout.memory, subject);
+  otherPods(canvas, layout.pods, subject);
+  return canvas.finish(bottomOf(layout.host));
+}
+
+function programs(canvas, layout, { machine: name, server, servers, host, shutdown, container, hasKubelet, hasRuntime }, activity) {
+  const actor = activity.actor?.program;
+  if (server) {
+    const aliases = servers.map((address) => `components/${address}`);
+    component(canvas, server, layout.api, { detail: activity.api, aliases });
+  }
+  const waits = Boolean(container?.retry);
+  component(canvas, `${name}/kubelet`, layout.kubelet, {
+    detail: activity.kubelet,
+    detailColor: waits ? 'wait' : 'soft',
+    active: waits || actor === 'kubelet',
+  });
+  component(canvas, `${name}/runtime`, layout.runtime, { detail: activity.runtime, active: actor === 'runtime' });
+  tile(canvas, `kernel/${name}`, layout.kernel, {
+    icon: Cpu,
+    title: t('Linux kernel'),
+    detail: host.power ? activity.kernel : t('stopped'),
+    tone: actor === 'kernel' ? activity.actor.tone : 'plain',
+    className: !host.power ? 'unpowered dashed' : actor === 'kernel' ? 'active' : '',
+    aliases: [`components/${name}/kernel`],
+  });
+  component(canvas, `${name}/kube-proxy`, layout.proxy, { dimmed: !shutdown });
+  canvas.describe(
+    `API server: ${activity.api[0]}.`,
+    `kubelet: ${hasKubelet ? activity.kubelet[0] : t('does not work')}.`,
+    `containerd: ${hasRuntime ? activity.runtime[0] : t('does not work')}.`,
+    host.power && `${t('Linux kernel')}: ${activity.kernel[0]}.`,
+  );
+}
+
+/** The arrows from the kubelet to the API server and the runtime, and the paths of their messages. */
+function connections(canvas, layout, subject, isWide) {
+  const { api, kubelet, runtime, kernel, host } = layout;
+  const name = subject.machine;
+  const link = (key, points, tone, works, words) => {
+    const [[x, y], [toX, toY]] = points;
+    const middle = [(x + toX) / 2, (y + toY) / 2];
+    if (works) arrow(canvas, key, points, { tone });
+    else arrow(canvas, key, [points[0], middle], { tone: 'fail', end: 'cross', dashed: true });
+    if (words) canvas.label(`${key}/label`, [x + 16, middle[1]], words, { ...TONED, tone: works ? tone : 'fail' });
+  };
+  const [x] = centreOf(kubelet);
+  const up = [[x, host.y], [x, bottomOf(api)]];
+  link('reports', up, 'kubelet', subject.isHeard, subject.isHeard ? t('reports') : t('no reports'));
+  const cri = isWide
+    ? [port(kubelet, 'bottom').point, port(runtime, 'top').point]
+    : [port(kubelet, 'right').point, port(runtime, 'left').point];
+  link('cri', cri, 'kubelet', subject.hasKubelet && subject.hasRuntime, isWide && 'CRI');
+  if (isWide)
+    arrow(canvas, 'system calls', [port(runtime, 'bottom').point, port(kernel, 'top').point], {
+      tone: subject.hasRuntime ? 'runtime' : undefined,
+    });
+  for (const server of subject.servers) canvas.route(`${name}/kubelet`, server, [[x, kubelet.y], up[1]]);
+  canvas.route(`${name}/kubelet`, `${name}/runtime`, cri);
+}
+
+/** An arrow from the program that acts to the container. */
+function action(canvas, from, container, { word, tone }) {
+  const start = port(from, 'right');
+  const y = clamp(start.point[1], container.y + 24, bottomOf(container) - 24);
+  arrow(canvas, 'action', curve(start, { point: [container.x, y], direction: [-1, 0] }), { tone });
+  const place = [rightOf(from) + GUTTER / 2, Math.min(start.point[1], y) - 12];
+  canvas.label('action/label', place, word, { ...TONED, tone, anchor: 'middle' });
+}

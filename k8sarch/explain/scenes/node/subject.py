@@ -1,0 +1,165 @@
+"""Chooses the machine and the pod that the Node scene opens, and collects what is known about them."""
+
+from collections import defaultdict
+from dataclasses import dataclass
+from itertools import islice
+
+from k8sarch.cluster.api.conditions import find_condition
+from k8sarch.cluster.api.document import Document, key_of
+from k8sarch.cluster.api.pod_state import is_finished, is_ready
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.kernel.clock import Instant, seconds
+from k8sarch.cluster.kernel.journal import Change
+from k8sarch.cluster.kubelet.kubelet import Kubelet
+from k8sarch.cluster.kubelet.pod_actions import PodWorker
+from k8sarch.cluster.runtime.containers import Containers, Process, Sandbox
+from k8sarch.explain.knowledge import KNOWN
+from k8sarch.explain.view import ClusterView
+
+CHANGES_READ = 3_000  # more than the routine changes that the journal keeps
+JUST_NOW = seconds(2)
+READ = (
+    "ContainerStarted",
+    "ContainerStopped",
+    "ImagePullFailed",
+    "ObjectStored",
+    "PodKilled",
+    "RequestFailed",
+    "RulesSynced",
+)
+
+History = dict[str, list[Change]]  # name of a fact → its recent changes, oldest first
+
+
+@dataclass(slots=True)
+class Subject:
+    """A machine and one of its pods. `pod` is empty if it has none. The parts of the machine are None if they
+    do not run, or if the cluster hides them."""
+
+    cluster: Cluster
+    hides: bool
+    history: History
+    machine: str
+    pod: Document
+    is_gone: bool = False  # the API server no longer has the pod
+    kubelet: Kubelet | None = None
+    containers: Containers | None = None
+
+    @property
+    def key(self) -> str:
+        return key_of(self.pod) if self.pod else ""
+
+    @property
+    def uid(self) -> str:
+        return self.pod["metadata"]["uid"] if self.pod else ""
+
+    @property
+    def worker(self) -> PodWorker | None:
+        return self.kubelet.pods.workers.get(self.uid) if self.kubelet else None
+
+    @property
+    def sandbox(self) -> Sandbox | None:
+        return self.containers.sandboxes.get(self.uid) if self.containers else None
+
+    def process(self, container: str) -> Process | None:
+        return self.sandbox.processes.get(container) if self.sandbox else None
+
+    def changes(self, fact: str) -> list[Change]:
+        """Return the recent changes of one kind that concern the pod, oldest first."""
+        uid = self.uid
+        return [change for change in self.history[fact] if change.fact.uid == uid]
+
+
+def subject_of(cluster: Cluster, focus: str, *, hides: bool) -> Subject:
+    """Return the most eventful of the pods that the focus names, or of all pods if it names none."""
+    world, view, history = cluster.world, ClusterView(cluster), history_of(cluster, hides)
+    workers = [name for name, machine in world.machines.items() if "kubelet" in machine.programs]
+    kubelets = {} if hides else {name: world.process_as(f"{name}/kubelet", Kubelet) for name in workers}
+    stored = {pod["metadata"]["uid"]: pod for pod in view.objects("pods")}
+    table, _, pattern = focus.partition("/")
+    deleted = {
+        change.fact.uid: change.fact.document
+        for change in history["ObjectStored"]
+        if change.fact.verb == "deleted"
+        and (change.at > cluster.now - JUST_NOW or key_of(change.fact.document) == pattern)
+    }
+    # A kubelet that is cut off still runs pods that the API server no longer has.
+    running = {
+        uid: each.pod for one in kubelets.values() if one for uid, each in one.pods.workers.items()
+    }
+    pods = [pod for pod in {**running, **deleted, **stored}.values() if pod["spec"].get("nodeName") in workers]
+    if table in ("machines", "nodes", "components"):
+        workers = [name for name in workers if matches(pattern.partition("/")[0], name)] or workers
+        pods = [pod for pod in pods if pod["spec"]["nodeName"] in workers]
+    else:
+        if table in ("workloads", "services"):
+            pattern = "/".join(pattern.split("/")[-2:]) + "-*"
+        pods = [pod for pod in pods if matches(pattern, key_of(pod))] or pods
+    urgency = Urgency(cluster.now, history, stored)
+    pod = max(pods, key=urgency.of, default={})
+    machine = pod["spec"]["nodeName"] if pod else next(iter(workers), "")
+    subject = Subject(cluster, hides, history, machine, pod)
+    subject.is_gone = bool(pod) and subject.uid not in stored and view.store() is not None
+    if machine and not hides:
+        subject.kubelet = kubelets[machine]
+        subject.containers = world.process_as(f"{machine}/containers", Containers)
+    return subject
+
+
+def history_of(cluster: Cluster, hides: bool) -> History:
+    """Return the recent changes that the scene reads. Of the stored objects, these are only the pods."""
+    found: History = {name: [] for name in READ}
+    for change in islice(cluster.world.journal.backwards(), CHANGES_READ):
+        changes = found.get(type(change.fact).__name__)
+        if changes is not None:
+            changes.append(change)
+    found["ObjectStored"] = [change for change in found["ObjectStored"] if change.fact.resource == "pods"]
+    return {name: [] if hides and name not in KNOWN else changes[::-1] for name, changes in found.items()}
+
+
+def matches(pattern: str, name: str) -> bool:
+    """Return whether a name matches a pattern, in which * stands for anything."""
+    first, *parts = pattern.split("*")
+    if not parts:
+        return name == first
+    return name.startswith(first) and name.endswith(parts[-1]) and all(part in name for part in parts)
+
+
+class Urgency:
+    """Orders pods by how much is happening to them. Within one rank the order rarely changes, so that the
+    scene does not jump between pods."""
+
+    def __init__(self, now: Instant, history: History, stored: dict[str, Document]) -> None:
+        self.stored = stored
+        self.failed = {each.fact.at_pod: each.number for each in history["RequestFailed"] if each.at > now - JUST_NOW}
+        self.marked: dict[str, int] = defaultdict(int)  # uid → the change that began its deletion
+        self.created: dict[str, int] = defaultdict(int)
+        self.turned: dict[str, int] = defaultdict(int)  # uid → the change that has just made it ready or not
+        was_ready: dict[str, bool] = {}
+        for change in history["ObjectStored"]:
+            uid, pod = change.fact.uid, change.fact.document
+            if change.fact.verb == "created":
+                self.created[uid] = change.number
+            if "deletionTimestamp" in pod["metadata"]:
+                self.marked.setdefault(uid, change.number)
+            ready = is_ready(pod)
+            if ready != was_ready.get(uid, change.fact.verb != "created") and change.at > now - JUST_NOW:
+                self.turned[uid] = change.number
+            was_ready[uid] = ready
+
+    def of(self, pod: Document) -> tuple[object, ...]:
+        metadata = pod["metadata"]
+        uid = metadata["uid"]
+        is_ending = "deletionTimestamp" in metadata or uid not in self.stored
+        # A pod on a silent node is not ready either, but its containers have reported nothing.
+        has_trouble = (find_condition(pod, "ContainersReady") or {}).get("status") != "True"
+        return (
+            self.failed.get(key_of(pod), 0) if is_ending else 0,
+            self.marked[uid] + 1 if is_ending else 0,
+            0 if is_finished(pod) else self.turned[uid],
+            not is_finished(pod),
+            has_trouble,
+            metadata["namespace"] != "kube-system",
+            metadata.get("creationTimestamp", ""),
+            self.created[uid],
+        )

@@ -1,0 +1,130 @@
+/** The opened pod: its sandbox, its volumes, and one of its containers in detail. */
+import { Box as Cube } from 'lucide';
+import { t } from '../../i18n.js';
+import { classes, joinLabel } from '../../stage/tag.js';
+import { bottomOf } from '../kit/boxes.js';
+import { fitted, widthOf } from '../kit/canvas.js';
+import { icon } from '../kit/icons.js';
+import { card } from '../kit/shapes.js';
+import { pull, restarts } from './attempts.js';
+import { mebibytes, SOFT, TONED } from './marks.js';
+import { probes } from './probes.js';
+import { cpu, memory } from './resources.js';
+import { settings } from './settings.js';
+import { shutdown, start, status } from './steps.js';
+
+/** @import { Box } from '../kit/boxes.js' */
+/** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Subject } from './subject.js' */
+
+const PANELS = { cpu, memory, probes, pull, restarts, settings, shutdown, start, status };
+const ROW = 32; // px for a container that is not the large one, and for the sandbox
+const ROWS_MAX = 3;
+
+/**
+ * The height of the rows below the large container.
+ *
+ * @param {Subject} subject
+ */
+export const rowsHeight = ({ containers }) => ROW * (Math.min(Math.max(containers.length - 1, 0), ROWS_MAX) + 1);
+
+/** The state of a container in a word, and its tone. */
+function stateOf({ state, reason, code, ready, role }, hasPower) {
+  if (!hasPower) return [t('stopped'), 'plain'];
+  if (state === 'running') return ready || role === 'init' ? [t('running'), 'ok'] : [t('running, not ready'), 'wait'];
+  if (state === 'stopping') return [t('stopping'), 'wait'];
+  if (state === 'pulling') return [t('pulling the image'), 'wait'];
+  if (state === 'exited') return [reason || t('exit code {code}', { code }), code ? 'fail' : 'plain'];
+  return [reason || t('not started'), /Err|BackOff|Invalid/.test(reason) ? 'fail' : 'wait'];
+}
+
+/** Use against request and limit: "CPU 98m, request 100m, limit 200m". */
+const amounts = (used, { request, limit }, unit) => [
+  joinLabel(used, request && t('request {size}', { size: unit(request) }), limit && t('limit {size}', { size: unit(limit) })),
+  limit ? `${used} / ${unit(limit)}` : used,
+];
+
+/**
+ * Returns the box of the large container.
+ *
+ * @param {Canvas} canvas
+ * @param {Box} box
+ * @param {Subject} subject
+ */
+export function openedPod(canvas, box, subject) {
+  const { key, pod, container, usage, topic, host } = subject;
+  const name = key.slice(key.indexOf('/') + 1);
+  const note = pod.gone ? t('deleted') : t('restarts: {count}', { count: pod.restarts });
+  const isWide = box.width > 420;
+  const label = joinLabel(t('Pod {name} on {node}', { name: key, node: subject.machine }), pod.status);
+  const options = {
+    layer: /** @type {const} */ ('back'),
+    tone: subject.tone,
+    reference: `pods/${key}`,
+    label,
+    className: classes('opened-pod', pod.gone ? 'dashed' : 'outlined', !host.power && 'unpowered'),
+  };
+  card(canvas, `pods/${key}`, box, options, () => [
+    icon(Cube, 13, 12, 18),
+    canvas.text(38, 21, 'Pod', { bold: true, color: 'soft' }),
+    canvas.text(70, 21, name, { size: isWide ? 14 : 12, bold: true, mono: true, width: box.width - (isWide ? 170 : 76) }),
+    isWide && canvas.text(box.width - 14, 21, note, { ...SOFT, anchor: 'end' }),
+  ]);
+  const pad = isWide ? 14 : 6;
+  const large = { x: box.x + pad, y: box.y + 42, width: box.width - 2 * pad, height: box.height - 42 - rowsHeight(subject) - pad };
+  const [word, tone] = stateOf(container, host.power);
+  const className = classes('inside-pod', !host.power && 'unpowered');
+  const hasFooter = usage && topic !== 'shutdown' && topic !== 'memory';
+  const frame = container.state === 'waiting' ? 'dashed' : tone !== 'ok' && 'outlined';
+  const aliases = subject.shutdown?.request ? [`request/${subject.shutdown.request}`] : [];
+  card(canvas, `container/${key}/${container.name}`, large, { tone, aliases, className: classes(className, frame) }, () => {
+    const room = large.width - 36 - widthOf(word, TONED);
+    const style = { size: 14, bold: true, width: room };
+    const title = fitted([t('container {name}', container), container.name], style);
+    const rest = room - widthOf(title, style) - 10;
+    const body = { x: 14, y: 40, width: large.width - 28, height: large.height - (hasFooter ? 70 : 48) };
+    const half = { ...SOFT, width: body.width / 2 - 4 };
+    return [
+      canvas.text(14, 19, title, style),
+      rest > 90 && canvas.text(24 + widthOf(title, style), 19, [container.image, container.image.split('/').at(-1)], { ...SOFT, mono: true, width: rest }),
+      canvas.text(large.width - 14, 19, word, { ...TONED, anchor: 'end' }),
+      PANELS[topic](canvas, body, subject),
+      hasFooter && [
+        canvas.text(14, large.height - 15, amounts(t('memory {size}', { size: mebibytes(usage.memory) }), container.memory, mebibytes), half),
+        canvas.text(large.width - 14, large.height - 15, amounts(`CPU ${usage.cpu}m`, container.cpu, (each) => `${each}m`), { ...half, anchor: 'end' }),
+      ],
+    ].flat(Infinity);
+  });
+  rowsBelow(subject).forEach(([title, words, rowTone, isMissing], index) => {
+    const place = { ...large, y: bottomOf(large) + 6 + ROW * index, height: ROW - 6 };
+    const shape = { tone: rowTone, radius: 8, className: classes(className, isMissing && 'dashed') };
+    const style = { size: 12, bold: true, width: place.width / 2 };
+    card(canvas, `row/${key}/${index}`, place, shape, () => [
+      canvas.text(14, 13, title, style),
+      canvas.text(place.width - 14, 13, words, { size: 12, color: 'tone', anchor: 'end', width: place.width - 38 - widthOf(fitted(title, style), style) }),
+    ]);
+  });
+  canvas.describe(
+    `${label}, ${note}.`,
+    ...subject.containers.map((each) => `${t('container {name}', each)}: ${stateOf(each, host.power)[0]}.`),
+    container.message,
+    ...subject.settings.filter((row) => row.stale).map((row) => t('{name} has an outdated value.', row)),
+  );
+  return large;
+}
+
+/** The other containers and the sandbox: [title, wordings, tone, whether it does not exist]. */
+function rowsBelow({ containers, container, pod, host }) {
+  const others = containers.filter((each) => each !== container);
+  const shown = others.length > ROWS_MAX ? others.slice(0, ROWS_MAX - 1) : others;
+  const rows = shown.map((each) => [
+    [`${each.role === 'main' ? t('container') : each.role} ${each.name}`, each.name],
+    ...stateOf(each, host.power),
+    each.state === 'waiting',
+  ]);
+  if (shown !== others) rows.push([t('{count} more', { count: others.length - shown.length }), '', 'plain', false]);
+  const holds = t('pause holds the address {ip}', pod);
+  const volumes = t('volumes: {names}', { names: pod.volumes.map((each) => each.name).join(', ') });
+  const words = [...(pod.volumes.length ? [`${holds} · ${volumes}`, `${pod.ip} · ${volumes}`] : []), holds, pod.ip];
+  return [...rows, [t('sandbox'), pod.sandbox ? words : t('none'), 'plain', !pod.sandbox]];
+}

@@ -1,0 +1,104 @@
+/** Memory over time, and CPU time in the periods of its limit. */
+import { t } from '../../i18n.js';
+import { tag } from '../../stage/tag.js';
+import { pathOf } from '../kit/boxes.js';
+import { block, duration, line, mebibytes, result, SOFT, TONED, toned } from './marks.js';
+
+const PERIOD = 100; // ms; the kernel grants CPU time for each of them
+
+/** @type {import('./marks.js').Panel} */
+export function memory(canvas, box, { container, samples, usage, now, tone }) {
+  const { request, limit } = container.memory;
+  const runs = container.runs.filter((run) => run.start !== null);
+  const since = Math.min(Math.max(runs[0]?.start ?? now, now - 120e6), runs.at(-1)?.end ?? now);
+  const span = Math.max(now - since, 60e6);
+  const most = limit || 1.2 * Math.max(request, usage?.memory ?? 1, ...samples.map((each) => each.memory));
+  const [top, bottom, right] = [box.y + 22, box.y + box.height - 20, box.x + box.width];
+  const xOf = (at) => box.x + ((box.width - 10) * Math.max(at - since, 0)) / span;
+  const yOf = (size) => bottom - (bottom - top) * Math.min(size / most, 1);
+  const curves = runs
+    .filter((run) => (run.end ?? now) >= since)
+    .map(({ start, end, cause }) => {
+      const own = samples.filter(({ at }) => at >= start && at <= (end ?? now));
+      const last = own.at(-1)?.memory ?? (end === null ? usage?.memory : undefined);
+      if (last === undefined) return null;
+      const visible = own.filter(({ at }) => at > since);
+      const first = own.findLast(({ at }) => at <= since)?.memory ?? visible[0]?.memory ?? last;
+      const points = [
+        [xOf(start), bottom],
+        [xOf(start), yOf(first)],
+        ...visible.map((each) => [xOf(each.at), yOf(each.memory)]),
+        [xOf(end ?? now), yOf(last)],
+      ];
+      const floor = [xOf(end ?? now), bottom];
+      return {
+        shape: toned(
+          tone,
+          tag('path', { class: 'plot-area', d: pathOf([...points, floor]) }),
+          tag('path', { class: 'plot-line', d: pathOf(end === null ? points : [...points, floor]) }),
+        ),
+        kill: cause === 'memory' && result(floor[0], yOf(last), false, 10),
+      };
+    });
+  const threshold = (size) => line(box.x, yOf(size), right, yOf(size), 'plot-line threshold');
+  const limitWords = t('limit {size}', { size: mebibytes(limit) });
+  const requestWords = t('request {size}', { size: mebibytes(request) });
+  return [
+    curves.map((each) => each?.shape),
+    line(box.x, bottom, right, bottom),
+    limit > 0 && toned('fail', threshold(limit), canvas.text(box.x, top - 16, limitWords, TONED)),
+    request > 0 && request !== limit && toned('plain', threshold(request)),
+    request > 0 &&
+      canvas.text(right, request === limit ? top - 16 : yOf(request) - 10, requestWords, { ...SOFT, anchor: 'end' }),
+    curves.map((each) => each?.kill),
+    canvas.text(box.x, bottom + 13, t('memory over {time}', { time: duration(span) }), SOFT),
+    usage &&
+      canvas.text(right, bottom + 13, t('now {size}', { size: mebibytes(usage.memory) }), {
+        size: 12,
+        bold: true,
+        anchor: 'end',
+      }),
+  ];
+}
+
+/** @type {import('./marks.js').Panel} */
+export function cpu(canvas, box, { container, usage, tone }) {
+  const budget = Math.max(container.cpu.limit / 10, 1); // ms in each period
+  const needs = usage.needs / 1000 || Infinity;
+  const count = Math.min(Math.max(Math.ceil(needs / budget), 2), box.width < 420 ? 3 : 4);
+  const width = box.width / count;
+  const top = box.y + 46;
+  const height = Math.min(box.height - 90, 64);
+  const periods = Array.from({ length: count }, (_, index) => {
+    const x = box.x + index * width;
+    const works = (width * Math.max(Math.min(needs - index * budget, budget, PERIOD), 0)) / PERIOD;
+    const waits = needs > (index + 1) * budget && budget < PERIOD;
+    const style = { ...TONED, anchor: /** @type {const} */ ('middle') };
+    return [
+      toned(tone, block(x, top, works, height, 'level')),
+      waits &&
+        toned(
+          'wait',
+          block(x + works + 2, top, width - works - 4, height),
+          width - works > 62 && canvas.text(x + (width + works) / 2, top + height / 2, t('throttled'), style),
+        ),
+      canvas.text(x, top + height + 12, `${index * PERIOD} ms`, SOFT),
+    ];
+  });
+  const values = { limit: container.cpu.limit, budget, needs, percent: usage.throttled };
+  const room = { width: box.width };
+  const rule = [
+    t('A limit of {limit}m allows {budget} ms of CPU time in each 100 ms.', values),
+    t('{budget} ms of CPU time in each 100 ms', values),
+  ];
+  return [
+    canvas.text(box.x, box.y + 8, rule, { ...room, bold: true }),
+    usage.needs > 0 && canvas.text(box.x, box.y + 28, t('One request needs {needs} ms.', values), SOFT),
+    periods,
+    canvas.text(box.x, top + height + 34, t('throttled in about {percent} % of its periods', values), {
+      ...room,
+      bold: true,
+      color: 'wait',
+    }),
+  ];
+}

@@ -1,0 +1,116 @@
+/** The steps by which a container starts and ends, and its status as kubectl prints it. */
+import { Circle, LoaderCircle, Minus } from 'lucide';
+import { t } from '../../i18n.js';
+import { wrapped } from '../kit/canvas.js';
+import { icon } from '../kit/icons.js';
+import { block, duration, line, result, SOFT, TONED, toned } from './marks.js';
+
+/** Steps side by side: [title, note, state]. The state is done, now, later or skipped. */
+function stepRow(canvas, box, y, steps) {
+  const width = box.width / steps.length;
+  const middle = { anchor: 'middle', width: width - 2 };
+  return steps.map(([title, note, state], index) => {
+    const x = box.x + width * (index + 0.5);
+    const shape = { now: LoaderCircle, later: Circle, skipped: Minus }[state];
+    return toned(
+      state === 'now' ? 'wait' : 'plain',
+      index > 0 && line(x - width + 16, y, x - 16, y),
+      shape ? icon(shape, x - 11, y - 11, 22) : result(x, y, true, 11),
+      canvas.text(x, y + 24, title, { ...middle, size: 12, bold: true, color: state === 'done' ? 'ink' : 'tone' }),
+      canvas.text(x, y + 40, note, { ...middle, ...SOFT }),
+    );
+  });
+}
+
+/** @type {import('./marks.js').Panel} */
+export function start(canvas, box, { pod, container, hasKubelet, hasRuntime }) {
+  const hasImage = pod.sandbox && container.reason.startsWith('Create');
+  const done = [true, pod.accepted && pod.mounted, pod.sandbox, hasImage, false];
+  const titles = [t('bound'), pod.volumes.length ? t('volumes') : t('accepted'), t('sandbox'), t('image'), t('start')];
+  const open = done.indexOf(false);
+  const steps = titles.map((title, index) => [title, '', index < open ? 'done' : index > open ? 'later' : 'now']);
+  const why = !hasKubelet
+    ? t('The pod waits for the kubelet.')
+    : !hasRuntime
+      ? t('The pod has a node, but no container. Only the runtime can start one.')
+      : container.message || (pod.mounted ? '' : t('The pod waits for its volumes.'));
+  const style = { bold: true, color: /** @type {const} */ ('wait'), width: box.width };
+  const y = box.y + box.height / 2 - 44;
+  return [
+    stepRow(canvas, box, y, steps),
+    wrapped(why, style)
+      .slice(0, 3)
+      .map((text, index) =>
+        canvas.text(box.x + box.width / 2, y + 62 + 18 * index, text, { ...style, anchor: 'middle' }),
+      ),
+  ];
+}
+
+/** @type {import('./marks.js').Panel} */
+export function shutdown(canvas, box, { shutdown: row, container, now, tone }) {
+  const { marked, begun, signalled, exited, hook, routed, unrouted } = row;
+  const isKilled = container.runs.at(-1)?.cause === 'grace';
+  const hasEnded = exited !== null || !container.runs.length;
+  const after = (at) => (at === null || at < marked ? '' : `+${duration(at - marked)}`);
+  const stateOf = (isDone, isNext) => (isDone ? 'done' : hasEnded ? 'skipped' : isNext ? 'now' : 'later');
+  const deadline = t('at {time}', { time: duration(row.grace) });
+  const steps = [
+    [row.evicted ? t('evicted') : t('deleted'), '', 'done'],
+    ['preStop', hook ? '' : t('none'), hook ? stateOf(signalled !== null, begun !== null) : 'skipped'],
+    ['SIGTERM', after(signalled), stateOf(signalled !== null, !hook)],
+    [t('exit'), after(exited), isKilled ? 'skipped' : stateOf(hasEnded, signalled !== null)],
+    ['SIGKILL', isKilled ? after(exited) : deadline, stateOf(isKilled, false)],
+  ];
+  const left = box.x + 74;
+  const width = box.width - 84;
+  const end = hasEnded && !routed ? Math.max(exited ?? 0, unrouted ?? 0, ...row.failed) : now;
+  const span = Math.max((end - marked) * 1.1, 0.5e6);
+  const xOf = (at) => left + (width * Math.max(at - marked, 0)) / span;
+  const step = Math.min((box.height - 62) / 3, 40);
+  const yOf = (lane) => box.y + 62 + step * (lane + 0.5);
+  const lane = (index, title) => [
+    canvas.text(box.x, yOf(index), title, { size: 12, bold: true }),
+    line(left, yOf(index), left + width, yOf(index)),
+  ];
+  const stretch = (index, from, to, words, color) => {
+    const room = xOf(to) - xOf(from);
+    const fitting = words.filter((text) => text.length * 7 + 10 < room);
+    return toned(
+      color,
+      block(xOf(from), yOf(index) - 10, room, 20),
+      canvas.text(xOf(from) + 6, yOf(index), fitting[0] ?? '', TONED),
+    );
+  };
+  const holders = routed ? t('its address is still on {count} workers', { count: routed }) : '';
+  return [
+    stepRow(canvas, box, box.y + 11, steps),
+    lane(0, t('container')),
+    container.runs.length > 0 && stretch(0, marked, signalled ?? exited ?? now, [t('still runs')], tone),
+    signalled !== null && stretch(0, signalled, exited ?? now, [t('stopping')], 'wait'),
+    (routed > 0 || unrouted !== null) && [
+      lane(1, t('rules')),
+      stretch(1, marked, unrouted ?? now, [holders || t('still send requests here'), t('old rules')], 'kube-proxy'),
+      lane(2, row.failures ? t('{count} failed', { count: row.failures }) : t('none failed')),
+      row.failed.map((at) => result(xOf(at), yOf(2), false)),
+    ],
+  ];
+}
+
+/** @type {import('./marks.js').Panel} */
+export function status(canvas, box, { pod, host }) {
+  const columns = [
+    ['READY', `${pod.ready}/${pod.total}`, 0],
+    ['STATUS', pod.status, 0.2],
+    ['RESTARTS', String(pod.restarts), 0.76],
+  ];
+  const y = box.y + box.height / 2;
+  const title = host.power ? t('What its kubelet has reported') : t('Nothing runs. The last report was:');
+  return [
+    canvas.text(box.x, y - 44, title, { ...SOFT, width: box.width }),
+    columns.map(([name, value, part]) => {
+      const x = box.x + box.width * Number(part);
+      const style = { size: box.width < 420 ? 14 : 20, bold: true, width: box.width * 0.54 };
+      return [canvas.text(x, y - 10, String(name), { ...SOFT, mono: true }), canvas.text(x, y + 16, String(value), style)];
+    }),
+  ];
+}

@@ -105,7 +105,9 @@ def files(subject: Subject, process: Process) -> Iterator[Use]:
         chosen = volume.get("configMap") or volume.get("secret")
         if not chosen:
             continue
-        kind, source = (CONFIG_MAP, chosen.get("name")) if "configMap" in volume else (SECRET, chosen.get("secretName"))
+        kind, source = (
+            (CONFIG_MAP, chosen.get("name")) if "configMap" in volume else (SECRET, chosen.get("secretName"))
+        )
         keys = {item["path"]: item["key"] for item in chosen.get("items") or ()}
         # The files of a volume exist from their first use on.
         present = subject.sandbox.volumes.get(mount.volume) if subject.sandbox else None

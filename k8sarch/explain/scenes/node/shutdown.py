@@ -35,7 +35,9 @@ def shutdown_of(subject: Subject, container: ContainerWorker, row: Row) -> dict[
     elif begun is not None and exited is not None and exited >= begun and "exec" not in hook:
         signalled = min(begun + min(seconds(get(hook, "sleep.seconds") or 0), grace), exited)
     failed = [
-        each for each in subject.history["RequestFailed"] if each.fact.at_pod == subject.key and each.at >= marked
+        each
+        for each in subject.history["RequestFailed"]
+        if each.fact.at_pod == subject.key and each.at >= marked
     ]
     addresses = [get(pod, "status.podIP") for pod in (subject.pod, *(each.fact.document for each in stored))]
     found = {

@@ -84,10 +84,10 @@ def subject_of(cluster: Cluster, focus: str, *, hides: bool) -> Subject:
         and (change.at > cluster.now - JUST_NOW or key_of(change.fact.document) == pattern)
     }
     # A kubelet that is cut off still runs pods that the API server no longer has.
-    running = {
-        uid: each.pod for one in kubelets.values() if one for uid, each in one.pods.workers.items()
-    }
-    pods = [pod for pod in {**running, **deleted, **stored}.values() if pod["spec"].get("nodeName") in workers]
+    running = {uid: each.pod for one in kubelets.values() if one for uid, each in one.pods.workers.items()}
+    pods = [
+        pod for pod in {**running, **deleted, **stored}.values() if pod["spec"].get("nodeName") in workers
+    ]
     if table in ("machines", "nodes", "components"):
         workers = [name for name in workers if matches(pattern.partition("/")[0], name)] or workers
         pods = [pod for pod in pods if pod["spec"]["nodeName"] in workers]
@@ -131,7 +131,9 @@ class Urgency:
 
     def __init__(self, now: Instant, history: History, stored: dict[str, Document]) -> None:
         self.stored = stored
-        self.failed = {each.fact.at_pod: each.number for each in history["RequestFailed"] if each.at > now - JUST_NOW}
+        self.failed = {
+            each.fact.at_pod: each.number for each in history["RequestFailed"] if each.at > now - JUST_NOW
+        }
         self.marked: dict[str, int] = defaultdict(int)  # uid → the change that began its deletion
         self.created: dict[str, int] = defaultdict(int)
         self.turned: dict[str, int] = defaultdict(int)  # uid → the change that has just made it ready or not

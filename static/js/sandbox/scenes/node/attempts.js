@@ -22,7 +22,10 @@ function attemptRows(canvas, box, attempts, now) {
     return [
       result(box.x + 9, y, each.passed),
       canvas.text(box.x + 26, y, isNarrow ? String(each.number) : each.title, { bold: true }),
-      canvas.text(wordsAt, y, each.words, { ...SOFT, width: (pause === null ? box.width : left) - wordsAt - 4 }),
+      canvas.text(wordsAt, y, each.words, {
+        ...SOFT,
+        width: (pause === null ? box.width : left) - wordsAt - 4,
+      }),
       pause !== null &&
         toned(
           'wait',

@@ -39,7 +39,12 @@ function wideLayout({ area }, subject) {
   const program = (index) => ({ x, y: y + (index && 44) + step * index, width, height: TILE });
   return {
     api: { x, y: area.y, width, height: TILE },
-    outside: { x: right.x, y: area.y, width: Math.min(right.width, isLate(subject) ? 600 : 320), height: TILE },
+    outside: {
+      x: right.x,
+      y: area.y,
+      width: Math.min(right.width, isLate(subject) ? 600 : 320),
+      height: TILE,
+    },
     host: { ...area, y: top, height: bottom - top },
     kubelet: program(0),
     runtime: { ...program(1), y: y + 22 + step },
@@ -88,22 +93,37 @@ export function draw(input) {
   const activity = activityOf(subject);
   machine(canvas, subject.machine, layout.host, { note: isWide ? undefined : '' });
   const left = 50 + widthOf(subject.machine, { size: 15, bold: true });
-  const header = { x: layout.host.x + left, y: layout.host.y + 10, width: layout.host.width - left - 120, height: 22 };
+  const header = {
+    x: layout.host.x + left,
+    y: layout.host.y + 10,
+    width: layout.host.width - left - 120,
+    height: 22,
+  };
   otherWorkers(canvas, header, subject);
   programs(canvas, layout, subject, activity);
   connections(canvas, layout, subject, isWide);
-  if (layout.outside) (subject.topic === 'pull' && !isLate(subject) ? registry : lease)(canvas, layout.outside, subject);
+  if (layout.outside)
+    (subject.topic === 'pull' && !isLate(subject) ? registry : lease)(canvas, layout.outside, subject);
   if (subject.pod) {
     const container = openedPod(canvas, layout.pod, subject);
     if (isWide && activity.actor) action(canvas, layout[activity.actor.program], container, activity.actor);
   } else if (subject.hasRows)
-    canvas.label('empty', centreOf(layout.pod), t('No pod is on this node.'), { ...SOFT, size: 14, anchor: 'middle' });
+    canvas.label('empty', centreOf(layout.pod), t('No pod is on this node.'), {
+      ...SOFT,
+      size: 14,
+      anchor: 'middle',
+    });
   machineMemory(canvas, layout.memory, subject);
   otherPods(canvas, layout.pods, subject);
   return canvas.finish(bottomOf(layout.host));
 }
 
-function programs(canvas, layout, { machine: name, server, servers, host, shutdown, container, hasKubelet, hasRuntime }, activity) {
+function programs(
+  canvas,
+  layout,
+  { machine: name, server, servers, host, shutdown, container, hasKubelet, hasRuntime },
+  activity,
+) {
   const actor = activity.actor?.program;
   if (server) {
     const aliases = servers.map((address) => `components/${address}`);
@@ -115,7 +135,10 @@ function programs(canvas, layout, { machine: name, server, servers, host, shutdo
     detailColor: waits ? 'wait' : 'soft',
     active: waits || actor === 'kubelet',
   });
-  component(canvas, `${name}/runtime`, layout.runtime, { detail: activity.runtime, active: actor === 'runtime' });
+  component(canvas, `${name}/runtime`, layout.runtime, {
+    detail: activity.runtime,
+    active: actor === 'runtime',
+  });
   tile(canvas, `kernel/${name}`, layout.kernel, {
     icon: Cpu,
     title: t('Linux kernel'),
@@ -142,10 +165,14 @@ function connections(canvas, layout, subject, isWide) {
     const middle = [(x + toX) / 2, (y + toY) / 2];
     if (works) arrow(canvas, key, points, { tone });
     else arrow(canvas, key, [points[0], middle], { tone: 'fail', end: 'cross', dashed: true });
-    if (words) canvas.label(`${key}/label`, [x + 16, middle[1]], words, { ...TONED, tone: works ? tone : 'fail' });
+    if (words)
+      canvas.label(`${key}/label`, [x + 16, middle[1]], words, { ...TONED, tone: works ? tone : 'fail' });
   };
   const [x] = centreOf(kubelet);
-  const up = [[x, host.y], [x, bottomOf(api)]];
+  const up = [
+    [x, host.y],
+    [x, bottomOf(api)],
+  ];
   link('reports', up, 'kubelet', subject.isHeard, subject.isHeard ? t('reports') : t('no reports'));
   const cri = isWide
     ? [port(kubelet, 'bottom').point, port(runtime, 'top').point]

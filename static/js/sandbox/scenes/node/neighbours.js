@@ -20,10 +20,17 @@ export function machineMemory(canvas, box, { memory, tone }) {
   canvas.shape('memory', { ...box, y: box.y + 20, height: 46 }, {}, () => [
     block(0, 0, box.width, 24, 'track'),
     toned('plain', block(0, 0, rest, 24)),
-    memory.pod > 0 && toned(tone, block(rest + 1, 0, Math.min(widthFor(memory.pod), box.width - rest), 24, 'level')),
+    memory.pod > 0 &&
+      toned(tone, block(rest + 1, 0, Math.min(widthFor(memory.pod), box.width - rest), 24, 'level')),
     canvas.text(0, 38, words, SOFT),
     memory.pod > 0 &&
-      toned(tone, canvas.text(box.width, 38, t('pod {size}', { size: mebibytes(memory.pod) }), { ...TONED, anchor: 'end' })),
+      toned(
+        tone,
+        canvas.text(box.width, 38, t('pod {size}', { size: mebibytes(memory.pod) }), {
+          ...TONED,
+          anchor: 'end',
+        }),
+      ),
   ]);
   canvas.describe(`${t('Memory of this node')}: ${words}.`);
 }
@@ -60,7 +67,11 @@ export function otherWorkers(canvas, box, { workers, machine }) {
   const next = workers[(workers.indexOf(machine) + 1) % workers.length];
   let { x } = box;
   for (const name of fit || !others.length ? others : [next]) {
-    const options = { act: `scene:node:machines/${name}`, label: t('Open {name}', { name }), icon: !fit && ChevronRight };
+    const options = {
+      act: `scene:node:machines/${name}`,
+      label: t('Open {name}', { name }),
+      icon: !fit && ChevronRight,
+    };
     x += chip(canvas, `open/${name}`, [x, box.y], name, options).width + 6;
   }
 }

@@ -21,20 +21,37 @@ export function lease(canvas, box, subject) {
   const age = Math.max(now - (node.renewed ?? now), 0);
   const tone = node.ready !== 'True' ? 'fail' : age > LATE ? 'wait' : 'kubelet';
   const state = t('Node: Ready={state}', { state: node.ready });
-  const heard = node.renewed ? t('last heartbeat {time} ago', { time: duration(age) }) : t('no heartbeat yet');
+  const heard = node.renewed
+    ? t('last heartbeat {time} ago', { time: duration(age) })
+    : t('no heartbeat yet');
   const label = `${state}, ${heard}`;
-  const options = { tone, reference: `nodes/${machine}`, label, className: tone === 'kubelet' ? '' : 'tinted' };
+  const options = {
+    tone,
+    reference: `nodes/${machine}`,
+    label,
+    className: tone === 'kubelet' ? '' : 'tinted',
+  };
   card(canvas, `lease/${machine}`, box, options, () => [
     canvas.text(12, 15, state, { ...TONED, size: 13 }),
     bar({ x: 12, y: 27, width: box.width - 24, height: 7 }, age / silence),
     canvas.text(12, 46, heard, SOFT),
-    canvas.text(box.width - 12, 15, t('Unknown after {time}', { time: duration(silence) }), { ...SOFT, anchor: 'end' }),
+    canvas.text(box.width - 12, 15, t('Unknown after {time}', { time: duration(silence) }), {
+      ...SOFT,
+      anchor: 'end',
+    }),
   ]);
   canvas.describe(`${label}.`);
 }
 
 /** @type {(canvas: Canvas, box: Box, subject: Subject) => void} */
 export function registry(canvas, box, { container }) {
-  const detail = container.message.endsWith('not found') ? t('has no image {image}', container) : t('gave no image {image}', container);
-  tile(canvas, 'registry', box, { tone: 'fail', icon: CloudOff, title: t('Image registry'), detail: [detail, container.image] });
+  const detail = container.message.endsWith('not found')
+    ? t('has no image {image}', container)
+    : t('gave no image {image}', container);
+  tile(canvas, 'registry', box, {
+    tone: 'fail',
+    icon: CloudOff,
+    title: t('Image registry'),
+    detail: [detail, container.image],
+  });
 }

@@ -26,12 +26,14 @@ const ROWS_MAX = 3;
  *
  * @param {Subject} subject
  */
-export const rowsHeight = ({ containers }) => ROW * (Math.min(Math.max(containers.length - 1, 0), ROWS_MAX) + 1);
+export const rowsHeight = ({ containers }) =>
+  ROW * (Math.min(Math.max(containers.length - 1, 0), ROWS_MAX) + 1);
 
 /** The state of a container in a word, and its tone. */
 function stateOf({ state, reason, code, ready, role }, hasPower) {
   if (!hasPower) return [t('stopped'), 'plain'];
-  if (state === 'running') return ready || role === 'init' ? [t('running'), 'ok'] : [t('running, not ready'), 'wait'];
+  if (state === 'running')
+    return ready || role === 'init' ? [t('running'), 'ok'] : [t('running, not ready'), 'wait'];
   if (state === 'stopping') return [t('stopping'), 'wait'];
   if (state === 'pulling') return [t('pulling the image'), 'wait'];
   if (state === 'exited') return [reason || t('exit code {code}', { code }), code ? 'fail' : 'plain'];
@@ -40,7 +42,11 @@ function stateOf({ state, reason, code, ready, role }, hasPower) {
 
 /** Use against request and limit: "CPU 98m, request 100m, limit 200m". */
 const amounts = (used, { request, limit }, unit) => [
-  joinLabel(used, request && t('request {size}', { size: unit(request) }), limit && t('limit {size}', { size: unit(limit) })),
+  joinLabel(
+    used,
+    request && t('request {size}', { size: unit(request) }),
+    limit && t('limit {size}', { size: unit(limit) }),
+  ),
   limit ? `${used} / ${unit(limit)}` : used,
 ];
 
@@ -67,41 +73,77 @@ export function openedPod(canvas, box, subject) {
   card(canvas, `pods/${key}`, box, options, () => [
     icon(Cube, 13, 12, 18),
     canvas.text(38, 21, 'Pod', { bold: true, color: 'soft' }),
-    canvas.text(70, 21, name, { size: isWide ? 14 : 12, bold: true, mono: true, width: box.width - (isWide ? 170 : 76) }),
+    canvas.text(70, 21, name, {
+      size: isWide ? 14 : 12,
+      bold: true,
+      mono: true,
+      width: box.width - (isWide ? 170 : 76),
+    }),
     isWide && canvas.text(box.width - 14, 21, note, { ...SOFT, anchor: 'end' }),
   ]);
   const pad = isWide ? 14 : 6;
-  const large = { x: box.x + pad, y: box.y + 42, width: box.width - 2 * pad, height: box.height - 42 - rowsHeight(subject) - pad };
+  const large = {
+    x: box.x + pad,
+    y: box.y + 42,
+    width: box.width - 2 * pad,
+    height: box.height - 42 - rowsHeight(subject) - pad,
+  };
   const [word, tone] = stateOf(container, host.power);
   const className = classes('inside-pod', !host.power && 'unpowered');
   const hasFooter = usage && topic !== 'shutdown' && topic !== 'memory';
   const frame = container.state === 'waiting' ? 'dashed' : tone !== 'ok' && 'outlined';
   const aliases = subject.shutdown?.request ? [`request/${subject.shutdown.request}`] : [];
-  card(canvas, `container/${key}/${container.name}`, large, { tone, aliases, className: classes(className, frame) }, () => {
-    const room = large.width - 36 - widthOf(word, TONED);
-    const style = { size: 14, bold: true, width: room };
-    const title = fitted([t('container {name}', container), container.name], style);
-    const rest = room - widthOf(title, style) - 10;
-    const body = { x: 14, y: 40, width: large.width - 28, height: large.height - (hasFooter ? 70 : 48) };
-    const half = { ...SOFT, width: body.width / 2 - 4 };
-    return [
-      canvas.text(14, 19, title, style),
-      rest > 90 && canvas.text(24 + widthOf(title, style), 19, [container.image, container.image.split('/').at(-1)], { ...SOFT, mono: true, width: rest }),
-      canvas.text(large.width - 14, 19, word, { ...TONED, anchor: 'end' }),
-      PANELS[topic](canvas, body, subject),
-      hasFooter && [
-        canvas.text(14, large.height - 15, amounts(t('memory {size}', { size: mebibytes(usage.memory) }), container.memory, mebibytes), half),
-        canvas.text(large.width - 14, large.height - 15, amounts(`CPU ${usage.cpu}m`, container.cpu, (each) => `${each}m`), { ...half, anchor: 'end' }),
-      ],
-    ].flat(Infinity);
-  });
+  card(
+    canvas,
+    `container/${key}/${container.name}`,
+    large,
+    { tone, aliases, className: classes(className, frame) },
+    () => {
+      const room = large.width - 36 - widthOf(word, TONED);
+      const style = { size: 14, bold: true, width: room };
+      const title = fitted([t('container {name}', container), container.name], style);
+      const rest = room - widthOf(title, style) - 10;
+      const body = { x: 14, y: 40, width: large.width - 28, height: large.height - (hasFooter ? 70 : 48) };
+      const half = { ...SOFT, width: body.width / 2 - 4 };
+      return [
+        canvas.text(14, 19, title, style),
+        rest > 90 &&
+          canvas.text(24 + widthOf(title, style), 19, [container.image, container.image.split('/').at(-1)], {
+            ...SOFT,
+            mono: true,
+            width: rest,
+          }),
+        canvas.text(large.width - 14, 19, word, { ...TONED, anchor: 'end' }),
+        PANELS[topic](canvas, body, subject),
+        hasFooter && [
+          canvas.text(
+            14,
+            large.height - 15,
+            amounts(t('memory {size}', { size: mebibytes(usage.memory) }), container.memory, mebibytes),
+            half,
+          ),
+          canvas.text(
+            large.width - 14,
+            large.height - 15,
+            amounts(`CPU ${usage.cpu}m`, container.cpu, (each) => `${each}m`),
+            { ...half, anchor: 'end' },
+          ),
+        ],
+      ].flat(Infinity);
+    },
+  );
   rowsBelow(subject).forEach(([title, words, rowTone, isMissing], index) => {
     const place = { ...large, y: bottomOf(large) + 6 + ROW * index, height: ROW - 6 };
     const shape = { tone: rowTone, radius: 8, className: classes(className, isMissing && 'dashed') };
     const style = { size: 12, bold: true, width: place.width / 2 };
     card(canvas, `row/${key}/${index}`, place, shape, () => [
       canvas.text(14, 13, title, style),
-      canvas.text(place.width - 14, 13, words, { size: 12, color: 'tone', anchor: 'end', width: place.width - 38 - widthOf(fitted(title, style), style) }),
+      canvas.text(place.width - 14, 13, words, {
+        size: 12,
+        color: 'tone',
+        anchor: 'end',
+        width: place.width - 38 - widthOf(fitted(title, style), style),
+      }),
     ]);
   });
   canvas.describe(
@@ -122,9 +164,14 @@ function rowsBelow({ containers, container, pod, host }) {
     ...stateOf(each, host.power),
     each.state === 'waiting',
   ]);
-  if (shown !== others) rows.push([t('{count} more', { count: others.length - shown.length }), '', 'plain', false]);
+  if (shown !== others)
+    rows.push([t('{count} more', { count: others.length - shown.length }), '', 'plain', false]);
   const holds = t('pause holds the address {ip}', pod);
   const volumes = t('volumes: {names}', { names: pod.volumes.map((each) => each.name).join(', ') });
-  const words = [...(pod.volumes.length ? [`${holds} · ${volumes}`, `${pod.ip} · ${volumes}`] : []), holds, pod.ip];
+  const words = [
+    ...(pod.volumes.length ? [`${holds} · ${volumes}`, `${pod.ip} · ${volumes}`] : []),
+    holds,
+    pod.ip,
+  ];
   return [...rows, [t('sandbox'), pod.sandbox ? words : t('none'), 'plain', !pod.sandbox]];
 }

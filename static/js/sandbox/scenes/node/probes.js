@@ -18,7 +18,11 @@ export function resultsOf({ kind, period, changes }, runs, since, now) {
     let until = next?.[0] === attempt ? next[1] - period / 2 : (run.end ?? now);
     if (kind === 'startup' && passed) until = at;
     const found = [];
-    for (let each = at + Math.max(Math.ceil((since - at) / period), 0) * period; each <= until; each += period)
+    for (
+      let each = at + Math.max(Math.ceil((since - at) / period), 0) * period;
+      each <= until;
+      each += period
+    )
       found.push({ at: each, passed });
     return found;
   });
@@ -40,7 +44,8 @@ export function probes(canvas, box, { container, now, tone }) {
       const words = cause === 'probe' ? t('killed') : t('start {number}', { number: attempt + 1 });
       return toned(
         end === null ? tone : 'fail',
-        end !== null && line(to, box.y, to, box.y + 24 + step * container.probes.length, 'plot-line threshold'),
+        end !== null &&
+          line(to, box.y, to, box.y + 24 + step * container.probes.length, 'plot-line threshold'),
         block(from, box.y, to - from, 22),
         to - from > 54 && canvas.text(from + 7, box.y + 11, words, TONED),
       );

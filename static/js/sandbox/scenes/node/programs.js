@@ -38,7 +38,8 @@ export function activityOf({ pod, container, topic, shutdown, settings, node, no
     found.kernel = [t('enforces the CPU limit')];
     acts('kernel', t('throttles'), 'wait');
   }
-  if (settings.some((row) => row.stale && row.due !== null)) found.kubelet = [t('will update the files'), t('updates files')];
+  if (settings.some((row) => row.stale && row.due !== null))
+    found.kubelet = [t('will update the files'), t('updates files')];
   if (ended?.cause === 'memory' && (isDown || now - ended.end < 5e6)) {
     found.kernel = [t('killed it: out of memory')];
     acts('kernel', t('kills'), 'fail');
@@ -48,7 +49,11 @@ export function activityOf({ pod, container, topic, shutdown, settings, node, no
   }
   if (container.retry !== null) {
     const values = { time: duration(container.retry - now) };
-    found.kubelet = [t('back-off: tries again in {time}', values), t('tries again in {time}', values), t('in {time}', values)];
+    found.kubelet = [
+      t('back-off: tries again in {time}', values),
+      t('tries again in {time}', values),
+      t('in {time}', values),
+    ];
   }
   if (shutdown && shutdown.begun !== null) {
     found.kubelet = [t('stops the pod')];

@@ -49,7 +49,10 @@ export function memory(canvas, box, { container, samples, usage, now, tone }) {
     limit > 0 && toned('fail', threshold(limit), canvas.text(box.x, top - 16, limitWords, TONED)),
     request > 0 && request !== limit && toned('plain', threshold(request)),
     request > 0 &&
-      canvas.text(right, request === limit ? top - 16 : yOf(request) - 10, requestWords, { ...SOFT, anchor: 'end' }),
+      canvas.text(right, request === limit ? top - 16 : yOf(request) - 10, requestWords, {
+        ...SOFT,
+        anchor: 'end',
+      }),
     curves.map((each) => each?.kill),
     canvas.text(box.x, bottom + 13, t('memory over {time}', { time: duration(span) }), SOFT),
     usage &&

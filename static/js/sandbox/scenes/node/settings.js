@@ -5,7 +5,8 @@ import { icon } from '../kit/icons.js';
 import { block, duration, SOFT, TONED, toned } from './marks.js';
 
 function noteOn({ via, stale, due }, now) {
-  if (via !== 'file') return stale ? [t('outdated: read only at the start'), t('outdated')] : [t('read at the start')];
+  if (via !== 'file')
+    return stale ? [t('outdated: read only at the start'), t('outdated')] : [t('read at the start')];
   if (!stale) return [t('up to date')];
   return due === null ? [t('outdated')] : [t('updated in {time}', { time: duration(due - now) })];
 }

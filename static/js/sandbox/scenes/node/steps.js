@@ -16,7 +16,12 @@ function stepRow(canvas, box, y, steps) {
       state === 'now' ? 'wait' : 'plain',
       index > 0 && line(x - width + 16, y, x - 16, y),
       shape ? icon(shape, x - 11, y - 11, 22) : result(x, y, true, 11),
-      canvas.text(x, y + 24, title, { ...middle, size: 12, bold: true, color: state === 'done' ? 'ink' : 'tone' }),
+      canvas.text(x, y + 24, title, {
+        ...middle,
+        size: 12,
+        bold: true,
+        color: state === 'done' ? 'ink' : 'tone',
+      }),
       canvas.text(x, y + 40, note, { ...middle, ...SOFT }),
     );
   });
@@ -26,9 +31,19 @@ function stepRow(canvas, box, y, steps) {
 export function start(canvas, box, { pod, container, hasKubelet, hasRuntime }) {
   const hasImage = pod.sandbox && container.reason.startsWith('Create');
   const done = [true, pod.accepted && pod.mounted, pod.sandbox, hasImage, false];
-  const titles = [t('bound'), pod.volumes.length ? t('volumes') : t('accepted'), t('sandbox'), t('image'), t('start')];
+  const titles = [
+    t('bound'),
+    pod.volumes.length ? t('volumes') : t('accepted'),
+    t('sandbox'),
+    t('image'),
+    t('start'),
+  ];
   const open = done.indexOf(false);
-  const steps = titles.map((title, index) => [title, '', index < open ? 'done' : index > open ? 'later' : 'now']);
+  const steps = titles.map((title, index) => [
+    title,
+    '',
+    index < open ? 'done' : index > open ? 'later' : 'now',
+  ]);
   const why = !hasKubelet
     ? t('The pod waits for the kubelet.')
     : !hasRuntime
@@ -89,7 +104,13 @@ export function shutdown(canvas, box, { shutdown: row, container, now, tone }) {
     signalled !== null && stretch(0, signalled, exited ?? now, [t('stopping')], 'wait'),
     (routed > 0 || unrouted !== null) && [
       lane(1, t('rules')),
-      stretch(1, marked, unrouted ?? now, [holders || t('still send requests here'), t('old rules')], 'kube-proxy'),
+      stretch(
+        1,
+        marked,
+        unrouted ?? now,
+        [holders || t('still send requests here'), t('old rules')],
+        'kube-proxy',
+      ),
       lane(2, row.failures ? t('{count} failed', { count: row.failures }) : t('none failed')),
       row.failed.map((at) => result(xOf(at), yOf(2), false)),
     ],
@@ -110,7 +131,10 @@ export function status(canvas, box, { pod, host }) {
     columns.map(([name, value, part]) => {
       const x = box.x + box.width * Number(part);
       const style = { size: box.width < 420 ? 14 : 20, bold: true, width: box.width * 0.54 };
-      return [canvas.text(x, y - 10, String(name), { ...SOFT, mono: true }), canvas.text(x, y + 16, String(value), style)];
+      return [
+        canvas.text(x, y - 10, String(name), { ...SOFT, mono: true }),
+        canvas.text(x, y + 16, String(value), style),
+      ];
     }),
   ];
 }

@@ -4,14 +4,14 @@ Instants and durations are in microseconds, memory in MiB, and CPU in millicores
 
 - `subject`, row "node": {machine, pod, container, topic, silence}. `topic` says what is shown large.
   `silence`: how long the node controller waits for a heartbeat.
-- `pod`, by key: {status, ready, total, restarts, ip, gone, sandbox, volumes}. The first four are the columns of
-  `kubectl get pods`.
+- `pod`, by key: {status, ready, total, restarts, ip, gone, accepted, mounted, sandbox, volumes}. The first
+  four are the columns of `kubectl get pods`.
 - `containers`, by name: see containers.py.
-- `usage`: rows "machine" {total, system, pod, others} and "container" {memory, cpu, throttled}.
+- `usage`: rows "machine" {total, system, pod, others} and "container" {memory, cpu, throttled, needs}.
 - `samples`, by instant: {at, memory} of the large container.
 - `settings`: see settings.py. `shutdown`, row "pod": see shutdown.py.
 
-With `hides` there are only `subject`, `pod` and the names and states of `containers`, all from the stored pod.
+With `hides` there are only `subject`, `pod` and the states of `containers`, all from the stored pod.
 """
 
 from dataclasses import replace
@@ -125,7 +125,7 @@ def machine_usage(subject: Subject) -> dict[str, Row]:
 
 def container_usage(process: Process | None, now: int) -> dict[str, Row]:
     """Return what a running container uses. `throttled`: the percentage of its periods in which it had to
-    wait. It is rounded, so that not every request changes the row."""
+    wait. It is rounded, so that not every request changes the row. `needs`: the CPU time of a request."""
     if process is None or process.state != "running":
         return {}
     cpu = replace(process.cpu)  # measuring moves its window

@@ -1,9 +1,9 @@
 """The containers of the pod in the Node scene.
 
-A row has {image, role, place, state, ready, restarts, reason}. `state`: waiting, pulling, running, stopping or
-exited. Unless the cluster hides them, it also has:
+A row has {image, role, place, state, ready, restarts, reason, code}. `state`: waiting, pulling, running,
+stopping or exited. Unless the cluster hides them, it also has:
 
-- `message`: why it waits. `code`: its exit code, if it has exited.
+- `message`: why it waits.
 - `memory` and `cpu`: {request, limit}; 0 for none.
 - `runs`: its last instances, {attempt, start, end, code, cause}. `cause`: memory, probe, grace or "".
 - `pulls`: the instants of the last failed pulls; `failed_pulls`: the number of all that are still known.
@@ -16,6 +16,7 @@ from k8sarch.cluster.api.document import get
 from k8sarch.cluster.api.quantity import thousandths
 from k8sarch.cluster.api.resources.pod import state_word
 from k8sarch.cluster.api.times import instant_of
+from k8sarch.cluster.kernel.journal import Change
 from k8sarch.cluster.kubelet.pod_actions import EXITED, PULLING, RUNNING, STOPPING, WAITING, ContainerWorker
 from k8sarch.cluster.kubelet.pod_status import statuses_in
 from k8sarch.cluster.kubelet.pod_workers import containers_of
@@ -70,15 +71,16 @@ def container_row(subject: Subject, container: ContainerWorker) -> Row:
     elif row["state"] != EXITED:
         row.update(state=WAITING, reason="")
     if subject.worker:
-        row["ready"] = container.is_ready
+        row["ready"] = container.is_ready or row["state"] == RUNNING and not probes_of(container.spec)
     timer = f"{subject.uid} {container.name}: back-off"
+    message = container.message or (pulls[-1].fact.why if pulls and not runs else "")
     return {
         **row,
-        "message": container.message[-TEXT_MAX:].rpartition('": ')[2],
+        "message": message[-TEXT_MAX:].rpartition('": ')[2],
         "memory": amounts(container, "memory", 1_000 * MEBIBYTE),
         "cpu": amounts(container, "cpu", 1),
         "runs": runs[-ATTEMPTS_SHOWN:],
-        "pulls": pulls[-ATTEMPTS_SHOWN:],
+        "pulls": [each.at for each in pulls[-ATTEMPTS_SHOWN:]],
         "failed_pulls": len(pulls),
         "retry": subject.kubelet.due(timer) if subject.kubelet else None,
         "probes": [
@@ -136,9 +138,9 @@ def run_row(
     return {"attempt": attempt, "start": start, "end": end, "code": code, "cause": cause}
 
 
-def failed_pulls(subject: Subject, container: ContainerWorker) -> list[int]:
-    """Return when the machine failed to pull the image of a container, since its pod exists."""
+def failed_pulls(subject: Subject, container: ContainerWorker) -> list[Change]:
+    """Return the failed pulls of the image of a container on its machine, since its pod exists."""
     created = instant_of(subject.pod["metadata"].get("creationTimestamp")) or 0
     wanted = subject.machine, container.spec.get("image")
     changes = subject.history["ImagePullFailed"]
-    return [each.at for each in changes if (each.fact.node, each.fact.image) == wanted and each.at >= created]
+    return [each for each in changes if (each.fact.node, each.fact.image) == wanted and each.at >= created]

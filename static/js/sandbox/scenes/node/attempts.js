@@ -74,8 +74,8 @@ export function pull(canvas, box, { container, now }) {
     return { number, title, words: t('failed'), passed: false, end, next: pulls[index + 1] ?? retry };
   });
   const style = { size: 12, mono: true, color: /** @type {const} */ ('fail'), width: box.width };
-  const lines = wrapped(container.message, style).slice(0, 2);
-  const top = 17 * lines.length + 4;
+  const lines = wrapped(container.message, style).slice(0, box.width < 420 ? 4 : 3);
+  const top = 17 * lines.length + 8;
   return [
     lines.map((text, index) => canvas.text(box.x, box.y + 8 + 17 * index, text, style)),
     attemptRows(canvas, { ...box, y: box.y + top, height: box.height - top }, attempts, now),

@@ -4,6 +4,7 @@ import { t } from '../../i18n.js';
 import { bottomOf, centreOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas, widthOf } from '../kit/canvas.js';
 import { component, machine } from '../kit/machines.js';
+import { podsOn } from '../kit/pods.js';
 import { arrow, tile } from '../kit/shapes.js';
 import { SOFT, TONED } from './marks.js';
 import { machineMemory, otherPods, otherWorkers } from './neighbours.js';
@@ -30,7 +31,7 @@ function wideLayout({ area }, subject) {
   const x = area.x + 18;
   const top = area.y + TILE + 34;
   const y = top + 46;
-  const least = 268 + rowsHeight(subject);
+  const least = 272 + rowsHeight(subject);
   const bottom = Math.max(Math.min(bottomOf(area), 860), y + least + FOOT + 30);
   const foot = bottom - FOOT - 14;
   const right = { x: x + width + GUTTER, width: area.width - width - GUTTER - 36 };
@@ -107,7 +108,7 @@ export function draw(input) {
   if (subject.pod) {
     const container = openedPod(canvas, layout.pod, subject);
     if (isWide && activity.actor) action(canvas, layout[activity.actor.program], container, activity.actor);
-  } else if (subject.hasRows)
+  } else if (subject.hasRows && !podsOn(input.projection, subject.machine).length)
     canvas.label('empty', centreOf(layout.pod), t('No pod is on this node.'), {
       ...SOFT,
       size: 14,

@@ -45,9 +45,9 @@ export function lease(canvas, box, subject) {
 
 /** @type {(canvas: Canvas, box: Box, subject: Subject) => void} */
 export function registry(canvas, box, { container }) {
-  const detail = container.message.endsWith('not found')
+  const detail = /not found$|does not exist/.test(container.message)
     ? t('has no image {image}', container)
-    : t('gave no image {image}', container);
+    : t('did not send {image}', container);
   tile(canvas, 'registry', box, {
     tone: 'fail',
     icon: CloudOff,

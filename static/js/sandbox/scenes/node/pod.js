@@ -7,17 +7,17 @@ import { fitted, widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { card } from '../kit/shapes.js';
 import { pull, restarts } from './attempts.js';
-import { mebibytes, SOFT, TONED } from './marks.js';
+import { SOFT, TONED } from './marks.js';
 import { probes } from './probes.js';
-import { cpu, memory } from './resources.js';
+import { cpu, gauges, GAUGES_HEIGHT, memory } from './resources.js';
 import { settings } from './settings.js';
-import { shutdown, start, status } from './steps.js';
+import { shutdown, start, status, unattended } from './steps.js';
 
 /** @import { Box } from '../kit/boxes.js' */
 /** @import { Canvas } from '../kit/canvas.js' */
 /** @import { Subject } from './subject.js' */
 
-const PANELS = { cpu, memory, probes, pull, restarts, settings, shutdown, start, status };
+const PANELS = { cpu, memory, probes, pull, restarts, settings, shutdown, start, status, unattended };
 const ROW = 32; // px for a container that is not the large one, and for the sandbox
 const ROWS_MAX = 3;
 
@@ -29,26 +29,28 @@ const ROWS_MAX = 3;
 export const rowsHeight = ({ containers }) =>
   ROW * (Math.min(Math.max(containers.length - 1, 0), ROWS_MAX) + 1);
 
+/** The height that a panel needs. The gauges are only drawn below it if they fit. */
+function leastHeight({ topic, container }) {
+  const heights = {
+    probes: 24 + 38 * container.probes?.length,
+    restarts: 20 + 24 * container.runs?.length,
+    unattended: 100,
+    cpu: 140,
+  };
+  return heights[topic] ?? Infinity;
+}
+
 /** The state of a container in a word, and its tone. */
-function stateOf({ state, reason, code, ready, role }, hasPower) {
+function stateOf({ state, reason, code, ready, role, retry }, hasPower) {
   if (!hasPower) return [t('stopped'), 'plain'];
   if (state === 'running')
     return ready || role === 'init' ? [t('running'), 'ok'] : [t('running, not ready'), 'wait'];
   if (state === 'stopping') return [t('stopping'), 'wait'];
   if (state === 'pulling') return [t('pulling the image'), 'wait'];
+  if (state === 'exited' && retry && !reason) return ['CrashLoopBackOff', 'fail'];
   if (state === 'exited') return [reason || t('exit code {code}', { code }), code ? 'fail' : 'plain'];
   return [reason || t('not started'), /Err|BackOff|Invalid/.test(reason) ? 'fail' : 'wait'];
 }
-
-/** Use against request and limit: "CPU 98m, request 100m, limit 200m". */
-const amounts = (used, { request, limit }, unit) => [
-  joinLabel(
-    used,
-    request && t('request {size}', { size: unit(request) }),
-    limit && t('limit {size}', { size: unit(limit) }),
-  ),
-  limit ? `${used} / ${unit(limit)}` : used,
-];
 
 /**
  * Returns the box of the large container.
@@ -90,7 +92,7 @@ export function openedPod(canvas, box, subject) {
   };
   const [word, tone] = stateOf(container, host.power);
   const className = classes('inside-pod', !host.power && 'unpowered');
-  const hasFooter = usage && topic !== 'shutdown' && topic !== 'memory';
+  const hasFooter = usage && large.height - 48 - GAUGES_HEIGHT >= leastHeight(subject);
   const frame = container.state === 'waiting' ? 'dashed' : tone !== 'ok' && 'outlined';
   const aliases = subject.shutdown?.request ? [`request/${subject.shutdown.request}`] : [];
   card(
@@ -103,8 +105,13 @@ export function openedPod(canvas, box, subject) {
       const style = { size: 14, bold: true, width: room };
       const title = fitted([t('container {name}', container), container.name], style);
       const rest = room - widthOf(title, style) - 10;
-      const body = { x: 14, y: 40, width: large.width - 28, height: large.height - (hasFooter ? 70 : 48) };
-      const half = { ...SOFT, width: body.width / 2 - 4 };
+      const body = {
+        x: 14,
+        y: 40,
+        width: large.width - 28,
+        height: large.height - 48 - (hasFooter ? GAUGES_HEIGHT : 0),
+      };
+
       return [
         canvas.text(14, 19, title, style),
         rest > 90 &&
@@ -115,20 +122,7 @@ export function openedPod(canvas, box, subject) {
           }),
         canvas.text(large.width - 14, 19, word, { ...TONED, anchor: 'end' }),
         PANELS[topic](canvas, body, subject),
-        hasFooter && [
-          canvas.text(
-            14,
-            large.height - 15,
-            amounts(t('memory {size}', { size: mebibytes(usage.memory) }), container.memory, mebibytes),
-            half,
-          ),
-          canvas.text(
-            large.width - 14,
-            large.height - 15,
-            amounts(`CPU ${usage.cpu}m`, container.cpu, (each) => `${each}m`),
-            { ...half, anchor: 'end' },
-          ),
-        ],
+        hasFooter && gauges(canvas, { ...body, y: bottomOf(body) }, subject),
       ].flat(Infinity);
     },
   );

@@ -2,7 +2,7 @@
 import { t } from '../../i18n.js';
 import { block, duration, line, result, SOFT, TONED, toned } from './marks.js';
 
-const SPACING = 23; // px between two results of the most frequent probe
+const SPACING = 26; // px between two results of the most frequent probe
 
 /**
  * The results of a probe between two instants. A result is repeated in each period, until another is recorded
@@ -31,38 +31,40 @@ export function resultsOf({ kind, period, changes }, runs, since, now) {
 /** @type {import('./marks.js').Panel} */
 export function probes(canvas, box, { container, now, tone }) {
   const { runs } = container;
-  const left = box.x + 86;
-  const width = box.width - 96;
-  const span = Math.min(...container.probes.map((each) => each.period)) * Math.min(width / SPACING, 10);
+  const labels = box.width < 420 ? 84 : 156;
+  const [left, width] = [box.x + labels, box.width - labels - 12];
+  const span = Math.min(...container.probes.map((each) => each.period)) * Math.min(width / SPACING, 8);
   const since = Math.max(runs[0].start ?? 0, now - span);
   const xOf = (at) => left + (width * Math.max(at - since, 0)) / span;
-  const step = Math.min((box.height - 24) / container.probes.length, 62);
+  const step = Math.min((box.height - 24) / container.probes.length, 72);
+  const bottom = box.y + 24 + step * container.probes.length;
   const bars = runs
     .filter((run) => (run.end ?? now) >= since)
-    .map(({ attempt, start, end, cause }) => {
+    .map(({ start, end, cause }) => {
       const [from, to] = [xOf(start ?? since), xOf(end ?? now)];
-      const words = cause === 'probe' ? t('killed') : t('start {number}', { number: attempt + 1 });
+      const words = end === null ? t('running') : cause === 'probe' ? t('killed') : t('exited');
       return toned(
         end === null ? tone : 'fail',
-        end !== null &&
-          line(to, box.y, to, box.y + 24 + step * container.probes.length, 'plot-line threshold'),
+        end !== null && line(to, box.y, to, bottom, 'plot-line threshold'),
         block(from, box.y, to - from, 22),
-        to - from > 54 && canvas.text(from + 7, box.y + 11, words, TONED),
+        to - from > 58 && canvas.text(to - 7, box.y + 11, words, { ...TONED, anchor: 'end' }),
       );
     });
   const lanes = container.probes.map((probe, index) => {
-    const y = box.y + 24 + step * index + (step >= 46 ? step / 2 - 7 : step / 2);
-    const values = { count: probe.threshold, time: duration(probe.period) };
+    const y = box.y + 24 + step * (index + 0.5);
+    const values = { count: probe.threshold };
     const rule =
       probe.kind === 'readiness'
-        ? [t('every {time}; {count} failures: no requests', values), t('fails: no requests')]
-        : [t('every {time}; {count} failures: restart', values), t('fails: restart')];
+        ? [t('{count} failures: no requests', values), t('or no traffic')]
+        : [t('{count} failures: restart', values), t('or restart')];
+    const room = { width: labels - 8 };
     return [
-      canvas.text(box.x, y, probe.kind, { bold: true }),
+      canvas.text(box.x, y - 8, [t('{kind} probe', probe), probe.kind], { ...room, bold: true }),
+      canvas.text(box.x, y + 8, rule, { ...room, ...SOFT }),
       line(left, y, left + width, y),
-      resultsOf(probe, runs, since, now).map(({ at, passed }) => result(xOf(at), y, passed)),
-      step >= 46 && canvas.text(box.x, y + 20, rule, { ...SOFT, width: box.width }),
+      resultsOf(probe, runs, since, now).map(({ at, passed }) => result(xOf(at), y, passed, 11)),
     ];
   });
-  return [canvas.text(box.x, box.y + 11, t('container'), SOFT), bars, lanes];
+  const axis = [t('container, over {time}', { time: duration(span) }), t('container')];
+  return [canvas.text(box.x, box.y + 11, axis, { ...SOFT, width: labels - 4 }), bars, lanes];
 }

@@ -23,14 +23,14 @@ export function activityOf({ pod, container, topic, shutdown, settings, node, no
   if (!pod) return found;
   const stored = pod.status === 'Running' && !isReady ? t('Running, not ready') : pod.status;
   found.api = [pod.gone ? t('the pod is deleted') : t('Pod: {status}', { status: stored })];
-  if (topic === 'status') return found;
+  if (topic === 'status' || topic === 'unattended') return found;
   const ended = lastEnded(container);
   const isDown = container.state === 'exited';
   if (ended && isDown) found.runtime = [t('exit code {code}', ended)];
   if (topic === 'pull') found.runtime = [t('cannot pull the image'), t('pull failed')];
-  if (container.state === 'pulling') found.runtime = [t('pulls the image')];
+  else if (container.state === 'pulling') found.runtime = [t('pulls the image')];
   if (topic === 'memory' && container.memory.limit) found.kernel = [t('enforces the memory limit')];
-  if (topic === 'probes') {
+  if (topic === 'probes' && container.state === 'running') {
     found.kubelet = [t('probes the container'), t('probes')];
     acts('kubelet', t('probes'));
   }

@@ -2,6 +2,7 @@
 import { t } from '../../i18n.js';
 import { tag } from '../../stage/tag.js';
 import { pathOf } from '../kit/boxes.js';
+import { bar } from '../kit/shapes.js';
 import { block, duration, line, mebibytes, result, SOFT, TONED, toned } from './marks.js';
 
 const PERIOD = 100; // ms; the kernel grants CPU time for each of them
@@ -41,6 +42,7 @@ export function memory(canvas, box, { container, samples, usage, now, tone }) {
       };
     });
   const threshold = (size) => line(box.x, yOf(size), right, yOf(size), 'plot-line threshold');
+  const isCrowded = yOf(request) - top < 20; // no room for a label between the two lines
   const limitWords = t('limit {size}', { size: mebibytes(limit) });
   const requestWords = t('request {size}', { size: mebibytes(request) });
   return [
@@ -49,9 +51,9 @@ export function memory(canvas, box, { container, samples, usage, now, tone }) {
     limit > 0 && toned('fail', threshold(limit), canvas.text(box.x, top - 16, limitWords, TONED)),
     request > 0 && request !== limit && toned('plain', threshold(request)),
     request > 0 &&
-      canvas.text(right, request === limit ? top - 16 : yOf(request) - 10, requestWords, {
+      canvas.text(isCrowded ? right : box.x + 4, isCrowded ? top - 16 : yOf(request) - 10, requestWords, {
         ...SOFT,
-        anchor: 'end',
+        anchor: isCrowded ? 'end' : 'start',
       }),
     curves.map((each) => each?.kill),
     canvas.text(box.x, bottom + 13, t('memory over {time}', { time: duration(span) }), SOFT),
@@ -104,4 +106,32 @@ export function cpu(canvas, box, { container, usage, tone }) {
       color: 'wait',
     }),
   ];
+}
+
+export const GAUGES_HEIGHT = 50;
+
+/**
+ * Memory and CPU as two bars, with a mark at the request. A bar ends at the limit, if there is one.
+ *
+ * @type {import('./marks.js').Panel}
+ */
+export function gauges(canvas, box, { container, usage, tone }) {
+  const width = box.width / 2 - 10;
+  const millicores = (amount) => `${amount}m`;
+  return [
+    { name: t('memory'), used: usage.memory, unit: mebibytes, ...container.memory },
+    { name: 'CPU', used: usage.cpu, unit: millicores, ...container.cpu },
+  ].map(({ name, used, unit, request, limit }, index) => {
+    const x = box.x + index * (width + 20);
+    const most = limit || 1.5 * Math.max(request, used);
+    const asked = request ? t('request {size}', { size: unit(request) }) : t('no request');
+    const allowed = limit ? t('limit {size}', { size: unit(limit) }) : t('no limit');
+    const mark = x + (width * request) / most;
+    return [
+      canvas.text(x, box.y + 10, `${name} ${unit(used)}`, { size: 12, bold: true }),
+      bar({ x, y: box.y + 21, width, height: 8 }, request || limit ? used / most : 0, tone),
+      request > 0 && line(mark, box.y + 18, mark, box.y + 32),
+      canvas.text(x, box.y + 41, [`${asked}, ${allowed}`, limit ? allowed : asked], { ...SOFT, width }),
+    ];
+  });
 }

@@ -13,13 +13,13 @@ function noteOn({ via, stale, due }, now) {
 
 /** @type {import('./marks.js').Panel} */
 export function settings(canvas, box, { settings: all, now }) {
-  const rows = all.slice(0, Math.max(Math.floor(box.height / 60), 1));
+  const rows = all.slice(0, Math.max(Math.floor(box.height / 54), 1));
   const step = Math.min(box.height / rows.length, 90);
-  const height = step >= 76 ? 50 : 38;
+  const height = Math.min(step - 20, 50);
   const width = (box.width - 32) * 0.4;
   const right = box.x + width + 32;
   const rest = box.width - width - 32;
-  const value = { size: height > 40 ? 15 : 13, mono: true, bold: true };
+  const value = { size: height > 44 ? 15 : 13, mono: true, bold: true };
   return rows.map((row, index) => {
     const top = box.y + step * index + 18;
     const [upper, lower] = [top + height * 0.29, top + height * 0.72];

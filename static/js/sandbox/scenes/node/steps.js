@@ -66,7 +66,8 @@ export function shutdown(canvas, box, { shutdown: row, container, now, tone }) {
   const { marked, begun, signalled, exited, hook, routed, unrouted } = row;
   const isKilled = container.runs.at(-1)?.cause === 'grace';
   const hasEnded = exited !== null || !container.runs.length;
-  const after = (at) => (at === null || at < marked ? '' : `+${duration(at - marked)}`);
+  const after = (at) =>
+    at === null || at < marked ? '' : at - marked < 0.05e6 ? t('at once') : `+${duration(at - marked)}`;
   const stateOf = (isDone, isNext) => (isDone ? 'done' : hasEnded ? 'skipped' : isNext ? 'now' : 'later');
   const deadline = t('at {time}', { time: duration(row.grace) });
   const steps = [
@@ -79,9 +80,9 @@ export function shutdown(canvas, box, { shutdown: row, container, now, tone }) {
   const left = box.x + 74;
   const width = box.width - 84;
   const end = hasEnded && !routed ? Math.max(exited ?? 0, unrouted ?? 0, ...row.failed) : now;
-  const span = Math.max((end - marked) * 1.1, 0.5e6);
+  const span = Math.max((end - marked) * 1.1, 0.1e6);
   const xOf = (at) => left + (width * Math.max(at - marked, 0)) / span;
-  const step = Math.min((box.height - 62) / 3, 40);
+  const step = Math.min((box.height - 70) / 3, 44);
   const yOf = (lane) => box.y + 62 + step * (lane + 0.5);
   const lane = (index, title) => [
     canvas.text(box.x, yOf(index), title, { size: 12, bold: true }),
@@ -96,7 +97,9 @@ export function shutdown(canvas, box, { shutdown: row, container, now, tone }) {
       canvas.text(xOf(from) + 6, yOf(index), fitting[0] ?? '', TONED),
     );
   };
-  const holders = routed ? t('its address is still on {count} workers', { count: routed }) : '';
+  const lastFailure = xOf(row.failed.at(-1) ?? marked);
+  const failures = t('{count} failed', { count: row.failures });
+  const holders = routed > 1 ? t('still send requests here, on {count} workers', { count: routed }) : '';
   return [
     stepRow(canvas, box, box.y + 11, steps),
     lane(0, t('container')),
@@ -111,9 +114,30 @@ export function shutdown(canvas, box, { shutdown: row, container, now, tone }) {
         [holders || t('still send requests here'), t('old rules')],
         'kube-proxy',
       ),
-      lane(2, row.failures ? t('{count} failed', { count: row.failures }) : t('none failed')),
+      lane(2, t('requests')),
+      canvas.text(
+        row.failures ? Math.max(lastFailure, left + 40) + 10 : left,
+        yOf(2) + (row.failures ? 18 : -9),
+        row.failures ? failures : t('none failed'),
+        { size: 12, bold: true, color: row.failures ? 'fail' : 'ok', anchor: row.failures ? 'end' : 'start' },
+      ),
       row.failed.map((at) => result(xOf(at), yOf(2), false)),
     ],
+  ];
+}
+
+/** @type {import('./marks.js').Panel} */
+export function unattended(canvas, box) {
+  const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+  const middle = { anchor: /** @type {const} */ ('middle'), width: box.width };
+  const words = [
+    t('Without the kubelet, nobody probes it, restarts it or reports on it.'),
+    t('Nobody reports on it.'),
+  ];
+  return [
+    result(x, y - 30, true, 16),
+    canvas.text(x, y + 6, t('The container still runs.'), { ...middle, size: 16, bold: true }),
+    canvas.text(x, y + 28, words, { ...middle, color: 'soft' }),
   ];
 }
 

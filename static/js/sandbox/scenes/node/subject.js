@@ -49,16 +49,22 @@ export function subjectOf({ projection, tables, focus, now }) {
     key,
     pod: container && tables?.pod?.[key],
     isReady: Boolean(row?.ready),
-    tone: `app${row?.hue ?? row?.shape ?? 1}`,
+    tone: row ? `app${row.hue ?? row.shape}` : 'plain',
     containers,
     container,
-    topic: !container ? '' : host.power ? head.topic : 'status',
+    topic: container ? topicOf(head.topic, container, host.power, works(`${machine}/kubelet`)) : '',
     usage: tables?.usage?.container,
     memory: tables?.usage?.machine,
     samples: Object.values(tables?.samples ?? {}).sort((one, other) => one.at - other.at),
     settings: Object.values(tables?.settings ?? {}).sort(byPlace),
     shutdown: tables?.shutdown?.pod,
   };
+}
+
+/** Without power or a kubelet, nothing else happens to a container. */
+function topicOf(topic, container, hasPower, hasKubelet) {
+  if (!hasPower) return 'status';
+  return !hasKubelet && container.state === 'running' && topic !== 'status' ? 'unattended' : topic;
 }
 
 /** The last instance of a container that has ended. */

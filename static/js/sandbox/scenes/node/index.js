@@ -178,8 +178,9 @@ function connections(canvas, layout, subject, isWide) {
   const cri = isWide
     ? [port(kubelet, 'bottom').point, port(runtime, 'top').point]
     : [port(kubelet, 'right').point, port(runtime, 'left').point];
-  link('cri', cri, 'kubelet', subject.hasKubelet && subject.hasRuntime, isWide && 'CRI');
-  if (isWide)
+  if (subject.host.power)
+    link('cri', cri, 'kubelet', subject.hasKubelet && subject.hasRuntime, isWide && 'CRI');
+  if (isWide && subject.host.power)
     arrow(canvas, 'system calls', [port(runtime, 'bottom').point, port(kernel, 'top').point], {
       tone: subject.hasRuntime ? 'runtime' : undefined,
     });

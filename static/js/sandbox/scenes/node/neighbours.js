@@ -40,7 +40,7 @@ export function machineMemory(canvas, box, { memory, tone }) {
  *
  * @type {Part}
  */
-export function otherPods(canvas, box, { machine, key }) {
+export function otherPods(canvas, box, { machine, key, host }) {
   const all = podsOn(canvas.input.projection, machine).map(([name]) => name);
   const others = all.filter((name) => name !== key);
   if (!others.length) return;
@@ -49,7 +49,10 @@ export function otherPods(canvas, box, { machine, key }) {
   const shown = others.length > columns ? [...others.slice(place), ...others].slice(0, columns) : others;
   const counts = { shown: shown.length, count: others.length };
   const title = shown === others ? t('Other pods on this node') : t('Other pods: {shown} of {count}', counts);
-  heading(canvas, 'pods/title', [box.x, box.y + 6], key ? title : t('Pods on this node'));
+  const words = (key ? title : t('Pods on this node')).toLocaleUpperCase();
+  canvas.shape('pods/title', { ...box, height: 12 }, { className: host.power ? '' : 'unpowered' }, () => [
+    canvas.text(0, 6, words, { ...SOFT, bold: true }),
+  ]);
   grid({ ...box, y: box.y + 20 }, shown.length, { columns, height: 62, gap: 6 }).forEach((cell, index) => {
     pod(canvas, shown[index], cell, { act: `scene:node:pods/${shown[index]}` });
   });

@@ -30,10 +30,11 @@ export const rowsHeight = ({ containers }) =>
   ROW * (Math.min(Math.max(containers.length - 1, 0), ROWS_MAX) + 1);
 
 /** The height that a panel needs. The gauges are only drawn below it if they fit. */
-function leastHeight({ topic, container }) {
+function leastHeight({ topic, container, settings: rows }) {
   const heights = {
     probes: 24 + 38 * container.probes?.length,
     restarts: 20 + 24 * container.runs?.length,
+    settings: 60 * rows.length,
     unattended: 100,
     cpu: 140,
   };

@@ -55,8 +55,8 @@ export function probes(canvas, box, { container, now, tone }) {
     const values = { count: probe.threshold };
     const rule =
       probe.kind === 'readiness'
-        ? [t('{count} failures: no requests', values), t('or no traffic')]
-        : [t('{count} failures: restart', values), t('or restart')];
+        ? [t('{count} failures: no requests', values), t('for traffic')]
+        : [t('{count} failures: restart', values), t('for restarts')];
     const room = { width: labels - 8 };
     return [
       canvas.text(box.x, y - 8, [t('{kind} probe', probe), probe.kind], { ...room, bold: true }),

@@ -42,7 +42,7 @@ export function memory(canvas, box, { container, samples, usage, now, tone }) {
       };
     });
   const threshold = (size) => line(box.x, yOf(size), right, yOf(size), 'plot-line threshold');
-  const isCrowded = yOf(request) - top < 20; // no room for a label between the two lines
+  const isCrowded = yOf(request) - top < 20 || box.width < 420; // the label would touch a line
   const limitWords = t('limit {size}', { size: mebibytes(limit) });
   const requestWords = t('request {size}', { size: mebibytes(request) });
   return [

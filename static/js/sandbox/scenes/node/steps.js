@@ -8,7 +8,7 @@ import { block, duration, line, result, SOFT, TONED, toned } from './marks.js';
 /** Steps side by side: [title, note, state]. The state is done, now, later or skipped. */
 function stepRow(canvas, box, y, steps) {
   const width = box.width / steps.length;
-  const middle = { anchor: 'middle', width: width - 2 };
+  const middle = { anchor: 'middle', width: width + 8 }; // long and short titles alternate
   return steps.map(([title, note, state], index) => {
     const x = box.x + width * (index + 0.5);
     const shape = { now: LoaderCircle, later: Circle, skipped: Minus }[state];
@@ -149,7 +149,9 @@ export function status(canvas, box, { pod, host }) {
     ['RESTARTS', String(pod.restarts), 0.76],
   ];
   const y = box.y + box.height / 2;
-  const title = host.power ? t('What its kubelet has reported') : t('Nothing runs. The last report was:');
+  const title = host.power
+    ? t('What its kubelet has reported')
+    : t('Nothing runs. The API server still has:');
   return [
     canvas.text(box.x, y - 44, title, { ...SOFT, width: box.width }),
     columns.map(([name, value, part]) => {

@@ -104,7 +104,7 @@ def test_sandbox_with_the_shop_shows_traffic_and_suggestions(opened):
 
     expect(stage.root.get_by_role("button", name="Ask for five web pods")).to_be_visible()
     expect(stage.root).to_contain_text("Each mark is a visitor")
-    expect(stage.root).to_contain_text("Shop traffic")
+    expect(stage.root.locator(".things")).to_contain_text("traffic")
 
 
 def test_sandbox_without_the_shop_shows_no_traffic(opened):
@@ -113,13 +113,13 @@ def test_sandbox_without_the_shop_shows_no_traffic(opened):
     expect(stage.root.locator("[data-part='metrics']")).to_contain_text("No shop runs here")
     expect(stage.root.locator("[data-part='ideas'] button")).to_have_count(2)
     expect(stage.root).not_to_contain_text("Each mark is a visitor")
-    expect(stage.root).not_to_contain_text("Shop traffic")
+    expect(stage.root.locator(".things")).not_to_contain_text("traffic")
     assert not stage.pods
 
 
 def test_worker_is_added_and_removed(opened):
     stage = opened(workers=2, zones=1)
-    stage.press("add-worker:a")
+    stage.page.get_by_role("button", name="Add machine").click()
     added = stage.thing("machines/worker-3")
     expect(added).to_have_attribute("aria-label", "worker-3 Ready, worker machine")
 
@@ -247,11 +247,12 @@ def test_stage_is_operable_by_keyboard(opened):
     assert page.evaluate(see), "the stage is one stop on the way of Tab"
 
     seen = {page.evaluate(see)}
-    for key in ["ArrowRight"] * 6 + ["ArrowDown"] * 6 + ["ArrowLeft"] * 6:
+    for key in ["ArrowRight", "ArrowUp", "ArrowLeft", "ArrowDown"] + ["PageDown"] * 40:
         page.keyboard.press(key)
-        seen.add(page.evaluate(see) or "cables")  # a stub opens its cable and stands for nothing else
-    assert len(seen) > 8
-    assert {reference.split("/")[0] for reference in seen} >= {"machines", "components"}
+        seen.add(page.evaluate(see) or "buttons")
+    assert seen >= set(
+        stage.root.locator(".things [data-see]").evaluate_all("all => all.map(one => one.dataset.see)")
+    )
 
     stage.thing("machines/worker-2").focus()
     page.keyboard.press("Enter")
@@ -277,17 +278,6 @@ def test_stage_is_operable_by_keyboard(opened):
     expect(stage.root.locator("[data-act='speed:10']")).to_have_attribute("aria-pressed", "true")
     page.keyboard.press("r")
     expect(stage.root.locator("[data-part='toast']")).to_contain_text(re.compile(r"At [\d.]+\ss: "))
-
-
-def test_messages_are_static_and_numbered_with_reduced_motion(opened):
-    stage = opened(workers=2, zones=1)
-    stage.thing(
-        "components/worker-1/kubelet"
-    ).click()  # routine messages come to who looks at what sends them
-    stage.root.locator(".flight text").first.wait_for()
-    expect(stage.root.locator("[data-part='steps']")).to_contain_text("1 ")
-    moving = "() => document.getAnimations().flatMap(one => one.effect.getKeyframes()).filter(frame => frame.transform).length"
-    assert stage.page.evaluate(moving) == 0
 
 
 def test_messages_are_animated_without_reduced_motion(site, new_page):

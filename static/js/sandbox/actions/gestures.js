@@ -141,6 +141,8 @@ export function restoreFocus(root) {
   focusOn(target);
 }
 
+// They reach every thing in turn, also one that lies inside another.
+const PAGE_KEYS = { PageDown: 1, PageUp: -1 };
 const ARROWS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
 
 /**
@@ -171,6 +173,10 @@ function onKey(page, event) {
   if (event.key in ARROWS && (start || target.matches('.depth'))) {
     event.preventDefault();
     focusOn(start ? nearestThing(root, start, ARROWS[event.key]) : target.querySelector('[data-walk]'));
+  } else if (event.key in PAGE_KEYS && start) {
+    event.preventDefault();
+    const all = [...start.closest('svg, .depth').querySelectorAll('[data-see], [data-walk]')];
+    focusOn(all.at((all.indexOf(start) + PAGE_KEYS[event.key]) % all.length));
   } else if (event.key === 'Enter' && (thing || target.matches('[role="button"][data-act]'))) {
     event.preventDefault();
     const reference = thing?.getAttribute('data-see') ?? '';

@@ -23,7 +23,6 @@ export const machineActions = {
     page.hasActed = true;
     approachAfterCommand(page);
   },
-  'add-worker': (page, zone) => send(page, { do: 'add_worker', zone }),
   /** Add a worker to the zone that has the fewest. */
   add(page) {
     const counts = {};

@@ -13,6 +13,7 @@ import { dialogHeader, dialogNamed } from './dialog.js';
 const rows = () => [
   [['Space'], t('play or pause'), false],
   [['Arrows'], t('in the picture: move in that direction'), false],
+  [['Page Down', 'Page Up'], t('in the picture: next and previous thing'), false],
   [['Enter'], t('show the causes, or open the menu'), false],
   [['Escape'], t('close, or go back'), false],
   [['Left', 'Right'], t('on the timeline: 1 s back or forward; with Shift 10 s'), false],

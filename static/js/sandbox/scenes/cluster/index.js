@@ -23,14 +23,20 @@ export function draw(input) {
   const canvas = new Canvas(input);
   const { area, isPhone } = canvas;
   const steps = input.tables?.steps ?? {};
-  const plane = showsReplicas(input) ? drawReplicas(canvas, steps) : drawControlPlane(canvas, steps);
+  const hasReplicas = showsReplicas(input);
+  const plane = hasReplicas ? drawReplicas(canvas, steps) : drawControlPlane(canvas, steps);
   const waiting = podsOn(input.projection, '');
   // The caption usually stands between the control plane and the workers.
   const usual = isPhone ? 26 : clamp(input.height - 560, 30, plane.gap);
   const top = plane.bottom + Math.max(usual, waiting.length ? POD_HEIGHT + 38 : 0);
   const height = bottomOf(area) - top - heightOfVisitors(canvas);
   const workers = drawWorkers(canvas, { ...area, y: top, height }, steps);
-  connectWorkers(canvas, plane.entrance, workers, steps.kubelet);
+  connectWorkers(
+    canvas,
+    plane.entrance,
+    workers,
+    steps.kubelet && { ...steps.kubelet, ...(hasReplicas && { number: 0 }) },
+  );
   if (waiting.length) {
     const width = Math.min(waiting.length * (POD_WIDTH + 6) - 6, plane.entrance.x - 20, area.width / 2);
     heading(canvas, 'waiting', [area.x, plane.bottom + 18], t('Pods without a node'));

@@ -59,6 +59,7 @@ export function drawReplicas(canvas, steps) {
   const entrance = { x: area.x + (area.width - width) / 2, y: top, width, height: isPhone ? 34 : 46 };
   const tiles = {};
   let used = 0;
+  let silent = ''; // a machine that is still used, although it does not answer
   names.forEach((name, index) => {
     const note = zones.size > 1 ? t('zone {zone}', { zone: rowOf(projection, 'machines', name).zone }) : '';
     const room = machine(canvas, name, boxes[index], { note });
@@ -83,16 +84,19 @@ export function drawReplicas(canvas, steps) {
       arrow(canvas, `backend/${name}`, path, { .../** @type {any} */ (look), act });
     canvas.route('workstation/kubectl', `${name}/api-server`, path);
     if (!server?.left_out) used += 1;
+    if (!server?.left_out && !answers) silent = name;
   });
   connectMembers(canvas, names.slice(0, columns), tiles);
 
-  const detail = t('uses {used} of {count} API servers', { used, count: names.length });
+  const detail = silent
+    ? t('still sends to {machine}', { machine: silent })
+    : t('uses {used} of {count} API servers', { used, count: names.length });
   tile(canvas, 'load-balancer', entrance, {
     icon: Scale,
     title: t('load balancer'),
     tone: 'plain',
     detail: [detail, `${used}/${names.length}`],
-    detailColor: used < names.length ? 'wait' : 'soft',
+    detailColor: silent ? 'fail' : used < names.length ? 'wait' : 'soft',
   });
   canvas.describe(`${t('load balancer')}: ${detail}.`);
   const you = { x: area.x, y: centreOf(entrance)[1] - 15, width: isPhone ? 88 : 108, height: 30 };
@@ -109,7 +113,7 @@ export function drawReplicas(canvas, steps) {
       width: entrance.x - rightOf(you) - 20,
     });
   drawLeases(canvas, rightOf(entrance) + 16, top - 2);
-  if (input.focus === 'control-plane' && !differ(projection, names) && !isPhone && !steps.kubectl)
+  if (input.focus === 'control-plane' && !differ(projection, names) && !isPhone)
     chip(canvas, 'show-replicas', [area.x, top - 26], t('Draw as one'), {
       icon: Minimize2,
       tone: 'you',

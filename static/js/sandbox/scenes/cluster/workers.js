@@ -4,11 +4,11 @@ import { t } from '../../i18n.js';
 import { beliefAndTaints, componentState, machineState } from '../../stage/states.js';
 import { inMinutes, tag } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
-import { around, bottomOf, clamp, columnsFor, grid, inset } from '../kit/boxes.js';
+import { around, bottomOf, columnsFor, grid, inset } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
-import { component, MACHINE_HEADER, machine, machinesOf } from '../kit/machines.js';
-import { POD_HEIGHT, podGrid, podsOn } from '../kit/pods.js';
+import { component, MACHINE_HEADER, MACHINE_PADDING, machine, machinesOf } from '../kit/machines.js';
+import { leastHeightOf, POD_HEIGHT, podGrid, podsOn } from '../kit/pods.js';
 import { bar, card, chip, CHIP_HEIGHT } from '../kit/shapes.js';
 import { isLatest } from './steps.js';
 
@@ -41,14 +41,20 @@ export function drawWorkers(canvas, room, steps) {
   const rows = Math.ceil(names.length / columns);
   const inner = rows > 1 ? inset(room, 6) : room;
   const least = MACHINE_HEADER + ROW + POD_HEIGHT + 2 * GAP + 10;
-  const needed = least + Math.max(...names.map((name) => heightOfNotes(canvas, name)));
-  const height = Math.floor(clamp((inner.height - gap * (rows - 1)) / rows, needed, HEIGHT_MAX));
-  const cells = grid(inner, names.length, { columns, height, gap });
+  const usual = Math.min((inner.height - gap * (rows - 1)) / rows, HEIGHT_MAX);
+  /** @type {Box[]} */
+  const cells = [];
+  for (let first = 0, y = inner.y; first < names.length; first += columns) {
+    const inRow = names.slice(first, first + columns);
+    const notes = Math.max(...inRow.map((name) => heightOfNotes(canvas, name)));
+    const height = Math.floor(Math.max(usual, least + notes));
+    cells.push(...grid({ ...inner, y }, inRow.length, { columns, height, gap }));
+    y += height + gap;
+  }
   const frame = rows > 1 ? inset(around(cells), -6) : null;
   if (frame) card(canvas, 'workers', frame, { layer: 'back', className: 'group', radius: 16 });
-  const crowd = Math.max(...names.map((name) => podsOn(projection, name).length));
-  const podRows = Math.ceil(crowd / Math.max(Math.floor(cells[0].width / 100), 1));
-  const isStacked = height - MACHINE_HEADER - STACK - 16 >= Math.max(podRows * 32, POD_HEIGHT);
+  const podsHeight = (name) => leastHeightOf(podsOn(projection, name), cells[0].width - 2 * MACHINE_PADDING);
+  const isStacked = usual - MACHINE_HEADER - STACK - 18 >= Math.max(...names.map(podsHeight), POD_HEIGHT);
   names.forEach((name, index) => drawWorker(canvas, name, cells[index], isStacked, steps));
   const boxes = Object.fromEntries(names.map((name, index) => [name, cells[index]]));
   return { boxes, frame, bottom: bottomOf(frame ?? cells[0]) };
@@ -68,7 +74,12 @@ function drawWorker(canvas, name, box, mayStack, steps) {
   const row = rowOf(projection, 'machines', name);
   const { belief, chips } = notesOf(canvas, name);
   const step = steps.kubelet?.address === `${name}/kubelet` ? steps.kubelet : null;
-  const room = machine(canvas, name, box);
+  const state = machineState(projection, name, row).word;
+  const note = [`${t('zone {zone}', { zone: row.zone })}, ${state}`, state];
+  const hasZones = rowsOf(projection, 'machines').some(
+    ([, other]) => other.role === 'worker' && other.zone !== row.zone,
+  );
+  const room = machine(canvas, name, box, hasZones && state ? { note } : {});
   const pods = podsOn(projection, name);
   const notes = heightOfNotes(canvas, name);
   const isStacked = mayStack && room.height - STACK - notes >= POD_HEIGHT + GAP && !(belief && !row.power);
@@ -88,7 +99,6 @@ function drawWorker(canvas, name, box, mayStack, steps) {
     y += CHIP_HEIGHT + GAP;
   }
   podGrid(canvas, name, pods, { ...room, y: y + 2, height: bottomOf(room) - y - 2 });
-  const state = machineState(projection, name, row).word;
   canvas.describe(
     t('{name}: {state}. Pods: {count}.', { name, state, count: pods.length }),
     ...chips.map(({ words }) => `${name}: ${words[0]}.`),

@@ -36,7 +36,7 @@ export const machinesOf = (projection, role) =>
  * @param {Canvas} canvas
  * @param {string} name
  * @param {Box} box
- * @param {ShapeOptions & {note?: string}} [options] `note` replaces the state while all is well.
+ * @param {ShapeOptions & {note?: string | string[]}} [options] `note` replaces the state while all is well.
  * @returns {Box}
  */
 export function machine(canvas, name, box, options = {}) {
@@ -56,7 +56,7 @@ export function machine(canvas, name, box, options = {}) {
     color: lost ? 'fail' : isWell ? 'soft' : 'wait',
     anchor: 'end',
   };
-  const fits = widthOf(name, nameStyle) + 6 + widthOf(state, stateStyle) <= right - left;
+  const rest = right - left - widthOf(name, nameStyle) - 6;
   const role = row.role === 'worker' ? t('worker machine') : t('control-plane machine');
   const shape = {
     ...options,
@@ -69,7 +69,7 @@ export function machine(canvas, name, box, options = {}) {
   card(canvas, `machines/${name}`, box, shape, () => [
     hasIcon && icon(!row.power ? ZapOff : row.cable ? Server : Unplug, 12, 12, 17),
     canvas.text(left, 21, name, nameStyle),
-    fits && canvas.text(right, 21, state, stateStyle),
+    canvas.text(right, 21, [state, ''].flat(), { ...stateStyle, width: rest }),
   ]);
   if (viewer.mayAct) powerButton(canvas, name, box, lost);
   return {

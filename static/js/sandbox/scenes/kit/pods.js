@@ -152,6 +152,20 @@ const shorter = (word) => [
   word.split(/(?=[A-Z])|,/)[0],
 ];
 
+const longestName = (pods) =>
+  Math.max(0, ...pods.map(([, row]) => widthOf(row.app, { size: 12, bold: true })));
+const columnsIn = (width, least) => Math.max(Math.floor((width + GAP) / (least + GAP)), 1);
+
+/**
+ * The px that `podGrid` needs to draw each of these pods by itself.
+ *
+ * @param {[string, any][]} pods
+ * @param {number} width
+ */
+export const leastHeightOf = (pods, width) =>
+  Math.ceil(pods.length / columnsIn(width, Math.max(60, longestName(pods) + 28))) * (POD_HEIGHT_SMALL + GAP) -
+  GAP;
+
 /**
  * Fill a box with pods, as large as they fit. If they do not fit even at the smallest size, pods of one
  * workload and state are drawn as one group. Returns the height that was used.
@@ -165,14 +179,15 @@ const shorter = (word) => [
  */
 export function podGrid(canvas, name, pods, box, { isDimmed = () => false, prefix = '' } = {}) {
   const { projection, now } = canvas.input;
-  const longest = Math.max(0, ...pods.map(([, row]) => widthOf(row.app, { size: 12, bold: true })));
-  const columnsOf = (least) => Math.max(Math.floor((box.width + GAP) / (least + GAP)), 1);
+  const longest = longestName(pods);
+  const columnsOf = (least) => columnsIn(box.width, least);
   const rowsIn = (height) => Math.floor((box.height + GAP) / (height + GAP));
   const sizes = [
     { columns: columnsOf(Math.max(88, longest + 33)), height: POD_HEIGHT_WITH_STATE },
     { columns: columnsOf(Math.max(66, longest + 33)), height: POD_HEIGHT },
     { columns: columnsOf(Math.max(60, longest + 28)), height: POD_HEIGHT_SMALL },
   ];
+  if (sizes[0].columns === 1 && sizes[1].columns > 1) sizes.shift(); // two beside each other look better
   const size = sizes.find(({ columns, height }) => pods.length <= columns * rowsIn(height));
   const groups = size ? pods.map((each) => [each]) : groupsOf(projection, now, pods);
   const { columns, height } = size ?? { columns: columnsOf(longest + 54), height: POD_HEIGHT_SMALL };
@@ -221,7 +236,7 @@ export function podGroup(canvas, key, pods, box, dimmed = false) {
     tone: isMixed ? 'plain' : (LOOKS[state].tone ?? `app${row.hue ?? row.shape}`),
     reference: `pods/${first}`,
     aliases: pods.slice(1).map(([other]) => `pods/${other}`),
-    className: classes('pod', `is-${isMixed ? 'ready' : state}`),
+    className: classes('pod', `is-${isMixed ? 'ready' : state}`, row.stopped && 'unpowered'),
     label: joinLabel(t('{count} pods', { count }), !isMixed && word),
     attributes: { 'data-count': count },
     dimmed,

@@ -153,7 +153,8 @@ export function marker(canvas, key, [x, y], number, tone) {
  */
 export function arrow(canvas, key, points, options = {}) {
   const { tone, end = 'head', number, act } = options;
-  const [tip, before] = [points[points.length - 1], points[points.length - 2]];
+  const tip = points[points.length - 1];
+  const before = points.findLast(([x, y]) => Math.hypot(tip[0] - x, tip[1] - y) >= 8) ?? points[0];
   const turn = (Math.atan2(tip[1] - before[1], tip[0] - before[0]) * 180) / Math.PI;
   const d = pathOf(points);
   const className = classes('arrow', tone && `toned tone-${tone}`, options.dashed && 'dashed');

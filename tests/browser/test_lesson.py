@@ -458,7 +458,7 @@ def test_hints_unlock_one_at_a_time(at):
     strip.get_by_role("button", name="Hint 1 of 3").click()
     expect(strip.locator(".hint")).to_have_count(1)
     strip.get_by_role("button", name="Hint 2 of 3").click()
-    expect(strip.locator(".hints .misread")).to_contain_text("after you look at the timers")
+    expect(strip.locator(".hints .misread")).to_contain_text("when you look at the timers")
     assert strip.locator(".hint").count() == 1
 
     lesson.stage.press("details")

@@ -267,7 +267,7 @@ def test_hints_open_one_at_a_time_by_plain_forms():
     pages = [client.post("/lessons/first/one-choice/hint/", follow=True).content.decode() for _ in range(2)]
 
     assert "Look at the timers." in pages[0] and "Click the machine." not in pages[0]
-    assert "after you look at the timers" in pages[0]
+    assert "when you look at the timers" in pages[0]
     assert "The next hint opens after a minute" in pages[1]
     assert "Click the machine." not in pages[1]
 

@@ -13,6 +13,9 @@ const COPIED_SHOWN = 2000; // milliseconds
 export function markCommands(place) {
   for (const code of place.querySelectorAll(`:is(${INSTRUCTIONS}, .prose p, .prose li) code:not(.command)`)) {
     if (!COMMAND.test(code.textContent ?? '') || code.closest('a, button, pre')) continue;
+    // In an instruction it has its own line, so a full stop after it would begin the next one.
+    if (code.closest('.part-how') && code.nextSibling instanceof Text)
+      code.nextSibling.data = code.nextSibling.data.replace(/^[.,;:]/, '');
     code.classList.add('command');
     code.setAttribute('role', 'button');
     code.setAttribute('tabindex', '0');

@@ -136,7 +136,7 @@ def world_without_moment() -> World:
 async def whole_world() -> World:
     """The same with a moment that Amara kept."""
     world = await sync_to_async(world_without_moment)()
-    world.moment = await engine_moments.keep(host, world.sandbox.id, world.amara, None)
+    world.moment = await engine_moments.keep(host, world.sandbox.id, world.amara, None, picture="AAAA")
     world.token = moments.token_of(world.moment)
     return world
 

@@ -167,9 +167,12 @@ class ShowScene:
 
 @dataclass(frozen=True, slots=True)
 class KeepMoment:
-    """Save the instant that is shown as a moment, for a link. `of`: what is selected, or None."""
+    """Save the instant that is shown as a moment, for a link. `of`: what is selected, or None. `picture`:
+    a JPEG file of the scene in Base64, or empty."""
 
     of: str | None
+    scene: ShowScene = ShowScene("cluster")
+    picture: str = ""
 
 
 @dataclass(frozen=True, slots=True)

@@ -173,7 +173,7 @@ def test_sandbox_with_a_history_and_its_moment(crawler: Crawler, site: Server):
     send(page, {"do": "moment", "of": "machines/worker-2"})
     moment = page.locator("[data-field='link']").input_value()
     crawler.pressed.clear()  # a moment has no cluster behind the same controls
-    for name in ("", "embed/", "print/"):
+    for name in ("", "embed/"):
         crawler.explore(View(f"moment/{name}", moment + name))
     explore_pages(crawler, site, ["sandboxes/"])
 

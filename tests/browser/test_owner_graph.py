@@ -33,12 +33,11 @@ def test_url_fragment_selects_an_object(site, page):
     expect(stage.root.locator("[data-because-title]")).to_contain_text("worker-3")
 
 
-def test_moment_is_printed_from_the_menu(site, page, take_pictures):
+def test_paper_shows_only_the_scene(site, page, take_pictures):
     stage = open_new(page, site, name="Shop", seed=7)
     stage.pause()
-    page.get_by_label("Menu", exact=True).first.click()
-    page.get_by_role("link", name="Print this moment").click()
+    page.emulate_media(media="print")
 
-    expect(page.get_by_role("heading", level=1)).to_contain_text("Shop at ")
-    expect(page.locator(".printed svg")).to_contain_text("API server")
+    expect(stage.thing("machines/worker-4")).to_be_visible()
+    expect(stage.root.locator(".dock")).to_be_hidden()
     take_pictures(page, "print")

@@ -509,7 +509,12 @@ _REQUEST_KEYS: dict[str, dict[str, Any]] = {
     "read": {"what": str, "of": str, "before": NotRequired[int]},
     "complete": {"line": str},
     "fields": {"text": str},
-    "moment": {"of": str | None},
+    "moment": {
+        "of": str | None,
+        "scene": NotRequired[str],
+        "focus": NotRequired[str],
+        "picture": NotRequired[str | None],
+    },
     "predict": {"number": NotRequired[float], "choice": NotRequired[str], "shape": NotRequired[str]},
     "looked": {"of": str},
 }

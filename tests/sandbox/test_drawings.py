@@ -1,6 +1,7 @@
 """Server-side drawings: the printable moment and the owner graph."""
 
 import re
+from dataclasses import replace
 from uuid import uuid4
 from xml.etree import ElementTree
 
@@ -16,7 +17,6 @@ from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.projection.ownership import NothingToDraw, ownership
 from k8sarch.sandbox.projection.pod_names import short_name
 from k8sarch.sandbox.projection.pod_states import WORDS, style_of
-from k8sarch.sandbox.projection.printed import moment_drawing
 from k8sarch.sandbox.projection.projection import Projection
 from tests.sandbox.test_pages import FORM
 
@@ -88,58 +88,18 @@ def test_graph_of_an_unknown_object_is_refused(shop, reference):
         ownership(ClusterView(cluster), projection.tables, reference)
 
 
-def test_moment_drawing_without_the_shop_counts_no_shop_pods():
-    cluster, projection = Cluster(ClusterSpec(app="none")), Projection()
-    cluster.run(30_000_000)
-    for change in cluster.take_changes():
-        projection.fold(change)
-
-    message = moment_drawing(projection.tables, cluster.now, "Empty").message
-
-    assert message.startswith("The control plane is writable.")
-
-
-@pytest.mark.needs("Graphviz")
-def test_moment_drawing_shows_machines_beliefs_and_pods():
-    cluster, projection = at(112, (60, "fault power_off machine=worker-2"))
-    drawing = moment_drawing(projection.tables, cluster.now, "Shop")
-    text = text_of(drawing)
-
-    assert drawing.title == "Shop at 112.0 s"
-    assert "worker-2: no power; the cluster believes Ready=Unknown." in drawing.message
-    assert "worker-2    no power" in text and "believed Ready=Unknown NoExecute, NoSchedule" in text
-    for key in projection.tables["pods"]:
-        assert f"{short_name(key)} " in text
-    assert text.count("stopped") >= 5, "three components and two pods"
-    svg = ElementTree.fromstring(drawing_svg(drawing, "moment"))
-    struck = [each.text for each in svg.iter(f"{SVG}text") if each.get("text-decoration")]
-    assert struck == ["kubelet", "runtime", "kube-proxy"]
-
-
-def test_many_pods_are_drawn_as_counts(shop):
-    cluster, projection = shop
-    name, row = next(
-        (key, row) for key, row in projection.tables["pods"].items() if row["node"] == "worker-1"
-    )
-    pods = {f"{name}-{number}": {**row, "ready": number % 5 > 0} for number in range(500)}
-    drawing = moment_drawing({**projection.tables, "pods": pods}, cluster.now, "Shop")
-
-    assert f"400 {row['app']} Running" in text_of(drawing) and f"100 {row['app']} not ready" in text_of(
-        drawing
-    )
-    assert len(drawing.boxes) < 80
+def pod_graph(cluster, projection, **tables):
+    """The ownership graph of a web pod, with some tables replaced."""
+    key = next(key for key in projection.tables["pods"] if key.startswith("shop/web-"))
+    return ownership(ClusterView(cluster), projection.tables | tables, f"pods/{key}")
 
 
 @pytest.mark.needs("Graphviz")
 def test_svg_file_has_literal_colours_and_escaped_text(shop):
-    cluster, projection = shop
-    svg = as_file(drawing_svg(moment_drawing(projection.tables, cluster.now, "<Shop> & co"), "moment"))
+    svg = as_file(drawing_svg(replace(pod_graph(*shop), title="<Shop> & co"), "owners"))
 
     assert "var(" not in svg and "currentColor" not in svg
-    assert "&lt;Shop&gt; &amp; co" in svg
-    assert {'fill="#000000"', 'fill="#FFFFFF"', 'stroke="#1d6c8e"'} <= set(
-        re.findall(r'(?:fill|stroke)="[^"]+"', svg)
-    )
+    assert "&lt;Shop&gt; &amp; co" in svg and 'fill="#' in svg
 
 
 def test_drawings_and_stylesheets_use_only_colour_tokens():
@@ -176,25 +136,12 @@ def opened():
 @pytest.mark.django_db(transaction=True)
 def test_drawing_pages_require_the_right_to_watch(opened):
     client, record = opened
-    for url in (f"/sandboxes/{record.id}/print/", f"/sandboxes/{record.id}/graph/?of=nodes/worker-1"):
-        assert client.get(url).status_code == 200
-        assert Client().get(url).status_code == 404
-        assert client.post(url).status_code == 405
-    assert client.get(f"/sandboxes/{uuid4()}/print/").status_code == 404
+    url = f"/sandboxes/{record.id}/graph/?of=nodes/worker-1"
 
-
-@pytest.mark.django_db(transaction=True)
-@pytest.mark.needs("Graphviz")
-def test_moment_drawing_is_served_as_page_and_svg_file(opened):
-    client, record = opened
-    page = client.get(f"/sandboxes/{record.id}/print/").content.decode()
-    file = client.get(f"/sandboxes/{record.id}/print/?file=svg")
-
-    assert "<svg xmlns" in page and "worker-4" in page and "cp-3" in page
-    assert (
-        file["Content-Type"].startswith("image/svg+xml") and 'filename="mine-' in file["Content-Disposition"]
-    )
-    assert ElementTree.fromstring(file.content).tag == f"{SVG}svg"
+    assert client.get(url).status_code == 200
+    assert Client().get(url).status_code == 404
+    assert client.post(url).status_code == 405
+    assert client.get(f"/sandboxes/{uuid4()}/graph/").status_code == 404
 
 
 @pytest.mark.django_db(transaction=True)
@@ -226,12 +173,10 @@ def test_graphviz_syntax_in_names_is_escaped():
 def test_terminating_pods_are_hatched(shop):
     cluster, projection = shop
     pods = {key: {**row, "deleting": cluster.now} for key, row in projection.tables["pods"].items()}
-    svg = ElementTree.fromstring(
-        drawing_svg(moment_drawing({**projection.tables, "pods": pods}, cluster.now, "Shop"), "moment")
-    )
+    svg = ElementTree.fromstring(drawing_svg(pod_graph(cluster, projection, pods=pods), "owners"))
 
-    assert len(svg.findall(f".//{SVG}pattern[@id='moment-hatch']")) == 1
-    assert len([each for each in svg.iter() if each.get("fill") == "url(#moment-hatch)"]) == len(pods)
+    assert len(svg.findall(f".//{SVG}pattern[@id='owners-hatch']")) == 1
+    assert len([each for each in svg.iter() if each.get("fill") == "url(#owners-hatch)"]) == 3
 
 
 def test_graph_of_objects_that_all_own_each_other_is_small():
@@ -261,13 +206,3 @@ def test_graph_of_objects_that_all_own_each_other_is_small():
 
     assert len(drawing.boxes) == len(names) <= GRAPH_BOXES_MAX
     assert len(drawing.lines) == len(names) + GRAPH_MORE_LINES_MAX
-
-
-def test_printed_worker_with_many_applications_fits_on_the_page(shop):
-    tables = shop[1].tables
-    pod = next(iter(tables["pods"].values())) | {"node": "worker-1"}
-    pods = {f"a/{number}": pod | {"app": f"app{number}"} for number in range(100)}
-
-    drawing = moment_drawing({**tables, "pods": pods}, 0, "x")
-
-    assert [box.name for box in drawing.boxes if box.key.startswith("pod-")][11:] == ["89 more"]

@@ -1,7 +1,9 @@
 """Moments: public links to a saved instant, with stored causal chains, replay and limits."""
 
 import asyncio
+import struct
 import zlib
+from base64 import b64encode
 from datetime import timedelta
 from typing import Any
 
@@ -12,6 +14,7 @@ from django.test import AsyncClient, Client
 from django.utils import timezone
 
 from k8sarch.cluster import ClusterSpec, Tape, command_from
+from k8sarch.explain.scenes import SCENES
 from k8sarch.sandbox import limits
 from k8sarch.sandbox.engine import moments as engine_moments
 from k8sarch.sandbox.engine import replays
@@ -22,6 +25,7 @@ from k8sarch.sandbox.policy import get_policy
 from k8sarch.sandbox.projection.disclosure import Hidden
 from k8sarch.sandbox.requests import Go
 from k8sarch.sandbox.storage import moments, store
+from k8sarch.sandbox.web.protocol import request_from
 from tests.sandbox.test_host import Viewer, cookie_of, everybody, sandbox_of
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db(transaction=True), pytest.mark.asyncio]
@@ -152,20 +156,6 @@ async def test_damaged_token_returns_404(damage):
     for place in ("", "embed/", "tape/"):
         assert (await client.get(f"/moments/{damage(token)}/{place}")).status_code == 404
     assert (await client.post(f"/moments/{damage(token)}/play/")).status_code == 404
-
-
-async def test_moment_can_be_printed():
-    token = moments.token_of(await create_moment())
-    client = AsyncClient()
-    page = (await client.get(f"/moments/{token}/print/")).content.decode()
-    drawing = await client.get(f"/moments/{token}/print/?file=svg")
-
-    assert "<svg" in page and "worker-2" in page and f"/moments/{token}/" in page
-    assert (
-        drawing["Content-Type"].startswith("image/svg+xml")
-        and "mine-120.0s.svg" in drawing["Content-Disposition"]
-    )
-    assert (await client.get(f"/moments/{token[:-1]}/print/")).status_code == 404
 
 
 async def test_replay_of_a_moment_is_reported_as_identical():
@@ -457,3 +447,33 @@ async def test_moment_saved_before_version_1_is_read_with_the_new_names():
     moment.shown = zlib.compress(old)
 
     assert moments.shown_of(moment) == shown
+
+
+def jpeg(width: int = 960, height: int = 504, filler: bytes = b"") -> bytes:
+    """The markers of a JPEG file, without any pixels."""
+    return b"\xff\xd8" + struct.pack(">HHBHH", 0xFFC0, 7, 8, height, width) + filler + b"\xff\xd9"
+
+
+async def test_moment_has_its_scene_the_rows_of_all_scenes_and_a_picture():
+    message = {"do": "moment", "scene": "node", "focus": "machines/worker-2"}
+    request = request_from({**message, "picture": b64encode(jpeg()).decode()})
+    record = await sandbox_of("a")
+    moment = await engine_moments.keep(
+        host, record.id, "a", None, scene=request.scene, picture=request.picture
+    )
+    url, shown = f"/moments/{moments.token_of(moment)}/", moments.shown_of(moment)
+
+    page, picture = await AsyncClient().get(url), await AsyncClient().get(f"{url}picture/")
+
+    assert shown["scene"] == ["node", "machines/worker-2"] and list(shown["scenes"]) == list(SCENES)
+    assert f'{url}picture/"' in page.text and request.picture not in page.text
+    assert (picture["Content-Type"], picture.content) == ("image/jpeg", jpeg())
+
+
+@pytest.mark.parametrize(
+    "file",
+    [b"<svg/>", b"\xff\xd8\xff\xd9", jpeg(width=60_000), jpeg(filler=bytes(50_000))],
+    ids=["no JPEG", "no header", "too wide", "too long"],
+)
+async def test_invalid_picture_is_left_out(file):
+    assert request_from({"do": "moment", "picture": b64encode(file).decode()}).picture == ""

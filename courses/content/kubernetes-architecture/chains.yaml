@@ -1,28 +1,28 @@
 # The causal chain of each lesson, for its handout. Written by: python3 manage.py lesson chain FILE...
 '0.1':
 - '0:00 You typed: kubectl delete pod web-5cc768c749-hx9mk -n shop.'
-- 0:00 The API server marked ibis for deletion.
-- 0:00 The ReplicaSet controller counted 4 of 5 pods and created dove.
-- 0:00 The scheduler bound dove to worker-1.
-- 0:00 The runtime of worker-1 started the container of dove.
+- 0:00 The API server marked web-hx9mk for deletion.
+- 0:00 The ReplicaSet controller counted 4 of 5 pods and created web-jrnr2.
+- 0:00 The scheduler bound web-jrnr2 to worker-1.
+- 0:00 The runtime of worker-1 started the container of web-jrnr2.
 '0.2':
 - '0:00 You typed: kubectl create deployment hello --image=shop/web --replicas=2.'
 - 0:00 The Deployment controller created a ReplicaSet for hello, which asks for 2 pods.
-- 0:00 The ReplicaSet controller counted 0 of 2 pods and created zinc.
-- 0:00 The scheduler bound zinc to worker-3.
-- 0:00 The kubelet of worker-3 saw the name of its node in zinc and prepared the pod.
-- 0:01 The runtime of worker-3 started the container of zinc.
+- 0:00 The ReplicaSet controller counted 0 of 2 pods and created hello-sltgz.
+- 0:00 The scheduler bound hello-sltgz to worker-3.
+- 0:00 The kubelet of worker-3 saw the name of its node in hello-sltgz and prepared the pod.
+- 0:01 The runtime of worker-3 started the container of hello-sltgz.
 '0.3':
 - '0:00 You typed: kubectl set image deployment/web web=shop/web:2.0 -n shop.'
 - 0:00 The Deployment controller created a ReplicaSet for web, which asks for 1 pod.
-- 0:00 The ReplicaSet controller counted 0 of 1 pods and created kite.
-- 0:05 The kubelet reported that the new pod, kite, is ready.
+- 0:00 The ReplicaSet controller counted 0 of 1 pods and created web-dck98.
+- 0:05 The kubelet reported that the new pod, web-dck98, is ready.
 - 0:05 The Deployment controller scaled the old ReplicaSet down from 3 pods to 2.
-- 0:05 The ReplicaSet controller deleted one old pod, ibis.
+- 0:05 The ReplicaSet controller deleted one old pod, web-hx9mk.
 '0.4':
 - '0:00 You typed: kubectl set image deployment/web web=shop/wbe:2.1 -n shop.'
-- 0:00 The ReplicaSet controller counted 0 of 1 pods and created kite.
-- 0:00 The scheduler bound kite to worker-3.
+- 0:00 The ReplicaSet controller counted 0 of 1 pods and created web-hkxg4.
+- 0:00 The scheduler bound web-hkxg4 to worker-3.
 - 0:00 The runtime of worker-3 asked the registry for shop/wbe:2.1 and did not get it.
 - 0:02 The kubelet reported ImagePullBackOff and waits before the next attempt.
 '0.5':
@@ -53,9 +53,9 @@
 - 0:00 You froze the scheduler on cp-1.
 - '0:00 You typed: kubectl scale deployment web --replicas=5 -n shop.'
 - 0:00 The Deployment controller scaled the ReplicaSet of web from 3 to 5.
-- 0:00 The ReplicaSet controller counted 3 of 5 pods and created rook.
+- 0:00 The ReplicaSet controller counted 3 of 5 pods and created web-qcjlg.
 - 0:07 You resumed the scheduler on cp-1.
-- 0:07 The scheduler bound rook to worker-1.
+- 0:07 The scheduler bound web-qcjlg to worker-1.
 '2.2':
 - 0:00 You cut the power of cp-1.
 - 0:01 etcd on cp-2 heard nothing from its leader cp-1 for 1.3 s.
@@ -74,22 +74,22 @@
 - '0:00 You typed: etcdutl snapshot restore backup.db.'
 - 0:00 The API servers were stopped, so that nobody would work with the outdated state.
 - 0:03 The API servers started again and read the objects of the snapshot.
-- 0:05 The kubelet of worker-2 saw the name of its node in swan and prepared the pod.
-- 0:05 The runtime of worker-2 started the container of swan.
+- 0:05 The kubelet of worker-2 saw the name of its node in web-kcprq and prepared the pod.
+- 0:05 The runtime of worker-2 started the container of web-kcprq.
 '3.1':
 - 0:00 You crashed the scheduler on cp-1.
 - '0:03 You typed: kubectl scale deployment web --replicas=5 -n shop.'
-- 0:03 The ReplicaSet controller counted 3 of 5 pods and created kite.
-- 0:32 No scheduler chose a node for kite.
+- 0:03 The ReplicaSet controller counted 3 of 5 pods and created web-z5mmf.
+- 0:32 No scheduler chose a node for web-z5mmf.
 - 0:33 You started the scheduler on cp-1 again.
-- 0:49 The scheduler bound kite to worker-1.
-- 0:49 The runtime of worker-1 started the container of kite.
+- 0:49 The scheduler bound web-z5mmf to worker-1.
+- 0:49 The runtime of worker-1 started the container of web-z5mmf.
 '3.2':
 - '0:00 You typed: kubectl scale deployment api --replicas=1 -n shop.'
 - 0:00 The Deployment controller scaled the ReplicaSet of api from 3 to 1.
-- 0:00 The API server marked fir for deletion.
-- 0:02 The runtime of worker-2 stopped the container of fir.
-- 0:02 The kubelet reported that fir has ended, so its CPU was free again.
+- 0:00 The API server marked api-l9qj2 for deletion.
+- 0:02 The runtime of worker-2 stopped the container of api-l9qj2.
+- 0:02 The kubelet reported that api-l9qj2 has ended, so its CPU was free again.
 - 0:02 The scheduler tried the waiting pod again, and it was bound to worker-2.
 '3.3':
 - 0:00 You tainted worker-2, which closed it to pods without a toleration.
@@ -99,16 +99,16 @@
 - 0:12 The scheduler wrote worker-2 into the pod.
 '3.4':
 - 0:00 You applied Deployment api.
-- 0:00 The ReplicaSet controller counted 0 of 1 pods and created sal.
+- 0:00 The ReplicaSet controller counted 0 of 1 pods and created api-cgwbg.
 - 0:00 The scheduler counted three api pods in zone A and none in zone B.
 - 0:00 The scheduler wrote the name of a worker in zone B into the pod.
 '4.1':
 - 0:00 You crashed the controller-manager on cp-1.
 - '0:03 You typed: kubectl delete pod web-5cc768c749-d5mbd -n shop.'
-- 0:05 The kubelet of worker-3 stopped ibis, and its address was gone.
-- 0:05 No EndpointSlice controller took ibis out of the list of addresses.
-- 0:05 kube-proxy on worker-3 saw no change in the list and kept its rule for ibis.
-- 0:05 A request followed the rules of worker-3 to ibis and failed.
+- 0:05 The kubelet of worker-3 stopped web-d5mbd, and its address was gone.
+- 0:05 No EndpointSlice controller took web-d5mbd out of the list of addresses.
+- 0:05 kube-proxy on worker-3 saw no change in the list and kept its rule for web-d5mbd.
+- 0:05 A request followed the rules of worker-3 to web-d5mbd and failed.
 '4.2':
 - 0:00 You applied Job report.
 - 0:00 The program ended with code 1.
@@ -131,23 +131,23 @@
 - '0:00 You typed: kubectl delete deployment ledger -n databases.'
 - 0:00 The API server removed the Deployment, which had no finalizer.
 - 0:00 The garbage collector found a ReplicaSet without its owner and deleted it.
-- 0:00 The API server marked zinc for deletion.
+- 0:00 The API server marked ledger-52rrc for deletion.
 - 0:01 The kubelet of worker-2 stopped the server.
 '5.1':
 - 0:00 You crashed the kubelet on worker-2.
 - 0:45 The node controller heard nothing from worker-2 for 50 s.
 - 0:45 The node controller marked worker-2 as Unknown.
-- 0:45 The node controller marked wren on worker-2 as not ready.
+- 0:45 The node controller marked web-kcprq on worker-2 as not ready.
 - 0:45 The EndpointSlice controller listed 2 of 3 addresses of web as ready.
 - 0:45 kube-proxy on worker-1 wrote new rules, which lead to 2 web pods.
 '5.2':
 - 0:00 You crashed the container runtime on worker-2.
 - '0:02 You typed: kubectl scale deployment web --replicas=5 -n shop.'
-- 0:02 The ReplicaSet controller counted 3 of 5 pods and created kite.
-- 0:02 The scheduler bound kite to worker-2.
-- 0:16 The kubelet of worker-2 asked the runtime to start kite and got no answer.
+- 0:02 The ReplicaSet controller counted 3 of 5 pods and created web-6djzm.
+- 0:02 The scheduler bound web-6djzm to worker-2.
+- 0:16 The kubelet of worker-2 asked the runtime to start web-6djzm and got no answer.
 - 0:17 You started the container runtime on worker-2 again.
-- 0:18 The runtime of worker-2 started the container of kite.
+- 0:18 The runtime of worker-2 started the container of web-6djzm.
 '5.3':
 - 0:00 You gave a program that starts slowly a liveness probe, and no startup probe.
 - 0:01 The program began to start, and could not answer a probe yet.
@@ -169,16 +169,16 @@
 - '0:00 You typed: kubectl rollout restart deployment/web -n shop.'
 - 0:05 kube-proxy on worker-1 wrote new rules, which lead to 4 web pods.
 - 0:05 The Deployment controller scaled the ReplicaSet of web from 3 to 2.
-- 0:05 The API server marked dove for deletion.
-- 0:05 The kubelet of worker-1 stopped dove, and its address was gone.
-- 0:05 A request followed the rules of worker-1 to dove and failed.
+- 0:05 The API server marked web-m6llt for deletion.
+- 0:05 The kubelet of worker-1 stopped web-m6llt, and its address was gone.
+- 0:05 A request followed the rules of worker-1 to web-m6llt and failed.
 '5.7':
 - 0:00 You froze kube-proxy on worker-1.
 - '0:02 You typed: kubectl delete pod web-5cc768c749-hx9mk -n shop.'
-- 0:02 The EndpointSlice controller no longer listed ibis as ready.
-- 0:02 kube-proxy on worker-1 did not read the new list and kept its rule for ibis.
-- 0:04 The kubelet of worker-1 stopped ibis, and its address was gone.
-- 0:07 A request followed the rules of worker-1 to ibis and failed.
+- 0:02 The EndpointSlice controller no longer listed web-hx9mk as ready.
+- 0:02 kube-proxy on worker-1 did not read the new list and kept its rule for web-hx9mk.
+- 0:04 The kubelet of worker-1 stopped web-hx9mk, and its address was gone.
+- 0:07 A request followed the rules of worker-1 to web-hx9mk and failed.
 '5.8':
 - '0:00 You typed: kubectl scale deployment coredns --replicas=0 -n kube-system.'
 - 0:00 The API server marked kube-system/coredns-54f54986bf-96mxn for deletion.
@@ -190,8 +190,8 @@
 - 0:45 The node controller marked worker-2 as Unknown.
 - 0:50 The node controller gave worker-2 a taint that asks its pods to leave.
 - 5:50 The taint eviction controller waited 300 s and deleted the pod on worker-2.
-- 5:50 The ReplicaSet controller counted 2 of 3 pods and created kite.
-- 5:50 The scheduler bound kite to worker-4.
+- 5:50 The ReplicaSet controller counted 2 of 3 pods and created web-wt5kb.
+- 5:50 The scheduler bound web-wt5kb to worker-4.
 '6.2':
 - 0:00 A colleague pulled the cable of worker-2.
 - 0:41 The node controller heard nothing from worker-2 for 50 s.
@@ -215,8 +215,8 @@
 - 0:16 The controller-manager on cp-3 did not renew its Lease for 15 s.
 - 0:16 The controller-manager on cp-2 took the Lease.
 - '0:40 You typed: kubectl scale deployment web --replicas=4 -n shop.'
-- 0:40 The ReplicaSet controller counted 3 of 4 pods and created kite.
-- 0:40 The scheduler bound kite to worker-4.
+- 0:40 The ReplicaSet controller counted 3 of 4 pods and created web-wt5kb.
+- 0:40 The scheduler bound web-wt5kb to worker-4.
 '7.2':
 - 0:00 You cut the power of cp-2.
 - 0:00 cp-2 went down without closing its connections.
@@ -228,8 +228,8 @@
 - 0:16 The controller-manager on cp-3 did not renew its Lease for 15 s.
 - 0:16 The controller-manager on cp-1 took the Lease.
 - '0:25 You typed: kubectl delete pod web-5cc768c749-hx9mk -n shop.'
-- 0:25 The ReplicaSet controller counted 2 of 3 pods and created kite.
-- 0:25 The scheduler bound kite to worker-1.
+- 0:25 The ReplicaSet controller counted 2 of 3 pods and created web-wt5kb.
+- 0:25 The scheduler bound web-wt5kb to worker-1.
 '7.4':
 - 0:00 You cut the power of cp-1.
 - 0:01 etcd on cp-2 heard nothing from its leader cp-1 for 1.7 s.
@@ -270,7 +270,7 @@
 - 0:46 The node controller marked worker-1 as Unknown.
 - 0:51 The node controller gave worker-1 a taint that asks its pods to leave.
 - 5:51 The taint eviction controller waited 300 s and deleted the pod on worker-1.
-- 5:51 The ReplicaSet controller counted 5 of 6 pods and created maple.
+- 5:51 The ReplicaSet controller counted 5 of 6 pods and created api-n9fw9.
 - 5:51 The scheduler refused the free machines, because zone B would have had too many pods.
 '8.6':
 - 0:00 A colleague had installed the cluster a year ago, so its certificates expired.

@@ -3,7 +3,7 @@
 import asyncio
 import time
 from collections.abc import AsyncIterator
-from contextlib import AsyncExitStack, asynccontextmanager
+from contextlib import AsyncExitStack, asynccontextmanager, suppress
 from dataclasses import replace
 from typing import Any
 from uuid import UUID
@@ -13,13 +13,17 @@ from asgiref.sync import sync_to_async
 from django.utils.translation import gettext as _
 
 from k8sarch.cluster import Change, Tape, release
+from k8sarch.explain.scenes import SCENES, Tables
 from k8sarch.sandbox.engine import questions
 from k8sarch.sandbox.engine.host import Host
 from k8sarch.sandbox.engine.sandbox import Sandbox
+from k8sarch.sandbox.engine.scene_feed import tables_of
 from k8sarch.sandbox.limits import LONG_SLICE, MOMENT_ACTS_MAX, MOMENT_ANSWERS_SECONDS, MOMENT_PATIENCE, SLICE
 from k8sarch.sandbox.models import Moment
-from k8sarch.sandbox.requests import encoded
+from k8sarch.sandbox.requests import RequestError, ShowScene, encoded
 from k8sarch.sandbox.storage import moments
+
+DEFAULT_SCENE = ShowScene("cluster")
 
 
 class SliceTimer:
@@ -36,9 +40,18 @@ class SliceTimer:
             self.ends = time.perf_counter() + SLICE
 
 
-async def keep(host: Host, sandbox_id: UUID, owner: str, of: str | None, network: str = "") -> Moment:
+async def keep(
+    host: Host,
+    sandbox_id: UUID,
+    owner: str,
+    of: str | None,
+    network: str = "",
+    *,
+    scene: ShowScene = DEFAULT_SCENE,
+    picture: str = "",
+) -> Moment:
     """Save the sandbox as a moment, as it is shown now with `of` selected. `network`: only of a visitor who
-    is in no class.
+    is in no class. `picture`: the preview of the link, in Base64.
 
     Raises NoMoment if a limit is reached, Hidden, and RequestError if the sandbox does not exist any more.
     """
@@ -52,6 +65,8 @@ async def keep(host: Host, sandbox_id: UUID, owner: str, of: str | None, network
         try:
             await host.settle(sandbox)
             fields = await _collect_fields(host, sandbox, of)
+            scenes = await _collect_scenes(host, sandbox, scene, of or "")
+            fields["shown"] |= {"scene": [scene.name, scene.focus], "scenes": scenes, "picture": picture}
         finally:
             sandbox.is_saving = False
     # Packing takes a tenth of a second, so it does not run in the thread that writes all sandboxes.
@@ -150,6 +165,17 @@ async def _collect_fields(host: Host, sandbox: Sandbox, of: str | None) -> dict[
         await pauses.pause_if_over()
     shown = {"projection": projection, "of": of, "because": answered, "caused": caused}
     return {**fields, "shown": shown, "prints": prints}
+
+
+async def _collect_scenes(host: Host, sandbox: Sandbox, shown: ShowScene, of: str) -> dict[str, Tables]:
+    """Return the rows of each scene. The focus of those that are not shown is the selected thing."""
+    scenes, pauses = {}, SliceTimer(host, sandbox)
+    for name in SCENES:
+        request = shown if name == shown.name else ShowScene(name, of)
+        with suppress(RequestError):  # the scene then draws what the projection has
+            scenes[name] = host.worker.explain(sandbox, tables_of, sandbox, request, charged_from=LONG_SLICE)
+        await pauses.pause_if_over()
+    return scenes
 
 
 def _no_history(_first: int, _last: int) -> list[Change]:

@@ -1,9 +1,10 @@
 """Moments: a cluster at one instant, saved so that a link shows it to everybody who has the link, in any
 later release.
 
-A moment contains the tape up to the instant, the tables of the projection, and the answers of the Because
-panel: about the selected thing, everything else that can be selected, and every change in those answers. So
-the page needs no running cluster. A step that many causal chains share is stored once.
+A moment contains the tape up to the instant, the tables of the projection and of all scenes, and the answers
+of the Because panel: about the selected thing, everything else that can be selected, and every change in
+those answers. So the page needs no running cluster. A step that many causal chains share is stored
+once.
 
 Only this module reads and writes rows of Moment. The token in a link is the random ID of the row with a
 signature.
@@ -200,7 +201,8 @@ def create(
 
 
 def shown_of(moment: Moment) -> dict[str, Any]:
-    """Return what the page shows: {projection, of, because: {links, answers}}."""
+    """Return what the page shows: {projection, of, because: {links, answers}, caused, scene, scenes,
+    picture}. Moments of earlier releases lack the last three."""
     shown = orjson.loads(zlib.decompress(moment.shown))
     tables = shown["projection"]["tables"]
     if "price" not in tables:

@@ -307,8 +307,8 @@ class SandboxConsumer(PromptConsumer):
                 await questions.open_component_view(host, self.sandbox_id, self.connection, request)
             case ShowScene():
                 await questions.open_scene(host, self.sandbox_id, self.connection, request)
-            case KeepMoment(of):
-                await self._keep_moment(of)
+            case KeepMoment():
+                await self._keep_moment(request)
             case Read() | Complete() | Fields():
                 if not self.readings.takes(time.monotonic()):
                     raise RequestError(_("This page asks faster than the server can answer. Wait a moment."))
@@ -323,12 +323,20 @@ class SandboxConsumer(PromptConsumer):
             case Other(do):
                 raise RequestError(_("This page cannot {do}. Nothing was changed.").format(do=repr(do)))
 
-    async def _keep_moment(self, of: str | None) -> None:
+    async def _keep_moment(self, request: KeepMoment) -> None:
         """Save the instant that is shown as a moment, and send its link. Raises RequestError."""
         assert self.sandbox_id is not None, "no moment is kept without a sandbox"
         owner = known_owner(self.scope["session"]) or ""
         try:
-            moment = await engine_moments.keep(host, self.sandbox_id, owner, of, self.connection.network)
+            moment = await engine_moments.keep(
+                host,
+                self.sandbox_id,
+                owner,
+                request.of,
+                self.connection.network,
+                scene=request.scene,
+                picture=request.picture,
+            )
         except moments.NoMoment as error:
             raise RequestError(str(error)) from error
         url = f"/moments/{moments.token_of(moment)}/"

@@ -1,7 +1,6 @@
-"""Drawings of a sandbox, in a page or as a file: a printable moment, and the ownership graph.
+"""The ownership graph of a sandbox, in a page or as a file.
 
-Everybody who may watch the sandbox may open them. They show the current instant of the sandbox and change
-nothing.
+Everybody who may watch the sandbox may open it. It shows the current instant and changes nothing.
 """
 
 import asyncio
@@ -11,10 +10,7 @@ from uuid import UUID
 
 from asgiref.sync import sync_to_async
 from django.http import Http404, HttpRequest, HttpResponse
-from django.shortcuts import render
 from django.urls import reverse
-from django.utils.safestring import mark_safe
-from django.utils.text import slugify
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_GET
 
@@ -24,9 +20,8 @@ from k8sarch.sandbox.engine.cpu_shares import Account
 from k8sarch.sandbox.engine.host import host
 from k8sarch.sandbox.engine.sandbox import Sandbox
 from k8sarch.sandbox.limits import REFERENCE_LETTERS_MAX
-from k8sarch.sandbox.models import Moment, SandboxRecord
+from k8sarch.sandbox.models import SandboxRecord
 from k8sarch.sandbox.projection.ownership import ownership
-from k8sarch.sandbox.projection.printed import Tables, moment_drawing
 from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.web.identity import known_owner, network_of_visitor
 from k8sarch.sandbox.web.rights import right_to
@@ -61,33 +56,6 @@ async def _laid_out(account: Account, drawing: Drawing, name: str, links: Mappin
         svg, computed = await asyncio.to_thread(timed)
         host.worker.cpu.charge(account, computed)
     return svg
-
-
-@require_GET
-async def printed(request: HttpRequest, sandbox_id: UUID) -> HttpResponse:
-    """Show the current instant as a page to print; with ?file=svg, as a file."""
-    record, sandbox = await opened(request, sandbox_id)
-    back = reverse("sandbox:show", args=[sandbox_id])
-    return await printed_answer(request, sandbox.shown.tables, sandbox.cluster.now, record, back)
-
-
-async def printed_answer(
-    request: HttpRequest, tables: Tables, at: int, shown: SandboxRecord | Moment, back: str
-) -> HttpResponse:
-    """Show the drawing of a sandbox or of a moment at the instant `at` for printing, or return it as a
-    file. `back` is the URL of the normal page."""
-    account = await network_of_visitor(request) or shown.id
-    async with host.worker.cpu.computing(account):
-        drawing = moment_drawing(tables, at, shown.name)
-    svg = await _laid_out(account, drawing, "moment", {})
-    if request.GET.get("file") == "svg":
-        answer = HttpResponse(as_file(svg), content_type=SVG)
-        name = f"{slugify(shown.name) or 'sandbox'}-{at / 1e6:.1f}s.svg"
-        answer["Content-Disposition"] = f'attachment; filename="{name}"'
-        return answer
-    # Our own code makes the drawing and escapes every word in it.
-    context = {"seed": shown.spec["seed"], "back": back, "drawing": drawing, "svg": mark_safe(svg)}  # noqa: S308
-    return await sync_to_async(render)(request, "sandbox/print.html", context)
 
 
 @require_GET

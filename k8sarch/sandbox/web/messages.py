@@ -156,8 +156,9 @@ REQUESTS: dict[str, tuple[Request, ...]] = {
             "Asks which fields or values can come next in an unfinished manifest.",
         ),
         Request(
-            {"do": "moment", "of": "pods/shop/web-1"},
-            "Creates a link to the instant that is shown. `of` is the selected thing or null.",
+            {"do": "moment", "of": "pods/shop/web-1", "scene": "node", "focus": "", "picture": None},
+            "Creates a link to the instant that is shown. `of` is the selected thing or null. "
+            "`picture` is the preview of the link; see `web/preview_picture.py`. Only `of` is required.",
         ),
     ),
 }

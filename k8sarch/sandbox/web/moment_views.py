@@ -4,6 +4,7 @@ moment's tape, or continue from a moment in a new sandbox.
 Reading needs no account and no cookie. Only the view `embed` may appear in a frame of another site.
 """
 
+from base64 import b64decode
 from typing import Any
 from uuid import UUID
 
@@ -29,7 +30,6 @@ from k8sarch.sandbox.projection.disclosure import Hidden
 from k8sarch.sandbox.projection.summary import summary_of
 from k8sarch.sandbox.requests import RequestError
 from k8sarch.sandbox.storage import moments, store
-from k8sarch.sandbox.web.drawing_views import printed_answer
 from k8sarch.sandbox.web.forms import TapeFileForm
 from k8sarch.sandbox.web.identity import known_owner, network_of_visitor, owner_of
 from k8sarch.sandbox.web.rights import right_to
@@ -52,6 +52,7 @@ def _context_of(moment: Moment, token: str) -> dict[str, Any]:
     return {
         "moment": moment,
         "token": token,
+        "has_picture": bool(shown.pop("picture", "")),
         "still": shown,
         "summary": summary_of(shown["projection"]["tables"]),
         "at": moment.seconds,
@@ -84,11 +85,12 @@ def tape(request: HtmxRequest, token: str) -> HttpResponse:
 
 
 @require_GET
-async def printed(request: HtmxRequest, token: str) -> HttpResponse:
-    """Show the moment as a page to print; with ?file=svg, as a file."""
-    moment = await sync_to_async(_moment_or_404)(token)
-    tables = (await sync_to_async(moments.shown_of)(moment))["projection"]["tables"]
-    return await printed_answer(request, tables, moment.at, moment, reverse("sandbox:moment", args=[token]))
+def picture(request: HtmxRequest, token: str) -> HttpResponse:
+    """Return the picture that other sites show with the link."""
+    file = moments.shown_of(_moment_or_404(token)).get("picture")
+    if not file:
+        raise Http404(_("This moment has no picture."))
+    return HttpResponse(b64decode(file), content_type="image/jpeg")
 
 
 def _tape_answer(tape: Tape, name: str) -> HttpResponse:

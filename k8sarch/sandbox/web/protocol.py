@@ -64,6 +64,7 @@ from k8sarch.sandbox.requests import (
 )
 from k8sarch.sandbox.timeline.branches import LETTERS
 from k8sarch.sandbox.web.manifest import command_line, with_documents
+from k8sarch.sandbox.web.preview_picture import is_preview
 
 NO_FILES: Mapping[str, str] = MappingProxyType({})
 ID = re.compile(r"[a-z0-9]{1,20}")
@@ -174,7 +175,7 @@ def request_from(content: dict[str, Any], files: Mapping[str, str] = NO_FILES) -
         case "scene":
             return _scene(content)
         case "moment":
-            return KeepMoment(None if content.get("of") is None else _word(content, "of", most=300))
+            return _keep_moment(content)
         case "read":
             return _read(content)
         case "complete":
@@ -265,6 +266,13 @@ def _scene(content: dict[str, Any]) -> ShowScene:
     if name not in ("", *SCENES):
         raise RequestError(_("The scenes are {names}.").format(names=", ".join(SCENES)))
     return ShowScene(name, "" if focus == "" else _word(content, "focus", most=OF_MAX))
+
+
+def _keep_moment(content: dict[str, Any]) -> KeepMoment:
+    """Raises RequestError. The link works without a picture, so an invalid one is only left out."""
+    of = None if content.get("of") is None else _word(content, "of", most=300)
+    scene = _scene({"name": content.get("scene") or "cluster", "focus": content.get("focus", "")})
+    return KeepMoment(of, scene, content["picture"] if is_preview(content.get("picture")) else "")
 
 
 def _words(content: dict[str, Any], key: str) -> tuple[str, ...]:

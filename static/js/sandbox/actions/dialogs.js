@@ -12,7 +12,13 @@ import { send } from './send.js';
 
 /** @type {Actions} */
 export const dialogActions = {
-  moment: (page) => send(page, { do: 'moment', of: page.selection.reference }),
+  async moment(page) {
+    const { previewOf } = await import('../panels/preview_picture.js');
+    const picture = await previewOf(page.part('picture'));
+    const { name: scene, focus } = page.scene;
+    send(page, { do: 'moment', of: page.selection.reference, scene, focus, picture });
+  },
+  print: () => window.print(),
   keys: async () => (await import('../panels/keys.js')).toggle(),
   async graph(page, ...words) {
     const graph = await import('../panels/graph.js');

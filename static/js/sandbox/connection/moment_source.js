@@ -4,7 +4,7 @@
 import { t } from '../i18n.js';
 import { CONNECTED } from './socket.js';
 
-/** @import { BecauseMessage, CausedMessage, ChainLink, ProjectionMessage, ServerMessage } from './protocol.js' */
+/** @import { BecauseMessage, CausedMessage, ChainLink, ProjectionMessage, SceneMessage, ServerMessage } from './protocol.js' */
 /** @import { Connect } from './socket.js' */
 
 /**
@@ -16,6 +16,8 @@ import { CONNECTED } from './socket.js';
  *   answers: Record<string, Omit<BecauseMessage, 'links'> & {links: number[]}>,
  * }} because Many chains share links, so an answer holds indexes into `links`.
  * @property {Record<string, CausedMessage>} [caused]
+ * @property {[string, string]} [scene] Its name and focus.
+ * @property {Record<string, Record<string, Record<string, any>>>} [scenes] The tables of each scene.
  */
 
 const notSaved = () =>
@@ -51,6 +53,21 @@ const savedConsequences = (moment, of) =>
   };
 
 /**
+ * The rows of a scene. They were saved for one focus, and serve for all.
+ *
+ * @param {SavedMoment} moment
+ * @param {{name: string, focus: string}} request
+ * @returns {SceneMessage}
+ */
+function savedScene({ scenes }, { name, focus }) {
+  const tables = scenes?.[name];
+  const rows = Object.entries(tables ?? {}).flatMap(([table, all]) =>
+    Object.entries(all).map(([key, row]) => /** @type {SceneMessage['rows'][number]} */ ([table, key, row])),
+  );
+  return { kind: 'scene', name, focus, rows, whole: true, tables: tables ? Object.keys(tables) : null };
+}
+
+/**
  * Its first argument is the ID of the <script type="application/json"> that holds the moment.
  *
  * @type {Connect}
@@ -58,14 +75,15 @@ const savedConsequences = (moment, of) =>
 export const connect = (id, { onMessage, onStatus }) => {
   /** @type {SavedMoment} */
   const moment = JSON.parse(document.getElementById(id)?.textContent ?? 'null');
-  /** @param {ServerMessage & {selected?: string | null}} message */
+  /** @param {ServerMessage & {selected?: string | null, scene?: [string, string]}} message */
   const respond = (message) => queueMicrotask(() => onMessage(message));
   queueMicrotask(() => onStatus(CONNECTED));
   delete moment.projection.tables.timers?.routine; // these timers are not saved, so the panel cannot list them
-  respond({ ...moment.projection, selected: moment.of });
+  respond({ ...moment.projection, selected: moment.of, scene: moment.scene });
   return (request) => {
     if (request.do === 'why') respond(savedCauses(moment, request.of));
     if (request.do === 'caused') respond(savedConsequences(moment, request.of));
+    if (request.do === 'scene') respond(savedScene(moment, request));
     return true;
   };
 };

@@ -523,6 +523,6 @@ export type Request =
   | { do: 'read'; what: string; of: string; before?: number }
   | { do: 'complete'; line: string }
   | { do: 'fields'; text: string }
-  | { do: 'moment'; of: string | null }
+  | { do: 'moment'; of: string | null; scene?: string; focus?: string; picture?: string | null }
   | { do: 'predict'; number?: number; choice?: string; shape?: string }
   | { do: 'looked'; of: string };

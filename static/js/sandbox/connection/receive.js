@@ -21,9 +21,9 @@ import { turningPointsOf } from '../state/turning_points.js';
  */
 
 /**
- * A saved moment adds the selected thing to its projection.
+ * A saved moment adds the selected thing and its scene to its projection.
  *
- * @typedef {protocol.ProjectionMessage & {selected?: string | null}} ProjectionMessage
+ * @typedef {protocol.ProjectionMessage & {selected?: string | null, scene?: [string, string]}} ProjectionMessage
  */
 
 const CAUGHT_UP_SHOWN = 4000; // milliseconds
@@ -113,6 +113,7 @@ function receiveProjection(page, message) {
   page.timers.routine = null; // they belong to another instant
   page.timers.at = -1;
   if (message.jumped) page.samples = page.samples.filter((sample) => sample.at <= message.at);
+  if (message.scene) page.scene.set(...message.scene);
   if (message.selected) {
     selection.reference = page.causes.of = message.selected;
     page.send({ do: 'why', of: message.selected });

@@ -65,6 +65,7 @@ export function drawStage(page, now, { width, height }) {
   scroller.style.bottom = `${taken}px`;
   picture.setAttribute('width', String(width));
   picture.setAttribute('height', String(Math.max(drawing.height, height - taken)));
+  picture.setAttribute('viewBox', `0 0 ${width} ${picture.getAttribute('height')}`); // to scale it on paper
   const subject = `${name} ${focus} ${width} ${tables !== null}`;
   const hasChanged = picture.dataset.subject !== subject;
   if (hasChanged) part('messages').replaceChildren(); // their routes no longer match

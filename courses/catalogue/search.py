@@ -24,6 +24,7 @@ STOP_WORDS = {
     "a", "an", "and", "are", "can", "do", "does", "how", "i", "in", "is", "my", "of", "on", "the", "to",
     "what", "when", "why", "with", "work", "works",
 }  # fmt: skip
+BLOCK_END = re.compile(r"</(?:p|li|tr|h\d|pre)>\s*")
 SENTENCE_END = re.compile(r"(?<=[.?])\s+|\n")
 TITLE, SUMMARY, COMMAND, TEXT = 8, 4, 3, 1  # the weight of a word, by where it is found
 
@@ -131,7 +132,9 @@ def texts_of(lesson: Lesson) -> dict[int, str]:
 
 
 def _prose_of(parts: tuple[Part, ...]) -> str:
-    return unescape(" ".join(strip_tags(part.html) for part in parts if isinstance(part, Prose)))
+    """The text, with a line for each paragraph, list item and table row."""
+    html = " ".join(" ".join(part.html.split()) for part in parts if isinstance(part, Prose))
+    return unescape(strip_tags(BLOCK_END.sub("\n", html)))
 
 
 def _mention(lesson: Lesson, query: Query) -> str:

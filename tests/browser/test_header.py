@@ -48,6 +48,20 @@ def test_header_of_a_class_member_fits_every_width(site, page):
             expect(page.locator(part), f"{part} at {width} px").to_be_in_viewport(ratio=1)
 
 
+def test_a_long_lesson_title_and_the_links_leave_room_for_the_steps(site, page):
+    join(page, site, "Head Ben")
+    page.goto(f"{site.address}/lessons/high-availability/how-this-site-runs/")
+
+    for width in (1024, 1280, 1440):
+        page.set_viewport_size({"width": width, "height": 900})
+        crumbs, tabs, step, links = (
+            page.locator(part).bounding_box()
+            for part in (".crumbs", ".step-tabs", ".step-tabs .is-current span", ".head > .nav")
+        )
+        assert crumbs["x"] + crumbs["width"] <= tabs["x"], width
+        assert step["x"] + step["width"] <= links["x"], width
+
+
 def test_read_aloud_shows_an_alert(site, page):
     stage = open_new(page, site)
     stage.pause()

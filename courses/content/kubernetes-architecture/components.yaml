@@ -195,7 +195,7 @@ kubelet:
     - The containers run, because they are not children of the kubelet.
   experiment:
     command: kubectl scale deployment web --replicas=5 -n shop
-    watch: The new pods do not start. The old containers still run, but within a minute the control plane no longer counts any node as ready.
+    watch: The new pods do not start. The old containers still run, but within a minute the control plane no longer counts any node as ready. It takes their pods out of the Services, and requests fail.
   sources: ["`kubelet --help` of Kubernetes 1.34.3", "`config/v1beta1/types.go` of k8s.io/kubelet"]
   reading:
     Kubelet Configuration: https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/

@@ -10,6 +10,7 @@ from courses.catalogue import components
 from courses.catalogue.lesson import LessonError
 from courses.learning.course_map import map_of
 from courses.models import Step
+from k8sarch.cluster import Cluster, ClusterSpec, RequestFailed, TerminalPrinted, command_from, seconds
 from k8sarch.components import COMPONENTS
 from tests.support.markup import compact
 
@@ -67,3 +68,38 @@ def test_a_mistake_is_reported_with_its_line(course, tmp_path):
         components.read(path, catalogue.current().by_number)
 
     assert "5.2" in text.splitlines()[raised.value.line - 1]
+
+
+def printed_after(cluster: Cluster, line: str, wait: int = 1) -> str:
+    """Run a command and then `wait` seconds, and return what the terminal printed."""
+    cluster.take_changes()
+    cluster.execute(command_from(line))
+    cluster.run(cluster.now + seconds(wait))
+    return "".join(
+        each.fact.text for each in cluster.take_changes() if isinstance(each.fact, TerminalPrinted)
+    )
+
+
+@pytest.mark.parametrize(
+    ("key", "output", "waiting", "not_ready", "requests_fail"),
+    [
+        ("api-server", "Unable to connect", 0, 0, False),
+        ("etcd", "Error from server", 0, 0, False),
+        ("scheduler", "scaled", 2, 0, False),
+        ("controller-manager", "scaled", 0, 0, False),
+        ("kubelet", "scaled", 2, 4, True),
+        ("runtime", "scaled", 2, 4, False),
+        ("kube-proxy", "restarted", 0, 0, True),
+    ],
+)
+def test_the_experiment_shows_what_the_page_says(course, key, output, waiting, not_ready, requests_fail):
+    cluster = Cluster(ClusterSpec(seed=7))
+    cluster.run(seconds(30))
+    printed_after(cluster, f"fault switch_off process={key}")
+
+    assert output in printed_after(cluster, course.components[key].command)
+    cluster.run(cluster.now + seconds(60))
+
+    assert any(isinstance(each.fact, RequestFailed) for each in cluster.take_changes()) is requests_fail
+    assert printed_after(cluster, "kubectl get pods -n shop").count("0/1") == waiting
+    assert printed_after(cluster, "kubectl get nodes").count("NotReady") == not_ready

@@ -147,8 +147,9 @@ class Stage:
             message = self.go_on(condition)
 
     def thing(self, reference: str) -> Locator:
-        """The shape of a reference such as "pods/shop/web-x"."""
-        return self.root.locator(f"[data-see='{reference}']")
+        """The shape of a reference such as "pods/shop/web-x". In a control plane that is drawn as one machine,
+        one shape stands for a component on all machines."""
+        return self.root.locator(f"[data-see='{reference}'], [data-see][data-aliases~='{reference}']").first
 
     def menu(self, machine: str) -> Locator:
         """Open the fault menu of a machine by clicking its title."""

@@ -181,7 +181,7 @@ def test_sandbox_states_have_no_axe_violations(site: Server, page: Page):
     expect(stage.belief("worker-2")).to_be_visible()
     found = axe_violations(page)
     stage.stand_at(stage.now + 60)
-    expect(stage.belief("worker-2")).to_contain_text("Unknown")
+    expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
     stage.belief("worker-2").click()
     stage.because.first.wait_for()
     found += axe_violations(page)

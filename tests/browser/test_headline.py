@@ -46,14 +46,14 @@ def test_worker_dies_and_its_pods_are_replaced(site, new_page, take_pictures):
 
     stage.inject("power_off", "worker-2")
     expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
-    expect(stage.belief("worker-2")).to_contain_text("Ready")
+    expect(stage.belief("worker-2")).to_have_attribute("data-ready", "True")
     assert stage.arrive() == "A request waits for an answer that will not come."
     expect(visitors).to_contain_text("visitors got an error")
     others = set(stage.pods) - before
 
     while "Unknown" not in stage.go_on():
-        expect(stage.belief("worker-2")).to_contain_text("Ready=True")
-    expect(stage.belief("worker-2")).to_contain_text("Unknown")
+        expect(stage.belief("worker-2")).to_have_attribute("data-ready", "True")
+    expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
     cut = int(learner.locator("[data-happened] .you").get_attribute("data-go")) / 1e6
     unknown = stage.now
     assert GRACE[0] <= unknown - cut <= GRACE[1]

@@ -79,7 +79,7 @@ def test_headline_experiment_works_by_keyboard(site: Server, page: Page):
     for speed in (10, 60):
         page.keyboard.press("=")
         expect(stage.root.locator(f"[data-act='speed:{speed}']")).to_have_attribute("aria-pressed", "true")
-    expect(stage.belief("worker-2")).to_contain_text("Unknown")
+    expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
     expect(stage.root.locator("[data-part='narration']")).to_contain_text("worker-2")
     page.keyboard.press("Space")
     stage.root.locator("[data-act='play']").wait_for()
@@ -111,7 +111,7 @@ def test_arrow_keys_reach_every_shape(site: Server, page: Page):
     stage = Stage(page).wait_until_live()
     stage.inject("power_off", "worker-2")
     stage.stand_at(stage.now + 60)
-    expect(stage.belief("worker-2")).to_contain_text("Unknown")
+    expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
 
     assert page.evaluate(REACHED) == []
 
@@ -129,7 +129,7 @@ def test_narration_is_throttled_and_available_on_request(site: Server, page: Pag
     )
     stage.inject("power_off", "worker-2")
     stage.run_at(60)
-    expect(stage.belief("worker-2")).to_contain_text("Unknown")
+    expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
     stage.until("() => announcements.length >= 2")
     stage.pause()
     announcements = page.evaluate("() => announcements")

@@ -438,7 +438,7 @@ def test_clicking_a_shape_picks_it_for_the_prediction(at):
 
     box.click()
 
-    expect(lesson.strip.locator("select")).to_have_value("components/cp-1/scheduler")
+    expect(lesson.strip.locator("select")).to_have_value(box.get_attribute("data-see"))
     expect(box).to_have_class(re.compile("picked"))
     assert lesson.stage.because.count() == 0
     lesson.strip.get_by_text("Four pods, until").click()

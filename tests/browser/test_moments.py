@@ -85,7 +85,7 @@ def test_moment_link_shows_the_same_stage_to_another_browser(site, page, new_pag
 
     assert moment.now == at and drawn(other) == expected
     expect(moment.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
-    expect(moment.belief("worker-2")).to_contain_text("Unknown")
+    expect(moment.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
     expect(other.locator(".moment-line")).to_contain_text(f"A saved cluster at {at:.1f} s")
     expect(other.locator(".moment-line")).to_contain_text("Somebody cut the power of worker-2.")
     expect(moment.root.locator("[data-act='pause'], [data-act='play']")).to_be_hidden()

@@ -25,7 +25,7 @@ def test_reduced_motion_lists_messages_and_animates_nothing(site: Server, new_pa
     expect(stage.root.locator("[data-part='steps']")).to_contain_text("1 ")
     stage.inject("power_off", "worker-2")
     stage.run_at(60)
-    expect(stage.belief("worker-2")).to_contain_text("Unknown")
+    expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
     stage.until("() => [...document.querySelectorAll('[data-see^=\"pods/\"]')].length > 7")
 
     assert page.evaluate(MOVING) == 0

@@ -55,7 +55,7 @@ def test_home_page_takes_a_guess_and_shows_the_recovery(site, page, take_picture
     assert stage.arrive() == "A visitor gets no answer: worker-2 is dead."
     expect(counter).to_contain_text("visitors got an error")
     stage.run_to("now the cluster notices")
-    expect(stage.belief("worker-2")).to_contain_text("Unknown")
+    expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
     expect(noticed).to_contain_text("now the cluster notices")
     stage.run_to("the shop is complete")
     expect(page.locator("[data-answer]")).to_have_text(re.compile(r"[56]\smin \d+\ss\. You said 1\smin\."))
@@ -147,7 +147,7 @@ def test_pause_speed_and_continue_control_the_clock(opened):
     before = stage.now
     assert stage.go_on() == "A request gets no answer."
     assert stage.go_on() == "Last sign of life 50 s ago: worker-2 is now Unknown."
-    expect(stage.belief("worker-2")).to_contain_text("Unknown")
+    expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
     assert stage.now > before + 38, "the clock went on to the end of the grace period"
 
 

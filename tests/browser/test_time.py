@@ -60,7 +60,7 @@ def lost(site, page) -> tuple[Stage, Dock, float]:
     stage.inject("power_off", "worker-2")
     expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
     stage.stand_at(cut_at + 100)
-    expect(stage.belief("worker-2")).to_contain_text("Unknown")
+    expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
     page.keyboard.press("Escape")
     return stage, Dock(stage), cut_at
 
@@ -73,7 +73,7 @@ def test_dragging_seeks_into_the_past_and_keeps_the_future_drawn(lost, take_pict
     take_pictures(stage.page, "past")
 
     expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
-    expect(stage.belief("worker-2")).to_contain_text("Ready=True")
+    expect(stage.belief("worker-2")).to_have_attribute("data-ready", "True")
     expect(stage.root.locator(".bands .veil")).to_be_visible()
     expect(stage.root.locator(".bands .point")).not_to_have_count(0)
 
@@ -83,7 +83,7 @@ def test_dragging_seeks_into_the_past_and_keeps_the_future_drawn(lost, take_pict
     dock.expect_past(cut_at - 3)
     stage.root.get_by_role("button", name="Past. Press L to go live.").click()
     expect(dock.live).to_have_attribute("data-live", "live")
-    expect(stage.belief("worker-2")).to_contain_text("Unknown")
+    expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
     assert stage.now >= end
 
 
@@ -110,7 +110,7 @@ def test_keys_step_to_events_and_causes(lost):
     dock.timeline.focus()
     stage.page.keyboard.press("Alt+ArrowLeft")
     expect(dock.live).to_have_attribute("data-live", "past")
-    expect(stage.belief("worker-2")).to_contain_text("Unknown")
+    expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
     unknown_at = stage.now
     stage.page.keyboard.press("Alt+ArrowLeft")
     stage.until(
@@ -156,7 +156,7 @@ def test_clock_runs_until_a_node_is_not_ready(site, page):
     stage = open_new(page, site)
     stage.inject("power_off", "worker-1")
     stage.press("until:not_ready")
-    expect(stage.belief("worker-1")).to_contain_text("Unknown")
+    expect(stage.belief("worker-1")).to_have_attribute("data-ready", "Unknown")
     stage.root.locator("[data-act='play']").wait_for()
 
 

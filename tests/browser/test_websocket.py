@@ -78,12 +78,12 @@ def test_reconnect_neither_loses_nor_duplicates_events(site: Server, new_page: C
     proxy.cut()
     expect(cut.root.locator("[data-part='connection']")).to_contain_text("Connection lost")
     whole.run_at(60)
-    expect(whole.belief("worker-2")).to_contain_text("Unknown")
+    expect(whole.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
     whole.run_at(1)
     proxy.restore()
 
     expect(cut.root.locator("[data-part='connection']")).to_contain_text("Caught up")
-    expect(cut.belief("worker-2")).to_contain_text("Unknown")
+    expect(cut.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
     assert proxy.received[0]["kind"] == "frame" and "resumed" in proxy.received[0], (
         "the gap was replayed, not the picture sent"
     )
@@ -108,7 +108,7 @@ def test_page_acknowledges_messages_and_reports_its_visibility(site, new_page):
         "() => { globalThis.isAway = false; document.dispatchEvent(new Event('visibilitychange')) }"
     )
     stage.thing("components/cp-1/etcd").click()
-    stage.until("() => document.querySelector('.component.selected')")
+    stage.until("() => document.querySelector('.things .selected')")
     page.wait_for_function("() => document.querySelector('[data-because-title]')")
 
     levels = [message["level"] for message in proxy.sent if message["do"] == "attend"]

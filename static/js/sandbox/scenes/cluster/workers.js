@@ -174,7 +174,7 @@ function drawBelief(canvas, name, box) {
     className: 'tinted',
     reference: `nodes/${name}`,
     label: t('The cluster believes node {name} is {state}', { name, state }),
-    attributes: { 'data-belief': name },
+    attributes: { 'data-belief': name, 'data-ready': ready },
   };
   const width = box.width - 16;
   card(canvas, `belief/${name}`, box, options, () => [

@@ -143,6 +143,7 @@ export class Canvas {
       ),
       ...(isButton && {
         'data-see': act ? null : reference,
+        'data-aliases': options.aliases?.join(' '),
         'data-act': act,
         'data-walk': Boolean(act),
         role: 'button',

@@ -106,7 +106,10 @@ export function pod(canvas, key, box, options = {}) {
   };
   const shown = !row.node && state === 'starting' ? Clock : look.icon;
   canvas.shape(options.key ?? `pods/${key}`, box, shape, () => {
-    const frame = tag('rect', { class: 'frame', width, height, rx: height < 40 ? 7 : 10 });
+    const frame = [
+      tag('title', null, key.slice(key.indexOf('/') + 1)),
+      tag('rect', { class: 'frame', width, height, rx: height < 40 ? 7 : 10 }),
+    ];
     const mono = /** @type {TextStyle} */ ({ size: 12, mono: true, color: 'soft' });
     if (height < 40) {
       const names = [`${row.app} ${suffix}`, row.app];

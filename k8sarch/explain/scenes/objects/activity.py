@@ -17,6 +17,7 @@ DECISIONS_READ = 400  # newest first
 PLANS_MAX = 40
 MESSAGE_MAX = 240  # characters
 SCALED = re.compile(r"scaled from (\d+) to")
+POD_NAME = re.compile(r'pods "([^"]+)-[^"-]*"')  # with the name of its ReplicaSet
 # Workloads that report a refusal only in an event → the field of the status that counts their pods
 COUNTED_IN = {"statefulsets": "replicas", "daemonsets": "currentNumberScheduled", "jobs": "active"}
 
@@ -40,6 +41,11 @@ def add_recent(objects: dict[str, Row], cluster: Cluster, *, hides: bool) -> dic
             steps = [list(step[:3]) for step in fact.steps[:ITEMS_MAX]]
             plan = {"controller": fact.controller, "key": fact.key, "at": change.at, "steps": steps}
             plans.setdefault(f"{fact.controller} {fact.key}", plan)
+        elif isinstance(fact, RequestRefused) and fact.resource == "pods" and change.at == cluster.now:
+            # The controller does not know yet, so the condition of its ReplicaSet is still to be written.
+            named = POD_NAME.match(fact.message)
+            if named and (row := objects.get(reference_of("replicasets", f"{fact.namespace}/{named[1]}"))):
+                row["refusal"] = reason_in(fact.message)
         elif isinstance(fact, RequestRefused) and fact.resource == "pods/eviction" and fact.code == 429:
             row = objects.get(budget_of(objects, fact))
             if row is not None:

@@ -28,12 +28,14 @@ def reads_of(cluster: Cluster, pod: Document, stored: Stored) -> list[Row]:
     if sandbox is None or process is None or process.state != "running":
         return []
     rows = []
+    seen = set()  # a key that is a variable is not shown again as a file
     for found in (variables(container, process), files(pod, container, process, sandbox)):
         for how, name, value, resource, source, key in islice(found, COMPARED_MAX):
             document = stored[resource].get(f"{pod['metadata']['namespace']}/{source}") or {}
             wanted = (document.get("data") or {}).get(key)
-            if value is None or wanted is None:
+            if value is None or wanted is None or (resource, source, key) in seen:
                 continue
+            seen.add((resource, source, key))
             is_secret = resource == "secrets"
             is_old = wanted != (b64encode(value.encode(errors="replace")).decode() if is_secret else value)
             shown = "•••" if is_secret else short(value, 24)

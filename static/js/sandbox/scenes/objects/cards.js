@@ -95,7 +95,7 @@ export function objectCard(canvas, measured, [x, y], options = {}) {
   const imageStyle = { size: 13, bold: true, color: 'tone', anchor: 'end' };
   const imageRoom = width - PAD - 8 - (isStacked ? nameLeft - 6 : nameRight);
   const version = [image, image.split(':').at(-1)].find((text) => widthOf(text, imageStyle) <= imageRoom);
-  const newest = item.children.find((child) => child.image === item.image) ?? item;
+  const newest = item.children.findLast((child) => child.image === item.image && child.pods.length) ?? item;
   const shown = {
     reference: item.kind === 'Pod' ? undefined : item.reference,
     aliases: alias && [alias],
@@ -179,7 +179,7 @@ export function slotsOf(item, claims = []) {
 }
 
 /** A pod as the API server stores it, or the outline of one that does not exist. */
-export function drawSlot(canvas, slot, box, key) {
+export function drawSlot(canvas, slot, box, key, aliases = []) {
   if (slot.pod) {
     const { status, row } = slot.pod;
     // The rows can be older than the projection, whose own words are enough for a pod that starts or runs.
@@ -196,7 +196,7 @@ export function drawSlot(canvas, slot, box, key) {
     canvas,
     key,
     box,
-    { tone: isMissing ? 'wait' : 'plain', className: 'dashed vacant', radius: 10 },
+    { tone: isMissing ? 'wait' : 'plain', className: 'dashed vacant', aliases, radius: 10 },
     () => [
       name ? canvas.text(box.width / 2, middle - 9, name, style) : null,
       canvas.text(box.width / 2, middle + (name ? 9 : 0), isMissing ? t('missing') : t('no pod'), {

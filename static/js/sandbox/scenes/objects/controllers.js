@@ -33,10 +33,13 @@ export function managerOf({ projection, now }) {
   return { address, works: Boolean(leader), off, aliases: all.map(([each]) => `components/${each}`) };
 }
 
-/** The first step of a plan, such as "create 2 pods". It is a request, which may have been refused. */
-function stepWords([[count, verb, resource]]) {
-  const what = count === 1 ? resource.replace(/s(?=$|\/)/, '') : resource;
-  const request = `${verb} ${count} ${what}`;
+/** The main step of a plan, such as "create 2 pods". It is a request, which may have been refused. */
+function stepWords(steps) {
+  const [count, verb, resource] = steps.find((step) => step[2] === 'pods') ?? steps[0];
+  if (verb === 'empty') return [t('deletes the content')];
+  const singular = resource.replace(/s$/, '');
+  const kind = NAMES.find((name) => name.toLowerCase() === singular) ?? singular;
+  const request = `${verb} ${count} ${kind}${count === 1 ? '' : 's'}`;
   return [t('asked to {request}', { request }), request, verb];
 }
 

@@ -20,7 +20,7 @@ export function draw(input) {
   const canvas = new Canvas(input);
   const { area } = canvas;
   const model = modelOf(input);
-  const { root, namespaces } = subjectOf(model, input.focus);
+  const { root, namespaces, absent } = subjectOf(model, input.focus);
   const ending = model.items.filter((item) => item.kind === 'Namespace' && item.deleting);
   const roots = root ? [root] : model.roots.filter((each) => namespaces?.includes(each.namespace) ?? true);
   const related = roots.flatMap((each) => relatedTo(model, each));
@@ -42,6 +42,8 @@ export function draw(input) {
     root || namespaces,
     root && model.byReference.get(`object/namespaces/${root.namespace}`),
   );
+  if (absent && input.tables?.objects && !canvas.isPhone)
+    chip(canvas, 'absent', [area.x + 240, top], t('There is no namespace {name}', { name: absent }), { icon: Folder, className: 'dashed', width: area.width - 240 });
   top += HEADING;
   const bottom = root
     ? drawTree(canvas, model, root, top, room - top)

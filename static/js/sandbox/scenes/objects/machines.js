@@ -28,6 +28,8 @@ function chipsOf(projection, name, claims) {
 /** Lay out the machines. `own` are the pods that the scene is about, or null for all. */
 export function measureMachines(canvas, own, claims) {
   const { projection } = canvas.input;
+  const most = Math.max(0, ...machinesOf(projection, 'worker').map((name) => podsOn(projection, name).length));
+  const allHeight = most > 4 ? 3 * ROW : 68;
   const byKey = new Map(own?.map((each) => [each.key, each]));
   const hosts = machinesOf(projection, 'worker').map((name) => {
     const all = podsOn(projection, name).filter(([, row]) => !/^(Succeeded|Failed)$/.test(row.phase));
@@ -36,7 +38,7 @@ export function measureMachines(canvas, own, claims) {
     const showsReads = readers.length > 0 && mine.length <= 2;
     const chips = chipsOf(projection, name, claims);
     const lines = readers.reduce((sum, each) => sum + each.reads.length, 0);
-    const first = showsReads ? mine.length * ROW + lines * LINE + 4 : !own ? 2 * ROW : mine.length ? 54 : 0;
+    const first = showsReads ? mine.length * ROW + lines * LINE + 4 : !own ? allHeight : mine.length ? 54 : 0;
     const rest = all.filter((each) => !mine.includes(each));
     const height = first + (rest.length ? ROW : 0) + chips.length * CHIP;
     return {

@@ -1,14 +1,14 @@
 /** One workload, large: its owners, its pods, and below them the objects that the pods use or serve. */
 import { Users } from 'lucide';
 import { t } from '../../i18n.js';
-import { rowOf } from '../../state/projection.js';
+import { rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, centreOf, clamp, columnsFor, curve, grid, inset, port, rightOf } from '../kit/boxes.js';
 import { icon } from '../kit/icons.js';
 import { POD_HEIGHT_WITH_STATE, podGrid } from '../kit/pods.js';
 import { arrow, card } from '../kit/shapes.js';
 import { drawSlot, measure, objectCard, slotsOf } from './cards.js';
 import { podsBelow, relatedTo } from './model.js';
-import { endpointsOf } from './words.js';
+import { endpointsOf, linesOf } from './words.js';
 
 const GAP = 12; // px
 const SLOT_MIN = 80;
@@ -72,7 +72,9 @@ export function drawTree(canvas, model, root, top, height) {
 
   // The claims of a StatefulSet stand below their pods, and leave no room for anything else there.
   const paired = pitches[0] >= 118 ? slots[0].flatMap((slot) => slot.claim ?? []) : [];
-  const isLinked = (item) => item.kind === 'Service' || !item.targets;
+  // Otherwise that row has what the pods use, or else their Services, so that the lines do not cross.
+  const hasUses = related.some((item) => !item.targets);
+  const isLinked = (item) => (hasUses ? !item.targets : item.kind === 'Service');
   const linked = paired.length ? paired : related.filter(isLinked).slice(0, isPhone ? 2 : 3);
   const others = [...quotas, ...related.filter((item) => !linked.includes(item))];
   const rootWidth = isPhone ? area.width : 340;
@@ -86,12 +88,14 @@ export function drawTree(canvas, model, root, top, height) {
 
   const head = measure(canvas, root, rootWidth);
   const middle = children.map((child, index) => measure(canvas, child, Math.min(columns[index].width, 340)));
-  const below = linked.map((item) => measure(canvas, item, linkedWidth));
+  const isUnused = (item) => paired.length > 0 && !root.pods.some((pod) => pod.name.split('-').at(-1) === item.name.split('-').at(-1));
+  const kept = { text: [t('kept, without a pod'), t('kept')], color: 'ok', bold: true };
+  const below = linked.map((item) => measure(canvas, item, linkedWidth, isUnused(item) ? [...linesOf(item, canvas.input), kept] : null));
   const hasNotes = owners.some((owner) => /^(DaemonSet|Job)$/.test(owner.kind));
   const podsHeight = isCrowded.includes(true) ? CROWD_HEIGHT : POD_HEIGHT_WITH_STATE + (hasNotes ? NOTE : 0);
   const levels = [tallest([head, ...sides]), tallest(middle), podsHeight, tallest(below)].filter(Boolean);
   const spare = height - levels.reduce((a, b) => a + b) - (others.length ? 90 : 0);
-  const gap = Math.floor(clamp(spare / (levels.length - 1), 24, 64));
+  const gap = Math.floor(clamp(spare / (levels.length - 1), 24, 76));
 
   const rootBox = objectCard(canvas, head, [area.x + (area.width - rootWidth) / 2, top]);
   sides.forEach((side, index) => {
@@ -154,6 +158,9 @@ export function drawTree(canvas, model, root, top, height) {
 
 /** Pods side by side, each with a line from its owner. Returns the slots with their boxes. */
 function drawRow(canvas, owner, from, column, slots, pitch) {
+  const { projection } = canvas.input;
+  // An empty place stands for the pods that are gone, but to which a Service still sends requests.
+  const gone = rowsOf(projection, 'services').flatMap(([key]) => endpointsOf(projection, key).stale).map((key) => `pods/${key}`);
   const width = Math.min(pitch - 6, 132);
   const boxes = centred(
     column,
@@ -165,7 +172,7 @@ function drawRow(canvas, owner, from, column, slots, pitch) {
   return slots.map((slot, index) => {
     const box = boxes[index];
     const key = slot.pod?.key ?? `${owner.reference}/${index}`;
-    drawSlot(canvas, slot, box, `vacant/${key}`);
+    drawSlot(canvas, slot, box, `vacant/${key}`, gone);
     if (slot.pod || slot.empty === 'missing')
       arrow(canvas, `owns/${key}`, curve(from, port(box, 'top')), { end: 'none', dashed: !slot.pod });
     const note = noteOf(owner, slots, index);

@@ -79,7 +79,7 @@ const LINES = {
     const count = endpointCount(ready.length);
     const text = item.selector ? [`${count} · ${t('selects {selector}', item)}`, count] : count;
     return [
-      ready.length || !item.selector ? { text } : alarm(text),
+      ready.length || !item.selector ? { text } : { text, color: 'wait', bold: true },
       item.headless && { text: [t('headless: a DNS name for each pod'), t('headless')] },
       stale.length > 0 && alarm(t('{count} still listed, but its pod is gone', { count: stale.length })),
     ];

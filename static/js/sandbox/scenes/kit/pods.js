@@ -124,7 +124,12 @@ export function pod(canvas, key, box, options = {}) {
       frame,
       icon(shown, 8, top - 7, 14),
       canvas.text(27, top, row.app, { ...title, width: width - 32 }),
-      canvas.text(9, top + 19, /^\d{1,3}$/.test(suffix) && !isRollingOut ? [key.split('/')[1], suffix] : suffix, { ...mono, width: width - 14 }),
+      canvas.text(
+        9,
+        top + 19,
+        /^\d{1,3}$/.test(suffix) && !isRollingOut ? [key.split('/')[1], suffix] : suffix,
+        { ...mono, width: width - 14 },
+      ),
       isRollingOut &&
         tag(
           'g',

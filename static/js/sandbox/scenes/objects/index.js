@@ -43,7 +43,11 @@ export function draw(input) {
     root && model.byReference.get(`object/namespaces/${root.namespace}`),
   );
   if (absent && input.tables?.objects && !canvas.isPhone)
-    chip(canvas, 'absent', [area.x + 240, top], t('There is no namespace {name}', { name: absent }), { icon: Folder, className: 'dashed', width: area.width - 240 });
+    chip(canvas, 'absent', [area.x + 240, top], t('There is no namespace {name}', { name: absent }), {
+      icon: Folder,
+      className: 'dashed',
+      width: area.width - 240,
+    });
   top += HEADING;
   const bottom = root
     ? drawTree(canvas, model, root, top, room - top)

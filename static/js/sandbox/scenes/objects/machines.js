@@ -28,7 +28,10 @@ function chipsOf(projection, name, claims) {
 /** Lay out the machines. `own` are the pods that the scene is about, or null for all. */
 export function measureMachines(canvas, own, claims) {
   const { projection } = canvas.input;
-  const most = Math.max(0, ...machinesOf(projection, 'worker').map((name) => podsOn(projection, name).length));
+  const most = Math.max(
+    0,
+    ...machinesOf(projection, 'worker').map((name) => podsOn(projection, name).length),
+  );
   const allHeight = most > 4 ? 3 * ROW : 68;
   const byKey = new Map(own?.map((each) => [each.key, each]));
   const hosts = machinesOf(projection, 'worker').map((name) => {

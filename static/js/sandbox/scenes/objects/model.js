@@ -118,7 +118,10 @@ export function subjectOf(model, focus) {
 
   const meant = roots.length ? roots : model.items.filter(isMeant);
   const names = meant.map((item) => (item.kind === 'Namespace' ? item.name : item.namespace)).filter(Boolean);
-  if (!names.length) return meant.length || !/^object\/namespaces\/[^*]+$/.test(pattern) ? {} : { absent: pattern.split('/')[2] };
+  if (!names.length)
+    return meant.length || !/^object\/namespaces\/[^*]+$/.test(pattern)
+      ? {}
+      : { absent: pattern.split('/')[2] };
   const inside = model.roots.filter((root) => names.includes(root.namespace));
   const custom = model.items.filter((item) => names.includes(item.namespace) && isCustom(item));
   if (inside.length === 1 && !custom.length && meant[0].kind === 'Namespace') return { root: inside[0] };

@@ -62,7 +62,12 @@ function arrange(canvas, model, groups, columns, podHeight, top) {
   const frames = groups.map((group) => {
     const span = Math.min(Math.max(group.items.length, 1), columns);
     if (column + span > columns) [column, y] = [0, bottom + GAP];
-    const box = { x: area.x + column * pitch, y, width: span * pitch - GAP, height: HEADER + (group.items.length ? 0 : 32) };
+    const box = {
+      x: area.x + column * pitch,
+      y,
+      width: span * pitch - GAP,
+      height: HEADER + (group.items.length ? 0 : 32),
+    };
     const cells = grid({ x: box.x + GAP, y, width: box.width - 2 * GAP }, span, { height: 0, gap: GAP });
     const cards = [];
     for (let first = 0; first < group.items.length; first += span) {
@@ -106,9 +111,10 @@ export function drawOverview(canvas, model, names, top, height) {
     if (!chosen || next.bottom < chosen.bottom) chosen = next;
     if (chosen.bottom <= top + height) break;
   }
-    // A few cards stand a little lower, so that the free room is not all on one side.
+  // A few cards stand a little lower, so that the free room is not all on one side.
   const offset = Math.floor(clamp((top + height - chosen.bottom) / 3, 0, 60));
-  if (offset && !canvas.isPhone) chosen = arrange(canvas, model, groups, chosen.columns, chosen.podHeight, top + offset);
+  if (offset && !canvas.isPhone)
+    chosen = arrange(canvas, model, groups, chosen.columns, chosen.podHeight, top + offset);
   for (const frame of chosen.frames) {
     drawFrame(canvas, frame);
     for (const each of frame.cards) drawCard(canvas, each, chosen.podHeight);
@@ -132,7 +138,7 @@ function drawFrame(canvas, { name, namespace, box, items }) {
   canvas.describe(`${label}.`);
   card(canvas, `namespaces/${name}`, box, options, () => [
     icon(Folder, 12, 9, 15),
- !items.length && canvas.text(34, 42, t('no workloads'), { color: 'soft' }),
+    !items.length && canvas.text(34, 42, t('no workloads'), { color: 'soft' }),
     canvas.text(34, 17, titles, { bold: true, width: box.width - (state ? 130 : 44) }),
     canvas.text(box.width - 12, 17, state, { bold: true, color: 'wait', anchor: 'end' }),
   ]);

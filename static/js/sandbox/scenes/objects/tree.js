@@ -88,9 +88,12 @@ export function drawTree(canvas, model, root, top, height) {
 
   const head = measure(canvas, root, rootWidth);
   const middle = children.map((child, index) => measure(canvas, child, Math.min(columns[index].width, 340)));
-  const isUnused = (item) => paired.length > 0 && !root.pods.some((pod) => pod.name.split('-').at(-1) === item.name.split('-').at(-1));
+  const isUnused = (item) =>
+    paired.length > 0 && !root.pods.some((pod) => pod.name.split('-').at(-1) === item.name.split('-').at(-1));
   const kept = { text: [t('kept, without a pod'), t('kept')], color: 'ok', bold: true };
-  const below = linked.map((item) => measure(canvas, item, linkedWidth, isUnused(item) ? [...linesOf(item, canvas.input), kept] : null));
+  const below = linked.map((item) =>
+    measure(canvas, item, linkedWidth, isUnused(item) ? [...linesOf(item, canvas.input), kept] : null),
+  );
   const hasNotes = owners.some((owner) => /^(DaemonSet|Job)$/.test(owner.kind));
   const podsHeight = isCrowded.includes(true) ? CROWD_HEIGHT : POD_HEIGHT_WITH_STATE + (hasNotes ? NOTE : 0);
   const levels = [tallest([head, ...sides]), tallest(middle), podsHeight, tallest(below)].filter(Boolean);
@@ -160,7 +163,9 @@ export function drawTree(canvas, model, root, top, height) {
 function drawRow(canvas, owner, from, column, slots, pitch) {
   const { projection } = canvas.input;
   // An empty place stands for the pods that are gone, but to which a Service still sends requests.
-  const gone = rowsOf(projection, 'services').flatMap(([key]) => endpointsOf(projection, key).stale).map((key) => `pods/${key}`);
+  const gone = rowsOf(projection, 'services')
+    .flatMap(([key]) => endpointsOf(projection, key).stale)
+    .map((key) => `pods/${key}`);
   const width = Math.min(pitch - 6, 132);
   const boxes = centred(
     column,

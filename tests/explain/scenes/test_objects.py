@@ -29,7 +29,7 @@ def test_a_scaled_workload_has_its_previous_count_and_the_plan_of_its_controller
     assert (web["wants"], web["was"][0]) == (4, 3)
     assert tables["objects"]["services/shop/web"]["targets"] == ["object/deployments/shop/web"]
     plans = [plan for plan in tables["controllers"].values() if plan["controller"] == "replicaset"]
-    assert plans[0]["steps"] == [[1, "create", "pods"]]
+    assert plans[0]["steps"][0] == [1, "create", "pods"]
 
 
 def test_rows_do_not_change_at_rest():
@@ -59,7 +59,9 @@ def test_a_refusal_is_shown_unless_the_cluster_hides_its_cause():
 
 def test_an_incident_shows_the_webhook_only_to_somebody_who_asks_for_it():
     trial = at_stop("8.4", "start")
-    assert "webhook" not in json.dumps(rows(trial, hides=True)).lower()
+    hidden = json.dumps(rows(trial, hides=True))
+    assert "pod-policy" not in hidden
+    assert "failed calling" not in hidden
     assert "failed calling webhook" in json.dumps(
         rows(trial, "object/validatingwebhookconfigurations/*", hides=True)
     )

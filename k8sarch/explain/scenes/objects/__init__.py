@@ -2,7 +2,7 @@
 
 objects      by reference: {kind, namespace, name, owner, created, deleting, finalizers} and the fields of the
              kind (kinds.py). `was` is [count, instant] after scaling, `refusal` says why pods are missing.
-pods         by "namespace/name": {owner, status, finished, finalizers, uses, reads}
+pods         by "namespace/name": {owner, status, finished, finalizers, uses, target, reads}
 controllers  by "controller key": {controller, key, at, steps} of its last plan
 
 The page chooses the subject from these rows, so a change of focus needs no round trip.
@@ -115,4 +115,5 @@ def pod_row(document: Document, cluster: Cluster) -> Row:
         "finished": instant_of(max(ends, default="") or None),
         "finalizers": finalizers_of(document),
         "uses": links.used_by(document),
+        "target": links.target_of(document),
     }

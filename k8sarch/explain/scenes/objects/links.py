@@ -29,6 +29,17 @@ def used_by(pod: Document) -> list[str]:
     ]
 
 
+def target_of(pod: Document) -> str:
+    """Return the node that a pod of a DaemonSet was created for, or ""."""
+    affinity = (pod["spec"].get("affinity") or {}).get("nodeAffinity") or {}
+    required = affinity.get("requiredDuringSchedulingIgnoredDuringExecution") or {}
+    for term in (required.get("nodeSelectorTerms") or ())[:1]:
+        for each in term.get("matchFields") or ():
+            if each.get("operator") == "In" and each.get("values"):
+                return short(each["values"][0])
+    return ""
+
+
 def add_targets(objects: dict[str, Row], stored: Stored) -> None:
     """Give each Service, budget and autoscaler its `targets`: the workloads and bare pods that it is for."""
     labelled: dict[str, list[tuple[str, Document]]] = {}  # namespace → (reference, the labels of its pods)

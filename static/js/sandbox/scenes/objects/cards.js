@@ -21,6 +21,7 @@ import { classes, joinLabel, tag } from '../../stage/tag.js';
 import { widthOf, wrapped } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { pod } from '../kit/pods.js';
+import { byName } from '../kit/references.js';
 import { card } from '../kit/shapes.js';
 import { countMissing, countReady, isActive, podsBelow } from './model.js';
 import { countsOf, linesOf } from './words.js';
@@ -48,8 +49,8 @@ const LOOKS = {
   Secret: [KeyRound, 'api-server'],
   ResourceQuota: [Gauge, 'api-server'],
   PodDisruptionBudget: [ShieldCheck, 'api-server', 'PDB'],
-  ValidatingWebhookConfiguration: [Webhook, 'api-server'],
-  MutatingWebhookConfiguration: [Webhook, 'api-server'],
+  ValidatingWebhookConfiguration: [Webhook, 'api-server', 'Webhook'],
+  MutatingWebhookConfiguration: [Webhook, 'api-server', 'Webhook'],
 };
 
 /** The colour of the pods of an owner, if they are of one version. */
@@ -162,6 +163,7 @@ function countLine(canvas, item, { wants, was, has, color }, width, y) {
  */
 export function slotsOf(item, claims = []) {
   const pods = podsBelow(item);
+  if (item.kind === 'DaemonSet') pods.sort((a, b) => byName(a.target ?? a.row.node, b.target ?? b.row.node));
   const missing = Math.min(countMissing(item), 24);
   if (item.kind !== 'StatefulSet' || item.wants === undefined)
     return [...pods.map((each) => ({ pod: each })), ...Array(missing).fill({ empty: 'missing' })];

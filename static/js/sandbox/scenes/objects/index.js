@@ -2,7 +2,7 @@
 import { ArrowLeft, DoorOpen, Folder } from 'lucide';
 import { t } from '../../i18n.js';
 import { rowsOf } from '../../state/projection.js';
-import { rightOf } from '../kit/boxes.js';
+import { bottomOf, centreOf, curve, rightOf } from '../kit/boxes.js';
 import { Canvas, widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { arrow, chip, heading } from '../kit/shapes.js';
@@ -62,7 +62,21 @@ export function draw(input) {
   );
   heading(canvas, 'heading/runs', [area.x, machinesTop - 14], t('What runs on the machines'));
   drawMachines(canvas, machines, machinesTop);
+  if (root?.kind === 'DaemonSet' && machines.columns === machines.hosts.length)
+    drawTargets(canvas, root, bottom);
   return canvas.finish(machinesTop + machines.height);
+}
+
+/** A line from each pod of a DaemonSet to its machine, if nothing stands between them. */
+function drawTargets(canvas, root, bottom) {
+  for (const { key, target, row } of root.pods) {
+    const [from, to] = [canvas.places[`pods/${key}`], canvas.places[`machines/${target}`]];
+    if (!from || !to || bottom - bottomOf(from) > 24) continue;
+    // It ends at the divider, so that it does not cross the heading.
+    const end = { point: [centreOf(to)[0], to.y - DIVIDER + 12], direction: [0, -1] };
+    const points = curve({ point: [centreOf(from)[0], bottom + 2], direction: [0, 1] }, end);
+    arrow(canvas, `target/${key}`, points, { tone: row.node ? `app${row.hue}` : 'wait', dashed: !row.node });
+  }
 }
 
 /** The heading, which stands for the API servers, and the way back to all workloads. */

@@ -50,7 +50,8 @@ function summaryOf({ input }, model, root) {
           bold: ready < root.wants,
         };
   if (!counts) return linesOf(root, input);
-  const refused = [root, ...root.children].find((item) => item.refusal) ?? root;
+  const { refusal } = [root, ...root.children].find((item) => item.refusal) ?? root;
+  const refused = { refusal: refusal?.split(/,|": /)[0].replace('"', '') };
   return [line, ...refusalLines(refused), ...deletionLines(root, input.now)];
 }
 
@@ -102,8 +103,7 @@ export function drawOverview(canvas, model, names, top, height) {
     [count <= 2 ? Math.min(columnsOf(290), 2) : columnsOf(290), POD_HEIGHTS[0]],
     [columnsOf(290), POD_HEIGHTS[1]],
     [columnsOf(290), POD_HEIGHTS[2]],
-    [columnsOf(220), POD_HEIGHTS[2]],
-    [columnsOf(180), POD_HEIGHTS[2]],
+    ...(count > 6 ? [220, 180] : []).map((least) => [columnsOf(least), POD_HEIGHTS[2]]),
   ];
   let chosen;
   for (const [columns, podHeight] of tries) {
@@ -154,14 +154,19 @@ function drawCard(canvas, { measured, isRoot, x, y, height }, podHeight) {
   const room = { x: x + GAP, y: y + height - GAP - podHeight, width: width - 2 * GAP, height: podHeight };
   const slots = slotsOf(item);
   const longest = Math.max(0, ...slots.map(({ pod }) => pod?.row.app.length ?? 0));
-  const fitting = Math.floor((room.width + 6) / (Math.max(longest * 7 + 34, podHeight > 48 ? 84 : 62) + 6));
-  if (slots.length > fitting) {
+  const fitting = (least) => Math.floor((room.width + 6) / (least + 6));
+  const large = podHeight > 40 ? fitting(Math.max(longest * 7 + 34, podHeight > 48 ? 84 : 62)) : 0;
+  const small = Math.max(fitting(Math.max(longest * 7 + 30, 56)), 1);
+  const isLarge = slots.length <= large;
+  if (!isLarge && slots.length > small * Math.floor((podHeight + 6) / 32)) {
     const pods = podsBelow(item).map((pod) => /** @type {[string, any]} */ ([pod.key, pod.row]));
     podGrid(canvas, item.reference, pods, room);
     return;
   }
-  const columns = Math.min(fitting, Math.max(slots.length, podHeight > 40 ? 3 : 1));
-  grid(room, slots.length, { columns, height: podHeight, gap: 6 }).forEach((box, index) =>
-    drawSlot(canvas, slots[index], box, `vacant/${item.reference}/${index}`),
+  const columns = isLarge
+    ? Math.min(large, Math.max(slots.length, 3))
+    : Math.min(small, Math.max(slots.length, 2));
+  grid(room, slots.length, { columns, height: isLarge ? podHeight : POD_HEIGHTS[2], gap: 6 }).forEach(
+    (box, index) => drawSlot(canvas, slots[index], box, `vacant/${item.reference}/${index}`),
   );
 }

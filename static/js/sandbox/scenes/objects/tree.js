@@ -1,5 +1,5 @@
 /** One workload, large: its owners, its pods, and below them the objects that the pods use or serve. */
-import { Users } from 'lucide';
+import { Boxes, Users } from 'lucide';
 import { t } from '../../i18n.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, centreOf, clamp, columnsFor, curve, grid, inset, port, rightOf } from '../kit/boxes.js';
@@ -39,7 +39,7 @@ function ownersOf(root, most) {
 /** What stands below a pod: the node of a DaemonSet's pod, the pause before the next attempt of a Job. */
 function noteOf(owner, slots, index) {
   const { pod } = slots[index];
-  if (owner.kind === 'DaemonSet') return pod?.row.node;
+  if (owner.kind === 'DaemonSet') return pod?.target && [t('for {node}', { node: pod.target }), pod.target];
   const before = slots[index - 1]?.pod;
   if (owner.kind !== 'Job' || before?.row.phase !== 'Failed' || !before.finished) return '';
   const seconds = Math.floor((pod.row.created - before.finished) / 1e6);
@@ -100,6 +100,8 @@ export function drawTree(canvas, model, root, top, height) {
   const spare = height - levels.reduce((a, b) => a + b) - (others.length ? 90 : 0);
   const gap = Math.floor(clamp(spare / (levels.length - 1), 24, 76));
 
+  // A short tree stands a little lower, so that the free room is not all on one side.
+  if (!isPhone) top += Math.floor(clamp((spare - gap * (levels.length - 1)) / 3, 0, 60));
   const rootBox = objectCard(canvas, head, [area.x + (area.width - rootWidth) / 2, top]);
   sides.forEach((side, index) => {
     const box = objectCard(canvas, side, [index ? rightOf(area) - sideWidth : area.x, top]);
@@ -242,7 +244,7 @@ function drawCaller(canvas, hop, service) {
   const box = { x: service.x - CALLER_WIDTH, y: service.y + 2, width: 76, height: 60 };
   const tone = failing ? 'fail' : 'plain';
   canvas.shape('caller', box, { tone }, () => [
-    icon(Users, 28, 2, 20),
+    icon(hop.startsWith('users') ? Users : Boxes, 28, 2, 20),
     canvas.text(38, 33, name, { size: 12, color: 'soft', anchor: 'middle' }),
     failing > 0 &&
       canvas.text(38, 50, t('{failing} % fail', { failing }), {

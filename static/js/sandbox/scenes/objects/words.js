@@ -54,10 +54,14 @@ function diskWords({ state, node }) {
 function webhookLines(item, { projection }) {
   const count = endpointsOf(projection, item.service).ready.length;
   return [
-    { text: t('must approve {requests}', { requests: item.checks }) },
+    { text: t('must approve {requests}', { requests: item.checks }), wraps: true },
     item.selector && { text: t('in namespaces with {selector}', item), wraps: true },
     item.service && { text: t('calls Service {service}', item), wraps: true },
-    item.service && (count ? strong : alarm)(`${endpointCount(count)} · failurePolicy: ${item.policy}`),
+    item.service &&
+      (count ? strong : alarm)([
+        `${endpointCount(count)} · failurePolicy: ${item.policy}`,
+        endpointCount(count),
+      ]),
   ];
 }
 
@@ -68,6 +72,14 @@ const LINES = {
       item.children.length > 1 && { text: `maxSurge ${item.limits[0]} · maxUnavailable ${item.limits[1]}` },
     item.stuck && alarm('ProgressDeadlineExceeded'),
   ],
+  StatefulSet: (item, { now }) => {
+    const late = item.pods.find(({ row }) => row.deleting !== null && now - row.deleting > RECENT);
+    const values = late && { name: late.name, minutes: Math.floor((now - late.row.deleting) / 60e6) };
+    const text =
+      late &&
+      t('{name} has been Terminating for {minutes} min. It cannot be replaced until it is gone.', values);
+    return [late && { text, color: 'wait', bold: true, wraps: true }];
+  },
   DaemonSet: () => [{ text: t('one pod for each eligible node') }],
   Job: (item) => [
     item.failed > 0 && strong(t('{failed} failed · backoffLimit {limit}', item)),

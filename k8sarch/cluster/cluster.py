@@ -172,6 +172,7 @@ class Cluster:
         done = command.line().removeprefix(f"{ByInstructor.verb} ")
         number = world.journal.enter(world.now, (), CommandGiven(done, command.describe()))
         world.because = (number,)
+        world.traces.command = 0 if isinstance(command, ByColleague) else number
         command.execute(self)
         world.because = ()
         return number

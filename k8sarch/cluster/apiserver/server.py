@@ -38,6 +38,7 @@ from ..kernel.cost import EVENT_COST_MAX, budget, charge, units_left
 from ..kernel.journal import Causes, merge
 from ..kernel.machine import Machine
 from . import component_status, storage
+from .audit import Audit
 from .authentication import authenticated
 from .authorization import authorize, impersonated
 from .certificates import LOG, LOG_LINES, refusal, unreachable_etcd
@@ -83,6 +84,7 @@ class APIServer(Component):
         "etcd",
         "cache",
         "recent",
+        "audit",
         "reflector",
         "reads",
         "watches",
@@ -105,6 +107,7 @@ class APIServer(Component):
         self.etcd = f"{machine.name}/etcd"
         self.cache = WatchCache()
         self.recent = Recent()
+        self.audit = Audit(self.world, self.address)
         self.reflector, self.reads, self.watches, self.writes = (
             EtcdReflector(self),
             Reads(self),
@@ -213,6 +216,7 @@ class APIServer(Component):
                 if token or "impersonateUser" in options:
                     user = impersonated(user, request, objects)
                     request = replace(request, user=user.name)
+                self.audit.identified(request, client, user, objects)
                 authorize(user, request, objects)
                 stage = "routing"
                 kind = METRICS.get(request.resource) or kind_of(request, self.cache)
@@ -265,8 +269,9 @@ class APIServer(Component):
         """Respond with a Status. A refused write is recorded."""
         now = self.world.now
         self.recent.finish(client, request.id, now, error.code, {"reason": error.reason}, stage_of(error))
+        is_routine = error.reason in ROUTINE_REASONS or request.resource in ROUTINE_RESOURCES
+        self.audit.refused(request, client, error, is_routine or error.code == 404 or request.verb not in WRITES)
         if request.verb in WRITES:
-            is_routine = error.reason in ROUTINE_REASONS or request.resource in ROUTINE_RESOURCES
             fact = RoutineRefused if is_routine else RequestRefused
             where = f"{request.resource}/{request.subresource}" if request.subresource else request.resource
             refused = fact(
@@ -296,6 +301,7 @@ class APIServer(Component):
         """Send a message to a client over its connection. Does nothing when the client is gone."""
         if client:
             if type(message) is Response:
+                self.audit.answered(client, message.id, message.code, message.body)
                 self.recent.finish(client, message.id, self.world.now, message.code, message.body)
             self.world.post(self.address, client, message, because, self.connections.get(client))
 

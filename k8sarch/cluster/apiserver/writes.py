@@ -105,7 +105,7 @@ class Writes(Part):
             self.server.now, rng, self.objects, operation.user, operation.taken, is_from_outside
         )
         objects = self.objects
-        objects.answers, objects.waited = answers or {}, 0
+        objects.answers, objects.waited, objects.changes = answers or {}, 0, []
         try:
             outcome = outcome_of(operation, context)
         except StatusError as error:
@@ -114,6 +114,9 @@ class Writes(Part):
             elif operation.is_fresh or not self.read_newest(operation):
                 raise
             return
+        finally:
+            self.server.audit.admitted(request, operation.client, objects.changes, objects.answers)
+            objects.changes = []
         if objects.waited:  # then decide again, because other objects may have changed meanwhile
             self.server.after(objects.waited, self.webhooks_answered, (operation, objects.answers))
             return
@@ -362,12 +365,13 @@ def served(kind: type[Resource], document: Document | None) -> Document | None:
 class Lookup:
     """Looks up objects for the checks of a request; see Objects (admission/attempt.py)."""
 
-    __slots__ = ("writes", "waited", "answers")
+    __slots__ = ("writes", "waited", "answers", "changes")
 
     def __init__(self, writes: Writes) -> None:
         self.writes = writes
         self.waited: Duration = 0
         self.answers: dict[str, str] = {}
+        self.changes: list[tuple[str, Document, Document]] = []
 
     def find(self, plural: str, key: str) -> Document | None:
         """The object of that key, or None."""

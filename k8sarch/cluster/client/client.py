@@ -15,6 +15,7 @@ from dataclasses import field
 from typing import Any, Protocol
 
 from ..api.document import Document
+from ..apiserver.audit import note_unanswered
 from ..apiserver.certificates import untrusted
 from ..apiserver.messages import (
     ConnectionOpened,
@@ -247,6 +248,7 @@ class Client(Part):
         trouble = self.path_failure() if calls else ()
         for call in calls.values():
             because = self.component.world.because = merge(trouble, call.because)
+            note_unanswered(self.component.world, call.request, self.component.address, why)
             call.then(failure(503, "ServiceUnavailable", why, because), call.argument)
 
     def check_health(self, _: None) -> None:

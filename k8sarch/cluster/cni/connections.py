@@ -14,6 +14,7 @@ from ..kernel.component import Component
 from .address_plan import NODE_PREFIX, POD_PREFIX, machine_of, node_address
 from .dataplane import Dataplane
 from .routes import is_silent
+from .traces import Trace
 
 REFUSED = "Connection refused"
 TIMED_OUT = "Connection timed out"
@@ -32,35 +33,48 @@ def connect(component: Component, source: str, address: str, port: int, protocol
 
     `address` is an IPv4 address; see `names.resolve`.
     """
+    return connection_of(follow(component, source, address, port, protocol))
+
+
+def connection_of(trace: Trace) -> Connection:
+    """Return what the client notices of a path."""
+    if trace.fault:
+        return Connection(error=REFUSED if trace.fault in ("no_endpoint", "refused") else TIMED_OUT)
+    return Connection(trace.ip, trace.port)
+
+
+def follow(component: Component, source: str, address: str, port: int, protocol: str = "TCP") -> Trace:
+    """Like `connect`, but return the path of the packets."""
     # There is no dataplane outside the cluster.
     own = rules = component.world.process_as(f"{component.machine.name}/dataplane", Dataplane)
+    node = component.machine.name
     if address.startswith(NODE_PREFIX):
         node = f"worker-{address.removeprefix(NODE_PREFIX)}"
         if is_silent(component, node):
-            return Connection(error=TIMED_OUT)
+            return Trace(fault="no_entry", node=node)
         rules = component.world.machines[node].component("dataplane", Dataplane)
-        reached = through_service(rules, source, "", port, protocol) or Connection(error=REFUSED)
+        reached = through_service(rules, source, "", port, protocol) or Trace(fault="refused", node=node)
     elif rules is None:
-        return Connection(error=TIMED_OUT)
+        return Trace(fault="no_entry")
     elif address.startswith(POD_PREFIX):
-        reached = Connection(address, port)
+        reached = Trace(node=node, ip=address, port=port)
     else:
-        reached = through_service(rules, source, address, port, protocol) or Connection(error=TIMED_OUT)
-    if reached.error:
+        reached = through_service(rules, source, address, port, protocol) or Trace(fault="no_rule", node=node)
+    if reached.fault:
         return reached
     if not reached.ip.startswith(POD_PREFIX) or is_silent(rules, machine_of(reached.ip)):
-        return Connection(error=TIMED_OUT)
+        return reached._replace(fault="no_route")
     if rules is not own:
         source = node_address(rules.machine.name)  # a node port replaces the source address (SNAT)
     policies = rules.policies
     if policies and policies.cause_of_refusal(source, reached.ip, reached.port, protocol) is not None:
-        return Connection(error=TIMED_OUT)
+        return reached._replace(fault="policy")
     return reached
 
 
 def through_service(
     rules: Dataplane, client: str, address: str, port: int, protocol: str
-) -> Connection | None:
+) -> Trace | None:
     """Apply the rules of a node to a cluster IP, or to its node ports if `address` is empty.
 
     Returns None if no rule matches.
@@ -77,14 +91,15 @@ def through_service(
 
 def to_endpoint(
     rules: Dataplane, service: str, targets: dict[str, int], client: str, is_outside: bool
-) -> Connection:
+) -> Trace:
     """Choose an endpoint of a Service. `targets`: address → port."""
     rule = rules.rules.get(service)
     endpoints = tuple(each for each in rule.endpoints if each.ip in targets) if rule is not None else ()
+    node = rules.machine.name
     if rule is None or not endpoints:
-        return Connection(error=REFUSED)
+        return Trace(fault="no_endpoint", node=node, service=service)
     chosen = rules.choose(service, endpoints, rule.policy, client, is_outside)
     if chosen is None:
-        return Connection(error=TIMED_OUT)
+        return Trace(fault="no_rule", node=node, service=service)
     rules.counts[service][chosen.ip] += 1
-    return Connection(chosen.ip, targets[chosen.ip])
+    return Trace(node=node, service=service, endpoints=endpoints, ip=chosen.ip, port=targets[chosen.ip])

@@ -132,9 +132,9 @@ class Dataplane(Component):
         service = question.service
         if rule is None:
             because = self.silence(0, of=self.machine.name)
-            refuse(component, question, f"{self.machine.name} has no rule for {service}", because)
+            refuse(component, question, f"{self.machine.name} has no rule for {service}", because, "no_rule")
         elif not rule.endpoints:
-            refuse(component, question, f"refused: {service} has no ready endpoint", (rule.change,))
+            refuse(component, question, f"refused: {service} has no ready endpoint", (rule.change,), "no_endpoint")
         else:
             component.after(CONNECT_TIMEOUT, give_up, (component, question), (rule.change,))
 
@@ -171,13 +171,13 @@ def give_up(entry: tuple[Component, Question]) -> None:
     """Report a connection whose packets were dropped because of the Service's traffic policy."""
     component, question = entry
     why = f"timed out: {question.service} has no endpoint on {component.machine.name}"
-    refuse(component, question, why, component.world.because)
+    refuse(component, question, why, component.world.because, "no_rule")
 
 
 def drop(entry: tuple[Component, Question]) -> None:
     """Report a connection whose packets a NetworkPolicy drops."""
     component, question = entry
-    refuse(component, question, "timed out: a NetworkPolicy does not allow it", component.world.because)
+    refuse(component, question, "timed out: a NetworkPolicy does not allow it", component.world.because, "policy")
 
 
 def dataplane_of(component: Component) -> Dataplane:

@@ -14,6 +14,7 @@ from ..kernel.component import Component
 from ..kernel.journal import Causes, merge
 from .address_plan import machine_of
 from .packets import Answer, Failure, Question
+from .traces import Fault, Trace
 
 CONNECT_TIMEOUT = seconds(1)  # time-out of the sample application; Linux itself would retry for two minutes
 CONTAINERS = "containers"  # the component that receives for the pods of a machine
@@ -52,11 +53,11 @@ def connection_timed_out(entry: tuple[Component, Question]) -> None:
     """Handle the time-out of a connection."""
     component, question = entry
     because = cause_of_silence(component, machine_of(question.endpoint.ip))
-    refuse(component, question, "the connection timed out after 1 s", because)
+    refuse(component, question, "the connection timed out after 1 s", because, "no_route")
 
 
-def refuse(component: Component, question: Question, why: str, because: Causes) -> None:
-    """Report to the sender that there will be no answer.
+def refuse(component: Component, question: Question, why: str, because: Causes, fault: Fault | None = "refused") -> None:
+    """Report to the sender that there will be no answer. `fault` is None if the caller keeps the trace.
 
     The causes are those of the endpoint's failure, the rule that led there, and what prevented the rule from
     being updated.
@@ -64,6 +65,10 @@ def refuse(component: Component, question: Question, why: str, because: Causes) 
     if question.rule:
         because = merge(because, (question.rule,), cause_of_old_rules(component, question.by))
     failure = Failure(question.hop(), why, question.endpoint.pod, question.by or component.machine.name)
+    if fault is not None:
+        client, chosen = question.way[-1], (question.endpoint,) if question.by else ()
+        trace = Trace(component.now, fault, client.pod, client.ip, node=failure.by, service=question.service)
+        component.world.traces.failed.append(trace._replace(endpoints=chosen, ip=question.endpoint.ip))
     send_back(component, Answer(question.request, question.way, (), failure, question.entry), because)
 
 

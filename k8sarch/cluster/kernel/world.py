@@ -19,6 +19,7 @@ from .links import Links
 from .machine import C, Machine
 from .rng import Series
 from .structs import struct
+from .traces import Traces
 
 EVENT_COST = 20  # what an ordinary event costs; `run` counts metered work as events at this rate
 HELD_MAX = 1_000  # messages of one connection that wait for a cable; about what a socket buffer holds
@@ -91,6 +92,7 @@ class World:
         "routes",
         "held",
         "quiescence",
+        "traces",
     )
 
     alive = RUNNING  # the world owns the messages in transit
@@ -124,6 +126,7 @@ class World:
         # (sender, to) → messages that an open connection retransmits when its route works again
         self.held: dict[tuple[str, str], list[tuple[Parcel, Causes]]] = {}
         self.quiescence: Quiescence | None = None
+        self.traces = Traces()
 
     # Time
 

@@ -163,6 +163,7 @@ class Server:
                 containers.programs.type_text(sandbox, process, request.stdin)
             self.kubelet.send(sender, KubeletAnswer(request.id, 200, {"waitsForLines": waits}))
             return
+        process.trace = None
         output = containers.exec(
             request.uid,
             request.container,
@@ -172,6 +173,8 @@ class Server:
             request.task,
             may_yield=True,
         )
+        traces = self.kubelet.world.traces
+        traces.typed = process.trace or traces.typed
         if output.is_unfinished:
             self.kubelet.send(sender, StillRuns(request.id, EXEC_TIME_MAX + UNFINISHED_MAX))
         elif output.took >= ANNOUNCED:

@@ -12,6 +12,7 @@ configuration; a check without an answer has failed when the next one is due.
 
 from ..cni.packets import NOT_CHOSEN, Answer, HealthAnswer, HealthCheck, Question, Stop
 from ..cni.routes import CONNECT_TIMEOUT, DATAPLANE, cause_of_silence, is_silent
+from ..cni.traces import Trace
 from ..kernel.clock import Instant, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.journal import Causes, merge
@@ -117,6 +118,7 @@ class Users(Component):
     def connection_timed_out(self, entry: tuple[int, str]) -> None:
         """Fail a request to a node that did not respond within one second."""
         number, node = entry
+        self.world.traces.failed.append(Trace(self.now, "no_entry", node=node, service=self.service))
         self.fail(number, f"{node} did not answer in 1 s", "", cause_of_silence(self, node))
 
     def fail(self, number: int, why: str, at_pod: str, because: Causes, hop: str = "", by: str = "") -> None:

@@ -14,6 +14,7 @@ from ..cni.dataplane import dataplane_of
 from ..cni.names import cause_of_silent_dns
 from ..cni.packets import NOT_CHOSEN, Answer, Failure, Question, Stop
 from ..cni.routes import refuse, send_back
+from ..cni.traces import Trace
 from ..kernel.clock import Duration, Instant, ms, seconds
 from ..kernel.component import Component, ConnectionClosed, ConnectionRefused
 from ..kernel.journal import Causes, merge
@@ -84,6 +85,7 @@ class Process:
     wakes: Instant | None = None  # when its tasks are due
     ports: tuple[int, ...] = ()  # on which its tasks listen
     names: dict[str, str] = field(default_factory=dict)  # names that its commands looked up → address or ""
+    trace: Trace | None = None  # of the last request of its commands
     queries: tuple[int, int, int] = (0, 0, 0)  # to a DNS server: period, and how many in it and before
     looked_up_at: Instant = 0  # when it last looked up the Service that it calls
     memory: int = 0  # allocated bytes
@@ -557,7 +559,7 @@ class Containers(Component):
         if sandbox is None:
             change = self.released.get(ip)
             because = (change,) if change else self.silence(0, of=self.machine.name)
-            refuse(self, question, f"no pod has the address {ip} any more", because)
+            refuse(self, question, f"no pod has the address {ip} any more", because, "no_pod")
             return
         process = sandbox.server()
         if process is None:
@@ -570,7 +572,7 @@ class Containers(Component):
             return
         if process.cpu.is_overloaded(self.now):
             refuse(
-                self, question, "no answer: its CPU limit keeps the program from working", (process.change,)
+                self, question, "no answer: its CPU limit keeps the program from working", (process.change,), "no_answer"
             )
             return
         took, because = process.cpu.work(self.now, process.serves), self.world.because
@@ -596,7 +598,7 @@ class Containers(Component):
         """The program has processed a request: call the next Service, or answer."""
         sandbox, process, question = entry
         if process.state != RUNNING:
-            refuse(self, question, "the connection was reset: the container ended", (process.change,))
+            refuse(self, question, "the connection was reset: the container ended", (process.change,), "no_answer")
             return
         name = process.setting("LOOKS_UP")
         if name:
@@ -630,7 +632,9 @@ class Containers(Component):
         """Report that a program could not look up a name that it needs."""
         process.log.write(self.now, f"error: could not resolve host: {name}\n")
         why = f"{process.container} cannot look up the name {name}: no DNS server answers"
-        refuse(self, question, why, merge(self.world.because, (process.change,)))
+        pod, node = question.endpoint.pod, self.machine.name
+        self.world.traces.failed.append(Trace(self.now, "no_dns", pod, question.endpoint.ip, name, node=node))
+        refuse(self, question, why, merge(self.world.because, (process.change,)), None)
 
     def forward_answer(self, answer: Answer) -> None:
         """Pass an answer through a pod of this machine on to the pod's own caller."""

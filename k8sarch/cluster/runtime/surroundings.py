@@ -15,7 +15,7 @@ from ..api.resources.service import API_PORT, api_server_address
 from ..api.times import EPOCH
 from ..apiserver.direct_reads import read_api
 from ..cni.address_plan import DNS_SERVER
-from ..cni.connections import REFUSED, TIMED_OUT, Connection, connect
+from ..cni.connections import REFUSED, TIMED_OUT, Connection, connect, connection_of, follow
 from ..cni.dataplane import dataplane_of
 from ..cni.names import (
     BUILT_IN,
@@ -25,8 +25,10 @@ from ..cni.names import (
     Resolver,
     cause_of_silent_dns,
     cluster_resolver,
+    is_address,
     resolve,
 )
+from ..cni.traces import Trace
 from ..kernel.clock import Duration, Instant, ms
 from ..kernel.cost import charge
 from .container_config import ContainerConfig, User
@@ -275,9 +277,11 @@ class Surroundings:
         """Send an HTTP request."""
         charge(REQUEST_COST + (len(request.path) + len(request.content)) // 100)
         host, port, path = request.host, request.port, request.path
-        _, addresses = self.look_up(host)
+        full, addresses = self.look_up(host)
         if not addresses:
-            return HttpResponse(error=UNKNOWN_HOST, took=0 if self.has_dns else LOOKUP_TIMEOUT)
+            has_dns = self.has_dns
+            self.keep_trace(Trace(fault="no_name" if has_dns else "no_dns"), host, "")
+            return HttpResponse(error=UNKNOWN_HOST, took=0 if has_dns else LOOKUP_TIMEOUT)
         address = addresses[0]
         if address.startswith("127."):
             reply = self.containers.programs.respond(self.ip, port, self.ip, path, "", request.content)
@@ -297,10 +301,28 @@ class Surroundings:
                 if answer
                 else HttpResponse(error=TIMED_OUT)
             )
-        reached = connect(self.containers, self.ip, address, port)
+        trace = follow(self.containers, self.ip, address, port)
+        reached = connection_of(trace)
         if reached.error:
+            self.keep_trace(trace, host, full)
             return HttpResponse(error=reached.error, address=address, took=ms(1))
         named, content = request.named or host, request.content
         programs = self.containers.programs
         reply = programs.ask_pod(reached.ip, reached.port, self.ip, path, named, content)
+        if reply.error:
+            trace = trace._replace(fault="refused" if reply.error == REFUSED else "no_pod")
+        self.keep_trace(trace._replace(status=reply.status), host, full)
         return reply._replace(address=address)
+
+    def keep_trace(self, trace: Trace, host: str, full: str) -> None:
+        """Keep the path of a request. `full`: the full name that was found for `host`, if any."""
+        name = "" if is_address(host) else host[:NAME_MAX]
+        tried = self.resolver.candidates(name) if name else []
+        self.process.trace = trace._replace(
+            at=self.containers.now,
+            client=self.sandbox.pod,
+            source=self.ip,
+            name=name,
+            tried=tuple(tried[: tried.index(full) + 1] if full in tried else tried),
+            node=trace.node or self.containers.machine.name,
+        )

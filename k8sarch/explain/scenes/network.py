@@ -1,8 +1,195 @@
-"""The rows of a scene."""
+"""The rows of the Network scene: one request, and the rules, EndpointSlice and DNS servers on its path.
 
+`path` has one row, "shown", with the fields of `Trace` (cluster/cni/traces.py) and those that `tables` adds.
+Its `origin` is "typed" (a person's curl), "visitor" (a failed request), or "example": the path that a
+request would take now. Answered requests of visitors are not shown, because the rows would never rest.
+The focus is a Service, or the machine whose rules are shown.
+"""
+
+from contextlib import suppress
+from fnmatch import fnmatchcase
+
+from k8sarch.cluster.api.document import Document, key_of
 from k8sarch.cluster.cluster import Cluster
-from k8sarch.explain.scenes.rows import Tables
+from k8sarch.cluster.cni.address_plan import DNS_SERVER, POD_PREFIX, machine_of, node_address
+from k8sarch.cluster.cni.dataplane import Dataplane
+from k8sarch.cluster.cni.names import DNS_SERVICE
+from k8sarch.cluster.cni.packets import Endpoint
+from k8sarch.cluster.cni.routes import is_silent
+from k8sarch.cluster.cni.traces import Fault, Trace
+from k8sarch.cluster.kernel.clock import seconds
+from k8sarch.cluster.kernel.cost import TooExpensive, budget, unmetered
+from k8sarch.cluster.outside.users import Users
+from k8sarch.cluster.proxy.rules import endpoints_of, has_rules, services_of
+from k8sarch.cluster.runtime.containers import Containers
+from k8sarch.explain.scenes.rows import Row, Tables
+from k8sarch.explain.view import ClusterView
+
+ENDPOINTS_SHOWN = 4
+SERVICES_SHOWN = 12
+TYPED_SHOWN = seconds(15)  # unless a failing visitor follows, a person's request stays for TYPED_KEPT
+TYPED_KEPT = seconds(60)
+FAILURE_SHOWN = seconds(1)  # after its cause has gone
+POLICY_COST_MAX = 10_000
 
 
 def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
-    return {}
+    with unmetered():
+        network = Network(cluster, hides)
+        origin, trace = network.subject(focus)
+        return {"path": {"shown": network.row(origin, trace)} if trace.node else {}}
+
+
+class Network:
+    """Reads Services, slices and the kernels of the nodes. With `hides`, the rules are taken to be what the
+    slices say, and no policy is named."""
+
+    def __init__(self, cluster: Cluster, hides: bool) -> None:
+        self.world, self.hides = cluster.world, hides
+        view = ClusterView(cluster)
+        self.services = {key_of(each): each for each in view.objects("services") if has_rules(each)}
+        self.slices: dict[str, list[Document]] = {}
+        for each in view.objects("endpointslices"):
+            for service in services_of(each):
+                self.slices.setdefault(service, []).append(each)
+        self.nodes = [name for name, machine in self.world.machines.items() if machine.role == "worker"]
+        users: list[Users] = view.processes("users")
+        self.visited = users[0].service if users else ""
+
+    def kernel(self, node: str) -> Dataplane | None:
+        return None if self.hides else self.world.process_as(f"{node}/dataplane", Dataplane)
+
+    def wanted(self, service: str) -> tuple[Endpoint, ...]:
+        return endpoints_of(self.slices.get(service, ()))
+
+    def rule(self, node: str, service: str) -> tuple[Endpoint, ...]:
+        if self.hides:
+            return self.wanted(service)
+        kernel = self.kernel(node)
+        return kernel.rules[service].endpoints if kernel and service in kernel.rules else ()
+
+    def subject(self, focus: str) -> tuple[str, Trace]:
+        """Choose the request: a person's, then a failed one, then an example."""
+        table, _, name = focus.partition("/")
+        services = [key for key in self.services if table == "services" and fnmatchcase(key, name)]
+        node = name if table == "machines" and name in self.nodes else ""
+
+        def fits(trace: Trace) -> bool:
+            return (not services or trace.service in services) and node in ("", trace.node)
+
+        now, typed = self.world.now, self.world.traces.typed
+        failed = [each for each in self.world.traces.failed if fits(each) and self.is_current(each)]
+        if typed and fits(typed):
+            is_outdated = bool(failed) and failed[-1].at > typed.at + TYPED_SHOWN
+            is_last = self.world.traces.command == 0 or self.last_command_at() <= typed.at
+            if not is_outdated and is_last and now - typed.at < TYPED_KEPT:
+                return "typed", typed
+        if failed:
+            # Of many failures, always the same path, so that the picture does not flicker.
+            alike = [each for each in failed if each.fault == failed[-1].fault]
+            return "visitor", min(reversed(alike), key=lambda each: (each.node, each.ip))
+        own = [key for key in self.services if not key.startswith("kube-system/")]
+        visited = [self.visited] if self.visited in self.services else []
+        service = next(iter(services or visited or own), "")
+        return "example", self.example(service, node) if service and self.nodes else Trace()
+
+    def last_command_at(self) -> int:
+        change = self.world.journal.find(self.world.traces.command)
+        return change.at if change else 0
+
+    def is_current(self, trace: Trace) -> bool:
+        """Whether a failure has just happened, or would happen again."""
+        age = self.world.now - trace.at
+        if self.hides or trace.fault in ("no_entry", "refused", "no_answer"):
+            return age < 3 * FAILURE_SHOWN
+        if trace.fault == "no_dns":
+            is_silent_dns = not self.rule(trace.node, DNS_SERVICE) or bool(self.policies(trace))
+            return age < FAILURE_SHOWN or is_silent_dns
+        is_in_rule = not trace.ip or any(each.ip == trace.ip for each in self.rule(trace.node, trace.service))
+        if trace.fault == "no_endpoint":
+            return not self.rule(trace.node, trace.service)
+        return age == 0 or (is_in_rule and self.fault_of(trace) == trace.fault) or (is_in_rule and age < FAILURE_SHOWN)
+
+    def example(self, service: str, node: str) -> Trace:
+        """Return a path to a Service. It prefers outdated rules, and an endpoint that does not answer."""
+        wanted = self.wanted(service)
+        running = [name for name in self.nodes if self.hides or self.kernel(name)] or self.nodes
+        node = node or next((name for name in running if self.rule(name, service) != wanted), running[0])
+        paths = [Trace(node=node, service=service, ip=each.ip) for each in self.rule(node, service)[:20]]
+        paths = [each._replace(fault=self.fault_of(each)) for each in paths]
+        empty = Trace(fault="no_endpoint" if self.hides or self.kernel(node) else "no_entry", node=node, service=service)
+        return max(paths, key=lambda each: (bool(each.fault), host_of(each.ip) != node), default=empty)
+
+    def fault_of(self, trace: Trace) -> Fault:
+        """Return where a connection to the address of a trace would fail now."""
+        kernel = self.kernel(trace.node)
+        if kernel is None or not trace.ip:
+            return ""
+        if not host_of(trace.ip) or is_silent(kernel, host_of(trace.ip)):
+            return "no_route"
+        if (trace.client or self.node_port(trace.service)) and self.policies(trace):
+            return "policy"
+        containers = self.world.process_as(f"{host_of(trace.ip)}/containers", Containers)
+        sandbox = containers.by_ip.get(trace.ip) if containers else None
+        return "no_pod" if sandbox is None else "" if sandbox.server() else "refused"
+
+    def policies(self, trace: Trace) -> list[str]:
+        """Return the NetworkPolicies that drop the packets of a trace."""
+        kernel, source = self.kernel(trace.node), trace.source or node_address(trace.node)
+        if kernel and kernel.policies:
+            is_lookup = trace.fault == "no_dns"
+            target = (DNS_SERVER, 53, "UDP") if is_lookup else (trace.ip, self.target_port(trace), "TCP")
+            with suppress(TooExpensive), budget(POLICY_COST_MAX):
+                return kernel.policies.blocking(source, *target)[:2]
+        return []
+
+    def first_port(self, service: str) -> Document:
+        return next(iter(self.services.get(service, {}).get("spec", {}).get("ports") or ()), {})
+
+    def node_port(self, service: str) -> int:
+        return self.first_port(service).get("nodePort", 0)
+
+    def target_port(self, trace: Trace) -> int:
+        ports = (port for each in self.slices.get(trace.service, ()) for port in each.get("ports") or ())
+        return trace.port or next(ports, {}).get("port") or 0
+
+    def row(self, origin: str, trace: Trace) -> Row:
+        service, fault = trace.service, trace.fault
+        wanted, rule = self.wanted(service), self.rule(trace.node, service)
+        if self.hides and fault in ("policy", "no_route", "no_pod"):
+            fault = "no_answer"  # the client cannot tell them apart
+        then = tuple(dict.fromkeys((*trace.endpoints, *(() if origin == "typed" else rule))))
+        shown = sorted(sorted(then, key=lambda each: each.ip != trace.ip)[:ENDPOINTS_SHOWN])
+        name = trace.name or (service.partition("/")[2] if trace.client and origin == "visitor" else "")
+        slices = self.slices.get(service, ())
+        return {
+            "origin": origin,
+            "at": trace.at,
+            "fault": fault,
+            "status": trace.status,
+            "client": trace.client,
+            "name": name,
+            "tried": list(trace.tried[:ENDPOINTS_SHOWN]),
+            "dns": [each.pod for each in self.wanted(DNS_SERVICE)[:2]] if DNS_SERVICE in self.services else None,
+            "node": trace.node,
+            "service": service,
+            "cluster_ip": self.services.get(service, {}).get("spec", {}).get("clusterIP", ""),
+            "port": self.first_port(service).get("port", 0),
+            "node_port": self.node_port(service),
+            "ip": trace.ip,
+            "target_port": self.target_port(trace),
+            "rule": [[*each, host_of(each.ip), each in wanted] for each in shown],
+            "rule_size": len(then),
+            "is_stale": self.kernel(trace.node) is not None and rule != wanted,
+            "is_assumed": self.hides,
+            "slice": slices[0]["metadata"]["name"] if slices else "",
+            "ready": [[each.ip, each in rule] for each in wanted[:ENDPOINTS_SHOWN]],
+            "ready_count": len(wanted),
+            "unready_count": max(sum(len(each.get("endpoints") or ()) for each in slices) - len(wanted), 0),
+            "policies": self.policies(trace) if trace.fault in ("policy", "no_dns") else [],
+            "services": [key for key in self.services if key != DNS_SERVICE][:SERVICES_SHOWN],
+        }
+
+
+def host_of(ip: str) -> str:
+    return machine_of(ip) if ip.startswith(POD_PREFIX) else ""

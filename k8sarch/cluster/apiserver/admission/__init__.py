@@ -95,6 +95,8 @@ def run(plugins: tuple[Plugin, ...], attempt: Attempt, objects: Objects) -> Docu
             error.stage = error.stage or f"admission: {plugin_name(plugin)}"
             error.warnings = tuple(attempt.warnings)
             raise
+        if document is not before:
+            objects.changes.append((plugin_name(plugin), before, document))
         is_webhook = plugin is mutating_admission_webhook.admit
         if is_webhook and document is not before and not attempt.is_repeated:
             again = attempt._replace(document=document, is_repeated=True)

@@ -40,10 +40,12 @@ class Objects(Protocol):
     """Looks up other objects for the checks of a request, and sends requests to webhooks.
 
     `answers`: the answers of the webhooks to the present write. `waited`: how long they took.
+    `changes`: each plugin that changed the object, with the document before and after it.
     """
 
     answers: dict[str, str]
     waited: Duration
+    changes: list[tuple[str, Document, Document]]
 
     def find(self, plural: str, key: str) -> Document | None:
         """The object of that key, or None."""

@@ -1,0 +1,91 @@
+"""The rows of the opened API server, a part of the Cluster scene.
+
+- `requests`, by instant and place: the fields of `Entry` (cluster/apiserver/audit.py) that SHORT names.
+- `request`, with the key "shown": all fields of the request that is drawn, and its `key`.
+- `access`, with the key "shown": binding and role of the last user whom RBAC decided about, as they are now.
+
+The focus "api-server/pods" chooses the last request for pods, and "api-server/KEY" that of a row.
+"""
+
+import re
+from contextlib import suppress
+
+from k8sarch.cluster.api.document import Document
+from k8sarch.cluster.apiserver.audit import Entry
+from k8sarch.cluster.apiserver.authentication import User
+from k8sarch.cluster.apiserver.rbac import subject_of
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.kernel.cost import TooExpensive, budget, unmetered
+from k8sarch.explain.scenes.rows import Row, Tables
+from k8sarch.explain.view import ClusterView
+
+FOCUS = "api-server"
+SHORT = ("at", "client", "user", "verb", "resource", "name", "code", "reason", "stage")
+LONG = (*SHORT, "server", "agent", "namespace", "credential", "impersonates", "message", "revision")
+GRANT = re.compile(r'allowed by (\w+) "([^"/]*)[^"]*" of (\w+) "([^"]*)"')
+SEARCH_COST_MAX = 5_000
+WORDS_MAX = 120  # characters of a rule
+
+
+def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
+    # A refused controller may be the hidden cause.
+    kept: list[Entry] = [each for each in cluster.world.traces.api if each.command or not hides]
+    entries = {f"{each.at}-{each.verb}-{each.resource.replace('/', '-')}": each for each in kept}
+    wanted = focus.partition("/")[2]
+    keys = (
+        [key for key, each in entries.items() if wanted in (key, each.resource)]
+        or [key for key, each in entries.items() if each.command or each.stage]
+        or list(entries)
+    )
+    if not keys:
+        return {"requests": {}, "request": {}, "access": {}}
+    shown = entries[keys[-1]]
+    row = {name: getattr(shown, name) for name in LONG} | {
+        "key": keys[-1],
+        "groups": list(shown.groups),
+        "built_in": shown.grant == "built in",
+        "changes": [list(each) for each in shown.changes],
+        "webhooks": list(shown.webhooks),
+    }
+    asker: Entry | None = shown
+    if shown.resource.endswith(("roles", "rolebindings")) and not is_up_to_roles(shown):
+        asker = next((each for each in reversed(kept) if is_up_to_roles(each)), None)
+    return {
+        "requests": {key: {name: getattr(each, name) for name in SHORT} for key, each in entries.items()},
+        "request": {"shown": row},
+        "access": {"shown": access(cluster, asker)} if asker and is_up_to_roles(asker) else {},
+    }
+
+
+def is_up_to_roles(entry: Entry) -> bool:
+    return entry.rule is not None or entry.stage == "authorization"
+
+
+def access(cluster: Cluster, entry: Entry) -> Row:
+    """Return what allowed a request, or what exists now of the binding and the role that it lacked."""
+    row: Row = {"user": entry.user, "needs": f"{entry.verb} {entry.resource}", "namespace": entry.namespace}
+    row |= {"binding": None, "role": None, "rule": "", "allows": False}
+    if entry.rule is not None and (found := GRANT.search(entry.grant)):
+        names = list(found.groups())
+        return row | {"binding": names[:2], "role": names[2:], "rule": in_words(entry.rule), "allows": True}
+    view, user = ClusterView(cluster), User(entry.user, entry.groups)
+    roles = {("Role", each["metadata"]["name"]): each for each in view.objects("roles", entry.namespace)}
+    with unmetered(), suppress(TooExpensive), budget(SEARCH_COST_MAX):
+        bindings = [each for each in view.objects("rolebindings", entry.namespace) if subject_of(each, user)]
+        if any(each["roleRef"]["kind"] != "Role" for each in bindings):
+            roles |= {("ClusterRole", each["metadata"]["name"]): each for each in view.objects("clusterroles")}
+        bound = {(each["roleRef"]["kind"], each["roleRef"]["name"]): each for each in bindings}
+        for role in bound or roles:
+            rules = roles.get(role, {}).get("rules") or []
+            rule = next(filter(entry.asked.is_in, rules), None)
+            if role in bound or rule:
+                row["binding"] = ["RoleBinding", bound[role]["metadata"]["name"]] if bound else None
+                row["role"], row["allows"] = list(role) if role in roles else None, rule is not None
+                row["rule"] = in_words(rule or rules[0]) if rules else ""
+            if rule:
+                break
+    return row
+
+
+def in_words(rule: Document) -> str:
+    return f"{', '.join(rule.get('verbs') or ())}: {', '.join(rule.get('resources') or ())}"[:WORDS_MAX]

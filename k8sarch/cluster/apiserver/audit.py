@@ -130,7 +130,9 @@ def entry_for(world: World, request: Request, client: str, server: str) -> Entry
     impersonates = "impersonateUser" in request.options
     command = world.traces.command if client in PEOPLE else 0
     what = verb, resource, namespace, name
-    return Entry(world.now, command, client, server, agent, *what, credential, impersonates, request.user[:TEXT_MAX])
+    return Entry(
+        world.now, command, client, server, agent, *what, credential, impersonates, request.user[:TEXT_MAX]
+    )
 
 
 def authorize(entry: Entry, user: User, objects: Objects) -> None:
@@ -163,7 +165,9 @@ def keep(world: World, entry: Entry) -> None:
 
 
 def is_like(one: Entry, other: Entry) -> bool:
-    return all(getattr(one, name) == getattr(other, name) for name in ("user", "resource", "namespace", "code"))
+    return all(
+        getattr(one, name) == getattr(other, name) for name in ("user", "resource", "namespace", "code")
+    )
 
 
 def differences(old: Document, new: Document, depth: int = 3) -> Iterator[str]:

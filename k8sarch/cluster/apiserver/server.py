@@ -54,7 +54,6 @@ from .operation import Operation
 from .quota import Quota
 from .rbac import Aggregation
 from .reads import Reads
-from .recent import Recent
 from .routes import kind_of
 from .stages import stage_of
 from .tokens import bearer
@@ -83,7 +82,6 @@ class APIServer(Component):
         "quota",
         "etcd",
         "cache",
-        "recent",
         "audit",
         "reflector",
         "reads",
@@ -106,7 +104,6 @@ class APIServer(Component):
         self.quota = quota or Quota.for_workers(WORKERS_MAX)
         self.etcd = f"{machine.name}/etcd"
         self.cache = WatchCache()
-        self.recent = Recent()
         self.audit = Audit(self.world, self.address)
         self.reflector, self.reads, self.watches, self.writes = (
             EtcdReflector(self),
@@ -200,7 +197,6 @@ class APIServer(Component):
     def handle(self, request: Request, client: str) -> None:
         """Take a request through the stages that need no answer from etcd."""
         stage = "authentication"
-        self.recent.add(request, client, self.world.now)
         try:
             with request_budget(request):
                 options, objects = request.options, self.writes.objects
@@ -267,10 +263,10 @@ class APIServer(Component):
         self, request: Request, client: str, error: StatusError, because: Causes, asked: Instant
     ) -> None:
         """Respond with a Status. A refused write is recorded."""
-        now = self.world.now
-        self.recent.finish(client, request.id, now, error.code, {"reason": error.reason}, stage_of(error))
         is_routine = error.reason in ROUTINE_REASONS or request.resource in ROUTINE_RESOURCES
-        self.audit.refused(request, client, error, is_routine or error.code == 404 or request.verb not in WRITES)
+        self.audit.refused(
+            request, client, error, is_routine or error.code == 404 or request.verb not in WRITES
+        )
         if request.verb in WRITES:
             fact = RoutineRefused if is_routine else RequestRefused
             where = f"{request.resource}/{request.subresource}" if request.subresource else request.resource
@@ -302,7 +298,6 @@ class APIServer(Component):
         if client:
             if type(message) is Response:
                 self.audit.answered(client, message.id, message.code, message.body)
-                self.recent.finish(client, message.id, self.world.now, message.code, message.body)
             self.world.post(self.address, client, message, because, self.connections.get(client))
 
     def reply(self, operation: Operation, code: int, body: Document, because: Causes) -> None:

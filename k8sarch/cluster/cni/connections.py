@@ -72,9 +72,7 @@ def follow(component: Component, source: str, address: str, port: int, protocol:
     return reached
 
 
-def through_service(
-    rules: Dataplane, client: str, address: str, port: int, protocol: str
-) -> Trace | None:
+def through_service(rules: Dataplane, client: str, address: str, port: int, protocol: str) -> Trace | None:
     """Apply the rules of a node to a cluster IP, or to its node ports if `address` is empty.
 
     Returns None if no rule matches.

@@ -134,7 +134,13 @@ class Dataplane(Component):
             because = self.silence(0, of=self.machine.name)
             refuse(component, question, f"{self.machine.name} has no rule for {service}", because, "no_rule")
         elif not rule.endpoints:
-            refuse(component, question, f"refused: {service} has no ready endpoint", (rule.change,), "no_endpoint")
+            refuse(
+                component,
+                question,
+                f"refused: {service} has no ready endpoint",
+                (rule.change,),
+                "no_endpoint",
+            )
         else:
             component.after(CONNECT_TIMEOUT, give_up, (component, question), (rule.change,))
 
@@ -177,7 +183,9 @@ def give_up(entry: tuple[Component, Question]) -> None:
 def drop(entry: tuple[Component, Question]) -> None:
     """Report a connection whose packets a NetworkPolicy drops."""
     component, question = entry
-    refuse(component, question, "timed out: a NetworkPolicy does not allow it", component.world.because, "policy")
+    refuse(
+        component, question, "timed out: a NetworkPolicy does not allow it", component.world.because, "policy"
+    )
 
 
 def dataplane_of(component: Component) -> Dataplane:

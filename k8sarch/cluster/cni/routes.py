@@ -56,7 +56,9 @@ def connection_timed_out(entry: tuple[Component, Question]) -> None:
     refuse(component, question, "the connection timed out after 1 s", because, "no_route")
 
 
-def refuse(component: Component, question: Question, why: str, because: Causes, fault: Fault | None = "refused") -> None:
+def refuse(
+    component: Component, question: Question, why: str, because: Causes, fault: Fault | None = "refused"
+) -> None:
     """Report to the sender that there will be no answer. `fault` is None if the caller keeps the trace.
 
     The causes are those of the endpoint's failure, the rule that led there, and what prevented the rule from

@@ -7,7 +7,17 @@ from .packets import Endpoint
 
 # Where a request failed, in the order of its path; empty if it was answered.
 Fault = Literal[
-    "", "no_dns", "no_name", "no_entry", "no_rule", "no_endpoint", "policy", "no_route", "no_pod", "refused", "no_answer"
+    "",
+    "no_dns",
+    "no_name",
+    "no_entry",
+    "no_rule",
+    "no_endpoint",
+    "policy",
+    "no_route",
+    "no_pod",
+    "refused",
+    "no_answer",
 ]
 
 

@@ -572,7 +572,11 @@ class Containers(Component):
             return
         if process.cpu.is_overloaded(self.now):
             refuse(
-                self, question, "no answer: its CPU limit keeps the program from working", (process.change,), "no_answer"
+                self,
+                question,
+                "no answer: its CPU limit keeps the program from working",
+                (process.change,),
+                "no_answer",
             )
             return
         took, because = process.cpu.work(self.now, process.serves), self.world.because
@@ -598,7 +602,13 @@ class Containers(Component):
         """The program has processed a request: call the next Service, or answer."""
         sandbox, process, question = entry
         if process.state != RUNNING:
-            refuse(self, question, "the connection was reset: the container ended", (process.change,), "no_answer")
+            refuse(
+                self,
+                question,
+                "the connection was reset: the container ended",
+                (process.change,),
+                "no_answer",
+            )
             return
         name = process.setting("LOOKS_UP")
         if name:

@@ -73,7 +73,9 @@ def access(cluster: Cluster, entry: Entry) -> Row:
     with unmetered(), suppress(TooExpensive), budget(SEARCH_COST_MAX):
         bindings = [each for each in view.objects("rolebindings", entry.namespace) if subject_of(each, user)]
         if any(each["roleRef"]["kind"] != "Role" for each in bindings):
-            roles |= {("ClusterRole", each["metadata"]["name"]): each for each in view.objects("clusterroles")}
+            roles |= {
+                ("ClusterRole", each["metadata"]["name"]): each for each in view.objects("clusterroles")
+            }
         bound = {(each["roleRef"]["kind"], each["roleRef"]["name"]): each for each in bindings}
         for role in bound or roles:
             rules = roles.get(role, {}).get("rules") or []

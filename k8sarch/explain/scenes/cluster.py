@@ -14,6 +14,7 @@ from typing import Any
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.kernel.journal import Change
 from k8sarch.explain.knowledge import is_known
+from k8sarch.explain.scenes import api_server
 from k8sarch.explain.scenes.rows import Row, Tables
 from k8sarch.explain.view import ClusterView
 
@@ -34,6 +35,8 @@ Step = tuple[str, str, str, str]  # key, address, request, result
 
 def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
     """Return the tables that the docstring of the module describes."""
+    if focus.partition("/")[0] == api_server.FOCUS:
+        return api_server.tables(cluster, focus, hides=hides)
     view = ClusterView(cluster)
     holders = {program: view.holder(lease) for program, lease in LEASES.items()}
     return {

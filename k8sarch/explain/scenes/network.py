@@ -108,7 +108,11 @@ class Network:
         is_in_rule = not trace.ip or any(each.ip == trace.ip for each in self.rule(trace.node, trace.service))
         if trace.fault == "no_endpoint":
             return not self.rule(trace.node, trace.service)
-        return age == 0 or (is_in_rule and self.fault_of(trace) == trace.fault) or (is_in_rule and age < FAILURE_SHOWN)
+        return (
+            age == 0
+            or (is_in_rule and self.fault_of(trace) == trace.fault)
+            or (is_in_rule and age < FAILURE_SHOWN)
+        )
 
     def example(self, service: str, node: str) -> Trace:
         """Return a path to a Service. It prefers outdated rules, and an endpoint that does not answer."""
@@ -117,7 +121,9 @@ class Network:
         node = node or next((name for name in running if self.rule(name, service) != wanted), running[0])
         paths = [Trace(node=node, service=service, ip=each.ip) for each in self.rule(node, service)[:20]]
         paths = [each._replace(fault=self.fault_of(each)) for each in paths]
-        empty = Trace(fault="no_endpoint" if self.hides or self.kernel(node) else "no_entry", node=node, service=service)
+        empty = Trace(
+            fault="no_endpoint" if self.hides or self.kernel(node) else "no_entry", node=node, service=service
+        )
         return max(paths, key=lambda each: (bool(each.fault), host_of(each.ip) != node), default=empty)
 
     def fault_of(self, trace: Trace) -> Fault:
@@ -170,7 +176,9 @@ class Network:
             "client": trace.client,
             "name": name,
             "tried": list(trace.tried[:ENDPOINTS_SHOWN]),
-            "dns": [each.pod for each in self.wanted(DNS_SERVICE)[:2]] if DNS_SERVICE in self.services else None,
+            "dns": [each.pod for each in self.wanted(DNS_SERVICE)[:2]]
+            if DNS_SERVICE in self.services
+            else None,
             "node": trace.node,
             "service": service,
             "cluster_ip": self.services.get(service, {}).get("spec", {}).get("clusterIP", ""),

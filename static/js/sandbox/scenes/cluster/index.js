@@ -7,6 +7,7 @@ import { bottomOf, clamp, curve, port } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
 import { POD_HEIGHT, POD_WIDTH, podGrid, podsOn } from '../kit/pods.js';
 import { arrow, heading } from '../kit/shapes.js';
+import { drawApiServer } from './api_server.js';
 import { drawControlPlane } from './control_plane.js';
 import { drawReplicas, showsReplicas } from './replicas.js';
 import { drawVisitors, heightOfVisitors } from './visitors.js';
@@ -20,6 +21,7 @@ import { drawWorkers } from './workers.js';
  * @returns {Drawing}
  */
 export function draw(input) {
+  if (input.focus.split('/')[0] === 'api-server') return drawApiServer(input);
   const canvas = new Canvas(input);
   const { area, isPhone } = canvas;
   const steps = input.tables?.steps ?? {};

@@ -1,0 +1,300 @@
+/** The opened API server: one request passes its stages, above the Role that allows it and earlier requests. */
+import { ArrowLeft, Check, DoorOpen, Link, ScrollText, SquareTerminal, UserRound, X } from 'lucide';
+import { t } from '../../i18n.js';
+import { formatInstant } from '../../stage/tag.js';
+import { bottomOf, grid, port, rightOf } from '../kit/boxes.js';
+import { Canvas, widthOf, wrapped } from '../kit/canvas.js';
+import { COMPONENTS, icon } from '../kit/icons.js';
+import { arrow, card, chip, heading, tile } from '../kit/shapes.js';
+import { outcomeOf, shortUser, stagesOf } from './request_stages.js';
+
+/** @import { Drawing, Input } from '../index.js' */
+/** @import { Request } from './request_stages.js' */
+
+const ONE_COLUMN_BELOW = 800; // px of width
+const LINE = 17;
+const ROW = 28; // of the list of requests
+const TONES = { passed: 'ok', refused: 'fail', waiting: 'wait', skipped: 'plain', unreached: 'plain' };
+
+/** @type {(request: Request) => string} */
+const toneOf = ({ code, stage }) => (stage ? 'fail' : code ? 'ok' : 'wait');
+
+/**
+ * @param {Input} input
+ * @returns {Drawing}
+ */
+export function drawApiServer(input) {
+  const canvas = new Canvas(input);
+  const { area } = canvas;
+  const request = input.tables?.request?.shown;
+  const access = input.tables?.access?.shown;
+  const isNarrow = input.width < ONE_COLUMN_BELOW;
+  const stages = stagesOf(request ?? { ...NO_REQUEST }, access);
+  const sender = { ...area, width: isNarrow ? area.width : Math.min(area.width * 0.58, 560), height: 52 };
+  drawSender(canvas, request, sender);
+  let y = drawStages(canvas, request, stages, bottomOf(sender) + 26, isNarrow);
+  if (request) y = drawAnswer(canvas, request, y + 12);
+  if (access) y = drawAccess(canvas, access, y + 22, isNarrow);
+  y = drawRequests(canvas, Object.entries(input.tables?.requests ?? {}), request?.key, y + 22, isNarrow);
+  const back = t('Whole cluster');
+  const corner = isNarrow
+    ? [area.x, y + 12]
+    : [rightOf(area) - widthOf(back, { size: 12, bold: true }) - 32, area.y];
+  const button = chip(canvas, 'api/back', corner, back, {
+    icon: ArrowLeft,
+    act: 'scene:cluster:',
+    label: back,
+  });
+  return canvas.finish(Math.max(y, bottomOf(button)));
+}
+
+const NO_REQUEST = { stage: 'connection', verb: '', user: '', groups: [], changes: [], webhooks: [] };
+
+function drawSender(canvas, request, box) {
+  const program = request?.client.split('/')[1];
+  const known = COMPONENTS[program];
+  const name =
+    request?.agent && program === 'controller-manager'
+      ? t('{name} controller', { name: request.agent })
+      : (known?.name ?? 'kubectl');
+  const action = request && `${request.verb} ${request.resource} ${request.name}`.trim();
+  const where = request?.namespace
+    ? t('from {sender}, in the namespace {namespace}', { sender: name, namespace: request.namespace })
+    : t('from {sender}', { sender: name });
+  tile(canvas, 'api/sender', box, {
+    icon: known?.icon ?? SquareTerminal,
+    tone: known ? program : 'you',
+    title: request ? [action, `${request.verb} ${request.resource}`] : t('No request yet'),
+    detail: request ? [where, name] : t('Run a kubectl command to follow it here.'),
+    aliases: request ? [`components/${request.client}`] : [],
+  });
+  canvas.describe(request ? `${action}, ${where}.` : t('No request yet'));
+}
+
+/** The stages, side by side or one below the other. etcd is outside the API server. Returns where they end. */
+function drawStages(canvas, request, stages, top, isNarrow) {
+  const { area } = canvas;
+  const inside = { x: area.x + 10, y: top + 40, width: area.width - (isNarrow ? 20 : 10) };
+  const width = isNarrow ? inside.width : (inside.width - 4 * 22) / 5;
+  const lines = stages.map((stage) =>
+    request
+      ? stage.lines.flatMap((line, index) =>
+          wrapped(line, { size: index ? 12 : 13, bold: !index, width: width - 20 }).map((text) => ({
+            text,
+            isFirst: !index,
+          })),
+        )
+      : [],
+  );
+  const tallest = 68 + LINE * Math.max(3, ...lines.map((each) => each.length));
+  const isBrief = (index) => ['unreached', 'skipped'].includes(stages[index].state);
+  let y = inside.y;
+  const boxes = isNarrow
+    ? lines.map((each, index) => {
+        const box = {
+          ...inside,
+          y: y + (index === 4 ? 8 : 0),
+          height: isBrief(index) ? 36 : 40 + LINE * each.length,
+        };
+        y = bottomOf(box) + 14;
+        return box;
+      })
+    : grid(inside, 5, { height: tallest, gap: 22 });
+  const frame = {
+    x: area.x,
+    y: top,
+    width: isNarrow ? area.width : rightOf(boxes[3]) + 10 - area.x,
+    height: bottomOf(boxes[3]) + 10 - top,
+  };
+  const host = request?.server.split('/')[0];
+  const reference = host ? `components/${request.server}` : undefined;
+  const look = {
+    tone: 'api-server',
+    className: 'tinted',
+    reference,
+    label: 'API server',
+    aliases: ['components/*/api-server'],
+  };
+  card(canvas, 'api/server', frame, { ...look, layer: 'back' }, () => [
+    icon(DoorOpen, 12, 12, 18),
+    canvas.text(38, 21, 'API server', { size: 15, bold: true }),
+    host && canvas.text(frame.width - 12, 21, host, { size: 12, color: 'soft', anchor: 'end' }),
+  ]);
+  if (request) {
+    const x = area.x + 146;
+    const isLost = request.stage === 'connection';
+    const points = [
+      [x, top - 26],
+      [x, isLost ? top : boxes[0].y],
+    ];
+    arrow(
+      canvas,
+      'api/send',
+      points,
+      isLost ? { tone: 'fail', dashed: true, end: 'cross' } : { tone: 'api-server' },
+    );
+  }
+  stages.forEach((stage, index) => {
+    const { state } = stage;
+    const box = boxes[index];
+    const tone = TONES[state];
+    const className = state === 'refused' ? 'tinted' : state === 'passed' ? 'outlined' : '';
+    const stored = index === 4 && request?.resource === 'pods' && state === 'passed';
+    const aliases = stored ? [`pods/${request.namespace}/${request.name}`] : [];
+    card(
+      canvas,
+      `api/stages/${index}`,
+      box,
+      { tone, className, aliases, dimmed: Boolean(request) && isBrief(index) },
+      () => [
+        icon(state === 'passed' ? Check : state === 'refused' ? X : stage.icon, 9, 10, 17),
+        canvas.text(31, 19, stage.name, { size: 14, bold: true, width: box.width - 34 }),
+        isNarrow
+          ? canvas.text(box.width - 10, 19, request && isBrief(index) ? stage.lines[0] : stage.question, {
+              size: 12,
+              color: 'soft',
+              anchor: 'end',
+            })
+          : canvas.text(10, 40, stage.question, { size: 12, color: 'soft', width: box.width - 14 }),
+        ...(isNarrow && isBrief(index) ? [] : lines[index]).map(({ text, isFirst }, line) =>
+          canvas.text(10, (isNarrow ? 40 : 66) + line * LINE, text, {
+            size: isFirst && widthOf(text, { bold: true }) <= box.width - 14 ? 13 : 12,
+            bold: isFirst,
+            color: isFirst ? 'tone' : 'ink',
+            width: box.width - 14,
+          }),
+        ),
+      ],
+    );
+    const ends = isNarrow
+      ? [port(boxes[index - 1] ?? box, 'bottom'), port(box, 'top')]
+      : [port(boxes[index - 1] ?? box, 'right'), port(box, 'left')];
+    if (index)
+      arrow(
+        canvas,
+        `api/next/${index}`,
+        ends.map(({ point }) => point),
+        { tone: state === 'unreached' ? undefined : 'api-server' },
+      );
+    if (request) canvas.describe(`${stage.name}: ${stage.lines.join(', ')}.`);
+  });
+  return Math.max(bottomOf(frame), bottomOf(boxes[4]));
+}
+
+/** The status code, and the message of a refusal. */
+function drawAnswer(canvas, request, y) {
+  const { area } = canvas;
+  const style = { size: 12, mono: true, width: area.width - 24 };
+  const lines = request.message ? wrapped(request.message, style).slice(0, 8) : [];
+  const box = { ...area, y, height: 40 + (lines.length ? lines.length * LINE + 2 : 0) };
+  card(canvas, 'api/answer', box, { tone: toneOf(request), className: 'tinted' }, () => [
+    canvas.text(12, 20, outcomeOf(request), { size: 16, bold: true, color: 'tone' }),
+    ...lines.map((line, index) => canvas.text(12, 43 + index * LINE, line, style)),
+  ]);
+  canvas.describe(`${outcomeOf(request)}. ${request.message}`);
+  return bottomOf(box);
+}
+
+/** User, binding and role. What is missing is dashed. */
+function drawAccess(canvas, access, y, isNarrow) {
+  const { area } = canvas;
+  const { user, binding, role, allows } = access;
+  const title = t('May {user} {action}?', { user: shortUser(user), action: access.needs });
+  const answer = binding && allows ? t('Yes.') : t('No.');
+  canvas.label('api/access', [area.x, y], [`${title} ${answer}`], {
+    size: 14,
+    bold: true,
+    width: area.width,
+  });
+  const cells = grid({ ...area, y: y + 14 }, 3, {
+    columns: isNarrow ? 1 : 3,
+    height: 50,
+    gap: isNarrow ? 16 : 34,
+  });
+  const isAccount = user.startsWith('system:serviceaccount:');
+  const links = [
+    {
+      icon: UserRound,
+      isThere: true,
+      title: `${isAccount ? 'ServiceAccount' : 'User'} ${shortUser(user)}`,
+      detail: [user, shortUser(user)],
+    },
+    binding
+      ? { icon: Link, isThere: true, title: binding.join(' '), detail: t('gives the role to this user') }
+      : { icon: Link, isThere: false, title: t('No RoleBinding'), detail: t('names this user') },
+    role
+      ? {
+          icon: ScrollText,
+          isThere: allows,
+          title: role.join(' '),
+          detail: allows ? access.rule : t('only {rule}', { rule: access.rule }),
+        }
+      : {
+          icon: ScrollText,
+          isThere: false,
+          title: t('No Role'),
+          detail: binding ? t('has the name in the binding') : t('allows {action}', { action: access.needs }),
+        },
+  ];
+  links.forEach(({ isThere, ...link }, index) => {
+    tile(canvas, `api/access/${index}`, cells[index], {
+      ...link,
+      tone: isThere ? 'api-server' : 'fail',
+      className: isThere ? '' : 'dashed',
+    });
+    canvas.describe(`${link.title}: ${[link.detail].flat()[0]}.`);
+    if (!index) return;
+    const ends = isNarrow
+      ? [port(cells[index - 1], 'bottom'), port(cells[index], 'top')]
+      : [port(cells[index - 1], 'right'), port(cells[index], 'left')];
+    arrow(
+      canvas,
+      `api/access/${index}/link`,
+      ends.map(({ point }) => point),
+      binding ? { tone: 'api-server' } : { dashed: true },
+    );
+  });
+  return bottomOf(cells[2]);
+}
+
+/** The last requests, newest first. A click shows one. The room on their right is for the caption. */
+function drawRequests(canvas, requests, shown, y, isNarrow) {
+  const { area } = canvas;
+  if (requests.length < 2) return y - 22;
+  heading(canvas, 'api/requests', [area.x, y], t('Recent requests'));
+  const count = Math.max(Math.floor((bottomOf(area) - y - 12) / ROW), 3);
+  const newest = requests
+    .toReversed()
+    .sort(([, one], [, other]) => other.at - one.at)
+    .slice(0, count);
+  const width = isNarrow ? area.width : Math.max(area.width - 360, 520);
+  const hasUser = width >= 520;
+  newest.forEach(([key, request], index) => {
+    const box = { x: area.x, y: y + 12 + index * ROW, width, height: ROW - 3 };
+    const action = `${request.verb} ${request.resource}`;
+    const outcome = outcomeOf(request);
+    const left = hasUser ? 236 : 10;
+    const options = { act: `scene:cluster:api-server/${key}`, label: `${action}, ${outcome}`, radius: 7 };
+    card(
+      canvas,
+      `api/requests/${key}`,
+      box,
+      { ...options, tone: toneOf(request), className: key === shown ? 'outlined' : '' },
+      () => [
+        hasUser && canvas.text(10, 13, formatInstant(request.at), { size: 12, color: 'soft' }),
+        hasUser &&
+          canvas.text(76, 13, request.code === 401 ? t('unknown') : shortUser(request.user), {
+            size: 12,
+            width: 156,
+          }),
+        canvas.text(left, 13, [`${action} ${request.name}`, action], {
+          size: 12,
+          mono: true,
+          width: width - left - 20 - widthOf(outcome, { size: 12, bold: true }),
+        }),
+        canvas.text(width - 10, 13, outcome, { size: 12, bold: true, color: 'tone', anchor: 'end' }),
+      ],
+    );
+  });
+  return y + 12 + newest.length * ROW;
+}

@@ -1,0 +1,114 @@
+/** What each stage of the API server did with a request. The rows are those of explain/scenes/api_server.py. */
+import { Database, FileCheck, Fingerprint, KeyRound, ShieldCheck } from 'lucide';
+import { t } from '../../i18n.js';
+
+/** @typedef {Record<string, any>} Request */
+/** @typedef {'passed' | 'refused' | 'waiting' | 'skipped' | 'unreached'} State */
+/** @typedef {{name: string, icon: any, question: string, state: State, lines: string[]}} Stage */
+
+const READS = ['get', 'list', 'watch'];
+/** The stages of k8sarch/cluster/apiserver/stages.py, by their place in the drawing. */
+const PLACES = {
+  connection: -1,
+  authentication: 0,
+  authorization: 1,
+  routing: 2,
+  decoding: 2,
+  admission: 2,
+  precondition: 3,
+  validation: 3,
+  etcd: 4,
+};
+
+/** @type {(user: string) => string} */
+export const shortUser = (user) => user.replace(/^system:serviceaccount:[^:]*:|^system:/, '');
+
+/** @type {(request: Request) => string} */
+export const outcomeOf = ({ code, reason, stage }) =>
+  code
+    ? `${code} ${reason || (code === 201 ? 'Created' : 'OK')}`
+    : stage
+      ? t('No connection')
+      : t('In progress');
+
+/**
+ * @param {Request} request
+ * @param {Record<string, any>} [access]
+ * @returns {Stage[]}
+ */
+export function stagesOf(request, access) {
+  const [stage, plugin] = request.stage.split(': ');
+  const isRead = READS.includes(request.verb);
+  const isMissing = request.reason === 'NotFound' && !plugin;
+  const stop = !stage ? Infinity : isMissing || (isRead && PLACES[stage] > 1) ? 4 : (PLACES[stage] ?? 4);
+  const credential = request.credential === 'token' ? t('token') : t('client certificate');
+  const action = `${request.verb} ${request.resource}`;
+  const admitted = [
+    ...request.changes.map(([name, path]) =>
+      t('{plugin} set {field}', { plugin: name, field: path.split('.').pop() }),
+    ),
+    ...request.webhooks.map((name) => t('Asked the webhook {name}', { name })),
+  ];
+  const stored = isRead
+    ? t('Read, nothing stored')
+    : request.revision
+      ? t('At revision {number}', { number: request.revision })
+      : t('Done');
+  const master = request.groups.includes('system:masters');
+  const all = [
+    {
+      name: t('Authentication'),
+      icon: Fingerprint,
+      question: t('Who is it?'),
+      passed: [
+        shortUser(request.user),
+        request.impersonates ? t('impersonated with --as') : t('by {credential}', { credential }),
+      ],
+      refused: [t('Unknown sender'), t('The {credential} is not valid', { credential })],
+    },
+    {
+      name: t('Authorization'),
+      icon: KeyRound,
+      question: t('May they do it?'),
+      passed: [
+        t('May {action}', { action }),
+        request.built_in
+          ? master
+            ? t('The group system:masters may do everything')
+            : t('With rights of its own')
+          : (access?.role ?? []).join(' '),
+      ],
+      refused: [t('No rule allows it'), action],
+    },
+    {
+      name: t('Admission'),
+      icon: ShieldCheck,
+      question: t('Do policies allow it?'),
+      passed: [t('Admitted'), ...(admitted.length ? admitted : [t('without changes')])],
+      refused: [plugin ?? t('Cannot be decoded'), t('refuses it')],
+    },
+    {
+      name: t('Validation'),
+      icon: FileCheck,
+      question: t('Is the object valid?'),
+      passed: [t('Valid')],
+      refused: [request.reason],
+    },
+    {
+      name: 'etcd',
+      icon: Database,
+      question: isRead ? t('Or the watch cache') : t('Store it'),
+      passed: [stored],
+      refused: [request.reason],
+    },
+  ];
+  return all.map(({ passed, refused, ...rest }, place) => {
+    const isSkipped =
+      ((isRead || isMissing) && [2, 3].includes(place)) || (place === 3 && request.verb.startsWith('delete'));
+    if (place > stop) return { ...rest, state: 'unreached', lines: [t('Not reached')] };
+    if (place === stop) return { ...rest, state: 'refused', lines: refused };
+    if (isSkipped) return { ...rest, state: 'skipped', lines: [t('Not needed')] };
+    if (!request.code && place > 1) return { ...rest, state: 'waiting', lines: [t('In progress')] };
+    return { ...rest, state: 'passed', lines: passed };
+  });
+}

@@ -1,0 +1,64 @@
+/** The hops of a request in words. `path` is the row that k8sarch/explain/scenes/network.py describes. */
+import { t } from '../../i18n.js';
+
+/** @typedef {{kind: string, title: string, detail: string[], tone: string}} Hop */
+
+/** @type {(key: string) => string} */
+export const nameOf = (key) => key.slice(key.indexOf('/') + 1);
+
+/**
+ * The hops that a request passed. The last one says how it ended.
+ *
+ * @param {Record<string, any>} path
+ * @returns {Hop[]}
+ */
+export function hopsOf(path) {
+  const { fault, name, node, ip } = path;
+  const hops = [];
+  const add = (kind, tone, title, ...detail) => hops.push({ kind, tone, title, detail });
+  const host = path.rule.find(([address]) => address === ip)?.[2];
+  if (!path.client && path.node_port)
+    add('entry', 'plain', t('Load balancer to node'), `${node}:${path.node_port}`);
+  if (fault === 'no_entry') add('end', 'fail', t('No answer'), t('from {node}', { node }));
+  else if (fault === 'no_dns') add('name', 'fail', t('No DNS server answers'), `${name} → ?`);
+  else if (fault === 'no_name') add('name', 'fail', t('No such name'), `${name} → NXDOMAIN`, 'NXDOMAIN');
+  if (hops.at(-1)?.tone === 'fail') return hops;
+  const address = path.cluster_ip || ip;
+  if (name) add('name', 'api-server', t('Name to address'), `${name} → ${address}`, `→ ${address}`);
+  if (fault === 'no_endpoint') add('rule', 'fail', t('Connection refused'), t('no ready endpoint'));
+  else if (!ip) add('rule', 'fail', t('No rule leads to a pod'), t('on {node}', { node }));
+  if (!ip) return hops;
+  if (path.service) add('rule', 'kube-proxy', t('Rule chooses a pod'), `→ ${ip}:${path.target_port}`, ip);
+  if (fault !== 'policy' && host !== node)
+    add('route', 'runtime', t('Route to its node'), ip.replace(/\d+$/, '0/24'));
+  const endings = {
+    policy: [t('NetworkPolicy drops it'), nameOf(path.policies[0] ?? '')],
+    no_route: [t('No answer'), t('node is unreachable')],
+    no_pod: [t('No pod has this address'), t('the pod is gone')],
+    refused: [t('Connection refused'), t('nothing listens')],
+    no_answer: [t('No answer'), t('the request fails')],
+  };
+  if (fault) add('end', 'fail', endings[fault][0], endings[fault][1]);
+  else if (path.status)
+    add('end', path.status < 400 ? 'ok' : 'wait', t('The pod answers'), `HTTP ${path.status}`);
+  else add('end', 'ok', t('A ready pod'), t('gets the request'));
+  return hops;
+}
+
+/**
+ * Whose request it is, longest wording first.
+ *
+ * @param {Record<string, any>} path
+ * @param {string} instant
+ */
+export function titleOf(path, instant) {
+  const target = path.name || nameOf(path.service) || path.ip;
+  if (path.origin === 'typed')
+    return [t('Your request to {target}, at {instant}', { target, instant }), t('Your request')];
+  if (path.origin === 'visitor')
+    return [t("A visitor's request to {target} failed", { target }), t('A request failed')];
+  return [
+    t('The path that a request to {target} would take now', { target }),
+    t('A possible path to {target}', { target }),
+  ];
+}

@@ -1,0 +1,268 @@
+/** The cards of the Network scene. */
+import { Check, Globe, List, X } from 'lucide';
+import { t } from '../../i18n.js';
+import { tag } from '../../stage/tag.js';
+import { rowOf } from '../../state/projection.js';
+import { bottomOf, grid } from '../kit/boxes.js';
+import { widthOf } from '../kit/canvas.js';
+import { icon } from '../kit/icons.js';
+import { POD_HEIGHT, pod } from '../kit/pods.js';
+import { card, chip, marker } from '../kit/shapes.js';
+import { nameOf } from './hops.js';
+
+/** @import { Box } from '../kit/boxes.js' */
+/** @import { Canvas } from '../kit/canvas.js' */
+/** @typedef {Record<string, any>} Path */
+
+const ROW = 36; // px from one rule to the next
+const LINE = 19;
+
+/**
+ * The numbered hops, side by side or in rows. Returns where they end.
+ *
+ * @param {Canvas} canvas
+ * @param {import('./hops.js').Hop[]} hops
+ * @param {number} y
+ */
+export function drawHops(canvas, hops, y) {
+  const { x, width } = canvas.area;
+  const columns = width >= 860 ? Math.max(hops.length, 3) : width >= 460 ? 2 : 1;
+  const height = columns === 1 ? 38 : 46;
+  const cells = grid({ x: x + 12, y: y + 7, width: width - 24 }, hops.length, { columns, height, gap: 0 });
+  const bottom = bottomOf(cells[cells.length - 1]) + 7;
+  card(canvas, 'network/hops', { x, y, width, height: bottom - y }, { layer: 'back' });
+  hops.forEach(({ title, detail, tone }, index) => {
+    const cell = cells[index];
+    const room = cell.width - 34;
+    marker(canvas, `network/hops/${index}/number`, [cell.x + 11, cell.y + height / 2], index + 1, tone);
+    canvas.shape(`network/hops/${index}`, cell, {}, () => [
+      canvas.text(31, height / 2 - 9, title, {
+        size: 14,
+        bold: true,
+        width: room,
+        color: tone === 'fail' ? 'fail' : 'ink',
+      }),
+      canvas.text(31, height / 2 + 9, detail, { size: 12, mono: true, color: 'soft', width: room }),
+    ]);
+    canvas.describe(`${index + 1}. ${title}: ${detail[0]}.`);
+  });
+  return bottom;
+}
+
+/** @type {(path: Path) => number} */
+export const heightOfRules = (path) =>
+  44 + ROW * Math.max(path.rule.length, 1) + (path.rule_size > path.rule.length ? LINE : 0);
+
+/**
+ * The rule of the Service in the kernel. Returns the box of each address.
+ *
+ * @param {Canvas} canvas
+ * @param {Path} path
+ * @param {Box} box
+ * @returns {Record<string, Box>}
+ */
+export function drawRules(canvas, path, box) {
+  const more = path.rule_size - path.rule.length;
+  const title = path.is_assumed ? t('Expected rule') : t('Rule in the kernel');
+  const address = `${path.cluster_ip}:${path.port}`;
+  const label = t('Service {name}', { name: path.service });
+  const options = { tone: 'kube-proxy', className: 'outlined', reference: `services/${path.service}`, label };
+  card(canvas, 'network/rules', box, { ...options, layer: 'back' }, () => [
+    canvas.text(12, 20, title, { size: 14, bold: true }),
+    canvas.text(box.width - 12, 20, [`${nameOf(path.service)} ${address}`, address], {
+      size: 12,
+      mono: true,
+      color: 'soft',
+      anchor: 'end',
+      width: box.width - 160,
+    }),
+    !path.rule.length && canvas.text(12, 54, t('No endpoint to choose from'), { bold: true, color: 'fail' }),
+    more > 0 &&
+      canvas.text(12, box.height - 16, t('{count} more', { count: more }), { size: 12, color: 'soft' }),
+  ]);
+  const boxes = {};
+  path.rule.forEach(([ip, , host, isListed], index) => {
+    const row = (boxes[ip] = {
+      x: box.x + 10,
+      y: box.y + 38 + index * ROW,
+      width: box.width - 20,
+      height: ROW - 5,
+    });
+    const isOutdated = !isListed && path.is_stale;
+    const look = {
+      tone: isOutdated ? 'fail' : 'kube-proxy',
+      className: ip === path.ip ? 'tinted' : '',
+      radius: 8,
+    };
+    card(canvas, `network/rules/${ip}`, row, look, () => [
+      canvas.text(10, 16, t('1 in {count}', { count: path.rule_size }), { size: 12, color: 'soft' }),
+      canvas.text(72, 16, ip, { mono: true, bold: true }),
+      canvas.text(row.width - 36, 16, isOutdated ? t('outdated') : host, {
+        size: 12,
+        anchor: 'end',
+        bold: isOutdated,
+        color: isOutdated ? 'fail' : 'soft',
+      }),
+    ]);
+  });
+  canvas.describe(
+    `${title}, ${path.node}: ${address} → ${Object.keys(boxes).join(', ') || t('no endpoint')}.`,
+  );
+  return boxes;
+}
+
+/**
+ * A pod at an endpoint, or the place where it was.
+ *
+ * @param {Canvas} canvas
+ * @param {Path} path
+ * @param {any[]} endpoint Address and key of the pod.
+ * @param {Box} box
+ */
+export function drawEndpoint(canvas, path, [ip, key], box) {
+  if (rowOf(canvas.input.projection, 'pods', key)) {
+    pod(canvas, key, box, { dimmed: ip !== path.ip, ...(key === path.client && { key: `network/${key}` }) });
+    return;
+  }
+  const options = { tone: 'fail', className: 'dashed', aliases: [`pods/${key}`] };
+  card(canvas, `network/gone/${ip}`, box, options, () => [
+    canvas.text(10, box.height / 2 - 9, key ? t('Pod is gone') : t('No pod'), { bold: true, color: 'fail' }),
+    canvas.text(10, box.height / 2 + 10, ip, { size: 12, mono: true, color: 'soft' }),
+  ]);
+}
+
+/**
+ * The EndpointSlice, compared with the rule. Returns its box.
+ *
+ * @param {Canvas} canvas
+ * @param {Path} path
+ * @param {{x: number, y: number, width: number}} place
+ */
+export function drawSlice(canvas, path, place) {
+  const cells = grid({ x: 12, y: 56, width: place.width - 24 }, path.ready.length, {
+    columns: Math.max(Math.floor(place.width / 118), 1),
+    height: LINE,
+    gap: 0,
+  });
+  const box = { ...place, height: (cells.length ? bottomOf(cells[cells.length - 1]) : 54) + 10 };
+  const counts = t('{ready} ready, {unready} not ready.', {
+    ready: path.ready_count,
+    unready: path.unready_count,
+  });
+  const state = path.is_assumed
+    ? ''
+    : path.is_stale
+      ? t('The rule differs from this list.')
+      : t('The rule is a copy of this list.');
+  const reference = path.slice
+    ? `object/endpointslices/${path.service.split('/')[0]}/${path.slice}`
+    : undefined;
+  card(
+    canvas,
+    'network/slice',
+    box,
+    { tone: 'controller-manager', reference, label: `EndpointSlice ${path.slice}` },
+    () => [
+      icon(List, 12, 11, 17),
+      canvas.text(36, 20, 'EndpointSlice', { size: 14, bold: true }),
+      canvas.text(box.width - 12, 20, path.slice, {
+        size: 12,
+        mono: true,
+        color: 'soft',
+        anchor: 'end',
+        width: box.width - 160,
+      }),
+      canvas.text(12, 43, [`${counts} ${state}`, counts], {
+        color: path.is_stale || !cells.length ? 'fail' : 'soft',
+        width: box.width - 24,
+      }),
+      ...path.ready.map(([ip, isInRule], index) =>
+        canvas.text(cells[index].x, cells[index].y + 10, isInRule ? ip : t('{ip} new', { ip }), {
+          size: 12,
+          mono: true,
+          bold: !isInRule,
+          color: isInRule ? 'ink' : 'wait',
+        }),
+      ),
+    ],
+  );
+  canvas.describe(`EndpointSlice: ${counts} ${state}`);
+  return box;
+}
+
+/**
+ * The DNS servers, and the full names that the client asked for. Returns its box.
+ *
+ * @param {Canvas} canvas
+ * @param {Path} path
+ * @param {{x: number, y: number, width: number}} place
+ */
+export function drawDns(canvas, path, place) {
+  const tried = path.fault === 'no_dns' ? [] : path.tried;
+  const servers = path.dns ?? [];
+  const isDown = path.dns?.length === 0;
+  const box = {
+    ...place,
+    height: 44 + (servers.length ? POD_HEIGHT + 8 : isDown ? 26 : 0) + tried.length * LINE,
+  };
+  const top = box.height - tried.length * LINE;
+  const options = {
+    tone: isDown ? 'fail' : 'api-server',
+    className: 'outlined',
+    aliases: isDown ? ['pods/kube-system/coredns-*'] : [],
+  };
+  card(canvas, 'network/dns', box, { ...options, layer: 'back' }, () => [
+    icon(Globe, 12, 11, 17),
+    canvas.text(36, 20, t('Cluster DNS'), { size: 14, bold: true }),
+    isDown && canvas.text(12, 48, t('No DNS server is ready'), { bold: true, color: 'fail' }),
+    ...tried.map((name, index) => {
+      const exists = path.fault !== 'no_name' && index === tried.length - 1;
+      const y = top + index * LINE;
+      return tag(
+        'g',
+        { class: exists ? 'tone-ok' : 'tone-fail' },
+        icon(exists ? Check : X, 12, y - 7, 14),
+        canvas.text(32, y, name, { size: 12, mono: true, bold: exists, width: box.width - 40 }),
+      );
+    }),
+  ]);
+  const cells = grid({ x: box.x + 10, y: box.y + 38, width: box.width - 20 }, 2, {
+    height: POD_HEIGHT,
+    gap: 6,
+  });
+  servers.forEach((key, index) => pod(canvas, key, cells[index], { key: `network/dns/${key}` }));
+  canvas.describe(
+    isDown && t('No DNS server is ready'),
+    tried.length > 0 && t('Names tried: {names}.', { names: tried.join(', ') }),
+  );
+  return box;
+}
+
+/**
+ * A button for each Service. Returns where they end.
+ *
+ * @param {Canvas} canvas
+ * @param {Path} path
+ * @param {number} top
+ */
+export function drawServices(canvas, path, top) {
+  const { area } = canvas;
+  const word = t('Service');
+  canvas.label('network/services', [area.x, top + 11], word, { size: 12, color: 'soft' });
+  let [x, y] = [area.x + widthOf(word, { size: 12 }) + 10, top];
+  for (const key of path.services) {
+    const name = nameOf(key);
+    if (x + widthOf(name, { size: 12, bold: true }) + 16 > area.x + area.width) [x, y] = [area.x, y + 28];
+    const options = {
+      act: `scene:network:services/${key}`,
+      label: t('Service {name}', { name: key }),
+      width: area.width,
+    };
+    x +=
+      chip(canvas, `network/services/${key}`, [x, y], name, {
+        ...options,
+        tone: key === path.service ? 'you' : 'plain',
+      }).width + 6;
+  }
+  return y + 22;
+}

@@ -197,7 +197,7 @@ class Stage:
     def pods_on(self, machine: str) -> set[str]:
         """The references of the pods on a machine, according to their accessible names."""
         return set(
-            self.root.locator(f"[data-see^='pods/'][aria-label*=' on {machine},']").evaluate_all(
+            self.root.locator(f"[data-see^='pods/'][aria-label*=' on {machine}']").evaluate_all(
                 "all => all.map(one => one.dataset.see)"
             )
         )

@@ -24,15 +24,15 @@ def lost(page: Page, site: Server) -> Stage:
 
 def ask(stage: Stage, reference: str) -> None:
     """Click a shape and wait for its causes."""
-    stage.thing(reference).first.click()
+    stage.thing(reference).click(position={"x": 20, "y": 10})  # other shapes lie on a machine
     stage.root.locator(f"[data-because='{reference}']").wait_for()
 
 
-def test_clicking_a_pod_label_shows_its_causes(page, site):
+def test_clicking_a_pod_shows_its_causes(page, site):
     stage = open_new(page, site)
     pod = sorted(stage.pods_on("worker-2"))[0]
 
-    stage.thing(pod).first.locator(".label").click()
+    stage.thing(pod).click()
 
     expect(stage.root.locator(f"[data-because='{pod}']")).to_be_visible()
 

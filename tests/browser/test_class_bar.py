@@ -153,7 +153,7 @@ def test_hand_is_raised_by_keyboard_and_lowered(console, learner, site):
     amara = learner("Handy")
     amara.goto(f"{site.address}{LESSON}")
     stage = Stage(amara).wait_until_live()
-    amara.locator("[data-see='machines/worker-2']").first.click()
+    amara.locator("[data-see='machines/worker-2']").first.click(position={"x": 20, "y": 10})
     amara.keyboard.press("Escape")
     at = stage.pause()
 

@@ -5,8 +5,9 @@ Source: `k8s.io/kubectl/pkg/util/completion/completion.go`, and cobra for verbs 
 Simplified: names are read from etcd, so that completion sends no request and works without an API server.
 """
 
+import posixpath
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 
 from k8sarch.cluster.api.resource import Resource
 from k8sarch.cluster.api.resources import RESOURCES
@@ -76,6 +77,19 @@ def files(cluster: Cluster) -> list[str]:
     """Return the names of the files in the folder of the terminal."""
     shell = cluster.workstation_process("kubectl").shell
     return shell.files.names(shell.task.folder)
+
+
+def unchanged_files(cluster: Cluster, given: Mapping[str, str]) -> dict[str, str]:
+    """Return those of the files (name → text) that have no other text in the folder of the terminal."""
+    shell = cluster.workstation_process("kubectl").shell if given else None
+    if shell is None:
+        return {}
+    paths = {name: posixpath.join(shell.task.folder, posixpath.basename(name)) for name in given}
+    return {
+        name: text
+        for name, text in given.items()
+        if not shell.files.is_file(paths[name]) or shell.files.read(paths[name]) == text
+    }
 
 
 class Completion:

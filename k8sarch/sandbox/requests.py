@@ -205,6 +205,13 @@ class Fields:
 
 
 @dataclass(frozen=True, slots=True)
+class Check:
+    """Ask what is wrong with a manifest, without applying it."""
+
+    text: str
+
+
+@dataclass(frozen=True, slots=True)
 class Other:
     """A request that the sandbox does not know. The consumer of a page may handle it."""
 
@@ -232,6 +239,7 @@ Request = (
     | KeepMoment
     | Complete
     | Fields
+    | Check
     | StartOver
     | Other
 )

@@ -24,6 +24,12 @@ CAUSES = (
 CLICKS = 4  # when the picture changes its size under the pointer, a click is lost, and a person clicks again
 WITHOUT_POWER = re.compile("no power")  # in a machine's name; where letters are wide, its drawing says "off"
 IS_OVER = "document.querySelector('[data-live=over]') !== null"  # nothing more will happen by itself
+PASTE = """(field, text) => {
+    if (!field.closest('.xterm')) return field.setRangeText(text, field.selectionStart, field.selectionEnd, 'end');
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', text);
+    field.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+}"""
 
 
 def put_in_order(strip: Locator, words: tuple[str, ...]) -> None:
@@ -75,14 +81,57 @@ class Stage:
         return self.page.wait_for_function(condition, arg=given, polling=100).json_value()
 
     def press(self, act: str) -> None:
-        """Click the button of an act such as "speed:60". If it is in the menu of the transport, open that
-        first.
-        """
+        """Click the button of an act such as "speed:60". If it is in a menu, open that first."""
         button = self.root.locator(f"[data-act='{act}']").first
         button.wait_for(state="attached")
-        if button.locator("xpath=ancestor::details[@data-more and not(@open)]").count():
-            self.root.locator("[data-more] summary").click()
+        menu = button.locator("xpath=ancestor::details[not(@open)]")
+        if menu.count():
+            menu.locator("summary").first.click()
         button.click()
+
+    def open_tab(self, name: str) -> None:
+        """Show a tab of the panel, such as "events". In a lesson, open the panel first."""
+        tab = self.root.locator(f"[data-tab='{name}']")
+        if not self.root.locator("[data-part='panel']").is_visible():
+            self.press("terminal")
+            expect(self.prompt).to_be_focused()
+        if tab.get_attribute("aria-pressed") != "true":
+            self.press(f"tab:{name}")
+        expect(tab).to_have_attribute("aria-pressed", "true")
+
+    @property
+    def prompt(self) -> Locator:
+        """The element that takes the keys of the terminal in front."""
+        return self.root.locator(".terminal-pane:not([hidden])").get_by_label("kubectl command")
+
+    @property
+    def screen(self) -> Locator:
+        """The rows that xterm.js shows. Phones have none."""
+        return self.root.locator(".terminal-pane:not([hidden]) .xterm-rows")
+
+    @property
+    def outputs(self) -> Locator:
+        """Each command of the terminal in front with its whole output, as screen readers get it."""
+        return self.root.locator(".terminal-pane:not([hidden]) .printed pre")
+
+    def paste(self, text: str) -> None:
+        """Open the terminal, and paste a text at its prompt."""
+        self.open_tab("kubectl")
+        self.prompt.focus()
+        self.prompt.evaluate(PASTE, text)
+
+    def type(self, line: str) -> Locator:
+        """Enter a command in the terminal. Returns its place in `outputs`, where the answer will appear."""
+        self.paste(line)
+        before = self.outputs.count()
+        self.prompt.press("Enter")
+        expect(self.outputs.nth(before)).to_be_attached()
+        return self.outputs.nth(before)
+
+    @property
+    def editor(self) -> Locator:
+        """The text of the editor that is shown."""
+        return self.root.locator(".editor:visible .cm-content")
 
     def run_at(self, speed: int) -> None:
         """Choose a speed and see it chosen."""
@@ -215,11 +264,11 @@ class Stage:
             assert message, f"nothing more happens after {passed}"
 
     def instant_of(self, text: str) -> float:
-        """Look up the instant of an event in the Events tab, and close the tab again."""
-        self.press("tab:events")
+        """Look up the instant of an event in the Events tab, and go back to the causes."""
+        self.open_tab("events")
         event = self.root.locator("[data-part='drawer'] li", has_text=text).first
         at = float(event.locator("time").inner_text().split()[0])
-        self.press("tab:events")
+        self.open_tab("because")
         return at
 
     @property

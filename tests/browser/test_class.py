@@ -58,16 +58,8 @@ class Learner:
         expect(strip).to_have_attribute("data-step", "2")
 
     def run_kubectl(self, line: str) -> None:
-        """Type a `kubectl patch` command in the drawer and wait for its output."""
-        field = self.stage.root.get_by_label("kubectl command")
-        if not field.is_visible():
-            self.stage.press("details")
-            self.stage.press("tab:kubectl")
-        field.fill(line)
-        field.press("Enter")
-        expect(self.stage.root.get_by_role("log", name="kubectl output")).to_contain_text(
-            f"{line.split()[3]} patched"
-        )
+        """Type a `kubectl patch` command in the terminal and wait for its output."""
+        expect(self.stage.type(line)).to_contain_text(f"{line.split()[3]} patched")
 
 
 class Console:

@@ -49,13 +49,12 @@ def test_activity_in_the_full_sandbox_shows_on_the_console(site, new_page):
     join(nuru, site, "Console Nuru")
     sign_in(instructor, site)
     nuru.goto(site.address + LESSON)
-    Stage(nuru).wait_until_live().press("details")
+    Stage(nuru).wait_until_live().open_tab("because")
+    nuru.locator(".more-tabs summary").click()
     nuru.get_by_role("link", name="Full sandbox").click()
     stage = Stage(nuru).wait_until_live()
-    nuru.get_by_role("button", name="kubectl", exact=True).click()
     for _again in range(4):
-        stage.root.locator("[data-kubectl] textarea").fill("get pods")
-        nuru.keyboard.press("Enter")
+        stage.type("get pods")
 
     tile = instructor.get_by_role("row").filter(has_text="Console Nuru")
     expect(tile).to_contain_text("repeated kubectl get pods 4 times, never looked at a node")

@@ -209,7 +209,7 @@ def test_lesson_at_each_step(crawler: Crawler, site: Server):
 
 def test_incident(crawler: Crawler, site: Server):
     address = site.address + INCIDENT
-    terminal = "#story, .stage-place, .drawer, [data-part=because]"
+    terminal = "#story, .stage-place, .side"
     crawler.explore(View("incident", address, partial(restart, crawler.page, address), within=terminal))
 
     assert_sound(crawler, "tab events")

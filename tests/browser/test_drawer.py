@@ -15,7 +15,7 @@ pytestmark = pytest.mark.browser
 
 def open_tab(stage: Stage, tab: str) -> Locator:
     """Open a tab of the drawer, and wait for what stands in it."""
-    stage.press(f"tab:{tab}")
+    stage.open_tab(tab)
     drawer = stage.root.locator("[data-part='drawer']")
     expect(drawer).to_be_visible()
     return drawer
@@ -26,7 +26,7 @@ def test_yaml_and_revisions_follow_the_selection(site, page):
     pod = sorted(stage.pods_on("worker-1") or stage.pods_on("worker-3"))[0]
     drawer = open_tab(stage, "yaml")
     expect(drawer).to_contain_text("Pod shop/")  # the one that a new sandbox shows
-    stage.press("tab:yaml")
+    stage.open_tab("because")
     stage.thing(pod).click()
     open_tab(stage, "yaml")
     expect(drawer.locator("[data-yaml]")).to_contain_text(f"name: {pod.rpartition('/')[2]}")
@@ -35,10 +35,8 @@ def test_yaml_and_revisions_follow_the_selection(site, page):
     open_tab(stage, "revisions")
     newest = drawer.locator(".revisions > li").first
     before = newest.locator("b").inner_text()
-    stage.press("tab:kubectl")
-    page.get_by_label("kubectl command").fill(f"kubectl label pod {pod.rpartition('/')[2]} tier=gold -n shop")
-    page.keyboard.press("Enter")
-    expect(drawer).to_contain_text("labeled")
+    labeled = stage.type(f"kubectl label pod {pod.rpartition('/')[2]} tier=gold -n shop")
+    expect(labeled).to_contain_text("labeled")
     open_tab(stage, "revisions")
     expect(newest.locator("b")).not_to_have_text(before)
     expect(newest).to_contain_text("changed by kubectl")
@@ -63,12 +61,8 @@ def test_isolated_watcher_shows_its_missed_events(site, page):
     stage = open_new(page, site)
     pod = sorted(pod for pod in stage.pods_on("worker-2") if "/api-" in pod)[0]
     stage.inject("isolate", "worker-2")
-    stage.press("tab:kubectl")
-    page.get_by_label("kubectl command").fill(f"kubectl delete pod {pod.rpartition('/')[2]} -n shop")
-    page.keyboard.press("Enter")
-    drawer = stage.root.locator("[data-part='drawer']")
-    expect(drawer).to_contain_text("deleted")
-    open_tab(stage, "watch")
+    expect(stage.type(f"kubectl delete pod {pod.rpartition('/')[2]} -n shop")).to_contain_text("deleted")
+    drawer = open_tab(stage, "watch")
     page.get_by_label("Watcher").select_option("watchers/worker-2/kubelet/pods")
     expect(drawer.locator(".late li").first).to_be_visible()
     expect(drawer).to_contain_text(re.compile(r"has seen rev \d+, newest is \d+"))

@@ -90,7 +90,7 @@ def test_shortcuts_are_listed_and_letter_keys_can_be_disabled(site, static_addre
     page.keyboard.press("?")
     page.keyboard.press("/")
     expect(keys).to_be_hidden()
-    expect(stage.root.locator("[data-kubectl]")).to_have_count(0)
+    expect(stage.root.locator(".terminal-pane")).to_have_count(0)
 
     page.reload()
     stage.wait_until_live()

@@ -1,7 +1,7 @@
 """What is shown has room: component views, menus, the terminal, the editor, comparisons, and phones."""
 
 import pytest
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import Locator, expect
 
 from tests.browser.conftest import DESKTOP, PHONE
 from tests.browser.stage import LESSON, Stage
@@ -19,15 +19,6 @@ def height_of(element: Locator) -> float:
     return element.bounding_box()["height"]
 
 
-def type_line(page: Page, line: str, answer: str) -> Locator:
-    """Run a command, and return its output as soon as that contains `answer`."""
-    page.get_by_label("kubectl command").fill(line)
-    page.keyboard.press("Enter")
-    output = page.locator(".printed pre", has_text=line).last
-    expect(output).to_contain_text(answer)
-    return output
-
-
 @SIZES
 @pytest.mark.parametrize("address", ["/", LESSON])
 def test_component_view_takes_the_place_of_the_picture(address, viewport, site, new_page, take_pictures):
@@ -35,8 +26,7 @@ def test_component_view_takes_the_place_of_the_picture(address, viewport, site, 
     page.goto(site.address + address)
     stage = Stage(page).wait_until_live()
     if address == LESSON and viewport is DESKTOP:
-        stage.press("details")
-        stage.press("tab:kubectl")
+        stage.open_tab("kubectl")
     etcd, view = stage.thing("components/cp-1/etcd"), stage.root.locator("[data-part='depth']")
     stage.root.evaluate(
         "(root, detail) => root.dispatchEvent(new CustomEvent('sandbox:act', {detail}))",
@@ -69,47 +59,24 @@ def test_menu_stays_inside_a_low_window_and_closes(site, new_page):
     expect(menu).to_be_hidden()
 
 
-def test_terminal_of_a_lesson_wraps_messages_and_grows(site, page, take_pictures):
+def test_terminal_of_a_lesson_wraps_long_lines_and_grows(site, page, take_pictures):
     stage = Lesson(page, site, LESSON).wait_until_live().stage
-    stage.press("details")
-    stage.press("tab:kubectl")
-    terminal = stage.root.locator("[data-part='drawer']")
-    for line, answer in (
-        ("kubectl describe pods -n shop", "Events:"),
-        ("kubectl get events -n shop", "MESSAGE"),
-    ):
-        assert type_line(page, line, answer).evaluate("output => output.scrollWidth <= output.clientWidth")
-    small = height_of(terminal)
+    stage.type(f"echo {'a' * 300}z")
+    expect(stage.screen).to_contain_text(f"z{'a' * 300}z")
+    rows = stage.screen.locator("> div")
+    small = rows.count()
     page.get_by_role("button", name="Enlarge").click()
     expect(page.get_by_role("button", name="Shrink")).to_be_visible()
     take_pictures(page, "terminal-large", at_own_size=True)
 
-    assert height_of(terminal) > 2 * small
+    expect(rows.nth(small + 5)).to_be_in_viewport()
 
 
 def test_terminal_of_an_incident_has_half_of_the_window(site, page):
     stage = Lesson(page, site, INCIDENT).wait_until_live().stage
-    expect(page.get_by_label("kubectl command")).to_be_visible()
+    expect(stage.screen).to_be_visible()
 
-    assert height_of(stage.root.locator("[data-part='drawer']")) > DESKTOP["height"] / 2
-
-
-@SIZES
-def test_editor_stays_in_view_and_marks_the_refused_field(viewport, site, new_page, take_pictures):
-    page = new_page(viewport=viewport)
-    open_new(page, site)
-    page.get_by_role("button", name="Terminal").click()
-    type_line(page, "kubectl describe pods -n shop", "Events:")
-    page.get_by_role("button", name="Apply manifest").click()
-    editor = page.get_by_label("Manifest", exact=True)
-    editor.fill(editor.input_value().replace("name: web", "name: Web"))
-    editor.press("Control+Enter")
-    expect(page.locator(".printed pre").last).to_contain_text("containers[0].name")
-    take_pictures(page, "editor", at_own_size=True)
-
-    expect(page.locator(".manifest")).to_be_in_viewport(ratio=0.99)
-    expect(page.locator(".editor .wrong")).to_have_text("15")
-    expect(page.locator(".editor .wrong")).to_be_in_viewport()
+    assert height_of(stage.root.locator("[data-part='panel']")) > DESKTOP["height"] / 2
 
 
 def test_header_counts_added_workers_and_tips_do_not_look_like_errors(site, page):

@@ -185,12 +185,11 @@ def test_step_with_two_parts_stays_in_view_until_both_are_done(at):
     strip.get_by_text("Four pods, until").click()
     lesson.predict()
     lesson.wait_for_step(2)
-    line = stage.root.get_by_label("kubectl command")  # open already, because the task needs it
+    expect(stage.screen).to_be_visible()  # because the task needs it
 
     parts.first.get_by_role("button", name="kubectl scale").click()
-    expect(line).to_have_value("kubectl scale deployment web --replicas=5 -n shop")
-    expect(line).to_be_focused()
-    line.press("Enter")
+    expect(stage.screen).to_contain_text("deployment.apps/web scaled")
+    expect(stage.prompt).to_be_focused()
     lesson.wait_for_step(3)
     expect(strip.locator(".step-tabs .is-current")).to_have_text("Act")
     expect(strip.locator("#step-2")).to_have_class(re.compile("is-current"))
@@ -203,7 +202,9 @@ def test_step_with_two_parts_stays_in_view_until_both_are_done(at):
 
     pod = next(pod for pod in stage.pods if pod.startswith("pods/shop/web-"))
     parts.last.get_by_role("button", name="kubectl delete").press("Enter")
-    expect(line).to_have_value("kubectl delete pod NAME -n shop")
+    line = stage.prompt
+    expect(stage.screen).to_contain_text("kubectl delete pod NAME -n shop")
+    expect(line).to_be_focused()
     lesson.page.keyboard.type(pod.removeprefix("pods/shop/"))  # NAME is selected
     line.press("Enter")
     while stage.arrive() != "Five web pods are ready.":
@@ -213,7 +214,7 @@ def test_step_with_two_parts_stays_in_view_until_both_are_done(at):
     expect(outcome).to_contain_text("Five pods, one of them new")
     times = strip.locator("[data-happened] time").all_inner_texts()
     assert times[0] == "0:00" and times == sorted(times) and times[-1] >= "0:10", "one clock for both parts"
-    stage.press("tab:events")
+    stage.open_tab("events")
     expect(stage.root.locator(".events li.act", has_text="kubectl scale").locator("time")).to_have_text(
         "0:00.000"
     )
@@ -333,8 +334,8 @@ def test_lesson_can_be_completed_by_keyboard(at):
 
     leader = lesson.stage.root.locator("[data-see^='components/'][data-see$='/etcd'][aria-label*='leader']")
     machine = leader.get_attribute("data-see").split("/")[1]
-    line = lesson.stage.root.get_by_label("kubectl command")
-    expect(line).to_be_visible()  # the task needs it
+    line = lesson.stage.prompt
+    expect(lesson.stage.screen).to_be_visible()  # the task needs it
     page.evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))")
     expect(line).not_to_be_focused()
     lesson.stage.thing(f"machines/{machine}").focus()
@@ -461,8 +462,7 @@ def test_hints_unlock_one_at_a_time(at):
     expect(strip.locator(".hints .misread")).to_contain_text("when you look at the timers")
     assert strip.locator(".hint").count() == 1
 
-    lesson.stage.press("details")
-    lesson.stage.root.locator("[data-part=timers]").click()
+    lesson.stage.open_tab("timers")
     expect(strip.locator(".hints form p")).to_have_count(0)
     strip.get_by_role("button", name="Hint 2 of 3").click()
     expect(strip.locator(".hint")).to_have_count(2)
@@ -533,7 +533,7 @@ def test_lesson_fits_one_phone_screen(new_page, site):
     lesson.wait_for_step(2)
     expect(lesson.strip.locator(".step.is-current p").first).to_be_in_viewport()
     page.get_by_role("button", name="Open kubectl").tap()
-    line = lesson.stage.root.get_by_label("kubectl command")
+    line = lesson.stage.prompt
     expect(line).to_be_in_viewport()
     expect(lesson.stage.root.locator("[data-part=counter]")).to_be_in_viewport()
     expect(page.locator(".task-now")).to_contain_text("Cut the power of worker-2.")

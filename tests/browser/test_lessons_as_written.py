@@ -30,30 +30,15 @@ pytestmark = pytest.mark.browser
 class Reader(Lesson):
     """Somebody who reads a lesson and does what it says."""
 
-    def tab(self, name: str) -> Locator:
-        """The drawer below the picture, opened at the tab of that name."""
-        details = self.stage.root.locator("[data-act='details']")
-        if details.get_attribute("aria-expanded") != "true":
-            details.click()
-        tab = self.stage.root.get_by_role("button", name=name, exact=True)
-        if tab.get_attribute("aria-expanded") != "true":
-            tab.click()
-        return self.stage.root.locator("[data-part='drawer']")
-
     def type(self, line: str) -> Locator:
-        """Type a line in the kubectl tab; its place in the output."""
-        printed = self.tab("kubectl").locator(".printed pre")
-        before = printed.count()
-        self.page.get_by_label("kubectl command").fill(line)
-        self.page.keyboard.press("Enter")
-        expect(printed).to_have_count(before + 1)
-        return printed.last
+        """Type a line in the terminal; its place in the output."""
+        return self.stage.type(line)
 
     def read(self, line: str) -> str:
         """Type a line that only reads; the answer, which comes while the clock stands, too."""
         answer = self.type(line)
         expect(answer).to_have_text(re.compile(r"\n\S+ .*\n"))
-        return answer.inner_text().partition("\n")[2]
+        return answer.text_content().partition("\n")[2]
 
     def go_on_until(self, words: str) -> None:
         """Press Continue until a turning point says this."""
@@ -63,15 +48,14 @@ class Reader(Lesson):
 
     def event(self, words: str) -> Locator:
         """The latest line of the Events tab that says this."""
-        found = self.tab("Events").locator("li", has_text=re.compile(words)).first
+        self.stage.open_tab("events")
+        found = self.stage.root.locator(".events li", has_text=re.compile(words)).first
         expect(found).to_be_visible()
         return found
 
     def close_drawer(self) -> None:
-        """Close the open tab, by a second click on it."""
-        opened = self.stage.root.locator("[data-act^='tab:'][aria-expanded='true']")
-        if opened.count():
-            opened.click()
+        """Go back from a tab to the causes."""
+        self.stage.open_tab("because")
 
     def do_to(self, machine: str, words: str) -> None:
         """Click a machine and choose from its fault menu, by the words that a person reads there."""

@@ -211,16 +211,11 @@ def test_causal_chain_can_be_followed_and_left_with_back(opened):
 
 def test_kubectl_commands_appear_in_the_events(opened):
     stage = opened(workers=2, zones=1)
-    stage.page.get_by_role("button", name="Terminal").click()
-    line = stage.root.get_by_label("kubectl command")
-    expect(line).to_be_focused()
+    stage.page.locator("[data-stage-head] [data-act='terminal']").click()
+    expect(stage.prompt).to_be_focused()
     expect(stage.root.locator(".timeline")).to_be_visible()
-    line.fill("kubectl scale deployment web --replicas=5 -n shop")
-    line.press("Enter")
-    printed = stage.root.get_by_role("log", name="kubectl output")
-    expect(printed).to_contain_text("scaled")
-    line.fill("get no-such-thing")
-    line.press("Enter")
+    expect(stage.type("kubectl scale deployment web --replicas=5 -n shop")).to_contain_text("scaled")
+    printed = stage.type("get no-such-thing")
     expect(printed).to_contain_text('the server doesn\'t have a resource type "no-such-thing"')
     expect(stage.metric("ready")).to_have_text("9 of 9")
 
@@ -229,7 +224,6 @@ def test_kubectl_commands_appear_in_the_events(opened):
     expect(drawer.locator("li.act").first).to_contain_text("kubectl")
     drawer.locator("li", has_text="web").first.locator("button").click()
     expect(stage.because.last).to_contain_text("You")
-    stage.press("tab:events")
     expect(drawer).to_be_hidden()
 
 
@@ -282,10 +276,9 @@ def test_stage_is_operable_by_keyboard(opened):
 
 def test_messages_are_animated_without_reduced_motion(site, new_page):
     stage = open_new(new_page(reduced_motion="no-preference"), site, workers=2, zones=1)
-    stage.press("tab:kubectl")
-    line = stage.root.get_by_label("kubectl command")
-    line.fill("kubectl create deployment web --image=nginx --replicas=4")  # a quiet cluster shows no messages
-    line.press("Enter")
+    stage.type(
+        "kubectl create deployment web --image=nginx --replicas=4"
+    )  # a quiet cluster shows no messages
     stage.until(
         "() => document.getAnimations().some(one => one.effect.getKeyframes().some(frame => frame.transform))"
     )
@@ -306,8 +299,8 @@ def test_page_reconnects_after_its_server_is_killed(tmp_path, new_page, take_pic
             lambda socket: socket.on("framesent", lambda text: sent.append(json.loads(text))),
         )
         stage = open_new(page, server)
-        stage.press("tab:events")
         stage.inject("power_off", "worker-2")
+        stage.open_tab("events")
         expect(stage.root.locator("li.act", has_text="You cut the power of worker-2")).to_have_count(1)
         acts, shown = stage.acts, stage.now
 

@@ -60,7 +60,7 @@ class SocketProxy:
 
 def numbers_of_events(stage: Stage) -> list[str]:
     """The sequence numbers in the drawer of events, which is opened for it."""
-    stage.press("tab:events")
+    stage.open_tab("events")
     stage.root.locator("[data-event]").first.wait_for()
     return stage.root.locator("[data-event]").evaluate_all("all => all.map(one => one.dataset.event)")
 

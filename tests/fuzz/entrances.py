@@ -14,6 +14,7 @@ from k8sarch.cluster.api.resources import BY_KIND
 from k8sarch.cluster.api.schema import shapes
 from k8sarch.explain.completion import completions
 from k8sarch.explain.manifest_fields import fields_at
+from k8sarch.explain.manifest_problems import problems_in
 from k8sarch.explain.story import PLACEHOLDER
 from k8sarch.gateway import protobuf
 from k8sarch.sandbox.limits import (
@@ -166,6 +167,7 @@ def manifests(target: Target, random: Random) -> None:
         text = mutated_text(yaml.safe_dump(document), random, MANIFEST_LETTERS_MAX)
         target.send(do="apply", id="a", manifest=text)
         target.step("the help of the editor", fields_at, target.cluster, text)
+        target.step("the errors in the editor", problems_in, target.cluster, text)
         changed = mutated_document(document, shapes().get(document["kind"]), random)
         path = f"{path_of(document)}/{document['metadata']['name']}?fieldManager=a"
         target.call("PATCH", path, changed, "application/apply-patch+yaml")

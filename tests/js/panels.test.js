@@ -5,7 +5,7 @@ import { rows } from '../../static/js/sandbox/compare/numbers.js';
 import { commandsIn } from '../../static/js/sandbox/panels/command_line.js';
 import * as counter from '../../static/js/sandbox/panels/counter.js';
 import * as faultmenu from '../../static/js/sandbox/panels/faultmenu.js';
-import { lineOfError } from '../../static/js/sandbox/panels/manifest.js';
+import { lineOfError } from '../../static/js/sandbox/editor/error_lines.js';
 import * as metrics from '../../static/js/sandbox/panels/metrics.js';
 import { keysOf, textsOf } from './support.js';
 

@@ -436,6 +436,16 @@ class FieldsMessage(TypedDict):
     about: ManifestField | None
 
 
+class ManifestProblem(TypedDict):
+    start: int
+    message: str
+
+
+class ProblemsMessage(TypedDict):
+    kind: Literal["problems"]
+    problems: list[ManifestProblem]
+
+
 class MomentMessage(TypedDict):
     kind: Literal["moment"]
     url: str
@@ -509,6 +519,7 @@ _REQUEST_KEYS: dict[str, dict[str, Any]] = {
     "read": {"what": str, "of": str, "before": NotRequired[int]},
     "complete": {"line": str},
     "fields": {"text": str},
+    "check": {"text": str},
     "moment": {
         "of": str | None,
         "scene": NotRequired[str],

@@ -327,6 +327,7 @@ MESSAGES: dict[str, tuple[dict[str, Any], str]] = {
     "kubectl": ({"line": "get pods"}, DRIVE),
     "interrupt": ({"line": "get po -w"}, DRIVE),
     "say": ({"line": "It has no power"}, DRIVE),
+    "check": ({"text": "kind: Pod"}, DRIVE),
     "fields": ({"text": "kind: Pod"}, DRIVE),
     "complete": ({"line": "get po"}, DRIVE),
     "apply": ({"manifest": "kind: Namespace"}, DRIVE),

@@ -95,7 +95,7 @@ EVERYWHERE = ("namespace", "as", "as-group", "token", "insecure-skip-tls-verify"
 UNSUPPORTED = {
     "certificate": "no certificates are signed here",
     "completion": "the Tab key completes words already",
-    "edit": "there is no editor; use kubectl patch, set, scale, label or annotate",
+    "edit": "the editor needs a line of its own in the terminal: kubectl edit KIND NAME",
     "kustomize": "kustomizations are not simulated",
     "plugin": "there are no plugins",
 }

@@ -207,7 +207,7 @@ def text_of(call: Call, name: str) -> str:
 
 def no_editor(call: Call) -> int:
     """vi, nano and others"""
-    return call.print_error("there is no editor here; use “Apply manifest”, or cat > FILE <<EOF")
+    return call.print_error("the editor needs a line of its own, with one file: vi FILE")
 
 
 def end_jobs(call: Call) -> int:

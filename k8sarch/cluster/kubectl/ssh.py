@@ -3,7 +3,7 @@
 A program of the control plane that is ended there starts again, because the kubelet restarts the containers
 of static pods.
 Source: kubernetes.io, "Certificate Management with kubeadm"; OpenSSH, ssh(1) and scp(1).
-Simplified: ssh runs one command and opens no session. A machine of the control plane has kubeadm, and of its
+Simplified: each line of a session is a new connection. A machine of the control plane has kubeadm, and of its
 files only the log of the API server. A worker has systemctl. A program always starts again after a second; a
 real kubelet waits longer each time. ssh reports at once that a machine does not answer, not after seconds.
 """

@@ -15,8 +15,9 @@ from django.utils.translation import gettext_noop
 
 from k8sarch.cluster import AddMachine, ByInstructor, ClusterSpec, Command
 from k8sarch.components import COMPONENTS
-from k8sarch.explain.completion import completions
+from k8sarch.explain.completion import completions, unchanged_files
 from k8sarch.explain.manifest_fields import fields_at
+from k8sarch.explain.manifest_problems import problems_in
 from k8sarch.sandbox.engine import moments as engine_moments
 from k8sarch.sandbox.engine import questions, undo
 from k8sarch.sandbox.engine.connection import Connection
@@ -47,6 +48,7 @@ from k8sarch.sandbox.requests import (
     Approach,
     Attend,
     Caused,
+    Check,
     Clock,
     Compare,
     Complete,
@@ -108,13 +110,15 @@ def is_seen(text: str | None) -> bool:
     return text is not None and len(text) < 50 and text.startswith('{"do":"seen"')
 
 
-def _read(sandbox: Sandbox, request: Read | Complete | Fields) -> dict[str, Any]:
+def _read(sandbox: Sandbox, request: Read | Complete | Fields | Check) -> dict[str, Any]:
     """Answer a request that only reads. Raises RequestError."""
     match request:
         case Complete(line):
             return {"kind": "completions", "line": line, "words": completions(sandbox.cluster, line)}
         case Fields(text):
             return {"kind": "fields", **fields_at(sandbox.cluster, text)}
+        case Check(text):
+            return {"kind": "problems", "problems": problems_in(sandbox.cluster, text)}
     return answer_to(sandbox, request)
 
 
@@ -264,7 +268,11 @@ class SandboxConsumer(PromptConsumer):
         has_manifest = content["do"] == "apply" or "\n" in str(content.get("line"))
         if has_manifest and not self.readings.takes(time.monotonic()):
             raise RequestError(_("These are more manifests than the server can read. Wait a moment."))
-        return protocol.request_from(content, self.files)
+        files = self.files
+        sandbox = host.worker.sandboxes.get(self.sandbox_id) if self.sandbox_id else None
+        if sandbox is not None and content["do"] == "kubectl":  # a lesson's file must not undo an edit
+            files = unchanged_files(sandbox.cluster, files)
+        return protocol.request_from(content, files)
 
     async def carry_out(self, request: Request) -> None:
         """Carry out a request within the viewer's rights. Raises RequestError."""
@@ -309,7 +317,7 @@ class SandboxConsumer(PromptConsumer):
                 await questions.open_scene(host, self.sandbox_id, self.connection, request)
             case KeepMoment():
                 await self._keep_moment(request)
-            case Read() | Complete() | Fields():
+            case Read() | Complete() | Fields() | Check():
                 if not self.readings.takes(time.monotonic()):
                     raise RequestError(_("This page asks faster than the server can answer. Wait a moment."))
                 sandbox = await host.open(self.sandbox_id)

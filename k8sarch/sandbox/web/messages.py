@@ -156,6 +156,10 @@ REQUESTS: dict[str, tuple[Request, ...]] = {
             "Asks which fields or values can come next in an unfinished manifest.",
         ),
         Request(
+            {"do": "check", "text": "kind: Pod"},
+            "Asks what is wrong with a manifest, without applying it. `problems` follows.",
+        ),
+        Request(
             {"do": "moment", "of": "pods/shop/web-1", "scene": "node", "focus": "", "picture": None},
             "Creates a link to the instant that is shown. `of` is the selected thing or null. "
             "`picture` is the preview of the link; see `web/preview_picture.py`. Only `of` is required.",
@@ -323,6 +327,10 @@ ANSWERS: dict[str, Answer] = {
             "is_value": "whether `fields` are values of a field",
             "about": "that field, in the same form, or null",
         },
+    ),
+    "problems": Answer(
+        "The answer to `check`, from `explain/manifest_problems.py`.",
+        {"problems": "each has a `message`, and `start`: the number of lines above its document"},
     ),
     "moment": Answer(
         "The link that `moment` created.",

@@ -38,6 +38,7 @@ from k8sarch.sandbox.requests import (
     Approach,
     Attend,
     Caused,
+    Check,
     Compare,
     Complete,
     ComponentView,
@@ -183,11 +184,11 @@ def request_from(content: dict[str, Any], files: Mapping[str, str] = NO_FILES) -
             if not isinstance(line, str) or len(line) > LINE_LETTERS_MAX:
                 raise RequestError(_("The line is missing or too long to be completed."))
             return Complete(line)
-        case "fields":
+        case "fields" | "check":
             text = content.get("text")
             if not isinstance(text, str) or len(text) > MANIFEST_LETTERS_MAX:
                 raise RequestError(_("The manifest is missing or too long."))
-            return Fields(text)
+            return Fields(text) if content["do"] == "fields" else Check(text)
         case "start_over":
             return StartOver()
     return Other(content["do"][:40], content)

@@ -1,4 +1,4 @@
-/** Commands in the text of a lesson. A click writes one at the prompt, and a button beside it copies it. */
+/** Commands in the text of a lesson. A click runs one, and a button beside it copies it. */
 import { t } from '../sandbox/i18n.js';
 
 const COMMAND = /^(kubectl|etcdctl|etcdutl|ipmitool|ssh|scp|for) \S/;
@@ -19,13 +19,13 @@ export function markCommands(place) {
     code.classList.add('command');
     code.setAttribute('role', 'button');
     code.setAttribute('tabindex', '0');
-    code.setAttribute('title', t('Put this command into the terminal'));
+    code.setAttribute('title', t('Run this command in the terminal'));
     if (code.closest(INSTRUCTIONS)) code.after(copyButton());
   }
 }
 
 /**
- * @param {(command: string) => void} type Writes a command at the prompt.
+ * @param {(command: string) => void} type Runs a command in the terminal.
  * @param {(text: string) => void} announce
  */
 export function listenForCommands(type, announce) {

@@ -40,10 +40,6 @@ export function setUpPhoneView(root, goToTask, goToResult) {
     }
     requestAnimationFrame(() => requestAnimationFrame(place));
   };
-  const openKubectl = () => {
-    const tab = /** @type {HTMLElement | null} */ (root.querySelector('[data-act="tab:kubectl"]'));
-    if (root.dataset.sheet !== 'kubectl') tab?.click();
-  };
   let stepBefore = ''; // when the picture covered the story
   button.addEventListener('click', () => {
     const isWhole = !section.classList.contains('is-whole');
@@ -64,7 +60,7 @@ export function setUpPhoneView(root, goToTask, goToResult) {
   };
   section.querySelector('[data-to-kubectl]')?.addEventListener('click', () => {
     showCluster();
-    openKubectl();
+    root.dispatchEvent(new CustomEvent('sandbox:act', { detail: 'terminal' }));
   });
   root.addEventListener('sandbox:projection', () => setTimeout(place, 200), { once: true });
   new ResizeObserver(place).observe(scroller);

@@ -12,7 +12,7 @@
  * - "sandbox:edit" opens its detail, a manifest, in the editor.
  * - "sandbox:where" fills its detail with `sandbox` (the ID), `of` (the selection), `projection`, `past`,
  *   `playback`, `point` (the turning point at which the clock stands) and `clockStart`.
- * - "sandbox:type" writes its detail, a command, at the prompt of the terminal.
+ * - "sandbox:type" runs its detail, a command, in the terminal.
  * - "sandbox:prediction" and "sandbox:picks" set `Timeline.prediction` and `Selection.picks`.
  */
 import { requestCauses, toggleConsequences } from './actions/causes.js';

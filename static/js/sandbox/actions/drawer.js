@@ -1,18 +1,21 @@
-/** Actions of the drawer and of the panel of timers. */
+/** Actions of the panel and its tabs. */
 import { t } from '../i18n.js';
 import { showToast } from '../panels/notices.js';
-import { focusTerminal, scrollToPrompt } from './terminal.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */
 
 /** @type {Actions} */
 export const drawerActions = {
-  tab: toggleTab,
-  drawer: ({ root }, size) => root.classList.toggle('raised', size === 'large'),
-  details({ drawer }) {
-    drawer.showsDetails = !drawer.showsDetails;
+  tab(page, name, terminal) {
+    const isOpen = page.drawer.tab === name && !terminal;
+    if (terminal) page.terminal.current = Number(terminal);
+    // On a phone, a second tap changes the size of the panel.
+    if (isOpen && page.isPhone()) page.root.classList.toggle('raised');
+    else openTab(page, name);
   },
+  drawer: ({ root }, size) => root.classList.toggle('raised', size === 'large'),
+  details: (page) => (page.drawer.isOpen ? closePanel(page) : openTab(page, 'because')),
   'unfold-timers'(page) {
     page.timers = { isExpanded: !page.timers.isExpanded, routine: null, requestedAt: 0, at: -1 };
   },
@@ -30,23 +33,32 @@ export const drawerActions = {
 };
 
 /**
- * Open or close a tab. On a phone, tabs belong to the sheet, and a second tap enlarges it.
- *
  * @param {Page} page
  * @param {string} name
+ * @param {{takesFocus?: boolean}} [options] For the terminal and the editor.
  */
-export function toggleTab(page, name) {
-  const { drawer, root } = page;
+export function openTab(page, name, { takesFocus = true } = {}) {
+  const isForTyping = name === 'kubectl' || name === 'editor';
+  const menu = page.part('tabs').querySelector('details[open]');
+  menu?.removeAttribute('open');
+  menu?.querySelector('summary')?.focus();
+  page.drawer.tab = name;
+  page.drawer.wantsFocus = isForTyping && takesFocus;
+  if (page.isPhone() ? isForTyping : name === 'editor' && page.variant === 'lesson')
+    page.root.classList.add('raised');
   page.redraw();
-  if (page.isPhone()) {
-    if (root.dataset.sheet === name) root.classList.toggle('raised');
-    else if (name === 'kubectl') root.classList.add('raised');
-    root.dataset.sheet = name;
-    if (name === 'kubectl') requestAnimationFrame(() => scrollToPrompt(page));
-    return;
-  }
-  drawer.tab = drawer.tab === name ? '' : name;
-  if (drawer.tab === 'kubectl') focusTerminal(page);
+}
+
+/**
+ * Close the panel of a lesson. The focus goes to the button that opens it.
+ *
+ * @param {Page} page
+ */
+export function closePanel(page) {
+  const opener = page.part('transport').querySelector('[data-act="terminal"], [data-act="details"]');
+  if (page.part('panel').contains(document.activeElement)) /** @type {HTMLElement} */ (opener)?.focus();
+  page.drawer.tab = '';
+  page.redraw();
 }
 
 /**

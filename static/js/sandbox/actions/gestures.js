@@ -11,17 +11,9 @@ import { chooseInTab } from './drawer.js';
 import { closeMenu } from './fault_menu.js';
 import { act } from './index.js';
 import { ACTS, areLettersOn, LETTERS } from './keymap.js';
-import { mayContinue } from './playback.js';
 import { scrubWithKey } from './scrub.js';
 import { highlight, select } from './selection.js';
 import { runShortcut } from './shortcuts.js';
-import {
-  applyManifest,
-  loadCommandLine,
-  onCommandLineKey,
-  saveManifest,
-  submitCommandLine,
-} from './terminal.js';
 
 /** @import { Page } from '../state/page.js' */
 
@@ -51,16 +43,6 @@ export function listen(page) {
     const action = sceneActionOf(thing);
     if (action) act(page, action, /** @type {Element} */ (event.target));
   });
-  root.addEventListener('submit', (event) => {
-    const form = /** @type {HTMLFormElement} */ (event.target);
-    if (!form.matches('[data-kubectl], [data-manifest]')) return;
-    event.preventDefault();
-    if (form.matches('[data-manifest]')) return applyManifest(page);
-    const field = /** @type {HTMLTextAreaElement} */ (form.elements.namedItem('line'));
-    if (field.value.trim()) submitCommandLine(page, field.value.trim());
-    else if (mayContinue(page)) act(page, 'next');
-    field.value = '';
-  });
   root.addEventListener('change', (event) => {
     const field = /** @type {Element} */ (event.target);
     if (field instanceof HTMLSelectElement && field.dataset.choose)
@@ -70,8 +52,6 @@ export function listen(page) {
     const field = /** @type {Element} */ (event.target);
     if (field instanceof HTMLInputElement && field.matches('[data-filter]'))
       chooseInTab(page, 'events', field.value);
-    if (field.matches('[data-manifest] textarea'))
-      saveManifest(page, /** @type {HTMLTextAreaElement} */ (field).value);
   });
   root.addEventListener('keydown', (event) => onKey(page, event));
   root.addEventListener('focusin', (event) => {
@@ -79,27 +59,8 @@ export function listen(page) {
     last = { element, part: element.closest('[data-part]') };
     const thing = /** @type {Element} */ (event.target).closest?.('[data-see]');
     if (thing) moveTabStop(root, thing);
-    if (element.matches('[data-kubectl] textarea')) loadCommandLine(page);
   });
   linkWordsToShapes(page);
-}
-
-/**
- * In the editor, a new line begins as far in as the one above it, and Ctrl+Enter applies the manifest. On the
- * command line, Enter runs it.
- *
- * @param {KeyboardEvent} event
- * @param {HTMLTextAreaElement} editor
- */
-function writeLine(event, editor) {
-  const isCommand = editor.name === 'line';
-  if (event.isComposing || (isCommand && event.shiftKey)) return;
-  event.preventDefault();
-  if (isCommand || event.ctrlKey || event.metaKey) return editor.form?.requestSubmit();
-  const above = editor.value.slice(0, editor.selectionStart).split('\n').at(-1) ?? '';
-  const more = /:\s*$/.test(above) ? '  ' : ''; // what belongs to a key stands further in
-  // Unlike setRangeText, this can be undone.
-  document.execCommand('insertText', false, `\n${above.match(/^ */)?.[0] ?? ''}${more}`);
 }
 
 /**
@@ -152,8 +113,6 @@ const ARROWS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], Arrow
 function onKey(page, event) {
   const { root } = page;
   const target = /** @type {Element} */ (event.target);
-  if (target instanceof HTMLTextAreaElement && event.key === 'Enter') return writeLine(event, target);
-  if (target.matches('[data-kubectl] textarea') && onCommandLineKey(page, event)) return;
   if (event.ctrlKey || event.metaKey) return;
   if (target.closest('.faultmenu')) return onMenuKey(page, event);
   if (event.key === 'Escape') return runShortcut(page, 'escape');

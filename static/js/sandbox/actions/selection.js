@@ -11,13 +11,13 @@ import { closeMenu, openMenu } from './fault_menu.js';
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */
 
+const RECORDS = ['yaml', 'revisions', 'watch', 'raft'];
+
 /** @type {Actions} */
 export const selectionActions = {
   why(page, ...words) {
     select(page, words.join(':'), { extendsTrail: true });
-    // An open tab takes the place of the causes.
-    if (page.variant === 'lesson') page.drawer.tab = '';
-    page.root.dataset.sheet = 'because';
+    page.drawer.tab = 'because';
   },
   'because-turn'(page) {
     const focused = document.activeElement?.closest('[data-see]')?.getAttribute('data-see');
@@ -58,13 +58,8 @@ export function select(page, reference, { origin, extendsTrail = false } = {}) {
   const isMachine = reference.startsWith('machines/');
   if (isMachine) openMenu(page, reference.slice('machines/'.length), origin);
   else closeMenu(page);
-  // Show the causes, which share their place with the tabs.
-  if (page.variant === 'lesson' && !isMachine) {
-    drawer.showsDetails = true;
-    drawer.tab = '';
-  }
-  if (page.variant === 'full' && drawer.tab === 'kubectl') drawer.tab = '';
-  page.root.dataset.sheet = 'because';
+  // A record follows the selection. In a lesson, a click on a machine asks only for its menu.
+  if (!RECORDS.includes(drawer.tab) && (!isMachine || page.variant === 'full')) drawer.tab = 'because';
 }
 
 /**

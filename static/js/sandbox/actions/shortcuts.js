@@ -6,7 +6,7 @@ import { showToast } from '../panels/notices.js';
 import { SPEEDS } from '../panels/transport.js';
 import { pointNow } from '../state/turning_points.js';
 import { rowByReference } from '../state/projection.js';
-import { toggleTab } from './drawer.js';
+import { closePanel, openTab } from './drawer.js';
 import { closeMenu, openMenu } from './fault_menu.js';
 import { act } from './index.js';
 import { select } from './selection.js';
@@ -36,9 +36,8 @@ export function runShortcut(page, name) {
     case 'keys':
       return act(page, name);
     case 'kubectl':
-      return toggleTab(page, name);
     case 'timers':
-      return page.isPhone() ? toggleTab(page, name) : page.part(name).scrollIntoView({ block: 'nearest' });
+      return openTab(page, name);
     default:
       return page.mayMove && controlClock(page, name);
   }
@@ -51,14 +50,13 @@ export function runShortcut(page, name) {
  */
 function closeTopmost(page) {
   const { causes, drawer, selection } = page;
-  const isInDrawer = drawer.tab && document.activeElement?.closest('.drawer');
+  const mayClosePanel = drawer.isOpen && page.variant === 'lesson' && !page.isPhone();
   if (selection.menu) closeMenu(page);
   else if (areBothShown(page)) act(page, 'compare');
-  else if (page.depths.isOpen && isInDrawer) toggleTab(page, drawer.tab);
   else if (page.depths.isOpen) leaveDepth(page);
   else if (!page.part('turning').hidden) act(page, 'hide-point');
   else if (causes.trail.length) act(page, 'back');
-  else if (drawer.tab) toggleTab(page, drawer.tab);
+  else if (mayClosePanel) closePanel(page);
   else selection.reference = null;
 }
 

@@ -1,234 +1,144 @@
-/** Actions of the terminal and of the manifest editor. */
-import { readStored, store } from '../state/storage.js';
+/** Actions of the terminal and of the editor. Their code is in terminal/ and editor/, and loads on first use. */
+import { PROMPT } from '../state/terminal.js';
+import { loadStylesheet } from '../stylesheets.js';
+import { closePanel, openTab } from './drawer.js';
 import { approachAfterCommand } from './playback.js';
-import { send, trySend, unsentText } from './send.js';
+import { trySend, unsentText } from './send.js';
 
-/** @import { createCommandLine } from '../panels/command_line.js' */
-/** @import { createManifestHelp } from '../panels/manifest_help.js' */
 /** @import { Page } from '../state/page.js' */
+/** @import { Entry } from '../state/terminal.js' */
 /** @import { Actions } from './index.js' */
-
-const MANIFEST_KEY = 'k8sarch-manifest';
-const PROMPT = '[data-kubectl] textarea';
-const BLANK = /(?<=\s)(NAME|NODE)(?=\s|$)/; // in the commands of lessons
-/** Lines in which the nickname of a pod can stand. */
-const TAKES_PODS = /\bpods?\b|^(kubectl\s+)?(attach|debug|exec|logs|port-forward)\s/;
 
 /** @type {Actions} */
 export const terminalActions = {
   terminal(page, how) {
-    page.terminal.editor = null;
-    openTerminal(page);
-    if (how !== 'unfocused') focusTerminal(page);
+    if (!how && page.drawer.tab === 'kubectl' && page.variant === 'lesson' && !page.isPhone())
+      closePanel(page);
+    else openTab(page, 'kubectl', { takesFocus: how !== 'unfocused' });
   },
-  async manifest(page) {
-    const { example } = await loadManifestHelp(page);
-    openEditor(page, page.terminal.editor?.text ?? readStored(MANIFEST_KEY) ?? example);
+  'add-terminal'(page) {
+    page.terminal.addTab();
+    openTab(page, 'kubectl');
   },
-  stop: (page, id) => send(page, { do: 'interrupt', line: page.terminal.find(id)?.line }),
-  field: async (page, ...words) => (await loadManifestHelp(page)).write(words.join(':')),
-  prompt: (page, method, ...words) => commandLines.get(page)?.[method](words.join(':')),
+  'close-terminal'(page, tab) {
+    terminals.of(page)?.interrupt(Number(tab));
+    page.terminal.closeTab(Number(tab));
+    openTab(page, 'kubectl');
+  },
+  'screen-reader': ({ terminal }) => terminal.toggleScreenReader(),
+  manifest: (page) => openTab(page, 'editor'),
 };
 
-// The code of the command line and of the editor's help is loaded when it is first used.
-
-/** @type {WeakMap<Page, ReturnType<typeof createCommandLine>>} */
-const commandLines = new WeakMap();
-/** @type {WeakMap<Page, ReturnType<typeof createManifestHelp>>} */
-const manifestHelps = new WeakMap();
-
-/** @param {Page} page */
-export async function loadCommandLine(page) {
-  if (commandLines.has(page)) return commandLines.get(page);
-  const module = await import('../panels/command_line.js');
-  const run = (line, shown) => runCommand(page, line, shown);
-  if (!commandLines.has(page)) commandLines.set(page, module.createCommandLine(page, run));
-  return commandLines.get(page);
-}
-
-/** @param {Page} page */
-async function loadManifestHelp(page) {
-  if (manifestHelps.has(page)) return manifestHelps.get(page);
-  const module = await import('../panels/manifest_help.js');
-  if (!manifestHelps.has(page)) manifestHelps.set(page, module.createManifestHelp(page));
-  return manifestHelps.get(page);
-}
+/** @type {Promise<unknown> | undefined} */
+let styles;
 
 /**
- * Handle a key on the command line.
+ * A part of the page that is created when it is first needed.
  *
- * @param {Page} page
- * @param {KeyboardEvent} event
- * @returns {boolean} Whether it was handled.
+ * @template Part
+ * @param {() => Promise<new (page: Page) => Part>} importClass
  */
-export function onCommandLineKey(page, event) {
-  if (commandLines.has(page)) return commandLines.get(page).key(event);
-  const loading = loadCommandLine(page);
-  if (event.key !== 'Tab' || event.shiftKey) return false;
-  event.preventDefault();
-  loading.then((commandLine) => commandLine.press('Tab'));
-  return true;
+function onFirstUse(importClass) {
+  /** @type {WeakMap<Page, Promise<Part>>} */
+  const loading = new WeakMap();
+  /** @type {WeakMap<Page, Part>} */
+  const loaded = new WeakMap();
+  const create = async (/** @type {Page} */ page) => {
+    const [Class] = await Promise.all([
+      importClass(),
+      (styles ??= loadStylesheet(page.root.dataset.terminalSheet)),
+    ]);
+    const part = new Class(page);
+    loaded.set(page, part);
+    page.redraw();
+    return part;
+  };
+  return {
+    of: (/** @type {Page} */ page) => loaded.get(page),
+    load(/** @type {Page} */ page) {
+      if (!loading.has(page)) loading.set(page, create(page));
+      return /** @type {Promise<Part>} */ (loading.get(page));
+    },
+  };
 }
 
-/**
- * Run what was entered on the command line.
- *
- * @param {Page} page
- * @param {string} text
- */
-export const submitCommandLine = async (page, text) => (await loadCommandLine(page)).enter(text);
+export const terminals = onFirstUse(async () => (await import('../terminal/index.js')).Terminals);
+export const manifestTab = onFirstUse(async () => (await import('../editor/manifest.js')).ManifestTab);
 
 /**
  * Run one command.
  *
  * @param {Page} page
  * @param {string} typed
- * @param {string} [shown] What the terminal shows instead.
- * @returns {string} Its ID.
+ * @param {Partial<Pick<Entry, 'tab' | 'prompt' | 'shown'>> & {movesClock?: boolean}} [options] How it is
+ *   shown, and whether a lesson goes on to its next turning point if the command can change something.
  */
-export function runCommand(page, typed, shown) {
+export function runCommand(page, typed, { movesClock = true, ...appearance } = {}) {
   // Phones turn two hyphens into a dash.
-  const line = expandNicknames(
-    page,
-    typed.replace(/^k(?=\s|$)/, 'kubectl').replace(/(?<=\s)[—–](?=[a-z])/g, '--'),
-  );
-  const id = newId();
-  const isSent = sendCommand(page, { do: 'kubectl', id, line }, line, shown);
+  const line = typed
+    .replace(/^k(?=\s|$)/, 'kubectl')
+    .replace(/^.*/, (first) => first.replace(/(?<=\s)[—–](?=[a-z])/g, '--'));
+  const entry = sendCommand(page, { do: 'kubectl', id: newId(), line }, { line, ...appearance });
   const command = line.replace(/(^|\s)(-n|--namespace|--as)(=|\s+)?\S+/g, '').trim();
   const isReadOnly = page.terminal.readOnlyVerbs.some((verb) =>
     new RegExp(`^(kubectl\\s+)?${verb}\\b`).test(command),
   );
-  if (isSent && !isReadOnly) approachAfterCommand(page, id);
-  return id;
+  if (!entry.isDone && !isReadOnly && movesClock) approachAfterCommand(page, entry.id);
+  return entry;
 }
 
 /**
- * Open a manifest in the editor beside the terminal.
+ * Run a command from a lesson's text in the terminal.
+ *
+ * @param {Page} page
+ * @param {string} command
+ */
+export async function typeCommand(page, command) {
+  (await terminals.load(page)).run(command);
+  openTab(page, 'kubectl');
+}
+
+/**
+ * Open a manifest in the Editor tab.
  *
  * @param {Page} page
  * @param {string} text
  */
 export function openEditor(page, text) {
-  if (text !== page.terminal.editor?.text) page.terminal.editor = { text, id: '', key: `manifest ${text}` };
-  openTerminal(page);
-  if (page.variant === 'lesson') page.root.classList.add('raised');
-  focusTerminal(page, '[data-manifest] textarea');
-  loadManifestHelp(page);
-  page.redraw();
+  page.terminal.manifest = text;
+  openTab(page, 'editor');
 }
 
 /**
- * Write a command at the prompt without running it. A word that the user has to replace is selected.
- *
  * @param {Page} page
- * @param {string} command
+ * @param {string} manifest
  */
-export function typeCommand(page, command) {
-  page.terminal.editor = null;
-  openTerminal(page);
-  page.redraw();
-  focusTerminal(page, PROMPT, (field) => {
-    const blank = BLANK.exec(command);
-    field.value = command;
-    if (blank) field.setSelectionRange(blank.index, blank.index + blank[0].length);
-    scrollToPrompt(page);
-  });
-}
-
-/**
- * Keep what is written in the editor.
- *
- * @param {Page} page
- * @param {string} text
- */
-export function saveManifest(page, text) {
-  if (page.terminal.editor) page.terminal.editor.text = text;
-  store(MANIFEST_KEY, text);
-  page.redraw();
-}
-
-/**
- * Apply what is in the editor.
- *
- * @param {Page} page
- */
-export function applyManifest(page) {
-  const { editor } = page.terminal;
-  if (!editor) return;
-  editor.id = newId();
-  if (sendCommand(page, { do: 'apply', id: editor.id, manifest: editor.text }, 'kubectl apply -f -'))
-    approachAfterCommand(page, editor.id);
+export function applyManifest(page, manifest) {
+  const entry = sendCommand(page, { do: 'apply', id: newId(), manifest }, { line: 'kubectl apply -f -' });
+  if (!entry.isDone) approachAfterCommand(page, entry.id);
+  return entry;
 }
 
 const newId = () => Math.random().toString(36).slice(2, 14);
 
 /**
- * Send a command, and show it in the terminal.
+ * Send a command, and show it in the terminal. If it cannot be sent, its entry is done and says why.
  *
  * @param {Page} page
  * @param {{do: 'kubectl', id: string, line: string} | {do: 'apply', id: string, manifest: string}} request
  *   The keys must be in this order; see the protocol.
- * @param {string} line
- * @returns {boolean} Whether it was sent.
+ * @param {Pick<Entry, 'line'> & Partial<Entry>} appearance
  */
-function sendCommand(page, request, line, shown = `$ ${line}`) {
+function sendCommand(page, request, appearance) {
   const isSent = trySend(page, request);
-  const text = isSent ? null : unsentText(page);
-  page.terminal.add({ id: request.id, line, shown, text, isDone: !isSent, since: performance.now() });
-  scrollToPrompt(page);
   page.redraw();
-  return isSent;
-}
-
-/**
- * Replace the nicknames of pods by their names.
- *
- * @param {Page} page
- * @param {string} typed
- */
-function expandNicknames(page, typed) {
-  const [line] = typed.split(/\s--\s/, 1); // what follows is a command for a container
-  if (!TAKES_PODS.test(line)) return typed;
-  const pods = Object.entries(page.projection.tables.pods ?? {});
-  const names = new Map(pods.map(([key, row]) => [row.nickname, key.split('/')[1]]));
-  return line.replace(/(?<=\s)[a-z]+(?=\s|$)/g, (word) => names.get(word) ?? word) + typed.slice(line.length);
-}
-
-/**
- * Open the terminal; on a phone, in the large sheet.
- *
- * @param {Page} page
- */
-function openTerminal(page) {
-  if (page.variant === 'lesson') page.drawer.showsDetails = true; // elsewhere the panels are always open
-  page.drawer.tab = 'kubectl';
-  if (!page.isPhone()) return;
-  page.root.dataset.sheet = 'kubectl';
-  page.root.classList.add('raised');
-}
-
-/**
- * Focus the command line, or the editor, as soon as it is drawn.
- *
- * @param {Page} page
- * @param {(field: HTMLTextAreaElement) => void} [onFocused]
- */
-export function focusTerminal(page, selector = PROMPT, onFocused = undefined, framesLeft = 60) {
-  requestAnimationFrame(() => {
-    const field = /** @type {HTMLTextAreaElement | null} */ (page.root.querySelector(selector));
-    if (field?.checkVisibility()) {
-      field.focus();
-      onFocused?.(field);
-    } else if (framesLeft) focusTerminal(page, selector, onFocused, framesLeft - 1);
+  return page.terminal.add({
+    id: request.id,
+    tab: page.terminal.current,
+    prompt: PROMPT,
+    text: isSent ? null : unsentText(page),
+    isDone: !isSent,
+    since: performance.now(),
+    ...appearance,
   });
-}
-
-/**
- * Scroll the terminal to its end, from where it follows the output.
- *
- * @param {Page} page
- */
-export function scrollToPrompt(page) {
-  const body = page.part('drawer');
-  body.scrollTop = body.scrollHeight;
 }

@@ -442,6 +442,16 @@ export interface FieldsMessage {
   about: ManifestField | null;
 }
 
+export interface ManifestProblem {
+  start: number;
+  message: string;
+}
+
+export interface ProblemsMessage {
+  kind: 'problems';
+  problems: ManifestProblem[];
+}
+
 export interface MomentMessage {
   kind: 'moment';
   url: string;
@@ -484,6 +494,7 @@ export type ServerMessage =
   | ReadMessage
   | CompletionsMessage
   | FieldsMessage
+  | ProblemsMessage
   | MomentMessage
   | QueueMessage
   | StoppedMessage
@@ -523,6 +534,7 @@ export type Request =
   | { do: 'read'; what: string; of: string; before?: number }
   | { do: 'complete'; line: string }
   | { do: 'fields'; text: string }
+  | { do: 'check'; text: string }
   | { do: 'moment'; of: string | null; scene?: string; focus?: string; picture?: string | null }
   | { do: 'predict'; number?: number; choice?: string; shape?: string }
   | { do: 'looked'; of: string };

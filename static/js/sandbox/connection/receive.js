@@ -69,6 +69,7 @@ export function receive(page, message, effects) {
       return receiveOutput(page, message, message.failed);
     case 'completions':
     case 'fields':
+    case 'problems':
       return page.emit(`sandbox:${message.kind}`, message);
     case 'moment':
       return effects.showMoment(message);

@@ -10,11 +10,11 @@ import * as branch from './branch.js';
 import * as counter from './counter.js';
 import * as because from './causes.js';
 import { requestCauses } from '../actions/causes.js';
+import { manifestTab, terminals } from '../actions/terminal.js';
 import { loadStylesheet } from '../stylesheets.js';
 import * as timers from './timers.js';
 import * as events from './events.js';
-import * as terminal from './terminal.js';
-import * as manifest from './manifest.js';
+import * as tabs from './tabs.js';
 import * as timeline from './timeline.js';
 import * as transport from './transport.js';
 import * as faultmenu from './faultmenu.js';
@@ -27,8 +27,7 @@ import { drawConnection, statusLine } from './status.js';
 const WHY_AGAIN = 1000,
   ROUTINE_AGAIN = 1000; // milliseconds
 const TIMER_HEIGHT = 47,
-  TIMERS_MARGIN = 70,
-  LINE_HEIGHT = 40; // px
+  TIMERS_MARGIN = 70; // px
 
 /**
  * @param {Page} page
@@ -44,7 +43,7 @@ export function drawPanels(page, wall, now, sizes) {
   if (change && change !== causes.change && page.isDue(causes.requestedAt + WHY_AGAIN, wall))
     requestCauses(page, causes.of, { unasked: true });
   render(part('counter'), counter.trees(projection, now, variant === 'lesson'));
-  page.root.classList.toggle('detailed', page.drawer.showsDetails);
+  page.root.classList.toggle('detailed', variant === 'lesson' && page.drawer.isOpen);
   const isNew =
     variant === 'full' && page.mayChange && page.hasProjection && !page.root.classList.contains('acted');
   part('ideas').hidden = !isNew;
@@ -66,8 +65,7 @@ export function drawPanels(page, wall, now, sizes) {
     part('because'),
     because.trees(causes, projection, page.mayTravel && !page.isStill, page.isStill, evidenceModule(page)),
   );
-  drawTabs(page, now, isPhone);
-  drawDrawer(page, isPhone, wall, now);
+  drawSide(page, wall, now);
   drawDock(page, wall, now, isPhone, sizes.timeline);
   if (page.selection.menu)
     render(part('menu'), faultmenu.trees(projection, page.faults, page.selection.menu, variant === 'full'));
@@ -151,7 +149,7 @@ function drawDock(page, wall, now, isPhone, { width, height }) {
       asking: wall < page.playback.confirmUntil,
       running: page.playback.isSearching || page.playback.isApproaching,
       seconds: isQuiet() ? 0 : page.playback.approachSeconds,
-      detailed: variant === 'lesson' ? page.drawer.showsDetails : null,
+      detailed: variant === 'lesson' ? page.drawer.isOpen : null,
       full: variant === 'home' ? page.sandboxUrl : '',
       branches: page.branches.all,
       current: page.branches.current,
@@ -160,72 +158,6 @@ function drawDock(page, wall, now, isPhone, { width, height }) {
       hasTerminal: variant === 'lesson',
     }),
   );
-}
-
-/** @param {Page} page */
-function drawTabs(page, now, isPhone) {
-  const { part, projection, variant } = page,
-    open = isPhone ? page.root.dataset.sheet : page.drawer.tab,
-    isRaised = page.root.classList.contains('raised');
-  const records =
-    variant === 'full' && !page.isStill
-      ? [
-          ['yaml', 'YAML'],
-          ['revisions', t('Revisions')],
-          ['watch', t('Watch stream')],
-          ['raft', t('Raft log')],
-        ]
-      : [];
-  const prompt = page.isStill ? [] : [['kubectl', 'kubectl']]; // a moment has no running cluster
-  const names = isPhone
-    ? [
-        ['because', t('Because')],
-        ['timers', t('Timers {count}', { count: timers.count(projection, now) })],
-        ...prompt,
-        ['events', t('Events')],
-        ['table', t('Table')],
-        ...records,
-      ]
-    : [...prompt, ...records, ['events', t('Events')], ['table', t('Table')]];
-  render(part('tabs'), [
-    !isPhone && tag('b', { key: 'title' }, t('Open below')),
-    ...names.map(([name, label]) =>
-      tag(
-        'button',
-        {
-          key: name,
-          type: 'button',
-          'data-act': `tab:${name}`,
-          'data-tab': name,
-          [isPhone ? 'aria-pressed' : 'aria-expanded']: String(open === name),
-        },
-        label,
-      ),
-    ),
-    variant === 'lesson' &&
-      !isPhone &&
-      open !== '' &&
-      tag(
-        'button',
-        {
-          key: 'resize',
-          type: 'button',
-          class: 'resize',
-          'data-act': isRaised ? 'drawer:small' : 'drawer:large',
-        },
-        isRaised ? t('Shrink') : t('Enlarge'),
-      ),
-    variant === 'lesson' &&
-      page.sandboxUrl !== '' &&
-      tag(
-        'a',
-        { key: 'full', class: 'full-link', href: page.sandboxUrl, 'data-full': '' },
-        isPhone ? t('Full view') : t('Full sandbox'),
-      ),
-    variant === 'full' &&
-      !isPhone &&
-      tag('span', { key: 'note', class: 'note' }, t('Going back in time undoes everything you do here.')),
-  ]);
 }
 
 // Tabs whose code is loaded when first needed.
@@ -248,43 +180,26 @@ function recordTrees(page, tab, wall, now) {
   return [tag('p', { class: 'empty', 'aria-busy': 'true' }, t('Loading.'))];
 }
 
-/** @param {Page} page */
-function drawDrawer(page, isPhone, wall, now) {
-  const open = (isPhone ? page.root.dataset.sheet : page.drawer.tab) ?? '',
-    body = page.part('drawer');
-  body.hidden = isPhone ? open !== 'events' && open !== 'kubectl' && !RECORDS.has(open) : !open;
-  body.dataset.open = open;
-  const trees = !body.hidden && RECORDS.has(open) ? recordTrees(page, open, wall, now) : null;
+/**
+ * Draw the panel with its tabs, and what the open tab shows.
+ *
+ * @param {Page} page
+ */
+function drawSide(page, wall, now) {
+  const { part } = page,
+    open = page.drawer.tab,
+    body = part('drawer');
+  render(part('tabs'), tabs.trees(page, page.root.classList.contains('raised')));
+  for (const name of ['kubectl', 'editor', 'because', 'timers']) part(name).hidden = name !== open;
+  if (open === 'kubectl') terminals.load(page);
+  if (open === 'editor') manifestTab.load(page);
+  terminals.of(page)?.draw(open === 'kubectl');
+  manifestTab.of(page)?.draw(open === 'editor');
+  body.hidden = open !== 'events' && !RECORDS.has(open);
+  const trees = RECORDS.has(open) ? recordTrees(page, open, wall, now) : null;
   if (body.hidden || (trees && trees === recordDrawn)) return;
   recordDrawn = trees;
-  if (trees) return render(body, trees);
-  if (open === 'kubectl') {
-    const before = body.textContent,
-      // Keep the scroll position if the user has scrolled up.
-      grows = page.terminal.entries.some(({ text, isDone }) => text !== null && !isDone),
-      isAtEnd = !grows || body.scrollHeight - body.scrollTop - body.clientHeight < LINE_HEIGHT;
-    const answer = page.terminal.find(page.terminal.editor?.id)?.text,
-      marked = body.querySelector('.editor .wrong');
-    render(body, [
-      page.mayAct && page.terminal.editor && manifest.trees(page.terminal.editor, answer),
-      ...terminal.trees(
-        page.terminal.entries,
-        page.mayAct
-          ? ''
-          : page.mayMove
-            ? t('This copy is read-only. Work in a fork to type commands.')
-            : t('Watching. Only the owner can type here.'),
-        page.playback.playhead.paused,
-        page.terminal,
-        wall,
-        page.mayTravel && page.playback.currentPoint !== '',
-      ),
-    ]);
-    // Keep the newest output and the prompt in view.
-    if (isAtEnd && body.textContent !== before) body.scrollTop = body.scrollHeight;
-    const wrong = /** @type {HTMLElement | null} */ (body.querySelector('.editor .wrong'));
-    if (wrong && !marked) wrong.offsetParent?.scrollTo(0, wrong.offsetTop - 2 * LINE_HEIGHT);
-  } else render(body, events.trees(page.projection, page.drawer.eventFilter));
+  render(body, trees ?? events.trees(page.projection, page.drawer.eventFilter));
 }
 
 /**

@@ -18,7 +18,7 @@ const rows = () => [
   [['Escape'], t('close, or go back'), false],
   [['Left', 'Right'], t('on the timeline: 1 s back or forward; with Shift 10 s'), false],
   [['Alt+Left', 'Alt+Right'], t('previous and next interesting event'), false],
-  [['Tab'], t('on the command line: complete the word'), false],
+  [['Tab'], t('in the terminal: complete the word; Shift+Tab leaves the terminal'), false],
   [['Up', 'Down'], t('on the command line: earlier and later commands; Ctrl+R searches them'), false],
   [
     ['Ctrl+C', 'Ctrl+L'],
@@ -33,7 +33,7 @@ const rows = () => [
   [['F'], t('actions for the machine'), true],
   [['T'], t('timers'), true],
   [['R'], t('read the last ten seconds aloud'), true],
-  [['/'], t('kubectl'), true],
+  [['/'], t('terminal'), true],
   [['C'], t('compare two branches'), true],
   [['H'], t('raise a hand in your class'), true],
   [['?'], t('this list'), true],

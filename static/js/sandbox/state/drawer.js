@@ -1,11 +1,11 @@
 /** @import { ReadMessage } from '../connection/protocol.js' */
 
-/** The state of the drawer below the stage. */
+/** The state of the panel beside or below the picture. */
 export class Drawer {
-  /** The open tab, or empty. */
+  /** The open tab. Only a lesson can close the panel, and then it is empty. */
   tab = '';
-  /** In a lesson: whether the causes, the timers and the terminal are shown. */
-  showsDetails = false;
+  /** Whether the terminal or the editor takes the focus as soon as it is drawn. */
+  wantsFocus = false;
   /** The record of the open tab: what was requested, when and at which change, and the answer. */
   record = {
     what: '',
@@ -19,6 +19,10 @@ export class Drawer {
   watcher = '';
   member = '';
   eventFilter = '';
+
+  get isOpen() {
+    return this.tab !== '';
+  }
 
   /**
    * Store a record, unless another one was opened meanwhile.

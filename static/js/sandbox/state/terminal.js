@@ -1,3 +1,5 @@
+import { readStored, store } from './storage.js';
+
 /** @import { PrintedMessage } from '../connection/protocol.js' */
 
 /**
@@ -5,6 +7,9 @@
  *
  * @typedef {object} Entry
  * @property {string} id
+ * @property {number} [number] Counts the entries of the page.
+ * @property {number | null} tab The terminal that shows it; null for a command that the page runs for itself.
+ * @property {string} prompt
  * @property {string} line
  * @property {string} [shown] What the terminal shows instead of the line.
  * @property {string | null} text The output; null until there is some.
@@ -13,9 +18,12 @@
  * @property {'play' | 'pause'} [onFailure] The request that restores the clock if the command fails.
  */
 
-const ENTRIES_MAX = 40;
+export const PROMPT = 'workstation$';
+export const TABS_MAX = 4;
+const ENTRIES_MAX = 60;
+const SCREEN_READER = 'k8sarch-screen-reader';
 
-/** The state of the terminal and of the manifest editor. */
+/** The state of the terminals. */
 export class Terminal {
   /** @type {Entry[]} */
   entries = [];
@@ -25,26 +33,39 @@ export class Terminal {
    * @type {number | null}
    */
   lastPrint = null;
-  prompt = '$';
-  /**
-   * The tree that is drawn below the command line.
-   *
-   * @type {object | null}
-   */
-  help = null;
+  /** The numbers of the tabs, and that of the one in front. */
+  tabs = [1];
+  current = 1;
+  /** Whether xterm.js runs in its screen reader mode. */
+  hasScreenReader = readStored(SCREEN_READER) === 'on';
   /**
    * How the kubectl commands that change nothing begin.
    *
    * @type {string[]}
    */
   readOnlyVerbs = [];
-  /**
-   * The open editor: its text, the ID of its last command, and the tree of what fits at the cursor. A new
-   * `key` creates a new editor.
-   *
-   * @type {{text: string, id: string, key: string, help?: object | false | null} | null}
-   */
-  editor = null;
+  /** A manifest that the Editor tab is to open. */
+  manifest = /** @type {string | null} */ (null);
+  #count = 0;
+
+  addTab() {
+    if (this.tabs.length === TABS_MAX) return;
+    this.current = Math.max(...this.tabs) + 1;
+    this.tabs.push(this.current);
+  }
+
+  /** @param {number} tab */
+  closeTab(tab) {
+    if (this.tabs.length === 1) return;
+    this.tabs = this.tabs.filter((each) => each !== tab);
+    this.current = this.tabs.findLast((each) => each < tab) ?? this.tabs[0];
+    for (const entry of this.entries) if (entry.tab === tab) entry.tab = null;
+  }
+
+  toggleScreenReader() {
+    this.hasScreenReader = !this.hasScreenReader;
+    store(SCREEN_READER, this.hasScreenReader ? 'on' : 'off');
+  }
 
   /** @param {string | undefined} id */
   find(id) {
@@ -53,8 +74,12 @@ export class Terminal {
 
   /** @param {Entry} entry */
   add(entry) {
+    entry.number = ++this.#count;
     this.entries.push(entry);
-    this.entries.splice(0, this.entries.length - ENTRIES_MAX);
+    // A command that still runs stays, unless all do.
+    const oldestDone = this.entries.findIndex(({ isDone }) => isDone);
+    if (this.entries.length > ENTRIES_MAX) this.entries.splice(Math.max(oldestDone, 0), 1);
+    return entry;
   }
 
   /**
@@ -69,8 +94,8 @@ export class Terminal {
     let entry = id ? this.find(id) : this.entries.find((each) => !each.isDone && each.line === line);
     if (!entry) {
       // It was typed on another page.
-      entry = { id, line, text: null, isDone: false, since: performance.now() };
-      this.add(entry);
+      const since = performance.now();
+      entry = this.add({ id, line, tab: this.current, prompt: PROMPT, text: null, isDone: false, since });
     }
     entry.text = more ? (entry.text ?? '') + text : text;
     entry.isDone = !more;

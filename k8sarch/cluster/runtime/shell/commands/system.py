@@ -4,6 +4,7 @@ Simplified: every container sees its own processes only, and runs as root.
 """
 
 import re
+import shlex
 from datetime import timedelta
 
 from ....kernel.clock import seconds
@@ -17,6 +18,7 @@ from .conditions import test
 from .control import SHELLS, fail, locate, run_limited, shell, sleep, succeed
 from .lines import joined, lines_of
 
+CLEAR_SCREEN = "\x1b[H\x1b[2J"
 MEMORY = 8 * 1024 * 1024  # KiB that `free` shows
 
 
@@ -204,7 +206,9 @@ def watch(call: Call) -> Outcome:
     """watch: every two seconds, or as -n says"""
     options, words = call.options("n", until_operand=True)
     period = max(count_of(options.get("n", ""), 2), 1)
-    return ["sh", "-c", f"while true; do {' '.join(words)}; sleep {period}; done"] if words else 1
+    command = " ".join(words)
+    heading = shlex.quote(f"{CLEAR_SCREEN}Every {period}.0s: {command}\n")
+    return ["sh", "-c", f"while true; do echo {heading}; {command}; sleep {period}; done"] if words else 1
 
 
 def allocate(call: Call) -> Outcome:

@@ -1,6 +1,4 @@
-/** The editor for a manifest, above the terminal. Pure. */
-import { classes, tag } from '../stage/tag.js';
-import { t } from '../i18n.js';
+/** Finds the line of a manifest that an error message is about. Pure. */
 
 // How the API server names a field that it refuses: an invalid value, an unknown field, a wrong type.
 const FIELD = /is invalid:[\s*]*([^\s:]+):|unknown field "([^"]+)"|Go struct field \w*\.(\S+)/;
@@ -44,49 +42,4 @@ export function lineOfError(text, answer) {
     [from, to, wrong] = [at, end < 0 ? to : Math.min(end, to), at + 1];
   }
   return wrong;
-}
-
-/**
- * @param {{text: string, key: string, help?: any}} manifest
- * @param {string | null | undefined} answer kubectl's answer to it.
- */
-export function trees({ text, key, help }, answer) {
-  const lines = text.split('\n').length,
-    wrong = lineOfError(text, answer ?? '');
-  return tag(
-    'form',
-    { key, class: 'manifest', 'data-manifest': '' },
-    tag(
-      'div',
-      { key: 'editor', class: 'editor' },
-      tag(
-        'ol',
-        { 'aria-hidden': 'true' },
-        Array.from({ length: lines }, (_, index) =>
-          tag('li', { class: classes(index + 1 === wrong && 'wrong') }, index + 1),
-        ),
-      ),
-      tag(
-        'textarea',
-        {
-          name: 'manifest',
-          rows: lines,
-          wrap: 'off',
-          spellcheck: 'false',
-          autocapitalize: 'off',
-          autocomplete: 'off',
-          'aria-label': t('Manifest'),
-          'aria-invalid': String(wrong > 0),
-        },
-        text, // only a new editor takes it; later, the browser keeps what is typed
-      ),
-    ),
-    help,
-    tag(
-      'p',
-      { key: 'apply' },
-      tag('span', null, t('Or press Ctrl+Enter.')),
-      tag('button', { type: 'submit', class: 'apply' }, t('Apply')),
-    ),
-  );
 }

@@ -1,0 +1,57 @@
+"""The mistakes that the editor marks in a manifest: its syntax, unknown fields and values of the wrong type.
+
+The messages are those of the API server. What it checks beyond the schema shows when the manifest is applied.
+"""
+
+import re
+from collections.abc import Iterator
+from typing import Any
+
+from k8sarch.cluster.api.custom_kinds import CustomResource
+from k8sarch.cluster.api.errors import BadRequest, shortened
+from k8sarch.cluster.api.resources import RESOURCES
+from k8sarch.cluster.api.schema import conformed
+from k8sarch.cluster.api.yaml_documents import NotYaml, documents_in_yaml
+from k8sarch.cluster.cluster import Cluster
+from k8sarch.cluster.kernel.cost import charge
+
+PROBLEMS_MAX = 20
+DOCUMENT_COST = 20
+SEPARATOR = re.compile(r"^---.*\n?", re.MULTILINE)
+
+
+def problems_in(cluster: Cluster, text: str) -> list[dict[str, Any]]:
+    """Return rows of `message` and `start`, the number of lines above the document that it is about."""
+    try:
+        documents_in_yaml(text)
+    except NotYaml as error:
+        return [{"start": 0, "message": shortened(f"yaml: {error}")}]
+    problems: list[dict[str, Any]] = []
+    start = 0
+    for part in SEPARATOR.split(text):
+        charge(DOCUMENT_COST)
+        problems += ({"start": start, "message": shortened(each)} for each in _messages(cluster, part))
+        start += part.count("\n") + 1
+    return problems[:PROBLEMS_MAX]
+
+
+def _messages(cluster: Cluster, text: str) -> Iterator[str]:
+    """Yield what is wrong with one document. An unknown kind is not: another document may define it."""
+    try:
+        document = next(iter(documents_in_yaml(text)), None)
+    except NotYaml:  # a part of it stands in the line of its separator
+        return
+    if not isinstance(document, dict):
+        return
+    for kind in (*RESOURCES, *cluster.custom_kinds()):
+        if (kind.api_version, kind.kind) != (document.get("apiVersion"), document.get("kind")):
+            continue
+        try:
+            if issubclass(kind, CustomResource):
+                _, unknown = kind.decoded(document)
+            else:
+                _, unknown = conformed(kind.kind, document)
+        except BadRequest as error:
+            yield str(error)
+        else:
+            yield from (f'unknown field "{path}"' for path in unknown)

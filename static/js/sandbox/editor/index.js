@@ -1,0 +1,262 @@
+/** The editor: CodeMirror, with a bar of buttons above it and a line of status below it. */
+import { acceptCompletion } from '@codemirror/autocomplete';
+import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
+import { yaml } from '@codemirror/lang-yaml';
+import { forceLinting, linter, lintGutter } from '@codemirror/lint';
+import { searchKeymap } from '@codemirror/search';
+import { Compartment } from '@codemirror/state';
+import { drawSelection, EditorView, highlightActiveLine, keymap, lineNumbers } from '@codemirror/view';
+import { t } from '../i18n.js';
+import { render } from '../stage/svg.js';
+import { classes, tag } from '../stage/tag.js';
+import { readStored, store } from '../state/storage.js';
+import { lineOfError } from './error_lines.js';
+import { completion, problemsIn } from './schema.js';
+import { theme } from './theme.js';
+
+/** @import { Page } from '../state/page.js' */
+
+/**
+ * What is edited.
+ *
+ * @typedef {object} Document
+ * @property {string} name
+ * @property {string} text
+ * @property {boolean} isManifest Whether it is YAML for Kubernetes.
+ * @property {'vim' | 'nano'} [keys] Otherwise the user's last choice holds.
+ * @property {(text: string) => Promise<{isSaved: boolean, message: string}>} save
+ * @property {() => void} [close] Without it the editor stays, and its button says "Apply".
+ * @property {(text: string) => void} [onChange]
+ */
+
+const VIM = 'k8sarch-vim';
+const TAB_LEAVES = 2000; // milliseconds after Escape
+
+/** @type {WeakMap<EditorView, Editor>} */
+export const editors = new WeakMap();
+
+export class Editor {
+  #page;
+  #document;
+  #view;
+  #saved;
+  #hasVim = false;
+  #isSaving = false;
+  #vimKeys = new Compartment();
+  #bar = Object.assign(document.createElement('div'), { className: 'editor-bar' });
+  #status = Object.assign(document.createElement('p'), {
+    className: 'editor-status',
+    role: 'status',
+    tabIndex: 0,
+  });
+  #host = Object.assign(document.createElement('div'), { className: 'editor-text' });
+  /** The answer to the last attempt to save, until the text changes. */
+  #answer = /** @type {{isSaved: boolean, message: string} | null} */ (null);
+  #problems = /** @type {{line: number, message: string}[]} */ ([]);
+
+  /**
+   * @param {Page} page
+   * @param {HTMLElement} place
+   * @param {Document} edited
+   */
+  constructor(page, place, edited) {
+    this.#page = page;
+    this.#document = edited;
+    this.#saved = edited.text;
+    place.replaceChildren(this.#bar, this.#host, this.#status);
+    // In a shadow root CodeMirror uses constructed style sheets, which the content security policy allows.
+    const root = this.#host.attachShadow({ mode: 'open' });
+    this.#view = new EditorView({ doc: edited.text, root, parent: root, extensions: this.#extensions() });
+    editors.set(this.#view, this);
+    const onKey = ({ key }) => key === 'Escape' && this.#view.setTabFocusMode(TAB_LEAVES);
+    this.#host.addEventListener('keydown', onKey, { capture: true });
+    // Outside the shadow root these keys seem to come from a <div>, and would count as shortcuts.
+    this.#host.addEventListener('keydown', (event) => event.stopPropagation());
+    this.#bar.addEventListener('click', ({ target }) => this.#onClick(/** @type {HTMLElement} */ (target)));
+    const wantsVim = edited.keys ? edited.keys === 'vim' : readStored(VIM) === 'on';
+    /** Resolves when the editor takes keys. */
+    this.ready = this.#useVim(wantsVim && !page.isPhone());
+  }
+
+  get text() {
+    return this.#view.state.doc.toString();
+  }
+
+  /** Replace the text. The user can undo that. */
+  set text(text) {
+    this.#view.dispatch({ changes: { from: 0, to: this.#view.state.doc.length, insert: text } });
+  }
+
+  async focus() {
+    await this.ready;
+    this.#view.focus();
+  }
+
+  dispose() {
+    this.#view.destroy();
+    this.#host.parentElement?.replaceChildren();
+  }
+
+  /** Resolves to whether the text is saved. If not, the line that was refused is marked. */
+  async save() {
+    if (this.#isSaving) return false;
+    const { text } = this;
+    this.#isSaving = true;
+    this.#draw();
+    const answer = await this.#document.save(text);
+    this.#isSaving = false;
+    if (answer.isSaved) this.#saved = text;
+    this.#report(answer);
+    const line = answer.isSaved || text !== this.text ? 0 : lineOfError(text, answer.message);
+    if (line)
+      this.#view.dispatch({ effects: EditorView.scrollIntoView(this.#lineAt(line).from, { y: 'center' }) });
+    return answer.isSaved;
+  }
+
+  async saveAndClose() {
+    if (await this.save()) this.#document.close?.();
+  }
+
+  /** @param {boolean} isForced Whether changes that are not saved may be lost. */
+  close(isForced) {
+    if (isForced || this.text === this.#saved) this.#document.close?.();
+    else
+      this.#report({ isSaved: false, message: t('There are unsaved changes. Save them, or discard them.') });
+  }
+
+  #extensions() {
+    const { isManifest, keys, close, onChange } = this.#document;
+    const bind = (key, action) => ({ key, run: () => (action(), true) });
+    const nano = [bind('Ctrl-o', () => this.save()), bind('Ctrl-x', () => this.close(false))];
+    return [
+      this.#vimKeys.of([]),
+      keymap.of([
+        bind('Mod-Enter', () => this.saveAndClose()),
+        bind('Mod-s', () => this.save()),
+        ...(keys === 'nano' ? nano : []),
+        { key: 'Tab', run: acceptCompletion },
+        indentWithTab,
+        ...defaultKeymap,
+        ...historyKeymap,
+        ...searchKeymap,
+      ]),
+      isManifest ? [yaml(), completion(this.#page), lintGutter()] : [],
+      linter(() => this.#diagnostics(), { needsRefresh: ({ transactions }) => transactions.some(isReport) }),
+      lineNumbers(),
+      history(),
+      drawSelection(),
+      highlightActiveLine(),
+      theme,
+      EditorView.lineWrapping,
+      EditorView.domEventHandlers({ beforeinput: replaceSelection }),
+      EditorView.contentAttributes.of({
+        'aria-label': close ? t('Text of {name}', { name: this.#document.name }) : t('Manifest'),
+        'aria-description': t('Escape and then Tab leaves the editor.'),
+        tabindex: '0',
+      }),
+      EditorView.updateListener.of(({ docChanged }) => {
+        if (!docChanged) return;
+        this.#answer = null;
+        onChange?.(this.text);
+        this.#draw();
+      }),
+    ];
+  }
+
+  async #diagnostics() {
+    const { text } = this;
+    const refusal = this.#answer?.isSaved === false ? this.#answer.message : '';
+    const refused = lineOfError(text, refusal);
+    let problems = refused ? [{ line: refused, message: refusal }] : [];
+    if (!refused && this.#document.isManifest) problems = await problemsIn(this.#page, text);
+    if (text !== this.text) return [];
+    this.#problems = problems;
+    this.#draw();
+    return problems.map(({ line, message }) => {
+      const { from, to, text: content } = this.#lineAt(line);
+      const indent = content.length - content.trimStart().length;
+      return { from: from + indent, to, severity: /** @type {const} */ ('error'), message };
+    });
+  }
+
+  /** @param {number} number */
+  #lineAt(number) {
+    const { doc } = this.#view.state;
+    return doc.line(Math.min(number, doc.lines));
+  }
+
+  /** @param {{isSaved: boolean, message: string}} answer */
+  #report(answer) {
+    this.#answer = answer;
+    this.#view.dispatch({ userEvent: REPORT });
+    forceLinting(this.#view);
+    this.#draw();
+  }
+
+  /** @param {boolean} isOn */
+  async #useVim(isOn) {
+    this.#hasVim = isOn;
+    this.#draw();
+    const keys = isOn ? (await import('./vim.js')).keys() : [];
+    if (isOn === this.#hasVim) this.#view.dispatch({ effects: this.#vimKeys.reconfigure(keys) });
+  }
+
+  /** @param {HTMLElement} control */
+  #onClick(control) {
+    if (control.dataset.editor === 'save') this.saveAndClose();
+    else if (control.dataset.editor === 'close') this.close(true);
+    else if (control.dataset.editor === 'vim') {
+      store(VIM, this.#hasVim ? 'off' : 'on');
+      this.#useVim(!this.#hasVim);
+    }
+  }
+
+  #draw() {
+    const { name, close } = this.#document;
+    const button = (action, label) =>
+      tag('button', { key: action, type: 'button', 'data-editor': action }, label);
+    render(this.#bar, [
+      tag('b', null, name),
+      tag(
+        'label',
+        null,
+        tag('input', { type: 'checkbox', 'data-editor': 'vim', checked: this.#hasVim }),
+        t('Vim keys'),
+      ),
+      close ? button('close', this.text === this.#saved ? t('Close') : t('Discard')) : null,
+      button('save', close ? t('Save and close') : t('Apply')),
+    ]);
+    const [text, tone] = this.#statusLine();
+    render(this.#status, [tag('span', { class: classes(tone) }, text)], true);
+  }
+
+  /** @returns {[text: string, tone?: string]} */
+  #statusLine() {
+    const [problem] = this.#problems;
+    if (this.#isSaving) return [t('Waiting for the answer.')];
+    if (this.#answer?.message) return [this.#answer.message, this.#answer.isSaved ? 'is-saved' : 'is-wrong'];
+    if (problem) return [t('Line {line}: {message}', problem), 'is-wrong'];
+    if (this.#hasVim) return [t('i inserts text, Escape ends that. :wq saves and quits, :q! discards.')];
+    if (this.#page.isPhone()) return [''];
+    if (this.#document.keys === 'nano')
+      return [t('Ctrl+O saves, Ctrl+X quits. Escape and then Tab leaves the editor.')];
+    return [t('Ctrl+Space lists the fields. Ctrl+Enter saves. Escape and then Tab leaves the editor.')];
+  }
+}
+
+/**
+ * Type over a selection. Chromium would keep its colour in a style attribute, which the content security
+ * policy forbids.
+ *
+ * @param {InputEvent} event
+ * @param {EditorView} view
+ */
+function replaceSelection({ inputType, data }, view) {
+  if (inputType !== 'insertText' || !data || view.state.selection.main.empty) return false;
+  view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
+  return true;
+}
+
+/** Marks the transaction after which the answer to saving is shown among the errors. */
+const REPORT = 'report';
+const isReport = (transaction) => transaction.isUserEvent(REPORT);

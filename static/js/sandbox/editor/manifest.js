@@ -1,0 +1,67 @@
+/** The Editor tab: a manifest that the browser keeps, and that a button applies. */
+import { applyManifest } from '../actions/terminal.js';
+import { t } from '../i18n.js';
+import { readStored, store } from '../state/storage.js';
+import { Editor } from './index.js';
+
+/** @import { Page } from '../state/page.js' */
+
+const KEPT = 'k8sarch-manifest';
+const REFUSED = /^(?!Warning: |\S+ (created|configured|unchanged)$)./m;
+const EXAMPLE = `apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: hello
+  namespace: shop
+spec:
+  replicas: 2
+  selector:
+    matchLabels: {app: hello}
+  template:
+    metadata:
+      labels: {app: hello}
+    spec:
+      containers:
+        - name: web
+          image: nginx
+`;
+
+export class ManifestTab {
+  #page;
+  #editor;
+  /** Checks whether the answer to "Apply" has arrived. */
+  #poll = () => {};
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.#page = page;
+    this.#editor = new Editor(page, page.part('editor'), {
+      name: t('Manifest'),
+      text: readStored(KEPT) ?? EXAMPLE,
+      isManifest: true,
+      onChange: (text) => store(KEPT, text),
+      save: (text) => this.#apply(text),
+    });
+  }
+
+  /** @param {boolean} isOpen */
+  draw(isOpen) {
+    const { terminal, drawer } = this.#page;
+    this.#poll();
+    if (terminal.manifest !== null) this.#editor.text = terminal.manifest;
+    terminal.manifest = null;
+    if (!isOpen || !drawer.wantsFocus) return;
+    drawer.wantsFocus = false;
+    this.#editor.focus();
+  }
+
+  /** @param {string} text */
+  #apply(text) {
+    const entry = applyManifest(this.#page, text);
+    return new Promise((resolve) => {
+      this.#poll = () => {
+        if (entry.isDone) resolve({ isSaved: !REFUSED.test(entry.text ?? ''), message: entry.text });
+      };
+    });
+  }
+}

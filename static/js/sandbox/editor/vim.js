@@ -1,0 +1,14 @@
+/** Vim's keys, with the commands that save and quit. Loaded when they are switched on. */
+import { Vim, vim } from '@replit/codemirror-vim';
+import { editors } from './index.js';
+
+const editorOf = (cm) => editors.get(cm.cm6);
+const saveAndClose = (cm) => void editorOf(cm)?.saveAndClose();
+
+Vim.defineEx('write', 'w', (cm) => void editorOf(cm)?.save());
+Vim.defineEx('wq', 'wq', saveAndClose);
+Vim.defineEx('xit', 'x', saveAndClose);
+Vim.defineEx('quit', 'q', (cm, { argString }) => editorOf(cm)?.close(argString?.trim() === '!'));
+Vim.map('ZZ', ':x<CR>', 'normal');
+
+export const keys = () => vim({ status: true });

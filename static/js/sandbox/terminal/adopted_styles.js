@@ -1,0 +1,29 @@
+/**
+ * When xterm.js opens a terminal, it creates <style> elements, which the content security policy forbids.
+ * Meanwhile it gets elements that pass their text on to constructed style sheets. Its option
+ * `documentOverride` is not enough: the scrollbar ignores it.
+ *
+ * @param {() => void} open
+ */
+export function withAdoptedStyles(open) {
+  const create = document.createElement.bind(document);
+  const value = (/** @type {string} */ tag) => (tag === 'style' ? adoptedStyle() : create(tag));
+  Object.defineProperty(document, 'createElement', { value, configurable: true });
+  try {
+    open();
+  } finally {
+    Reflect.deleteProperty(document, 'createElement');
+  }
+}
+
+function adoptedStyle() {
+  const sheet = new CSSStyleSheet();
+  document.adoptedStyleSheets.push(sheet);
+  const remove = () => {
+    document.adoptedStyleSheets = document.adoptedStyleSheets.filter((each) => each !== sheet);
+  };
+  return Object.defineProperties(document.createElement('template'), {
+    textContent: { set: (text) => sheet.replaceSync(text) },
+    remove: { value: remove },
+  });
+}

@@ -1,0 +1,182 @@
+/** The terminals of the panel, one for each tab. This module, xterm.js and the editor each load on first use. */
+import { t } from '../i18n.js';
+import { render } from '../stage/svg.js';
+import { isFullScreen } from './output.js';
+import { Session } from './session.js';
+import { TouchInput } from './touch_input.js';
+import * as transcript from './transcript.js';
+
+/** @import { Document, Editor } from '../editor/index.js' */
+/** @import { Page } from '../state/page.js' */
+/** @import { Screen } from './screen.js' */
+
+const PLACEHOLDER = /(?<=[\s/=])(NAME|NODE)\b|…/; // in the commands of lessons
+const NEAR_END = 40; // px
+const hasTouchScreen = matchMedia('(pointer: coarse)');
+
+export class Terminals {
+  /** @type {Map<number, Pane>} */
+  #panes = new Map();
+  #page;
+
+  /** @param {Page} page */
+  constructor(page) {
+    this.#page = page;
+    // Pasted commands also go on while the page is hidden, and is not drawn.
+    page.root.addEventListener('sandbox:printed', () =>
+      this.#panes.forEach(({ session }) => session.update()),
+    );
+  }
+
+  /** @param {boolean} isOpen Whether the panel shows a terminal. */
+  draw(isOpen) {
+    const { tabs, current } = this.#page.terminal;
+    if (isOpen) this.#paneOf(current);
+    for (const [tab, pane] of this.#panes) {
+      if (tabs.includes(tab)) pane.draw(isOpen && tab === current);
+      else {
+        pane.dispose();
+        this.#panes.delete(tab);
+      }
+    }
+  }
+
+  /**
+   * Run a command from a lesson's text. One that is incomplete is written at the prompt instead.
+   *
+   * @param {string} text
+   */
+  run(text) {
+    const { terminal } = this.#page;
+    const isTaken = ({ document, isRemote, running }) => document || isRemote || running.some(isFullScreen);
+    const free = [terminal.current, ...terminal.tabs].find((tab) => !isTaken(this.#paneOf(tab).session));
+    if (free) terminal.current = free;
+    else terminal.addTab();
+    const { session } = this.#paneOf(terminal.current);
+    const blank = PLACEHOLDER.exec(text);
+    if (blank) session.draft = { text, cursor: blank.index, selected: blank[0].length };
+    else if (text.split(/\s+/).length < 3 || isTaken(session))
+      session.draft = { text: `${text} `, cursor: text.length + 1, selected: 0 };
+    else session.enter(text);
+  }
+
+  /**
+   * End what runs in a tab.
+   *
+   * @param {number} tab
+   */
+  interrupt(tab) {
+    this.#panes.get(tab)?.session.interrupt();
+  }
+
+  /** @param {number} tab */
+  #paneOf(tab) {
+    const pane = this.#panes.get(tab) ?? new Pane(new Session(this.#page, tab));
+    this.#panes.set(tab, pane);
+    return pane;
+  }
+}
+
+/** What one tab shows: its terminal, or the editor in the terminal's place. */
+class Pane {
+  #element = document.createElement('div');
+  #log = this.#add('transcript');
+  #inputPlace = this.#add('terminal-input');
+  #editorPlace = this.#add('editor');
+  #input = /** @type {Screen | TouchInput | null} */ (null);
+  #editor = /** @type {Editor | null} */ (null);
+  #document = /** @type {Document | null} */ (null);
+  #isTouch = /** @type {boolean | null} */ (null);
+  #lastEntry = 0;
+
+  /** @param {Session} session */
+  constructor(session) {
+    this.session = session;
+    this.#element.className = 'terminal-pane';
+    this.#element.hidden = true;
+    session.page.part('kubectl').append(this.#element);
+  }
+
+  /** @param {string} className */
+  #add(className) {
+    return this.#element.appendChild(Object.assign(document.createElement('div'), { className }));
+  }
+
+  /** @param {boolean} isShown */
+  draw(isShown) {
+    const { session } = this;
+    const { page } = session;
+    session.update();
+    this.#element.hidden = !isShown;
+    this.#log.hidden = this.#inputPlace.hidden = session.document !== null;
+    this.#editorPlace.hidden = session.document === null;
+    if (session.document !== this.#document) this.#openEditor(session.document);
+    if (isShown && !session.document) {
+      this.#chooseInput(page.isPhone() || hasTouchScreen.matches);
+      this.#drawTranscript();
+    }
+    this.#input?.update();
+    const view = session.document ? this.#editor : this.#input;
+    if (isShown && view && page.drawer.wantsFocus) {
+      page.drawer.wantsFocus = false;
+      view.focus();
+    }
+  }
+
+  dispose() {
+    this.session.document?.close?.();
+    this.#input?.dispose();
+    this.#editor?.dispose();
+    this.#element.remove();
+  }
+
+  #drawTranscript() {
+    const { entries, running, page } = this.session;
+    const log = this.#log;
+    const last = entries.at(-1)?.number ?? 0;
+    // Follow the output, unless the user has scrolled up.
+    const follows =
+      this.#isTouch &&
+      (last !== this.#lastEntry || log.scrollHeight - log.scrollTop - log.clientHeight < NEAR_END);
+    const isAnnounced = !running.some(isFullScreen) && (this.#isTouch || !page.terminal.hasScreenReader);
+    render(log, transcript.trees(entries, Boolean(this.#isTouch), isAnnounced));
+    if (follows) log.scrollTop = log.scrollHeight;
+    this.#lastEntry = last;
+  }
+
+  /** @param {boolean} isTouch */
+  async #chooseInput(isTouch) {
+    if (isTouch === this.#isTouch) return;
+    this.#isTouch = isTouch;
+    this.#input?.dispose();
+    this.#input = null;
+    this.#element.classList.toggle('is-touch', isTouch);
+    this.#log.classList.toggle('visually-hidden', !isTouch);
+    if (isTouch) this.#log.tabIndex = 0;
+    else this.#log.removeAttribute('tabindex');
+    const place = this.#inputPlace;
+    render(place, isTouch ? [] : [t('Loading.')]);
+    if (isTouch) return void (this.#input = new TouchInput(this.session, place));
+    const { fontSize, fontFamily } = getComputedStyle(place);
+    // xterm.js measures the letters once, so it needs the font first.
+    const font = document.fonts.load(`${fontSize} ${fontFamily}`).catch(() => {});
+    const [{ Screen }] = await Promise.all([import('./screen.js'), font]);
+    if (this.#isTouch || this.#input) return;
+    if (place.checkVisibility()) {
+      render(place, []);
+      this.#input = new Screen(this.session, place);
+    } else this.#isTouch = null; // try again when it is shown
+    if (this.#input) this.session.page.redraw();
+  }
+
+  /** @param {Document | null} opened */
+  async #openEditor(opened) {
+    this.#document = opened;
+    this.#editor?.dispose();
+    this.#editor = null;
+    if (!opened) return;
+    const { Editor } = await import('../editor/index.js');
+    if (this.#document === opened) this.#editor = new Editor(this.session.page, this.#editorPlace, opened);
+    this.session.page.redraw();
+  }
+}

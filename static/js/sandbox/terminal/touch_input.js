@@ -1,0 +1,122 @@
+/**
+ * The command line on phones and tablets: a text field, because their keyboards do not work well with a
+ * terminal, and buttons for the keys that they lack.
+ */
+import { t } from '../i18n.js';
+import { render } from '../stage/svg.js';
+import { tag } from '../stage/tag.js';
+import { LineEditor } from './line_editor.js';
+import { history } from './session.js';
+import { completionOf, lastWord } from './syntax.js';
+
+/** @import { Session } from './session.js' */
+
+export class TouchInput {
+  #recalled = new LineEditor(history);
+  /** What the last word can become. */
+  #words = /** @type {string[]} */ ([]);
+  #listening = new AbortController();
+  #session;
+  #place;
+
+  /**
+   * @param {Session} session
+   * @param {HTMLElement} place
+   */
+  constructor(session, place) {
+    const { signal } = this.#listening;
+    this.#session = session;
+    this.#place = place;
+    place.addEventListener('keydown', (event) => this.#onKey(event), { signal });
+    place.addEventListener('click', (event) => this.#onClick(event), { signal });
+  }
+
+  get #field() {
+    return /** @type {HTMLTextAreaElement} */ (this.#place.querySelector('textarea'));
+  }
+
+  focus() {
+    this.#field?.focus();
+  }
+
+  dispose() {
+    this.#listening.abort();
+  }
+
+  update() {
+    const session = this.#session;
+    const { draft, refusal } = session;
+    render(this.#place, refusal ? [tag('p', { class: 'empty' }, refusal)] : this.#trees());
+    session.draft = null;
+    if (!draft || refusal) return;
+    this.#field.value = draft.text;
+    this.#field.setSelectionRange(draft.cursor, draft.cursor + draft.selected);
+  }
+
+  #trees() {
+    const { prompt, hint, running, isRemote } = this.#session;
+    const key = (name, label, text, disabled = false) =>
+      tag('button', { key: name, type: 'button', 'data-key': name, 'aria-label': label, disabled }, text);
+    return [
+      tag(
+        'div',
+        { class: 'line' },
+        tag('span', null, isRemote ? prompt : '$'),
+        tag('textarea', {
+          rows: 1,
+          enterkeyhint: 'send',
+          'aria-label': t('kubectl command'),
+          autocomplete: 'off',
+          autocapitalize: 'off',
+          spellcheck: 'false',
+          placeholder: running.length && !this.#session.page.playback.playhead.paused ? '' : hint,
+        }),
+      ),
+      tag(
+        'div',
+        { class: 'touch-keys' },
+        key('up', t('Earlier command'), '↑', history.length === 0),
+        key('tab', t('Complete the word (Tab)'), 'Tab'),
+        running.length > 0 && key('stop', t('Stop {line}', { line: running[0].line }), t('Stop')),
+        this.#words.map((word) =>
+          tag('button', { key: `:${word}`, type: 'button', 'data-word': word }, word),
+        ),
+      ),
+    ];
+  }
+
+  /** @param {KeyboardEvent} event */
+  #onKey(event) {
+    const field = this.#field;
+    if (event.target !== field || event.key !== 'Enter' || event.shiftKey || event.isComposing) return;
+    event.preventDefault();
+    this.#session.enter(field.value);
+    field.value = '';
+    this.#words = [];
+    this.#recalled.reset();
+  }
+
+  /** @param {MouseEvent} event */
+  async #onClick(event) {
+    const { key, word } = /** @type {HTMLElement} */ (event.target).dataset;
+    if (key === 'stop') return this.#session.interrupt();
+    if (!key && !word) return;
+    const field = this.#field;
+    const before = field.value.slice(0, field.selectionStart);
+    const write = (text) => field.setRangeText(text, field.selectionStart, field.selectionEnd, 'end');
+    field.focus();
+    this.#words = [];
+    if (word) write(`${word.slice(lastWord(before).length)} `);
+    else if (key === 'up') {
+      this.#recalled.up();
+      field.value = this.#recalled.text;
+    } else if (!before.trim()) write('kubectl ');
+    else {
+      const words = await this.#session.complete(before);
+      if (field.value.slice(0, field.selectionStart) !== before) return;
+      write(completionOf(before, words));
+      this.#words = words.length > 1 ? words : [];
+    }
+    this.update();
+  }
+}

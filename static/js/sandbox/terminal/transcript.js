@@ -1,0 +1,57 @@
+/** Commands and their output as HTML. Screen readers read it, and touch screens show it. Pure. */
+import { t } from '../i18n.js';
+import { PROMPT } from '../state/terminal.js';
+import { tag } from '../stage/tag.js';
+import { outputOf, withoutEscapes } from './output.js';
+
+/** @import { Entry } from '../state/terminal.js' */
+
+// A table keeps its columns below each other, and scrolls. The fields of `describe` and a table that ends
+// with a message wrap like all other output, because the ends of their lines matter most.
+const COLUMNS = /^(?!\S+:|.*MESSAGE\s*\n).*\S {3,}\S/;
+
+/** The tree of each command, which is made again only when its text changes. */
+const drawn = /** @type {WeakMap<Entry, {text: string | null, isShown: boolean, tree: any}>} */ (
+  new WeakMap()
+);
+
+/**
+ * @param {Entry[]} entries
+ * @param {boolean} isShown Whether it is visible.
+ * @param {boolean} isAnnounced Whether screen readers say what is added.
+ */
+export const trees = (entries, isShown, isAnnounced) => [
+  tag(
+    'div',
+    {
+      class: 'printed',
+      role: 'log',
+      'aria-label': t('kubectl output'),
+      'aria-live': isAnnounced ? null : 'off',
+    },
+    entries.map((entry) => {
+      const { text } = entry;
+      if (drawn.get(entry)?.text !== text || drawn.get(entry)?.isShown !== isShown)
+        drawn.set(entry, { text, isShown, tree: entryTree(entry, isShown) });
+      return drawn.get(entry)?.tree;
+    }),
+  ),
+];
+
+/**
+ * @param {Entry} entry
+ * @param {boolean} isShown
+ */
+function entryTree(entry, isShown) {
+  const output = entry.text === null ? '…' : withoutEscapes(outputOf(entry));
+  return tag(
+    'pre',
+    {
+      key: entry.number,
+      lang: 'en',
+      ...(isShown && COLUMNS.test(output) && { class: 'columns', tabindex: 0 }),
+    },
+    tag('b', null, `${entry.prompt === PROMPT ? '$' : entry.prompt} ${entry.shown ?? entry.line}`),
+    output !== '' && `\n${output}`,
+  );
+}

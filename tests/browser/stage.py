@@ -93,8 +93,8 @@ class Stage:
         """Show a tab of the panel, such as "events". In a lesson, open the panel first."""
         tab = self.root.locator(f"[data-tab='{name}']")
         if not self.root.locator("[data-part='panel']").is_visible():
-            self.press("terminal")
-            expect(self.prompt).to_be_focused()
+            self.press("details")
+            expect(self.root.locator("[data-part='panel']")).to_be_visible()
         if tab.get_attribute("aria-pressed") != "true":
             self.press(f"tab:{name}")
         expect(tab).to_have_attribute("aria-pressed", "true")

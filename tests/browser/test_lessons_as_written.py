@@ -130,7 +130,7 @@ def the_front_door(reader: Reader) -> None:
         "Unable to connect"
     )
     reader.go_on_until("30 s without an API server.")
-    reader.stage.press("details")
+    reader.stage.open_tab("because")
     expect(reader.stage.metric("writable")).to_have_text("no")
     expect(reader.stage.metric("success")).to_have_text("100 %")
     reader.stage.heal("cp-1", "api-server")

@@ -96,7 +96,7 @@ def prints_of(moment: Moment) -> dict[int, bytes]:
 
 
 def answers(ask: Callable[[str], Answer], tables: Tables, of: str | None) -> Iterator[tuple[str, Answer]]:
-    """Yield (reference, answer) of the Because panel for `of`, for everything else that can be selected, and
+    """Yield (reference, answer) of the Why? tab for `of`, for everything else that can be selected, and
     for each change in an answer. The most useful ones come first, at most MOMENT_ANSWERS_MAX."""
     waiting = [of] if of else []
     waiting += [f"{table}/{key}" for table in ASKABLE for key in tables.get(table, {})]

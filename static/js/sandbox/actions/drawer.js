@@ -15,6 +15,7 @@ export const drawerActions = {
     else openTab(page, name);
   },
   drawer: ({ root }, size) => root.classList.toggle('raised', size === 'large'),
+  'close-panel': closePanel,
   details: (page) => (page.drawer.isOpen ? closePanel(page) : openTab(page, 'because')),
   'unfold-timers'(page) {
     page.timers = { isExpanded: !page.timers.isExpanded, routine: null, requestedAt: 0, at: -1 };

@@ -60,7 +60,7 @@ export function trees(page, isLarge) {
     isLarge
       ? iconButton('size', 'drawer:small', t('Shrink'), Minimize2)
       : iconButton('size', 'drawer:large', t('Enlarge'), Maximize2),
-    variant === 'lesson' && iconButton('close', 'details', t('Close the panel'), X),
+    variant === 'lesson' && iconButton('close', 'close-panel', t('Close the panel'), X),
   ];
 }
 

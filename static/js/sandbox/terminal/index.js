@@ -42,12 +42,14 @@ export class Terminals {
   }
 
   /**
-   * Run a command from a lesson's text. One that is incomplete is written at the prompt instead.
+   * Run a command from a lesson's text. It is only written at the prompt if it is incomplete, or if it
+   * would close a prediction that is still open.
    *
    * @param {string} text
    */
   run(text) {
-    const { terminal } = this.#page;
+    const { terminal, root, incidentAt } = this.#page;
+    const isPredicting = root.dataset.step === '1' && incidentAt === null;
     const isTaken = ({ document, isRemote, running }) => document || isRemote || running.some(isFullScreen);
     const free = [terminal.current, ...terminal.tabs].find((tab) => !isTaken(this.#paneOf(tab).session));
     if (free) terminal.current = free;
@@ -55,7 +57,7 @@ export class Terminals {
     const { session } = this.#paneOf(terminal.current);
     const blank = PLACEHOLDER.exec(text);
     if (blank) session.draft = { text, cursor: blank.index, selected: blank[0].length };
-    else if (text.split(/\s+/).length < 3 || isTaken(session))
+    else if (text.split(/\s+/).length < 3 || isPredicting || isTaken(session))
       session.draft = { text: `${text} `, cursor: text.length + 1, selected: 0 };
     else session.enter(text);
   }

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe, test } from 'node:test';
 
 import { rows } from '../../static/js/sandbox/compare/numbers.js';
-import { commandsIn } from '../../static/js/sandbox/panels/command_line.js';
+import { commandsIn } from '../../static/js/sandbox/terminal/syntax.js';
 import * as counter from '../../static/js/sandbox/panels/counter.js';
 import * as faultmenu from '../../static/js/sandbox/panels/faultmenu.js';
 import { lineOfError } from '../../static/js/sandbox/editor/error_lines.js';

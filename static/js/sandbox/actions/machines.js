@@ -5,7 +5,7 @@ import { closeMenu, focus } from './fault_menu.js';
 import { approach, approachAfterCommand } from './playback.js';
 import { select } from './selection.js';
 import { send } from './send.js';
-import { runCommand } from './terminal.js';
+import { runCommand } from './commands.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */

@@ -32,9 +32,6 @@ import { theme } from './theme.js';
 const VIM = 'k8sarch-vim';
 const TAB_LEAVES = 2000; // milliseconds after Escape
 
-/** @type {WeakMap<EditorView, Editor>} */
-export const editors = new WeakMap();
-
 export class Editor {
   #page;
   #document;
@@ -67,7 +64,6 @@ export class Editor {
     // In a shadow root CodeMirror uses constructed style sheets, which the content security policy allows.
     const root = this.#host.attachShadow({ mode: 'open' });
     this.#view = new EditorView({ doc: edited.text, root, parent: root, extensions: this.#extensions() });
-    editors.set(this.#view, this);
     const onKey = ({ key }) => key === 'Escape' && this.#view.setTabFocusMode(TAB_LEAVES);
     this.#host.addEventListener('keydown', onKey, { capture: true });
     // Outside the shadow root these keys seem to come from a <div>, and would count as shortcuts.
@@ -197,7 +193,7 @@ export class Editor {
   async #useVim(isOn) {
     this.#hasVim = isOn;
     this.#draw();
-    const keys = isOn ? (await import('./vim.js')).keys() : [];
+    const keys = isOn ? (await import('./vim.js')).keys(this.#view, this) : [];
     if (isOn === this.#hasVim) this.#view.dispatch({ effects: this.#vimKeys.reconfigure(keys) });
   }
 

@@ -1,5 +1,5 @@
 /** The Editor tab: a manifest that the browser keeps, and that a button applies. */
-import { applyManifest } from '../actions/terminal.js';
+import { applyManifest } from '../actions/commands.js';
 import { t } from '../i18n.js';
 import { readStored, store } from '../state/storage.js';
 import { Editor } from './index.js';

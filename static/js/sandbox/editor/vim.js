@@ -1,7 +1,11 @@
 /** Vim's keys, with the commands that save and quit. Loaded when they are switched on. */
 import { Vim, vim } from '@replit/codemirror-vim';
-import { editors } from './index.js';
 
+/** @import { EditorView } from '@codemirror/view' */
+/** @import { Editor } from './index.js' */
+
+/** @type {WeakMap<EditorView, Editor>} */
+const editors = new WeakMap();
 const editorOf = (cm) => editors.get(cm.cm6);
 const saveAndClose = (cm) => void editorOf(cm)?.saveAndClose();
 
@@ -11,4 +15,11 @@ Vim.defineEx('xit', 'x', saveAndClose);
 Vim.defineEx('quit', 'q', (cm, { argString }) => editorOf(cm)?.close(argString?.trim() === '!'));
 Vim.map('ZZ', ':x<CR>', 'normal');
 
-export const keys = () => vim({ status: true });
+/**
+ * @param {EditorView} view
+ * @param {Editor} editor
+ */
+export function keys(view, editor) {
+  editors.set(view, editor);
+  return vim({ status: true });
+}

@@ -3,7 +3,7 @@
  * history, pasted commands that wait for their turn, a shell in a container or on a machine, and the editor.
  */
 import { mayContinue } from '../actions/playback.js';
-import { runCommand } from '../actions/terminal.js';
+import { runCommand } from '../actions/commands.js';
 import { ask } from '../connection/ask.js';
 import { t } from '../i18n.js';
 import { readStored, store } from '../state/storage.js';

@@ -1,0 +1,63 @@
+/** Sends commands and manifests, and enters them in the terminal. */
+import { PROMPT } from '../state/terminal.js';
+import { approachAfterCommand } from './playback.js';
+import { trySend, unsentText } from './send.js';
+
+/** @import { Page } from '../state/page.js' */
+/** @import { Entry } from '../state/terminal.js' */
+
+/**
+ * Run one command.
+ *
+ * @param {Page} page
+ * @param {string} typed
+ * @param {Partial<Pick<Entry, 'tab' | 'prompt' | 'shown'>> & {movesClock?: boolean}} [options] How it is
+ *   shown, and whether a lesson goes on to its next turning point if the command can change something.
+ */
+export function runCommand(page, typed, { movesClock = true, ...appearance } = {}) {
+  // Phones turn two hyphens into a dash.
+  const line = typed
+    .replace(/^k(?=\s|$)/, 'kubectl')
+    .replace(/^.*/, (first) => first.replace(/(?<=\s)[—–](?=[a-z])/g, '--'));
+  const entry = sendCommand(page, { do: 'kubectl', id: newId(), line }, { line, ...appearance });
+  const command = line.replace(/(^|\s)(-n|--namespace|--as)(=|\s+)?\S+/g, '').trim();
+  const isReadOnly = page.terminal.readOnlyVerbs.some((verb) =>
+    new RegExp(`^(kubectl\\s+)?${verb}\\b`).test(command),
+  );
+  if (!entry.isDone && !isReadOnly && movesClock) approachAfterCommand(page, entry.id);
+  return entry;
+}
+
+/**
+ * @param {Page} page
+ * @param {string} manifest
+ */
+export function applyManifest(page, manifest) {
+  const entry = sendCommand(page, { do: 'apply', id: newId(), manifest }, { line: 'kubectl apply -f -' });
+  if (!entry.isDone) approachAfterCommand(page, entry.id);
+  return entry;
+}
+
+const newId = () => Math.random().toString(36).slice(2, 14);
+
+/**
+ * Send a command, and show it in the terminal. If it cannot be sent, its entry is done and says why.
+ *
+ * @param {Page} page
+ * @param {{do: 'kubectl', id: string, line: string} | {do: 'apply', id: string, manifest: string}} request
+ *   The keys must be in this order; see the protocol.
+ * @param {Pick<Entry, 'line'> & Partial<Entry>} appearance
+ */
+function sendCommand(page, request, appearance) {
+  const isSent = trySend(page, request);
+  page.redraw();
+  return page.terminal.add({
+    id: request.id,
+    tab: page.terminal.current,
+    prompt: PROMPT,
+    text: isSent ? null : unsentText(page),
+    isDone: !isSent,
+    since: performance.now(),
+    ...appearance,
+  });
+}

@@ -8,7 +8,7 @@ import { block, duration, line, result, SOFT, TONED, toned } from './marks.js';
 /** Steps side by side: [title, note, state]. The state is done, now, later or skipped. */
 function stepRow(canvas, box, y, steps) {
   const width = box.width / steps.length;
-  const middle = { anchor: 'middle', width: width + 8 }; // long and short titles alternate
+  const middle = { anchor: 'middle', width: width - 1 };
   return steps.map(([title, note, state], index) => {
     const x = box.x + width * (index + 0.5);
     const shape = { now: LoaderCircle, later: Circle, skipped: Minus }[state];
@@ -73,9 +73,9 @@ export function shutdown(canvas, box, { shutdown: row, container, now, tone }) {
   const steps = [
     [row.evicted ? t('evicted') : t('deleted'), '', 'done'],
     ['preStop', hook ? '' : t('none'), hook ? stateOf(signalled !== null, begun !== null) : 'skipped'],
-    ['SIGTERM', after(signalled), stateOf(signalled !== null, !hook)],
+    [['SIGTERM', 'TERM'], after(signalled), stateOf(signalled !== null, !hook)],
     [t('exit'), after(exited), isKilled ? 'skipped' : stateOf(hasEnded, signalled !== null)],
-    ['SIGKILL', isKilled ? after(exited) : deadline, stateOf(isKilled, false)],
+    [['SIGKILL', 'KILL'], isKilled ? after(exited) : deadline, stateOf(isKilled, false)],
   ];
   const left = box.x + 74;
   const width = box.width - 84;

@@ -1,5 +1,5 @@
 /** The CPU or the memory of a node as a bin, in which each pod is as large as its request. */
-import { tag } from '../../stage/tag.js';
+import { classes, tag } from '../../stage/tag.js';
 import { widthOf } from '../kit/canvas.js';
 import { amountOf } from './model.js';
 
@@ -75,9 +75,14 @@ export function drawBin(canvas, model, node, resource, box) {
     );
   };
   const rim = isUpright ? `M-3 0H${box.width + 3}` : `M${box.width} -3V${box.height + 3}`;
-  canvas.shape(`scheduler/bin/${node.name}/${resource}`, box, { className: 'bin' }, () => [
-    tag('rect', { key: 'bin', class: 'room', width: box.width, height: box.height, rx: 5 }),
-    ...blocks.map(block),
-    blocks.some((each) => each.tone === 'fail') && tag('path', { key: 'rim', class: 'rim', d: rim }),
-  ]);
+  canvas.shape(
+    `scheduler/bin/${node.name}/${resource}`,
+    box,
+    { className: classes('bin', node.theme) },
+    () => [
+      tag('rect', { key: 'bin', class: 'room', width: box.width, height: box.height, rx: 5 }),
+      ...blocks.map(block),
+      blocks.some((each) => each.tone === 'fail') && tag('path', { key: 'rim', class: 'rim', d: rim }),
+    ],
+  );
 }

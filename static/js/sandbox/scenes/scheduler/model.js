@@ -28,7 +28,9 @@ export function modelOf(input) {
       const freeOf = (resource) =>
         pods.reduce((free, [key]) => free - requestsOf(key)[resource], row?.[resource] ?? 0);
       const zone = rowOf(projection, 'machines', name)?.zone ?? '';
-      return { name, zone, pods, row, free: { cpu: freeOf('cpu'), memory: freeOf('memory') } };
+      // What lies on a machine without power needs the colours of the dark theme.
+      const theme = rowOf(projection, 'machines', name)?.power === false ? 'unpowered' : '';
+      return { name, zone, theme, pods, row, free: { cpu: freeOf('cpu'), memory: freeOf('memory') } };
     })
     .sort((one, other) => byName(one.zone, other.zone));
   const waiting = podsOn(projection, '');

@@ -67,7 +67,10 @@ function frame(canvas, { subject }, node, box, note = undefined) {
 
 /** A zone, with the number of its pods of the workload in question. */
 function drawZone(canvas, { nodes, subject, isInFocus }, zone, box) {
-  const app = subject?.pod.app ?? nodes.flatMap((node) => node.pods).find(([key]) => isInFocus(key))?.[1].app;
+  const isSpread = subject?.decision.rules?.some((rule) => rule.startsWith('maxSkew'));
+  const app = isSpread
+    ? subject.pod.app
+    : nodes.flatMap((node) => node.pods).find(([key]) => isInFocus(key))?.[1].app;
   const count = nodes
     .filter((node) => node.zone === zone)
     .flatMap((node) => node.pods)
@@ -99,19 +102,15 @@ function upright(canvas, model, node, room) {
     const all = amountOf(resource, node.row[resource]);
     const style = /** @type {const} */ ({ ...SOFT, anchor: 'middle', width: bin.width + 5 });
     drawBin(canvas, model, node, resource, bin);
-    canvas.shape(key, { x, y, width: 0, height: 0 }, { className: darkness(canvas, node) }, () => [
+    canvas.shape(key, { x, y, width: 0, height: 0 }, { className: node.theme }, () => [
       canvas.text(0, 0, NAMES[resource], { size: 12, bold: true, anchor: 'middle' }),
-      canvas.text(0, 16, [t('{free} free', { free }), free], style),
-      canvas.text(0, 31, t('of {all}', { all }), style),
+      canvas.text(0, 16, [t('{free} of {all}', { free, all }), free], style),
+      canvas.text(0, 31, t('free'), style),
     ]);
   });
   const list = { ...room, x: rightOf(room) - listWidth, width: listWidth };
   podGrid(canvas, node.name, node.pods, list, { isDimmed: model.isDimmed });
 }
-
-/** What lies on a machine without power needs the colours of the dark theme. */
-const darkness = (canvas, node) =>
-  canvas.input.projection.tables.machines?.[node.name]?.power === false ? 'unpowered' : '';
 
 function drawFlat(canvas, model, area, hasZones) {
   const { nodes } = model;
@@ -148,7 +147,7 @@ function drawFlat(canvas, model, area, hasZones) {
 function flatBin(canvas, model, node, resource, { x, y, width }) {
   const free = t('{free} free', { free: amountOf(resource, Math.max(node.free[resource], 0)) });
   const place = { x, y: y + 10, width: 0, height: 0 };
-  canvas.shape(`scheduler/${resource}/${node.name}`, place, { className: darkness(canvas, node) }, () => [
+  canvas.shape(`scheduler/${resource}/${node.name}`, place, { className: node.theme }, () => [
     canvas.text(0, 0, NAMES[resource], { size: 12, bold: true }),
     canvas.text(120, 0, free, { ...SOFT, anchor: 'end' }),
   ]);
@@ -175,6 +174,7 @@ function drawChips(canvas, model, node, { x, y, width }) {
     chip(canvas, `scheduler/chip/${node.name}/${index}`, [x, y + index * CHIP_STEP], wordings, {
       ...options,
       width,
+      className: node.theme,
     }),
   );
 }

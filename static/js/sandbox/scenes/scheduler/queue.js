@@ -7,7 +7,7 @@ import { grid } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
 import { component, machine } from '../kit/machines.js';
-import { pod, POD_HEIGHT_WITH_STATE, podGroup, suffixOf } from '../kit/pods.js';
+import { pod, POD_HEIGHT_WITH_STATE, podGroup } from '../kit/pods.js';
 import { card, chip } from '../kit/shapes.js';
 import { requestWords } from './model.js';
 
@@ -87,31 +87,41 @@ function outcomeOf({ projection }, { pod: row, decision }) {
     };
   if (decision.unschedulable) return { ...waits, tone: 'fail', icon: Ban, text: t('fits on no node') };
   if (schedulerOf(projection).works) return { ...waits, text: t('waits for a decision'), note: '' };
-  return { ...waits, text: t('has no scheduler'), note: t('Nobody chooses its node.') };
+  return { ...waits, text: t('waits for the scheduler'), note: t('Nobody chooses its node.') };
 }
 
 /** @type {(canvas: Canvas, model: Model, box: Box) => void} */
 export function drawSubject(canvas, { subject }, box) {
   if (!subject) {
-    const hint = [t('Select a pod to see why it got its node.')];
-    card(canvas, 'scheduler/hint', box, { layer: 'back', className: 'placeholder' }, () => [
-      canvas.text(
-        14,
-        box.height / 2 - 10,
-        t('The scheduler filters the nodes, then scores those that are left.'),
-        {
-          size: canvas.isPhone ? 12 : 13,
-          color: 'soft',
-          width: box.width - 20,
-        },
-      ),
-      canvas.text(14, box.height / 2 + 10, hint, SOFT),
-    ]);
+    // The rows have only the latest decisions. An older one is fetched by making its pod the focus.
+    const { selected } = canvas.input.viewer;
+    const act = selected?.startsWith('pods/') ? `scene:scheduler:${selected}` : undefined;
+    const hint = act
+      ? t('Show why the selected pod got its node')
+      : t('Select a pod to see why it got its node.');
+    card(
+      canvas,
+      'scheduler/hint',
+      box,
+      { layer: 'back', className: 'placeholder', tone: 'you', act, label: hint },
+      () => [
+        canvas.text(
+          14,
+          box.height / 2 - 10,
+          t('The scheduler filters the nodes, then scores those that are left.'),
+          {
+            color: 'soft',
+            width: box.width - 20,
+          },
+        ),
+        canvas.text(14, box.height / 2 + 10, hint, act ? { bold: true, color: 'tone' } : SOFT),
+      ],
+    );
     return;
   }
   const { key, pod: row, requests, decision } = subject;
   const outcome = outcomeOf(canvas.input, subject);
-  const name = `${row.app} ${suffixOf(key, row)}`.trim();
+  const name = key.slice(key.indexOf('/') + 1);
   const tolerated = (decision.tolerates ?? []).map((taint) => t('tolerates {taint}', { taint }));
   const rules = [...(decision.rules ?? []), ...tolerated];
   const [asked] = requestWords(requests);

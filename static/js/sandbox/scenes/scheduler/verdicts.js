@@ -52,7 +52,7 @@ export function verdictOf({ subject }, { name, free }) {
     const first = reason.split(', ')[0];
     const why = amounts
       ? [t('needs {asked}, {free} free', amounts), first]
-      : [FILTERS[plugin] ?? reason, first];
+      : [FILTERS[plugin] ?? t('too little was free')];
     const title = plugin === 'NodeResourcesFit' ? [first, t('Filtered out')] : [t('Filtered out')];
     return { tone: 'fail', icon: Ban, title, lines: [why, [t('filter {plugin}', { plugin }), plugin]] };
   }
@@ -85,15 +85,13 @@ export function drawVerdict(canvas, node, verdict, box) {
   card(canvas, `scheduler/verdict/${node.name}`, box, { tone: verdict.tone, className, radius: 10 }, () => [
     icon(verdict.icon, 10, 8, 16),
     canvas.text(32, 16, verdict.title, { size: 14, bold: true, color: 'tone', width: box.width - 40 }),
-    lines
-      .slice(0, box.height < 60 ? 1 : 2)
-      .map((line, index) =>
-        canvas.text(10, 35 + index * 17, line, {
-          size: 12,
-          color: index ? 'soft' : 'ink',
-          width: box.width - 16,
-        }),
-      ),
+    lines.slice(0, box.height < 60 ? 1 : 2).map((line, index) =>
+      canvas.text(10, 35 + index * 17, line, {
+        size: 12,
+        color: index ? 'soft' : 'ink',
+        width: box.width - 16,
+      }),
+    ),
   ]);
   canvas.describe(`${node.name}: ${joinLabel(verdict.title[0], ...lines.map((line) => line[0]))}.`);
 }

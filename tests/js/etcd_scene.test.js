@@ -1,0 +1,43 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { draw } from '../../static/js/sandbox/scenes/etcd/index.js';
+import { ringBoxes } from '../../static/js/sandbox/scenes/etcd/ring.js';
+import { overlaps, rightOf } from '../../static/js/sandbox/scenes/kit/boxes.js';
+import { HEALTHY } from './support.js';
+
+const drawWith = (tables, width = 960) =>
+  draw({ projection: HEALTHY, tables, focus: '', now: 40e6, width, height: 690, viewer: {} });
+const wordsOf = (drawing) => drawing.texts.map(({ text }) => text);
+
+test('members never overlap or leave their area', () => {
+  for (const width of [320, 480, 600, 1200])
+    for (const count of [1, 2, 3, 4, 5]) {
+      const boxes = ringBoxes({ x: 0, y: 0, width, height: 400 }, count);
+      boxes.forEach((box, index) => {
+        assert.ok(box.x >= 0 && rightOf(box) <= width);
+        assert.ok(!boxes.slice(0, index).some((other) => overlaps(box, other)), `${count} in ${width}`);
+      });
+    }
+});
+
+test('before its rows arrive, the scene has the members and the routes between them', () => {
+  for (const width of [340, 960]) {
+    const { places, routes } = drawWith(null, width);
+    assert.ok(places['components/cp-2/etcd'] && routes['cp-3/etcd>cp-1/etcd']);
+  }
+});
+
+test('a lone candidate shows its timer and its votes, and that nothing can be written', () => {
+  const candidate = {
+    role: 'candidate',
+    term: 2,
+    votes: ['cp-1'],
+    reaches: ['cp-1'],
+    timeout: 15e5,
+    due: 407e5,
+  };
+  const words = wordsOf(
+    drawWith({ members: { 'cp-1': candidate }, status: { etcd: { leader: '', connected: ['cp-1'] } } }),
+  );
+  for (const word of ['0.7 s', '1 of 2 votes', 'etcd has no majority']) assert.ok(words.includes(word), word);
+});

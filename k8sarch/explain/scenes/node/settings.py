@@ -91,7 +91,7 @@ def variables(subject: Subject, container: ContainerWorker, process: Process) ->
     own = {each["name"] for each in container.spec.get("env") or ()}  # these take precedence
     for each in (container.spec.get("envFrom") or ())[:READ_MAX]:
         for field, kind in (("configMapRef", CONFIG_MAP), ("secretRef", SECRET)):
-            source = (each.get(field) or {}).get("name")
+            source = (each.get(field) or {}).get("name", "")
             for key in islice(data_of(subject, kind, source) if source else (), READ_MAX):
                 name = each.get("prefix", "") + key
                 if name in values and name not in own:

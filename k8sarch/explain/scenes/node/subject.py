@@ -96,7 +96,7 @@ def subject_of(cluster: Cluster, focus: str, *, hides: bool) -> Subject:
             pattern = "/".join(pattern.split("/")[-2:]) + "-*"
         pods = [pod for pod in pods if matches(pattern, key_of(pod))] or pods
     urgency = Urgency(cluster.now, history, stored)
-    pod = max(pods, key=urgency.of, default={})
+    pod: Document = max(pods, key=urgency.of, default={})
     machine = pod["spec"]["nodeName"] if pod else next(iter(workers), "")
     subject = Subject(cluster, hides, history, machine, pod)
     subject.is_gone = bool(pod) and subject.uid not in stored and view.store() is not None

@@ -8,7 +8,7 @@ import { block, duration, line, result, SOFT, TONED, toned } from './marks.js';
 /** Steps side by side: [title, note, state]. The state is done, now, later or skipped. */
 function stepRow(canvas, box, y, steps) {
   const width = box.width / steps.length;
-  const middle = { anchor: 'middle', width: width - 1 };
+  const middle = { anchor: 'middle', width };
   return steps.map(([title, note, state], index) => {
     const x = box.x + width * (index + 0.5);
     const shape = { now: LoaderCircle, later: Circle, skipped: Minus }[state];
@@ -33,7 +33,7 @@ export function start(canvas, box, { pod, container, hasKubelet, hasRuntime }) {
   const done = [true, pod.accepted && pod.mounted, pod.sandbox, hasImage, false];
   const titles = [
     t('bound'),
-    pod.volumes.length ? t('volumes') : t('accepted'),
+    pod.volumes.length ? t('volumes') : 'kubelet',
     t('sandbox'),
     t('image'),
     t('start'),

@@ -22,7 +22,8 @@ from .messages import Request
 from .rbac import Asked, rules_for
 from .stages import stage_of
 
-PEOPLE = ("workstation/kubectl", "workstation/api-client")
+KUBECTL = "workstation/kubectl"
+PEOPLE = (KUBECTL, "workstation/api-client")
 TEXT_MAX, MESSAGE_MAX = 100, 400  # characters
 CHANGES_MAX = 4
 SEARCH_COST_MAX = 5_000
@@ -89,7 +90,9 @@ class Audit:
     def admitted(self, request: Request, client: str, changes: list[Any], webhooks: dict[str, str]) -> None:
         """Admission has run. `changes`: plugin, the document before it, and the one after it."""
         if entry := self.open.get((client, request.id)):
-            found = [(plugin, next(differences(old, new), "")) for plugin, old, new in changes]
+            found = [
+                (plugin, min(differences(old, new), key=len, default="")) for plugin, old, new in changes
+            ]
             entry.changes = tuple((plugin, path[:TEXT_MAX]) for plugin, path in found if path)[:CHANGES_MAX]
             entry.webhooks = tuple(key.rpartition("/")[2] for key in webhooks)[:CHANGES_MAX]
 
@@ -127,7 +130,9 @@ def entry_for(world: World, request: Request, client: str, server: str) -> Entry
     texts = (request.agent, request.verb, resource, request.namespace, request.name)
     agent, verb, resource, namespace, name = (str(text or "")[:TEXT_MAX] for text in texts)
     credential = "token" if request.options.get("token") else "certificate"
-    impersonates = "impersonateUser" in request.options
+    # For --as, the kubectl of the terminal sends the name of the other user.
+    is_other = client == KUBECTL and credential != "token" and request.user != "kubernetes-admin"
+    impersonates = is_other or "impersonateUser" in request.options
     command = world.traces.command if client in PEOPLE else 0
     what = verb, resource, namespace, name
     return Entry(

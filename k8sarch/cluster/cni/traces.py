@@ -35,4 +35,5 @@ class Trace(NamedTuple):
     endpoints: tuple[Endpoint, ...] = ()  # those in the rule at that time
     ip: str = ""  # the address that the packets were sent to
     port: int = 0
+    ingress: str = ""  # the host and path for which the client, an ingress controller, passed it on
     status: int = 0  # of HTTP

@@ -19,7 +19,7 @@ from typing import TYPE_CHECKING, cast
 
 from ..api.yaml_documents import NotYaml, documents_in_yaml
 from ..cni.address_plan import machine_of
-from ..cni.connections import REFUSED, connect
+from ..cni.connections import REFUSED, connection_of, follow
 from ..kernel.clock import Instant, minutes, ms
 from ..kernel.cost import (
     BYTES_PER_UNIT,
@@ -44,6 +44,7 @@ from ..runtime.shell.parser import parse
 from ..runtime.shell.task import Pipe, Task
 from ..runtime.shell.tasks import PATH, TOO_EXPENSIVE, Tasks
 from ..runtime.shell.words import SyntaxFault
+from ..runtime.surroundings import with_reply
 from .host import Host
 from .ipmitool import ipmitool
 from .local_port import LOCALHOST, LocalRequest
@@ -288,13 +289,16 @@ class Workstation(Host):
             return asked.reply
         if not IPV4.fullmatch(host):
             return HttpResponse(error=UNKNOWN_HOST)
-        reached = connect(kubectl, self.ip, host, port)
+        trace = follow(kubectl, self.ip, host, port)._replace(at=kubectl.now)
+        reached = connection_of(trace)
         if reached.error:
+            kubectl.world.traces.typed = trace
             return HttpResponse(error=reached.error, address=host, took=ms(1))
         containers = kubectl.world.machines[machine_of(reached.ip)].component("containers", Containers)
         reply = containers.programs.respond(
             reached.ip, reached.port, self.ip, request.path, request.named or host
         )
+        kubectl.world.traces.typed = reply.onward or with_reply(trace, reply)
         return reply._replace(address=host)
 
 

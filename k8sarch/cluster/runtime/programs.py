@@ -16,10 +16,10 @@ from typing import TYPE_CHECKING
 
 from ..api.resources.ingress import CONTROLLERS
 from ..cni.address_plan import machine_of
-from ..cni.connections import REFUSED, TIMED_OUT, connect
+from ..cni.connections import REFUSED, TIMED_OUT, follow
 from ..cni.dataplane import dataplane_of
 from ..cni.ingresses import backend_for
-from ..cni.names import LOOKUP_TIMEOUT
+from ..cni.names import LOOKUP_TIMEOUT, NAME_MAX
 from ..kernel.clock import FOREVER, Instant, ms, seconds
 from ..kernel.cost import Cost, charge, meter
 from .container_config import ContainerConfig, Mount
@@ -39,13 +39,14 @@ from .shell.credit import BETWEEN_SLICES, SLICE_COST, Credit, Processor
 from .shell.files import VOLUME_BYTES_MAX, Files, Place, Space, Volume
 from .shell.task import Command, Input, Pipe, Sink
 from .shell.tasks import Tasks
-from .surroundings import Surroundings, has_command
+from .surroundings import Surroundings, has_command, with_reply
 
 if TYPE_CHECKING:
     from .containers import Containers, Process, Sandbox
 
 
 PASSED_ON = "passed on"  # replaces the host in requests of an ingress controller, which prevents a loop
+UNAVAILABLE = HttpResponse(503, "503 Service Temporarily Unavailable")
 START_TIME = ms(20)  # until a new process executes its first instruction
 EXEC_TIME_MAX = seconds(3_600)
 EXEC_PAUSES_MAX = 300
@@ -466,11 +467,15 @@ class Programs:
         service = node.services.get(f"{namespace}/{target['name']}")
         port = None if service is None else service.port(target["port"])
         if service is not None and port is not None:
-            reached = connect(self.containers, ip, service.cluster_ip, port)
-            if not reached.error:
-                reply = self.ask_pod(reached.ip, reached.port, ip, path, PASSED_ON)
-                return HttpResponse(502, "502 Bad Gateway") if reply.error else reply
-        return HttpResponse(503, "503 Service Temporarily Unavailable")
+            trace = follow(self.containers, ip, service.cluster_ip, port)
+            pod, asked = self.containers.by_ip[ip].pod, f"{host}{path}"[:NAME_MAX]
+            trace = trace._replace(at=self.containers.now, client=pod, source=ip, ingress=asked)
+            if trace.fault:
+                return UNAVAILABLE._replace(onward=trace)
+            reply = self.ask_pod(trace.ip, trace.port, ip, path, PASSED_ON)
+            trace = with_reply(trace, reply)
+            return (HttpResponse(502, "502 Bad Gateway") if reply.error else reply)._replace(onward=trace)
+        return UNAVAILABLE
 
     def listens(self, sandbox: Sandbox, process: Process, port: int) -> bool:
         """Return whether a server listens on a port. Its ports are those of its image, and all numbers in its

@@ -94,6 +94,13 @@ def has_command(image: Image, name: str, packages: Iterable[str] = ()) -> bool:
     return any(name in TOOLS[group] if group in TOOLS else name == group for group in groups)
 
 
+def with_reply(trace: Trace, reply: HttpResponse) -> Trace:
+    """Complete the path of a request that has reached the node of its pod."""
+    if reply.error:
+        return trace._replace(fault="refused" if reply.error == REFUSED else "no_pod")
+    return trace._replace(status=reply.status)
+
+
 class Surroundings:
     """The container and its network, as its commands see them."""
 
@@ -309,9 +316,8 @@ class Surroundings:
         named, content = request.named or host, request.content
         programs = self.containers.programs
         reply = programs.ask_pod(reached.ip, reached.port, self.ip, path, named, content)
-        if reply.error:
-            trace = trace._replace(fault="refused" if reply.error == REFUSED else "no_pod")
-        self.keep_trace(trace._replace(status=reply.status), host, full)
+        self.keep_trace(with_reply(trace, reply), host, full)
+        self.process.trace = reply.onward or self.process.trace
         return reply._replace(address=address)
 
     def keep_trace(self, trace: Trace, host: str, full: str) -> None:

@@ -13,7 +13,7 @@ from k8sarch.cluster.api.document import Document, key_of
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.cni.address_plan import DNS_SERVER, POD_PREFIX, machine_of, node_address
 from k8sarch.cluster.cni.dataplane import Dataplane
-from k8sarch.cluster.cni.names import DNS_SERVICE
+from k8sarch.cluster.cni.names import DNS_SERVICE, DOMAIN
 from k8sarch.cluster.cni.packets import Endpoint
 from k8sarch.cluster.cni.routes import is_silent
 from k8sarch.cluster.cni.traces import Fault, Trace
@@ -21,7 +21,7 @@ from k8sarch.cluster.kernel.clock import seconds
 from k8sarch.cluster.kernel.cost import TooExpensive, budget, unmetered
 from k8sarch.cluster.outside.users import Users
 from k8sarch.cluster.proxy.rules import endpoints_of, has_rules, services_of
-from k8sarch.cluster.runtime.containers import Containers
+from k8sarch.cluster.runtime.containers import NAMES_KEPT, Containers
 from k8sarch.explain.scenes.rows import Row, Tables
 from k8sarch.explain.view import ClusterView
 
@@ -31,6 +31,7 @@ TYPED_SHOWN = seconds(15)  # unless a failing visitor follows, a person's reques
 TYPED_KEPT = seconds(60)
 FAILURE_SHOWN = seconds(1)  # after its cause has gone
 POLICY_COST_MAX = 10_000
+NO_CLIENT = Trace()
 
 
 def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
@@ -78,8 +79,12 @@ class Network:
             return (not services or trace.service in services) and node in ("", trace.node)
 
         now, typed = self.world.now, self.world.traces.typed
-        failed = [each for each in self.world.traces.failed if fits(each) and self.is_current(each)]
-        if typed and fits(typed):
+        failed = [
+            each
+            for each in self.world.traces.failed
+            if each.node in self.nodes and fits(each) and self.is_current(each)
+        ]
+        if typed and typed.node in self.nodes and fits(typed):
             is_outdated = bool(failed) and failed[-1].at > typed.at + TYPED_SHOWN
             is_last = self.world.traces.command == 0 or self.last_command_at() <= typed.at
             if not is_outdated and is_last and now - typed.at < TYPED_KEPT:
@@ -88,10 +93,35 @@ class Network:
             # Of many failures, always the same path, so that the picture does not flicker.
             alike = [each for each in failed if each.fault == failed[-1].fault]
             return "visitor", min(reversed(alike), key=lambda each: (each.node, each.ip))
+        if not services and not node and (call := self.call_by_name()):
+            return "example", call
         own = [key for key in self.services if not key.startswith("kube-system/")]
         visited = [self.visited] if self.visited in self.services else []
         service = next(iter(services or visited or own), "")
         return "example", self.example(service, node) if service and self.nodes else Trace()
+
+    def call_by_name(self) -> Trace | None:
+        """In a cluster with DNS servers, return the path from a visited pod to the Service that it calls."""
+        if self.hides or DNS_SERVICE not in self.services:
+            return None
+        for ip, pod in self.wanted(self.visited)[:1]:
+            containers = self.world.process_as(f"{host_of(ip)}/containers", Containers)
+            process = containers.by_ip[ip].server() if containers and ip in containers.by_ip else None
+            name, namespace = process.image.calls if process else "", pod.partition("/")[0]
+            if process and f"{namespace}/{name}" in self.services:
+                client = Trace(client=pod, source=ip, name=name, node=host_of(ip))
+                lookup = client._replace(fault="no_dns")
+                if self.is_dns_silent(lookup):  # then the program uses the address that it remembers
+                    if self.world.now - process.looked_up_at > NAMES_KEPT:
+                        return lookup
+                else:
+                    client = client._replace(tried=(f"{name}.{namespace}.svc.{DOMAIN}",))
+                return self.example(f"{namespace}/{name}", client.node, client)
+        return None
+
+    def is_dns_silent(self, lookup: Trace) -> bool:
+        is_empty = DNS_SERVICE in self.services and not self.rule(lookup.node, DNS_SERVICE)
+        return is_empty or bool(self.policies(lookup))
 
     def last_command_at(self) -> int:
         change = self.world.journal.find(self.world.traces.command)
@@ -103,8 +133,7 @@ class Network:
         if self.hides or trace.fault in ("no_entry", "refused", "no_answer"):
             return age < 3 * FAILURE_SHOWN
         if trace.fault == "no_dns":
-            is_silent_dns = not self.rule(trace.node, DNS_SERVICE) or bool(self.policies(trace))
-            return age < FAILURE_SHOWN or is_silent_dns
+            return age < FAILURE_SHOWN or self.is_dns_silent(trace)
         is_in_rule = not trace.ip or any(each.ip == trace.ip for each in self.rule(trace.node, trace.service))
         if trace.fault == "no_endpoint":
             return not self.rule(trace.node, trace.service)
@@ -114,14 +143,16 @@ class Network:
             or (is_in_rule and age < FAILURE_SHOWN)
         )
 
-    def example(self, service: str, node: str) -> Trace:
+    def example(self, service: str, node: str, client: Trace = NO_CLIENT) -> Trace:
         """Return a path to a Service. It prefers outdated rules, and an endpoint that does not answer."""
         wanted = self.wanted(service)
         running = [name for name in self.nodes if self.hides or self.kernel(name)] or self.nodes
         node = node or next((name for name in running if self.rule(name, service) != wanted), running[0])
-        paths = [Trace(node=node, service=service, ip=each.ip) for each in self.rule(node, service)[:20]]
+        paths = [
+            client._replace(node=node, service=service, ip=each.ip) for each in self.rule(node, service)[:20]
+        ]
         paths = [each._replace(fault=self.fault_of(each)) for each in paths]
-        empty = Trace(
+        empty = client._replace(
             fault="no_endpoint" if self.hides or self.kernel(node) else "no_entry", node=node, service=service
         )
         return max(paths, key=lambda each: (bool(each.fault), host_of(each.ip) != node), default=empty)
@@ -161,6 +192,8 @@ class Network:
 
     def row(self, origin: str, trace: Trace) -> Row:
         service, fault = trace.service, trace.fault
+        if fault == "no_dns" and DNS_SERVICE in self.services and not self.rule(trace.node, DNS_SERVICE):
+            service = DNS_SERVICE  # its empty rule is the cause
         wanted, rule = self.wanted(service), self.rule(trace.node, service)
         if self.hides and fault in ("policy", "no_route", "no_pod"):
             fault = "no_answer"  # the client cannot tell them apart
@@ -175,10 +208,9 @@ class Network:
             "status": trace.status,
             "client": trace.client,
             "name": name,
+            "ingress": trace.ingress,
             "tried": list(trace.tried[:ENDPOINTS_SHOWN]),
-            "dns": [each.pod for each in self.wanted(DNS_SERVICE)[:2]]
-            if DNS_SERVICE in self.services
-            else None,
+            "has_dns_pods": DNS_SERVICE in self.services,
             "node": trace.node,
             "service": service,
             "cluster_ip": self.services.get(service, {}).get("spec", {}).get("clusterIP", ""),

@@ -11,6 +11,7 @@ from typing import NamedTuple
 from ....cni.address_plan import DNS_SERVER
 from ....cni.connections import REFUSED, TIMED_OUT
 from ....cni.names import LOOKUP_TIMEOUT
+from ....cni.traces import Trace
 from ....kernel.clock import Duration, ms, seconds
 from ....kernel.cost import (
     charge,
@@ -58,6 +59,7 @@ class HttpResponse(NamedTuple):
     error: str = ""
     address: str = ""
     took: Duration = 0
+    onward: Trace | None = None  # the path from an ingress controller to its backend
 
 
 UNKNOWN_HOST = "Unknown host"

@@ -45,7 +45,7 @@ export function stagesOf(request, access) {
   const action = `${request.verb} ${request.resource}`;
   const admitted = [
     ...request.changes.map(([name, path]) =>
-      t('{plugin} set {field}', { plugin: name, field: path.split('.').pop() }),
+      t('{plugin}: {field}', { plugin: name, field: path.split('.').pop() }),
     ),
     ...request.webhooks.map((name) => t('Asked the webhook {name}', { name })),
   ];
@@ -84,7 +84,10 @@ export function stagesOf(request, access) {
       name: t('Admission'),
       icon: ShieldCheck,
       question: t('Do policies allow it?'),
-      passed: [t('Admitted'), ...(admitted.length ? admitted : [t('without changes')])],
+      passed: [
+        request.changes.length ? t('Admitted and changed') : t('Admitted'),
+        ...(admitted.length ? admitted : [t('without changes')]),
+      ],
       refused: [plugin ?? t('Cannot be decoded'), t('refuses it')],
     },
     {

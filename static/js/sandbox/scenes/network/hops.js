@@ -6,6 +6,10 @@ import { t } from '../../i18n.js';
 /** @type {(key: string) => string} */
 export const nameOf = (key) => key.slice(key.indexOf('/') + 1);
 
+/** Whether the client gets no answer from DNS, but still knows the address. */
+export const isRemembered = (path) =>
+  path.origin === 'example' && path.name && !path.tried.length && path.fault !== 'no_dns';
+
 /**
  * The hops that a request passed. The last one says how it ended.
  *
@@ -24,7 +28,17 @@ export function hopsOf(path) {
   else if (fault === 'no_name') add('name', 'fail', t('No such name'), `${name} → NXDOMAIN`, 'NXDOMAIN');
   if (hops.at(-1)?.tone === 'fail') return hops;
   const address = path.cluster_ip || ip;
-  if (name) add('name', 'api-server', t('Name to address'), `${name} → ${address}`, `→ ${address}`);
+  if (path.ingress)
+    add(
+      'ingress',
+      'plain',
+      t('Ingress rule'),
+      `${path.ingress} → ${nameOf(path.service)}`,
+      `→ ${nameOf(path.service)}`,
+    );
+  if (isRemembered(path))
+    add('name', 'wait', t('Remembered address'), `${name} → ${address}`, `→ ${address}`);
+  else if (name) add('name', 'api-server', t('Name to address'), `${name} → ${address}`, `→ ${address}`);
   if (fault === 'no_endpoint') add('rule', 'fail', t('Connection refused'), t('no ready endpoint'));
   else if (!ip) add('rule', 'fail', t('No rule leads to a pod'), t('on {node}', { node }));
   if (!ip) return hops;

@@ -11,7 +11,7 @@ import { Canvas } from '../kit/canvas.js';
 import { MACHINE_HEADER, component, machine } from '../kit/machines.js';
 import { POD_HEIGHT, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
 import { arrow, marker, tile } from '../kit/shapes.js';
-import { hopsOf, nameOf, titleOf } from './hops.js';
+import { hopsOf, isRemembered, nameOf, titleOf } from './hops.js';
 import {
   drawDns,
   drawEndpoint,
@@ -42,7 +42,7 @@ export function draw(input) {
   const path = input.tables?.path?.shown;
   const heading = { size: 15, bold: true, width: area.width };
   if (!path) {
-    const text = input.tables ? t('There is no Service to send a request to.') : t('Loading the rules…');
+    const text = input.tables ? t('There is no Service to send a request to.') : t('Loading the rules');
     canvas.label('network/title', [area.x, area.y + 12], text, heading);
     canvas.describe(text);
     return canvas.finish(area.y + 30);
@@ -172,7 +172,7 @@ function drawLookup(canvas, path, place, source, numberOf) {
       ];
   const points = isBeside ? beside : [port(source.box, 'bottom').point, port(box, 'top').point];
   const isLost = path.fault === 'no_dns';
-  if (isBeside || !path.service)
+  if (!isRemembered(path) && (isBeside || isLost || !path.service))
     arrow(canvas, 'network/lookup', points, {
       tone: isLost ? 'fail' : 'api-server',
       dashed: isLost,

@@ -2,7 +2,7 @@
 import { Check, Globe, List, X } from 'lucide';
 import { t } from '../../i18n.js';
 import { tag } from '../../stage/tag.js';
-import { rowOf } from '../../state/projection.js';
+import { rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, grid } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
@@ -16,6 +16,7 @@ import { nameOf } from './hops.js';
 
 const ROW = 36; // px from one rule to the next
 const LINE = 19;
+const DNS_PODS = 'kube-system/coredns-';
 
 /**
  * The numbered hops, side by side or in rows. Returns where they end.
@@ -199,8 +200,12 @@ export function drawSlice(canvas, path, place) {
  */
 export function drawDns(canvas, path, place) {
   const tried = path.fault === 'no_dns' ? [] : path.tried;
-  const servers = path.dns ?? [];
-  const isDown = path.dns?.length === 0;
+  const pods = rowsOf(canvas.input.projection, 'pods').filter(([key]) => key.startsWith(DNS_PODS));
+  const servers = pods
+    .sort(([, one], [, other]) => Number(other.ready) - Number(one.ready))
+    .slice(0, 2)
+    .map(([key]) => key);
+  const isDown = path.has_dns_pods && !pods.some(([, row]) => row.ready);
   const box = {
     ...place,
     height: 44 + (servers.length ? POD_HEIGHT + 8 : isDown ? 26 : 0) + tried.length * LINE,
@@ -209,12 +214,14 @@ export function drawDns(canvas, path, place) {
   const options = {
     tone: isDown ? 'fail' : 'api-server',
     className: 'outlined',
-    aliases: isDown ? ['pods/kube-system/coredns-*'] : [],
+    aliases: isDown ? [`pods/${DNS_PODS}*`] : [],
   };
   card(canvas, 'network/dns', box, { ...options, layer: 'back' }, () => [
     icon(Globe, 12, 11, 17),
     canvas.text(36, 20, t('Cluster DNS'), { size: 14, bold: true }),
-    isDown && canvas.text(12, 48, t('No DNS server is ready'), { bold: true, color: 'fail' }),
+    isDown &&
+      !servers.length &&
+      canvas.text(12, 48, t('No DNS server is ready'), { bold: true, color: 'fail' }),
     ...tried.map((name, index) => {
       const exists = path.fault !== 'no_name' && index === tried.length - 1;
       const y = top + index * LINE;

@@ -1,0 +1,73 @@
+"""The request that the Network scene draws."""
+
+from k8sarch.explain.scenes import SCENES
+from k8sarch.sandbox.web.trial import Trial
+
+FREEZE = "fault freeze machine=worker-1 process=kube-proxy"
+DENY = """
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: deny, namespace: shop}
+spec: {podSelector: {matchLabels: {app: api}}, policyTypes: [Ingress]}
+"""
+INGRESS = [
+    "kubectl create deployment ingress --image=registry.k8s.io/ingress-nginx/controller:v1.11.0 -n shop",
+    "kubectl expose deployment ingress --port=80 -n shop",
+    "kubectl create ingress shop --rule=/*=web:80 -n shop",
+    "run 60s",
+]
+
+
+def trial_of(*lines: str) -> Trial:
+    return Trial({"seed": 7}, None, ["run 30s", *lines], {"deny.yaml": DENY})
+
+
+def path_of(trial: Trial, focus: str = "", *, hides: bool = False) -> dict:
+    return SCENES["network"](trial.sandbox.cluster, focus, hides=hides)["path"]["shown"]
+
+
+def curl(host: str) -> list[str]:
+    return [f"kubectl exec deploy/web -n shop -- curl -sS -m 1 http://{host}", "run 2s"]
+
+
+def test_healthy_shop_has_an_example_that_rests_whatever_the_focus():
+    trial = trial_of()
+    before = path_of(trial)
+    trial.play(["run 20s"])
+
+    assert (before["origin"], before["service"], before["fault"]) == ("example", "shop/web", "")
+    assert before == path_of(trial) == path_of(trial, "services/none") == path_of(trial, "machines/cp-1")
+    assert path_of(trial, "services/shop/d*")["service"] == "shop/db"
+
+
+def test_outdated_rule_leads_to_a_pod_that_is_gone_unless_that_is_hidden():
+    trial = trial_of(FREEZE, "kubectl delete pod {pod:web} -n shop", "run 60s")
+    path, hidden = path_of(trial), path_of(trial, hides=True)
+
+    assert (path["origin"], path["node"], path["fault"]) == ("visitor", "worker-1", "no_pod")
+    assert path["is_stale"] and not hidden["is_stale"]
+    assert hidden["fault"] in ("", "no_answer")
+
+
+def test_curl_shows_the_names_that_were_tried():
+    trial = trial_of(*curl("api.shop"))
+    found = path_of(trial)
+    trial.play(curl("nobody"))
+
+    assert found["tried"] == ["api.shop.shop.svc.cluster.local", "api.shop.svc.cluster.local"]
+    assert (found["origin"], found["status"]) == ("typed", 200)
+    assert path_of(trial)["fault"] == "no_name"
+
+
+def test_policy_is_named_unless_it_is_hidden():
+    trial = trial_of("kubectl apply -f deny.yaml", "run 2s", *curl("api"))
+    path, hidden = path_of(trial), path_of(trial, hides=True)
+
+    assert (path["fault"], path["policies"]) == ("policy", ["shop/deny"])
+    assert (hidden["fault"], hidden["policies"]) == ("no_answer", [])
+
+
+def test_request_to_an_ingress_controller_is_followed_to_its_backend():
+    path = path_of(trial_of(*INGRESS, *curl("ingress/cart")))
+
+    assert (path["ingress"], path["service"]) == ("ingress/cart", "shop/web")

@@ -153,7 +153,7 @@ def put_box(graph: graphviz.Digraph, box: Box, links: Mapping[str, str]) -> None
 
 def least_width(box: Box) -> int:
     """Return the pixels that a box needs for its icon and its text."""
-    widths = [len(line) * NAME_SIZE for line in box.name.splitlines()]
+    widths: list[float] = [len(line) * NAME_SIZE for line in box.name.splitlines()]
     widths += [len(line) * FACT_SIZE * 0.9 for line in box.fact.splitlines()]  # not bold
     indent = INDENT if box.kind in COMPONENTS else 0
     return round(max(widths, default=0) * LETTER_WIDTH) + 2 * PADDING + indent

@@ -8,6 +8,7 @@ from k8sarch.cluster.apiserver.facts import ObjectStored, RequestRefused
 from k8sarch.cluster.apiserver.storage import FOLDERS
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.controllers.facts import PlanMade
+from k8sarch.cluster.etcd.messages import KeyValue
 from k8sarch.cluster.etcd.mvcc import Store
 from k8sarch.explain.scenes.rows import Row
 
@@ -78,7 +79,7 @@ def add_refusals(objects: dict[str, Row], stored: Stored, store: Store) -> None:
                 lacking[document["metadata"]["uid"]] = row
     if not lacking:
         return
-    last = {}  # uid → its newest event about a creation
+    last: dict[str, KeyValue] = {}  # uid → its newest event about a creation
     for key, entry in store.live.items():
         if key.startswith(FOLDERS["events"]) and entry.value.get("reason") in (
             "FailedCreate",

@@ -52,7 +52,7 @@ def daemon_set(spec: Document, status: Document, document: Document) -> Row:
 
 def job(spec: Document, status: Document, document: Document) -> Row:
     """`outcome`: "Complete", "Failed" or "", with the `reason` of that condition."""
-    end = next(
+    end: Document = next(
         (
             each
             for each in status.get("conditions") or ()

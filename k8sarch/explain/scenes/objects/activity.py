@@ -85,7 +85,7 @@ def add_refusals(objects: dict[str, Row], stored: Stored, store: Store) -> None:
             "FailedCreate",
             "SuccessfulCreate",
         ):
-            uid = (entry.value.get("involvedObject") or {}).get("uid")
+            uid = (entry.value.get("involvedObject") or {}).get("uid", "")
             if uid in lacking and (uid not in last or last[uid].mod_revision < entry.mod_revision):
                 last[uid] = entry
     for uid, entry in last.items():

@@ -1,6 +1,6 @@
 """Make the images in `docs/images/` from a running site.
 
-    .venv/bin/python -m docs.make_images [recording] [class]
+    .venv/bin/python -m docs.make_images [recording] [scenes] [class]
 
 Run `manage.py test` once before, which installs Pillow and Chromium. Look at the images before you commit.
 """
@@ -17,6 +17,7 @@ from tempfile import TemporaryDirectory
 from PIL import Image, ImageDraw
 from playwright.sync_api import Browser, Locator, Page, expect, sync_playwright
 
+from courses import catalogue
 from tests.browser.people import sign_in
 from tests.browser.stage import Stage
 from tests.support.browsers import start_chromium
@@ -170,8 +171,28 @@ def make_class_screenshots(browser: Browser, site: Server) -> None:
         context.close()
 
 
+def make_scene_screenshots(browser: Browser, site: Server) -> None:
+    """Take two lessons at a stop."""
+    for name, number, scheme, words in (("objects", "0.3", "light", "old pod"), ("node", "5.4", "dark", "kill")):
+        lesson = catalogue.current().numbered(number)
+        page = browser.new_page(viewport={"width": 1440, "height": 900}, color_scheme=scheme, reduced_motion="reduce")
+        page.set_default_timeout(TIMEOUT_MS)
+        page.goto(f"{site.address}/lessons/{lesson.module_slug}/{lesson.slug}/")
+        stage = Stage(page).wait_until_live()
+        page.locator("#strip input[type=radio]").first.check()
+        page.get_by_role("button", name="Predict", exact=True).click()
+        page.locator("#strip .part-how code.command").first.click()
+        message = stage.arrive()
+        while words not in message:
+            message = stage.go_on()
+        stage.wait_for_scene(name)
+        save_screenshot(page, name)
+        page.close()
+
+
 MAKERS: dict[str, Callable[[Browser, Server], None]] = {
     "recording": make_recording,
+    "scenes": make_scene_screenshots,
     "class": make_class_screenshots,
 }
 

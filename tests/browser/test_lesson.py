@@ -476,7 +476,7 @@ def test_hovering_highlights_both_word_and_shape(at):
 
     word.hover()
     expect(box).to_have_class(re.compile(r"\blit\b"))
-    box.hover()
+    box.hover(position={"x": 20, "y": 10})
     expect(word).to_have_class(re.compile(r"\blit\b"))
 
 

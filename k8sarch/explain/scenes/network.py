@@ -188,7 +188,7 @@ class Network:
 
     def target_port(self, trace: Trace) -> int:
         ports = (port for each in self.slices.get(trace.service, ()) for port in each.get("ports") or ())
-        return trace.port or next(ports, {}).get("port") or 0
+        return trace.port or next((each.get("port") or 0 for each in ports), 0)
 
     def row(self, origin: str, trace: Trace) -> Row:
         service, fault = trace.service, trace.fault

@@ -173,9 +173,14 @@ def make_class_screenshots(browser: Browser, site: Server) -> None:
 
 def make_scene_screenshots(browser: Browser, site: Server) -> None:
     """Take two lessons at a stop."""
-    for name, number, scheme, words in (("objects", "0.3", "light", "old pod"), ("node", "5.4", "dark", "kill")):
+    for name, number, scheme, words in (
+        ("objects", "0.3", "light", "old pod"),
+        ("node", "5.4", "dark", "kill"),
+    ):
         lesson = catalogue.current().numbered(number)
-        page = browser.new_page(viewport={"width": 1440, "height": 900}, color_scheme=scheme, reduced_motion="reduce")
+        page = browser.new_page(
+            viewport={"width": 1440, "height": 900}, color_scheme=scheme, reduced_motion="reduce"
+        )
         page.set_default_timeout(TIMEOUT_MS)
         page.goto(f"{site.address}/lessons/{lesson.module_slug}/{lesson.slug}/")
         stage = Stage(page).wait_until_live()

@@ -160,6 +160,12 @@ class Stage:
             "(root, detail) => root.dispatchEvent(new CustomEvent('sandbox:send', { detail }))", action
         )
 
+    def act(self, action: str) -> None:
+        """Do what a button with that data-act does."""
+        self.root.evaluate(
+            "(root, detail) => root.dispatchEvent(new CustomEvent('sandbox:act', { detail }))", action
+        )
+
     def stand_at(self, at: float) -> None:
         """Run to that instant as fast as the server can, and stop there. Prefer this to pausing a running
         clock, which overshoots on a busy machine."""
@@ -204,7 +210,7 @@ class Stage:
         """Open the fault menu of a machine by clicking its title."""
         menu = self.root.locator("[data-part='menu']")
         if not self.thing(f"machines/{machine}").count():
-            self.press("scene:cluster")
+            self.act("scene:cluster:machines/worker-*")
         for _ in range(CLICKS):
             self.thing(f"machines/{machine}").locator(".frame").click(position={"x": 20, "y": 10})
             with suppress(AssertionError):

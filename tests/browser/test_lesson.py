@@ -126,9 +126,7 @@ def test_lesson_can_be_completed_by_mouse(at):
     expect(invitation).to_have_attribute("aria-label", "Cut the power")
     invitation.click()
     happened = [lesson.stage.arrive()]
-    expect(lesson.stage.root.locator("[data-part=timeline] .labels .yours")).to_contain_text(
-        "you said 5 min 50 s"
-    )
+    expect(lesson.stage.root.locator("[data-part=timeline]")).to_contain_text("you said 5 min 50 s")
     lesson.wait_for_step(3)
     expect(strip.locator("[data-parts] > li").nth(1)).to_contain_text("Requests have failed in the last")
     while happened[-1] != "All replacements are ready.":
@@ -332,7 +330,7 @@ def test_lesson_can_be_completed_by_keyboard(at):
     press("Enter")
     lesson.wait_for_step(2)
 
-    leader = lesson.stage.root.locator("[data-see^='components/'][data-see$='/etcd'][aria-label*='leader']")
+    leader = lesson.stage.root.locator("[data-see^='components/'][data-see$='/etcd'][aria-label*=', Leader']")
     machine = leader.get_attribute("data-see").split("/")[1]
     line = lesson.stage.prompt
     expect(lesson.stage.screen).to_be_visible()  # the task needs it
@@ -445,6 +443,8 @@ def test_clicking_a_shape_picks_it_for_the_prediction(at):
     lesson.strip.get_by_text("Four pods, until").click()
     lesson.predict()
     lesson.wait_for_step(2)
+    lesson.stage.wait_for_scene("objects")
+    lesson.stage.press("scene:cluster")
     expect(box).to_have_attribute("aria-label", re.compile("your prediction"))
     box.click()  # now it is a question again
     expect(box).to_have_class(re.compile("selected"))

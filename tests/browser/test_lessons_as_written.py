@@ -86,8 +86,10 @@ class Reader(Lesson):
 
     def machine_with_crown(self, program: str) -> str:
         """The machine on which that program leads."""
+        self.stage.act("scene:cluster:control-plane")
+        self.stage.wait_for_scene("cluster")
         leader = self.stage.root.locator(
-            f"[data-see^='components/'][data-see$='/{program}'][aria-label*='lead']"
+            f"[data-see^='components/'][data-see$='/{program}'][aria-label*='lead' i]"
         )
         return str(leader.first.get_attribute("data-see")).split("/")[1]
 

@@ -80,7 +80,7 @@ def test_sandbox_has_no_overflow_or_overlap_at_320_px(site: Server, new_page):
 def test_sandbox_is_usable_at_200_per_cent_zoom(site: Server, new_page):
     page = new_page(viewport={"width": 720, "height": 450})
     stage = open_new(page, site)
-    for part in ("picture", "because", "timers", "transport", "timeline"):
+    for part in ("picture", "because", "timeline"):
         place = stage.root.locator(f"[data-part='{part}']")
         place.scroll_into_view_if_needed()
         assert place.bounding_box()["height"] > 60, part

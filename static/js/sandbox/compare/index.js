@@ -122,7 +122,7 @@ function stage(page, half, now, width, height, fork) {
     ),
     tag(
       'div',
-      { key: 'scroller', class: 'half-scroller' },
+      { key: 'scroller', class: 'half-scroller', tabindex: 0 },
       width > 0 ? [drawScene(page, half, now, width, Math.max(height, STAGE_LEAST))] : [],
     ),
   );

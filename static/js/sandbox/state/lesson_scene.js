@@ -43,6 +43,5 @@ export function sceneToPick(among, name, focus) {
   const areAll = (/** @type {string} */ start) => among.every((each) => each.startsWith(start));
   if (name === 'scheduler' && areAll('machines/worker-')) return [name, focus];
   if (name === 'etcd' && areAll('machines/cp-')) return [name, focus];
-  const controlPlanes = new Set(among.map((each) => /\/cp-\d+/.exec(each)?.[0]).filter(Boolean));
-  return ['cluster', controlPlanes.size > 1 ? 'control-plane' : ''];
+  return ['cluster', among.some((each) => each.startsWith('machines/cp-')) ? 'control-plane' : ''];
 }

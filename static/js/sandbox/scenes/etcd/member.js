@@ -121,7 +121,7 @@ function lookOf(canvas, model, member) {
       ...timer,
       tone: 'wait',
       isActive: true,
-      title: isPreVote ? [t('Pre-candidate')] : [t('Candidate')],
+      title: isPreVote ? [t('Pre-candidate'), t('Pre-vote')] : [t('Candidate')],
       lines: [[count, t('{count} of {needed} votes', votes)], [t('its timer ran out')]],
     };
   }

@@ -1,12 +1,13 @@
 /** The controller manager, and what the controllers of the subject did last. */
-import { CircleOff, RefreshCw } from 'lucide';
+import { CircleOff, Power, RefreshCw } from 'lucide';
 import { t } from '../../i18n.js';
 import { componentState } from '../../stage/states.js';
-import { classes } from '../../stage/tag.js';
+import { classes, tag } from '../../stage/tag.js';
 import { rowsOf } from '../../state/projection.js';
-import { grid } from '../kit/boxes.js';
+import { grid, rightOf } from '../kit/boxes.js';
+import { icon } from '../kit/icons.js';
 import { component } from '../kit/machines.js';
-import { tile } from '../kit/shapes.js';
+import { card, tile } from '../kit/shapes.js';
 
 export const CONTROLLER_HEIGHT = 46; // px
 const RECENT = 20e6; // microseconds for which a plan is shown
@@ -78,5 +79,17 @@ export function drawControllers(canvas, manager, items, top) {
       tone: runs ? 'controller-manager' : 'fail',
       className: classes('loop', !runs && 'dashed', runs && now - plan?.at < 2e6 && 'active'),
     });
+    if (canvas.input.viewer.mayAct) drawSwitch(canvas, name, title[0], isOff, cells[index + 1]);
   });
+}
+
+/** A button at the corner of a controller's tile that switches it off, or on again. */
+function drawSwitch(canvas, name, title, isOff, box) {
+  const place = { x: rightOf(box) - 20, y: box.y - 7, width: 24, height: 24 };
+  const label = isOff ? t('Switch on the {title}', { title }) : t('Switch off the {title}', { title });
+  const act = `switch:${isOff ? 'on' : 'off'}:controller-manager:${name}`;
+  card(canvas, `switches/${name}`, place, { act, label, tone: isOff ? 'fail' : 'plain' }, () => [
+    tag('title', null, label),
+    icon(Power, 5, 5, 14),
+  ]);
 }

@@ -99,7 +99,7 @@ def test_causes_are_announced_and_usable_on_a_phone(lost):
     ask(lost, "machines/worker-2")
     status = lost.root.locator("[data-part='because'] [role='status']")
     expect(status).to_contain_text("Why is worker-2 without power?")
-    expect(status).to_contain_text(f"back to: {COMMAND}")
+    expect(status).to_contain_text(f"The first cause: {COMMAND}")
 
     lost.root.locator("[data-waiting]").click()
     expect(lost.root.locator("[data-because-title]")).to_have_text(

@@ -416,7 +416,7 @@ def test_cards_can_be_dragged_survive_a_reload_and_are_checked(at):
 
     strip.get_by_role("button", name="Show the answer").click()
     expect(strip.locator(".solution li")).to_have_count(len(CAUSES))
-    expect(strip).to_contain_text("For the mark “explained”, put the cards in order yourself")
+    expect(strip).to_contain_text("To earn the mark “explained”, put the cards in order yourself")
     expect(strip.locator(".quiz[open]")).to_have_count(1)
 
 
@@ -426,7 +426,7 @@ def test_prediction_closes_after_the_first_command(at):
     lesson.stage.inject("power_off", "worker-2")
 
     lesson.wait_for_step(3)
-    expect(lesson.strip.locator(".closed")).to_contain_text("The cluster was changed before you predicted")
+    expect(lesson.strip.locator(".closed")).to_contain_text("It is too late to predict")
     assert lesson.strip.get_by_role("button", name="Predict", exact=True).count() == 0
     assert lesson.marks() == set()
 

@@ -333,7 +333,7 @@ def explain(reader: Reader, lesson: Written) -> None:
     strip.get_by_role("button", name="Show the answer").click()
     expect(strip.locator(".solution")).to_be_visible()
     steps = tuple(strip.locator(".solution li > span").all_inner_texts())
-    strip.locator("summary", has_text="Put the cards in order yourself").click()
+    strip.locator("summary", has_text="Try it yourself").click()
     strip.evaluate(PUT_IN_ORDER, steps)
     explain_cards(strip, ())
     for quiz in lesson.quizzes:

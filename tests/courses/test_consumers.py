@@ -225,7 +225,7 @@ async def test_a_prediction_after_the_act_is_refused_on_the_socket_and_by_the_fo
     )
 
     assert "too late for a prediction" in refusal["message"]
-    assert "The cluster was changed before you predicted" in page.content.decode()
+    assert "It is too late to predict" in page.content.decode()
     assert not await Prediction.objects.aexists()
     await socket.disconnect()
 

@@ -76,7 +76,7 @@ async def test_a_hasty_person_acts_first_so_that_no_prediction_counts_and_a_stuc
     his = (await stuck.browser.get(stuck.path)).text
     await hasty.close()
     await stuck.close()
-    assert "The cluster was changed before you predicted" in hers
+    assert "It is too late to predict" in hers
     assert "You raised your hand" in his
 
 

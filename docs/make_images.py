@@ -14,10 +14,10 @@ from collections.abc import Callable
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
+import django
 from PIL import Image, ImageDraw
 from playwright.sync_api import Browser, Locator, Page, expect, sync_playwright
 
-from courses import catalogue
 from tests.browser.people import sign_in
 from tests.browser.stage import Stage
 from tests.support.browsers import start_chromium
@@ -173,6 +173,11 @@ def make_class_screenshots(browser: Browser, site: Server) -> None:
 
 def make_scene_screenshots(browser: Browser, site: Server) -> None:
     """Take two lessons at a stop."""
+    os.environ.setdefault("DJANGO_SETTINGS_MODULE", "tests.settings")
+    django.setup()
+    from courses import catalogue
+    from tests.browser.test_lessons_as_written import Reader, predict
+
     for name, number, scheme, words in (
         ("objects", "0.3", "light", "old pod"),
         ("node", "5.4", "dark", "kill"),
@@ -182,15 +187,16 @@ def make_scene_screenshots(browser: Browser, site: Server) -> None:
             viewport={"width": 1440, "height": 900}, color_scheme=scheme, reduced_motion="reduce"
         )
         page.set_default_timeout(TIMEOUT_MS)
-        page.goto(f"{site.address}/lessons/{lesson.module_slug}/{lesson.slug}/")
-        stage = Stage(page).wait_until_live()
-        page.locator("#strip input[type=radio]").first.check()
-        page.get_by_role("button", name="Predict", exact=True).click()
-        page.locator("#strip .part-how code.command").first.click()
+        reader = Reader(page, site, f"/lessons/{lesson.module_slug}/{lesson.slug}/")
+        stage = reader.wait_until_live().stage
+        predict(reader, lesson)
+        stage.type(lesson.task.answer[0])
         message = stage.arrive()
         while words not in message:
             message = stage.go_on()
+        stage.press("details")  # closes the terminal
         stage.wait_for_scene(name)
+        page.wait_for_timeout(600)
         save_screenshot(page, name)
         page.close()
 

@@ -3,6 +3,7 @@
 import re
 from dataclasses import replace
 from pathlib import Path
+from typing import Any
 
 from courses.catalogue import keys
 from courses.catalogue.lesson import LessonError, Task
@@ -58,7 +59,7 @@ def with_scenes(task: Task, scene: str, focus: str) -> Task:
     return replace(task, parts=parts, turning_points=tuple(map(resolved, task.turning_points)))
 
 
-def _inherited(scene: str, focus: str, outer_scene: str, outer_focus: str) -> dict[str, str]:
+def _inherited(scene: str, focus: str, outer_scene: str, outer_focus: str) -> dict[str, Any]:
     """Another scene does not inherit the focus."""
     if scene in ("", outer_scene):
         return {"scene": outer_scene, "focus": focus or outer_focus}

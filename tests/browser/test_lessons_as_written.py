@@ -332,7 +332,7 @@ def explain(reader: Reader, lesson: Written) -> None:
         expect(strip.locator(".cards .misread")).to_contain_text("Not quite.")
     strip.get_by_role("button", name="Show the answer").click()
     expect(strip.locator(".solution")).to_be_visible()
-    steps = tuple(strip.locator(".solution li > span").all_inner_texts())
+    steps = tuple(strip.locator(".solution li > span:last-of-type").all_inner_texts())
     strip.locator("summary", has_text="Try it yourself").click()
     strip.evaluate(PUT_IN_ORDER, steps)
     explain_cards(strip, ())

@@ -8,6 +8,8 @@
 Sizes are in bytes, instants and durations in microseconds.
 """
 
+from typing import Any
+
 from k8sarch.cluster.cluster import Cluster
 from k8sarch.cluster.etcd import raft
 from k8sarch.cluster.etcd.facts import ElectionStarted, LeaderElected, LeaderLost, machine_of
@@ -147,7 +149,7 @@ def add_logs(rows: dict[str, Row], logs: dict[str, RaftLog], replicated_to: list
     newest = max(logs.values(), key=lambda log: (log.last_term, log.last_index, log.commit))
     indexes = shown_indexes(newest, list(logs.values()), is_stuck=not replicated_to)
     commit = max(log.commit for log in logs.values())
-    entries = {}
+    entries: dict[str, Any] = {}
     for name, log in logs.items():
         # What a member has compacted is in its snapshot, and the same as in every other log.
         held = [

@@ -1,5 +1,7 @@
 """The rows of a scene as messages: all of them at first, and then only those that have changed."""
 
+from typing import Any
+
 import orjson
 
 from k8sarch.explain.scenes import SCENES, Tables
@@ -56,6 +58,6 @@ class SceneFeed:
         return encoded({**message, "whole": whole, **names})
 
 
-def _keeps_order(before: dict[str, dict], after: dict[str, dict]) -> bool:
+def _keeps_order(before: dict[str, Any], after: dict[str, Any]) -> bool:
     """Whether `after` is in the order of `before`, with the new rows at its end."""
     return [key for key in before | after if key in after] == list(after)

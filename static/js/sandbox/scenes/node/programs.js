@@ -29,7 +29,8 @@ export function activityOf({ pod, container, topic, shutdown, settings, node, no
   if (ended && isDown) found.runtime = [t('exit code {code}', ended)];
   if (topic === 'pull') found.runtime = [t('cannot pull the image'), t('pull failed')];
   else if (container.state === 'pulling') found.runtime = [t('pulls the image')];
-  if (topic === 'memory' && container.memory.limit) found.kernel = [t('enforces the memory limit'), t('enforces the limit')];
+  if (topic === 'memory' && container.memory.limit)
+    found.kernel = [t('enforces the memory limit'), t('enforces the limit')];
   if (topic === 'probes' && container.state === 'running') {
     found.kubelet = [t('probes the container'), t('probes')];
     acts('kubelet', t('probes'));

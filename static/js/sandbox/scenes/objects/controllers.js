@@ -71,21 +71,28 @@ export function drawControllers(canvas, manager, items, top) {
           ? stepWords(plan.steps)
           : t('watches');
     canvas.describe(`${title[0]}: ${[doing].flat()[0]}.`);
-    tile(canvas, `controllers/${name}`, cells[index + 1], {
-      icon: runs ? RefreshCw : CircleOff,
-      title,
-      detail: doing,
-      detailColor: runs ? 'soft' : 'fail',
-      tone: runs ? 'controller-manager' : 'fail',
-      className: classes('loop', !runs && 'dashed', runs && now - plan?.at < 2e6 && 'active'),
-    });
-    if (canvas.input.viewer.mayAct) drawSwitch(canvas, name, title[0], isOff, cells[index + 1]);
+    const cell = cells[index + 1];
+    const { mayAct } = canvas.input.viewer;
+    tile(
+      canvas,
+      `controllers/${name}`,
+      { ...cell, width: cell.width - (mayAct ? 28 : 0) },
+      {
+        icon: runs ? RefreshCw : CircleOff,
+        title,
+        detail: doing,
+        detailColor: runs ? 'soft' : 'fail',
+        tone: runs ? 'controller-manager' : 'fail',
+        className: classes('loop', !runs && 'dashed', runs && now - plan?.at < 2e6 && 'active'),
+      },
+    );
+    if (mayAct) drawSwitch(canvas, name, title[0], isOff, cell);
   });
 }
 
-/** A button at the corner of a controller's tile that switches it off, or on again. */
+/** A button beside a controller's tile that switches it off, or on again. */
 function drawSwitch(canvas, name, title, isOff, box) {
-  const place = { x: rightOf(box) - 20, y: box.y - 7, width: 24, height: 24 };
+  const place = { x: rightOf(box) - 24, y: box.y + 11, width: 24, height: 24 };
   const label = isOff ? t('Switch on the {title}', { title }) : t('Switch off the {title}', { title });
   const act = `switch:${isOff ? 'on' : 'off'}:controller-manager:${name}`;
   card(canvas, `switches/${name}`, place, { act, label, tone: isOff ? 'fail' : 'plain' }, () => [

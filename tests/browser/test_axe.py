@@ -154,7 +154,7 @@ def test_pages_with_parameters_have_no_axe_violations(site: Server, new_page):
         "continue/",
         "play/",
     )
-    parts = ("strip/", "incident/", "graph/", ".csv", ".xlsx")
+    parts = ("strip/", "incident/", "graph/", "picture/", ".csv", ".xlsx")
     unchecked = [
         pattern
         for pattern in NAMED

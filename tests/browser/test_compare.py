@@ -95,8 +95,8 @@ def test_comparison_shows_both_branches_and_their_difference(branches, take_pict
     branches.page.get_by_role("button", name="Compare", exact=True).click()
     a, b = branches.half("A"), branches.half("B")
     expect(b.locator("svg.picture")).to_be_visible()
-    expect(a.locator("[data-ready]")).to_have_text("5 of 7 ready")
-    expect(b.locator("[data-ready]")).to_have_text("7 of 7 ready")
+    expect(a.locator("strong[data-ready]")).to_have_text("5 of 7 ready")
+    expect(b.locator("strong[data-ready]")).to_have_text("7 of 7 ready")
     expect(a.locator("h3")).to_contain_text("your first branch")
     expect(b.locator("h3")).to_contain_text("kubectl patch deployment web")
     expect(a.locator("[data-see='machines/worker-2']")).to_have_accessible_name(WITHOUT_POWER)
@@ -135,7 +135,7 @@ def test_compared_branches_move_in_time_together(branches):
     expect(axis.locator("[data-act-at='35000000']").first).to_contain_text("B")
 
     branches.run_until(OVER)
-    expect(branches.half("A").locator("[data-ready]")).to_have_text("7 of 7 ready")
+    expect(branches.half("A").locator("strong[data-ready]")).to_have_text("7 of 7 ready")
     assert branches.row("so-far") == branches.row("in-all")
     branches.go(60)
     expect(branches.half("A").locator("[data-see='machines/worker-2']")).not_to_have_accessible_name(
@@ -193,7 +193,7 @@ def test_header_switches_between_one_branch_and_both(branches):
     head.get_by_role("button", name="Only B").click()
     expect(branches.stage.metric("ready")).to_have_text("7 of 7")
     head.get_by_role("button", name="Side by side").click()
-    expect(branches.half("A").locator("[data-ready]")).to_have_text("5 of 7 ready")
+    expect(branches.half("A").locator("strong[data-ready]")).to_have_text("5 of 7 ready")
 
 
 def test_compared_branches_are_stacked_on_a_phone(branches):

@@ -122,11 +122,11 @@ def test_component_view_follows_seeks_in_time(opened):
     stage.wait_for_time(36)
 
     stage.send(do="go", at=32_000_000)
-    expect(depth.locator(".nowwords")).to_have_text("now, 32.00 s")
+    expect(depth.locator(".nowwords")).to_have_text("now, 32.000 s")
     expect(depth.locator(".sequence .row").first).to_be_visible()
 
     depth.locator(".sequence .when").first.click()
-    expect(depth.locator(".nowwords")).not_to_have_text("now, 32.00 s")
+    expect(depth.locator(".nowwords")).not_to_have_text("now, 32.000 s")
 
 
 def test_component_view_fits_a_phone(site, new_page):

@@ -54,9 +54,9 @@ def test_a_long_lesson_title_and_the_links_leave_room_for_the_steps(site, page):
 
     for width in (1024, 1280, 1440):
         page.set_viewport_size({"width": width, "height": 900})
-        crumbs, tabs, step, links = (
-            page.locator(part).bounding_box()
-            for part in (".crumbs", ".step-tabs", ".step-tabs .is-current span", ".head > .nav")
+        crumbs, tabs, step, links = page.evaluate(  # at once, because the page replaces its tabs
+            "parts => parts.map((part) => document.querySelector(part).getBoundingClientRect().toJSON())",
+            [".crumbs", ".step-tabs", ".step-tabs .is-current span", ".head > .nav"],
         )
         assert crumbs["x"] + crumbs["width"] <= tabs["x"], width
         assert step["x"] + step["width"] <= links["x"], width

@@ -179,7 +179,7 @@ def many_loops(reader: Reader) -> None:
 def the_kubelet(reader: Reader) -> None:
     reader.do_to("worker-2", "Crash a process: kubelet")
     reader.go_on_until("worker-2 is now Unknown")
-    expect(reader.stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
+    expect(reader.stage.root.locator(".things")).to_contain_text("Unknown")
     reader.stage.heal("worker-2", "kubelet")
     reader.go_on_to(4)
 

@@ -28,7 +28,7 @@ const rows = () => [
   [['[', ']'], t('previous and next cause'), true],
   [['L'], t('go live'), true],
   [['-', '='], t('slower, faster'), true],
-  [['1', '…', '6'], t('choose a scene'), true],
+  [['1', '2', '3', '4', '5', '6'], t('choose a scene'), true],
   [['B'], t('show the causes; with Shift the consequences'), true],
   [['F'], t('actions for the machine'), true],
   [['T'], t('timers'), true],

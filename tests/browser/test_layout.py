@@ -28,10 +28,7 @@ def test_component_view_takes_the_place_of_the_picture(address, viewport, site, 
     if address == LESSON and viewport is DESKTOP:
         stage.open_tab("kubectl")
     etcd, view = stage.thing("components/cp-1/etcd"), stage.root.locator("[data-part='depth']")
-    stage.root.evaluate(
-        "(root, detail) => root.dispatchEvent(new CustomEvent('sandbox:act', {detail}))",
-        "depth:messages:components/cp-1/etcd",
-    )
+    stage.act("depth:messages:components/cp-1/etcd")
     back = view.get_by_role("button", name="Back to the scene")
     expect(back).to_be_in_viewport(ratio=1)
     take_pictures(page, f"messages-{address.count('/')}", at_own_size=True)
@@ -41,7 +38,7 @@ def test_component_view_takes_the_place_of_the_picture(address, viewport, site, 
         stage.root.locator("[data-act='next']").click(trial=True)  # nothing covers the clock
     page.keyboard.press("Escape")
     expect(etcd).to_be_visible()
-    etcd.dblclick()
+    stage.act("depth:messages:components/cp-1/etcd")
     back.click()
     expect(etcd).to_be_visible()
 

@@ -1,5 +1,7 @@
 /** Chooses the scene that the stage shows. */
 import { openDepth } from '../components/depth.js';
+import { t } from '../i18n.js';
+import { showToast } from '../panels/notices.js';
 import { SCENES } from '../scenes/index.js';
 import { setScene } from '../state/scene.js';
 
@@ -21,6 +23,9 @@ export const sceneActions = {
 export function showScene(page, name, focus = '') {
   if (!Object.hasOwn(SCENES, name)) return;
   if (page.depths.isOpen && !page.depths.returning) openDepth(page, 'map', '');
+  const needsOtherRows = focus !== '' && (name !== 'cluster' || focus.startsWith('api-server'));
+  if (page.isStill && needsOtherRows)
+    showToast(page, t('A saved moment has one subject for each scene. Continue from it to choose another.'));
   setScene(page, name, focus || (page.selection.reference ?? ''));
 }
 

@@ -109,6 +109,7 @@ def test_comparison_replaces_a_component_view_and_shows_all_workers(site, page, 
 def test_routine_timers_follow_a_jump_in_time(site, page):
     stage = open_new(page, site)
     stage.pause()
+    stage.open_tab("timers")
     stage.press("unfold-timers")
     routine = stage.root.locator(".wheels .left")
     expect(routine.first).to_be_visible()

@@ -10,12 +10,14 @@ pytestmark = pytest.mark.browser
 
 def test_timers_panel_lists_expands_and_runs_to_a_timer(site, page):
     stage = open_new(page, site)
+    stage.open_tab("timers")
     timers = stage.root.locator("[data-part='timers']")
     expect(timers.locator("[data-timer]", has_text="Grace period for worker-2")).to_contain_text(
         "Then, with no news, worker-2 becomes Unknown."
     )
     stage.inject("power_off", "worker-2")
     stage.stand_at(stage.now + 90)
+    stage.open_tab("timers")
     eviction = timers.locator(".tied", has_text="Then taint eviction deletes").first
     expect(eviction).to_be_visible()
     stage.press("unfold-timers")

@@ -330,7 +330,7 @@ def test_lesson_can_be_completed_by_keyboard(at):
     press("Enter")
     lesson.wait_for_step(2)
 
-    leader = lesson.stage.root.locator("[data-see^='components/'][data-see$='/etcd'][aria-label*=', Leader']")
+    leader = lesson.stage.root.locator("[data-see^='components/'][data-see$='/etcd'][aria-label*='Leader']")
     machine = leader.get_attribute("data-see").split("/")[1]
     line = lesson.stage.prompt
     expect(lesson.stage.screen).to_be_visible()  # the task needs it

@@ -66,12 +66,12 @@ def test_more_contrast_darkens_muted_text(site: Server, new_page):
     assert quiet == ink
 
 
-def test_print_shows_stage_and_causes_without_controls(site: Server, page: Page):
+def test_print_shows_the_scene_without_panels_and_controls(site: Server, page: Page):
     stage = open_new(page, site)
     stage.inject("power_off", "worker-2")
     stage.because.first.wait_for()
     page.emulate_media(media="print")
 
-    expect(stage.root.locator("[data-part='because']")).to_be_visible()
+    expect(stage.root.locator("[data-part='because']")).to_be_hidden()
     expect(stage.root.locator(".dock")).to_be_hidden()
     assert Stage(page).thing("machines/worker-2").is_visible()

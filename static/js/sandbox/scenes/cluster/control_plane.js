@@ -3,7 +3,7 @@ import { Maximize2, Power } from 'lucide';
 import { t } from '../../i18n.js';
 import { joinLabel } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
-import { bottomOf, centreOf, clamp, curve, port, rightOf } from '../kit/boxes.js';
+import { bottomOf, centreOf, clamp, curve, pointAlong, port, rightOf } from '../kit/boxes.js';
 import { COMPONENTS } from '../kit/icons.js';
 import { component, machine, machinesOf } from '../kit/machines.js';
 import { arrow, card, chip } from '../kit/shapes.js';
@@ -87,18 +87,18 @@ export function drawControlPlane(canvas, steps) {
   const [manager, scheduler] = [boxes['controller-manager'], boxes.scheduler].map((each) =>
     port(each, 'bottom'),
   );
-  const room = centreOf(api)[0] - manager.point[0] - 64;
+  const room = (centreOf(api)[0] - manager.point[0]) * 0.85 - 40;
   const toLeft = curve(manager, port(api, 'left', 0.25));
   const toRight = curve(scheduler, port(api, 'right', 0.25));
   connect(
     'controller-manager',
     '*/controller-manager',
     toLeft,
-    [manager.point[0] + 42, labelY],
+    [pointAlong(toLeft, 0.16)[0] + 22, labelY],
     'start',
     room,
   );
-  connect('scheduler', '*/scheduler', toRight, [scheduler.point[0] - 42, labelY], 'end', room);
+  connect('scheduler', '*/scheduler', toRight, [pointAlong(toRight, 0.16)[0] - 22, labelY], 'end', room);
   connect('etcd', '*/etcd', [port(api, 'top').point, port(boxes.etcd, 'bottom').point], null, 'start', 0);
   const from = port(you, 'right').point;
   const toApi = [from, [api.x, from[1]]];

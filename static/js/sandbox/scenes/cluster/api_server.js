@@ -79,7 +79,7 @@ function drawStages(canvas, request, stages, top, isNarrow) {
   const lines = stages.map((stage) =>
     request
       ? stage.lines.flatMap((line, index) =>
-          wrapped(line, { size: index ? 12 : 13, bold: !index, width: width - 20 }).map((text) => ({
+          wrapped(line, { size: index ? 12 : 13, bold: !index, width: width - 24 }).map((text) => ({
             text,
             isFirst: !index,
           })),

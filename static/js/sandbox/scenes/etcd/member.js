@@ -39,6 +39,7 @@ export function drawMember(canvas, model, member, box, showsZone) {
   const options = {
     tone: look.tone,
     reference: `components/${name}/etcd`,
+    aliases: isFull ? [] : [`components/${name}/api-server`], // it has no tile of its own then
     label: sentence,
     className: classes('member', member.state === 'off' && 'unpowered', look.isActive && 'active'),
   };

@@ -134,7 +134,7 @@ export function pod(canvas, key, box, options = {}) {
         tag(
           'g',
           { class: `tone-app${row.hue}` },
-          canvas.text(width - 8, top + 19, row.version, {
+          canvas.text(width - 8, top + 19, [row.version, ''], {
             size: 12,
             bold: true,
             color: 'tone',
@@ -157,7 +157,7 @@ function remarkOn({ restarts, replaces, created }, now) {
 const shorter = (word) => [
   word,
   word.replace(/^(CrashLoop|ImagePull)BackOff$/, '$1'),
-  word.split(/(?=[A-Z])|,/)[0],
+  word.split(/(?=[A-Z])|,| in /)[0].replace(/^ends$/, t('ending')),
 ];
 
 const longestName = (pods) =>

@@ -45,7 +45,8 @@ export function otherPods(canvas, box, { machine, key, host }) {
   const others = all.filter((name) => name !== key);
   if (!others.length) return;
   const columns = Math.max(Math.floor((box.width + 6) / 112), 1);
-  const place = Math.max(all.indexOf(key), 0);
+  const named = others.findIndex((name) => canvas.input.viewer.named?.includes(`pods/${name}`));
+  const place = named >= 0 ? named : Math.max(all.indexOf(key), 0);
   const shown = others.length > columns ? [...others.slice(place), ...others].slice(0, columns) : others;
   const counts = { shown: shown.length, count: others.length };
   const title = shown === others ? t('Other pods on this node') : t('Other pods: {shown} of {count}', counts);

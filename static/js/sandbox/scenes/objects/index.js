@@ -30,8 +30,9 @@ export function draw(input) {
   let top = area.y;
   const manager = managerOf(input);
   const room = input.height - area.x / 2 - machines.height - DIVIDER;
-  // A phone keeps its first screen for the objects, unless a controller is the trouble.
-  if (manager.address && (!canvas.isPhone || !manager.works || manager.off.length)) {
+  const isNamed = input.viewer.named?.some((each) => each.endsWith('/controller-manager'));
+  // A phone keeps its first screen for the objects, unless a controller is the trouble or the subject.
+  if (manager.address && (!canvas.isPhone || !manager.works || manager.off.length || isNamed)) {
     const items = [...roots, ...roots.flatMap((each) => each.children), ...related, ...ending];
     drawControllers(canvas, manager, items, top);
     top += CONTROLLER_HEIGHT + 10;

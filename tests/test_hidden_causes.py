@@ -205,6 +205,8 @@ async def api_text(record: SandboxRecord, client: Client) -> str:
 async def test_no_page_socket_or_export_tells_a_hidden_cause(monkeypatch):
     for limit in ("COMMANDS_BURST", "READS_BURST"):
         monkeypatch.setattr(f"k8sarch.sandbox.web.consumers.{limit}", 10_000)
+    for limit in ("SEEN_WAIT_MAX", "UNSEEN_MAX"):  # this client acknowledges nothing
+        monkeypatch.setattr(f"k8sarch.sandbox.engine.connection.{limit}", 10_000)
     world = await whole_world()
     client, records, leaks = world.clients["learner"], {}, []
     for lesson in one_of_each_kind(hidden_lessons()):

@@ -74,8 +74,8 @@ def line(text: str) -> SafeString:
 
 @register.filter
 def without_links(html: str) -> SafeString:
-    """Remove links and glossary buttons, for a page without the cluster and the glossary of the lesson."""
-    return mark_safe(re.sub(r"</?(a|button)\b[^>]*>", "", html))
+    """Remove links, their icons and glossary buttons, for a page without the lesson's cluster and glossary."""
+    return mark_safe(re.sub(r"(?s)</?(a|button)\b[^>]*>|<svg\b.*?</svg>", "", html))
 
 
 @register.filter

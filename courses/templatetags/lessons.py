@@ -74,7 +74,7 @@ def line(text: str) -> SafeString:
 
 @register.filter
 def without_links(html: str) -> SafeString:
-    """Remove links, their icons and glossary buttons, for a page without the lesson's cluster and glossary."""
+    """Remove links, their icons and glossary buttons, for a page without the cluster and the glossary."""
     return mark_safe(re.sub(r"(?s)</?(a|button)\b[^>]*>|<svg\b.*?</svg>", "", html))
 
 

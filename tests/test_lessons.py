@@ -232,7 +232,7 @@ def test_replaced_pod_is_paired_with_its_own_replacement():
     lesson = next(lesson for lesson in LESSONS if lesson.number == "6.1")
     message = played(lesson, lesson.task.answer)["measured"]["choice"]["message"]
 
-    pairs = re.findall(r"\(([a-z]+)-[\w-]+\) replaced \w+ \(([a-z]+)-", message)
+    pairs = re.findall(r"\b([a-z]+)-[\w-]+ replaced ([a-z]+)-", message)
 
     assert len({new for new, _ in pairs}) > 1
     assert all(new == old for new, old in pairs), message

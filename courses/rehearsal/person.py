@@ -26,7 +26,7 @@ CLASS_LESSON = re.compile(r'data-class-lesson="([^"]+)"')
 PLACEHOLDER = re.compile(r"\{([^}]+)\}")
 QUESTION = re.compile(r'name="question" value="(\d+)"')
 CARD = re.compile(r'name="card" value="(\d+)">.*?<span>(.*?)</span>', re.DOTALL)
-STEP = re.compile(r"<li>\s*<span>(.*?)</span>")
+STEP = re.compile(r'<li data-shape="[^"]*">.*?<span>(.*?)</span>', re.DOTALL)
 OPENING_MAX = 60.0  # real seconds
 IDLE_PERIOD = 0.25  # real seconds between two looks at the page while waiting
 

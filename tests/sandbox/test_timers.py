@@ -121,7 +121,7 @@ def test_eviction_timers_are_tied_to_the_command_and_name_their_pods():
     assert len(evictions) == len(
         [pod for pod in sandbox.projection.tables["pods"].values() if pod["node"] == "worker-2"]
     )
-    assert all(re.match(r"[a-z]+ \(\S+\): ", row["text"]) for row in evictions), evictions
+    assert all(re.match(r"(web|api)-\S+: ", row["text"]) for row in evictions), evictions
     texts = [row["text"] for key, row in rows.items() if key != "routine"]
     assert len(texts) == len(set(texts))
 

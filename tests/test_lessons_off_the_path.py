@@ -10,6 +10,7 @@ By default a fixed sample is played. `--all-paths` plays everything.
 import pytest
 
 from courses import catalogue
+from k8sarch.sandbox.web.trial import RUN
 from tests.support.learner import DeadEnd, Learner
 from tests.support.status_lines import Truth, false_sentence
 
@@ -60,3 +61,22 @@ def test_every_path_ends_well(lesson, request):
             problems.append(f"{deviation}\n    {error}")
 
     assert not problems, "\n".join(problems)
+
+
+@pytest.mark.parametrize("lesson", LESSONS, ids=lambda lesson: lesson.number)
+def test_learner_who_acts_at_the_first_stop_gets_the_cards(lesson):
+    """The clock stands after the last stop, so the whole causal chain must have happened by then."""
+    learner = Learner(lesson, read_status_line)
+    for index, part in enumerate(lesson.task.judged):
+        *commands, last = part.answer or ("run 0s",)
+        learner.play(commands)
+        before = learner.save()
+        learner.play([last])
+        learner.look()
+        if last.startswith(RUN) and len(learner.passed) > index:
+            done = max(learner.passed[index]["at"], before.at)
+            stop = min((each["at"] for each in learner.turning_points() if each["at"] >= done), default=done)
+            learner.restore(before, before.tape, before.at)
+            learner.play([f"run {stop - before.at}us"])
+
+    assert learner.verdict["explained"] or not learner.verdict["passed"]

@@ -241,7 +241,8 @@
         .flatMap((panel) => problem(panel, () => `${step(panel.parentElement)} ${step(panel)}`, false)),
       ...visibleControls()
         .filter((control) => control instanceof HTMLElement)
-        .flatMap((control) => problem(control, () => kindOf(control), true)),
+        // The field of xterm.js is invisible, and stays where the cursor was when the terminal shrinks.
+        .flatMap((control) => problem(control.closest('.xterm') ?? control, () => kindOf(control), true)),
     ];
   }
 

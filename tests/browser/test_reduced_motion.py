@@ -13,7 +13,7 @@ MOVING = """() => document.getAnimations().filter((one) => one.playState === 'ru
   .filter((frame) => frame.transform && frame.transform !== 'none').length"""
 
 
-def test_reduced_motion_lists_messages_and_animates_nothing(site: Server, new_page):
+def test_reduced_motion_numbers_the_steps_and_animates_nothing(site: Server, new_page):
     page = new_page(reduced_motion="reduce")
     page.add_init_script(
         """globalThis.played = [];
@@ -22,7 +22,8 @@ def test_reduced_motion_lists_messages_and_animates_nothing(site: Server, new_pa
     )
     stage = open_new(page, site)
     stage.thing("components/worker-1/kubelet").click()
-    expect(stage.root.locator("[data-part='steps']")).to_contain_text("1 ")
+    stage.send(do="kubectl", id="", line="create configmap greeting")
+    expect(stage.root.locator(".things .marker", has_text="2")).to_be_visible()
     stage.inject("power_off", "worker-2")
     stage.run_at(60)
     expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")

@@ -283,7 +283,6 @@ def test_messages_are_animated_without_reduced_motion(site, new_page):
         "() => document.getAnimations().some(one => one.effect.getKeyframes().some(frame => frame.transform))"
     )
     assert stage.root.locator(".flight").count() <= 12
-    expect(stage.root.locator("[data-part='steps']")).to_be_hidden()
 
 
 # A server that dies

@@ -361,8 +361,12 @@ function answerShown() {
   return answers.findLast((each) => each.checkVisibility()) ?? null;
 }
 
-/** After an answer of the learner, scroll as far as needed to show what it led to. */
-const showAnswer = () => reveal(answerShown() ?? strip()?.querySelector('.step.is-current'));
+/** After an answer of the learner, show what it led to. A task gets all the room, as the terminal may open. */
+function showAnswer() {
+  const [answer, current] = [answerShown(), strip()?.querySelector('.step.is-current') ?? null];
+  if (!answer && currentPart()) goTo(current, { takesFocus: false });
+  else reveal(answer ?? current);
+}
 
 function paint() {
   markCommands(story() ?? document.body);
@@ -407,7 +411,6 @@ function openTerminal() {
   isTerminalOpened = true;
   if (isSmall.matches) return;
   dispatch('sandbox:act', 'terminal:unfocused'); // the learner may be using the stage
-  if (from === 1) dispatch('sandbox:act', 'drawer:large'); // an incident is investigated in the terminal
 }
 
 /** The list of turning points in the step "Act". */

@@ -24,7 +24,13 @@ export function setUpPhoneView(root, goToTask, goToResult) {
 
   const place = () => {
     const shape = shapeInText(root);
-    if (!shape || !isPhone.matches || section.classList.contains('is-whole')) return;
+    if (
+      !shape ||
+      root.querySelector('.things .named') ||
+      !isPhone.matches ||
+      section.classList.contains('is-whole')
+    )
+      return;
     const box = shape.getBoundingClientRect(),
       room = scroller.getBoundingClientRect();
     scroller.scrollTop += box.top + box.height / 2 - (room.top + room.bottom) / 2;

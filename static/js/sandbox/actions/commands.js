@@ -1,6 +1,6 @@
 /** Sends commands and manifests, and enters them in the terminal. */
 import { PROMPT } from '../state/terminal.js';
-import { approachAfterCommand } from './playback.js';
+import { approachesAfterCommands, sendAndApproach } from './playback.js';
 import { trySend, unsentText } from './send.js';
 
 /** @import { Page } from '../state/page.js' */
@@ -19,13 +19,12 @@ export function runCommand(page, typed, { movesClock = true, ...appearance } = {
   const line = typed
     .replace(/^k(?=\s|$)/, 'kubectl')
     .replace(/^.*/, (first) => first.replace(/(?<=\s)[—–](?=[a-z])/g, '--'));
-  const entry = sendCommand(page, { do: 'kubectl', id: newId(), line }, { line, ...appearance });
   const command = line.replace(/(^|\s)(-n|--namespace|--as)(=|\s+)?\S+/g, '').trim();
   const isReadOnly = page.terminal.readOnlyVerbs.some((verb) =>
     new RegExp(`^(kubectl\\s+)?${verb}\\b`).test(command),
   );
-  if (!entry.isDone && !isReadOnly && movesClock) approachAfterCommand(page, entry.id);
-  return entry;
+  const request = /** @type {const} */ ({ do: 'kubectl', id: newId(), line });
+  return sendCommand(page, request, { line, isReadOnly, ...appearance }, movesClock && !isReadOnly);
 }
 
 /**
@@ -33,9 +32,7 @@ export function runCommand(page, typed, { movesClock = true, ...appearance } = {
  * @param {string} manifest
  */
 export function applyManifest(page, manifest) {
-  const entry = sendCommand(page, { do: 'apply', id: newId(), manifest }, { line: 'kubectl apply -f -' });
-  if (!entry.isDone) approachAfterCommand(page, entry.id);
-  return entry;
+  return sendCommand(page, { do: 'apply', id: newId(), manifest }, { line: 'kubectl apply -f -' }, true);
 }
 
 const newId = () => Math.random().toString(36).slice(2, 14);
@@ -47,9 +44,13 @@ const newId = () => Math.random().toString(36).slice(2, 14);
  * @param {{do: 'kubectl', id: string, line: string} | {do: 'apply', id: string, manifest: string}} request
  *   The keys must be in this order; see the protocol.
  * @param {Pick<Entry, 'line'> & Partial<Entry>} appearance
+ * @param {boolean} movesClock
  */
-function sendCommand(page, request, appearance) {
-  const isSent = trySend(page, request);
+function sendCommand(page, request, appearance, movesClock) {
+  const send = () => trySend(page, request);
+  const isSent = movesClock ? sendAndApproach(page, send) : send();
+  // A command that fails changes nothing, so the clock then continues as before.
+  const onFailure = page.playback.playhead.paused ? 'pause' : 'play';
   page.redraw();
   return page.terminal.add({
     id: request.id,
@@ -58,6 +59,7 @@ function sendCommand(page, request, appearance) {
     text: isSent ? null : unsentText(page),
     isDone: !isSent,
     since: performance.now(),
+    ...(movesClock && approachesAfterCommands(page) && { onFailure }),
     ...appearance,
   });
 }

@@ -11,10 +11,12 @@ export const drawerActions = {
     const isOpen = page.drawer.tab === name && !terminal;
     if (terminal) page.terminal.current = Number(terminal);
     // On a phone, a second tap changes the size of the panel.
-    if (isOpen && page.isPhone()) page.root.classList.toggle('raised');
+    if (isOpen && page.isPhone()) page.drawer.size = page.drawer.isLarge ? 'small' : 'large';
     else openTab(page, name);
   },
-  drawer: ({ root }, size) => root.classList.toggle('raised', size === 'large'),
+  drawer({ drawer }, size) {
+    drawer.size = size === 'large' ? 'large' : 'small';
+  },
   'close-panel': closePanel,
   details: (page) => (page.drawer.isOpen ? closePanel(page) : openTab(page, 'because')),
   'unfold-timers'(page) {
@@ -45,8 +47,8 @@ export function openTab(page, name, { takesFocus = true } = {}) {
   menu?.querySelector('summary')?.focus();
   page.drawer.tab = name;
   page.drawer.wantsFocus = isForTyping && takesFocus;
-  if (page.isPhone() ? isForTyping : name === 'editor' && page.variant === 'lesson')
-    page.root.classList.add('raised');
+  if (page.variant === 'lesson' && (page.isPhone() ? isForTyping : name === 'editor')) page.drawer.grow();
+  else if (page.isPhone() && isForTyping) page.drawer.size = 'large';
   page.redraw();
 }
 

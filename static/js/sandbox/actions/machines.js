@@ -2,7 +2,7 @@
 import { t } from '../i18n.js';
 import { showToast } from '../panels/notices.js';
 import { closeMenu, focus } from './fault_menu.js';
-import { approach, approachAfterCommand } from './playback.js';
+import { approach, sendAndApproach } from './playback.js';
 import { select } from './selection.js';
 import { send } from './send.js';
 import { runCommand } from './commands.js';
@@ -18,10 +18,9 @@ export const machineActions = {
     const fault = controller
       ? { fault: 'switch_off_controller', controller }
       : { fault: 'switch_off', process };
-    send(page, { do: state === 'off' ? 'inject' : 'heal', ...fault });
+    sendAndApproach(page, () => send(page, { do: state === 'off' ? 'inject' : 'heal', ...fault }));
     closeMenu(page);
     page.hasActed = true;
-    approachAfterCommand(page);
   },
   /** Add a worker to the zone that has the fewest. */
   add(page) {
@@ -58,7 +57,9 @@ export const machineActions = {
  * @param {string} [process]
  */
 function sendFault(page, verb, fault, machine, process) {
-  const isSent = send(page, { do: verb, fault, machine, ...(process ? { process } : {}) });
+  const isSent = sendAndApproach(page, () =>
+    send(page, { do: verb, fault, machine, ...(process ? { process } : {}) }),
+  );
   closeMenu(page);
   if (!isSent) return;
   if (page.variant === 'full') {
@@ -71,5 +72,4 @@ function sendFault(page, verb, fault, machine, process) {
     focus(page.root.querySelector(`[data-see="machines/${machine}"]`));
   page.hasActed = true;
   select(page, process ? `components/${machine}/${process}` : `machines/${machine}`);
-  approachAfterCommand(page);
 }

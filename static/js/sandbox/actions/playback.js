@@ -3,7 +3,7 @@ import { plain, t } from '../i18n.js';
 import { showToast } from '../panels/notices.js';
 import { isQuiet } from '../stage/motion.js';
 import { pointNow, turningPointsOf } from '../state/turning_points.js';
-import { send } from './send.js';
+import { send, trySend } from './send.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */
@@ -86,6 +86,7 @@ export const goTo = (page, at) => send(page, { do: 'go', at });
  * @param {Page} page
  */
 export function approach(page, { slower = false } = {}) {
+  page.drawer.shrinkAgain();
   send(page, { do: 'approach', seconds: isQuiet() && !slower ? 0 : page.playback.approachSeconds, slower });
 }
 
@@ -100,18 +101,24 @@ export const mayContinue = (page) =>
     (page.variant === 'lesson' && page.playback.playhead.paused && page.firstCommandAt !== null));
 
 /**
- * In lessons and on the home page, the clock runs to the next turning point after each command.
+ * Send a command that changes the cluster. In lessons and on the home page, the clock then runs to the next
+ * turning point.
  *
  * @param {Page} page
- * @param {string} [id] The ID of the command, if it was entered in the terminal.
+ * @param {() => boolean} sendCommand Returns whether it was sent.
+ * @returns {boolean} Whether it was sent.
  */
-export function approachAfterCommand(page, id) {
-  if (page.variant === 'full' || !page.mayTravel) return;
-  const entry = page.terminal.find(id);
-  // A command that fails changes nothing, so the clock then continues as before.
-  if (entry) entry.onFailure = page.playback.playhead.paused ? 'pause' : 'play';
-  approach(page);
+export function sendAndApproach(page, sendCommand) {
+  if (!approachesAfterCommands(page)) return sendCommand();
+  // A running clock could pass the first turning points before the request to stop there arrives.
+  if (!page.playback.playhead.paused) trySend(page, { do: 'pause' });
+  const isSent = sendCommand();
+  if (isSent) approach(page);
+  return isSent;
 }
+
+/** @param {Page} page */
+export const approachesAfterCommands = (page) => page.variant !== 'full' && page.mayTravel;
 
 /**
  * Go to the previous or next link of the open chain. Without one, the server chooses.

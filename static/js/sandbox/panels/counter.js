@@ -8,6 +8,8 @@ import { t } from '../i18n.js';
 
 /** @import { Projection } from '../state/projection.js' */
 
+const EXACT_BELOW = 3e6; // microseconds
+
 /**
  * @param {Projection} projection
  * @param {number} now
@@ -29,7 +31,7 @@ export function trees(projection, now, isLesson = false) {
     tag(
       'strong',
       { key: 'figure', 'data-since': Math.round(now - row.act) },
-      isLesson ? inMinutes(since / 1e6) : clock(since),
+      isLesson ? duration(since) : clock(since),
     ),
     tag('span', { key: 'of', lang: 'en' }, afterWords(row.did ?? '')),
     all > 0 &&
@@ -41,6 +43,12 @@ export function trees(projection, now, isLesson = false) {
       ),
   ];
 }
+
+/** @param {number} since In microseconds. The first steps after a command are milliseconds apart. */
+const duration = (since) =>
+  since > 0 && since < EXACT_BELOW
+    ? t('{seconds} s', { seconds: (since / 1e6).toFixed(3) })
+    : inMinutes(since / 1e6);
 
 /**
  * "You cut the power of worker-2" as "after you cut the power of worker-2".

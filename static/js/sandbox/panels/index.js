@@ -189,12 +189,13 @@ function drawSide(page, wall, now) {
   const { part } = page,
     open = page.drawer.tab,
     body = part('drawer');
-  render(part('tabs'), tabs.trees(page, page.root.classList.contains('raised')));
   for (const name of ['kubectl', 'editor', 'because', 'timers']) part(name).hidden = name !== open;
   if (open === 'kubectl') terminals.load(page);
   if (open === 'editor') manifestTab.load(page);
   terminals.of(page)?.draw(open === 'kubectl');
   manifestTab.of(page)?.draw(open === 'editor');
+  page.root.classList.toggle('raised', page.drawer.isLarge);
+  render(part('tabs'), tabs.trees(page));
   body.hidden = open !== 'events' && !RECORDS.has(open);
   const trees = RECORDS.has(open) ? recordTrees(page, open, wall, now) : null;
   if (body.hidden || (trees && trees === recordDrawn)) return;

@@ -7,11 +7,8 @@ import { TABS_MAX } from '../state/terminal.js';
 
 /** @import { Page } from '../state/page.js' */
 
-/**
- * @param {Page} page
- * @param {boolean} isLarge Whether the panel is enlarged.
- */
-export function trees(page, isLarge) {
+/** @param {Page} page */
+export function trees(page) {
   const { drawer, variant, isStill } = page;
   const isPhone = page.isPhone();
   const tab = ([name, label]) => tabButton(name, name, label, drawer.tab === name);
@@ -57,7 +54,7 @@ export function trees(page, isLarge) {
         fullLink,
       ),
     ),
-    isLarge
+    drawer.isLarge
       ? iconButton('size', 'drawer:small', t('Shrink'), Minimize2)
       : iconButton('size', 'drawer:large', t('Enlarge'), Maximize2),
     variant === 'lesson' && iconButton('close', 'close-panel', t('Close the panel'), X),

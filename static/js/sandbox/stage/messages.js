@@ -1,8 +1,7 @@
 /**
  * Lets the messages of a frame travel along the routes of the scene. They are not part of the projection. With
- * reduced motion they are listed as numbered steps instead.
+ * reduced motion, only the numbered arrows of the scene show them.
  */
-import { t } from '../i18n.js';
 import { pointAlong } from '../scenes/kit/boxes.js';
 import { widthOf } from '../scenes/kit/canvas.js';
 import { COMPONENTS } from '../scenes/kit/icons.js';
@@ -16,43 +15,21 @@ import { classes, tag, truncate } from './tag.js';
 const AT_ONCE_MAX = 12;
 const LABEL_MAX = 150; // px
 const FRAMES = 12;
-// In milliseconds.
-const TRAVELS = 900;
-const STEPS_SHOWN = 2000;
-
-let steppedAt = -Infinity;
+const TRAVELS = 900; // milliseconds
 
 /**
  * @param {Page} page
  * @param {[string, string, string, number, number, string, string][]} messages As in a frame.
  */
 export function animateMessages(page, messages) {
-  if (!page.drawing || document.hidden) return;
+  if (!page.drawing || document.hidden || isQuiet()) return;
   const flights = messages
     .map(([kind, from, to, , , outcome, label]) => {
       return { kind, from, to, outcome, label, points: routeBetween(page.drawing.routes, from, to) };
     })
     .filter(({ points }) => points);
-  if (isQuiet()) return listSteps(page, flights);
   const layer = page.part('messages');
   for (const flight of flights) if (layer.childElementCount < AT_ONCE_MAX) travel(layer, flight);
-}
-
-function listSteps(page, flights) {
-  if (!flights.length || performance.now() - steppedAt < STEPS_SHOWN) return;
-  steppedAt = performance.now();
-  page.part('steps').textContent = flights
-    .map(({ from, to, label }, index) => {
-      const way = t('{from} to {to}', { from: addressText(from), to: addressText(to) });
-      return `${index + 1} ${way}${label ? `: ${label}` : ''}.`;
-    })
-    .join(' ');
-}
-
-/** "worker-3/kubelet" as "kubelet of worker-3". */
-function addressText(address) {
-  const [machine, program] = address.split('/');
-  return program ? t('{program} of {machine}', { program, machine }) : address;
 }
 
 function travel(layer, { kind, from, to, outcome, label, points }) {

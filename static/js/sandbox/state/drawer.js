@@ -1,9 +1,11 @@
 /** @import { ReadMessage } from '../connection/protocol.js' */
 
-/** The state of the panel beside or below the picture. */
+/** The state of the panel with the terminal, the causes and the events. */
 export class Drawer {
   /** The open tab. Only a lesson can close the panel, and then it is empty. */
   tab = '';
+  /** "grown": it is large only until the clock goes on, to show an output that did not fit. */
+  size = /** @type {'small' | 'grown' | 'large'} */ ('small');
   /** Whether the terminal or the editor takes the focus as soon as it is drawn. */
   wantsFocus = false;
   /** The record of the open tab: what was requested, when and at which change, and the answer. */
@@ -22,6 +24,18 @@ export class Drawer {
 
   get isOpen() {
     return this.tab !== '';
+  }
+
+  get isLarge() {
+    return this.size !== 'small';
+  }
+
+  grow() {
+    if (this.size === 'small') this.size = 'grown';
+  }
+
+  shrinkAgain() {
+    if (this.size === 'grown') this.size = 'small';
   }
 
   /**

@@ -14,6 +14,7 @@ import { readStored, store } from './storage.js';
  * @property {string} [shown] What the terminal shows instead of the line.
  * @property {string | null} text The output; null until there is some.
  * @property {boolean} isDone
+ * @property {boolean} [isReadOnly]
  * @property {number} since When it was entered (`performance.now()`).
  * @property {'play' | 'pause'} [onFailure] The request that restores the clock if the command fails.
  */

@@ -79,9 +79,8 @@ async function edit(session, document) {
       page.root.querySelector('.side')?.contains(window.document.activeElement) ?? false;
     page.redraw();
   };
-  const wasLarge = page.root.classList.contains('raised');
-  if (page.variant === 'lesson') page.root.classList.add('raised');
+  if (page.variant === 'lesson') page.drawer.grow();
   await new Promise((resolve) => show({ ...document, close: () => resolve(null) }));
-  if (page.variant === 'lesson') page.root.classList.toggle('raised', wasLarge);
+  page.drawer.shrinkAgain();
   show(null);
 }

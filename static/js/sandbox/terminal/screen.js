@@ -10,6 +10,7 @@ import { withAdoptedStyles } from './adopted_styles.js';
 import { LineEditor } from './line_editor.js';
 import {
   coloured,
+  fitsInto,
   grey,
   inColumns,
   isFullScreen,
@@ -148,6 +149,8 @@ export class Screen {
       // Other commands have printed since, so say whose output this is.
       else if (entry !== this.#speaker) news += `${grey(`[${command.split('\n')[0]}]`)}\n`;
       news += coloured(fresh);
+      if (entry.isReadOnly && session.page.variant === 'lesson' && !fitsInto(fresh, this.#terminal))
+        session.page.drawer.grow();
       this.#printed.set(entry, printed);
       this.#speaker = entry;
     }

@@ -4,9 +4,9 @@ Each scene has a module with `tables(cluster, focus, hides=...)`, which only rea
 
 - `focus` is a reference such as "pods/shop/api-*", or "". It comes from the page, so it may name nothing, or
   something of another kind. The scene then chooses a subject itself.
-- With `hides`, the rows contain only what somebody in the cluster can know (explain/knowledge.py).
+- With `hides`, the rows contain only what a user of the cluster could find out (explain/knowledge.py).
 - Only rows that changed are sent. So a row holds instants, never "seconds ago", and does not change while the
-  cluster is at rest. The number and size of the rows are bounded.
+  cluster is idle. The number and size of the rows are bounded.
 
 `static/js/sandbox/scenes/` draws them.
 """

@@ -1,8 +1,8 @@
 """The rows of the opened API server, a part of the Cluster scene.
 
-- `requests`, by instant and place: the fields of `Entry` (cluster/apiserver/audit.py) that SHORT names.
+- `requests`, by instant, verb and resource: the SHORT fields of `Entry` (cluster/apiserver/audit.py).
 - `request`, with the key "shown": all fields of the request that is drawn, and its `key`.
-- `access`, with the key "shown": binding and role of the last user whom RBAC decided about, as they are now.
+- `access`, with the key "shown": the current binding and role of the last user that RBAC checked.
 
 The focus "api-server/pods" chooses the last request for pods, and "api-server/KEY" that of a row.
 """
@@ -28,7 +28,7 @@ WORDS_MAX = 120  # characters of a rule
 
 
 def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
-    # A refused controller may be the hidden cause.
+    # A controller's refused request could reveal the cause of an incident.
     kept: list[Entry] = [each for each in cluster.world.traces.api if each.command or not hides]
     entries = {f"{each.at}-{each.verb}-{each.resource.replace('/', '-')}": each for each in kept}
     wanted = focus.partition("/")[2]
@@ -62,7 +62,7 @@ def is_up_to_roles(entry: Entry) -> bool:
 
 
 def access(cluster: Cluster, entry: Entry) -> Row:
-    """Return what allowed a request, or what exists now of the binding and the role that it lacked."""
+    """Return the binding and role that allowed a request or, if it was refused, those that exist now."""
     row: Row = {"user": entry.user, "needs": f"{entry.verb} {entry.resource}", "namespace": entry.namespace}
     row |= {"binding": None, "role": None, "rule": "", "allows": False}
     if entry.rule is not None and (found := GRANT.search(entry.grant)):

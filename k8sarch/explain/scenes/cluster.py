@@ -18,7 +18,7 @@ from k8sarch.explain.scenes import api_server
 from k8sarch.explain.scenes.rows import Row, Tables
 from k8sarch.explain.view import ClusterView
 
-CHANGES_MAX = 1_500  # a command that is further back has no steps
+CHANGES_MAX = 1_500  # older commands have no steps
 NAME_MAX = 40
 TAINTS_MAX = 20
 LEASES = {"scheduler": "kube-scheduler", "controller-manager": "kube-controller-manager"}
@@ -34,7 +34,7 @@ Step = tuple[str, str, str, str]  # key, address, request, result
 
 
 def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
-    """Return the tables that the docstring of the module describes."""
+    """Return the `steps`, `tolerations` and `leases` tables."""
     if focus.partition("/")[0] == api_server.FOCUS:
         return api_server.tables(cluster, focus, hides=hides)
     view = ClusterView(cluster)
@@ -67,7 +67,7 @@ def _tolerations(view: ClusterView) -> dict[str, Row]:
 
 
 def _effects_of_last_command(cluster: Cluster, hides: bool) -> list[Change]:
-    """Return the changes that go back to the last command which was a fault or stored an object."""
+    """Return the changes caused by the last command that injected a fault or stored an object."""
     later: list[Change] = []
     writers: set[int] = set()
     for change in islice(cluster.world.journal.backwards(), CHANGES_MAX):

@@ -1,7 +1,7 @@
 """The rows of the etcd scene.
 
 - `members`, by machine: {answers, role, term, leader, size, in_use}, which `etcdctl endpoint status` prints
-  too. Unless the cluster hides, also {vote, votes, reaches, timeout, due} and {log, commit, behind}.
+  too. Without `hides`, also {vote, votes, reaches, timeout, due} and {log, commit, behind}.
 - `status`, "etcd": {leader, connected, quota, alarm, revision, elected, gap}.
 - `entries`, by "index/term": see etcd_log.py. `revisions` and `snapshots`: see etcd_store.py.
 
@@ -83,8 +83,7 @@ def reached_by(member: EtcdMember, members: Members) -> list[str]:
 
 
 def working_leader(members: Members, reached: dict[str, list[str]]) -> str:
-    """Return the leader that reaches a majority, or "". One that is cut off may still believe that it
-    leads."""
+    """Return the leader that reaches a majority, or "". An isolated member may still act as leader."""
     leaders = [
         (member.state.term, name)
         for name, member in members.items()
@@ -108,7 +107,7 @@ def public_row(member: EtcdMember | None) -> Row:
 
 
 def election_row(member: EtcdMember, members: Members, reached: list[str]) -> Row:
-    """`votes`: who has said yes to this candidate. `due`: when its election timer expires, or None while
+    """`votes`: who has voted for this candidate. `due`: when its election timer expires, or None while
     heartbeats keep resetting it."""
     state = member.state
     followed = machine_of(state.leader)
@@ -151,7 +150,7 @@ def add_logs(rows: dict[str, Row], logs: dict[str, RaftLog], replicated_to: list
     commit = max(log.commit for log in logs.values())
     entries: dict[str, Any] = {}
     for name, log in logs.items():
-        # What a member has compacted is in its snapshot, and the same as in every other log.
+        # Compacted entries are in the member's snapshot, and are the same on all members.
         held = [
             (log if index > log.offset else newest).entry(index)
             for index in indexes

@@ -1,4 +1,4 @@
-"""The entries of the members' logs that the etcd scene shows, in words.
+"""Selects and describes the Raft log entries that the etcd scene shows.
 
 Renewals of Leases and writes of Events are left out. They never stop, and would push everything else out of
 view within seconds.
@@ -21,7 +21,7 @@ ROUTINE = (FOLDERS["leases"], FOLDERS["events"])
 
 
 def log_on_disk(machine: Machine) -> RaftLog:
-    """Return the log that a stopped member will find when it starts."""
+    """Return the log that a stopped member will load when it starts."""
     log, commit = RaftLog(), 0
     file = machine.disk.files.get(LOG_FILE)
     for record in file.synced if file else ():
@@ -71,7 +71,7 @@ def is_restore(entry: Entry) -> bool:
 
 
 def main_operation(request: Txn) -> Put | Delete | Get:
-    """Return the operation on the object itself, without the claims of addresses and ports beside it."""
+    """Return the operation on the object itself, ignoring the allocation of addresses and ports."""
     for operation in request.success:
         if not isinstance(operation, Get) and place_of(operation.key):
             return operation

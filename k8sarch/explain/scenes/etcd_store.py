@@ -14,8 +14,8 @@ from k8sarch.explain.scenes.rows import Row
 from k8sarch.explain.view import ClusterView
 
 REVISIONS_SHOWN = 12
-DERIVED = (*ROUTINE, FOLDERS["endpointslices"])  # they come and go by themselves
-# The kinds that best stand for a set of objects, in this order.
+DERIVED = (*ROUTINE, FOLDERS["endpointslices"])  # created and deleted automatically
+# The kinds to use as an example of a set of objects, in order of preference.
 TELLING = tuple(FOLDERS[each] for each in ("namespaces", "deployments", "statefulsets", "daemonsets", "jobs"))
 
 
@@ -71,7 +71,7 @@ def objects_among(keys: Iterable[str]) -> list[str]:
 
 
 def summary(keys: Iterable[str]) -> Row | None:
-    """Return the number of objects as `count`, with the fields of `object_of` for the most telling one."""
+    """Return the number of objects as `count`, with the fields of `object_of` for one example."""
     found = objects_among(keys)
     if not found:
         return None

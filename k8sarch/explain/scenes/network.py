@@ -2,7 +2,7 @@
 
 `path` has one row, "shown", with the fields of `Trace` (cluster/cni/traces.py) and those that `tables` adds.
 Its `origin` is "typed" (a person's curl), "visitor" (a failed request), or "example": the path that a
-request would take now. Answered requests of visitors are not shown, because the rows would never rest.
+request would take now. Successful visitor requests are omitted, or the rows would change constantly.
 The focus is a Service, or the machine whose rules are shown.
 """
 
@@ -27,7 +27,7 @@ from k8sarch.explain.view import ClusterView
 
 ENDPOINTS_SHOWN = 4
 SERVICES_SHOWN = 12
-TYPED_SHOWN = seconds(15)  # unless a failing visitor follows, a person's request stays for TYPED_KEPT
+TYPED_SHOWN = seconds(15)  # how long a typed request takes precedence over a visitor's failed request
 TYPED_KEPT = seconds(60)
 FAILURE_SHOWN = seconds(1)  # after its cause has gone
 POLICY_COST_MAX = 10_000
@@ -90,7 +90,7 @@ class Network:
             if not is_outdated and is_last and now - typed.at < TYPED_KEPT:
                 return "typed", typed
         if failed:
-            # Of many failures, always the same path, so that the picture does not flicker.
+            # Always choose the same one of several failures, so that the picture does not flicker.
             alike = [each for each in failed if each.fault == failed[-1].fault]
             return "visitor", min(reversed(alike), key=lambda each: (each.node, each.ip))
         if not services and not node and (call := self.call_by_name()):
@@ -111,7 +111,7 @@ class Network:
             if process and f"{namespace}/{name}" in self.services:
                 client = Trace(client=pod, source=ip, name=name, node=host_of(ip))
                 lookup = client._replace(fault="no_dns")
-                if self.is_dns_silent(lookup):  # then the program uses the address that it remembers
+                if self.is_dns_silent(lookup):  # the program then uses its cached address
                     if self.world.now - process.looked_up_at > NAMES_KEPT:
                         return lookup
                 else:

@@ -1,4 +1,4 @@
-"""What the modules of the scenes share."""
+"""Types and helpers shared by the scene modules."""
 
 from typing import Any
 

@@ -2,9 +2,9 @@
 
 - `nodes`, by name: {cpu, memory, taints, labels}, with what is allocatable.
 - `requests`, by "namespace/name" of each pod that has not finished: {cpu, memory}.
-- `decisions`, for a few pods that wait or were placed last: {at, node, unschedulable, nominated}. Unless the
-  cluster hides, also the pod's `rules`, the taints that it `tolerates`, and the scheduler's `refusals` and
-  `scores` by node. They would name the cause of an incident.
+- `decisions`, for a few pods that wait or were placed last: {at, node, unschedulable, nominated}. Without
+  `hides`, also the pod's `rules`, the taints that it `tolerates`, and the scheduler's `refusals` and
+  `scores` by node. They would reveal the cause of an incident.
 """
 
 from fnmatch import fnmatchcase
@@ -77,7 +77,7 @@ def taint_text(taint: Taint) -> str:
 
 
 def last_decisions(journal: Journal, pods: dict[str, Document]) -> dict[str, Change]:
-    """Return the last decision about each of these pods, newest first, as far as the recent changes go."""
+    """Return the last decision about each of these pods found in the recent changes, newest first."""
     found = {}
     sought = set(pods)
     for number in islice(reversed(journal.decisions), CHANGES_SOUGHT):
@@ -132,7 +132,7 @@ def reasons(pod: Document, change: Change | None, nodes: list[NodeInfo]) -> Row:
 
 
 def rules_of(spec: Document) -> list[str]:
-    """Return what restricts the nodes of a pod, in the words of its manifest."""
+    """Return the scheduling constraints of a pod, as written in its manifest."""
     selector = islice((spec.get("nodeSelector") or {}).items(), LISTED_MAX)
     spread = (spec.get("topologySpreadConstraints") or [])[:LISTED_MAX]
     return [

@@ -1,14 +1,14 @@
-"""The rows of the Node scene: one machine, and the pod on it that the scene opens.
+"""The rows of the Node scene: one machine, and one of its pods in detail.
 
 Instants and durations are in microseconds, memory in MiB, and CPU in millicores.
 
-- `subject`, row "node": {machine, pod, container, topic, silence}. `topic` says what is shown large.
+- `subject`, row "node": {machine, pod, container, topic, silence}. `topic` selects the main panel.
   `silence`: how long the node controller waits for a heartbeat.
 - `pod`, by key: {status, ready, total, restarts, ip, gone, accepted, mounted, sandbox, volumes}. The first
   four are the columns of `kubectl get pods`.
 - `containers`, by name: see containers.py.
 - `usage`: rows "machine" {total, system, pod, others} and "container" {memory, cpu, throttled, needs}.
-- `samples`, by instant: {at, memory} of the large container.
+- `samples`, by instant: {at, memory} of the main container.
 - `settings`: see settings.py. `shutdown`, row "pod": see shutdown.py.
 
 With `hides` there are only `subject`, `pod` and the states of `containers`, all from the stored pod.
@@ -58,13 +58,13 @@ def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
 
 
 def interest_in(container: Row) -> tuple[bool, ...]:
-    """Order the containers of a pod: the first one that keeps it from being ready is shown large."""
+    """Order the containers of a pod: the first one that keeps it from being ready is the main one."""
     is_done = container["role"] == INIT and container.get("code") == 0
     return not is_done, not container["ready"], container["restarts"] > 0, container["role"] == "main"
 
 
 def topic_of(container: Row, found: Tables) -> str:
-    """Return what is happening to a container, or else what there is to see of it."""
+    """Return the topic for a container: its current activity or, if there is none, a default."""
     ended = [run for run in container["runs"] if run["end"] is not None]
     cause = ended[-1]["cause"] if ended else ""
     is_running = container["state"] == "running"
@@ -113,7 +113,7 @@ def volume_row(volume: Document) -> Row:
 
 
 def machine_usage(subject: Subject) -> dict[str, Row]:
-    """Return who uses the memory of the machine."""
+    """Return a breakdown of the machine's memory usage."""
     if subject.containers is None:
         return {}
     processes = subject.sandbox.processes.values() if subject.sandbox else ()
@@ -124,11 +124,11 @@ def machine_usage(subject: Subject) -> dict[str, Row]:
 
 
 def container_usage(process: Process | None, now: int) -> dict[str, Row]:
-    """Return what a running container uses. `throttled`: the percentage of its periods in which it had to
+    """Return a running container's usage. `throttled`: the percentage of its periods in which it had to
     wait. It is rounded, so that not every request changes the row. `needs`: the CPU time of a request."""
     if process is None or process.state != "running":
         return {}
-    cpu = replace(process.cpu)  # measuring moves its window
+    cpu = replace(process.cpu)  # a copy, because measuring changes its state
     share = cpu.throttled_periods / max(cpu.periods, 1)
     is_saturated = 0 < cpu.limit < cpu.constant
     row = {

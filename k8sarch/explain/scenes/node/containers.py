@@ -33,7 +33,7 @@ CAUSES = {"the kernel killed it": "memory", "probe failed": "probe", "within its
 
 
 def containers_in(subject: Subject) -> list[ContainerWorker]:
-    """Return the containers as the kubelet has them, or as it would begin with them."""
+    """Return the containers from the kubelet's state, or in their initial state."""
     found = subject.worker.containers if subject.worker else containers_of(subject.pod["spec"])
     return list(found.values())[:CONTAINERS_SHOWN]
 
@@ -55,7 +55,7 @@ def reported_row(subject: Subject, container: ContainerWorker) -> Row:
 
 
 def container_row(subject: Subject, container: ContainerWorker) -> Row:
-    """Return a container as it really is."""
+    """Return the actual state of a container."""
     row, process = reported_row(subject, container), subject.process(container.name)
     runs, pulls = runs_of(subject, container), failed_pulls(subject, container)
     if process is not None and process.state == RUNNING:
@@ -139,7 +139,7 @@ def run_row(
 
 
 def failed_pulls(subject: Subject, container: ContainerWorker) -> list[Change]:
-    """Return the failed pulls of the image of a container on its machine, since its pod exists."""
+    """Return the failed pulls of the image of a container on its machine, since its pod was created."""
     created = instant_of(subject.pod["metadata"].get("creationTimestamp")) or 0
     wanted = subject.machine, container.spec.get("image")
     changes = subject.history["ImagePullFailed"]

@@ -1,4 +1,4 @@
-"""What a container has from ConfigMaps and Secrets, compared with what is stored now.
+"""The values that a container received from ConfigMaps and Secrets, compared with the stored values.
 
 A row has {place, via, name, kind, source, key, has, stored, stale, due}. `via`: variable, file or subPath.
 `has` and `stored` are the beginnings of the values; they are None for a Secret, and `stored` also for a key
@@ -26,7 +26,7 @@ CONFIG_MAP, SECRET = "ConfigMap", "Secret"
 
 
 class Use(NamedTuple):
-    """One value that a container has."""
+    """One value that a container received."""
 
     via: str
     name: str
@@ -109,7 +109,7 @@ def files(subject: Subject, process: Process) -> Iterator[Use]:
             (CONFIG_MAP, chosen.get("name")) if "configMap" in volume else (SECRET, chosen.get("secretName"))
         )
         keys = {item["path"]: item["key"] for item in chosen.get("items") or ()}
-        # The files of a volume exist from their first use on.
+        # The files of a volume are created on first use.
         present = subject.sandbox.volumes.get(mount.volume) if subject.sandbox else None
         contents = present.contents if present and not mount.sub_path else dict(mount.files)
         for path, value in contents.items():

@@ -1,6 +1,6 @@
-"""The steps by which a pod ends.
+"""The steps of a pod's termination.
 
-The row has these instants, each None until it has come: `marked` (the deletion is stored), `begun` (the
+The row has these instants, each None until it is reached: `marked` (the deletion is stored), `begun` (the
 kubelet acts on it), `signalled` (SIGTERM), `exited`, and `unrouted` (the last worker dropped its address).
 It also has `grace`, `hook` (whether there is a preStop hook), `routed` (how many workers still have its
 address in their rules), `failed` (the instants of the last requests to it that failed), `failures` (their

@@ -1,4 +1,4 @@
-"""Chooses the machine and the pod that the Node scene opens, and collects what is known about them."""
+"""Chooses the machine and the pod that the Node scene shows, and collects what is known about them."""
 
 from collections import defaultdict
 from dataclasses import dataclass
@@ -71,7 +71,7 @@ class Subject:
 
 
 def subject_of(cluster: Cluster, focus: str, *, hides: bool) -> Subject:
-    """Return the most eventful of the pods that the focus names, or of all pods if it names none."""
+    """Return the highest-ranked pod that matches the focus. If none matches, all pods are considered."""
     world, view, history = cluster.world, ClusterView(cluster), history_of(cluster, hides)
     workers = [name for name, machine in world.machines.items() if "kubelet" in machine.programs]
     kubelets = {} if hides else {name: world.process_as(f"{name}/kubelet", Kubelet) for name in workers}
@@ -118,7 +118,7 @@ def history_of(cluster: Cluster, hides: bool) -> History:
 
 
 def matches(pattern: str, name: str) -> bool:
-    """Return whether a name matches a pattern, in which * stands for anything."""
+    """Return whether a name matches a pattern, in which * is a wildcard."""
     first, *parts = pattern.split("*")
     if not parts:
         return name == first
@@ -126,7 +126,7 @@ def matches(pattern: str, name: str) -> bool:
 
 
 class Urgency:
-    """Orders pods by how much is happening to them. Within one rank the order rarely changes, so that the
+    """Ranks pods by their recent activity. Within one rank the order rarely changes, so that the
     scene does not jump between pods."""
 
     def __init__(self, now: Instant, history: History, stored: dict[str, Document]) -> None:
@@ -153,7 +153,7 @@ class Urgency:
         metadata = pod["metadata"]
         uid = metadata["uid"]
         is_ending = "deletionTimestamp" in metadata or uid not in self.stored
-        # A pod on a silent node is not ready either, but its containers have reported nothing.
+        # A pod on an unreachable node is not ready either, but its containers have reported nothing.
         has_trouble = (find_condition(pod, "ContainersReady") or {}).get("status") != "True"
         return (
             self.failed.get(key_of(pod), 0) if is_ending else 0,

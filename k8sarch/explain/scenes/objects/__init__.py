@@ -35,7 +35,7 @@ def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
     if store is None:
         return {}
     stored = read(store, focus)
-    # In an incident, finding the refusal is the task. It is drawn only for somebody who asks for the webhook.
+    # In an incident, finding the refusal is the task. It is drawn only when the webhook is the focus.
     explains = not hides or "webhookconfigurations/" in focus
     pods = {key: pod_row(document, cluster) for key, document in stored["pods"].items()}
     used = {reference for row in pods.values() for reference in row["uses"]}
@@ -57,7 +57,7 @@ def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
 
 
 def read(store: Store, focus: str) -> Stored:
-    """Return the stored objects. If there are too many of a kind, those of the focus's namespace stay."""
+    """Return the stored objects. If there are too many of a kind, prefer those in the focused namespace."""
     found: Stored = defaultdict(dict)
     for etcd_key, entry in store.live.items():
         if not etcd_key.startswith(FOLDERS["events"]) and (place := place_of(etcd_key)):

@@ -18,7 +18,7 @@ DECISIONS_READ = 400  # newest first
 PLANS_MAX = 40
 MESSAGE_MAX = 240  # characters
 SCALED = re.compile(r"scaled from (\d+) to")
-POD_NAME = re.compile(r'pods "([^"]+)-[^"-]*"')  # with the name of its ReplicaSet
+POD_NAME = re.compile(r'pods "([^"]+)-[^"-]*"')  # captures the name of the ReplicaSet
 # Workloads that report a refusal only in an event → the field of the status that counts their pods
 COUNTED_IN = {"statefulsets": "replicas", "daemonsets": "currentNumberScheduled", "jobs": "active"}
 
@@ -94,7 +94,7 @@ def add_refusals(objects: dict[str, Row], stored: Stored, store: Store) -> None:
 
 
 def reason_in(message: str) -> str:
-    """Return a refusal without its preamble, which has the name of a pod that never existed."""
+    """Return a refusal without its preamble, which contains the name of a pod that never existed."""
     for preamble in ("Error creating: ", "is forbidden: ", "Internal error occurred: "):
         message = message.split(preamble, 1)[-1]
     return short(message, MESSAGE_MAX)

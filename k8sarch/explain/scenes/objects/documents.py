@@ -1,4 +1,4 @@
-"""Reads what all stored objects have in common."""
+"""Reads the fields that all stored objects have in common."""
 
 from k8sarch.cluster.api.document import Document
 from k8sarch.cluster.api.resources import RESOURCES

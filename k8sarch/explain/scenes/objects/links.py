@@ -41,7 +41,7 @@ def target_of(pod: Document) -> str:
 
 
 def add_targets(objects: dict[str, Row], stored: Stored) -> None:
-    """Give each Service, budget and autoscaler its `targets`: the workloads and bare pods that it is for."""
+    """Give each Service, budget and autoscaler its `targets`: the workloads and bare pods that it selects."""
     labelled: dict[str, list[tuple[str, Document]]] = {}  # namespace → (reference, the labels of its pods)
     for resource in (*WORKLOADS, "pods"):
         for key, document in stored[resource].items():

@@ -17,12 +17,12 @@ import { t } from '../i18n.js';
  * @property {string} focus What the scene is about: a reference that may contain *, or "".
  * @property {number} now The instant in microseconds.
  * @property {number} width In px. The drawing is never wider.
- * @property {number} height In px. A drawing that needs more says so, and the stage scrolls.
+ * @property {number} height In px. If the drawing is taller, the stage scrolls.
  * @property {Viewer} viewer
  */
 
 /**
- * What the user does and may do, as far as it is drawn.
+ * The state and permissions of the user that affect the drawing.
  *
  * @typedef {object} Viewer
  * @property {string | null} [selected] A reference.

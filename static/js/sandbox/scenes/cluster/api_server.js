@@ -1,4 +1,4 @@
-/** The opened API server: one request passes its stages, above the Role that allows it and earlier requests. */
+/** The API server in detail: the stages of one request, the Role that allows it, and earlier requests. */
 import { ArrowLeft, Check, DoorOpen, Link, ScrollText, SquareTerminal, UserRound, X } from 'lucide';
 import { t } from '../../i18n.js';
 import { formatInstant } from '../../stage/tag.js';
@@ -257,7 +257,7 @@ function drawAccess(canvas, access, y, isNarrow) {
   return bottomOf(cells[2]);
 }
 
-/** The last requests, newest first. A click shows one. The room on their right is for the caption. */
+/** The last requests, newest first. A click shows one. The space on the right is reserved for the caption. */
 function drawRequests(canvas, requests, shown, y, isNarrow) {
   const { area } = canvas;
   if (requests.length < 2) return y - 22;

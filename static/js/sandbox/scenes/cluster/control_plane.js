@@ -16,8 +16,8 @@ import { isLatest, kubectl } from './steps.js';
 /**
  * @typedef {object} Plane
  * @property {number} bottom
- * @property {Box} entrance What the workers connect to.
- * @property {number} gap The usual room below it, in px.
+ * @property {Box} entrance The box that the workers connect to.
+ * @property {number} gap The default space below it, in px.
  */
 
 const ROLES = {
@@ -142,7 +142,7 @@ function drawHeader(canvas, names, box) {
   canvas.describe(t('The control plane has {count} machines.', { count: names.length }));
 }
 
-/** The instance of a program that stands for all: the leader, or else the first. */
+/** The replica that represents a program: the leader, or else the first. */
 function addressOf(canvas, program, names) {
   const leader = rowsOf(canvas.input.projection, 'components').find(
     ([, row]) => row.program === program && row.leads,

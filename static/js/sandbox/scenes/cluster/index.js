@@ -28,7 +28,7 @@ export function draw(input) {
   const hasReplicas = showsReplicas(input);
   const plane = hasReplicas ? drawReplicas(canvas, steps) : drawControlPlane(canvas, steps);
   const waiting = podsOn(input.projection, '');
-  // The caption usually stands between the control plane and the workers.
+  // The caption is usually placed between the control plane and the workers.
   const usual = isPhone ? 26 : clamp(input.height - 560, 30, plane.gap);
   const top = plane.bottom + Math.max(usual, waiting.length ? POD_HEIGHT + 38 : 0);
   const height = bottomOf(area) - top - heightOfVisitors(canvas);

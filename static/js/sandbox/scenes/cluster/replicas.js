@@ -16,8 +16,8 @@ const PROGRAMS = ['controller-manager', 'scheduler', 'etcd', 'api-server']; // f
 const NARROW = 150; // px of a machine's width
 
 /**
- * Whether the machines of the control plane must be told apart: the scene is about them, one is to be picked,
- * or they differ.
+ * Whether the machines of the control plane are drawn separately: they are the focus, the user must pick one,
+ * or their states differ.
  *
  * @param {Input} input
  */

@@ -1,4 +1,4 @@
-/** What the parts of the Cluster scene share about the steps after a command (explain/scenes/cluster.py). */
+/** Helpers for drawing the steps that follow a command in the Cluster scene (explain/scenes/cluster.py). */
 import { SquareTerminal } from 'lucide';
 import { tag } from '../../stage/tag.js';
 import { icon } from '../kit/icons.js';

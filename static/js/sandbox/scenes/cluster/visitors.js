@@ -9,7 +9,7 @@ import { arrow, chip } from '../kit/shapes.js';
 /** @import { Canvas } from '../kit/canvas.js' */
 
 /**
- * The px that the visitors take. The room stays while no request is answered, so nothing jumps.
+ * The height of the visitors in px. It is reserved even without responses, so the layout is stable.
  *
  * @param {Canvas} canvas
  */
@@ -33,7 +33,7 @@ export function drawVisitors(canvas, { boxes, frame, bottom }) {
   const targets = frame
     ? [{ name: 'all', box: frame, rate: rowOf(projection, 'traffic', 'users>web')?.rate ?? 0, failed: fails }]
     : Object.entries(boxes).map(([name, box]) => ({ name, box, rate: 0, failed: 0, ...loads[name] }));
-  // Failing ones are drawn last, so that they lie on top.
+  // Failing ones are drawn last, so that they are on top.
   for (const { name, box, rate, failed } of targets.toSorted(
     (one, other) => Number(one.failed) - Number(other.failed),
   )) {

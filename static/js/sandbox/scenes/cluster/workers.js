@@ -1,4 +1,4 @@
-/** The workers: their components and pods, and what the cluster believes of one that is in trouble. */
+/** The workers: their components and pods, and the Node status of any that is unhealthy. */
 import { Ban, Eye, Power } from 'lucide';
 import { t } from '../../i18n.js';
 import { beliefAndTaints, componentState, machineState } from '../../stage/states.js';
@@ -21,8 +21,8 @@ import { isLatest } from './steps.js';
 const PROGRAMS = ['kubelet', 'runtime', 'kube-proxy'];
 // In px.
 const GAP = 6;
-const ROW = 28; // of components beside each other
-const STACK = 46 + 2 * (ROW + GAP); // of components above each other
+const ROW = 28; // height of the components in a row
+const STACK = 46 + 2 * (ROW + GAP); // height of the components in a column
 const BELIEF = 54;
 const HEIGHT_MAX = 380;
 
@@ -105,7 +105,7 @@ function drawWorker(canvas, name, box, mayStack, steps) {
   );
 }
 
-/** Returns the height that they take. In a narrow row, only the icons are shown. */
+/** Returns the height used. In a narrow row, only the icons are shown. */
 function drawComponents(canvas, name, room, isStacked, step, isActive) {
   const { projection, now } = canvas.input;
   const cells = grid(room, 3, { columns: isStacked ? 1 : 3, height: ROW, gap: GAP });

@@ -1,4 +1,4 @@
-/** A single member has no elections to show. Its place goes to the revisions, and to those who watch them. */
+/** The revisions and their watchers. Shown for a single member, which has no elections to draw. */
 import { t } from '../../i18n.js';
 import { classes, joinLabel, tag } from '../../stage/tag.js';
 import { bottomOf, clamp, port } from '../kit/boxes.js';

@@ -8,7 +8,7 @@ import { databaseCard, majorityCard, snapshotCard } from './status.js';
 
 const GAP = 12;
 const SIDE_WIDTH = 280;
-const SIDE_FROM = 720; // px of width from which the cards stand beside the ring
+const SIDE_FROM = 720; // minimum width in px for placing the cards beside the ring
 
 /** @param {import('../index.js').Input} input */
 export function draw(input) {
@@ -18,7 +18,7 @@ export function draw(input) {
   const isWide = area.width >= SIDE_FROM;
   const side = isWide ? { x: area.x + area.width - SIDE_WIDTH, width: SIDE_WIDTH } : area;
   const main = { ...area, width: area.width - (isWide ? SIDE_WIDTH + 2 * GAP : 0) };
-  /** Draws cards below each other, and returns where the next thing can begin. */
+  /** Draws cards in a column, and returns the next free y coordinate. */
   const stack = (cards, top) =>
     cards.reduce((y, each) => {
       const height = each(canvas, model, { x: side.x, y, width: side.width });

@@ -29,7 +29,7 @@ const rowHeight = (count) => (count > 3 ? 37 : 42);
 export const logsHeight = (count) => HEADER + count * rowHeight(count) + 6;
 
 /**
- * The wordings of the two lines of an entry.
+ * The alternative texts for the two lines of an entry.
  *
  * @param {Record<string, any>} entry
  * @returns {string[][]}
@@ -118,7 +118,7 @@ function legend(canvas, right) {
   });
 }
 
-/** Draws an entry, and returns it in words. */
+/** Draws an entry, and returns its text description. */
 function cell(canvas, member, key, entry, box) {
   const look = member.replaced.includes(key)
     ? LOOKS.replaced
@@ -145,8 +145,8 @@ function cell(canvas, member, key, entry, box) {
 }
 
 /**
- * Each member's database file against the quota. The pale part is free pages, which only a defragmentation
- * gives back.
+ * Each member's database file against the quota. The pale part is free pages, which only defragmentation
+ * releases.
  *
  * @param {Canvas} canvas
  * @param {Model} model

@@ -39,7 +39,7 @@ export function drawMember(canvas, model, member, box, showsZone) {
   const options = {
     tone: look.tone,
     reference: `components/${name}/etcd`,
-    aliases: isFull ? [] : [`components/${name}/api-server`], // it has no tile of its own then
+    aliases: isFull ? [] : [`components/${name}/api-server`], // the API server has no separate tile
     label: sentence,
     className: classes('member', member.state === 'off' && 'unpowered', look.isActive && 'active'),
   };
@@ -86,9 +86,9 @@ export function drawMember(canvas, model, member, box, showsZone) {
 /**
  * @typedef {object} Look
  * @property {string} tone
- * @property {string[]} title Wordings, longest first.
- * @property {string[][]} lines The wordings of up to two lines.
- * @property {any} [icon] It stands in the dial if there is no timer.
+ * @property {string[]} title Alternative texts, longest first.
+ * @property {string[][]} lines The alternative texts for up to two lines.
+ * @property {any} [icon] Shown in the dial if there is no timer.
  * @property {number} [left] Microseconds until the election timer expires.
  * @property {number} [timeout]
  * @property {boolean} [isActive]

@@ -1,4 +1,4 @@
-/** What the etcd scene knows, from the projection and the rows of k8sarch/explain/scenes/etcd.py. */
+/** The data of the etcd scene, from the projection and the rows of k8sarch/explain/scenes/etcd.py. */
 import { decimal, t } from '../../i18n.js';
 import { rowOf } from '../../state/projection.js';
 import { machinesOf } from '../kit/machines.js';
@@ -10,7 +10,7 @@ import { byName } from '../kit/references.js';
  * @typedef {ReturnType<typeof modelOf>} Model
  */
 
-const ELECTION_SHOWN = 5e6; // microseconds for which the votes stay in the picture
+const ELECTION_SHOWN = 5e6; // how long the votes are shown, in microseconds
 
 /** @param {import('../index.js').Input} input */
 export function modelOf({ projection, tables, now }) {

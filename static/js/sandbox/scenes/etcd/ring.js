@@ -78,11 +78,11 @@ export function drawRing(canvas, model, area) {
   return bottomOf(around([...boxes, ...frames.filter((frame) => frame !== null)]));
 }
 
-/** A frame around the members of a zone, unless it would take in another member. Returns its box. */
+/** A frame around the members of a zone, unless it would enclose another member. Returns its box. */
 function zoneFrame(canvas, zone, inner, boxes) {
   const inside = boxes.filter((box) => overlaps(box, inner));
   if (inside.length === boxes.length) return null;
-  // Links leave towards the middle of the ring, so the name stands on the outer side.
+  // Links leave towards the middle of the ring, so the name is placed on the outer side.
   const isOnTop = inner.y === boxes[0].y;
   const padded = inset(inner, -ZONE_PADDING);
   const box = { ...padded, y: padded.y - (isOnTop ? ZONE_LABEL : 0), height: padded.height + ZONE_LABEL };

@@ -120,7 +120,7 @@ export function curve(from, to) {
 }
 
 /**
- * The point after a part of a path's length.
+ * The point at a fraction of a path's length.
  *
  * @param {Point[]} points
  * @param {number} part From 0 to 1.

@@ -1,8 +1,8 @@
 /**
- * Collects the shapes of one drawing, and remembers where its things and texts are.
+ * Collects the shapes of one drawing, and records the positions of its objects and texts.
  *
- * Every shape has a key. A shape with the same key in the next drawing, also of another scene, is the same
- * element: if it has moved, it glides to its new place. Styles are in css/scenes/shapes.css.
+ * Every shape has a key. A shape with the same key in the next drawing, even in another scene, is the same
+ * element: if it has moved, it is animated to its new position. Styles are in css/scenes/shapes.css.
  */
 import { classes, joinLabel, pickLabel, tag, textWidth } from '../../stage/tag.js';
 import { edgesOf } from './boxes.js';
@@ -19,7 +19,7 @@ import { matchesReference } from './references.js';
  * @property {boolean} [mono]
  * @property {'ink' | 'soft' | 'tone' | 'wait' | 'fail' | 'ok' | 'inverse'} [color]
  * @property {'start' | 'middle' | 'end'} [anchor]
- * @property {number} [width] The room in px.
+ * @property {number} [width] The available width in px.
  */
 
 /**
@@ -27,11 +27,11 @@ import { matchesReference } from './references.js';
  * @property {'back' | 'lines' | 'front'} [layer] Cards that contain other shapes are at the back.
  * @property {string} [tone] A component, "app1" to "app8", "you", "ok", "wait", "fail" or "plain".
  * @property {string} [className]
- * @property {string} [reference] Makes it a thing that can be selected, which asks for its causes.
- * @property {string[]} [aliases] Other references that it stands for.
+ * @property {string} [reference] Makes it selectable. Selecting it shows its causes.
+ * @property {string[]} [aliases] Other references that it represents.
  * @property {string} [act] Makes it a button with this action, such as "scene:node:pods/shop/web-x".
- * @property {string} [label] For screen readers. A thing or a button needs one.
- * @property {boolean} [dimmed] Whether the scene is not about it.
+ * @property {string} [label] For screen readers. Required for selectable shapes and buttons.
+ * @property {boolean} [dimmed] Whether it is outside the focus of the scene.
  * @property {string} [motion] How it appears; see stage/motion.js.
  * @property {number} [radius]
  * @property {Record<string, any>} [attributes]
@@ -46,7 +46,7 @@ export const widthOf = (text, { size = 13, bold = false, mono = false } = {}) =>
   mono ? [...text].length * size * MONO_WIDTH : textWidth(text, size, bold);
 
 /**
- * The first of some wordings that fits into `style.width`, or else the last one, cut short.
+ * The first of the alternative texts that fits into `style.width`, or else the last one, truncated.
  *
  * @param {string | string[]} wordings Longest first.
  * @param {TextStyle} style
@@ -106,7 +106,7 @@ export class Canvas {
     this.input = input;
     this.isPhone = input.width < PHONE_BELOW;
     const margin = this.isPhone ? 10 : MARGIN;
-    /** The room inside the margins. */
+    /** The area inside the margins. */
     this.area = { x: margin, y: 8, width: input.width - 2 * margin, height: input.height - 8 - margin / 2 };
   }
 
@@ -234,7 +234,7 @@ export class Canvas {
 
   /**
    * Let the messages between two addresses ("cp-1/etcd") travel along a path, in both directions.
-   * "*" in place of the machine stands for all.
+   * "*" as the machine matches all machines.
    *
    * @param {string} sender
    * @param {string} receiver

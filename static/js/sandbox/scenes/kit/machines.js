@@ -30,13 +30,13 @@ export const machinesOf = (projection, role) =>
     .sort(byName);
 
 /**
- * A machine: a card with its name, its state and its power button. Without power it is dark, and so is what
- * lies on it. Returns the room for its content.
+ * A machine: a card with its name, its state and its power button. Without power it is dark, and so is its
+ * content. Returns the box for its content.
  *
  * @param {Canvas} canvas
  * @param {string} name
  * @param {Box} box
- * @param {ShapeOptions & {note?: string | string[]}} [options] `note` replaces the state while all is well.
+ * @param {ShapeOptions & {note?: string | string[]}} [options] `note` replaces a healthy state.
  * @returns {Box}
  */
 export function machine(canvas, name, box, options = {}) {
@@ -80,7 +80,7 @@ export function machine(canvas, name, box, options = {}) {
   };
 }
 
-/** Opens the menu of faults. The keyboard has the key F for it. */
+/** Opens the menu of faults. The keyboard shortcut is F. */
 function powerButton(canvas, name, box, isLost) {
   const place = { x: rightOf(box) - 34, y: box.y + 5, width: 30, height: 30 };
   const attributes = { 'data-act': `menu:${name}`, 'aria-hidden': 'true' };

@@ -44,7 +44,7 @@ const LOOKS = {
 };
 
 /**
- * What tells a pod from the others of its workload: "x7k2p" for "shop/web-5cc768c749-x7k2p".
+ * The suffix that distinguishes a pod within its workload: "x7k2p" for "shop/web-5cc768c749-x7k2p".
  *
  * @param {string} key
  * @param {{app: string}} row
@@ -147,7 +147,7 @@ export function pod(canvas, key, box, options = {}) {
   });
 }
 
-/** What is worth more than "Running": that the pod is new, or was restarted. */
+/** A note to show instead of "Running" if the pod is new or was restarted. */
 function remarkOn({ restarts, replaces, created }, now) {
   if (restarts) return restarts === 1 ? t('1 restart') : t('{count} restarts', { count: restarts });
   return replaces && now - created < REPLACEMENT_FOR && [t('replacement'), t('new')];
@@ -165,7 +165,7 @@ const longestName = (pods) =>
 const columnsIn = (width, least) => Math.max(Math.floor((width + GAP) / (least + GAP)), 1);
 
 /**
- * The px that `podGrid` needs to draw each of these pods by itself.
+ * The px that `podGrid` needs to draw these pods without grouping them.
  *
  * @param {[string, any][]} pods
  * @param {number} width
@@ -179,7 +179,7 @@ export const leastHeightOf = (pods, width) =>
  * workload and state are drawn as one group. Returns the height that was used.
  *
  * @param {Canvas} canvas
- * @param {string} name Tells the groups of this box from those of others.
+ * @param {string} name Distinguishes the groups of this box from those of other boxes.
  * @param {[string, any][]} pods Keys and rows.
  * @param {Box} box
  * @param {{isDimmed?: (key: string, row: any) => boolean, prefix?: string}} [options] `prefix` is put before
@@ -195,7 +195,7 @@ export function podGrid(canvas, name, pods, box, { isDimmed = () => false, prefi
     { columns: columnsOf(Math.max(66, longest + 33)), height: POD_HEIGHT },
     { columns: columnsOf(Math.max(60, longest + 28)), height: POD_HEIGHT_SMALL },
   ];
-  if (sizes[0].columns === 1 && sizes[1].columns > 1) sizes.shift(); // two beside each other look better
+  if (sizes[0].columns === 1 && sizes[1].columns > 1) sizes.shift(); // two side by side look better
   const size = sizes.find(({ columns, height }) => pods.length <= columns * rowsIn(height));
   const groups = size ? pods.map((each) => [each]) : groupsOf(projection, now, pods);
   const { columns, height } = size ?? { columns: columnsOf(longest + 54), height: POD_HEIGHT_SMALL };
@@ -211,7 +211,7 @@ export function podGrid(canvas, name, pods, box, { isDimmed = () => false, prefi
   return cells.length ? cells[cells.length - 1].y + height - box.y : 0;
 }
 
-/** Pods by workload, version and state. Those in trouble come first. */
+/** Pods by workload, version and state. Unhealthy ones come first. */
 function groupsOf(projection, now, pods) {
   const stateOf = (row) => podState(projection, now, row).state;
   const groups = new Map();

@@ -1,7 +1,7 @@
 /** References name things: "pods/shop/web-x", "machines/worker-2", "components/cp-1/etcd". */
 
 /**
- * Whether a pattern matches a reference. * matches anything, and a Node stands for its machine.
+ * Whether a pattern matches a reference. * matches anything, and a Node matches its machine.
  *
  * @param {string | null | undefined} pattern
  * @param {string} reference

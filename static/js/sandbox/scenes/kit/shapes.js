@@ -11,8 +11,8 @@ import { icon } from './icons.js';
 export const CHIP_HEIGHT = 22;
 
 /**
- * A white card. With `layer: 'back'` other shapes can lie on it. The class "outlined" gives it a border in
- * its tone, "tinted" also a background, and "dashed" says that it does not exist or run yet.
+ * A white card. With `layer: 'back'` other shapes can be drawn on top of it. The class "outlined" gives it a
+ * border in its tone, "tinted" also a background, and "dashed" says that it does not exist or run yet.
  *
  * @param {Canvas} canvas
  * @param {string} key
@@ -29,8 +29,8 @@ export function card(canvas, key, box, options = {}, content = () => []) {
 }
 
 /**
- * A tinted tile with an icon, a title and one line about what it does now. Below 44 px of height that line
- * stands beside the title, if there is room.
+ * A tinted tile with an icon, a title and one line about what it does now. Below 44 px of height that line is
+ * placed beside the title, if there is room.
  *
  * @param {Canvas} canvas
  * @param {string} key
@@ -67,7 +67,7 @@ export function tile(canvas, key, box, options) {
  * @param {string} key
  * @param {Point} corner
  * @param {string | string[]} wordings
- * @param {ShapeOptions & {icon?: any, mono?: boolean, width?: number}} [options] `width` is the most it takes.
+ * @param {ShapeOptions & {icon?: any, mono?: boolean, width?: number}} [options] `width` is a maximum.
  */
 export function chip(canvas, key, [x, y], wordings, options = {}) {
   const left = options.icon ? 24 : 8;
@@ -147,7 +147,7 @@ export function marker(canvas, key, [x, y], number, tone) {
  * @param {'head' | 'cross' | 'none'} [options.end]
  * @param {boolean} [options.dashed]
  * @param {number} [options.number] Its place in a chain of events.
- * @param {number} [options.numberAt] Where the number stands, from 0 to 1.
+ * @param {number} [options.numberAt] The position of the number, from 0 to 1.
  * @param {boolean} [options.flows] Whether dots travel along it while the clock runs.
  * @param {string} [options.act] What a click does, such as "depth:messages:components/cp-1/etcd".
  */

@@ -1,4 +1,4 @@
-/** The hops of a request in words. `path` is the row that k8sarch/explain/scenes/network.py describes. */
+/** Describes the hops of a request. `path` is the row that k8sarch/explain/scenes/network.py describes. */
 import { t } from '../../i18n.js';
 
 /** @typedef {{kind: string, title: string, detail: string[], tone: string}} Hop */
@@ -60,7 +60,7 @@ export function hopsOf(path) {
 }
 
 /**
- * Whose request it is, longest wording first.
+ * Alternative texts that name the sender of the request, longest first.
  *
  * @param {Record<string, any>} path
  * @param {string} instant

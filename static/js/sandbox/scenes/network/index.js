@@ -1,6 +1,6 @@
 /**
  * The Network scene: one request, hop by hop. The node whose rules apply is on the left, above the
- * EndpointSlice. DNS and the nodes of the endpoints are on the right, or on a phone below.
+ * EndpointSlice. DNS and the nodes of the endpoints are on the right (below, on a phone).
  */
 import { Network, ShieldBan } from 'lucide';
 import { t } from '../../i18n.js';

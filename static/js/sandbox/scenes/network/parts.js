@@ -192,7 +192,7 @@ export function drawSlice(canvas, path, place) {
 }
 
 /**
- * The DNS servers, and the full names that the client asked for. Returns its box.
+ * The DNS servers, and the full names that the client looked up. Returns the box of the card.
  *
  * @param {Canvas} canvas
  * @param {Path} path

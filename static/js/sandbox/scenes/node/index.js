@@ -1,4 +1,4 @@
-/** The Node scene: one worker opened, with its programs and one of its pods in detail. */
+/** The Node scene: one worker, with its programs and one of its pods in detail. */
 import { Cpu } from 'lucide';
 import { t } from '../../i18n.js';
 import { bottomOf, centreOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
@@ -21,7 +21,7 @@ const GUTTER = 76; // px between the programs and the pod, for an arrow with its
 const WIDE_FROM = 720; // px
 
 /**
- * The programs in a column beside the pod. Room for a caption stays below the pod.
+ * The programs in a column beside the pod. Space for a caption is reserved below the pod.
  *
  * @param {Canvas} canvas
  * @param {Subject} subject
@@ -58,7 +58,7 @@ function wideLayout({ area }, subject) {
 }
 
 /**
- * One column. The Lease or the registry is only drawn while it matters.
+ * One column. The Lease or the registry is drawn only when it is relevant.
  *
  * @param {Canvas} canvas
  * @param {Subject} subject

@@ -1,4 +1,4 @@
-/** Small parts for the `content` of a shape, and the words for amounts. */
+/** Small parts for the `content` of a shape, and the formatting of amounts. */
 import { Check, X } from 'lucide';
 import { decimal, t } from '../../i18n.js';
 import { inMinutes, tag } from '../../stage/tag.js';
@@ -7,7 +7,7 @@ import { icon } from '../kit/icons.js';
 /** @import { Canvas, TextStyle } from '../kit/canvas.js' */
 
 /**
- * What the large container shows: a function that returns its parts.
+ * The panel of the main container: a function that returns its parts.
  *
  * @typedef {(canvas: Canvas, box: import('../kit/boxes.js').Box, subject: import('./subject.js').Subject) => any[]} Panel
  */

@@ -36,7 +36,8 @@ export function machineMemory(canvas, box, { memory, tone }) {
 }
 
 /**
- * One row of the other pods. If there are more, it shows those after the opened one, so that all can be reached.
+ * One row of the other pods. If there are more, it shows those after the current one, so that all can be
+ * reached.
  *
  * @type {Part}
  */

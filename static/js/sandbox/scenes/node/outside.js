@@ -1,4 +1,4 @@
-/** What stands beside the API server: the Lease of the node, or the registry while a pull fails. */
+/** The card beside the API server: the Lease of the node, or the registry while a pull fails. */
 import { CloudOff } from 'lucide';
 import { t } from '../../i18n.js';
 import { bar, card, tile } from '../kit/shapes.js';

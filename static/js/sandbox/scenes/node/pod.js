@@ -1,4 +1,4 @@
-/** The opened pod: its sandbox, its volumes, and one of its containers in detail. */
+/** The pod that the scene shows: its sandbox, its volumes, and one of its containers in detail. */
 import { Box as Cube } from 'lucide';
 import { t } from '../../i18n.js';
 import { classes, joinLabel } from '../../stage/tag.js';
@@ -18,11 +18,11 @@ import { shutdown, start, status, unattended } from './steps.js';
 /** @import { Subject } from './subject.js' */
 
 const PANELS = { cpu, memory, probes, pull, restarts, settings, shutdown, start, status, unattended };
-const ROW = 32; // px for a container that is not the large one, and for the sandbox
+const ROW = 32; // px for each of the other containers, and for the sandbox
 const ROWS_MAX = 3;
 
 /**
- * The height of the rows below the large container.
+ * The height of the rows below the main container.
  *
  * @param {Subject} subject
  */
@@ -54,7 +54,7 @@ function stateOf({ state, reason, code, ready, role, retry }, hasPower) {
 }
 
 /**
- * Returns the box of the large container.
+ * Returns the box of the main container.
  *
  * @param {Canvas} canvas
  * @param {Box} box
@@ -150,7 +150,7 @@ export function openedPod(canvas, box, subject) {
   return large;
 }
 
-/** The other containers and the sandbox: [title, wordings, tone, whether it does not exist]. */
+/** The other containers and the sandbox: [title, texts, tone, whether it does not exist]. */
 function rowsBelow({ containers, container, pod, host }) {
   const others = containers.filter((each) => each !== container);
   const shown = others.length > ROWS_MAX ? others.slice(0, ROWS_MAX - 1) : others;

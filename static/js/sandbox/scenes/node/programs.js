@@ -1,10 +1,10 @@
-/** What the API server, the kubelet, the runtime and the kernel have to do with the opened pod. */
+/** Describes what the API server, the kubelet, the runtime and the kernel are doing for the pod. */
 import { t } from '../../i18n.js';
 import { duration } from './marks.js';
 import { lastEnded } from './subject.js';
 
 /**
- * What each of them says, longest wording first, and `actor`: who acts on the container now, and how.
+ * The alternative texts for each of them, longest first, and `actor`: who acts on the container now, and how.
  *
  * @param {import('./subject.js').Subject} subject
  */

@@ -1,4 +1,4 @@
-/** The values that a container has from ConfigMaps and Secrets, beside those that are stored. */
+/** The values that a container received from ConfigMaps and Secrets, beside the stored values. */
 import { ArrowRight, X } from 'lucide';
 import { t } from '../../i18n.js';
 import { icon } from '../kit/icons.js';

@@ -1,4 +1,4 @@
-/** The steps by which a container starts and ends, and its status as kubectl prints it. */
+/** The steps of a container's startup and termination, and its status as kubectl prints it. */
 import { Circle, LoaderCircle, Minus } from 'lucide';
 import { t } from '../../i18n.js';
 import { wrapped } from '../kit/canvas.js';

@@ -1,4 +1,4 @@
-/** What the Node scene is about. The rows are described in k8sarch/explain/scenes/node/. */
+/** The machine and pod that the Node scene shows. The rows are described in k8sarch/explain/scenes/node/. */
 import { componentState } from '../../stage/states.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { machinesOf } from '../kit/machines.js';
@@ -61,7 +61,7 @@ export function subjectOf({ projection, tables, focus, now }) {
   };
 }
 
-/** Without power or a kubelet, nothing else happens to a container. */
+/** A machine without power or without a kubelet overrides the topic of its container. */
 function topicOf(topic, container, hasPower, hasKubelet) {
   if (!hasPower) return 'status';
   return !hasKubelet && container.state === 'running' && topic !== 'status' ? 'unattended' : topic;

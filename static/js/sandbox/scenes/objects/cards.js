@@ -1,4 +1,4 @@
-/** The card of a stored object, and the places of its pods. */
+/** The card of a stored object, and the slots for its pods. */
 import {
   Boxes,
   CalendarClock,
@@ -56,7 +56,7 @@ const LOOKS = {
 /** The colour of the pods of an owner, if they are of one version. */
 export const toneOf = (item) => (item.pods.length ? `app${item.pods.at(-1).row.hue}` : undefined);
 
-/** Lay out a card of some width. `lines` replace the counts and the usual lines. */
+/** Lay out a card of the given width. `lines` replace the counts and the usual lines. */
 export function measure(canvas, item, width, lines = null) {
   const room = width - 2 * PAD;
   const kind = item.kind === 'Pod' ? t('Pods without a controller') : item.kind;
@@ -158,7 +158,7 @@ function countLine(canvas, item, { wants, was, has, color }, width, y) {
 }
 
 /**
- * The places below an owner: {pod} for each pod, and {empty, name} where one is wanted or has left a claim.
+ * The slots below an owner: {pod} for each pod, and {empty, name} where one is wanted or has left a claim.
  * Those of a StatefulSet are in the order of their numbers.
  */
 export function slotsOf(item, claims = []) {
@@ -184,7 +184,7 @@ export function slotsOf(item, claims = []) {
 export function drawSlot(canvas, slot, box, key, aliases = []) {
   if (slot.pod) {
     const { status, row } = slot.pod;
-    // The rows can be older than the projection, whose own words are enough for a pod that starts or runs.
+    // The rows can be older than the projection, whose status is sufficient for a pod that starts or runs.
     const isNews = status && !/^(Running|Pending|ContainerCreating)$/.test(status) && !row.ready;
     const detail =
       row.deleting !== null ? 'Terminating' : isNews ? [status, status.replace(/BackOff$/, '')] : undefined;

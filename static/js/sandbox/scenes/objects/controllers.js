@@ -22,7 +22,7 @@ const NAMES = [
   'Namespace',
 ];
 
-/** The controller manager that leads, or else one that runs. `works`: whether it can act. */
+/** The controller manager that is the leader, or else one that runs. `works`: whether it can act. */
 export function managerOf({ projection, now }) {
   const all = rowsOf(projection, 'components').filter(([, row]) => row.program === 'controller-manager');
   const runs = ([, row]) => componentState(projection, now, row).on && !row.frozen;

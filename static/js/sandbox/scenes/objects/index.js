@@ -31,7 +31,7 @@ export function draw(input) {
   const manager = managerOf(input);
   const room = input.height - area.x / 2 - machines.height - DIVIDER;
   const isNamed = input.viewer.named?.some((each) => each.endsWith('/controller-manager'));
-  // A phone keeps its first screen for the objects, unless a controller is the trouble or the subject.
+  // On a phone, omit the controllers to save space, unless one is down or the caption names them.
   if (manager.address && (!canvas.isPhone || !manager.works || manager.off.length || isNamed)) {
     const items = [...roots, ...roots.flatMap((each) => each.children), ...related, ...ending];
     drawControllers(canvas, manager, items, top);
@@ -68,7 +68,7 @@ export function draw(input) {
   return canvas.finish(machinesTop + machines.height);
 }
 
-/** A line from each pod of a DaemonSet to its machine, if nothing stands between them. */
+/** A line from each pod of a DaemonSet to its machine, if there is nothing between them. */
 function drawTargets(canvas, root, bottom) {
   for (const { key, target, row } of root.pods) {
     const [from, to] = [canvas.places[`pods/${key}`], canvas.places[`machines/${target}`]];
@@ -80,7 +80,7 @@ function drawTargets(canvas, root, bottom) {
   }
 }
 
-/** The heading, which stands for the API servers, and the way back to all workloads. */
+/** The heading, which represents the API servers, and the button that returns to all workloads. */
 function drawHeading(canvas, y, isFocused, namespace) {
   const { area, input } = canvas;
   const text = t('What the API server stores').toLocaleUpperCase();

@@ -1,4 +1,4 @@
-/** The workers: the pods that run on each, the disks that it has, and why it takes no pods. */
+/** The workers: the pods that run on each, its disks, and why it accepts no new pods. */
 import { Ban, HardDrive } from 'lucide';
 import { t } from '../../i18n.js';
 import { rowOf } from '../../state/projection.js';

@@ -1,4 +1,4 @@
-/** Joins the projection and the scene's rows into trees of owners, and finds what the focus is about. */
+/** Joins the projection and the scene's rows into trees of owners, and resolves the focus. */
 import { rowsOf } from '../../state/projection.js';
 import { byName, matchesReference } from '../kit/references.js';
 
@@ -31,7 +31,7 @@ export function countMissing(item) {
   return Math.max(item.wants - (item.kind === 'StatefulSet' ? pods : pods.filter(isActive)).length, 0);
 }
 
-/** The objects that the projection has, for the time until the scene's rows arrive. */
+/** The objects from the projection, used until the scene's rows arrive. */
 function projectedObjects(projection) {
   const objects = {};
   for (const [rowKey, { kind, desired }] of rowsOf(projection, 'workloads')) {
@@ -112,7 +112,7 @@ export function subjectOf(model, focus) {
   const isMeant = (item) => matchesReference(pattern, item.reference ?? `pods/${item.key}`);
   const roots = model.roots.filter((root) => [root, ...root.children, ...podsBelow(root)].some(isMeant));
   if (!roots.length) roots.push(...model.roots.filter((root) => relatedTo(model, root).some(isMeant)));
-  // A pod that is gone has the name of its workload.
+  // Find the workload of a deleted pod by the prefix of the pod's name.
   const former = model.roots.filter((root) => pattern.startsWith(`pods/${root.namespace}/${root.name}-`));
   if (roots.length === 1 || (!roots.length && former.length)) return { root: roots[0] ?? former.at(-1) };
 

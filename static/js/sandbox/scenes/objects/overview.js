@@ -1,4 +1,4 @@
-/** Several workloads, compact: a frame for each namespace, and in it a card for each workload. */
+/** A compact view of several workloads: a frame for each namespace, and in it a card for each workload. */
 import { Folder } from 'lucide';
 import { t } from '../../i18n.js';
 import { joinLabel } from '../../stage/tag.js';
@@ -111,7 +111,7 @@ export function drawOverview(canvas, model, names, top, height) {
     if (!chosen || next.bottom < chosen.bottom) chosen = next;
     if (chosen.bottom <= top + height) break;
   }
-  // A few cards stand a little lower, so that the free room is not all on one side.
+  // If there are few cards, move them down so that the free space is not all below them.
   const offset = Math.floor(clamp((top + height - chosen.bottom) / 3, 0, 60));
   if (offset && !canvas.isPhone)
     chosen = arrange(canvas, model, groups, chosen.columns, chosen.podHeight, top + offset);

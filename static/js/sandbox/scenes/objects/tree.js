@@ -1,4 +1,4 @@
-/** One workload, large: its owners, its pods, and below them the objects that the pods use or serve. */
+/** One workload in detail: its owners, its pods, and below them the objects that the pods use or serve. */
 import { Boxes, Users } from 'lucide';
 import { t } from '../../i18n.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
@@ -20,7 +20,7 @@ const HOPS = { 'shop/web': 'users>web', 'shop/api': 'web>api', 'shop/db': 'api>d
 
 const tallest = (cards) => Math.max(0, ...cards.map((each) => each.height));
 
-/** Boxes of some widths in a row, in the middle of an area. */
+/** A row of boxes with the given widths, centred in an area. */
 function centred(area, y, widths, height, gap) {
   let x = area.x + (area.width - widths.reduce((sum, width) => sum + width + gap, -gap)) / 2;
   return widths.map((width) => {
@@ -36,7 +36,7 @@ function ownersOf(root, most) {
   return root.children.filter((child) => chosen.includes(child));
 }
 
-/** What stands below a pod: the node of a DaemonSet's pod, the pause before the next attempt of a Job. */
+/** The label below a pod: the node of a DaemonSet's pod, the pause before the next attempt of a Job. */
 function noteOf(owner, slots, index) {
   const { pod } = slots[index];
   if (owner.kind === 'DaemonSet') return pod?.target && [t('for {node}', { node: pod.target }), pod.target];
@@ -46,7 +46,7 @@ function noteOf(owner, slots, index) {
   return seconds > 0 ? [t('retry after {seconds} s', { seconds }), `+${seconds} s`] : '';
 }
 
-/** Draw the tree from `top`, as near to `height` as it allows. Returns where it ends. */
+/** Draw the tree from `top`, as close to `height` as possible. Returns where it ends. */
 export function drawTree(canvas, model, root, top, height) {
   const { area, isPhone } = canvas;
   const related = relatedTo(model, root);
@@ -70,7 +70,7 @@ export function drawTree(canvas, model, root, top, height) {
   const pitches = columns.map((column, index) => (column.width + 6) / Math.max(slots[index].length, 1));
   const isCrowded = pitches.map((pitch) => pitch < SLOT_MIN + 6);
 
-  // The claims of a StatefulSet stand below their pods, and leave no room for anything else there.
+  // The claims of a StatefulSet take up the whole row below their pods.
   const paired = pitches[0] >= 118 ? slots[0].flatMap((slot) => slot.claim ?? []) : [];
   // Otherwise that row has what the pods use, or else their Services, so that the lines do not cross.
   const hasUses = related.some((item) => !item.targets);
@@ -100,7 +100,7 @@ export function drawTree(canvas, model, root, top, height) {
   const spare = height - levels.reduce((a, b) => a + b) - (others.length ? 90 : 0);
   const gap = Math.floor(clamp(spare / (levels.length - 1), 24, 76));
 
-  // A short tree stands a little lower, so that the free room is not all on one side.
+  // Move a short tree down, so that the free space is not all below it.
   if (!isPhone) top += Math.floor(clamp((spare - gap * (levels.length - 1)) / 3, 0, 60));
   const rootBox = objectCard(canvas, head, [area.x + (area.width - rootWidth) / 2, top]);
   sides.forEach((side, index) => {
@@ -164,7 +164,7 @@ export function drawTree(canvas, model, root, top, height) {
 /** Pods side by side, each with a line from its owner. Returns the slots with their boxes. */
 function drawRow(canvas, owner, from, column, slots, pitch) {
   const { projection } = canvas.input;
-  // An empty place stands for the pods that are gone, but to which a Service still sends requests.
+  // An empty slot represents the deleted pods to which a Service still sends requests.
   const gone = rowsOf(projection, 'services')
     .flatMap(([key]) => endpointsOf(projection, key).stale)
     .map((key) => `pods/${key}`);

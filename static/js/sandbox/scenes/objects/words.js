@@ -1,11 +1,11 @@
-/** What the card of an object says. */
+/** The texts on the card of an object. */
 import { t } from '../../i18n.js';
 import { rowOf } from '../../state/projection.js';
 import { countReady, isActive, podsBelow } from './model.js';
 
 /** @typedef {{text: string | string[], color?: any, bold?: boolean, mono?: boolean, wraps?: boolean}} Line */
 
-const RECENT = 60e6; // microseconds for which a change is news
+const RECENT = 60e6; // how long a change counts as recent, in microseconds
 
 /** @type {(text: string | string[]) => Line} */
 const alarm = (text) => ({ text, color: 'fail', bold: true });

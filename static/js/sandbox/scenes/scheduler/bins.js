@@ -48,7 +48,7 @@ export function blocksOf({ requestsOf, subject, isDimmed }, node, resource, leng
  * @param {Model} model
  * @param {Node} node
  * @param {Resource} resource
- * @param {Box} box An upright bin fills from the bottom, another one from the left.
+ * @param {Box} box A vertical bin fills from the bottom, a horizontal one from the left.
  */
 export function drawBin(canvas, model, node, resource, box) {
   const isUpright = box.height > 40;

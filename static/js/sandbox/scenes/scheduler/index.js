@@ -5,7 +5,7 @@ import { drawNodes } from './nodes.js';
 import { drawQueue, drawScheduler, drawSubject, QUEUE_HEIGHT, SUBJECT_HEIGHT } from './queue.js';
 
 const GAP = 10;
-const CAPTION_WIDTH = 350; // px that stay free beside the subject
+const CAPTION_WIDTH = 350; // px reserved beside the subject
 
 /** @param {import('../index.js').Input} input */
 export function draw(input) {

@@ -1,4 +1,6 @@
-/** What the Scheduler scene knows, from the projection and the rows of k8sarch/explain/scenes/scheduler.py. */
+/**
+ * The data of the Scheduler scene, from the projection and the rows of k8sarch/explain/scenes/scheduler.py.
+ */
 import { plain, t } from '../../i18n.js';
 import { rowOf } from '../../state/projection.js';
 import { machinesOf } from '../kit/machines.js';
@@ -11,7 +13,7 @@ import { byName, matchesReference } from '../kit/references.js';
  * @typedef {'cpu' | 'memory'} Resource
  */
 
-const RECENT = 10e6; // microseconds for which a decision stays in the picture by itself
+const RECENT = 10e6; // how long a decision is shown unless its pod is the focus, in microseconds
 const NOTHING = { cpu: 0, memory: 0 };
 const MEBIBYTE = 1024 ** 2;
 
@@ -28,7 +30,7 @@ export function modelOf(input) {
       const freeOf = (resource) =>
         pods.reduce((free, [key]) => free - requestsOf(key)[resource], row?.[resource] ?? 0);
       const zone = rowOf(projection, 'machines', name)?.zone ?? '';
-      // What lies on a machine without power needs the colours of the dark theme.
+      // Shapes on a machine without power need the colours of the dark theme.
       const theme = rowOf(projection, 'machines', name)?.power === false ? 'unpowered' : '';
       return { name, zone, theme, pods, row, free: { cpu: freeOf('cpu'), memory: freeOf('memory') } };
     })
@@ -75,7 +77,7 @@ export const inCpus = (amount) =>
   amount === 1000 ? t('1 CPU') : t('{count} CPUs', { count: amountOf('cpu', amount) });
 
 /**
- * The requests of a pod in words, longest first.
+ * Alternative texts for the requests of a pod, longest first.
  *
  * @param {Record<Resource, number>} requests
  */

@@ -1,4 +1,4 @@
-/** The nodes: upright bins side by side where they fit, and otherwise cards with bins that lie flat. */
+/** The nodes: vertical bins side by side if they fit, and otherwise cards with horizontal bins. */
 import { Ban, Check, Tag } from 'lucide';
 import { t } from '../../i18n.js';
 import { joinLabel } from '../../stage/tag.js';

@@ -19,7 +19,7 @@ export const QUEUE_HEIGHT = 104;
 export const SUBJECT_HEIGHT = 84;
 const SOFT = /** @type {const} */ ({ size: 12, color: 'soft' });
 
-/** The scheduler that matters most: the leader, or else one that runs. `works`: it can decide now. */
+/** The scheduler to show: the leader, or else one that runs. `works`: it can decide now. */
 export function schedulerOf(projection) {
   const all = rowsOf(projection, 'components').filter(([, row]) => row.program === 'scheduler');
   const runs = (row) => row.running && rowOf(projection, 'machines', row.machine)?.power;

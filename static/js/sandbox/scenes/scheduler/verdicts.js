@@ -1,4 +1,4 @@
-/** What the scheduler found about one node: the filter that rejects it, or its score. */
+/** The scheduler's result for one node: the filter that rejects it, or its score. */
 import { Ban, Check, Trophy } from 'lucide';
 import { t } from '../../i18n.js';
 import { joinLabel } from '../../stage/tag.js';
@@ -31,7 +31,7 @@ const SCORERS = {
 };
 
 /**
- * The title and up to two lines, each with its wordings; null if the node was not judged.
+ * The title and up to two lines, each with alternative texts; null if the node was not evaluated.
  *
  * @param {Model} model
  * @param {Node} node

@@ -266,6 +266,7 @@ class Lesson:
     subtitle: str = ""
     scene: str = "cluster"
     focus: str = ""
+    cause: tuple[str, ...] = ()  # of an incident: the scene and the focus that show it
     remember: str = ""
     reading: tuple[tuple[str, str], ...] = ()
     chain: tuple[tuple[str, str], ...] = field(default=(), repr=False)

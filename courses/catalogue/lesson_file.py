@@ -26,6 +26,7 @@ FRONT_MATTER = {
     "cluster",
     "scene",
     "focus",
+    "cause",
     "goal",
     "remember",
     "reading",
@@ -89,6 +90,7 @@ def parse(
             parts=tuple(parts),
             scene=scene,
             focus=focus,
+            cause=scenes.cause_of(front_matter, path, 1),
             words=words,
         )
     except YamlError as error:

@@ -9,19 +9,18 @@ from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
 ACTIONS = ("recent", "keys")
-TOOLS = ("add", "break", "terminal", "history", "compare", "moment")
+TOOLS = ("add", "break", "manifest", "history", "compare", "moment")
 
 
 def test_header_names_the_cluster_and_shows_each_action_once(site, page):
     open_new(page, site, name="Shop")
 
     expect(page.locator(".crumbs [aria-current]")).to_have_text("Shop3 control-plane machines, 4 workers")
-    for act in ACTIONS:
-        expect(page.locator(f".stage-head [data-act='{act}']")).to_be_visible()
-        expect(page.locator(f".menu-actions [data-act='{act}']")).to_be_hidden()
     for act in TOOLS:
         expect(page.locator(f".toolbar [data-act='{act}']")).to_be_visible()
     page.get_by_label("Menu", exact=True).first.click()
+    for act in ACTIONS:
+        expect(page.locator(f".head [data-act='{act}']")).to_be_visible()
     expect(page.get_by_role("link", name="Course")).to_be_visible()
     page.get_by_role("button", name="Dark theme").click()
     expect(page.locator("html")).to_have_attribute("data-theme", "dark")
@@ -65,6 +64,7 @@ def test_a_long_lesson_title_and_the_links_leave_room_for_the_steps(site, page):
 def test_read_aloud_shows_an_alert(site, page):
     stage = open_new(page, site)
     stage.pause()
+    page.get_by_label("Menu", exact=True).first.click()
     page.get_by_role("button", name="Read aloud").click()
     expect(stage.root.get_by_role("alert")).to_contain_text("At ")
 
@@ -103,6 +103,7 @@ def test_shortcuts_are_listed_and_letter_keys_can_be_disabled(site, static_addre
 
 def test_shortcuts_dialog_closes_on_an_outside_click(site, page: Page):
     open_new(page, site)
+    page.get_by_label("Menu", exact=True).first.click()
     page.get_by_role("button", name="? Keys").click()
     keys = page.get_by_role("dialog", name="Keyboard shortcuts")
     expect(keys).to_be_visible()

@@ -15,7 +15,7 @@ from playwright.sync_api import Locator, Page, expect
 from courses import catalogue
 from courses.catalogue.lesson import Lesson as Written
 from courses.learning.consumers import questions_of
-from k8sarch.cluster import parse_duration, typed_in
+from k8sarch.cluster import parse_duration, spec_from, typed_in
 from k8sarch.sandbox.web.trial import Trial
 from tests.support.servers import Server
 
@@ -392,6 +392,14 @@ def pod_name(reader: Reader, placeholder: re.Match[str]) -> str:
     return reader.pods_of(placeholder[2], "0/" if placeholder[1] else "")[0]
 
 
+def show_cause(reader: Reader, lesson: Written) -> None:
+    """After an incident, go back to its start and see the scene that was hidden."""
+    reader.strip.get_by_role("button", name="Show the cause in the picture").click()
+    arrival = spec_from(dict(catalogue.current().clusters[lesson.cluster])).arrival
+    expect(reader.stage.root.locator("[data-clock]")).to_have_attribute("data-at", str(arrival))
+    reader.stage.wait_for_scene(lesson.cause[0])
+
+
 @pytest.mark.parametrize("number", [lesson.number for lesson in catalogue.current().lessons])
 def test_lesson_can_be_completed_as_written(page: Page, site: Server, number: str):
     lesson = catalogue.current().numbered(number)
@@ -410,6 +418,8 @@ def test_lesson_can_be_completed_as_written(page: Page, site: Server, number: st
     )
     if lesson.incident:
         expect(reader.strip.locator(".incident-marks dd")).to_have_count(4)
+        expect(reader.stage.root.locator("[data-part='timeline']")).not_to_contain_text("NaN")
+        show_cause(reader, lesson)
         reader.strip.get_by_role("link", name="Open the post-mortem").click()
         expect(reader.page.locator(".post-mortem-chain li")).not_to_have_count(0)
         assert axe_violations(reader.page) == []

@@ -211,7 +211,7 @@ def test_causal_chain_can_be_followed_and_left_with_back(opened):
 
 def test_kubectl_commands_appear_in_the_events(opened):
     stage = opened(workers=2, zones=1)
-    stage.page.locator("[data-stage-head] [data-act='terminal']").click()
+    stage.root.get_by_role("button", name="Terminal", exact=True).click()
     expect(stage.prompt).to_be_focused()
     expect(stage.root.locator(".timeline")).to_be_visible()
     expect(stage.type("kubectl scale deployment web --replicas=5 -n shop")).to_contain_text("scaled")

@@ -78,6 +78,7 @@ class ContainerWorker:
     # (kind, attempt, instant, whether it passed) of each probe whose result differs from the one before; only
     # for the Node scene
     probe_changes: tuple[tuple[str, int, Instant, bool], ...] = ()
+    probe_failure: str = ""  # the message of the last probe that failed; only for the Node scene
 
     def apply(self, move: str) -> None:
         """Apply an event. It must be valid in the current stage."""

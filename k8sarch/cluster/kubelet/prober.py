@@ -113,6 +113,7 @@ class Prober:
             )
             because = (kubelet.record(failed),)
             text = f"{probe.kind.capitalize()} probe failed: {message.output}"
+            container.probe_failure = text
             if probe.kind == READINESS and not probe.result:
                 kubelet.record_event(worker, container, "Unhealthy", text, "Warning")
             else:

@@ -16,7 +16,7 @@ from k8sarch.sandbox.projection.projection import Projection
 from k8sarch.sandbox.requests import RequestError
 
 # Any other key can be the cause, also a number such as `certificates`.
-OPEN_KEYS = ("control_planes", "workers", "zones", "seed", "app", "hidden")
+OPEN_KEYS = ("control_planes", "workers", "zones", "seed", "app", "hidden", "warm_up")
 Line = tuple[int, str]
 
 

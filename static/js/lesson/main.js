@@ -138,6 +138,10 @@ document.addEventListener('click', (event) => {
   }
   const at = /** @type {Element} */ (event.target).closest('[data-go]')?.getAttribute('data-go');
   if (at) dispatch('sandbox:send', { do: 'go', at: Number(at) });
+  const scene = /** @type {Element} */ (event.target)
+    .closest('[data-show-cause]')
+    ?.getAttribute('data-show-cause');
+  if (scene) dispatch('sandbox:act', `cause:${scene}`);
   const file = /** @type {Element} */ (event.target)
     .closest('[data-edit]')
     ?.closest('.file')

@@ -8,6 +8,7 @@ stopping or exited. Unless the cluster hides them, it also has:
 - `runs`: its last instances, {attempt, start, end, code, cause}. `cause`: memory, probe, grace or "".
 - `pulls`: the instants of the last failed pulls; `failed_pulls`: the number of all that are still known.
 - `retry`: when its back-off ends, or None.
+- `probe_failure`: the message of the last probe that failed, unless all pass again.
 - `probes`: {kind, period, threshold, changes}. `changes`: [attempt, instant, passed] of each result that
   differs from the one before. The results in between are the same, one in each period.
 """
@@ -72,6 +73,7 @@ def container_row(subject: Subject, container: ContainerWorker) -> Row:
         row.update(state=WAITING, reason="")
     if subject.worker:
         row["ready"] = container.is_ready or row["state"] == RUNNING and not probes_of(container.spec)
+    is_passing = row["ready"] and all(probe.last is not False for probe in container.probes.values())
     timer = f"{subject.uid} {container.name}: back-off"
     message = container.message or (pulls[-1].fact.why if pulls and not runs else "")
     return {
@@ -83,6 +85,7 @@ def container_row(subject: Subject, container: ContainerWorker) -> Row:
         "pulls": [each.at for each in pulls[-ATTEMPTS_SHOWN:]],
         "failed_pulls": len(pulls),
         "retry": subject.kubelet.due(timer) if subject.kubelet else None,
+        "probe_failure": "" if is_passing else container.probe_failure[:TEXT_MAX],
         "probes": [
             {
                 "kind": kind,

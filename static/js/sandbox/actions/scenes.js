@@ -4,6 +4,7 @@ import { t } from '../i18n.js';
 import { showToast } from '../panels/notices.js';
 import { SCENES } from '../scenes/index.js';
 import { setScene } from '../state/scene.js';
+import { goTo } from './playback.js';
 
 /** @import { Page } from '../state/page.js' */
 /** @import { Actions } from './index.js' */
@@ -11,6 +12,13 @@ import { setScene } from '../state/scene.js';
 /** @type {Actions} */
 export const sceneActions = {
   scene: (page, name, ...focus) => showScene(page, name, focus.join(':')),
+  /** Show the start of an incident, now that nothing is hidden. */
+  cause(page, name, focus) {
+    goTo(page, page.incidentAt ?? 0);
+    page.drawer.shrinkAgain();
+    page.selection.reference = null;
+    showScene(page, name, focus);
+  },
 };
 
 /**

@@ -1,4 +1,4 @@
-/** The four figures above the stage and their small charts. Pure. */
+/** The four figures of the shop and their small charts. Pure. */
 import { rowsOf } from '../state/projection.js';
 import { SAMPLED_SPAN } from '../state/samples.js';
 import { inSeconds, formatRate, tag } from '../stage/tag.js';
@@ -34,7 +34,7 @@ export function trees(projection, samples, variant) {
     (variant === 'full' || row.latency >= SLOW) &&
       cell(
         'latency',
-        t('Latency, 95th percentile'),
+        t('Latency (p95)'),
         milliseconds(row.latency),
         '',
         '',
@@ -109,11 +109,15 @@ function curve(samples, value, low, high, kind = '') {
     96 - ((end - sample.at) / SAMPLED_SPAN) * 92,
     3 + (1 - (value(sample) - low) / (high - low)) * 20,
   ]);
-  const [x, y] = points[points.length - 1];
   return tag(
     'svg',
-    { key: 'curve', class: `curve ${kind}`, viewBox: '0 0 100 26', 'aria-hidden': 'true' },
+    {
+      key: 'curve',
+      class: `curve ${kind}`,
+      viewBox: '0 0 100 26',
+      preserveAspectRatio: 'none',
+      'aria-hidden': 'true',
+    },
     tag('path', { d: `M${points.map(([px, py]) => `${px.toFixed(1)} ${py.toFixed(1)}`).join('L')}` }),
-    tag('circle', { cx: x.toFixed(1), cy: y.toFixed(1), r: 2 }),
   );
 }

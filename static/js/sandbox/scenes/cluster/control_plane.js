@@ -27,6 +27,9 @@ const ROLES = {
   'api-server': [t('tells all who watch'), ''],
 };
 
+/** @param {import('../../state/projection.js').Projection} projection */
+export const hasApiServer = (projection) => rowOf(projection, 'metrics', 'shop')?.servers !== 0;
+
 /**
  * @param {Canvas} canvas
  * @param {Steps} steps
@@ -62,7 +65,15 @@ export function drawControlPlane(canvas, steps) {
     height: 30,
   };
   kubectl(canvas, you);
+  if (!isPhone)
+    chip(canvas, 'open-api-server', [rightOf(api) + 22, bottomOf(api) - 16], t('Follow a request'), {
+      icon: Maximize2,
+      tone: 'api-server',
+      act: 'scene:cluster:api-server',
+      label: t('Follow a request through the API server'),
+    });
 
+  const isUp = hasApiServer(input.projection);
   const connect = (key, sender, path, labelAt, anchor, room) => {
     const step = steps[key];
     const tone = key === 'kubectl' ? 'you' : key;
@@ -70,8 +81,9 @@ export function drawControlPlane(canvas, steps) {
     canvas.route(sender, '*/api-server', key === 'etcd' ? path.toReversed() : path);
     const numberAt = key === 'etcd' ? 0.38 : key === 'kubectl' ? 0.3 : 0.16;
     const look = step ? { tone, number: step.number, numberAt } : { dashed: true, end: 'none' };
-    arrow(canvas, `link/${key}`, path, { .../** @type {any} */ (look), act });
-    if (step && room >= 100) {
+    const broken = { tone: 'fail', dashed: true, end: key === 'etcd' ? 'none' : 'cross' };
+    arrow(canvas, `link/${key}`, path, { .../** @type {any} */ (isUp ? look : broken), act });
+    if (step && isUp && room >= 100) {
       const wordings = [step.request, step.request.split(' ')[0]];
       canvas.label(`request/${key}`, labelAt, wordings, {
         size: 12,

@@ -8,10 +8,10 @@ import { Canvas } from '../kit/canvas.js';
 import { POD_HEIGHT, POD_WIDTH, podGrid, podsOn } from '../kit/pods.js';
 import { arrow, heading } from '../kit/shapes.js';
 import { drawApiServer } from './api_server.js';
-import { drawControlPlane } from './control_plane.js';
+import { drawControlPlane, hasApiServer } from './control_plane.js';
 import { drawReplicas, showsReplicas } from './replicas.js';
 import { drawVisitors, heightOfVisitors } from './visitors.js';
-import { drawWorkers } from './workers.js';
+import { drawWorkers, isSilent } from './workers.js';
 
 /** @import { Drawing, Input } from '../index.js' */
 /** @import { Box } from '../kit/boxes.js' */
@@ -61,7 +61,8 @@ export function draw(input) {
  */
 function connectWorkers(canvas, entrance, { boxes, frame }, step) {
   const all = Object.entries(boxes);
-  const { machines = {} } = canvas.input.projection.tables;
+  const { projection } = canvas.input;
+  const { machines = {} } = projection.tables;
   const look = { tone: 'kubelet', number: step?.number, numberAt: 0.6 };
   all.forEach(([name, box], index) => {
     const along = frame ? 0.5 : 0.25 + (0.5 * (index + 0.5)) / all.length;
@@ -71,6 +72,10 @@ function connectWorkers(canvas, entrance, { boxes, frame }, step) {
     const act = `depth:messages:components/${name}/kubelet`;
     if (!machines[name].power || !machines[name].cable)
       arrow(canvas, `watch/${name}`, path, { tone: 'fail', dashed: true, end: 'cross', act });
+    else if (!hasApiServer(projection))
+      arrow(canvas, `watch/${name}`, path, { tone: 'fail', dashed: true, end: 'none', act });
+    else if (isSilent(projection, name))
+      arrow(canvas, `watch/${name}`, path, { tone: 'wait', dashed: true, end: 'none', act });
     else if (step?.address === `${name}/kubelet`) arrow(canvas, `watch/${name}`, path, { ...look, act });
     else arrow(canvas, `watch/${name}`, path, { dashed: true, end: 'none', act });
   });

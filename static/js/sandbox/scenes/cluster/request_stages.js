@@ -64,7 +64,12 @@ export function stagesOf(request, access) {
         shortUser(request.user),
         request.impersonates ? t('impersonated with --as') : t('by {credential}', { credential }),
       ],
-      refused: [t('Unknown sender'), t('The {credential} is not valid', { credential })],
+      refused: [
+        t('Unknown sender'),
+        request.credential === 'token'
+          ? t('The token is not valid')
+          : t('The client certificate has expired'),
+      ],
     },
     {
       name: t('Authorization'),
@@ -100,7 +105,7 @@ export function stagesOf(request, access) {
     {
       name: 'etcd',
       icon: Database,
-      question: isRead ? t('Or the watch cache') : t('Store it'),
+      question: isRead ? t('Read it') : t('Store it'),
       passed: [stored],
       refused: [request.reason],
     },

@@ -60,6 +60,14 @@ export function drawWorkers(canvas, room, steps) {
   return { boxes, frame, bottom: bottomOf(frame ?? cells[0]) };
 }
 
+/**
+ * Whether the cluster has stopped hearing from a node. In an incident, that is all that is known of it.
+ *
+ * @param {import('../../state/projection.js').Projection} projection
+ * @param {string} name
+ */
+export const isSilent = (projection, name) => rowOf(projection, 'nodes', name)?.ready === 'Unknown';
+
 const notesOf = ({ input: { projection } }, name) =>
   beliefAndTaints(projection, name, rowOf(projection, 'machines', name));
 
@@ -132,10 +140,12 @@ function drawComponents(canvas, name, room, isStacked, step, isActive) {
       runtime: [word],
       'kube-proxy': behind ? [t('stale rules'), t('stale')] : [],
     };
+    const isQuiet = program === 'kubelet' && isSilent(projection, name);
     component(canvas, address, cells[index], {
+      className: isQuiet ? 'dashed' : '',
       title: [COMPONENTS[program].name, ''],
       detail: details[program],
-      detailColor: behind ? 'wait' : 'soft',
+      detailColor: behind || isQuiet ? 'wait' : 'soft',
       active: program === 'kubelet' && Boolean(step) && isActive,
     });
   });
@@ -151,17 +161,23 @@ function drawBelief(canvas, name, box) {
   const timer = rowsOf(projection, 'timers').find(([key, { about }]) =>
     ready === 'True' ? key.endsWith(`silence of ${name}`) : key.includes('eviction') && isOn(about),
   )?.[1];
-  const duration = inMinutes(Math.ceil(Math.max(timer ? timer.due - now : now - (renewed ?? now), 0) / 1e6));
+  const duration = inMinutes(
+    timer ? Math.ceil(Math.max(timer.due - now, 0) / 1e6) : (now - (renewed ?? now)) / 1e6,
+  );
   const seconds = canvas.input.tables?.tolerations?.[name]?.seconds;
   const withoutTimer =
     seconds === undefined
       ? [t('last heartbeat {duration} ago', { duration }), t('silent for {duration}', { duration }), '']
       : [t('pods tolerate this for {seconds} s', { seconds }), t('pods stay {seconds} s', { seconds }), ''];
-  const next = !timer
-    ? withoutTimer
-    : ready === 'True'
-      ? [t('Unknown in {duration}', { duration }), duration]
-      : [t('evicts pods in {duration}', { duration }), t('evicts in {duration}', { duration }), duration];
+  const isEvicting = ready !== 'True' && podsOn(projection, name).some(([, row]) => row.deleting !== null);
+  const next =
+    isEvicting && !timer
+      ? [t('its pods are being deleted'), t('deletes its pods'), '']
+      : !timer
+        ? withoutTimer
+        : ready === 'True'
+          ? [t('Unknown in {duration}', { duration }), duration]
+          : [t('evicts pods in {duration}', { duration }), t('evicts in {duration}', { duration }), duration];
   const believes = [
     t('The cluster believes: {state}', { state }),
     t('Cluster believes: {state}', { state }),

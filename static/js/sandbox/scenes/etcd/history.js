@@ -50,10 +50,14 @@ export function drawHistory(canvas, { members: [{ name }], revisions = {} }, are
   component(canvas, `${name}/scheduler`, watcher, { detail: t('reads changes in order') });
   arrow(canvas, 'etcd/watch', path, { tone: unread ? 'wait' : 'scheduler', dashed: unread > 0 });
   const text = unread
-    ? [t('Changes that wait for it: {count}', { count: unread })]
+    ? [
+        t('watch, through the API server: {count} unread', { count: unread }),
+        t('{count} unread', { count: unread }),
+      ]
     : [t('watch, through the API server')];
   canvas.label('etcd/watch/label', [path[0][0] + 12, path[0][1] + 24], text, {
     bold: unread > 0,
+    width: box.width - 112,
     color: unread ? 'wait' : 'soft',
   });
   return bottomOf(watcher);

@@ -116,14 +116,14 @@ function lookOf(canvas, model, member) {
     const votes = { count: member.votes.length, needed: model.quorum };
     const isPreVote = member.role === 'pre-candidate';
     const count = isPreVote
-      ? t('{count} of {needed} pre-votes', votes)
-      : t('{count} of {needed} votes', votes);
+      ? t('pre-votes: {count}, needs {needed}', votes)
+      : t('votes: {count}, needs {needed}', votes);
     return {
       ...timer,
       tone: 'wait',
       isActive: true,
       title: isPreVote ? [t('Pre-candidate'), t('Pre-vote')] : [t('Candidate')],
-      lines: [[count, t('{count} of {needed} votes', votes)], [t('its timer ran out')]],
+      lines: [[count, t('{count} of {needed} votes', votes)], [t('tries again at 0')]],
     };
   }
   const vote = [

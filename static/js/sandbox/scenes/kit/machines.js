@@ -121,6 +121,7 @@ export function component(canvas, address, box, options = {}) {
     reference: `components/${address}`,
     label: joinLabel(t('{program} on {machine}', { program: name, machine: host }), word, [detail].flat()[0]),
     className: classes(
+      options.className,
       isBroken && 'dashed',
       !hasPower && 'unpowered',
       options.active && !isBroken && 'active',

@@ -111,10 +111,14 @@ export function pod(canvas, key, box, options = {}) {
       tag('rect', { class: 'frame', width, height, rx: height < 40 ? 7 : 10 }),
     ];
     const mono = /** @type {TextStyle} */ ({ size: 12, mono: true, color: 'soft' });
+    // The name of a healthy pod matters more than its icon.
+    const hasIcon =
+      state !== 'ready' || widthOf(row.app, { size: 12, bold: true }) <= width - (height < 40 ? 27 : 32);
     if (height < 40) {
       const names = [`${row.app} ${suffix}`, row.app];
-      const style = { size: 12, bold: true, width: width - 27 };
-      return [frame, icon(shown, 6, height / 2 - 6.5, 13), canvas.text(23, height / 2, names, style)];
+      const left = hasIcon ? 23 : 7;
+      const text = canvas.text(left, height / 2, names, { size: 12, bold: true, width: width - left - 4 });
+      return [frame, hasIcon && icon(shown, 6, height / 2 - 6.5, 13), text];
     }
     const hasState = height >= POD_HEIGHT_WITH_STATE;
     const top = height / 2 - (hasState ? 18 : 9);
@@ -122,8 +126,8 @@ export function pod(canvas, key, box, options = {}) {
     const versionRoom = width - 22 - widthOf(suffix, mono);
     return [
       frame,
-      icon(shown, 8, top - 7, 14),
-      canvas.text(27, top, row.app, { ...title, width: width - 32 }),
+      hasIcon && icon(shown, 8, top - 7, 14),
+      canvas.text(hasIcon ? 27 : 9, top, row.app, { ...title, width: width - (hasIcon ? 32 : 13) }),
       canvas.text(
         9,
         top + 19,
@@ -160,7 +164,8 @@ const shorter = (word) => [
   word.split(/(?=[A-Z])|,| in /)[0].replace(/^ends$/, t('ending')),
 ];
 
-const longestName = (pods) =>
+/** @param {[string, any][]} pods */
+export const longestName = (pods) =>
   Math.max(0, ...pods.map(([, row]) => widthOf(row.app, { size: 12, bold: true })));
 const columnsIn = (width, least) => Math.max(Math.floor((width + GAP) / (least + GAP)), 1);
 

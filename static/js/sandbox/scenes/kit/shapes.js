@@ -46,7 +46,10 @@ export function tile(canvas, key, box, options) {
   const pad = width >= 150 ? 9 : 6;
   const left = side + 2 * pad;
   const room = width - left - (width < 100 ? 2 : 6);
-  const style = { size: isTall && width >= 150 ? 14 : 13, bold: true, width: room };
+  const usual = isTall && width >= 150 ? 14 : 13;
+  // Smaller letters are better than a shorter title.
+  const size = [usual, 13, 12].find((each) => widthOf([title].flat()[0], { size: each, bold: true }) <= room);
+  const style = { size: size ?? usual, bold: true, width: room };
   const rest = room - widthOf([title].flat()[0], style) - 10;
   const beside = !isTall && [detail].flat().find((text) => widthOf(text, { size: 12 }) <= rest);
   const hasTwoLines = isTall && detail.length > 0;

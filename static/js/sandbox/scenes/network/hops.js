@@ -70,7 +70,7 @@ export function titleOf(path, instant) {
   if (path.origin === 'typed')
     return [t('Your request to {target}, at {instant}', { target, instant }), t('Your request')];
   if (path.origin === 'visitor')
-    return [t("A visitor's request to {target} failed", { target }), t('A request failed')];
+    return [t('A request to {target} failed', { target }), t('A request failed')];
   return [
     t('The path that a request to {target} would take now', { target }),
     t('A possible path to {target}', { target }),

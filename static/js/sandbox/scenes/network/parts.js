@@ -6,7 +6,7 @@ import { rowOf, rowsOf } from '../../state/projection.js';
 import { bottomOf, grid } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { icon } from '../kit/icons.js';
-import { POD_HEIGHT, pod } from '../kit/pods.js';
+import { POD_HEIGHT_WITH_STATE, pod } from '../kit/pods.js';
 import { card, chip, marker } from '../kit/shapes.js';
 import { nameOf } from './hops.js';
 
@@ -27,7 +27,7 @@ const DNS_PODS = 'kube-system/coredns-';
  */
 export function drawHops(canvas, hops, y) {
   const { x, width } = canvas.area;
-  const columns = width >= 860 ? Math.max(hops.length, 3) : width >= 460 ? 2 : 1;
+  const columns = width >= Math.max(hops.length, 3) * 190 ? Math.max(hops.length, 3) : width >= 460 ? 2 : 1;
   const height = columns === 1 ? 38 : 46;
   const cells = grid({ x: x + 12, y: y + 7, width: width - 24 }, hops.length, { columns, height, gap: 0 });
   const bottom = bottomOf(cells[cells.length - 1]) + 7;
@@ -208,7 +208,7 @@ export function drawDns(canvas, path, place) {
   const isDown = path.has_dns_pods && !pods.some(([, row]) => row.ready);
   const box = {
     ...place,
-    height: 44 + (servers.length ? POD_HEIGHT + 8 : isDown ? 26 : 0) + tried.length * LINE,
+    height: 44 + (servers.length ? POD_HEIGHT_WITH_STATE + 8 : isDown ? 26 : 0) + tried.length * LINE,
   };
   const top = box.height - tried.length * LINE;
   const options = {
@@ -234,7 +234,7 @@ export function drawDns(canvas, path, place) {
     }),
   ]);
   const cells = grid({ x: box.x + 10, y: box.y + 38, width: box.width - 20 }, 2, {
-    height: POD_HEIGHT,
+    height: POD_HEIGHT_WITH_STATE,
     gap: 6,
   });
   servers.forEach((key, index) => pod(canvas, key, cells[index], { key: `network/dns/${key}` }));

@@ -3,7 +3,7 @@ import { ChevronRight } from 'lucide';
 import { t } from '../../i18n.js';
 import { widthOf } from '../kit/canvas.js';
 import { grid } from '../kit/boxes.js';
-import { pod, podsOn } from '../kit/pods.js';
+import { longestName, pod, podsOn } from '../kit/pods.js';
 import { chip, heading } from '../kit/shapes.js';
 import { block, mebibytes, SOFT, TONED, toned } from './marks.js';
 
@@ -42,10 +42,12 @@ export function machineMemory(canvas, box, { memory, tone }) {
  * @type {Part}
  */
 export function otherPods(canvas, box, { machine, key, host }) {
-  const all = podsOn(canvas.input.projection, machine).map(([name]) => name);
+  const pods = podsOn(canvas.input.projection, machine);
+  const all = pods.map(([name]) => name);
   const others = all.filter((name) => name !== key);
   if (!others.length) return;
-  const columns = Math.max(Math.floor((box.width + 6) / 112), 1);
+  const least = Math.max(longestName(pods.filter(([name]) => name !== key)) + 40, 112);
+  const columns = Math.max(Math.floor((box.width + 6) / least), 1);
   const named = others.findIndex((name) => canvas.input.viewer.named?.includes(`pods/${name}`));
   const place = named >= 0 ? named : Math.max(all.indexOf(key), 0);
   const shown = others.length > columns ? [...others.slice(place), ...others].slice(0, columns) : others;
@@ -68,9 +70,12 @@ export function otherPods(canvas, box, { machine, key, host }) {
  */
 export function otherWorkers(canvas, box, { workers, machine }) {
   const others = workers.filter((name) => name !== machine);
-  const fit = others.reduce((sum, name) => sum + widthOf(name, TONED) + 22, 0) <= box.width;
+  const lead = widthOf(t('Switch to'), SOFT) + 26;
+  const fit = others.reduce((sum, name) => sum + widthOf(name, TONED) + 22, lead) <= box.width;
   const next = workers[(workers.indexOf(machine) + 1) % workers.length];
-  let { x } = box;
+  let x = box.x + (fit ? lead : 0);
+  if (fit && others.length)
+    canvas.label('open', [x - 8, box.y + 11], t('Switch to'), { ...SOFT, anchor: 'end' });
   for (const name of fit || !others.length ? others : [next]) {
     const options = {
       act: `scene:node:machines/${name}`,

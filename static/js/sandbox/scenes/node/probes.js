@@ -1,7 +1,9 @@
 /** The instances of a container and the results of its probes, on one time axis. */
 import { t } from '../../i18n.js';
+import { wrapped } from '../kit/canvas.js';
 import { block, duration, line, result, SOFT, TONED, toned } from './marks.js';
 
+const LINE = 16;
 const SPACING = 26; // px between two results of the most frequent probe
 
 /**
@@ -36,7 +38,11 @@ export function probes(canvas, box, { container, now, tone }) {
   const span = Math.min(...container.probes.map((each) => each.period)) * Math.min(width / SPACING, 8);
   const since = Math.max(runs[0].start ?? 0, now - span);
   const xOf = (at) => left + (width * Math.max(at - since, 0)) / span;
-  const step = Math.min((box.height - 24) / container.probes.length, 72);
+  /** @type {import('../kit/canvas.js').TextStyle} */
+  const failed = { size: 12, mono: true, color: 'fail', width: box.width };
+  const lines = container.probe_failure ? wrapped(container.probe_failure, failed) : [];
+  const message = box.height - 24 - lines.length * LINE >= 36 * container.probes.length ? lines : [];
+  const step = Math.min((box.height - 24 - message.length * LINE) / container.probes.length, 72);
   const bottom = box.y + 24 + step * container.probes.length;
   const bars = runs
     .filter((run) => (run.end ?? now) >= since)
@@ -65,6 +71,11 @@ export function probes(canvas, box, { container, now, tone }) {
       resultsOf(probe, runs, since, now).map(({ at, passed }) => result(xOf(at), y, passed, 11)),
     ];
   });
-  const axis = [t('container, over {time}', { time: duration(span) }), t('container')];
-  return [canvas.text(box.x, box.y + 11, axis, { ...SOFT, width: labels - 4 }), bars, lanes];
+  const axis = [t('container, last {time}', { time: duration(span) }), t('container')];
+  return [
+    canvas.text(box.x, box.y + 11, axis, { ...SOFT, width: labels - 4 }),
+    bars,
+    lanes,
+    ...message.map((text, index) => canvas.text(box.x, bottom + 6 + index * LINE, text, failed)),
+  ];
 }

@@ -26,7 +26,8 @@ export function activityOf({ pod, container, topic, shutdown, settings, node, no
   if (topic === 'status' || topic === 'unattended') return found;
   const ended = lastEnded(container);
   const isDown = container.state === 'exited';
-  if (ended && isDown) found.runtime = [t('exit code {code}', ended)];
+  if (ended && isDown)
+    found.runtime = [t('container exited: code {code}', ended), t('exit code {code}', ended)];
   if (topic === 'pull') found.runtime = [t('cannot pull the image'), t('pull failed')];
   else if (container.state === 'pulling') found.runtime = [t('pulls the image')];
   if (topic === 'memory' && container.memory.limit)

@@ -1,10 +1,10 @@
 /** The workers: the pods that run on each, its disks, and why it accepts no new pods. */
 import { Ban, HardDrive } from 'lucide';
 import { t } from '../../i18n.js';
-import { rowOf } from '../../state/projection.js';
+import { rowOf, rowsOf } from '../../state/projection.js';
 import { columnsFor, grid } from '../kit/boxes.js';
 import { MACHINE_HEADER, MACHINE_PADDING, machine, machinesOf } from '../kit/machines.js';
-import { pod, podGrid, podsOn } from '../kit/pods.js';
+import { longestName, pod, podGrid, podsOn } from '../kit/pods.js';
 import { CHIP_HEIGHT, chip } from '../kit/shapes.js';
 
 const ROW = 32; // px for a row of small pods
@@ -32,7 +32,8 @@ export function measureMachines(canvas, own, claims) {
     0,
     ...machinesOf(projection, 'worker').map((name) => podsOn(projection, name).length),
   );
-  const allHeight = most > 4 ? 3 * ROW : 68;
+  const isLong = longestName(rowsOf(projection, 'pods')) > 56;
+  const allHeight = most > (isLong ? 2 : 4) ? 3 * ROW : 68;
   const byKey = new Map(own?.map((each) => [each.key, each]));
   const hosts = machinesOf(projection, 'worker').map((name) => {
     const all = podsOn(projection, name).filter(([, row]) => !/^(Succeeded|Failed)$/.test(row.phase));

@@ -23,8 +23,10 @@ export function countsOf(item, now) {
       color: { Complete: 'ok', Failed: 'fail' }[item.outcome] ?? 'soft',
     };
   const ready = countReady(pods);
+  // The status of a DaemonSet is written after its pods.
+  const wants = item.kind === 'DaemonSet' ? Math.max(item.wants, pods.filter(isActive).length) : item.wants;
   return {
-    wants: t('wants {count}', { count: item.wants }),
+    wants: t('wants {count}', { count: wants }),
     was: item.was && now - item.was[1] < RECENT && t('was {count}', { count: item.was[0] }),
     has: t('{count} ready', { count: ready }),
     color: ready < item.wants ? 'wait' : 'soft',

@@ -76,7 +76,7 @@ function outcomeOf({ projection }, { pod: row, decision }) {
   const node = row.node || decision.node;
   if (node) {
     const when = decision.at ? t('decided at {instant}', { instant: formatInstant(decision.at) }) : '';
-    return { tone: 'scheduler', icon: CircleCheck, text: t('goes to {node}', { node }), note: when };
+    return { tone: 'scheduler', icon: CircleCheck, text: t('is assigned to {node}', { node }), note: when };
   }
   const waits = { tone: 'wait', icon: Clock, note: t('It stays Pending.') };
   if (decision.nominated)

@@ -24,7 +24,7 @@ api-server:
     "6443": The API, over HTTPS. Also `/livez`, `/readyz` and `/metrics`.
   flags:
     - {name: --etcd-servers, about: The addresses of the etcd members. Required.}
-    - {name: --authorization-mode, default: AlwaysAllow, about: "The authorizers, in order. kubeadm sets `Node,RBAC`."}
+    - {name: --authorization-mode, default: AlwaysAllow, about: "The authorizers, in order. kubeadm sets `Node,RBAC`. The alternative is a file, named by `--authorization-config`."}
     - {name: --request-timeout, default: 1m0s, about: How long a request may take. Watches have their own limit.}
     - {name: --default-unreachable-toleration-seconds, default: "300", about: "How long a pod stays on an unreachable node, unless the pod sets its own toleration."}
     - {name: --event-ttl, default: 1h0m0s, about: How long Events are kept.}
@@ -39,7 +39,7 @@ api-server:
   experiment:
     command: kubectl get pods -n shop
     watch: kubectl gets an error, but the shop still answers its visitors.
-  sources: ["`kube-apiserver --help` of Kubernetes 1.34.3"]
+  sources: ["`pkg/kubeapiserver/options` and `k8s.io/apiserver` in the source of Kubernetes 1.37.0"]
   reading:
     kube-apiserver: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-apiserver/
     Controlling Access to the Kubernetes API: https://kubernetes.io/docs/concepts/security/controlling-access/
@@ -47,7 +47,7 @@ api-server:
 etcd:
   title: etcd
   program: etcd
-  runs: As three or five members, on the control-plane machines or on machines of their own. One member is the leader.
+  runs: On the control-plane machines or on dedicated machines, in production usually as three or five members. One member is the leader.
   summary: The key-value store that holds every object of the cluster.
   module: 2
   topics: Raft, quorum, backup and restore
@@ -62,7 +62,7 @@ etcd:
     etcd: The members send each other heartbeats, log entries and votes.
   stores: All objects, under keys such as `/registry/pods/NAMESPACE/NAME`. Each member has a full copy on its disk, as a write-ahead log and a database file. Images, logs and the contents of volumes are not in etcd.
   ports:
-    "2379": Requests of clients.
+    "2379": Client requests.
     "2380": Messages between members.
   flags:
     - {name: --data-dir, default: "${name}.etcd", about: "Where the log and the database are. kubeadm sets `/var/lib/etcd`."}
@@ -79,9 +79,9 @@ etcd:
   experiment:
     command: kubectl scale deployment web --replicas=5 -n shop
     watch: The command fails, because the API servers have nowhere to read or store the Deployment. The shop still answers.
-  sources: ["`etcd --help` of etcd 3.4.16", "`server/embed/config.go` of etcd 3.6"]
+  sources: ["`server/etcdmain/help.go` and `server/embed/config.go` in the source of etcd 3.7.1"]
   reading:
-    "etcd: Configuration options": https://etcd.io/docs/v3.6/op-guide/configuration/
+    "etcd: Configuration options": https://etcd.io/docs/v3.7/op-guide/configuration/
     Operating etcd clusters for Kubernetes: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
 
 scheduler:
@@ -96,7 +96,7 @@ scheduler:
     - Takes the pods without a node from a queue, highest priority first.
     - Filters out the nodes on which the pod cannot run. It compares resource requests, not actual use.
     - Scores the remaining nodes, and binds the pod to the best one. That sets `spec.nodeName`.
-    - If no node fits, it may preempt pods of lower priority. Otherwise the pod stays Pending. It never moves a running pod.
+    - If no node fits, it may preempt pods of lower priority. Otherwise the pod stays Pending. The scheduler never moves a running pod.
   talks:
     api-server: The scheduler watches pods, nodes and volumes, creates bindings and Events, and renews its Lease. It never calls a kubelet.
   stores: Nothing on disk. Its queue and its cache of nodes and pods are in memory, and are rebuilt from the API server when it starts.
@@ -117,7 +117,7 @@ scheduler:
   experiment:
     command: kubectl scale deployment web --replicas=5 -n shop
     watch: The new pods exist, but stay Pending without a node. They get one when the scheduler runs again.
-  sources: ["`kube-scheduler --help` and `--write-config-to` of Kubernetes 1.34.3"]
+  sources: ["`pkg/scheduler/apis/config` and `k8s.io/component-base` in the source of Kubernetes 1.37.0"]
   reading:
     kube-scheduler: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-scheduler/
     Scheduling Framework: https://kubernetes.io/docs/concepts/scheduling-eviction/scheduling-framework/
@@ -132,7 +132,7 @@ controller-manager:
   related: ["0.1", "0.3", "6.1", "6.3", "7.3"]
   does:
     - Creates ReplicaSets for Deployments, Jobs for CronJobs, and pods for ReplicaSets, StatefulSets, DaemonSets and Jobs.
-    - Marks and taints nodes that have gone silent, and evicts their pods.
+    - Taints nodes that have stopped sending heartbeats, and evicts their pods.
     - Lists the pods of each Service in EndpointSlices.
     - Binds claims to volumes, empties deleted namespaces, and deletes objects whose owners are gone.
   talks:
@@ -142,20 +142,20 @@ controller-manager:
     "10257": Health checks and metrics, over HTTPS.
   flags:
     - {name: --controllers, default: "*", about: "The controllers to run. `*` means all that are on by default, and `-NAME` leaves one out."}
-    - {name: --node-monitor-grace-period, default: 50s, about: "How long a node may be silent before its Ready condition becomes Unknown. Before 1.32, the default was 40s."}
-    - {name: --node-eviction-rate, default: "0.1", about: "From how many failed nodes a second pods are evicted, while the zone is healthy."}
+    - {name: --node-monitor-grace-period, default: 50s, about: "How long a node may go without a heartbeat before its Ready condition becomes Unknown. Before 1.32, the default was 40s."}
+    - {name: --node-eviction-rate, default: "0.1", about: "The number of failed nodes per second whose pods are evicted, while the zone is healthy."}
     - {name: --horizontal-pod-autoscaler-sync-period, default: 15s, about: How often each autoscaler is evaluated.}
     - {name: --leader-elect-lease-duration, default: 15s, about: How long a standby waits after the last renewal that it saw.}
   stops:
     - Scaling, rollouts, CronJobs, and the replacement of deleted pods.
-    - Nobody notices a dead node, and EndpointSlices no longer follow the pods.
+    - The detection of failed nodes, and updates of EndpointSlices.
   continues:
     - kubectl works, and changes are stored.
     - Pods run, and a pod that you create yourself is scheduled and started.
   experiment:
     command: kubectl scale deployment web --replicas=5 -n shop
     watch: The command succeeds, but no pod is created. The pods appear when the controller manager runs again.
-  sources: ["`kube-controller-manager --help` of Kubernetes 1.34.3"]
+  sources: ["`cmd/kube-controller-manager` and `pkg/controller` in the source of Kubernetes 1.37.0"]
   reading:
     kube-controller-manager: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-controller-manager/
     Controllers: https://kubernetes.io/docs/concepts/architecture/controller/
@@ -186,7 +186,7 @@ kubelet:
     - {name: maxPods, default: "110", about: How many pods the node accepts.}
     - {name: nodeStatusUpdateFrequency, default: 10s, about: "How often the node's status is computed. It is written when it changes, or after 5 minutes."}
     - {name: syncFrequency, default: 1m, about: "How often each pod is checked without an event. This also refreshes mounted ConfigMaps."}
-    - {name: evictionHard, default: "memory.available: 100Mi", about: "The thresholds below which pods are evicted. There are also defaults for disk space and inodes."}
+    - {name: evictionHard, default: "memory.available: 100Mi", about: "The thresholds below which pods are evicted. There are also defaults for disk space and inodes. If you set one threshold, the others become 0, unless `mergeDefaultEvictionSettings` is true."}
     - {name: staticPodPath, about: "A folder of pods to run without the API server. kubeadm starts the control plane from `/etc/kubernetes/manifests`."}
   stops:
     - Starting, restarting, probing and terminating the containers of its node.
@@ -196,7 +196,7 @@ kubelet:
   experiment:
     command: kubectl scale deployment web --replicas=5 -n shop
     watch: The new pods do not start. The old containers still run, but within a minute the control plane no longer counts any node as ready. It takes their pods out of the Services, and requests fail.
-  sources: ["`kubelet --help` of Kubernetes 1.34.3", "`config/v1beta1/types.go` of k8s.io/kubelet"]
+  sources: ["`pkg/kubelet` and `k8s.io/kubelet` in the source of Kubernetes 1.37.0"]
   reading:
     Kubelet Configuration: https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/
     Node Status: https://kubernetes.io/docs/reference/node/node-status/
@@ -236,10 +236,10 @@ runtime:
   experiment:
     command: kubectl scale deployment web --replicas=5 -n shop
     watch: The new pods do not start. The old containers still run, but within a minute the kubelets report their nodes as not ready.
-  sources: ["`containerd --help` and `containerd config default` of containerd 1.6.20"]
+  sources: ["`defaults` and `internal/cri/config` in the source of containerd 2.3.8"]
   reading:
     Container Runtimes: https://kubernetes.io/docs/setup/production-environment/container-runtimes/
-    Container Runtime Interface: https://kubernetes.io/docs/concepts/architecture/cri/
+    Container Runtime Interface: https://kubernetes.io/docs/concepts/containers/cri/
 
 kube-proxy:
   title: kube-proxy
@@ -256,13 +256,14 @@ kube-proxy:
     - It forwards no packets itself. The kernel picks a pod for each new connection, and rewrites the destination address.
     - It does not resolve names or enforce NetworkPolicies. CoreDNS and the network plugin do that.
   talks:
-    api-server: kube-proxy watches Services, EndpointSlices and its own Node. The kube-proxies of different nodes never talk to each other.
+    api-server: kube-proxy watches Services, EndpointSlices, ServiceCIDRs and its own Node. The kube-proxies of different nodes never talk to each other.
   stores: Nothing on disk. The rules are in the kernel, where they outlast the process, but not a reboot.
   ports:
     "10256": Health checks, which load balancers use.
     "10249": Metrics, on localhost only.
+  flags_note: These flags are ignored if `--config` names a KubeProxyConfiguration file, as it does with kubeadm. The file has the same settings.
   flags:
-    - {name: --proxy-mode, default: iptables, about: "How the rules are written on Linux: `iptables`, `nftables` or `ipvs`."}
+    - {name: --proxy-mode, default: iptables, about: "How the rules are written on Linux: `iptables`, `nftables` or the deprecated `ipvs`. The default is planned to become `nftables` in 1.40."}
     - {name: --iptables-min-sync-period, default: 1s, about: The shortest time between two updates of the rules.}
     - {name: --iptables-sync-period, default: 30s, about: How often it checks and cleans up the rules without a change.}
     - {name: --conntrack-max-per-core, default: "32768", about: "How many connections the kernel tracks, for each CPU core."}
@@ -274,7 +275,7 @@ kube-proxy:
   experiment:
     command: kubectl rollout restart deployment web -n shop
     watch: The new pods become ready, but the rules still point to the old ones. Requests fail until kube-proxy runs again.
-  sources: ["`kube-proxy --help` of Kubernetes 1.34.3"]
+  sources: ["`cmd/kube-proxy` and `pkg/proxy` in the source of Kubernetes 1.37.0"]
   reading:
     kube-proxy: https://kubernetes.io/docs/reference/command-line-tools-reference/kube-proxy/
     Virtual IPs and Service Proxies: https://kubernetes.io/docs/reference/networking/virtual-ips/

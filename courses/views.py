@@ -21,7 +21,7 @@ from k8sarch.sandbox.web.identity import owner_of
 
 
 def _progress(request: HttpRequest) -> dict[str, Any]:
-    """How far the visitor is, on the whole course and on the path that was last chosen in this browser."""
+    """The visitor's progress in the whole course and in the path that was last chosen in this browser."""
     course, owner = catalogue.current().course, owner_of(request.session)
     path = course.path(request.session.get("path", ""))
     steps, skipped = reports.steps_of(owner), known.known_lessons(owner)

@@ -65,7 +65,7 @@ def test_every_path_ends_well(lesson, request):
 
 @pytest.mark.parametrize("lesson", LESSONS, ids=lambda lesson: lesson.number)
 def test_learner_who_acts_at_the_first_stop_gets_the_cards(lesson):
-    """The clock stands after the last stop, so the whole causal chain must have happened by then."""
+    """The clock stays paused after the last stop, so the whole causal chain must have happened by then."""
     learner = Learner(lesson, read_status_line)
     for index, part in enumerate(lesson.task.judged):
         *commands, last = part.answer or ("run 0s",)

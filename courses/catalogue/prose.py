@@ -68,7 +68,7 @@ def _header_cell(renderer: RendererHTML, tokens: Sequence[Token], index: int, *m
 
 
 def _link(renderer: RendererHTML, tokens: Sequence[Token], index: int, *more: Any) -> str:
-    """Begin a link. One to a component begins with its icon."""
+    """Open a link. A link to a component starts with its icon."""
     component = components.referred_to(str(tokens[index].attrs.get("data-shape", "")))
     return renderer.renderToken(tokens, index, *more) + (component.icon_svg() if component else "")
 
@@ -126,7 +126,7 @@ def _link_first(token: Token, word: str, shape: str) -> bool:
 
 
 def _shape_attributes(shape: str) -> dict[str, str | int | float]:
-    """Without a stage, the name of a component leads to its reference page."""
+    """Without a stage, the name of a component links to its reference page."""
     if component := components.referred_to(shape):
         address = f"/components/{component.key}/"
         return {"class": f"component-name tone-{component.key}", "href": address, "data-shape": shape}

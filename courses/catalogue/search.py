@@ -69,7 +69,7 @@ def find(text: str) -> Found:
 
 
 def _words_of(text: str) -> list[str]:
-    """The words that count. Two that have synonyms as a phrase, such as "split brain", count as one."""
+    """The significant words. A phrase that has synonyms, such as "split brain", counts as one."""
     words: list[str] = []
     for word in WORD.findall(text.lower())[:WORDS_MAX]:
         if words and f"{words[-1]} {word}".removesuffix("s") in catalogue.current().synonyms:
@@ -80,7 +80,7 @@ def _words_of(text: str) -> list[str]:
 
 
 def _vocabulary() -> set[str]:
-    """The words that a typing error is corrected to."""
+    """The vocabulary for correcting typos."""
     current = catalogue.current()
     names = [lesson.title for lesson in current.lessons] + [term.term for term in terms()]
     return {*WORD.findall(" ".join(names).lower()), *current.synonyms}

@@ -47,7 +47,7 @@ WORKER = ("kubelet", "runtime", "kube-proxy")
 
 
 def states_of(lessons: tuple[Lesson, ...], steps: Mapping[str, Step], known: Set[str]) -> dict[Lesson, str]:
-    """How far the learner is with each lesson; see `Tile`."""
+    """The learner's progress in each lesson; see `Tile`."""
 
     def state(number: str) -> str:
         if steps.get(number) == Step.DONE:

@@ -36,7 +36,7 @@ class Style:
     radius: str = "9"
     name: str = "ink"
     fact: str = "ink2"
-    icon: str = ""  # of Lucide; it stands before the text, on a square in the colour `badge`
+    icon: str = ""  # of Lucide; it is drawn before the text, on a square in the colour `badge`
     badge: str = "none"
     hatch: bool = False  # for things that are unknown or being deleted
     struck: bool = False  # its name is struck through

@@ -80,7 +80,7 @@ def files(cluster: Cluster) -> list[str]:
 
 
 def unchanged_files(cluster: Cluster, given: Mapping[str, str]) -> dict[str, str]:
-    """Return those of the files (name → text) that have no other text in the folder of the terminal."""
+    """Return those of the files (name → text) that are unchanged or missing in the terminal's folder."""
     shell = cluster.workstation_process("kubectl").shell if given else None
     if shell is None:
         return {}

@@ -1,6 +1,6 @@
 """The mistakes that the editor marks in a manifest: its syntax, unknown fields and values of the wrong type.
 
-The messages are those of the API server. What it checks beyond the schema shows when the manifest is applied.
+The messages are those of the API server. Checks beyond the schema run only when the manifest is applied.
 """
 
 import re
@@ -39,7 +39,7 @@ def _messages(cluster: Cluster, text: str) -> Iterator[str]:
     """Yield what is wrong with one document. An unknown kind is not: another document may define it."""
     try:
         document = next(iter(documents_in_yaml(text)), None)
-    except NotYaml:  # a part of it stands in the line of its separator
+    except NotYaml:  # part of it is on the same line as its separator
         return
     if not isinstance(document, dict):
         return

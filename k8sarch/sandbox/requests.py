@@ -159,7 +159,7 @@ class ComponentView:
 
 @dataclass(frozen=True, slots=True)
 class ShowScene:
-    """Send the rows of a scene from now on. The name "" ends that."""
+    """Send the rows of a scene from now on. An empty name unsubscribes."""
 
     name: str
     focus: str = ""

@@ -1,4 +1,4 @@
-/** Draws scenes in an empty page, and reports what a reader would stumble over. test_scenes.py bundles it. */
+/** Draws scenes in an empty page, and reports layout problems. test_scenes.py bundles it. */
 import { SCENES } from '../../static/js/sandbox/scenes/index.js';
 import { matchesReference } from '../../static/js/sandbox/scenes/kit/references.js';
 import { measureLetters } from '../../static/js/sandbox/stage/letter_widths.js';

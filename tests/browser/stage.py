@@ -63,7 +63,7 @@ class Stage:
         return self
 
     def wait_for_scene(self, name: str) -> None:
-        """Return when that scene is drawn with its own rows."""
+        """Wait until the scene's rows have arrived and are drawn."""
         self.root.locator(f"[data-scene='{name}'][data-subject$='true']").wait_for()
 
     @property
@@ -101,7 +101,7 @@ class Stage:
 
     @property
     def prompt(self) -> Locator:
-        """The element that takes the keys of the terminal in front."""
+        """The element that receives the keyboard input of the active terminal."""
         return self.root.locator(".terminal-pane:not([hidden])").get_by_label("kubectl command")
 
     @property
@@ -111,7 +111,7 @@ class Stage:
 
     @property
     def outputs(self) -> Locator:
-        """Each command of the terminal in front with its whole output, as screen readers get it."""
+        """Each command of the active terminal with its whole output, as screen readers get it."""
         return self.root.locator(".terminal-pane:not([hidden]) .printed pre")
 
     def paste(self, text: str) -> None:

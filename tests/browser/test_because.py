@@ -24,7 +24,7 @@ def lost(page: Page, site: Server) -> Stage:
 
 def ask(stage: Stage, reference: str) -> None:
     """Click a shape and wait for its causes."""
-    stage.thing(reference).click(position={"x": 20, "y": 10})  # other shapes lie on a machine
+    stage.thing(reference).click(position={"x": 20, "y": 10})  # other shapes cover parts of a machine
     stage.root.locator(f"[data-because='{reference}']").wait_for()
 
 

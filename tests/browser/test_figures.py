@@ -1,4 +1,4 @@
-"""The figures in the font of the page, which Graphviz does not know."""
+"""The figures in the font of the page, which Graphviz cannot measure."""
 
 import pytest
 

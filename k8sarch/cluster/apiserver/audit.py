@@ -1,6 +1,6 @@
-"""Notes how far notable requests got, for the drawing of the opened API server.
+"""Records which stage each notable request reached, for the detailed view of the API server.
 
-Notable are the requests of people, refused writes, and the creation of pods. The entries are in
+Requests by people, refused writes and the creation of pods are notable. The entries are in
 `world.traces.api`. Making them is not metered, so they do not change what a cluster does.
 """
 
@@ -118,7 +118,7 @@ class Audit:
 
 
 def note_unanswered(world: World, request: Request, client: str, why: str) -> None:
-    """Note a person's request that no API server answered."""
+    """Record a person's request that no API server answered."""
     if client in PEOPLE and world.traces.command:
         entry = entry_for(world, request, client, "")
         entry.stage, entry.message = "connection", why[:MESSAGE_MAX]
@@ -141,7 +141,7 @@ def entry_for(world: World, request: Request, client: str, server: str) -> Entry
 
 
 def authorize(entry: Entry, user: User, objects: Objects) -> None:
-    """Note who sent a request, and what allows it."""
+    """Record who sent a request, and what allows it."""
     entry.user, entry.groups = user.name[:TEXT_MAX], user.groups[:CHANGES_MAX]
     if is_in_table(user, entry.verb, entry.resource):
         entry.grant = "built in"
@@ -152,7 +152,7 @@ def authorize(entry: Entry, user: User, objects: Objects) -> None:
 
 
 def keep(world: World, entry: Entry) -> None:
-    """Add an entry, and drop those that it makes uninteresting. Of the reads of one command, the first is
+    """Add an entry, and drop those that it supersedes. Of the reads of one command, the first is
     kept until a write or a refusal follows. Of a component's repeated requests, the last is kept."""
     entries = world.traces.api
     if any(each is entry for each in entries):

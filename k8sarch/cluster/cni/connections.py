@@ -37,7 +37,7 @@ def connect(component: Component, source: str, address: str, port: int, protocol
 
 
 def connection_of(trace: Trace) -> Connection:
-    """Return what the client notices of a path."""
+    """Return the outcome of a path as the client sees it."""
     if trace.fault:
         return Connection(error=REFUSED if trace.fault in ("no_endpoint", "refused") else TIMED_OUT)
     return Connection(trace.ip, trace.port)

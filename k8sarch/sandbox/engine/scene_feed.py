@@ -11,7 +11,7 @@ from k8sarch.sandbox.requests import RequestError, ShowScene, encoded
 
 
 def tables_of(sandbox: Sandbox, request: ShowScene) -> Tables:
-    """Return the rows of a scene as a page gets them. They share nothing with the running cluster."""
+    """Return the rows of a scene as they are sent to a page. They share nothing with the running cluster."""
     tables = SCENES[request.name](sandbox.cluster, request.focus, hides=sandbox.hides)
     copied: Tables = orjson.loads(encoded(tables))
     return copied

@@ -122,7 +122,7 @@ class Views:
             messages.snapshot = messages.past = None
 
     def _renew(self, sandbox: Sandbox, view: View) -> str | None:
-        """Compute the view again unless nothing can have changed. Returns the text of what is new."""
+        """Compute the view again unless nothing can have changed. Returns the update as text."""
         if isinstance(view.feed, ComponentFeed):
             view.feed.record_messages(sandbox)
         view.renewed_at, stamp = time.perf_counter(), _stamp_of(sandbox)

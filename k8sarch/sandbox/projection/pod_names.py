@@ -2,7 +2,7 @@
 
 import re
 
-# the hash of a ReplicaSet and the random suffix, both from the alphabet of Kubernetes without vowels
+# the hash of a ReplicaSet and the random suffix, both from Kubernetes' vowel-free alphabet
 GENERATED = re.compile(r"-[bcdfghj-np-tv-xz2-9]{6,10}(-[bcdfghj-np-tv-xz2-9]{5})$")
 
 

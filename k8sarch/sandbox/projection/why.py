@@ -1,4 +1,4 @@
-"""Puts the names of pods into the explanations of `k8sarch.explain`."""
+"""Inserts pod names into the explanations of `k8sarch.explain`."""
 
 from collections.abc import Callable
 from typing import Any

@@ -455,7 +455,7 @@ class HomeConsumer(SandboxConsumer):
     """The cluster on the home page. Each browser has its own, created at the first visit."""
 
     def page_name(self) -> str:
-        """Tells this cluster from the visitor's clusters on other pages."""
+        """Distinguishes this cluster from the visitor's clusters on other pages."""
         return ""
 
     async def sandbox_and_right(self) -> tuple[UUID, str]:

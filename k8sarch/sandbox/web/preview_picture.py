@@ -7,7 +7,7 @@ import binascii
 import struct
 from base64 import b64decode
 
-SIZE = (960, 504)  # px; `static/js/sandbox/panels/preview_picture.js` agrees
+SIZE = (960, 504)  # px; must match static/js/sandbox/panels/preview_picture.js
 LETTERS_MAX = 60_000  # in Base64, so that it fits into one message
 START, END = b"\xff\xd8", b"\xff\xd9"
 FRAME_HEADERS = (0xFFC0, 0xFFC2)  # baseline and progressive

@@ -365,7 +365,7 @@ function answerShown() {
   return answers.findLast((each) => each.checkVisibility()) ?? null;
 }
 
-/** After an answer of the learner, show what it led to. A task gets all the room, as the terminal may open. */
+/** After the learner answers, show the result. A task gets the full height, as the terminal may open. */
 function showAnswer() {
   const [answer, current] = [answerShown(), strip()?.querySelector('.step.is-current') ?? null];
   if (!answer && currentPart()) goTo(current, { takesFocus: false });

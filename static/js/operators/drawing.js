@@ -1,4 +1,4 @@
-/** Draws processes and classes with the shapes of the scenes, and says the same as text. Pure. */
+/** Draws processes and classes with the shapes of the scenes, and describes them in text. Pure. */
 import { CircleHelp, CircleOff, Server, Users, ZapOff } from 'lucide';
 import { t, whole } from '../sandbox/i18n.js';
 import { grid } from '../sandbox/scenes/kit/boxes.js';

@@ -11,7 +11,7 @@
  * - "sandbox:act" does what a button with that data-act does.
  * - "sandbox:edit" opens its detail, a manifest, in the editor.
  * - "sandbox:where" fills its detail with `sandbox` (the ID), `of` (the selection), `projection`, `past`,
- *   `playback`, `point` (the turning point at which the clock stands) and `clockStart`.
+ *   `playback`, `point` (the turning point at which the clock is paused) and `clockStart`.
  * - "sandbox:type" runs its detail, a command, in the terminal.
  * - "sandbox:prediction" and "sandbox:picks" set `Timeline.prediction` and `Selection.picks`.
  */

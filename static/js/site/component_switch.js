@@ -29,7 +29,7 @@ function send(request) {
 
 const isStopped = () => toggle.getAttribute('aria-checked') === 'true';
 
-/** The switch shows the state of the cluster, which outlasts a reload. */
+/** The switch shows the state of the cluster, which survives a reload. */
 function showState() {
   const shown = /** @type {{projection?: any}} */ ({});
   tell('where', shown);

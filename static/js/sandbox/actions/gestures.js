@@ -102,7 +102,7 @@ export function restoreFocus(root) {
   focusOn(target);
 }
 
-// They reach every thing in turn, also one that lies inside another.
+// These keys visit every shape in turn, including nested ones.
 const PAGE_KEYS = { PageDown: 1, PageUp: -1 };
 const ARROWS = { ArrowLeft: [-1, 0], ArrowRight: [1, 0], ArrowUp: [0, -1], ArrowDown: [0, 1] };
 

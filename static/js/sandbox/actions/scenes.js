@@ -22,7 +22,7 @@ export const sceneActions = {
 };
 
 /**
- * Show a scene. Without a focus, it is about the selected thing.
+ * Show a scene. The focus defaults to the selection.
  *
  * @param {Page} page
  * @param {string} name

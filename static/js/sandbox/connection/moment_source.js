@@ -53,7 +53,7 @@ const savedConsequences = (moment, of) =>
   };
 
 /**
- * The rows of a scene. They were saved for one focus, and serve for all.
+ * The rows of a scene. They were saved for one focus, and are used for any focus.
  *
  * @param {SavedMoment} moment
  * @param {{name: string, focus: string}} request

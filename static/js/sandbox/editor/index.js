@@ -23,7 +23,7 @@ import { theme } from './theme.js';
  * @property {string} name
  * @property {string} text
  * @property {boolean} isManifest Whether it is YAML for Kubernetes.
- * @property {'vim' | 'nano'} [keys] Otherwise the user's last choice holds.
+ * @property {'vim' | 'nano'} [keys] Defaults to the user's last choice.
  * @property {(text: string) => Promise<{isSaved: boolean, message: string}>} save
  * @property {() => void} [close] Without it the editor stays, and its button says "Apply".
  * @property {(text: string) => void} [onChange]
@@ -70,7 +70,7 @@ export class Editor {
     this.#host.addEventListener('keydown', (event) => event.stopPropagation());
     this.#bar.addEventListener('click', ({ target }) => this.#onClick(/** @type {HTMLElement} */ (target)));
     const wantsVim = edited.keys ? edited.keys === 'vim' : readStored(VIM) === 'on';
-    /** Resolves when the editor takes keys. */
+    /** Resolves when the editor accepts input. */
     this.ready = this.#useVim(wantsVim && !page.isPhone());
   }
 
@@ -113,7 +113,7 @@ export class Editor {
     if (await this.save()) this.#document.close?.();
   }
 
-  /** @param {boolean} isForced Whether changes that are not saved may be lost. */
+  /** @param {boolean} isForced Whether unsaved changes may be discarded. */
   close(isForced) {
     if (isForced || this.text === this.#saved) this.#document.close?.();
     else

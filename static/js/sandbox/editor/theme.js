@@ -1,4 +1,4 @@
-/** The look of the editor. Its colours are those of tokens.css, which reach into the shadow root. */
+/** The look of the editor. Its colours are those of tokens.css, which the shadow root inherits. */
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
 import { EditorView } from '@codemirror/view';
 import { tags } from '@lezer/highlight';

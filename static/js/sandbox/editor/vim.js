@@ -1,4 +1,4 @@
-/** Vim's keys, with the commands that save and quit. Loaded when they are switched on. */
+/** Vim key bindings, with the commands that save and quit. Loaded when they are switched on. */
 import { Vim, vim } from '@replit/codemirror-vim';
 
 /** @import { EditorView } from '@codemirror/view' */

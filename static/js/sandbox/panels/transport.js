@@ -26,8 +26,8 @@ export const SPEEDS = [0.1, 0.5, 1, 10, 60, 300, 1000];
  *   beside?: string | null,
  *   whole?: boolean,
  *   hasTerminal?: boolean,
- * }} Transport `full`: where the same cluster stands in full, or nothing; keeps: its branches stay, for it is
- *   a copy to look at.
+ * }} Transport `full`: the URL of the same cluster in the full sandbox, or ""; `keeps`: whether its
+ *   branches are protected from deletion, as in an instructor's copy.
  */
 
 /** @param {Transport} transport */

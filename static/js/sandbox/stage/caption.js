@@ -1,5 +1,5 @@
 /**
- * The sentence of the turning point at which the clock stands. It is placed in free room near what it names.
+ * The caption of the turning point at which the clock is paused. It is placed in free space near its subject.
  * If there is none, it gets a row of its own below the picture.
  */
 import { ArrowRight, RotateCcw, X } from 'lucide';
@@ -14,7 +14,7 @@ import { tag } from './tag.js';
 /** @import { Page } from '../state/page.js' */
 /** @import { TurningPoint } from '../state/turning_points.js' */
 
-const WIDTHS = [640, 540, 460, 360]; // px that are tried
+const WIDTHS = [640, 540, 460, 360]; // the widths to try, in px
 const BELOW_MARGIN = 12; // px around a caption in its own row
 
 /**
@@ -48,7 +48,7 @@ export function showCaption(page, point) {
     tag(
       'p',
       { key: 'message', class: 'message-text', lang: 'en' },
-      point.message.replace(/\b-(?=\d)/g, '\u2011'), // worker-2 stays in one line
+      point.message.replace(/\b-(?=\d)/g, '\u2011'), // do not break a name such as worker-2
     ),
     page.playback.isHeld &&
       tag('p', { key: 'held', class: 'held' }, t('Your instructor continues with the whole class.')),
@@ -66,7 +66,7 @@ export function showCaption(page, point) {
       iconButton('hide-point', t('Hide this sentence'), X),
     ),
   ]);
-  // The focus is not taken from a text that is being typed.
+  // Do not move the focus while the user is typing.
   if (isNew && (document.activeElement === document.body || document.activeElement instanceof SVGElement))
     /** @type {HTMLElement | null} */ (box.querySelector('[data-continue]'))?.focus({ preventScroll: true });
   return isNew;

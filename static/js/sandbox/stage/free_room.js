@@ -1,4 +1,4 @@
-/** Finds room for a caption in a drawing. Pure. */
+/** Finds free space for a caption in a drawing. Pure. */
 import { bottomOf, inset, overlaps, rightOf } from '../scenes/kit/boxes.js';
 
 /** @import { Box } from '../scenes/kit/boxes.js' */

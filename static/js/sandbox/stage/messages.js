@@ -1,5 +1,5 @@
 /**
- * Lets the messages of a frame travel along the routes of the scene. They are not part of the projection. With
+ * Animates the messages of a frame along the routes of the scene. They are not part of the projection. With
  * reduced motion, only the numbered arrows of the scene show them.
  */
 import { pointAlong } from '../scenes/kit/boxes.js';

@@ -61,7 +61,7 @@ export function animateEnter(element, { motion, at, from }) {
 export function animateMove(element, from, to, motion) {
   if (motion !== 'pod' || !mayStart(motion)) return;
   const [earlier] = element.getAnimations();
-  // A pod that is still on its way goes on from where it is.
+  // A pod that is still moving continues from its current position.
   const origin = earlier ? getComputedStyle(element).transform : translate(from);
   earlier?.cancel();
   start(element, motion, { transform: [origin, translate(to)] }, 700);

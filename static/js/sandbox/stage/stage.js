@@ -42,7 +42,7 @@ export function sceneCode(page, name) {
 /**
  * @param {Page} page
  * @param {number} now
- * @param {{width: number, height: number}} size Of the room for the picture and its caption.
+ * @param {{width: number, height: number}} size The size of the area for the picture and its caption.
  */
 export function drawStage(page, now, { width, height }) {
   const { part, playback, selection, projection } = page;

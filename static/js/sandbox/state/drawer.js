@@ -4,7 +4,7 @@
 export class Drawer {
   /** The open tab. Only a lesson can close the panel, and then it is empty. */
   tab = '';
-  /** "grown": it is large only until the clock goes on, to show an output that did not fit. */
+  /** "grown": it is large only until the clock resumes, to show an output that did not fit. */
   size = /** @type {'small' | 'grown' | 'large'} */ ('small');
   /** Whether the terminal or the editor takes the focus as soon as it is drawn. */
   wantsFocus = false;

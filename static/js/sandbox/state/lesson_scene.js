@@ -1,6 +1,6 @@
 /**
- * Shows the scene that a lesson names: that of a prediction, of the stop at which the clock stands, or of the
- * open part. Each is shown once, when it begins, so the learner can always switch to another.
+ * Shows the scene that a lesson names: that of a prediction, of the stop at which the clock is paused, or of
+ * the open part. Each is shown once, when it begins, so the learner can always switch to another.
  */
 import { setScene } from './scene.js';
 import { pointNow } from './turning_points.js';

@@ -51,7 +51,7 @@ export class Scene {
     if (name !== this.name || focus !== this.focus) return;
     if (whole) this.tables = names ? Object.fromEntries(names.map((table) => [table, {}])) : null;
     if (!this.tables) return;
-    // Users choose the keys. A Map takes "__proto__" like any other.
+    // Users choose the keys. A Map treats "__proto__" like any other key.
     const changed = new Map();
     for (const [table, key, row] of rows) {
       if (!changed.has(table)) changed.set(table, new Map(Object.entries(this.tables[table] ?? {})));

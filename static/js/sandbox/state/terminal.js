@@ -34,7 +34,7 @@ export class Terminal {
    * @type {number | null}
    */
   lastPrint = null;
-  /** The numbers of the tabs, and that of the one in front. */
+  /** The numbers of the tabs, and that of the active one. */
   tabs = [1];
   current = 1;
   /** Whether xterm.js runs in its screen reader mode. */
@@ -77,7 +77,7 @@ export class Terminal {
   add(entry) {
     entry.number = ++this.#count;
     this.entries.push(entry);
-    // A command that still runs stays, unless all do.
+    // Keep commands that are still running, unless all of them are.
     const oldestDone = this.entries.findIndex(({ isDone }) => isDone);
     if (this.entries.length > ENTRIES_MAX) this.entries.splice(Math.max(oldestDone, 0), 1);
     return entry;

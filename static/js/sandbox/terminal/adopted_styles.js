@@ -1,6 +1,6 @@
 /**
  * When xterm.js opens a terminal, it creates <style> elements, which the content security policy forbids.
- * Meanwhile it gets elements that pass their text on to constructed style sheets. Its option
+ * During that call it gets substitutes that forward their text to constructed style sheets. Its option
  * `documentOverride` is not enough: the scrollbar ignores it.
  *
  * @param {() => void} open

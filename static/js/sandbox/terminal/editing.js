@@ -16,7 +16,7 @@ import { hereDocument } from './syntax.js';
  */
 export async function editFile(session, line, program, file) {
   const print = session.echo(line);
-  // The last word tells the text from an error, and keeps its final newline.
+  // The end marker distinguishes the text from an error, and preserves its final newline.
   const output = await session.query(`if [ -e ${file} ]; then cat ${file}; fi && echo EOF`);
   if (!output.endsWith('EOF')) return print(output.replace(/^cat:/, `${program}:`));
   await edit(session, {

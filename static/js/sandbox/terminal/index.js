@@ -22,7 +22,7 @@ export class Terminals {
   /** @param {Page} page */
   constructor(page) {
     this.#page = page;
-    // Pasted commands also go on while the page is hidden, and is not drawn.
+    // Pasted commands continue even while the page is hidden and not drawn.
     page.root.addEventListener('sandbox:printed', () =>
       this.#panes.forEach(({ session }) => session.update()),
     );
@@ -63,7 +63,7 @@ export class Terminals {
   }
 
   /**
-   * End what runs in a tab.
+   * Stop the commands that are running in a tab.
    *
    * @param {number} tab
    */
@@ -160,7 +160,7 @@ class Pane {
     render(place, isTouch ? [] : [t('Loading.')]);
     if (isTouch) return void (this.#input = new TouchInput(this.session, place));
     const { fontSize, fontFamily } = getComputedStyle(place);
-    // xterm.js measures the letters once, so it needs the font first.
+    // xterm.js measures the characters once, so it needs the font first.
     const font = document.fonts.load(`${fontSize} ${fontFamily}`).catch(() => {});
     const [{ Screen }] = await Promise.all([import('./screen.js'), font]);
     if (this.#isTouch || this.#input) return;

@@ -80,7 +80,7 @@ export function inColumns(words, width) {
 }
 
 /**
- * The rows of the prompt and of the line behind it. Of a text that is higher than the terminal, they are
+ * The rows of the prompt and of the input after it. Of a text that is higher than the terminal, they are
  * those around the cursor.
  *
  * @param {string} prompt
@@ -113,7 +113,7 @@ export function promptRows(prompt, { text, cursor, selected }, size) {
 }
 
 /**
- * Whether an output can be read at one glance. A single line may wrap, but the rows of a table may not.
+ * Whether an output can be read at a glance. A single line may wrap, but the rows of a table may not.
  *
  * @param {string} text
  * @param {{cols: number, rows: number}} size

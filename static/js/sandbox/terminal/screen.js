@@ -165,7 +165,7 @@ export class Screen {
   #print(text) {
     const [old, next] = [this.#drawn, this.#promptRows()];
     const { rows, row, left } = next;
-    // Only the typed letters are written, which is also all that a screen reader should say.
+    // Write only the typed characters, so that a screen reader announces nothing else.
     const isAppended =
       rows.length === old.rows.length &&
       row === old.row &&
@@ -176,7 +176,7 @@ export class Screen {
     if (!text && isAppended) this.#terminal.write(left.slice(old.left.length));
     else if (text || JSON.stringify(old) !== JSON.stringify(next))
       this.#terminal.write(
-        // Without wrapping, wide letters cannot make the prompt higher than it was counted.
+        // Without wrapping, wide characters cannot make the prompt taller than calculated.
         `${this.#erasePrompt()}${text}${NO_WRAP}${rows.join('\n')}${up(rows.length - 1 - row)}\r${left}${WRAP}`,
       );
     this.#drawn = next;
@@ -224,7 +224,7 @@ export class Screen {
     this.#fullScreen = text;
   }
 
-  /** Fit the terminal to its place. The prompt goes first, because xterm.js would wrap its rows anew. */
+  /** Fit the terminal to its place. Erase the prompt first, because xterm.js would rewrap it. */
   #resize() {
     const terminal = this.#terminal;
     const size = terminal.element?.checkVisibility() ? this.#fit.proposeDimensions() : null;
@@ -239,7 +239,7 @@ export class Screen {
   }
 
   /**
-   * Whether the terminal takes a key. The others move the focus, copy, paste, or close something.
+   * Whether the terminal handles a key. The others move the focus, copy, paste, or close something.
    *
    * @param {KeyboardEvent} event
    */

@@ -1,6 +1,7 @@
 /**
- * The shell of one terminal tab. The server runs each line by itself, so what lasts longer is kept here: the
- * history, pasted commands that wait for their turn, a shell in a container or on a machine, and the editor.
+ * The shell of one terminal tab. The server runs each line by itself, so state that spans lines is kept here:
+ * the history, pasted commands that wait for their turn, a shell in a container or on a machine, and the
+ * editor.
  */
 import { mayContinue } from '../actions/playback.js';
 import { runCommand } from '../actions/commands.js';
@@ -50,7 +51,7 @@ export class Session {
   clearings = 0;
   #remote = /** @type {Remote | null} */ (null);
   #queue = /** @type {string[]} */ ([]);
-  /** The commands whose end somebody awaits. @type {Map<Entry, (text: string) => void>} */
+  /** The commands whose completion is awaited. @type {Map<Entry, (text: string) => void>} */
   #awaited = new Map();
 
   /**
@@ -89,7 +90,7 @@ export class Session {
       : t('Watching. Only the owner can type here.');
   }
 
-  /** What an empty line says. */
+  /** The placeholder of an empty line. */
   get hint() {
     const { page } = this;
     const [running] = this.running;
@@ -138,7 +139,7 @@ export class Session {
   }
 
   /**
-   * The words that the last word of a line can become.
+   * The completions for the last word of a line.
    *
    * @param {string} line
    * @returns {Promise<string[]>}
@@ -149,7 +150,7 @@ export class Session {
     return answer?.line === line ? answer.words : [];
   }
 
-  /** Go on with whatever waited for a command that has ended. */
+  /** Resume whatever was waiting for a command that has ended. */
   update() {
     for (const [entry, resolve] of this.#awaited) {
       if (!entry.isDone) continue;

@@ -23,7 +23,7 @@ export function hereDocument(text) {
 }
 
 /**
- * What Tab adds to a line, given the words that its last word can become.
+ * What Tab adds to a line, given the completions for its last word.
  *
  * @param {string} line
  * @param {string[]} words

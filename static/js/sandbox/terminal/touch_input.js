@@ -13,7 +13,7 @@ import { completionOf, lastWord } from './syntax.js';
 
 export class TouchInput {
   #recalled = new LineEditor(history);
-  /** What the last word can become. */
+  /** The completions for the last word. */
   #words = /** @type {string[]} */ ([]);
   #listening = new AbortController();
   #session;

@@ -6,7 +6,7 @@ import { outputOf, withoutEscapes } from './output.js';
 
 /** @import { Entry } from '../state/terminal.js' */
 
-// A table keeps its columns below each other, and scrolls. The fields of `describe` and a table that ends
+// A table keeps its columns aligned, and scrolls. The fields of `describe` and a table that ends
 // with a message wrap like all other output, because the ends of their lines matter most.
 const COLUMNS = /^(?!\S+:|.*MESSAGE\s*\n).*\S {3,}\S/;
 
@@ -18,7 +18,7 @@ const drawn = /** @type {WeakMap<Entry, {text: string | null, isShown: boolean, 
 /**
  * @param {Entry[]} entries
  * @param {boolean} isShown Whether it is visible.
- * @param {boolean} isAnnounced Whether screen readers say what is added.
+ * @param {boolean} isAnnounced Whether screen readers announce new output.
  */
 export const trees = (entries, isShown, isAnnounced) => [
   tag(

@@ -170,7 +170,7 @@ def test_start_over_asks_for_confirmation_and_resets(opened):
     stage.wait_for_time(100)
 
     stage.press("start-over")
-    stage.root.get_by_role("button", name="Sure?").click()
+    stage.root.get_by_role("button", name="Delete all branches and start over?").click()
     stage.until("() => Number(document.querySelector('[data-clock]').dataset.at) < 60e6")
     expect(stage.thing("machines/worker-2")).not_to_have_accessible_name(WITHOUT_POWER)
     expect(stage.root.locator("[data-part='because']")).to_contain_text("Select a machine")

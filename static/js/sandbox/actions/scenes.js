@@ -33,7 +33,7 @@ export function showScene(page, name, focus = '') {
   if (page.depths.isOpen && !page.depths.returning) openDepth(page, 'map', '');
   const needsOtherRows = focus !== '' && (name !== 'cluster' || focus.startsWith('api-server'));
   if (page.isStill && needsOtherRows)
-    showToast(page, t('A saved moment has one subject for each scene. Continue from it to choose another.'));
+    showToast(page, t('A saved moment keeps only one view of each scene. Continue from it to see others.'));
   setScene(page, name, focus || (page.selection.reference ?? ''));
 }
 

@@ -116,8 +116,7 @@ export class Editor {
   /** @param {boolean} isForced Whether unsaved changes may be discarded. */
   close(isForced) {
     if (isForced || this.text === this.#saved) this.#document.close?.();
-    else
-      this.#report({ isSaved: false, message: t('There are unsaved changes. Save them, or discard them.') });
+    else this.#report({ isSaved: false, message: t('You have unsaved changes. Save or discard them.') });
   }
 
   #extensions() {
@@ -232,7 +231,8 @@ export class Editor {
     if (this.#isSaving) return [t('Waiting for the answer.')];
     if (this.#answer?.message) return [this.#answer.message, this.#answer.isSaved ? 'is-saved' : 'is-wrong'];
     if (problem) return [t('Line {line}: {message}', problem), 'is-wrong'];
-    if (this.#hasVim) return [t('i inserts text, Escape ends that. :wq saves and quits, :q! discards.')];
+    if (this.#hasVim)
+      return [t('i starts insert mode, Escape leaves it. :wq saves and quits, :q! discards.')];
     if (this.#page.isPhone()) return [''];
     if (this.#document.keys === 'nano')
       return [t('Ctrl+O saves, Ctrl+X quits. Escape and then Tab leaves the editor.')];

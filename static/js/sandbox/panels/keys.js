@@ -13,7 +13,7 @@ import { dialogHeader, dialogNamed } from './dialog.js';
 const rows = () => [
   [['Space'], t('play or pause'), false],
   [['Arrows'], t('in the picture: move in that direction'), false],
-  [['Page Down', 'Page Up'], t('in the picture: next and previous thing'), false],
+  [['Page Down', 'Page Up'], t('in the picture: next and previous item'), false],
   [['Enter'], t('show the causes, or open the menu'), false],
   [['Escape'], t('close, or go back'), false],
   [['Left', 'Right'], t('on the timeline: 1 s back or forward; with Shift 10 s'), false],
@@ -22,7 +22,7 @@ const rows = () => [
   [['Up', 'Down'], t('on the command line: earlier and later commands; Ctrl+R searches them'), false],
   [
     ['Ctrl+C', 'Ctrl+L'],
-    t('on the command line: drop the line, or end what runs; clear the terminal'),
+    t('on the command line: cancel the line or the running command; clear the terminal'),
     false,
   ],
   [['[', ']'], t('previous and next cause'), true],

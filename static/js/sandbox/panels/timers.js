@@ -33,7 +33,7 @@ export function trees(projection, now, room, unfolded, routine = null, mayAct = 
       'h2',
       { key: 'heading' },
       tag('span', null, t('Running timers')),
-      tag('small', null, tied ? t('those you caused first') : t('next to end first')),
+      tag('small', null, tied ? t('those you caused first') : t('ending soonest first')),
     ),
     timers.length === 0 && tag('p', { key: 'none', class: 'empty' }, t('Only routine timers are running.')),
     tag(

@@ -217,9 +217,9 @@ function moreMenu(
       'div',
       { class: 'sheet' },
       full !== '' && tag('a', { key: 'full', href: full, 'data-full': '' }, t('Open the full sandbox')),
-      seconds > 0 && tag('h3', { key: 'pace' }, t('Way to the next event')),
+      seconds > 0 && tag('h3', { key: 'pace' }, t('Time to the next event')),
       seconds > 0 && paces(seconds, off),
-      tag('h3', { key: 'speed' }, t('Speed of the clock')),
+      tag('h3', { key: 'speed' }, t('Clock speed')),
       speeds(speed, off),
       tag('h3', { key: 'until' }, t('Run as fast as possible until')),
       item('until:leader', t('the next leader')),
@@ -247,11 +247,11 @@ function moreMenu(
       !keeps &&
         item(
           asking ? 'start-over-yes' : 'start-over',
-          asking ? t('Sure? Deletes all branches.') : t('Start over'),
+          asking ? t('Delete all branches and start over?') : t('Start over'),
           {
             class: asking ? 'sure' : null,
             disabled: mayNot,
-            title: t('The same cluster from its beginning'),
+            title: t('Restart the same cluster from the beginning'),
           },
         ),
     ),

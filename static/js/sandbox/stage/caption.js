@@ -63,7 +63,7 @@ export function showCaption(page, point) {
           inlineIcon(ArrowRight),
         ),
       mayTravel && iconButton('again', t('See it again, slowly'), RotateCcw),
-      iconButton('hide-point', t('Hide this sentence'), X),
+      iconButton('hide-point', t('Hide this caption'), X),
     ),
   ]);
   // Do not move the focus while the user is typing.

@@ -75,7 +75,7 @@ export class TouchInput {
       tag(
         'div',
         { class: 'touch-keys' },
-        key('up', t('Earlier command'), '↑', history.length === 0),
+        key('up', t('Previous command'), '↑', history.length === 0),
         key('tab', t('Complete the word (Tab)'), 'Tab'),
         running.length > 0 && key('stop', t('Stop {line}', { line: running[0].line }), t('Stop')),
         this.#words.map((word) =>

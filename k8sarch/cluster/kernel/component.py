@@ -209,11 +209,6 @@ class Component:
         timer = self.armed.get(name)
         return None if timer is None else timer.due
 
-    def armed_at(self, name: str) -> Instant | None:
-        """The instant at which the timer `name` was started, or None when it is not running."""
-        timer = self.armed.get(name)
-        return None if timer is None else timer.since
-
     def timer_due(self, entry: tuple[str, Instant]) -> None:
         """Handle the queued event of a timer. If the timer was set to a later instant in the meantime, queue
         it again."""

@@ -229,8 +229,3 @@ DESCRIBERS: dict[type, Callable[[Any], str]] = {
     ConnectionClosed: lambda message: "connection closed",
     ConnectionRefused: lambda message: "connection refused",
 }
-
-
-RHYTHM = (etcd.Heartbeat, etcd.HeartbeatReply, etcd.AppendEntries, etcd.AppendReply, etcd.PreVoteRequest)
-RHYTHM_KEPT = 5
-NOT_TOLD = (etcd.ReadIndexRequest, etcd.ReadIndexReply, etcd.Forward)

@@ -28,7 +28,7 @@ export const sceneActions = {
  * @param {string} name
  * @param {string} [focus]
  */
-export function showScene(page, name, focus = '') {
+function showScene(page, name, focus = '') {
   if (!Object.hasOwn(SCENES, name)) return;
   if (page.depths.isOpen && !page.depths.returning) openDepth(page, 'map', '');
   const needsOtherRows = focus !== '' && (name !== 'cluster' || focus.startsWith('api-server'));

@@ -1,20 +1,9 @@
-/**
- * Small symbols: power, crown, eye, the six kinds of messages, and the links of a causal chain. All are
- * centred on 0,0.
- */
+/** Small symbols for the six kinds of messages and the links of a causal chain. All are centred on 0,0. */
 import { Box, Clock, Send, Server, User, X } from 'lucide';
 import { COMPONENTS, icon } from '../scenes/kit/icons.js';
 import { tag } from './tag.js';
 
-export const crown = (x, y) =>
-  tag('path', {
-    class: 'crown',
-    key: 'crown',
-    motion: 'drop',
-    at: [x, y],
-    d: 'M0 1l3.6 3.4L7.5 0l3.9 4.4L15 1l-1.5 9h-12z',
-  });
-export const cross = (size) => `M${-size}${-size}L${size} ${size}M${size}${-size}L${-size} ${size}`;
+const cross = (size) => `M${-size}${-size}L${size} ${size}M${size}${-size}L${-size} ${size}`;
 
 /** Outlines of messages by kind, 10 px wide, pointing right. */
 const KINDS = {

@@ -25,7 +25,7 @@ const loaded = {};
  * @param {Page} page
  * @param {string} name
  */
-export function sceneCode(page, name) {
+function sceneCode(page, name) {
   if (!(name in loaded)) {
     loaded[name] = null;
     SCENES[name].load().then(

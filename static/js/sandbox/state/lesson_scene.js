@@ -39,7 +39,7 @@ export function followLesson(page, verdict) {
  * @param {string} focus
  * @returns {[string, string]}
  */
-export function sceneToPick(among, name, focus) {
+function sceneToPick(among, name, focus) {
   const areAll = (/** @type {string} */ start) => among.every((each) => each.startsWith(start));
   if (name === 'scheduler' && areAll('machines/worker-')) return [name, focus];
   if (name === 'etcd' && areAll('machines/cp-')) return [name, focus];

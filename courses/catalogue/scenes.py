@@ -31,7 +31,7 @@ def focus_of(data: Mapping, path: Path | str, line: int) -> str:
 
 
 def cause_of(data: Mapping, path: Path | str, line: int) -> tuple[str, ...]:
-    """Read `cause`: the scene and the focus that show the cause of an incident. Returns () if it is missing."""
+    """Read `cause`: the scene and focus that show the cause of an incident, or () if it is missing."""
     if "cause" not in data:
         return ()
     cause = data["cause"]

@@ -39,5 +39,6 @@ test('a lone candidate shows its timer and its votes, and that nothing can be wr
   const words = wordsOf(
     drawWith({ members: { 'cp-1': candidate }, status: { etcd: { leader: '', connected: ['cp-1'] } } }),
   );
-  for (const word of ['0.7 s', '1 of 2 votes', 'etcd has no majority']) assert.ok(words.includes(word), word);
+  for (const word of ['0.7 s', 'votes: 1, needs 2', 'etcd has no majority'])
+    assert.ok(words.includes(word), word);
 });

@@ -96,6 +96,7 @@ class Network:
         if not services and not node and (call := self.call_by_name()):
             return "example", call
         own = [key for key in self.services if not key.startswith("kube-system/")]
+        own.sort(key=lambda key: (not self.node_port(key), -len(self.wanted(key))))  # the entrance of an app
         visited = [self.visited] if self.visited in self.services else []
         service = next(iter(services or visited or own), "")
         return "example", self.example(service, node) if service and self.nodes else Trace()
@@ -147,7 +148,9 @@ class Network:
         """Return a path to a Service. It prefers outdated rules, and an endpoint that does not answer."""
         wanted = self.wanted(service)
         running = [name for name in self.nodes if self.hides or self.kernel(name)] or self.nodes
-        node = node or next((name for name in running if self.rule(name, service) != wanted), running[0])
+        outdated = [name for name in running if self.rule(name, service) != wanted]
+        remote = [name for name in running if any(host_of(each.ip) != name for each in wanted)]
+        node = node or (outdated or remote or running)[0]
         paths = [
             client._replace(node=node, service=service, ip=each.ip) for each in self.rule(node, service)[:20]
         ]

@@ -281,16 +281,12 @@ def _count_ready(projection: Projection) -> None:
 
 
 def app_of(metadata: Document) -> str:
-    """Return the application of a pod: its label, the name of the workload that owns it, or its own name."""
+    """Return the name of the workload that owns a pod, or else its own name. The label "app" would not do:
+    WordPress and its MySQL have the same."""
     labels = metadata.get("labels", {})
     owner = next((each["name"] for each in metadata.get("ownerReferences", []) if each.get("controller")), "")
     owner = owner.removesuffix(f"-{labels.get('pod-template-hash')}")
-    return (
-        labels.get("app")
-        or labels.get("app.kubernetes.io/name")
-        or SCHEDULED.sub("", owner)
-        or metadata["name"]
-    )
+    return SCHEDULED.sub("", owner) or metadata["name"]
 
 
 def _pod_status(document: Document, ready: bool) -> str:

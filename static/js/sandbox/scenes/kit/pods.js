@@ -211,7 +211,15 @@ export function podGrid(canvas, name, pods, box, { isDimmed = () => false, prefi
     const [key, row] = group[0];
     const dimmed = group.every((each) => isDimmed(each[0], each[1]));
     if (group.length === 1) pod(canvas, key, cells[index], { dimmed, key: `${prefix}pods/${key}` });
-    else podGroup(canvas, `${prefix}groups/${name}/${index}/${row.app}`, group, cells[index], dimmed);
+    else
+      podGroup(
+        canvas,
+        `${prefix}groups/${name}/${index}/${row.app}`,
+        group,
+        cells[index],
+        dimmed,
+        groups.length === 1,
+      );
   });
   return cells.length ? cells[cells.length - 1].y + height - box.y : 0;
 }
@@ -236,7 +244,7 @@ function groupsOf(projection, now, pods) {
  * @param {[string, any][]} pods
  * @param {Box} box
  */
-export function podGroup(canvas, key, pods, box, dimmed = false) {
+export function podGroup(canvas, key, pods, box, dimmed = false, isOnly = false) {
   const { projection, now } = canvas.input;
   const [first, row] = pods[0];
   const { state, word } = podState(projection, now, row);
@@ -244,12 +252,17 @@ export function podGroup(canvas, key, pods, box, dimmed = false) {
     ([, other]) => other.app !== row.app || podState(projection, now, other).state !== state,
   );
   const count = pods.length;
-  const names = isMixed ? [t('{count} more', { count }), `+${count}`] : [`${count} × ${row.app}`];
+  const mixed = isOnly ? t('{count} pods', { count }) : t('{count} more', { count });
+  const names = isMixed ? [mixed, `+${count}`] : [`${count} × ${row.app}`, t('{count} pods', { count })];
   const options = {
     tone: isMixed ? 'plain' : (LOOKS[state].tone ?? `app${row.hue ?? row.shape}`),
     reference: `pods/${first}`,
     aliases: pods.slice(1).map(([other]) => `pods/${other}`),
-    className: classes('pod', `is-${isMixed ? 'ready' : state}`, row.stopped && 'unpowered'),
+    className: classes(
+      'pod',
+      `is-${isMixed ? 'ready' : state}`,
+      pods.every(([, each]) => each.stopped) && 'unpowered',
+    ),
     label: joinLabel(t('{count} pods', { count }), !isMixed && word),
     attributes: { 'data-count': count },
     dimmed,

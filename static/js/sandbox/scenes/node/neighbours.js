@@ -68,14 +68,16 @@ export function otherPods(canvas, box, { machine, key, host }) {
  *
  * @type {Part}
  */
-export function otherWorkers(canvas, box, { workers, machine }) {
+export function otherWorkers(canvas, box, { workers, machine, host }) {
   const others = workers.filter((name) => name !== machine);
   const lead = widthOf(t('Switch to'), SOFT) + 26;
   const fit = others.reduce((sum, name) => sum + widthOf(name, TONED) + 22, lead) <= box.width;
   const next = workers[(workers.indexOf(machine) + 1) % workers.length];
   let x = box.x + (fit ? lead : 0);
   if (fit && others.length)
-    canvas.label('open', [x - 8, box.y + 11], t('Switch to'), { ...SOFT, anchor: 'end' });
+    canvas.shape('open', { ...box, width: lead - 8 }, { className: host.power ? '' : 'unpowered' }, () => [
+      canvas.text(lead - 8, 11, t('Switch to'), { ...SOFT, anchor: 'end' }),
+    ]);
   for (const name of fit || !others.length ? others : [next]) {
     const options = {
       act: `scene:node:machines/${name}`,

@@ -32,6 +32,7 @@ const PAD = 12; // px
 const LINE = 18;
 const COUNTS = 30;
 const WRAPPED_MAX = 4; // lines
+const STACKED_BELOW = 210; // px of width; then all names stand below their kinds, so that cards look alike
 const PIPS_MAX = 8;
 
 /** kind → icon, tone, and a shorter name */
@@ -63,7 +64,7 @@ export function measure(canvas, item, width, lines = null) {
   const nameStyle = { size: widthOf(item.name, { size: 14, bold: true }) > room ? 12 : 14, bold: true };
   const nameLeft = PAD + 30 + widthOf(kind);
   const nameRight = nameLeft + widthOf(item.name, nameStyle);
-  const isStacked = item.name !== '' && nameRight > width - PAD;
+  const isStacked = item.name !== '' && (nameRight > width - PAD || width < STACKED_BELOW);
   const counts = lines ? null : countsOf(item, canvas.input.now);
   const rows = (lines ?? linesOf(item, canvas.input)).flatMap((line) => {
     const style = { size: 12, color: 'soft', ...line, width: room };

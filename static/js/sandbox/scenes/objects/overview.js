@@ -8,7 +8,15 @@ import { podGrid } from '../kit/pods.js';
 import { card } from '../kit/shapes.js';
 import { drawSlot, measure, objectCard, slotsOf } from './cards.js';
 import { countReady, isCustom, podsBelow, relatedTo } from './model.js';
-import { countsOf, deletionLines, endpointCount, endpointsOf, linesOf, refusalLines } from './words.js';
+import {
+  countsOf,
+  deletionLines,
+  diskWords,
+  endpointCount,
+  endpointsOf,
+  linesOf,
+  refusalLines,
+} from './words.js';
 
 const GAP = 8; // px
 const HEADER = 32;
@@ -52,7 +60,15 @@ function summaryOf({ input }, model, root) {
   if (!counts) return linesOf(root, input);
   const { refusal } = [root, ...root.children].find((item) => item.refusal) ?? root;
   const refused = { refusal: refusal?.split(/,|": /)[0].replace('"', '') };
-  return [line, ...refusalLines(refused), ...deletionLines(root, input.now)];
+  const claims = relatedTo(model, root).filter((item) => item.kind === 'PersistentVolumeClaim');
+  const disks = claims.slice(0, 2).map((claim) => ({
+    text: [
+      `${t('claim {name}', claim)} · ${claim.disk ? diskWords(claim.disk)[0] : claim.phase}`,
+      t('claim {name}', claim),
+      claim.name,
+    ],
+  }));
+  return [line, ...disks, ...refusalLines(refused), ...deletionLines(root, input.now)];
 }
 
 /** Place frames and cards in `columns` columns, with `podHeight` px for the pods of a workload. */
@@ -165,7 +181,7 @@ function drawCard(canvas, { measured, isRoot, x, y, height }, podHeight) {
   }
   const columns = isLarge
     ? Math.min(large, Math.max(slots.length, 3))
-    : Math.min(small, Math.max(slots.length, 2));
+    : Math.min(small, Math.max(slots.length, room.width < 210 ? 1 : 2));
   grid(room, slots.length, { columns, height: isLarge ? podHeight : POD_HEIGHTS[2], gap: 6 }).forEach(
     (box, index) => drawSlot(canvas, slots[index], box, `vacant/${item.reference}/${index}`),
   );

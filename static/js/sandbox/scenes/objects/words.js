@@ -42,7 +42,8 @@ export function endpointsOf(projection, key) {
 /** @type {(count: number) => string} */
 export const endpointCount = (count) => (count === 1 ? t('1 endpoint') : t('{count} endpoints', { count }));
 
-function diskWords({ state, node }) {
+/** Where the disk of a claim is, longest wording first. */
+export function diskWords({ state, node }) {
   const words = {
     local: t('disk on {node}', { node }),
     attaching: t('attaching to {node}', { node }),

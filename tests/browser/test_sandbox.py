@@ -146,7 +146,7 @@ def test_pause_speed_and_continue_control_the_clock(opened):
     expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
     before = stage.now
     assert stage.go_on() == "A request gets no answer."
-    assert stage.go_on() == "Last sign of life 50 s ago: worker-2 is now Unknown."
+    assert stage.go_on() == "No sign of life for 50 s: worker-2 is now Unknown."
     expect(stage.belief("worker-2")).to_have_attribute("data-ready", "Unknown")
     assert stage.now > before + 38, "the clock went on to the end of the grace period"
 

@@ -8,13 +8,13 @@ from k8sarch.sandbox.projection.folds.api_server import app_of
 @pytest.mark.parametrize(
     ("labels", "owner", "app"),
     [
-        ({"app": "cart"}, "cart-service-7b5dfd6766", "cart"),
+        ({"app": "wordpress", "pod-template-hash": "7b5dfd6766"}, "mysql-7b5dfd6766", "mysql"),
         ({"pod-template-hash": "7b5dfd6766"}, "node-exporter-7b5dfd6766", "node-exporter"),
         ({}, "hello-world-29456789", "hello-world"),
         ({}, None, "my-first-pod"),
     ],
 )
-def test_app_name_comes_from_label_owner_or_pod_name(labels, owner, app):
+def test_pod_is_named_after_its_workload(labels, owner, app):
     owners = [{"name": owner, "controller": True}] if owner else []
     metadata = {"name": "my-first-pod", "labels": labels, "ownerReferences": owners}
 

@@ -343,7 +343,7 @@ class TurningPoints:
         if "Ready is Unknown" in what:
             message = f"{node} is now Unknown."
             if node in self.silences:  # otherwise a user has written that status
-                message = f"Last sign of life {self.silences[node] // 1_000_000} s ago: {message}"
+                message = f"No sign of life for {self.silences[node] // 1_000_000} s: {message}"
             return Found("node_unknown", f"machines/{node}", message, node)
         if "Ready is True" in what:
             return Found("node_ready", f"machines/{node}", f"{node} is Ready again.", node)

@@ -4,7 +4,7 @@ import { t } from '../../i18n.js';
 import { beliefAndTaints, componentState, machineState } from '../../stage/states.js';
 import { inMinutes, tag } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
-import { around, bottomOf, columnsFor, grid, inset } from '../kit/boxes.js';
+import { around, bottomOf, clamp, columnsFor, grid, inset } from '../kit/boxes.js';
 import { widthOf } from '../kit/canvas.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
 import { component, MACHINE_HEADER, MACHINE_PADDING, machine, machinesOf } from '../kit/machines.js';
@@ -24,6 +24,7 @@ const GAP = 6;
 const ROW = 28; // height of the components in a row
 const STACK = 46 + 2 * (ROW + GAP); // height of the components in a column
 const BELIEF = 54;
+const PODS_HEIGHT_MAX = 58; // for which a worker grows; further pods are grouped
 const HEIGHT_MAX = 380;
 
 /**
@@ -40,20 +41,26 @@ export function drawWorkers(canvas, room, steps) {
   const columns = columnsFor(room.width, names.length, 136, gap);
   const rows = Math.ceil(names.length / columns);
   const inner = rows > 1 ? inset(room, 6) : room;
-  const least = MACHINE_HEADER + ROW + POD_HEIGHT + 2 * GAP + 10;
+  const podsWidth = (inner.width + gap) / columns - gap - 2 * MACHINE_PADDING - 1;
+  const podsHeight = (name) => leastHeightOf(podsOn(projection, name), podsWidth);
+  const leastOf = (name) =>
+    MACHINE_HEADER +
+    ROW +
+    2 * GAP +
+    10 +
+    heightOfNotes(canvas, name) +
+    clamp(podsHeight(name), POD_HEIGHT, PODS_HEIGHT_MAX);
   const usual = Math.min((inner.height - gap * (rows - 1)) / rows, HEIGHT_MAX);
   /** @type {Box[]} */
   const cells = [];
   for (let first = 0, y = inner.y; first < names.length; first += columns) {
     const inRow = names.slice(first, first + columns);
-    const notes = Math.max(...inRow.map((name) => heightOfNotes(canvas, name)));
-    const height = Math.floor(Math.max(usual, least + notes));
+    const height = Math.floor(Math.max(usual, ...inRow.map(leastOf)));
     cells.push(...grid({ ...inner, y }, inRow.length, { columns, height, gap }));
     y += height + gap;
   }
   const frame = rows > 1 ? inset(around(cells), -6) : null;
   if (frame) card(canvas, 'workers', frame, { layer: 'back', className: 'group', radius: 16 });
-  const podsHeight = (name) => leastHeightOf(podsOn(projection, name), cells[0].width - 2 * MACHINE_PADDING);
   const isStacked = usual - MACHINE_HEADER - STACK - 18 >= Math.max(...names.map(podsHeight), POD_HEIGHT);
   names.forEach((name, index) => drawWorker(canvas, name, cells[index], isStacked, steps));
   const boxes = Object.fromEntries(names.map((name, index) => [name, cells[index]]));

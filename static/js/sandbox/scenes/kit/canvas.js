@@ -37,8 +37,8 @@ import { matchesReference } from './references.js';
  * @property {Record<string, any>} [attributes]
  */
 
-export const MARGIN = 20; // px around a drawing
-export const PHONE_BELOW = 560; // px of width
+const MARGIN = 20; // px around a drawing
+const PHONE_BELOW = 560; // px of width
 const MONO_WIDTH = 0.6; // em
 
 /** @type {(text: string, style?: TextStyle) => number} */

@@ -49,7 +49,7 @@ const LOOKS = {
  * @param {string} key
  * @param {{app: string}} row
  */
-export function suffixOf(key, { app }) {
+function suffixOf(key, { app }) {
   const name = key.slice(key.indexOf('/') + 1);
   return name === app ? '' : name.slice(name.lastIndexOf('-') + 1);
 }

@@ -55,7 +55,7 @@ const LOOKS = {
 };
 
 /** The colour of the pods of an owner, if they are of one version. */
-export const toneOf = (item) => (item.pods.length ? `app${item.pods.at(-1).row.hue}` : undefined);
+const toneOf = (item) => (item.pods.length ? `app${item.pods.at(-1).row.hue}` : undefined);
 
 /** Lay out a card of the given width. `lines` replace the counts and the usual lines. */
 export function measure(canvas, item, width, lines = null) {

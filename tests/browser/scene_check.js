@@ -5,6 +5,7 @@ import { measureLetters } from '../../static/js/sandbox/stage/letter_widths.js';
 import { render } from '../../static/js/sandbox/stage/svg.js';
 import { setLetterWidths } from '../../static/js/sandbox/stage/tag.js';
 
+const DESKTOP = 900; // px of width from which nothing may need scrolling
 const SLACK = 1.5; // px
 
 /** The box of a text without the space above and below its letters. */
@@ -53,6 +54,7 @@ globalThis.sceneProblems = async (sample, width, height) => {
   return [
     ...globalThis.textProblems(picture),
     ...sample.named.filter((pattern) => !isDrawn(pattern)).map((pattern) => `${pattern} is not drawn`),
+    ...(width >= DESKTOP && drawing.height > height ? [`it needs ${drawing.height} px of height`] : []),
     ...(drawing.description.length ? [] : ['there is no text form']),
   ];
 };

@@ -13,6 +13,7 @@ from k8sarch import frontend
 from k8sarch.explain.scenes import SCENES
 from tests.browser.conftest import PHONE, ROOT
 from tests.browser.test_axe import axe_violations
+from tests.browser.test_lesson import Lesson
 from tests.browser.test_sandbox import open_new
 from tests.support.scenes import lesson_stops, sample
 
@@ -137,3 +138,37 @@ def test_request_of_kubectl_travels_with_a_label(site, new_page):
 
     stage.until("() => labels.some((text) => text.includes('create configmaps'))")
     expect(stage.root.locator(".things")).to_contain_text("create ConfigMap")
+
+
+def test_lesson_stops_at_every_step_and_shows_its_scene(site, page):
+    """The first three stops are within 20 ms of the command, which is typed while the clock runs."""
+    written = catalogue.current().numbered("0.2")
+    lesson = Lesson(page, site, written.url).wait_until_live()
+    lesson.strip.locator("#step-1 label.choice").first.click()
+    lesson.predict()
+    lesson.wait_for_step(2)
+    stage = lesson.stage
+    stage.press("scene:etcd")
+    stage.type(written.task.answer[0])
+
+    assert [stage.arrive(), stage.go_on(), stage.go_on()] == [
+        stop.message for stop in written.task.turning_points[:3]
+    ]
+    stage.wait_for_scene("cluster")
+
+
+def test_terminal_leaves_the_scene_its_room_unless_an_output_needs_it(site, page):
+    stage = Lesson(page, site, catalogue.current().numbered("0.3").url).wait_until_live().stage
+    viewport, panel = (stage.root.locator(f"[data-part='{name}']") for name in ("viewport", "panel"))
+    whole = viewport.bounding_box()
+    stage.open_tab("kubectl")
+    expect(stage.screen).to_contain_text("workstation$")
+    assert viewport.bounding_box() == whole
+
+    stage.type("kubectl get pods -n shop -o wide")
+    expect(panel).to_have_css("width", f"{page.viewport_size['width']}px")
+    expect(stage.screen.locator("div", has_text="NAME").first).to_contain_text("READINESS GATES")
+
+    stage.type("kubectl scale deployment web --replicas=4 -n shop")
+    expect(stage.root.get_by_role("button", name="Enlarge")).to_be_visible()
+    assert viewport.bounding_box() == whole

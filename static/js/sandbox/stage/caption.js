@@ -14,13 +14,14 @@ import { tag } from './tag.js';
 /** @import { Page } from '../state/page.js' */
 /** @import { TurningPoint } from '../state/turning_points.js' */
 
-const WIDTHS = [640, 540, 460, 360]; // the widths to try, in px
+const WIDTHS = [640, 540, 460, 360, 280, 220]; // the widths to try, in px
+const STACKED_BELOW = 300; // px of width; then the buttons are below the sentence
 const BELOW_MARGIN = 12; // px around a caption in its own row
 
 /**
  * The sizes that each caption can have, and the text for which they were measured.
  *
- * @type {WeakMap<Element, {text: string, sizes: {width: number, height: number}[]}>}
+ * @type {WeakMap<Element, {text: string, sizes: {width: number, height: number, layout: string}[]}>}
  */
 const measured = new WeakMap();
 
@@ -86,7 +87,7 @@ export function placeCaption(box, drawing, subject, room) {
   const middle = { x: room.width / 2, y: room.height / 2, width: 0, height: 0 };
   const place =
     drawing.height <= room.height && freeRoomNear(drawing.occupied, subject ?? middle, sizesOf(box), room);
-  box.dataset.place = place ? 'beside' : 'below';
+  box.dataset.place = place ? place.layout : 'below';
   const inPx = (name) => (place ? `${place[name]}px` : '');
   Object.assign(box.style, { left: inPx('x'), top: inPx('y'), width: inPx('width') });
   return place ? 0 : box.offsetHeight + BELOW_MARGIN;
@@ -96,10 +97,11 @@ export function placeCaption(box, drawing, subject, room) {
 function sizesOf(box) {
   const text = box.textContent;
   if (measured.get(box)?.text !== text) {
-    box.dataset.place = 'beside';
     const sizes = WIDTHS.map((most) => {
+      const layout = most < STACKED_BELOW ? 'stacked' : 'beside';
+      box.dataset.place = layout;
       Object.assign(box.style, { left: '0', width: 'max-content', maxWidth: `${most}px` });
-      return { width: box.offsetWidth + 1, height: box.offsetHeight };
+      return { width: box.offsetWidth + 1, height: box.offsetHeight, layout };
     });
     box.style.maxWidth = '';
     measured.set(box, { text, sizes });

@@ -19,11 +19,12 @@ const distance = (one, other) =>
 /**
  * The place nearest to `subject` where a box of one of the `sizes` covers nothing, or null.
  *
+ * @template {{width: number, height: number}} Size
  * @param {Box[]} occupied
  * @param {Box} subject
- * @param {{width: number, height: number}[]} sizes
+ * @param {Size[]} sizes
  * @param {{width: number, height: number}} room
- * @returns {Box | null}
+ * @returns {(Box & Size) | null}
  */
 export function freeRoomNear(occupied, subject, sizes, room) {
   let [best, least] = [null, Infinity];

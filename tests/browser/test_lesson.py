@@ -179,13 +179,13 @@ def test_step_with_two_parts_stays_in_view_until_both_are_done(at):
     instruction = strip.get_by_text("When five are ready, delete one of them")
     parts = strip.locator("[data-parts] > li")
     outcome = strip.locator("[data-outcome]")
-    strip.locator("select").select_option("components/cp-1/controller-manager")
+    strip.locator("select").select_option("components/cp-1/scheduler")
     strip.get_by_text("Four pods, until").click()
     lesson.predict()
     lesson.wait_for_step(2)
     expect(stage.screen).to_be_visible()  # because the task needs it
 
-    parts.first.get_by_role("button", name="kubectl scale").click()
+    parts.first.get_by_role("button", name="kubectl scale").dblclick()
     expect(stage.screen).to_contain_text("deployment.apps/web scaled")
     expect(stage.prompt).to_be_focused()
     lesson.wait_for_step(3)
@@ -203,7 +203,10 @@ def test_step_with_two_parts_stays_in_view_until_both_are_done(at):
     line = stage.prompt
     expect(stage.screen).to_contain_text("kubectl delete pod NAME -n shop")
     expect(line).to_be_focused()
-    lesson.page.keyboard.type(pod.removeprefix("pods/shop/"))  # NAME is selected
+    name = pod.removeprefix("pods/shop/")
+    lesson.page.keyboard.type(name[:-1])  # NAME is selected
+    line.press("Tab")  # the namespace stands after the cursor
+    expect(stage.screen).to_contain_text(re.compile(f"delete pod {name}\\s+-n shop"))
     line.press("Enter")
     while stage.arrive() != "Five web pods are ready.":
         line.press("Enter")

@@ -177,7 +177,7 @@ def many_loops(reader: Reader) -> None:
 
 
 def the_kubelet(reader: Reader) -> None:
-    reader.do_to("worker-2", "Crash a process: kubelet")
+    reader.stage.root.get_by_role("button", name="Crash the kubelet").click()
     reader.go_on_until("worker-2 is now Unknown")
     expect(reader.stage.root.locator(".things")).to_contain_text("Unknown")
     reader.stage.heal("worker-2", "kubelet")
@@ -196,7 +196,7 @@ def the_container_runtime(reader: Reader) -> None:
 
 
 def kube_proxy(reader: Reader) -> None:
-    reader.do_to("worker-1", "Freeze a process: kube-proxy")
+    reader.stage.root.get_by_role("button", name="Freeze kube-proxy").click()
     deleted = reader.web_pods()[0]
     reader.type(f"kubectl delete pod {deleted} -n shop")
     reader.go_on_until("30 s later")

@@ -30,6 +30,8 @@ WORDS_MAX = 120  # characters of a rule
 def tables(cluster: Cluster, focus: str, *, hides: bool) -> Tables:
     # A controller's refused request could reveal the cause of an incident.
     kept: list[Entry] = [each for each in cluster.world.traces.api if each.command or not hides]
+    # What went well before the learner arrived is not news.
+    kept = [each for each in kept if each.at >= cluster.spec.arrival or each.stage]
     entries = {f"{each.at}-{each.verb}-{each.resource.replace('/', '-')}": each for each in kept}
     wanted = focus.partition("/")[2]
     keys = (

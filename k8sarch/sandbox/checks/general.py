@@ -12,6 +12,7 @@ from k8sarch.cluster import Change, Document, value_at
 from k8sarch.sandbox.checks import status
 from k8sarch.sandbox.checks.evidence import Evidence, PartState, done, todo, working
 from k8sarch.sandbox.checks.history import first_instant, key_of, learners_commands, plural, stored, wait_of
+from k8sarch.sandbox.projection.commands import is_read_only
 
 
 def recorded(
@@ -102,8 +103,9 @@ def printed(
         return working("Your command has not ended yet.")
     if found:
         return todo(f"Answers so far: {len(found)} of {count}.")
-    if answers:
-        return todo(f"The answer to {status.quoted(answers[-1].fact.line)} is not what this step looks for.")
+    # A command that changes something was not an attempt to read it.
+    if tried := [each for each in answers if is_read_only(each.fact.line)]:
+        return todo(f"The answer to {status.quoted(tried[-1].fact.line)} is not what this step looks for.")
     return todo("The terminal has not shown what this step looks for.")
 
 

@@ -29,10 +29,10 @@ export function markCommands(place) {
  * @param {(text: string) => void} announce
  */
 export function listenForCommands(type, announce) {
-  document.addEventListener('click', async ({ target }) => {
+  document.addEventListener('click', async ({ target, detail }) => {
     const command = /** @type {Element} */ (target).closest('code.command'),
       button = /** @type {Element} */ (target).closest('.copy-command');
-    if (command) type(command.textContent ?? '');
+    if (command && detail < 2) type(command.textContent ?? ''); // a double click runs it once
     if (!button?.previousElementSibling || !(await copy(button.previousElementSibling))) return;
     announce(t('Copied.'));
     button.classList.add('is-copied');

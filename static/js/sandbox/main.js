@@ -52,7 +52,7 @@ const REDRAW_LEAST = 40,
   REDRAW_QUIET = 1000,
   REDRAW_LOST = 250;
 const SIZED = ['viewport', 'timers', 'timeline']; // parts whose size decides what is drawn
-const CROWD = 60; // pods
+const CROWD = 30; // pods
 
 /**
  * @param {HTMLElement} root

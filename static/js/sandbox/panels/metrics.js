@@ -17,10 +17,12 @@ const SLOW = 100e3; // the usual latency is 12 ms
  */
 export function trees(projection, samples, variant) {
   const [, row] = rowsOf(projection, 'metrics')[0] ?? [];
-  if (!row || (row.answered === undefined && !row.desired))
+  if (!row) return [];
+  if (row.answered === undefined && !row.desired)
     return [tag('p', { class: 'empty' }, t('No shop runs here, so there are no requests to measure.'))];
   const rate = Object.entries(projection.tables.traffic ?? {}).find(([key]) => key.startsWith('users>'))?.[1];
   const none = row.success === null || row.success === undefined;
+  const showsLatency = variant === 'full' || [row, ...samples].some(({ latency }) => latency >= SLOW);
   const short = row.ready < row.desired;
   return [
     cell(
@@ -31,10 +33,10 @@ export function trees(projection, samples, variant) {
       !none && row.success < 95 ? 'fail' : '',
       curve(samples, (sample) => sample.success ?? 100, 0, 100, 'fall'),
     ),
-    (variant === 'full' || row.latency >= SLOW) &&
+    showsLatency &&
       cell(
         'latency',
-        t('Latency (p95)'),
+        variant === 'full' ? t('Latency (p95)') : t('Latency'),
         milliseconds(row.latency),
         '',
         '',
@@ -54,7 +56,9 @@ export function trees(projection, samples, variant) {
     ),
     cell(
       'writable',
-      variant === 'phone' ? t('Writable') : t('Control plane writable'),
+      variant === 'phone' || (variant === 'lesson' && showsLatency)
+        ? t('Writable')
+        : t('Control plane writable'),
       row.writable ? t('yes') : t('no'),
       writableNote(row, variant === 'phone'),
       row.writable ? '' : 'fail',

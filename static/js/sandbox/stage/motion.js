@@ -6,7 +6,7 @@
  * one, and glides whenever its attribute `at` changes.
  */
 
-const AT_ONCE_MAX = 48; // further shapes change at once
+const AT_ONCE_MAX = 24; // further shapes change at once
 const quiet = matchMedia('(prefers-reduced-motion: reduce)');
 const SETTLE = 'cubic-bezier(.3,.7,.2,1)';
 

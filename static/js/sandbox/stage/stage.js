@@ -58,6 +58,7 @@ export function drawStage(page, now, { width, height }) {
   const input = { projection, tables, focus, now, width, height, viewer: viewerOf(page, named) };
 
   const isNew = showCaption(page, told);
+  if (isNew && page.variant === 'lesson') makeRoom(page);
   let drawing = scene.draw(input);
   const taken = told ? placeCaption(part('turning'), drawing, boxAround(drawing, named), input) : 0;
   if (taken) drawing = scene.draw({ ...input, height: height - taken });
@@ -77,6 +78,18 @@ export function drawStage(page, now, { width, height }) {
     drawing.description.map((sentence) => tag('li', null, sentence)),
   );
   if (isNew || hasChanged) bringIntoView(scroller, boxAround(drawing, named) ?? boxAround(drawing, [focus]));
+}
+
+/**
+ * At a stop, the picture matters more than the terminal. A phone has room for only one of them.
+ *
+ * @param {Page} page
+ */
+function makeRoom(page) {
+  const { drawer } = page;
+  if (page.part('panel').querySelector('.editor:not([hidden])')) return;
+  drawer.shrinkAgain();
+  if (page.isPhone() && drawer.tab === 'kubectl') drawer.tab = '';
 }
 
 /**

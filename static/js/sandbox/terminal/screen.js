@@ -144,8 +144,10 @@ export class Screen {
     for (const entry of session.entries) {
       const command = withoutEscapes(entry.shown ?? entry.line);
       const { fresh, printed } = unprinted(entry, this.#printed.get(entry) ?? '');
-      if (!this.#printed.has(entry)) news += `${promptOf(entry.prompt)}${command}\n`;
-      else if (!fresh) continue;
+      if (!this.#printed.has(entry)) {
+        news += `${promptOf(entry.prompt)}${command}\n`;
+        this.#terminal.scrollToBottom();
+      } else if (!fresh) continue;
       // Other commands have printed since, so say whose output this is.
       else if (entry !== this.#speaker) news += `${grey(`[${command.split('\n')[0]}]`)}\n`;
       news += coloured(fresh);
@@ -296,7 +298,7 @@ export class Screen {
     line.query = null;
     line.insert('');
     const { before } = line;
-    const words = await this.#session.complete(before);
+    const words = await this.#session.complete(before, line.text.slice(before.length));
     if (line.before !== before || this.#fullScreen !== null || this.#isResizing) return;
     const added = completionOf(before, words);
     line.insert(added);

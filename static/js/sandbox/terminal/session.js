@@ -37,6 +37,7 @@ const EXEC = /^(k(?:ubectl)?\s.*\bexec\s.*)\s--\s+((?:\/\S*)?(?:ba|a|da|z)?sh)$/
 const SSH = /^ssh\s+(?:\w+@)?([\w.-]+)$/;
 const ENTERS = /^To enter it: (.+)$/m; // what kubectl run and debug say with -i
 const INTERACTIVE = /\s(?:-(?:it|ti|i|t)|--stdin|--tty)(?=\s|$)/g;
+const NAMESPACE = /\s(-n|--namespace)[=\s]+\S+/;
 const IN_BACKGROUND = /[^&]&\s*$/;
 
 /** All tabs share it. */
@@ -141,11 +142,16 @@ export class Session {
   /**
    * The completions for the last word of a line.
    *
-   * @param {string} line
+   * @param {string} before The line up to the cursor.
+   * @param {string} after The rest, which may name the namespace.
    * @returns {Promise<string[]>}
    */
-  async complete(line) {
+  async complete(before, after) {
     if (this.#remote) return [];
+    const line = before.replace(
+      /^k(ubectl)?(?=\s)/,
+      (program) => program + (after.match(NAMESPACE)?.[0] ?? ''),
+    );
     const answer = await ask(this.page, { do: 'complete', line }, 'completions');
     return answer?.line === line ? answer.words : [];
   }

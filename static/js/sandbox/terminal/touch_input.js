@@ -112,7 +112,7 @@ export class TouchInput {
       field.value = this.#recalled.text;
     } else if (!before.trim()) write('kubectl ');
     else {
-      const words = await this.#session.complete(before);
+      const words = await this.#session.complete(before, field.value.slice(before.length));
       if (field.value.slice(0, field.selectionStart) !== before) return;
       write(completionOf(before, words));
       this.#words = words.length > 1 ? words : [];

@@ -199,7 +199,7 @@ function drawAnswer(canvas, request, y) {
 function drawAccess(canvas, access, y, isNarrow) {
   const { area } = canvas;
   const { user, binding, role, allows } = access;
-  const title = t('May {user} {action}?', { user: shortUser(user), action: access.needs });
+  const title = t('May {user} {action} now?', { user: shortUser(user), action: access.needs });
   const answer = binding && allows ? t('Yes.') : t('No.');
   canvas.label('api/access', [area.x, y], [`${title} ${answer}`], {
     size: 14,

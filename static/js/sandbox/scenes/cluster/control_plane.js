@@ -81,7 +81,7 @@ export function drawControlPlane(canvas, steps) {
     canvas.route(sender, '*/api-server', key === 'etcd' ? path.toReversed() : path);
     const numberAt = key === 'etcd' ? 0.38 : key === 'kubectl' ? 0.3 : 0.16;
     const look = step ? { tone, number: step.number, numberAt } : { dashed: true, end: 'none' };
-    const broken = { tone: 'fail', dashed: true, end: key === 'etcd' ? 'none' : 'cross' };
+    const broken = { tone: 'fail', dashed: true, end: 'none' };
     arrow(canvas, `link/${key}`, path, { .../** @type {any} */ (isUp ? look : broken), act });
     if (step && isUp && room >= 100) {
       const wordings = [step.request, step.request.split(' ')[0]];

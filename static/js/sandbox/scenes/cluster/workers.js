@@ -1,12 +1,12 @@
 /** The workers: their components and pods, and the Node status of any that is unhealthy. */
-import { Ban, Eye, Power } from 'lucide';
+import { Ban, Eye } from 'lucide';
 import { t } from '../../i18n.js';
 import { beliefAndTaints, componentState, machineState } from '../../stage/states.js';
-import { inMinutes, tag } from '../../stage/tag.js';
+import { inMinutes } from '../../stage/tag.js';
 import { rowOf, rowsOf } from '../../state/projection.js';
 import { around, bottomOf, clamp, columnsFor, grid, inset } from '../kit/boxes.js';
-import { widthOf } from '../kit/canvas.js';
 import { COMPONENTS, icon } from '../kit/icons.js';
+import { drawInvitation } from '../kit/invitation.js';
 import { component, MACHINE_HEADER, MACHINE_PADDING, machine, machinesOf } from '../kit/machines.js';
 import { leastHeightOf, POD_HEIGHT, podGrid, podsOn } from '../kit/pods.js';
 import { bar, card, chip, CHIP_HEIGHT } from '../kit/shapes.js';
@@ -207,17 +207,4 @@ function drawBelief(canvas, name, box) {
     timer && bar({ x: 8, y: 43, width, height: 5 }, (now - timer.armed) / (timer.due - timer.armed)),
   ]);
   canvas.describe(`${options.label}; ${next[0]}.`);
-}
-
-/** The button with the suggested first action. */
-function drawInvitation(canvas, box) {
-  const { act, words, short, lang } = canvas.input.viewer.invitation;
-  const style = /** @type {const} */ ({ size: 13, bold: true, color: 'inverse' });
-  const left = act.includes('power_off') && widthOf(short, style) + 38 <= box.width ? 30 : 8;
-  const attributes = { 'data-invitation': '', tabindex: 0, lang };
-  canvas.shape('invitation', box, { act, label: words, tone: 'you', className: 'filled', attributes }, () => [
-    tag('rect', { class: 'frame', width: box.width, height: box.height, rx: 10 }),
-    left > 8 && icon(Power, 9, 8, 16, 'on-badge'),
-    canvas.text(left, 16, [words, short], { ...style, width: box.width - left - 4 }),
-  ]);
 }

@@ -8,6 +8,7 @@ import { formatInstant } from '../../stage/tag.js';
 import { rowOf } from '../../state/projection.js';
 import { bottomOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas } from '../kit/canvas.js';
+import { drawInvitation, INVITATION_WIDTH, isInvitedTo } from '../kit/invitation.js';
 import { MACHINE_HEADER, component, machine } from '../kit/machines.js';
 import { POD_HEIGHT, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
 import { arrow, marker, tile } from '../kit/shapes.js';
@@ -135,6 +136,10 @@ function drawSource(canvas, path, place, numberOf) {
   if (chosen)
     marker(canvas, 'network/chosen', [rightOf(chosen) - 17, chosen.y + 15], numberOf('rule'), 'kube-proxy');
   const proxy = { ...room, y: bottomOf(room) - 46, height: 46 };
+  if (isInvitedTo(canvas, `${node}/kube-proxy`)) {
+    proxy.width -= INVITATION_WIDTH + 8;
+    drawInvitation(canvas, { x: rightOf(proxy) + 8, y: proxy.y + 7, width: INVITATION_WIDTH, height: 32 });
+  }
   const detail = path.is_stale
     ? t('has not updated the rule')
     : [t('writes the rules; no packet passes through it'), t('writes the rules')];

@@ -3,6 +3,7 @@ import { Cpu } from 'lucide';
 import { t } from '../../i18n.js';
 import { bottomOf, centreOf, clamp, curve, grid, port, rightOf } from '../kit/boxes.js';
 import { Canvas, widthOf } from '../kit/canvas.js';
+import { drawInvitation, INVITATION_WIDTH, isInvitedTo } from '../kit/invitation.js';
 import { component, machine } from '../kit/machines.js';
 import { podsOn } from '../kit/pods.js';
 import { arrow, tile } from '../kit/shapes.js';
@@ -100,7 +101,9 @@ export function draw(input) {
     width: layout.host.width - left - 120,
     height: 22,
   };
-  otherWorkers(canvas, header, subject);
+  if (isInvitedTo(canvas, `${subject.machine}/kubelet`))
+    drawInvitation(canvas, { x: header.x, y: header.y - 6, width: INVITATION_WIDTH, height: 32 });
+  else otherWorkers(canvas, header, subject);
   programs(canvas, layout, subject, activity);
   connections(canvas, layout, subject, isWide);
   if (layout.outside)

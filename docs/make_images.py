@@ -68,17 +68,17 @@ class Recording:
         self.add(0.2, image)
 
     def add_until(self, is_over: Callable[[], bool], seconds: float) -> None:
-        """Take screenshots until `is_over`, and show up to five of them a second for so many seconds."""
+        """Take screenshots until `is_over`, and show up to three of them a second for so many seconds."""
         images = [screenshot(self.page)]
         while not is_over():
             images.append(screenshot(self.page))
-        images = images[:: math.ceil(len(images) / (5 * seconds))]
+        images = images[:: math.ceil(len(images) / (3 * seconds))]
         for image in images:
             self.add(seconds / len(images), image)
 
     def save(self, path: Path) -> None:
         # With one small palette for all frames, unchanged areas cost nothing.
-        palette = self.frames[-1].quantize(96, Image.Quantize.FASTOCTREE)
+        palette = self.frames[-1].quantize(64, Image.Quantize.FASTOCTREE)
         first, *others = (frame.quantize(palette=palette, dither=Image.Dither.NONE) for frame in self.frames)
         first.save(
             path, save_all=True, append_images=others, duration=self.durations_ms, lossless=True, kmax=0

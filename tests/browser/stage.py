@@ -59,7 +59,7 @@ class Stage:
 
     def wait_until_live(self) -> "Stage":
         """Return when the first picture is drawn."""
-        self.page.locator("[data-stage]:not(.loading) .things [data-see]").first.wait_for()
+        self.page.locator("[data-stage]:not(.loading) .things text").first.wait_for()
         return self
 
     def wait_for_scene(self, name: str) -> None:

@@ -168,4 +168,4 @@ def test_table_tab_matches_the_stage(site: Server, page: Page):
     )
     assert headless == 0
     page.set_viewport_size({"width": 390, "height": 844})
-    expect(stage.root.locator(".more-tabs summary")).to_have_text("Table")
+    expect(stage.root.locator(".tabs > [aria-pressed='true']")).to_have_text("Table")

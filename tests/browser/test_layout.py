@@ -69,11 +69,12 @@ def test_terminal_of_a_lesson_wraps_long_lines_and_grows(site, page, take_pictur
     expect(rows.nth(small + 5)).to_be_in_viewport()
 
 
-def test_terminal_of_an_incident_has_half_of_the_window(site, page):
+def test_terminal_of_an_incident_is_open_and_shows_a_wide_output_whole(site, page):
     stage = Lesson(page, site, INCIDENT).wait_until_live().stage
     expect(stage.screen).to_be_visible()
+    stage.type("kubectl get pods -A -o wide")
 
-    assert height_of(stage.root.locator("[data-part='panel']")) > DESKTOP["height"] / 2
+    expect(stage.screen.locator("div", has_text="NAMESPACE").first).to_contain_text("READINESS GATES")
 
 
 def test_header_counts_added_workers_and_tips_do_not_look_like_errors(site, page):

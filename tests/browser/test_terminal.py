@@ -173,4 +173,4 @@ def test_failing_line_in_a_lesson_leaves_the_clock_running(site: Server, page: P
     take_pictures(page, "lesson-terminal", at_own_size=True)
 
     picture, panel = (stage.root.locator(part).bounding_box() for part in (".stage", ".side"))
-    assert picture["y"] + picture["height"] <= panel["y"] + 1, "the panel covers nothing"
+    assert panel["x"] + panel["width"] <= picture["x"] + 1, "the panel is left of the picture"

@@ -1,10 +1,10 @@
 # The causal chain of each lesson, for its handout. Written by: python3 manage.py lesson chain FILE...
 '0.1':
-- '0:00 You typed: kubectl delete pod web-5cc768c749-hx9mk -n shop.'
-- 0:00 The API server marked web-hx9mk for deletion.
-- 0:00 The ReplicaSet controller counted 4 of 5 pods and created web-jrnr2.
-- 0:00 The scheduler bound web-jrnr2 to worker-1.
-- 0:00 The runtime of worker-1 started the container of web-jrnr2.
+- '0:00 You typed: kubectl delete pod web-5cc768c749-d5mbd -n shop.'
+- 0:00 The API server marked web-d5mbd for deletion.
+- 0:00 The ReplicaSet controller counted 4 of 5 pods and created web-mgbgr.
+- 0:00 The scheduler bound web-mgbgr to worker-3.
+- 0:00 The runtime of worker-3 started the container of web-mgbgr.
 '0.2':
 - '0:00 You typed: kubectl create deployment hello --image=shop/web --replicas=2.'
 - 0:00 The Deployment controller created a ReplicaSet for hello, which asks for 2 pods.

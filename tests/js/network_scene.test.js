@@ -36,7 +36,19 @@ const PATH = {
   ready_count: 3,
   unready_count: 0,
   policies: [],
+  is_egress: false,
+  unreached: null,
   services: ['shop/api', 'shop/web'],
+};
+const DROPPED = { ...PATH, fault: 'policy', policies: ['shop/deny'] };
+const LOOKUP_DROPPED = {
+  ...DROPPED,
+  fault: 'no_dns',
+  is_egress: true,
+  service: '',
+  ip: '',
+  rule: [],
+  unreached: { service: 'shop/api', pods: RULE.map(([, key]) => key), ready_count: 3, unready_count: 0 },
 };
 const REQUEST = {
   key: '1',
@@ -67,6 +79,14 @@ const inputOf = (tables, width, focus = '') => ({
   viewer: {},
 });
 
+const drawPath = (shown, width = 960) => draw(inputOf({ path: { shown } }, width));
+
+/** The boxes of the crosses that mark where a packet is lost. */
+const crossesOf = ({ trees }) =>
+  trees
+    .filter(({ key }) => key.endsWith('/cross'))
+    .map(({ attributes: { at } }) => ({ x: at[0], y: at[1], width: 22, height: 22 }));
+
 function assertReadable({ texts }, width) {
   texts.forEach((text, index) => {
     assert.ok(text.x >= 0 && rightOf(text) <= width && !text.text.endsWith('…'), text.text);
@@ -90,6 +110,37 @@ test('a policy that drops the request is drawn', () => {
 
   assert.ok(drawing.places['object/networkpolicies/shop/deny']);
   assert.ok(drawing.description.includes('3. NetworkPolicy drops it: deny.'));
+});
+
+for (const width of [340, 700, 960])
+  test(`an egress policy drops the packet on the node of the sender at ${width} px`, () => {
+    for (const path of [LOOKUP_DROPPED, { ...DROPPED, is_egress: true }]) {
+      const drawing = drawPath(path, width);
+      const policy = drawing.places['object/networkpolicies/shop/deny'];
+
+      assert.ok(overlaps(policy, drawing.places[`machines/${node}`]));
+      assert.deepEqual(
+        crossesOf(drawing).map((cross) => overlaps(cross, policy)),
+        [true],
+      );
+      assertReadable(drawing, width);
+    }
+  });
+
+test('an ingress policy stays at the receiver', () => {
+  for (const path of [DROPPED, { ...LOOKUP_DROPPED, is_egress: false }]) {
+    const { places } = drawPath(path);
+
+    assert.ok(places['object/networkpolicies/shop/deny'].x > rightOf(places[`machines/${node}`]));
+  }
+});
+
+test('after a failed lookup, the Service and its ready pods are dimmed and not reached', () => {
+  const { trees, description } = drawPath(LOOKUP_DROPPED);
+
+  for (const [, pod] of RULE)
+    assert.match(trees.find(({ key }) => key === `pods/${pod}`).attributes.class, /dimmed/);
+  assert.match(description.join(' '), /Service api: not reached\. 3 ready, 0 not ready\./);
 });
 
 test('the stages after a refusal are not reached', () => {

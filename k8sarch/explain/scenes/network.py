@@ -177,11 +177,48 @@ class Network:
         """Return the NetworkPolicies that drop the packets of a trace."""
         kernel, source = self.kernel(trace.node), trace.source or node_address(trace.node)
         if kernel and kernel.policies:
-            is_lookup = trace.fault == "no_dns"
-            target = (DNS_SERVER, 53, "UDP") if is_lookup else (trace.ip, self.target_port(trace), "TCP")
             with suppress(TooExpensive), budget(POLICY_COST_MAX):
-                return kernel.policies.blocking(source, *target)[:2]
+                return kernel.policies.blocking(source, *self.destination(trace))[:2]
         return []
+
+    def is_egress_denied(self, trace: Trace) -> bool:
+        """Whether the policies of the sender drop the packets, so that they never leave its node."""
+        kernel = self.kernel(trace.node)
+        if kernel and (policies := kernel.policies) and trace.source in policies.pods:
+            ip, port, protocol = self.destination(trace)
+            with suppress(TooExpensive), budget(POLICY_COST_MAX):
+                isolating = policies.isolating("Egress", policies.pods[trace.source])
+                return bool(isolating) and not any(
+                    policies.allows(rule, policy, ip, port, protocol, ip)
+                    for policy in isolating
+                    for rule in policy["spec"].get("egress") or ()
+                )
+        return False
+
+    def destination(self, trace: Trace) -> tuple[str, int, str]:
+        """Return the address, port and protocol of the last packets of a trace."""
+        if trace.fault == "no_dns":
+            return DNS_SERVER, 53, "UDP"
+        return trace.ip, self.target_port(trace), "TCP"
+
+    def unready_count(self, service: str) -> int:
+        listed = sum(len(each.get("endpoints") or ()) for each in self.slices.get(service, ()))
+        return max(listed - len(self.wanted(service)), 0)
+
+    def unreached(self, trace: Trace) -> Row | None:
+        """Return the Service that an unanswered lookup asked for, with its ready pods."""
+        host = trace.name.removesuffix(".").removesuffix(f".{DOMAIN}").removesuffix(".svc")
+        name, _, namespace = host.partition(".")
+        service = f"{namespace or trace.client.partition('/')[0]}/{name}"
+        if trace.fault != "no_dns" or service not in self.services:
+            return None
+        ready = self.wanted(service)
+        return {
+            "service": service,
+            "pods": [each.pod for each in ready[:ENDPOINTS_SHOWN]],
+            "ready_count": len(ready),
+            "unready_count": self.unready_count(service),
+        }
 
     def first_port(self, service: str) -> Document:
         return next(iter(self.services.get(service, {}).get("spec", {}).get("ports") or ()), {})
@@ -204,6 +241,7 @@ class Network:
         shown = sorted(sorted(then, key=lambda each: each.ip != trace.ip)[:ENDPOINTS_SHOWN])
         name = trace.name or (service.partition("/")[2] if trace.client and origin == "visitor" else "")
         slices = self.slices.get(service, ())
+        policies = self.policies(trace) if trace.fault in ("policy", "no_dns") else []
         return {
             "origin": origin,
             "at": trace.at,
@@ -228,8 +266,10 @@ class Network:
             "slice": slices[0]["metadata"]["name"] if slices else "",
             "ready": [[each.ip, each in rule] for each in wanted[:ENDPOINTS_SHOWN]],
             "ready_count": len(wanted),
-            "unready_count": max(sum(len(each.get("endpoints") or ()) for each in slices) - len(wanted), 0),
-            "policies": self.policies(trace) if trace.fault in ("policy", "no_dns") else [],
+            "unready_count": self.unready_count(service),
+            "policies": policies,
+            "is_egress": bool(policies) and self.is_egress_denied(trace),
+            "unreached": self.unreached(trace),
             "services": [key for key in self.services if key != DNS_SERVICE][:SERVICES_SHOWN],
         }
 

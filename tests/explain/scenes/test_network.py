@@ -10,6 +10,20 @@ kind: NetworkPolicy
 metadata: {name: deny, namespace: shop}
 spec: {podSelector: {matchLabels: {app: api}}, policyTypes: [Ingress]}
 """
+ISOLATE = """
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: isolate, namespace: shop}
+spec: {podSelector: {matchLabels: {app: web}}, policyTypes: [Egress]}
+"""
+# It isolates both ends in both directions, and allows all egress.
+SEND_ONLY = """
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: send-only, namespace: shop}
+spec: {podSelector: {}, policyTypes: [Ingress, Egress], egress: [{}]}
+"""
+FILES = {"deny.yaml": DENY, "isolate.yaml": ISOLATE, "send-only.yaml": SEND_ONLY}
 INGRESS = [
     "kubectl create deployment ingress --image=registry.k8s.io/ingress-nginx/controller:v1.11.0 -n shop",
     "kubectl expose deployment ingress --port=80 -n shop",
@@ -19,7 +33,7 @@ INGRESS = [
 
 
 def trial_of(*lines: str) -> Trial:
-    return Trial({"seed": 7}, None, ["run 30s", *lines], {"deny.yaml": DENY})
+    return Trial({"seed": 7}, None, ["run 30s", *lines], FILES)
 
 
 def path_of(trial: Trial, focus: str = "", *, hides: bool = False) -> dict:
@@ -65,6 +79,29 @@ def test_policy_is_named_unless_it_is_hidden():
 
     assert (path["fault"], path["policies"]) == ("policy", ["shop/deny"])
     assert (hidden["fault"], hidden["policies"]) == ("no_answer", [])
+
+
+def test_egress_policy_drops_at_the_sender_and_ingress_policy_at_the_receiver():
+    egress = trial_of("kubectl apply -f isolate.yaml", "run 2s", *curl("api"))
+    ingress = path_of(trial_of("kubectl apply -f send-only.yaml", "run 2s", *curl("api")))
+
+    assert (path_of(egress)["policies"], path_of(egress)["is_egress"]) == (["shop/isolate"], True)
+    assert (ingress["policies"], ingress["is_egress"]) == (["shop/send-only"], False)
+    assert not path_of(egress, hides=True)["is_egress"]
+
+
+def test_failed_lookup_names_the_service_that_was_not_reached():
+    trial = trial_of(*curl("api"))
+    assert path_of(trial)["unreached"] is None
+    trial.play(["kubectl apply -f isolate.yaml", "run 2s"])
+
+    for host in ("api", "api.shop", "api.shop.svc.cluster.local"):
+        trial.play(curl(host))
+        unreached = path_of(trial)["unreached"]
+        assert (unreached["service"], unreached["ready_count"]) == ("shop/api", 3)
+        assert [pod.startswith("shop/api-") for pod in unreached["pods"]] == [True] * 3
+    trial.play(curl("nobody"))
+    assert path_of(trial)["unreached"] is None
 
 
 def test_request_to_an_ingress_controller_is_followed_to_its_backend():

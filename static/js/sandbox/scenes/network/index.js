@@ -1,8 +1,9 @@
 /**
  * The Network scene: one request, hop by hop. The node whose rules apply is on the left, above the
- * EndpointSlice. DNS and the nodes of the endpoints are on the right (below, on a phone).
+ * EndpointSlice. DNS and the nodes of the endpoints are on the right (below, on a phone). A NetworkPolicy
+ * is drawn where it drops the packet: at the sender for egress, at the receiver for ingress.
  */
-import { Network, ShieldBan } from 'lucide';
+import { Network } from 'lucide';
 import { t } from '../../i18n.js';
 import { formatInstant } from '../../stage/tag.js';
 import { rowOf } from '../../state/projection.js';
@@ -12,7 +13,8 @@ import { drawInvitation, INVITATION_WIDTH, isInvitedTo } from '../kit/invitation
 import { MACHINE_HEADER, component, machine } from '../kit/machines.js';
 import { POD_HEIGHT, POD_HEIGHT_WITH_STATE } from '../kit/pods.js';
 import { arrow, marker, tile } from '../kit/shapes.js';
-import { hopsOf, isRemembered, nameOf, titleOf } from './hops.js';
+import { drawPolicy, drawUnreached, POLICY_HEIGHT } from './blocked.js';
+import { hopsOf, isRemembered, titleOf } from './hops.js';
 import {
   drawDns,
   drawEndpoint,
@@ -32,6 +34,7 @@ const ONE_COLUMN_BELOW = 680; // px of width
 const POD_WIDTH = 128;
 const TARGET_HEIGHT = MACHINE_HEADER + POD_HEIGHT_WITH_STATE + 10;
 const CAPTION_HEIGHT = 90;
+const DROP_LENGTH = 40; // px of the arrow that ends at an egress policy
 
 /**
  * @param {Input} input
@@ -59,7 +62,8 @@ export function draw(input) {
   const left = { x: area.x, y: top, width: isNarrow ? area.width : clamp(area.width * 0.48, 330, 560) };
   const source = drawSource(canvas, path, left, numberOf);
   const width = isNarrow ? area.width : clamp(area.width * 0.34, 230, 400);
-  const right = { x: rightOf(area) - width, y: isNarrow ? bottomOf(source.box) + 44 : top, width };
+  const gap = path.is_egress ? 12 : 44; // no arrow leaves the node
+  const right = { x: rightOf(area) - width, y: isNarrow ? bottomOf(source.box) + gap : top, width };
   const lookUp = (place) => bottomOf(drawLookup(canvas, path, place, source, numberOf));
   const stopsAtDns = ['no_dns', 'no_name'].includes(path.fault);
   if (path.name && (!isNarrow || stopsAtDns)) right.y = lookUp(right) + 12;
@@ -71,7 +75,9 @@ export function draw(input) {
     if (!isNarrow) drawWatch(canvas, path, slice, source.proxy);
     bottom = Math.max(bottom, bottomOf(slice));
   }
-  return canvas.finish(drawServices(canvas, path, Math.max(bottom, bottomOf(source.box)) + 12));
+  bottom = Math.max(bottom, bottomOf(source.box));
+  if (path.unreached) bottom = drawUnreached(canvas, path.unreached, bottom + 16);
+  return canvas.finish(drawServices(canvas, path, bottom + 12));
 }
 
 /**
@@ -90,10 +96,11 @@ function drawSource(canvas, path, place, numberOf) {
   const hasRules = Boolean(path.service) && path.fault !== 'no_entry';
   const podsHeight = path.client || own ? POD_HEIGHT + (hasRules ? 26 : 10) : 0;
   const rulesHeight = hasRules ? heightOfRules(path) + 8 : 0;
+  const policyHeight = path.is_egress ? DROP_LENGTH + POLICY_HEIGHT : 0;
   const box = {
     ...place,
     y: place.y + (isFromOutside ? 58 : 0),
-    height: MACHINE_HEADER + podsHeight + rulesHeight + 56,
+    height: MACHINE_HEADER + podsHeight + rulesHeight + policyHeight + 56,
   };
   const room = machine(canvas, node, box);
   const client = { ...room, width: POD_WIDTH, height: POD_HEIGHT };
@@ -124,13 +131,24 @@ function drawSource(canvas, path, place, numberOf) {
       hasRules ? { tone: 'plain', number: 1, numberAt: 0.3 } : { tone: 'fail', end: 'cross' },
     );
   }
+  const sender = hasRules ? rules : client;
+  const policy = { ...room, y: bottomOf(sender) + DROP_LENGTH, height: POLICY_HEIGHT };
+  if (path.is_egress) {
+    drawPolicy(canvas, path, policy);
+    const x = client.x + POD_WIDTH / 2;
+    const points = [
+      [x, bottomOf(sender)],
+      [x, policy.y - 4],
+    ];
+    arrow(canvas, 'network/dropped', points, { tone: 'fail', dashed: true, end: 'cross' });
+  }
   if (own && hasRules) {
     const target = { ...client, x: rightOf(room) - POD_WIDTH };
     drawEndpoint(canvas, path, own, target);
     const [x, y] = port(rows[own[0]], 'right').point;
     const corner = rightOf(box) + (canvas.isPhone ? 4 : 14);
     const points = [[x, y], [corner, y], [corner, target.y + 24], port(target, 'right').point];
-    arrow(canvas, `network/to/${own[0]}`, points, lookOf(path, own[0], 0));
+    if (!path.is_egress) arrow(canvas, `network/to/${own[0]}`, points, lookOf(path, own[0], 0));
   }
   const chosen = rows[path.ip];
   if (chosen)
@@ -177,7 +195,8 @@ function drawLookup(canvas, path, place, source, numberOf) {
       ];
   const points = isBeside ? beside : [port(source.box, 'bottom').point, port(box, 'top').point];
   const isLost = path.fault === 'no_dns';
-  if (!isRemembered(path) && (isBeside || isLost || !path.service))
+  const isSent = !isRemembered(path) && !(isLost && path.is_egress);
+  if (isSent && (isBeside || isLost || !path.service))
     arrow(canvas, 'network/lookup', points, {
       tone: isLost ? 'fail' : 'api-server',
       dashed: isLost,
@@ -188,29 +207,13 @@ function drawLookup(canvas, path, place, source, numberOf) {
   return box;
 }
 
-/** The NetworkPolicy that drops the request, and the other nodes with endpoints. Returns where they end. */
+/** The ingress policy that drops the request, and the other nodes with endpoints. Returns where they end. */
 function drawTargets(canvas, path, place, source, numberOf) {
   const isBeside = place.x > source.box.x;
   let { y } = place;
-  if (path.policies.length) {
-    const [key] = path.policies;
-    const title = `NetworkPolicy ${nameOf(key)}`;
-    const detail =
-      path.fault === 'no_dns' ? t('does not allow packets to DNS') : t('does not allow this connection');
-    const options = {
-      icon: ShieldBan,
-      tone: 'fail',
-      reference: `object/networkpolicies/${key}`,
-      label: title,
-    };
-    tile(
-      canvas,
-      'network/policy',
-      { ...place, height: 50 },
-      { ...options, title: [title, nameOf(key)], detail },
-    );
-    canvas.describe(`${title}: ${detail}.`);
-    y += 62;
+  if (path.policies.length && !path.is_egress) {
+    drawPolicy(canvas, path, place);
+    y += POLICY_HEIGHT + 12;
   }
   const { projection } = canvas.input;
   const remote = path.rule.filter(
@@ -223,7 +226,7 @@ function drawTargets(canvas, path, place, source, numberOf) {
   const hosts = [...new Set(chosenFirst.map(([, , host]) => host))].slice(0, Math.max(room, 1)).sort();
   for (const host of hosts) {
     const [first, second] = chosenFirst.filter((endpoint) => endpoint[2] === host);
-    const isChosen = first[0] === path.ip;
+    const isChosen = first[0] === path.ip && !path.is_egress;
     const box = { ...place, y, height: TARGET_HEIGHT };
     const cells = grid(machine(canvas, host, box, { dimmed: !isChosen }), 2, {
       height: POD_HEIGHT_WITH_STATE,
@@ -236,7 +239,7 @@ function drawTargets(canvas, path, place, source, numberOf) {
     const points = isBeside
       ? curve(port(source.rows[first[0]], 'right'), end)
       : [port(source.box, 'bottom').point, [box.x + box.width / 2, place.y]];
-    if (isBeside || isChosen)
+    if (isChosen || (isBeside && !path.is_egress))
       arrow(
         canvas,
         `network/to/${first[0]}`,

@@ -122,7 +122,8 @@ export function drawRules(canvas, path, box) {
  */
 export function drawEndpoint(canvas, path, [ip, key], box) {
   if (rowOf(canvas.input.projection, 'pods', key)) {
-    pod(canvas, key, box, { dimmed: ip !== path.ip, ...(key === path.client && { key: `network/${key}` }) });
+    const dimmed = ip !== path.ip || (path.is_egress && ip !== '');
+    pod(canvas, key, box, { dimmed, ...(key === path.client && { key: `network/${key}` }) });
     return;
   }
   const options = { tone: 'fail', className: 'dashed', aliases: [`pods/${key}`] };
@@ -210,6 +211,7 @@ export function drawDns(canvas, path, place) {
     ...place,
     height: 44 + (servers.length ? POD_HEIGHT_WITH_STATE + 8 : isDown ? 26 : 0) + tried.length * LINE,
   };
+  const isUnreached = path.fault === 'no_dns' && path.is_egress;
   const top = box.height - tried.length * LINE;
   const options = {
     tone: isDown ? 'fail' : 'api-server',
@@ -219,6 +221,13 @@ export function drawDns(canvas, path, place) {
   card(canvas, 'network/dns', box, { ...options, layer: 'back' }, () => [
     icon(Globe, 12, 11, 17),
     canvas.text(36, 20, t('Cluster DNS'), { size: 14, bold: true }),
+    isUnreached &&
+      canvas.text(box.width - 12, 20, t('not reached'), {
+        size: 12,
+        bold: true,
+        color: 'soft',
+        anchor: 'end',
+      }),
     isDown &&
       !servers.length &&
       canvas.text(12, 48, t('No DNS server is ready'), { bold: true, color: 'fail' }),
@@ -240,6 +249,7 @@ export function drawDns(canvas, path, place) {
   servers.forEach((key, index) => pod(canvas, key, cells[index], { key: `network/dns/${key}` }));
   canvas.describe(
     isDown && t('No DNS server is ready'),
+    isUnreached && t('Cluster DNS: not reached.'),
     tried.length > 0 && t('Names tried: {names}.', { names: tried.join(', ') }),
   );
   return box;

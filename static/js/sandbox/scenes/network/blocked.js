@@ -1,0 +1,77 @@
+/** What stopped a request, and what it therefore never reached. */
+import { ShieldBan, Waypoints } from 'lucide';
+import { t } from '../../i18n.js';
+import { bottomOf, grid } from '../kit/boxes.js';
+import { icon } from '../kit/icons.js';
+import { POD_HEIGHT_WITH_STATE, pod } from '../kit/pods.js';
+import { card, tile } from '../kit/shapes.js';
+import { nameOf } from './hops.js';
+
+/** @import { Canvas } from '../kit/canvas.js' */
+/** @import { Path } from './parts.js' */
+
+export const POLICY_HEIGHT = 50;
+
+/**
+ * The NetworkPolicy that drops the packets.
+ *
+ * @param {Canvas} canvas
+ * @param {Path} path
+ * @param {{x: number, y: number, width: number}} place
+ */
+export function drawPolicy(canvas, path, place) {
+  const [key] = path.policies;
+  const title = `NetworkPolicy ${nameOf(key)}`;
+  const isLookup = path.fault === 'no_dns';
+  const egress = isLookup ? t('allows no egress to DNS') : t('allows no egress to this pod');
+  const detail = path.is_egress ? egress : t('allows no ingress from here');
+  tile(
+    canvas,
+    'network/policy',
+    { ...place, height: POLICY_HEIGHT },
+    {
+      icon: ShieldBan,
+      tone: 'fail',
+      reference: `object/networkpolicies/${key}`,
+      label: title,
+      title: [title, nameOf(key)],
+      detail,
+    },
+  );
+  canvas.describe(`${title}: ${detail}.`);
+}
+
+/**
+ * The Service whose name could not be looked up, and its ready pods. Returns where they end.
+ *
+ * @param {Canvas} canvas
+ * @param {{service: string, pods: string[], ready_count: number, unready_count: number}} unreached
+ * @param {number} y
+ */
+export function drawUnreached(canvas, { service, pods, ready_count: ready, unready_count: unready }, y) {
+  const { x, width } = canvas.area;
+  const cells = grid({ x: x + 12, y: y + 60, width: Math.min(width - 24, 720) }, pods.length, {
+    columns: width < 560 ? 3 : 4,
+    height: POD_HEIGHT_WITH_STATE,
+    gap: 6,
+  });
+  const box = { x, y, width, height: cells.length ? bottomOf(cells[cells.length - 1]) + 12 - y : 62 };
+  const title = t('Service {name}', { name: nameOf(service) });
+  const state = t('not reached');
+  const counts = t('{ready} ready, {unready} not ready.', { ready, unready });
+  const sentences = [
+    `${counts} ${t('The lookup failed, so no request was sent to this Service.')}`,
+    `${counts} ${t('The lookup failed first.')}`,
+    counts,
+  ];
+  const options = { tone: 'plain', className: 'dashed', reference: `services/${service}` };
+  card(canvas, 'network/unreached', box, { ...options, label: `${title}, ${state}`, layer: 'back' }, () => [
+    icon(Waypoints, 12, 11, 17),
+    canvas.text(36, 20, title, { size: 14, bold: true, color: 'soft', width: width - 136 }),
+    canvas.text(width - 12, 20, state, { size: 12, bold: true, color: 'soft', anchor: 'end' }),
+    canvas.text(12, 43, sentences, { color: 'soft', width: width - 24 }),
+  ]);
+  pods.forEach((key, index) => pod(canvas, key, cells[index], { dimmed: true }));
+  canvas.describe(`${title}: ${state}. ${sentences[0]}`);
+  return bottomOf(box);
+}

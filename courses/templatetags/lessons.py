@@ -212,13 +212,12 @@ def offered(question: Question, spec: Mapping[str, object]) -> list[tuple[str, s
 def describe_look(target: str) -> str:
     """What a hint asks to look at, or a raised hand is about, in words."""
     parts = {
-        "part:metrics": _("the numbers above the picture"),
+        "part:metrics": _("the metrics"),
         "part:timeline": _("the timeline at the bottom"),
         "part:timers": _("the timers"),
         "part:because": _("the “Why?” panel"),
         "part:events": _("the Events tab"),
         "part:kubectl": _("the terminal"),
-        "part:legend": _("the legend"),
     }
     if target in parts:
         return parts[target]
@@ -229,7 +228,7 @@ def describe_look(target: str) -> str:
     if kind == "services":
         return _("Service %(name)s") % {"name": name}
     if "*" in target and (component := components.referred_to(target)):
-        return _("a box labelled %(program)s") % {"program": component.name}
+        return _("%(program)s in the picture") % {"program": component.name}
     return shapes.name_of(target) if kind in ("machines", "components") else name
 
 

@@ -6,7 +6,7 @@ Its methods wait for what is on the screen, never for a length of time. Instants
 import re
 from contextlib import suppress
 
-from playwright.sync_api import Locator, Page, expect
+from playwright.sync_api import FloatRect, Locator, Page, expect
 
 from tests.support.patience import PATIENCE
 
@@ -30,6 +30,13 @@ PASTE = """(field, text) => {
     clipboardData.setData('text/plain', text);
     field.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
 }"""
+
+
+def box_of(element: Locator) -> FloatRect:
+    """Return the box of a visible element, also if the page replaces it between finding and measuring it."""
+    while (box := element.bounding_box()) is None:
+        expect(element).to_be_visible()
+    return box
 
 
 def put_in_order(strip: Locator, words: tuple[str, ...]) -> None:

@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.stage import WITHOUT_POWER, Stage
+from tests.browser.stage import WITHOUT_POWER, Stage, box_of
 from tests.browser.test_sandbox import open_new
 from tests.support.servers import Server
 
@@ -111,4 +111,4 @@ def test_causes_are_announced_and_usable_on_a_phone(lost):
     lost.page.set_viewport_size({"width": 390, "height": 844})
     expect(lost.because.last).to_contain_text(COMMAND)
     for button in lost.root.locator("[data-part='because'] .chain .sentence").all():
-        assert button.bounding_box()["height"] >= 44
+        assert box_of(button)["height"] >= 44

@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE, DelayedResponses
 from tests.browser.people import join, sign_in
-from tests.browser.stage import LESSON, Stage
+from tests.browser.stage import LESSON, Stage, box_of
 from tests.support.servers import Server
 
 HELD = "Your instructor controls the clock."
@@ -184,7 +184,7 @@ def test_class_bar_collapses_to_one_row_on_a_phone(console, learner, site):
     expect(opener).to_have_text("1 more")
     expect(amara.locator("#class-bar-pace")).to_be_visible()
     expect(amara.locator("#class-bar-hand")).to_be_hidden()
-    assert bar.bounding_box()["height"] < 50
+    assert box_of(bar)["height"] < 50
 
     opener.click()
     expect(amara.get_by_role("button", name="Lower hand")).to_be_visible()

@@ -2,6 +2,8 @@
 
 from playwright.sync_api import Page, expect
 
+from tests.browser.stage import box_of
+
 from .stage import Stage
 from .test_sessions import Session
 
@@ -98,11 +100,11 @@ def test_notices_take_one_line_and_the_header_has_no_overlap(new_page, site):
     session.console.get_by_role("button", name="Ask", exact=True).first.click()
     expect(learner.locator("#class-bar-offer")).to_be_visible()
 
-    assert learner.locator("#class-bar").bounding_box()["height"] < 50
+    assert box_of(learner.locator("#class-bar"))["height"] < 50
     learner.locator("#class-bar-opener").click()
     expect(learner.get_by_role("button", name="Lower hand")).to_be_visible()
     expect(session.console.locator(".tile-hand b")).to_be_visible()
-    name, hand = (session.console.locator(f".tile-{part}").bounding_box() for part in ("name", "hand"))
+    name, hand = (box_of(session.console.locator(f".tile-{part}")) for part in ("name", "hand"))
     assert hand["y"] >= name["y"] + name["height"], "the hand takes no room from the name"
     for width in (1024, 1280, 1366, 1440):
         for page in (learner, session.console):

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import PHONE
-from tests.browser.stage import WITHOUT_POWER, Stage
+from tests.browser.stage import WITHOUT_POWER, Stage, box_of
 from tests.browser.test_axe import axe_violations
 from tests.browser.test_sandbox import open_new
 
@@ -145,7 +145,7 @@ def test_compared_branches_move_in_time_together(branches):
     branches.go(20)
     expect(branches.stage.root.locator(".seen")).to_contain_text("before the fork at 35.0 s")
     assert branches.row("anew") == ["0", "0", "none"]
-    box = axis.bounding_box()
+    box = box_of(axis)
     axis.click(position={"x": box["width"] - 60, "y": 60})
     expect(branches.half("B").locator("[data-see='machines/worker-2']")).to_contain_text("no power")
 
@@ -203,7 +203,7 @@ def test_compared_branches_are_stacked_on_a_phone(branches):
     page.set_viewport_size(PHONE)
     a, b = branches.half("A"), branches.half("B")
     branches.stage.until("() => document.querySelector('[data-branch] svg').clientWidth <= 390")
-    boxes = [half.bounding_box() for half in (a, b)]
+    boxes = [box_of(half) for half in (a, b)]
 
     assert boxes[1]["y"] >= boxes[0]["y"] + boxes[0]["height"] - 1
     assert page.evaluate("() => document.documentElement.scrollWidth") <= PHONE["width"]

@@ -6,7 +6,7 @@ from collections.abc import Callable
 import pytest
 from playwright.sync_api import Locator, Page, expect
 
-from tests.browser.stage import Stage
+from tests.browser.stage import Stage, box_of
 from tests.browser.test_sandbox import open_new
 from tests.support.servers import Server
 
@@ -135,7 +135,7 @@ def test_component_view_fits_a_phone(site, new_page):
     stage = Depths(page)
     stage.open_view("components/cp-2/etcd")
 
-    box = stage.depth.bounding_box()
+    box = box_of(stage.depth)
     assert box["x"] >= 0 and box["x"] + box["width"] <= 390 and box["y"] + box["height"] <= 844
     stage.depth.locator("[data-act='depth:map']").click()
     expect(stage.depth).to_be_hidden()

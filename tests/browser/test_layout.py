@@ -4,7 +4,7 @@ import pytest
 from playwright.sync_api import Locator, expect
 
 from tests.browser.conftest import DESKTOP, PHONE
-from tests.browser.stage import LESSON, Stage
+from tests.browser.stage import LESSON, Stage, box_of
 from tests.browser.test_axe import axe_violations
 from tests.browser.test_compare import Branches
 from tests.browser.test_lesson import Lesson
@@ -16,7 +16,7 @@ SIZES = pytest.mark.parametrize("viewport", [DESKTOP, PHONE], ids=["desktop", "p
 
 
 def height_of(element: Locator) -> float:
-    return element.bounding_box()["height"]
+    return box_of(element)["height"]
 
 
 @SIZES
@@ -33,7 +33,7 @@ def test_component_view_takes_the_place_of_the_picture(address, viewport, site, 
     expect(back).to_be_in_viewport(ratio=1)
     take_pictures(page, f"messages-{address.count('/')}", at_own_size=True)
 
-    assert view.bounding_box()["y"] == stage.root.bounding_box()["y"] and height_of(view) > 300
+    assert box_of(view)["y"] == box_of(stage.root)["y"] and height_of(view) > 300
     if address == LESSON:
         stage.root.locator("[data-act='next']").click(trial=True)  # nothing covers the clock
     page.keyboard.press("Escape")
@@ -133,13 +133,13 @@ def test_phone_has_room_between_the_dock_and_its_caption_and_for_help_texts(site
     page.goto(f"{site.address}/sandboxes/")
     take_pictures(page, "new-sandbox")
     page.set_viewport_size(PHONE)
-    assert page.locator("#id_seed_helptext").bounding_box()["width"] > 300
+    assert box_of(page.locator("#id_seed_helptext"))["width"] > 300
 
     stage = open_new(page, site)
     caption = stage.root.get_by_text("Each mark is a visitor")
     expect(caption).to_be_visible()
     take_pictures(page, "dock", at_own_size=True)
-    assert caption.bounding_box()["y"] + 20 <= stage.root.locator(".buttons").bounding_box()["y"]
+    assert box_of(caption)["y"] + 20 <= box_of(stage.root.locator(".buttons"))["y"]
 
 
 def test_number_and_unit_stay_on_one_line(site, page):

@@ -7,6 +7,7 @@ from urllib.parse import urljoin
 import pytest
 from playwright.sync_api import Browser, Locator, Page, Route, expect
 
+from tests.browser.stage import box_of
 from tests.support.servers import Server
 
 from .conftest import PHONE, DelayedResponses
@@ -472,6 +473,22 @@ def test_hints_unlock_one_at_a_time(at):
     expect(strip.locator(".hints form p")).to_contain_text("worker-2")
 
 
+def test_hint_unlocks_with_a_click_on_a_component_that_opens_a_scene(at):
+    lesson = at("/lessons/worker-node/kube-proxy/")
+    strip = lesson.strip
+    strip.get_by_text("All that come in through worker-1").click()
+    lesson.predict()
+    strip.get_by_role("button", name="Hint 1 of 3").click()
+    lesson.stage.root.locator("[data-part='timeline']").hover()
+    expect(strip.locator(".hints form p")).to_have_count(0)
+    strip.get_by_role("button", name="Hint 2 of 3").click()
+    expect(strip.locator(".hints form p")).to_contain_text("kube-proxy")
+
+    lesson.stage.thing("components/worker-1/kube-proxy").click()
+
+    expect(strip.locator(".hints form p")).to_have_count(0)
+
+
 def test_hovering_highlights_both_word_and_shape(at):
     lesson = at(LESSON)
     word = lesson.page.locator(".story [data-shape='machines/worker-2']").first
@@ -514,14 +531,14 @@ def test_lesson_works_without_javascript(new_page, site):
     assert lesson.marks() == {"predicted", "explained"}
     assert not page.locator(".lesson-stage").is_visible()
     page.set_viewport_size(PHONE)
-    story = page.locator("#story").bounding_box()
+    story = box_of(page.locator("#story"))
     assert story["y"] + story["height"] == PHONE["height"]
 
 
 def test_lesson_fits_one_phone_screen(new_page, site):
     lesson = Lesson(new_page(viewport=PHONE, has_touch=True), site, LESSON).wait_until_live()
     page = lesson.page
-    places = [page.locator(name).bounding_box() for name in (".lesson-stage", "#story", ".dock")]
+    places = [box_of(page.locator(name)) for name in (".lesson-stage", "#story", ".dock")]
 
     tops = [place["y"] for place in places]
     assert tops == sorted(tops) and tops[-1] + places[-1]["height"] <= PHONE["height"]
@@ -554,7 +571,7 @@ def test_lesson_fits_one_phone_screen(new_page, site):
     expect(part).to_contain_text("Continue from event to event. You do not")
     expect(part).to_be_in_viewport(ratio=1)
     for upper, lower in ((".scroller", ".stage-place"), (".parts > [aria-current]", ".turning")):
-        above, below = page.locator(upper).bounding_box(), page.locator(lower).bounding_box()
+        above, below = box_of(page.locator(upper)), box_of(page.locator(lower))
         assert above["y"] + above["height"] <= below["y"] + 1, f"{lower} covers {upper}"
     assert page.locator(".counter [lang]").evaluate("words => words.scrollWidth <= words.clientWidth")
 

@@ -17,6 +17,7 @@ from courses.catalogue.lesson import Lesson as Written
 from courses.learning.consumers import questions_of
 from k8sarch.cluster import parse_duration, spec_from, typed_in
 from k8sarch.sandbox.web.trial import Trial
+from tests.browser.stage import box_of
 from tests.support.servers import Server
 
 from .stage import IS_OVER
@@ -96,7 +97,7 @@ class Reader(Lesson):
     def ask_why(self, reference: str) -> list[str]:
         """Click a thing and read its causes, newest first."""
         thing = self.stage.thing(reference)
-        thing.click(position={"x": thing.bounding_box()["width"] / 2, "y": 10})  # its shape, above its name
+        thing.click(position={"x": box_of(thing)["width"] / 2, "y": 10})  # its shape, above its name
         expect(self.stage.root.locator(f"[data-because='{reference}'] [data-link]").first).to_be_visible()
         return self.stage.because.all_inner_texts()
 

@@ -8,7 +8,7 @@ import pytest
 from playwright.sync_api import Frame, Page, expect
 
 from tests.browser.conftest import PHONE
-from tests.browser.stage import WITHOUT_POWER, Stage
+from tests.browser.stage import WITHOUT_POWER, Stage, box_of
 from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
@@ -217,4 +217,4 @@ def test_moment_page_fits_a_phone(site, page, new_page):
 
     assert phone.evaluate("() => document.documentElement.scrollWidth") <= PHONE["width"]
     for name in ("Continue from here", "Replay"):
-        assert phone.get_by_role("button", name=name).bounding_box()["height"] >= 44
+        assert box_of(phone.get_by_role("button", name=name))["height"] >= 44

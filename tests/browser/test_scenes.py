@@ -12,6 +12,7 @@ from courses import catalogue
 from k8sarch import frontend
 from k8sarch.explain.scenes import SCENES
 from tests.browser.conftest import PHONE, ROOT
+from tests.browser.stage import box_of
 from tests.browser.test_axe import axe_violations
 from tests.browser.test_lesson import Lesson
 from tests.browser.test_sandbox import open_new
@@ -160,10 +161,10 @@ def test_lesson_stops_at_every_step_and_shows_its_scene(site, page):
 def test_terminal_leaves_the_scene_its_room_unless_an_output_needs_it(site, page):
     stage = Lesson(page, site, catalogue.current().numbered("0.3").url).wait_until_live().stage
     viewport, panel = (stage.root.locator(f"[data-part='{name}']") for name in ("viewport", "panel"))
-    whole = viewport.bounding_box()
+    whole = box_of(viewport)
     stage.open_tab("kubectl")
     expect(stage.screen).to_contain_text("workstation$")
-    assert viewport.bounding_box() == whole
+    assert box_of(viewport) == whole
 
     stage.type("kubectl get pods -n shop -o wide")
     expect(panel).to_have_css("width", f"{page.viewport_size['width']}px")
@@ -171,4 +172,4 @@ def test_terminal_leaves_the_scene_its_room_unless_an_output_needs_it(site, page
 
     stage.type("kubectl scale deployment web --replicas=4 -n shop")
     expect(stage.root.get_by_role("button", name="Enlarge")).to_be_visible()
-    assert viewport.bounding_box() == whole
+    assert box_of(viewport) == whole

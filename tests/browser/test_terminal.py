@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 
 from k8sarch.sandbox.limits import LINE_LETTERS_MAX
 from tests.browser.conftest import DESKTOP, PHONE
-from tests.browser.stage import LESSON, Stage
+from tests.browser.stage import LESSON, Stage, box_of
 from tests.browser.test_sandbox import open_new
 from tests.support.servers import Server
 
@@ -22,6 +22,18 @@ def test_output_stays_with_its_line_after_a_refused_line(site: Server, page: Pag
     expect(answers[1]).to_contain_text(f"1 to {LINE_LETTERS_MAX} printable characters")
     expect(answers[2]).to_contain_text("worker-1")
     expect(stage.screen).to_contain_text("kube-system")
+
+
+def test_selecting_text_obeys_the_content_security_policy(site: Server, page: Page):
+    stage = open_new(page, site)
+    expect(stage.type("get nodes")).to_contain_text("worker-1")
+    word = box_of(stage.screen.get_by_text("worker-1").first)
+
+    page.mouse.dblclick(word["x"] + 10, word["y"] + 5)
+
+    expect(stage.screen.locator(".xterm-decoration-top").first).not_to_have_css(
+        "background-color", "rgba(0, 0, 0, 0)"
+    )
 
 
 PASTED = """$ kubectl create deployment hey \\
@@ -172,5 +184,5 @@ def test_failing_line_in_a_lesson_leaves_the_clock_running(site: Server, page: P
         expect(stage.root.locator(".live")).to_have_text("Live")
     take_pictures(page, "lesson-terminal", at_own_size=True)
 
-    picture, panel = (stage.root.locator(part).bounding_box() for part in (".stage", ".side"))
+    picture, panel = (box_of(stage.root.locator(part)) for part in (".stage", ".side"))
     assert panel["x"] + panel["width"] <= picture["x"] + 1, "the panel is left of the picture"

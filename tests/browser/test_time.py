@@ -7,7 +7,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE
 from tests.browser.people import join, sign_in
-from tests.browser.stage import LESSON, WITHOUT_POWER, Stage
+from tests.browser.stage import LESSON, WITHOUT_POWER, Stage, box_of
 from tests.browser.test_sandbox import open_new
 
 pytestmark = pytest.mark.browser
@@ -28,7 +28,7 @@ class Dock:
     def place(self, at: float) -> tuple[float, float]:
         """Where an instant (seconds) stands on the page."""
         begins, ends, left, right = map(float, self.timeline.get_attribute("data-axis").split())
-        box = self.timeline.bounding_box()
+        box = box_of(self.timeline)
         return box["x"] + left + (at * 1e6 - begins) / (ends - begins) * (right - left), box["y"] + 8
 
     def drag(self, begins: float, *stops: float) -> None:
@@ -195,9 +195,9 @@ def test_timeline_can_be_dragged_on_a_phone(site, new_page: Callable[..., Page],
     dock, end = Dock(stage), stage.now
     dock.drag(end, end - 15, end - 20)
     dock.expect_past(end - 20)
-    assert dock.timeline.bounding_box()["y"] + dock.timeline.bounding_box()["height"] <= PHONE["height"] + 1
+    assert box_of(dock.timeline)["y"] + box_of(dock.timeline)["height"] <= PHONE["height"] + 1
     for name in ("previous", "play", "next"):
-        box = stage.root.locator(f"[data-act='{name}']").bounding_box()
+        box = box_of(stage.root.locator(f"[data-act='{name}']"))
         assert box["height"] >= 24 and box["x"] + box["width"] <= PHONE["width"]
     expect(stage.thing("machines/worker-2")).to_be_in_viewport()
     take_pictures(page, "past-phone")

@@ -7,7 +7,7 @@ may then scroll sideways.
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.stage import LESSON, WITHOUT_POWER, Stage
+from tests.browser.stage import LESSON, WITHOUT_POWER, Stage, box_of
 from tests.browser.test_axe import PLAIN, is_page
 from tests.browser.test_sandbox import open_new
 from tests.support.servers import Server
@@ -83,7 +83,7 @@ def test_sandbox_is_usable_at_200_per_cent_zoom(site: Server, new_page):
     for part in ("picture", "because", "timeline"):
         place = stage.root.locator(f"[data-part='{part}']")
         place.scroll_into_view_if_needed()
-        assert place.bounding_box()["height"] > 60, part
+        assert box_of(place)["height"] > 60, part
     stage.inject("power_off", "worker-2")
     expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
 
@@ -101,10 +101,7 @@ def test_rtl_sandbox_has_no_overlap_and_keeps_the_stage_direction(
     expect(stage.thing("machines/worker-2")).to_have_accessible_name(WITHOUT_POWER)
     stage.pause()
     before = page.evaluate(OVERLAPS)
-    left = (
-        stage.thing("machines/worker-1").bounding_box()["x"]
-        < stage.thing("machines/worker-2").bounding_box()["x"]
-    )
+    left = box_of(stage.thing("machines/worker-1"))["x"] < box_of(stage.thing("machines/worker-2"))["x"]
     page.evaluate("document.documentElement.dir = 'rtl'")
     page.wait_for_function(
         "() => getComputedStyle(document.querySelector('[data-part=\"because\"]')).direction === 'rtl'"
@@ -114,13 +111,10 @@ def test_rtl_sandbox_has_no_overlap_and_keeps_the_stage_direction(
     assert page.evaluate(OVERLAPS) == []
     assert page.evaluate(OVERFLOWING) == []
     assert page.evaluate("document.documentElement.scrollWidth") <= width
-    there = (
-        stage.thing("machines/worker-1").bounding_box()["x"]
-        < stage.thing("machines/worker-2").bounding_box()["x"]
-    )
+    there = box_of(stage.thing("machines/worker-1"))["x"] < box_of(stage.thing("machines/worker-2"))["x"]
     assert there == left, "the drawing turned round"
     if width > 1000:
-        side, picture = (page.locator(part).bounding_box() for part in (".sandbox .side", ".sandbox .stage"))
+        side, picture = (box_of(page.locator(part)) for part in (".sandbox .side", ".sandbox .stage"))
         assert side["x"] < picture["x"], "the panels stand at the other side"
 
 

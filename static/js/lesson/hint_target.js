@@ -14,21 +14,33 @@ const REST = 800; // milliseconds the pointer must rest on a part
 export function watchHintTarget(root, wanted, onViewed) {
   const report = (of) => {
     const asked = wanted();
-    if (asked && (asked === of || matchesReference(asked, of))) onViewed(of);
+    const isAsked = asked !== '' && (asked === of || matchesReference(asked, of));
+    if (isAsked) onViewed(of);
+    return isAsked;
   };
   root.addEventListener('sandbox:see', (event) => report(/** @type {CustomEvent} */ (event).detail.of));
   root.addEventListener('click', (event) => {
     const act = /** @type {Element} */ (event.target).closest('[data-act]')?.getAttribute('data-act') ?? '';
     if (act.startsWith('tab:')) report(`part:${act.slice(4)}`);
   });
-  root.addEventListener('focusin', (event) => report(partOf(event.target)));
+  for (const type of ['focusin', 'pointerdown'])
+    root.addEventListener(type, ({ target }) => [partOf(target), ...referencesOf(target)].some(report));
   let resting = 0;
   root.addEventListener('pointerover', (event) => {
     const part = partOf(event.target);
     clearTimeout(resting);
     if (part && part === wanted()) resting = window.setTimeout(() => report(part), REST);
   });
-  root.addEventListener('pointerdown', (event) => report(partOf(event.target)));
+}
+
+/**
+ * All references of the shape that contains an element. A click on some shapes opens a scene and selects nothing.
+ *
+ * @param {EventTarget | null} target
+ */
+function referencesOf(target) {
+  const shape = /** @type {Element} */ (target).closest?.('[data-see]');
+  return ['data-see', 'data-aliases'].flatMap((name) => shape?.getAttribute(name)?.split(' ') ?? []);
 }
 
 /**

@@ -24,13 +24,8 @@ export function setUpPhoneView(root, goToTask, goToResult) {
 
   const place = () => {
     const shape = shapeInText(root);
-    if (
-      !shape ||
-      root.querySelector('.things .named') ||
-      !isPhone.matches ||
-      section.classList.contains('is-whole')
-    )
-      return;
+    const isNamedInView = !shape?.matches('[data-invitation]') && root.querySelector('.things .named');
+    if (!shape || isNamedInView || !isPhone.matches || section.classList.contains('is-whole')) return;
     const box = shape.getBoundingClientRect(),
       room = scroller.getBoundingClientRect();
     scroller.scrollTop += box.top + box.height / 2 - (room.top + room.bottom) / 2;
@@ -78,7 +73,7 @@ export function setUpPhoneView(root, goToTask, goToResult) {
     if (fresh === shown) return;
     shown = fresh;
     task.replaceChildren(...words.map(copyOf));
-    if (machineOfTask(root)) setTimeout(place, AFTER_POINT);
+    if (fresh) setTimeout(() => shapeOfTask(root) && place(), AFTER_POINT);
   };
   return { followTask, showCluster, showStory: () => section.classList.contains('is-whole') && show(false) };
 }
@@ -99,11 +94,13 @@ function copyOf(text) {
 }
 
 /**
- * The machine that the part due names.
+ * The button in the picture that does the part due, or else the machine that this part names.
  *
  * @param {HTMLElement} root
  */
-function machineOfTask(root) {
+function shapeOfTask(root) {
+  const invitation = root.querySelector('.things [data-invitation]');
+  if (invitation) return invitation;
   const words = partDue()?.textContent?.split(/[^\w-]+/) ?? [];
   return [...root.querySelectorAll('[data-see^="machines/"]')].find((each) =>
     words.includes(each.getAttribute('data-see')?.slice(9) ?? ''),
@@ -111,14 +108,14 @@ function machineOfTask(root) {
 }
 
 /**
- * The shape to show: the machine that the task names, or else the first one that can be picked, or that the
+ * The shape to show: that of the task, or else the first one that can be picked, or that the
  * article mentions.
  *
  * @param {HTMLElement} root
  */
 function shapeInText(root) {
-  const machine = machineOfTask(root);
-  if (machine) return machine;
+  const ofTask = shapeOfTask(root);
+  if (ofTask) return ofTask;
   const picks = document.querySelector('[data-picks]')?.getAttribute('data-picks')?.trim().split(/\s+/) ?? [];
   const words = [...document.querySelectorAll('.story [data-shape]')].map(
     (word) => word.getAttribute('data-shape') ?? '',

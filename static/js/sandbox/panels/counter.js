@@ -34,7 +34,7 @@ export function trees(projection, now, isLesson = false) {
       isLesson ? duration(since) : clock(since),
     ),
     tag('span', { key: 'of', lang: 'en' }, afterWords(row.did ?? '')),
-    all > 0 &&
+    all > 1 &&
       tag(
         'span',
         { key: 'errors', class: errors ? 'errors some' : 'errors' },

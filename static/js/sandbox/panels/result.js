@@ -119,6 +119,7 @@ function errorWords(runs, start, end) {
   const failing = runs.filter(([, , , failed]) => failed),
     count = failing.reduce((sum, [, , , failed]) => sum + failed, 0);
   if (!count) return t('All visitors got their page.');
+  if (count === 1) return t('One visitor got an error.');
   const over = failing[failing.length - 1][1];
   return over - start < (end - start) / 2
     ? t('{count} visitors got an error, all of them in the first {time}.', {

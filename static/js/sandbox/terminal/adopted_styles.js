@@ -27,3 +27,9 @@ function adoptedStyle() {
     remove: { value: remove },
   });
 }
+
+// xterm.js colours selected text with the attribute `style`, which the policy forbids too. It allows the property.
+HTMLSpanElement.prototype.setAttribute = function (name, value) {
+  if (name === 'style') this.style.cssText = value;
+  else Element.prototype.setAttribute.call(this, name, value);
+};
